@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// One event as part of a JSON answer.
+// Events and moves as parts of a JSON answer.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -9,5 +9,6 @@
 namespace duet::cli {
 
 [[nodiscard]] nlohmann::ordered_json event_json(const ClusterEvent& event, const ClusterConfig& config);
+[[nodiscard]] nlohmann::ordered_json moves_json(const std::vector<MoveRecord>& moves);
 
 }  // namespace duet::cli

@@ -12,6 +12,7 @@
 #include "core/message/ipc_compat.hpp"
 #include "status/event_json.hpp"
 #include "status/json_text.hpp"
+#include "status/moves.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::cli {
@@ -33,6 +34,7 @@ std::size_t node_width(const ClusterConfig& config) {
 std::size_t subject_width(const ClusterConfig& config) {
   std::size_t width = 0;
   for (const Primitive& primitive : config.primitives) width = std::max(width, primitive.id.size());
+  for (const Group& group : config.groups) width = std::max(width, group.id.size());
   for (const FenceDevice& device : config.devices) width = std::max(width, device.id.size());
   return width;
 }
@@ -130,8 +132,8 @@ std::optional<FailOverSummary> fail_over_summary(const std::vector<ClusterEvent>
 }
 
 std::string event_line(const ClusterEvent& event, const ClusterConfig& config, std::int64_t began_ms) {
-  const std::string time =
-      began_ms == 0 ? iso_time_ms(event.unix_ms) : fmt::format("{:>9}", "+" + seconds_text(event.unix_ms - began_ms));
+  const std::string time = began_ms == 0 ? iso_time_ms(time_of_event(event))
+                                         : fmt::format("{:>9}", "+" + seconds_text(event.unix_ms - began_ms));
   const std::string took = event.took_ms > 0 ? seconds_text(event.took_ms) : "";
   const std::string cause = event.cause != 0 ? fmt::format("  [{}]", event.cause) : "";
   return fmt::format("{:>5}  {}  {:>8}  {:<{}}  {:<{}}  {}{}\n", event.number, time, took, node_name(event, config),
@@ -153,7 +155,7 @@ Json event_json(const ClusterEvent& event, const ClusterConfig& config) {
   const bool operation = event.facts && is_operation(facts.action);
   return {{"number", event.number},
           {"cause", event.cause},
-          {"time", iso_time_ms(event.unix_ms)},
+          {"time", iso_time_ms(time_of_event(event))},
           {"took_ms", event.took_ms},
           {"kind", kind_word(event.kind)},
           {"node", node_name(event, config)},
@@ -185,6 +187,7 @@ std::string events_json(const std::vector<ClusterEvent>& chosen, const std::vect
                        {"served_after_ms", story ? story->served_ms.value_or(0) : 0},
                        {"text", story ? fail_over_sentence(*story, view.effective) : ""},
                        {"events", std::move(numbers)}};
+  json["moves"] = moves_json(moves_in(chosen));
   json["events"] = Json::array();
   for (const ClusterEvent& event : chosen) json["events"].push_back(event_json(event, view.effective));
   return json_text(json, 2);

@@ -219,4 +219,12 @@ std::vector<ServiceRisk> service_risks(const ClusterView& view, const ClusterCon
   return risks;
 }
 
+NodeId less_busy_node(const ClusterView& view) {
+  const auto load = [&](const Node& node) {
+    const auto runs = [&](const Primitive& one) { return is_running_on(view.state, one.id, node.id); };
+    return std::pair{std::ranges::count_if(view.effective.primitives, runs), node.id == view.self};
+  };
+  return std::ranges::min(view.effective.nodes, {}, load).id;
+}
+
 }  // namespace duet::cli

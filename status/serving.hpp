@@ -27,4 +27,7 @@ struct ServiceRisk {
 [[nodiscard]] std::vector<ServiceRisk> service_risks(const ClusterView& view, const ClusterConfig& config,
                                                      const Plan& plan);
 
+/// The node that runs fewer resources; in a tie, the other node than the one that has answered.
+[[nodiscard]] NodeId less_busy_node(const ClusterView& view);
+
 }  // namespace duet::cli

@@ -18,6 +18,7 @@
 #include "core/model/options.hpp"
 #include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
+#include "core/model/tickle.hpp"
 #include "core/setup/corosync_conf.hpp"
 
 namespace duet::cli {
@@ -247,6 +248,7 @@ class Completer {
     offer_attributes(known_meta_attributes());
     if (is_about_fencing() || (view && (*view)->effective.group(line_.args[0]) != nullptr)) return;
     offer_attributes(readiness_options());
+    offer_attributes({&tickle_option, 1});
     for (const CheckOption& option : check_options()) offer_setting(option.name);
   }
 

@@ -41,7 +41,7 @@ HandlerType stonith_fence, stonith_test, stonith_confirm, stonith_cancel, stonit
 // stonith_key.cpp
 HandlerType stonith_key_generate, stonith_key_digest, stonith_key_distribute, stonith_key_rotate;
 // node.cpp
-HandlerType node_standby, node_unstandby, node_maintenance, node_unmaintenance, node_attribute;
+HandlerType node_standby, node_unstandby, node_maintenance, node_unmaintenance, node_attribute, node_reboot, rollout;
 // debug.cpp
 HandlerType debug_start, debug_stop, debug_monitor;
 // relocate.cpp

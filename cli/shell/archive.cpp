@@ -5,9 +5,11 @@
 
 #include <fmt/core.h>
 
+#include <charconv>
 #include <numeric>
 
 #include "core/base/invariant.hpp"
+#include "core/model/readiness.hpp"
 
 namespace duet::cli {
 
@@ -48,6 +50,21 @@ std::string tar_archive(const std::vector<ArchiveFile>& files, std::int64_t unix
   }
   archive.resize(archive.size() + 2 * tar_block);
   return archive;
+}
+
+std::vector<ArchiveFile> plain_files_in(const std::string& archive) {
+  constexpr std::size_t size_at = 124;
+  constexpr std::size_t longest_name = 22;  // what a report's two folders leave of name_size
+  std::vector<ArchiveFile> files;
+  std::size_t size = 0;
+  for (std::size_t at = 0; at + tar_block <= archive.size(); at += (size + 2 * tar_block - 1) / tar_block * tar_block) {
+    if (std::from_chars(&archive[at + size_at], &archive[at + size_at + 11], size, 8).ec != std::errc{}) break;
+    std::string name = archive.substr(at, std::min(archive.find('\0', at) - at, name_size));
+    name.erase(0, name.rfind('/') + 1);
+    if (is_list_name(name) && name.size() <= longest_name && !name.starts_with('.'))
+      files.push_back({name, archive.substr(at + tar_block, size)});
+  }
+  return files;
 }
 
 }  // namespace duet::cli

@@ -16,4 +16,8 @@ struct ArchiveFile {
 /// In the ustar format of POSIX, readable by their owner only.
 [[nodiscard]] std::string tar_archive(const std::vector<ArchiveFile>& files, std::int64_t unix_ms);
 
+/// The files of such an archive, without their folders. It may come from another machine, so only short names of
+/// letters, digits, dots and dashes are taken.
+[[nodiscard]] std::vector<ArchiveFile> plain_files_in(const std::string& archive);
+
 }  // namespace duet::cli

@@ -41,10 +41,11 @@ Failure unheard(const Error& error) {
           .fix = "duet pcsd status; journalctl -u duet-admind"};
 }
 
-/// These stop a cluster, and say nothing while its resources stop.
-bool may_stop_cluster(const SetupRequestBody& body) {
+/// These can be silent for minutes, as while resources stop or reload.
+bool may_take_long(const SetupRequestBody& body) {
   const auto* const set_up = std::get_if<SetUpCluster>(&body);
-  return std::holds_alternative<ControlNodes>(body) || (set_up != nullptr && set_up->overwrite);
+  return std::holds_alternative<ControlNodes>(body) || std::holds_alternative<RollOutFile>(body) ||
+         std::holds_alternative<ReadReportOn>(body) || (set_up != nullptr && set_up->overwrite);
 }
 
 class SetupSocket final : public Setup {
@@ -53,7 +54,7 @@ class SetupSocket final : public Setup {
 
   Outcome<SetupResult> call(SetupRequestBody body, const SetupWaiting& waiting) override {
     if (auto open = connect(); !open) return tl::unexpected(open.error());
-    const Duration usual = may_stop_cluster(body) ? std::max(options_.timeout, stop_limit) : options_.timeout;
+    const Duration usual = may_take_long(body) ? std::max(options_.timeout, stop_limit) : options_.timeout;
     const Duration silence = waiting.limit.value_or(usual);
     const std::uint64_t number = ++number_;
     auto sent =

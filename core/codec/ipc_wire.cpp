@@ -99,11 +99,12 @@ void put_facts(EventFacts& wire, const duet::EventFacts& value) {
   wire.set_commit(value.commit);
   wire.set_author(display_text(value.author, limits::text_length));
   wire.set_promoted_role(value.promoted_role);
+  if (value.move) put(*wire.mutable_move(), *value.move);
 }
 
 /// The events of a later version stay readable, by their text.
 bool is_known(const EventFacts& wire) {
-  return wire.action() - 1 <= static_cast<std::uint32_t>(EventAction::reload) &&
+  return wire.action() - 1 <= static_cast<std::uint32_t>(EventAction::move) &&
          wire.result() - 1 <= static_cast<std::uint32_t>(EventResult::unavailable);
 }
 
@@ -119,6 +120,7 @@ void take_facts(Check& check, const EventFacts& wire, duet::EventFacts& value) {
   value.commit = wire.commit();
   check.text("author", wire.author(), limits::text_length, value.author);
   value.promoted_role = wire.promoted_role();
+  if (wire.has_move()) take_part(check, "move", wire.move(), value.move.emplace());
 }
 
 }  // namespace

@@ -104,6 +104,7 @@ void put(Tick& wire, const duet::Tick& value) {
   put_texts(*wire.mutable_alert_problems(), value.alert_problems, limits::alert_problem_length);
   wire.set_awaits_unfencing(value.awaits_unfencing);
   if (value.fitness != duet::Fitness{}) put(*wire.mutable_fitness(), value.fitness);
+  put_list(*wire.mutable_moves(), value.moves);
 }
 
 void take(Check& check, const Tick& wire, duet::Tick& value) {
@@ -117,6 +118,7 @@ void take(Check& check, const Tick& wire, duet::Tick& value) {
              value.alert_problems);
   value.awaits_unfencing = wire.awaits_unfencing();
   take_part(check, "fitness", wire.fitness(), value.fitness);
+  take_list(check, "moves", wire.moves(), duet::MoveRecord::per_tick, value.moves);
 }
 
 void put(ReportedOp& wire, const duet::ReportedOp& value) {
@@ -180,6 +182,8 @@ void put(Order& wire, const duet::Order& value) {
   put(*wire.mutable_config(), value.config);
   wire.set_why(display_text(value.why, limits::text_length));
   if (value.step) put(*wire.mutable_step(), *value.step);
+  if (value.move) put(*wire.mutable_move(), *value.move);
+  wire.set_completes(value.completes);
 }
 
 void take(Check& check, const Order& wire, duet::Order& value) {
@@ -190,6 +194,8 @@ void take(Check& check, const Order& wire, duet::Order& value) {
   take_part(check, "config", wire.config(), value.config);
   check.text("why", wire.why(), limits::text_length, value.why);
   if (wire.has_step()) take_part(check, "step", wire.step(), value.step.emplace());
+  if (wire.has_move()) take_part(check, "move", wire.move(), value.move.emplace());
+  value.completes = wire.completes();
 }
 
 void put(OpResult& wire, const duet::OpResult& value) {

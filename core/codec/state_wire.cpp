@@ -5,6 +5,7 @@
 #include "core/base/limits.hpp"
 #include "core/codec/enums.hpp"
 #include "core/codec/facts_in_text.hpp"
+#include "core/codec/roles_wire.hpp"
 
 namespace duet::v1 {
 
@@ -501,6 +502,40 @@ void take(Check& check, const ClusterState& wire, duet::ClusterState& value) {
   }
   if (wire.has_fork()) check.text("fork", wire.fork(), limits::text_length, value.fork.emplace());
   take_attribute_table(check, wire.attributes(), value.attributes);
+}
+
+void put(MoveReason& wire, const duet::MoveReason& value) {
+  wire.set_cause(static_cast<std::uint32_t>(value.cause));
+  wire.set_text(display_text(value.text, duet::MoveReason::text_length));
+}
+
+void take(Check& check, const MoveReason& wire, duet::MoveReason& value) {
+  take_choice(check, "cause", wire.cause(), MoveCause::command, value.cause);
+  check.text("text", wire.text(), duet::MoveReason::text_length, value.text);
+}
+
+void put(MoveRecord& wire, const duet::MoveRecord& value) {
+  wire.set_sequence(value.sequence);
+  wire.set_service(value.service);
+  wire.set_node(value.node.get());
+  wire.set_from(value.from);
+  wire.set_to(value.to);
+  put(*wire.mutable_reason(), value.reason);
+  wire.set_unix_ms(value.unix_ms);
+  if (value.away_ms) wire.set_away_ms(*value.away_ms);
+  wire.set_started(value.started);
+}
+
+void take(Check& check, const MoveRecord& wire, duet::MoveRecord& value) {
+  value.sequence = wire.sequence();
+  check.id("service", wire.service(), value.service);
+  check.node("node", wire.node(), value.node);
+  check.name("from", wire.from(), value.from);
+  check.name("to", wire.to(), value.to);
+  take_part(check, "reason", wire.reason(), value.reason);
+  check.wall_time("unix_ms", wire.unix_ms(), value.unix_ms);
+  if (wire.has_away_ms()) check.milliseconds("away_ms", wire.away_ms(), value.away_ms.emplace());
+  value.started = wire.started();
 }
 
 }  // namespace duet::v1

@@ -4,6 +4,7 @@
 
 #include "core/codec/config_wire.hpp"
 #include "core/codec/roles_wire.hpp"
+#include "core/model/move_record.hpp"
 #include "core/model/state.hpp"
 #include "proto/state.pb.h"
 
@@ -38,5 +39,10 @@ void take(Check& check, const ClusterState& wire, duet::ClusterState& value);
 
 /// An operation id that must be one (sequence not 0, giver not 0).
 void take_valid_op(Check& check, const char* field, const OpId& wire, duet::OpId& value);
+
+void put(MoveReason& wire, const duet::MoveReason& value);
+void take(Check& check, const MoveReason& wire, duet::MoveReason& value);
+void put(MoveRecord& wire, const duet::MoveRecord& value);
+void take(Check& check, const MoveRecord& wire, duet::MoveRecord& value);
 
 }  // namespace duet::v1

@@ -13,6 +13,7 @@
 #include "core/fencing/answer.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/outcome_text.hpp"
 #include "core/model/virt_agent.hpp"
 #include "core/xvm/host_address.hpp"
 
@@ -32,7 +33,8 @@ std::string words_of(const OpOutcome& outcome, const std::string& output) {
   }
   if (!outcome.reason.empty()) return outcome.reason;
   if (outcome.status == OpStatus::timed_out) return "its agent timed out";
-  if (outcome.status != OpStatus::done) return fmt::format("its agent was {}", to_string(outcome.status));
+  if (outcome.status != OpStatus::done)
+    return fmt::format("its agent has no result: {}", op_status_words(outcome.status));
   return fmt::format("its agent exited with code {} and no message", outcome.exit_code);
 }
 

@@ -14,11 +14,12 @@ namespace duet {
 namespace {
 
 constexpr auto action_words = std::to_array<std::string_view>(
-    {"start",    "stop",    "monitor",   "probe",        "check",    "expire",     "clear",        "remove",
-     "join",     "leave",   "boot",      "membership",   "daemon",   "power",      "unfence",      "quorum",
-     "corosync", "fence",   "power-off", "power-status", "power-on", "down",       "confirm",      "self-fence",
-     "commit",   "request", "promote",   "demote",       "notify",   "migrate_to", "migrate_from", "reload"});
-static_assert(action_words.size() == static_cast<std::size_t>(EventAction::reload) + 1);
+    {"start",   "stop",       "monitor",      "probe",  "check",      "expire",       "clear",
+     "remove",  "join",       "leave",        "boot",   "membership", "daemon",       "power",
+     "unfence", "quorum",     "corosync",     "fence",  "power-off",  "power-status", "power-on",
+     "down",    "confirm",    "self-fence",   "commit", "request",    "promote",      "demote",
+     "notify",  "migrate_to", "migrate_from", "reload", "move"});
+static_assert(action_words.size() == static_cast<std::size_t>(EventAction::move) + 1);
 
 constexpr auto result_words = std::to_array<std::string_view>(
     {"ok", "failed", "requested", "delayed", "cancelled", "lost", "unverified", "unavailable"});
@@ -58,6 +59,12 @@ std::string_view to_string(EventResult result) {
   return result_words.at(static_cast<std::size_t>(result));
 }
 
+std::string move_text(const MoveRecord& move) {
+  std::string outcome = move.started ? "" : ", where its start failed";
+  if (move.away_ms) outcome = fmt::format(", away for {}.{:03}s", *move.away_ms / 1000, *move.away_ms % 1000);
+  return fmt::format("moved from {} to {}{}: {}", move.from, move.to, outcome, move.reason.text);
+}
+
 std::string event_text(const EventFacts& facts) {
   const bool ok = facts.result == EventResult::ok;
   switch (facts.action) {
@@ -80,6 +87,8 @@ std::string event_text(const EventFacts& facts) {
       return operation_text(facts, "migrate_from", "migrated here");
     case EventAction::reload:
       return operation_text(facts, "reload", "reloaded");
+    case EventAction::move:
+      return facts.move ? move_text(*facts.move) : facts.detail;
     case EventAction::check:
       return facts.detail + ": checking";
     case EventAction::expire:

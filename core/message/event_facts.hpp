@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/model/move_record.hpp"
 #include "core/model/state.hpp"
 
 namespace duet {
@@ -44,6 +45,7 @@ enum class EventAction : std::uint8_t {
   migrate_to,
   migrate_from,
   reload,
+  move,
 };
 
 /// The numbers are on disk and on the wire: append only.
@@ -69,6 +71,7 @@ struct EventFacts {
   std::uint64_t commit = 0;          ///< the index of the commit
   std::string author = {};           ///< of a commit or request: user@node
   bool promoted_role = false;        ///< the monitor is that of the promoted role
+  std::optional<MoveRecord> move = {};
   friend bool operator==(const EventFacts&, const EventFacts&) = default;
 };
 
@@ -78,10 +81,12 @@ struct EventFacts {
 
 /// Whether the event reports the end of an agent's operation, so that `status` and `exit_code` apply.
 [[nodiscard]] constexpr bool is_operation(EventAction action) {
-  return action <= EventAction::probe || action >= EventAction::promote;
+  return action <= EventAction::probe || (action >= EventAction::promote && action <= EventAction::reload);
 }
 
 /// The text that follows the names of node and resource: "monitor failed: not running".
 [[nodiscard]] std::string event_text(const EventFacts& facts);
+/// The text that follows the name of the service.
+[[nodiscard]] std::string move_text(const MoveRecord& move);
 
 }  // namespace duet

@@ -105,7 +105,7 @@ struct RollOutFile {
 
 // ---- reports
 
-/// A part of the node's `duet report --local`. Offset 0 makes the report, and a short part is the last.
+/// A part of the node's `duet report --this-node`. Offset 0 makes the report, and a short part is the last.
 struct ReadReport {
   std::int64_t from_ms = 0;
   std::int64_t to_ms = 0;  ///< 0: now

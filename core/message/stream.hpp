@@ -10,6 +10,7 @@
 
 #include "core/base/bytes.hpp"
 #include "core/message/admin.hpp"
+#include "core/model/move_record.hpp"
 #include "core/model/state.hpp"
 
 namespace duet {
@@ -63,6 +64,7 @@ struct Tick {
   std::vector<std::string> alert_problems = {};  ///< of the sender, for display; not part of the shared state
   bool awaits_unfencing = false;                 ///< the sender refuses starts until it has opened its ports
   Fitness fitness = {};
+  std::vector<MoveRecord> moves = {};  ///< for display; the receiver may have them already
 };
 
 /// What the executor of a node says it did with an operation.
@@ -107,7 +109,9 @@ struct Order {
   Action action{};
   ConfigPosition config;  ///< the configuration that the decision was made from
   std::string why;
-  std::optional<RoleStep> step = {};  ///< of a clone with notifications
+  std::optional<RoleStep> step = {};    ///< of a clone with notifications
+  std::optional<MoveReason> move = {};  ///< for display: the operation is part of a move
+  bool completes = false;               ///< for display: no other member of the service starts after this one
 };
 
 /// Result of an order, or a changed result of a recurring monitor (`id` is then not valid).

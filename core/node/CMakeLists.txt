@@ -11,4 +11,5 @@ duet_library(node LAYER 6
           unfencing.cpp writes.cpp attributes.cpp dampening.cpp refuted_devices.cpp
           own_fitness.cpp provisional_standby.cpp lone_start.cpp large_proposals.cpp
           role_flaps.cpp sbd_guard.cpp abandoned_stops.cpp own_readiness.cpp succession.cpp
+          move_log.cpp move_reason.cpp
   DEPENDS sbd state admin policy fencing executor replica codec message model trace xvm base)

@@ -39,6 +39,9 @@ void Heartbeat::send_tick() {
   tick.awaits_unfencing = awaits_unfencing_;
   if (state_.allows(Feature::fitness))
     tick.fitness = state_.allows(Feature::service_reports) ? fitness_ : fitness_.without_services();
+  const auto newest = unsent_moves_.end() - std::min<std::ptrdiff_t>(std::ssize(unsent_moves_), MoveRecord::per_tick);
+  tick.moves.assign(newest, unsent_moves_.end());
+  unsent_moves_.erase(newest, unsent_moves_.end());
   if (!ticks_.empty()) {
     tick.digest_sender = ticks_.back().sender;
     tick.digest_number = ticks_.back().number;
@@ -48,6 +51,11 @@ void Heartbeat::send_tick() {
   if (channel_.send(tick) && !unanswered_) unanswered_ = SentTick{tick.number, now()};
   if (!fresh_ && proving_tick_ == 0) proving_tick_ = tick.number;
   due_ = now() + limits::tick_interval;
+}
+
+void Heartbeat::report_move(const MoveRecord& move) {
+  if (unsent_moves_.size() == MoveRecord::kept) unsent_moves_.erase(unsent_moves_.begin());
+  unsent_moves_.push_back(move);
 }
 
 void Heartbeat::send_soon() {
@@ -198,6 +206,7 @@ void Heartbeat::on_pause() {
 }
 
 void Heartbeat::on_new_epoch() {
+  unsent_moves_.clear();
   proving_tick_ = 0;
   if (!fresh_) send_now();  // the heartbeat that would have proved freshness is lost
 }

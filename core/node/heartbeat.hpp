@@ -56,6 +56,8 @@ class Heartbeat : public Component {
   /// The following reports are sent with the heartbeats.
   void report_unfencing(bool pending) { awaits_unfencing_ = pending; }
   void report_fitness(const Fitness& fitness);
+  /// The newest records go first. Those that are unsent at the end of an epoch are dropped.
+  void report_move(const MoveRecord& move);
   [[nodiscard]] const Fitness& fitness() const { return fitness_; }
   void report_alert_problems(const std::vector<std::string>& problems);
   [[nodiscard]] std::vector<std::string> alert_problems() const { return alert_problems_.current(state_); }
@@ -104,6 +106,7 @@ class Heartbeat : public Component {
   std::string stall_warning_;
   AlertProblems alert_problems_;
   Fitness fitness_;
+  std::vector<MoveRecord> unsent_moves_;
   bool awaits_unfencing_ = true;
 };
 

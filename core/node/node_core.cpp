@@ -151,7 +151,10 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
                    [&](const Order& order) {
                      if (resources.orders.apply(writer, message, order)) resources.operations.run(order);
                    },
-                   [&](const OpResult& result) { resources.operations.apply(writer, sender, result); },
+                   [&](const OpResult& result) {
+                     resources.operations.apply(writer, sender, result);
+                     resources.moves.ended(sender, result);
+                   },
                    [&](const RoleChangeEnd& end) { resources.orders.apply(writer, sender, end); },
                    [&](const AttributeWrite& write) { config.attributes.apply(writer, write); },
                    [&](const AttributeStored& stored) { config.attributes.apply(writer, sender, stored); },
@@ -171,7 +174,10 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
 }
 
 void NodeCore::Impl::apply_tick(NodeId sender, const Tick& tick) {
-  if (sender != services.step.identity().id) base.turns.peer_ticked();
+  if (sender != services.step.identity().id) {
+    base.turns.peer_ticked();
+    resources.moves.receive(tick.moves);
+  }
   // Before the hellos only the sender accepts its tick, so it must not change the state (S16).
   if (!services.channel.awaits_hellos()) {
     writer.set_awaits_unfencing(sender, tick.awaits_unfencing);
@@ -279,6 +285,7 @@ void NodeCore::Impl::poll() {
   fencing.trials.poll();
   fencing.evidence.poll_refused();  // only one record is written at a time, and a new fencing must not be lost
   // 6. Operations. The executor comes last, so that it begins in this step what was decided in it.
+  resources.moves.poll();
   resources.orders.poll();
   resources.monitors.poll();
   members.readiness.poll();

@@ -36,8 +36,9 @@ bool OrderDispatcher::may_give(const PlannedOp& op) {
 
 void OrderDispatcher::give(const PlannedOp& op) {
   const OpId id{state_.stream_epoch, ++sequence_, self()};
-  if (!channel_.send(Order{id, op.resource, op.node, op.action, config_.entry().position, op.why.text, op.step}))
-    return;
+  Order order{id, op.resource, op.node, op.action, config_.entry().position, op.why.text, op.step};
+  moves_.explain(order, planner_.plan());
+  if (!channel_.send(std::move(order))) return;
   undelivered_.insert({op.resource, op.node});
   step_.trace(TraceKind::decision,
               {{"rule", std::string{to_string(op.why.reason)}},
@@ -77,6 +78,7 @@ bool OrderDispatcher::apply(StateWriter& writer, const StreamMessage& message, c
   }
   writer.apply_order(order);
   if (order.action != Action::notify) events_.ordered(order);
+  moves_.ordered(order);
   return true;
 }
 

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/node/heartbeat.hpp"
+#include "core/node/move_log.hpp"
 #include "core/node/retries.hpp"
 #include "core/node/trust.hpp"
 
@@ -16,8 +17,13 @@ namespace duet::node {
 class OrderDispatcher : public Component {
  public:
   OrderDispatcher(Services& services, MessageFilter& filter, Planner& planner, const Heartbeat& heartbeat,
-                  RetryTimers& retries)
-      : Component{services}, filter_{filter}, planner_{planner}, heartbeat_{heartbeat}, retries_{retries} {}
+                  RetryTimers& retries, MoveLog& moves)
+      : Component{services},
+        filter_{filter},
+        planner_{planner},
+        heartbeat_{heartbeat},
+        retries_{retries},
+        moves_{moves} {}
 
   /// The requests of one round are sent together. The next round waits until all have been delivered, so no decision is
   /// made while a request is in flight.
@@ -40,6 +46,7 @@ class OrderDispatcher : public Component {
   Planner& planner_;
   const Heartbeat& heartbeat_;
   RetryTimers& retries_;
+  MoveLog& moves_;
   std::uint32_t sequence_ = 0;                         ///< the number of the last request in the current epoch
   std::set<std::pair<ObjectId, NodeId>> undelivered_;  ///< requests of this epoch; without a node: a RoleChangeEnd
 };

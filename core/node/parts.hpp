@@ -85,7 +85,8 @@ struct ResourceParts {
   RetryTimers retries{services};
   FailureExpiry expiry{services};
   RoleFlaps flaps{services};
-  OrderDispatcher orders{services, base.filter, base.planner, base.heartbeat, retries};
+  MoveLog moves{services, base.heartbeat};
+  OrderDispatcher orders{services, base.filter, base.planner, base.heartbeat, retries, moves};
   OperationRunner operations{services, base.heartbeat, config.failed_stops, fencing.unfencing, fencing.sbd, retries};
   MonitorScheduler monitors{services, config.resources, base.planner};
 };

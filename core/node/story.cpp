@@ -10,6 +10,8 @@ namespace {
 
 /// A monitor that a hint has triggered has usually ended by then.
 constexpr Duration hint_counts = 1min;
+/// The policy acts on a trigger at once, unless it waits for a probe or a dampened attribute.
+constexpr Duration trigger_counts = 10s;
 
 EventAction event_action(Action action) {
   if (action == Action::start) return EventAction::start;
@@ -92,6 +94,7 @@ std::uint64_t EventLog::trigger_of(const ObjectId& resource) const {
 }
 
 void EventLog::machine_lost(NodeId node, Duration silence) {
+  nodes_[node].silent_since = silent_since(node).value_or(step_.now() - silence);
   lost(node, silence, {EventAction::membership, EventResult::lost});
 }
 
@@ -108,6 +111,7 @@ void EventLog::lost(NodeId node, Duration took, EventFacts facts) {
 }
 
 void EventLog::reported_off(NodeId node, Duration took, const std::string& text) {
+  nodes_[node].silent_since = silent_since(node).value_or(step_.now() - took);
   nodes_[node].lost = record({.took_ms = took / 1ms, .kind = EventKind::node, .node = node},
                              {EventAction::power, EventResult::lost, text});
 }
@@ -218,6 +222,26 @@ void EventLog::request(const ClusterConfig& config, NodeId origin, const AdminRe
 void EventLog::resource_deleted(const ObjectId& resource) {
   own_triggers_.erase(resource);
   std::erase_if(orders_, [&](const auto& order) { return order.first.first == resource; });
+}
+
+/// The event has no cause, because older readers would take it for a step of the failover that has not succeeded.
+void EventLog::moved(const MoveRecord& move) {
+  record({.kind = EventKind::resource, .node = move.node, .subject = move.service},
+         {.action = EventAction::move, .result = move.started ? EventResult::ok : EventResult::failed, .move = move});
+}
+
+const ClusterEvent* EventLog::recent_trigger(const ObjectId& resource) const {
+  const ClusterEvent* trigger = timeline_.find(trigger_of(resource));
+  return trigger != nullptr && step_.wall().unix_ms - trigger->unix_ms <= trigger_counts / 1ms ? trigger : nullptr;
+}
+
+std::optional<Instant> EventLog::silent_since(NodeId node) const {
+  return nodes_.contains(node) ? nodes_.at(node).silent_since : std::nullopt;
+}
+
+std::string EventLog::fencing_reason(NodeId node) const {
+  const ClusterEvent* decision = nodes_.contains(node) ? timeline_.find(nodes_.at(node).fencing) : nullptr;
+  return decision != nullptr ? decision->reason : "";
 }
 
 void EventLog::add_use(ResourceUse& use) const {

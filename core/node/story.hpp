@@ -44,6 +44,14 @@ class EventLog : public Observer {
   /// Records an action or an emergency change; a commit has its own event.
   void request(const ClusterConfig& config, NodeId origin, const AdminRequest& request);
   void resource_deleted(const ObjectId& resource);
+  void moved(const MoveRecord& move);
+
+  [[nodiscard]] std::vector<const MoveRecord*> moves() const { return timeline_.moves(); }
+  /// The last event that has changed the plan for the resource; null if it is too old to explain an operation.
+  [[nodiscard]] const ClusterEvent* recent_trigger(const ObjectId& resource) const;
+  /// These two describe the loss of a node that has not joined since.
+  [[nodiscard]] std::optional<Instant> silent_since(NodeId node) const;
+  [[nodiscard]] std::string fencing_reason(NodeId node) const;
 
   [[nodiscard]] std::vector<ClusterEvent> after(std::uint64_t number) const { return timeline_.after(number); }
   void add_use(ResourceUse& use) const override;
@@ -53,6 +61,7 @@ class EventLog : public Observer {
   struct NodeEvents {
     std::uint64_t lost = 0;     ///< the node's loss, or its request to leave
     std::uint64_t fencing = 0;  ///< the decision to fence the node
+    std::optional<Instant> silent_since = {};
   };
   [[nodiscard]] std::uint64_t trigger_of(const ObjectId& resource) const;
   void lost(NodeId node, Duration took, EventFacts facts);

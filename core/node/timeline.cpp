@@ -3,6 +3,7 @@
 #include "core/node/timeline.hpp"
 
 #include <algorithm>
+#include <numeric>
 
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
@@ -18,10 +19,11 @@ enum Sort : std::uint8_t {
                   ///< own
   cluster_sort,   ///< nodes, quorum, configuration
   resource_sort,
+  move_sort,
 };
 /// A fencing has up to ten events, and its takeover one for each resource.
-constexpr std::array<std::size_t, 4> sort_shares{250, 300, 150, 300};
-static_assert(sort_shares[0] + sort_shares[1] + sort_shares[2] + sort_shares[3] == limits::events);
+constexpr std::array<std::size_t, 5> sort_shares{250, 300, 150, 200, MoveRecord::kept};
+static_assert(std::accumulate(sort_shares.begin(), sort_shares.end(), std::size_t{0}) == limits::events);
 
 void cut_text(std::string& text, std::size_t limit) {
   if (text.size() > limit) text = escape_line(text, limit);
@@ -52,6 +54,7 @@ void Timeline::keep(ClusterEvent event) {
   const bool after_fencing = cause != events_.end() && cause->second.kind == EventKind::fencing;
   Sort sort = cluster_sort;
   if (event.kind == EventKind::resource) sort = after_fencing ? takeover_sort : resource_sort;
+  if (event.facts && event.facts->move) sort = move_sort;
   if (event.kind == EventKind::fencing) {
     sort = fencing_sort;
     for (auto& numbers : sorts_) {
@@ -85,6 +88,17 @@ std::vector<ClusterEvent> Timeline::after(std::uint64_t number) const {
   std::vector<ClusterEvent> newer;
   for (auto item = events_.upper_bound(number); item != events_.end(); ++item) newer.push_back(item->second);
   return newer;
+}
+
+const ClusterEvent* Timeline::find(std::uint64_t number) const {
+  const auto found = events_.find(number);
+  return found == events_.end() ? nullptr : &found->second;
+}
+
+std::vector<const MoveRecord*> Timeline::moves() const {
+  std::vector<const MoveRecord*> records;
+  for (const std::uint64_t number : sorts_[move_sort]) records.push_back(&*events_.at(number).facts->move);
+  return records;
 }
 
 }  // namespace duet

@@ -50,8 +50,8 @@ Result<void> ClientLists::share(Nodes& nodes, const std::string& tickled) {
   if (!is_due_.exchange(false) && *lists == sent_) return {};
   sent_ = std::move(*lists);
   if (sent_.empty()) return {};
-  const auto sent = peer_of(nodes).and_then(
-      [&](const std::string& peer) { return nodes.ask(peer, ShareClients{sent_}, client_list_limit); });
+  const auto peer = peer_of(nodes);
+  const auto sent = peer ? nodes.ask(*peer, ShareClients{sent_}, client_list_limit) : tl::unexpected{peer.error()};
   if (sent) return {};
   is_due_ = true;
   return tl::unexpected{sent.error()};

@@ -26,8 +26,8 @@ Result<void> RebootDesk::check_idle() const {
 }
 
 Result<RebootJob> RebootDesk::control(Nodes& nodes, const ControlReboot& request) {
-  Result<void> done;
-  if (request.verb == RebootVerb::check) done = check_idle().and_then([&] { return run(nodes, request.job, true); });
+  Result<void> done = request.verb == RebootVerb::check ? check_idle() : Result<void>{};
+  if (done && request.verb == RebootVerb::check) done = run(nodes, request.job, true);
   if (request.verb == RebootVerb::begin) done = begin(request.job);
   if (!done) return tl::unexpected{done.error()};
   const std::lock_guard lock{mutex_};

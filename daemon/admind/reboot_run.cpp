@@ -106,8 +106,7 @@ Result<void> RebootRun::check() {
   const auto view = view_on(self_);
   if (!view) return refuse(view.error());
   if (job_.time_left <= Duration{0}) return refuse({Errc::timeout, "the job has expired"});
-  if (const std::string fault = health_fault(*view); !fault.empty())
-    return refuse({Errc::refused, "the health is not OK", fault});
+  if (target_in(*view).membership != Membership::joined) return refuse({Errc::refused, "it is not in the cluster"});
   for (const FenceEvent& event : view->state.fencing) fencings_.insert(event.id);
   Result<void> good = order(target_, RebootStep::check, job_.target_boot);
   if (good && job_.both) good = order(self_, RebootStep::check, job_.runner_boot);

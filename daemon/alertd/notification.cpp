@@ -16,6 +16,7 @@
 #include "core/model/text.hpp"
 #include "status/event_json.hpp"
 #include "status/json_text.hpp"
+#include "status/moves.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::alertd {
@@ -236,6 +237,10 @@ std::optional<Notification> summarize(const Burst& burst, const std::set<AlertKi
                     .text = (failover ? burst.failover : lead->text) + outcome,
                     .variables = lead->variables};
   made.variables["desc"] += (failover ? "; " + burst.failover : "") + outcome;
+  const std::vector<MoveRecord> moves =
+      kinds.contains(AlertKind::resource) || failover ? burst.moves : std::vector<MoveRecord>{};
+  if (!failover && !moves.empty()) made.text = cli::move_sentence(moves.back()) + outcome_of(items, false);
+  for (const MoveRecord& move : moves) add_detail(made.details, cli::move_sentence(move));
   Body listed = Body::array();
   for (const Notification* item : items) {
     const std::string time = cli::iso_time_ms(item->unix_ms);
@@ -247,6 +252,7 @@ std::optional<Notification> summarize(const Burst& burst, const std::set<AlertKi
                    {{"failover", failover},
                     {"served", burst.served_ms.has_value()},
                     {"served_after_ms", burst.served_ms.value_or(0)},
+                    {"moves", cli::moves_json(moves)},
                     {"count", items.size()},
                     {"items", std::move(listed)}});
 }

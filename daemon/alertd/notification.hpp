@@ -50,6 +50,7 @@ struct Burst {
   std::vector<Notification> items = {};
   std::string failover = {};                   ///< the sentence of `duet events`, if a fencing was done or due
   std::optional<std::int64_t> served_ms = {};  ///< in a failover: how long the service took to return
+  std::vector<MoveRecord> moves = {};
 };
 /// One notification for the items of these kinds, if any. A single item outside a failover is returned unchanged.
 [[nodiscard]] std::optional<Notification> summarize(const Burst& burst, const std::set<AlertKind>& kinds);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/limits.hpp"
+#include "core/model/members.hpp"
 #include "status/events.hpp"
 
 namespace duet::alertd {
@@ -109,6 +110,16 @@ void Tracker::take(const ClusterEvent& event, const ClusterView& view, const std
     const ClusterEvent* cause = find_event(history, event.cause);
     const bool failure = cause != nullptr && cause->kind == EventKind::resource && cause->node == event.node;
     if (auto repeated = failure ? notification_of(*cause, view) : std::nullopt) each_.push_back(std::move(*repeated));
+  }
+  if (event.facts && event.facts->move) {
+    // A node that was off also learns of earlier moves, whose starts are not in this burst.
+    const auto is_its_start = [&](const Notification& item) {
+      const ClusterEvent* seen = item.kind == AlertKind::resource ? find_event(history, item.event) : nullptr;
+      return seen != nullptr && seen->node == event.node && seen->facts && seen->facts->action != EventAction::probe &&
+             outermost(view.effective, seen->subject) == event.subject;
+    };
+    if (burst_.moves.size() < MoveRecord::kept && std::ranges::any_of(burst_.items, is_its_start))
+      burst_.moves.push_back(*event.facts->move);
   }
   const auto made = notification_of(event, view);
   if (!made) return;

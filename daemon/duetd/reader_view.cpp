@@ -11,7 +11,9 @@ ClusterView reader_view(ClusterView view) {
   for (Primitive& primitive : view.effective.primitives) {
     const bool is_marker =
         primitive.agent.text() == "ocf:pacemaker:attribute";  // the health needs its attribute's name
-    std::erase_if(primitive.parameters, [&](const auto& parameter) { return !is_marker || parameter.first != "name"; });
+    const char* const kept = is_marker ? "name" : primitive.agent.address_parameter();
+    std::erase_if(primitive.parameters,
+                  [&](const auto& parameter) { return kept == nullptr || parameter.first != kept; });
   }
   // Devices keep their non-secret parameters, which say which nodes they can fence.
   const auto secret = [](const auto& attribute) { return is_secret(attribute.first); };

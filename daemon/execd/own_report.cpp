@@ -15,8 +15,8 @@ Result<FileState> read_own_report(const ReadReport& order, const Settings& setti
   const auto directory = DurableDirectory::make(settings.lib_directory, "duet-execd", 0700);
   if (!directory) return tl::unexpected{directory.error()};
   if (order.offset == 0) {
-    ServiceTest call{.command = {"/usr/bin/duet", "report", "--local", "--overwrite", directory->path() + '/' + name,
-                                 fmt::format("--from=@{}", order.from_ms / 1000)},
+    ServiceTest call{.command = {"/usr/bin/duet", "report", "--this-node", "--overwrite",
+                                 directory->path() + '/' + name, fmt::format("--from=@{}", order.from_ms / 1000)},
                      .limit = 2min};
     if (order.to_ms != 0) call.command.push_back(fmt::format("--to=@{}", order.to_ms / 1000 + 1));
     if (const auto made = run_service_test(call, [](std::string_view) { return false; }); !made)

@@ -8,6 +8,8 @@
 #include "core/base/ascii.hpp"
 #include "daemon/webd/built_in.hpp"
 #include "daemon/webd/page_failovers.hpp"
+#include "status/moves.hpp"
+#include "status/overview.hpp"
 #include "status/status_lines.hpp"
 #include "status/time_text.hpp"
 #include "status/why_text.hpp"
@@ -18,6 +20,7 @@ namespace {
 using cli::ItemStatus;
 
 constexpr std::size_t failures_shown = 20;
+constexpr std::size_t moves_shown = 5;
 
 Html pill(std::string_view tone, std::string_view word) {
   return Html{R"(<span class="pill {}">{}</span>)", tone, word};
@@ -145,6 +148,35 @@ Html health_section(const Snapshot& snapshot) {
               reasons.empty() ? reasons : Html{R"(<ul class="reasons">{}</ul>)", reasons}};
 }
 
+Html overview_section(const Snapshot& snapshot) {
+  Html tables;
+  for (const cli::OverviewTable& table : cli::overview_tables(snapshot.view, snapshot.model, snapshot.events)) {
+    Html rows;
+    for (const auto& row : table) {
+      Html cells;
+      for (const std::string& cell : row)
+        cells += &row == &table.front() ? Html{R"(<th scope="col">{}</th>)", cell} : Html{"<td>{}</td>", cell};
+      rows += Html{"<tr>{}</tr>", cells};
+    }
+    if (table.size() > 1) tables += Html{"<table>{}</table>", rows};
+  }
+  return Html{
+      R"(<section class="card" id="overview"><h2>Overview</h2><div class="tables" tabindex="0">{}</div></section>)",
+      tables};
+}
+
+Html moves_section(const Snapshot& snapshot) {
+  const std::vector<MoveRecord> moves = cli::moves_in(snapshot.events);
+  Html rows;
+  for (std::size_t age = 0; age < std::min(moves.size(), moves_shown); ++age) {
+    const MoveRecord& move = moves[moves.size() - 1 - age];
+    rows += Html{"<li>{}<span>{} {}</span></li>", time_element(move.unix_ms), tag(to_string(move.reason.cause)),
+                 cli::move_sentence(move)};
+  }
+  if (rows.empty()) return {};
+  return Html{R"(<section class="card" id="moves"><h2>Moves</h2><ol class="events">{}</ol></section>)", rows};
+}
+
 Html links_card(const Snapshot& snapshot) {
   Html rows;
   for (const Link& link : snapshot.links) {
@@ -218,13 +250,15 @@ Html last_change(const cli::StatusModel& model) {
 }
 
 Html content(const Snapshot& snapshot) {
-  return Html{R"({}{}{}<div class="pair" id="infrastructure">{}{}</div>{}{}{})",
+  return Html{R"({}{}{}{}<div class="pair" id="infrastructure">{}{}</div>{}{}{}{})",
               health_section(snapshot),
+              overview_section(snapshot),
               nodes_section(snapshot),
               failures_section(snapshot),
               links_card(snapshot),
               devices_card(snapshot),
               sbd_section(snapshot),
+              moves_section(snapshot),
               failovers_section(snapshot),
               events_section(snapshot)};
 }

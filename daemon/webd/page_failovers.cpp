@@ -6,6 +6,7 @@
 
 #include "core/message/ipc_compat.hpp"
 #include "status/fail_overs.hpp"
+#include "status/moves.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::web {
@@ -137,7 +138,7 @@ Html events_section(const Snapshot& snapshot) {
   Html rows;
   for (std::size_t age = 0; age < std::min(events.size(), events_shown); ++age) {
     const ClusterEvent& event = events[events.size() - 1 - age];
-    rows += Html{R"(<li id="event-{}">{}<span>{}</span></li>)", event.number, time_element(event.unix_ms),
+    rows += Html{R"(<li id="event-{}">{}<span>{}</span></li>)", event.number, time_element(cli::time_of_event(event)),
                  event_words(event, snapshot.view.effective)};
   }
   if (rows.empty()) return {};

@@ -29,6 +29,11 @@ examples, add *--help* to a command.
 *duet node unmaintenance* [--all | _NODE_...]
 	Take a node out of maintenance.
 
+*duet node reboot* _NODE_ | --all [--expires-after=_TIME_] | --status | --cancel
+	Move the services, reboot the node and wait for Health OK; with *--all*, both nodes in turn. It needs Health OK and a
+	cluster that starts at boot. The job goes on without this command, and ends at the first doubt. See
+	/usr/share/doc/duet/planned-work.md.
+
 *duet node attribute* [_NODE_] [--name _N_] | _NODE_ name=value...
 	Show or set node attributes. An empty value removes the attribute.
 
@@ -39,10 +44,11 @@ examples, add *--help* to a command.
 
 duet-admind runs these commands on all nodes that they affect. Files are changed on both nodes or on neither.
 
-*duet init* _NAME_ _PEER_ [--token=_CODE_] [--fence-map=_MAP_ [--fence-host=_ADDRESS_]] [--vip=_ADDRESS_/_LENGTH_ [--nic=_INTERFACE_]] [--service=_UNIT_ [--check-url=_URL_]] [--group=_G_] [--no-start]
+*duet init* _NAME_ _PEER_ [--token=_CODE_] [--fence-map=_MAP_ [--fence-host=_ADDRESS_]] [--vip=_ADDRESS_/_LENGTH_ [--nic=_INTERFACE_]] [--service=_UNIT_ [--check-url=_URL_] [--on-both]] [--group=_G_] [--no-start]
 	Create a cluster from this node and a peer, optionally with a service. This command only runs other commands, and
 	prints each one. It pairs the nodes and sets up and starts the cluster. With *--fence-map* it installs the fence key
-	on both nodes and creates the fence device. It puts the address and the unit in one group. If a step fails, the
+	on both nodes and creates the fence device. It puts the address and the unit in one group; with *--on-both*,
+	the unit runs on both nodes instead. If a step fails, the
 	completed steps are kept, and repeating the command resumes at the failed step.
 
 *duet token*

@@ -157,6 +157,11 @@ examples, add *--help* to a command.
 *duet resource group delete* _G_ [_ID_...]
 	Remove members (default: all) from a group. The resources are not deleted.
 
+*duet rollout* _NAME_ _FILE_
+	Test _FILE_ on both nodes, put it in the place of the file that /etc/duet/readiness.conf lists as _NAME_ and marks as
+	*replaceable*, and reload the service. If the service then fails, the old file is put back. With *--dry-run*, only
+	test it. See /usr/share/doc/duet/planned-work.md.
+
 # AGENTS
 
 An _AGENT_ is one of these:

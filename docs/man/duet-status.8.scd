@@ -14,10 +14,11 @@ examples, add *--help* to a command.
 
 # STATUS AND DIAGNOSIS
 
-*duet status* [_ID_] [--full] [--hide-inactive] [--check] [-w]
+*duet status* [_ID_] [--compact | --full] [--hide-inactive] [--check] [-w]
 	Show the cluster: health, nodes, resources, failures, fencing. *duet status xml* prints the same as Pacemaker's
 	crm\_mon XML, for monitoring systems that read that format. With _ID_, show one resource, group, node or fence
-	device: its state, the reason for that state, and its most recent events.
+	device: its state, the reason for that state, and its most recent events. With *--compact*, show the health, a row
+	for each node and each service, the newest failures and the last move.
 
 *duet status resources* [_ID_] [node=_NODE_] [--hide-inactive]
 	Show resources only.
@@ -51,14 +52,15 @@ examples, add *--help* to a command.
 
 *duet why* [_ID_ [_NODE_] | _NODE_ | health | --last-move _ID_]
 	Explain where a resource runs, why it does not run, or why a node or the cluster is in its current state, and what
-	would change that. With *--last-move*, show which recorded change, failure or fencing moved the resource to its
-	node; the exit code is 1 if none did.
+	would change that. With *--last-move*, show when and why the service last moved, and how long it was away; the
+	exit code is 1 if no record explains where it is.
 
 *duet why-not* _ID_ _NODE_
 	Explain why a resource is not running on a node and how to remove each blocker.
 
 *duet watch* [--full] [--hide-inactive]
-	Show the live status and the latest events on the whole terminal. The arrow keys, PgUp, PgDn, Home and End scroll;
+	Show the compact status, or with *--full* the long one, and the latest events on the whole terminal.
+	The arrow keys, PgUp, PgDn, Home and End scroll;
 	*q* quits. If duetd stops or hangs, the last status stays on the screen, marked STALE, until duetd answers again.
 	Without a terminal, use *duet status -w*. *duet-webd*(8) shows the same in a browser.
 
@@ -121,11 +123,12 @@ examples, add *--help* to a command.
 	unless *--yes* is given. It fixes a cluster-managed service that systemd starts at boot, and a *duet-admind* that is
 	not running. For all other findings it only gives advice.
 
-*duet report* [_FILE_] [--from=_T_] [--to=_T_] [--overwrite]
+*duet report* [_FILE_] [--from=_T_] [--to=_T_] [--this-node] [--overwrite]
 	Collect the data needed for remote troubleshooting in one tar.gz file: status, events, configuration, history, the
-	findings of *duet doctor*, corosync.conf, versions, and the journal of corosync and Duet between *--from* and *--to*
+	findings of *duet doctor*, corosync.conf, versions, and the journal of corosync, Duet and the services (5,000 lines
+	of each) between *--from* and *--to*
 	(default: the last day). Passwords and keys are hidden; names and addresses are not. *duet cluster report* is an
-	alias. The report contains only this node's journal, so run the command on both nodes.
+	alias. Each node has a folder. If the other node cannot be reached, the report is made without it, with a warning.
 
 # SEE ALSO
 

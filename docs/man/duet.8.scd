@@ -37,7 +37,7 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 	*status*, *watch*, *events*, *why*, *why-not*, *doctor*, *report*, *verify*, *simulate*, *crash-test*
 
 *duet-resource*(8)
-	*resource*, *constraint*, *tag*
+	*resource*, *constraint*, *tag*, *rollout*
 
 *duet-stonith*(8)
 	*stonith*
@@ -269,6 +269,24 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 
 *--expired*
 	Only expired constraints.
+
+*--compact*
+	One row for each node and each service.
+
+*--status*
+	Follow the reboots in progress, or show the last ones.
+
+*--cancel*
+	Take no further step of the reboots in progress.
+
+*--expires-after*=_TIME_
+	Take no step of the reboots after this time; by default 30min.
+
+*--this-node*
+	Leave the other node out of the report.
+
+*--on-both*
+	Run the service on both nodes, and move only the address.
 
 *--last-move*
 	Explain the resource's last move.

@@ -19,6 +19,7 @@
         - id: VIP
           agent: ocf:heartbeat:IPaddr2
           parameters: {ip: "{{ ip }}", cidr_netmask: "24"}
+          meta: {tickle-clients: "true"}
           operations: [{action: monitor, options: {interval: 30s}}]
         - id: haproxy
           agent: systemd:haproxy

@@ -26,7 +26,8 @@ duet resource create disk ocf:linbit:drbd drbd_resource=data \
     promotable notify=true
 duet resource create files ocf:heartbeat:Filesystem device=/dev/drbd0 directory=/srv/data fstype=ext4 \
     op monitor interval=60s timeout=60s --group service --disabled
-duet resource create address ocf:duet:IPaddr2 ip="$ip" cidr_netmask="$netmask" op monitor interval=30s --group service
+duet resource create address ocf:duet:IPaddr2 ip="$ip" cidr_netmask="$netmask" op monitor interval=30s \
+    meta tickle-clients=true --group service
 duet constraint colocation add service with Promoted disk-clone
 duet constraint order promote disk-clone "then" start service
 duet resource enable files

@@ -4,7 +4,8 @@
 set -eu
 
 # virtual_ipaddress and interface. Without stickiness the address moves back, as it does without nopreempt.
-duet resource create VIP ocf:duet:IPaddr2 ip=10.77.0.100 cidr_netmask=24 nic=eth0 meta resource-stickiness=0
+duet resource create VIP ocf:duet:IPaddr2 ip=10.77.0.100 cidr_netmask=24 nic=eth0 meta resource-stickiness=0 \
+    tickle-clients=true
 # priority
 duet constraint location VIP prefers server1=101 server4=100
 # vrrp_script: haproxy runs on both nodes. Without failure-timeout, a node on which it could not start stays failed.

@@ -8,7 +8,7 @@ printf %s "${password:?as for prepare.sh}" | duet resource create mariadb ocf:he
     op monitor interval=5s timeout=30s role=Promoted op monitor interval=2s timeout=30s role=Unpromoted \
     promotable notify=true
 duet resource create mariadb-ip ocf:heartbeat:IPaddr2 ip="${ip:?the floating address}" cidr_netmask="${netmask:-24}" \
-    op monitor interval=10s --disabled
+    op monitor interval=10s meta tickle-clients=true --disabled
 duet constraint colocation add mariadb-ip with Promoted mariadb-clone INFINITY
 duet constraint order promote mariadb-clone "then" start mariadb-ip
 duet resource enable mariadb-ip

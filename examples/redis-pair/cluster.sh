@@ -7,7 +7,7 @@ duet resource create redis ocf:heartbeat:redis \
     op monitor interval=5s timeout=60s role=Promoted op monitor interval=6s timeout=60s role=Unpromoted \
     promotable notify=true
 duet resource create redis-ip ocf:heartbeat:IPaddr2 ip="${ip:?the floating address}" cidr_netmask="${netmask:-24}" \
-    op monitor interval=10s --disabled
+    op monitor interval=10s meta tickle-clients=true --disabled
 duet constraint colocation add redis-ip with Promoted redis-clone INFINITY
 duet constraint order promote redis-clone "then" start redis-ip
 duet resource enable redis-ip

@@ -152,6 +152,11 @@ def _while_mixed(c, has_clones):
     for command in ("node rename server4 lb4", "node rename-corosync server4 lb4", "link update 0 server4=10.77.0.24"):
         refused = c.duet("server4", f"cluster {command}", check=False)
         expect(refused.returncode != 0 and "upgrade" in refused.stderr, f"{command} beside the old node: {refused}")
+    for command, name in (("node reboot server1", "node reboot"), ("node reboot server4", "node reboot"),
+                          ("rollout haproxy.cfg /etc/haproxy/haproxy.cfg", "rollout"),
+                          ("report /root/mixed.tar.gz", "a report of both nodes")):
+        said = c.duet("server4", command, check=False).stderr
+        expect("cannot handle" in said and name in said, f"{command} beside the old node: {said}")
     _fail_over(c, "server1", has_clones)
     _fail_over(c, "server4", has_clones)
     expect(_version(c, "server1") != _version(c, "server4"), "the pair did not stay mixed")

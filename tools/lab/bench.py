@@ -10,6 +10,7 @@ from . import build, commands, example, procs
 from .journal import Journal
 from .node import Node
 from .settings import NODES, VIP, LabError
+from .waiting import WaitingClients
 from .watch import Watch
 
 PUPPET = "/usr/lib/ocf/resource.d/labtest/Puppet"  # a test agent that is slow or fails on demand
@@ -268,6 +269,25 @@ class Bench:
         with self.host_notices():
             self.node_lost("active node frozen", Node.freeze)
 
+    def waiting_clients(self) -> None:
+        """How long after the takeover the last of 1,000 clients with an open connection learns that it is lost."""
+        self.settled()
+        if self.pair.tool == "duet":
+            self.tool("server1", "resource", "meta", "VIP", "tickle-clients=true")
+        with self.host_notices():
+            node = self.settled()
+            other = next(one for one in self.lab.nodes.values() if one is not node)
+            with Watch(self.lab) as watch, WaitingClients(self.lab.settings, VIP, 1000) as clients:
+                node.unplug()
+                watch.wait_served(90)
+                told = clients.last_told(HANG_LIMIT)
+                taken = watch.stop().held(other.name)[0]
+            self.note(f"1,000 waiting clients know, after the takeover (given up after {HANG_LIMIT} s)",
+                      HANG_LIMIT if told is None else told - taken)
+            if self.pair.tool == "keepalived":
+                node.destroy()
+            self.bring_back(node)
+
     def node_lost(self, what, harm):
         """The active node is lost and fenced; its return is not part of the figure."""
         node = self.settled()
@@ -437,7 +457,8 @@ class Bench:
 
     ONCE = ("memory", "status_time", "questions_and_changes", "idle_executor")  # while the history has commit 1
     EACH_ROUND = ("cold_start", "address_deleted", "service_killed", "service_hung", "standby", "standby_own_agent",
-                  "power_cut", "power_cut_told", "cable_pulled", "frozen", "failed_stop", "slow_start")
+                  "power_cut", "power_cut_told", "cable_pulled", "frozen", "failed_stop", "slow_start",
+                  "waiting_clients")
     LAST = ("many_resources", "forming")
 
     def all(self, rounds, only=()):

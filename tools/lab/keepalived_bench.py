@@ -31,7 +31,7 @@ class KeepalivedPair:
     """haproxy runs on both nodes all the time, as is usual with keepalived."""
 
     name = tool = "keepalived"
-    only = ("power_cut", "cable_pulled", "frozen")
+    only = ("power_cut", "cable_pulled", "frozen", "waiting_clients")
 
     def __init__(self, lab: Lab) -> None:
         self.lab = lab

@@ -16,7 +16,15 @@ namespace duet::cli {
 
 namespace {
 
-void print(Shell& shell, const SetupProgress& line) {
+/// Reason and way out of one of several errors.
+void add_reasons(Failure& whole, const Failure& one) {
+  if (!one.why.empty()) whole.detail.push_back(fmt::format("  Why:  {}", one.why));
+  if (!one.fix.empty()) whole.detail.push_back(fmt::format("  Fix:  {}", one.fix));
+}
+
+}  // namespace
+
+void print_progress(Shell& shell, const SetupProgress& line) {
   std::string text = escape_line(line.text, longest_setup_line);
   if (!line.node.empty()) text = fmt::format("{}: {}", escape_line(line.node, longest_setup_line), text);
   if (line.warning) {
@@ -27,14 +35,6 @@ void print(Shell& shell, const SetupProgress& line) {
     shell.say(text + "\n");
   }
 }
-
-/// Reason and way out of one of several errors.
-void add_reasons(Failure& whole, const Failure& one) {
-  if (!one.why.empty()) whole.detail.push_back(fmt::format("  Why:  {}", one.why));
-  if (!one.fix.empty()) whole.detail.push_back(fmt::format("  Fix:  {}", one.fix));
-}
-
-}  // namespace
 
 std::optional<Failure> failure_of(const SetupResult& result) {
   if (result.error && result.error->code == Errc::unchanged) return std::nullopt;
@@ -71,7 +71,7 @@ std::optional<Failure> failure_of(const SetupResult& result) {
 
 Outcome<SetupResult> order_anyway(Shell& shell, SetupRequestBody body, const std::function<void()>& idle) {
   SetupWaiting waiting;
-  waiting.progress = [&](const SetupProgress& line) { print(shell, line); };
+  waiting.progress = [&](const SetupProgress& line) { print_progress(shell, line); };
   waiting.idle = idle;
   return shell.setup(std::move(body), waiting);
 }

@@ -11,6 +11,8 @@
 
 namespace duet::cli {
 
+void print_progress(Shell& shell, const SetupProgress& line);
+
 /// Sends one request and prints the lines of duet-admind as they come, on standard output as pcs does. `idle` is called
 /// some times a second until the result is there. Any error, of the whole or of a single node, is the failure.
 [[nodiscard]] Outcome<SetupResult> order(Shell& shell, SetupRequestBody body, const std::function<void()>& idle = {});

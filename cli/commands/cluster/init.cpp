@@ -11,6 +11,7 @@
 #include "cli/words/words.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/service_check.hpp"
+#include "core/model/tickle.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "core/xvm/address.hpp"
 
@@ -19,6 +20,8 @@ namespace duet::cli {
 namespace {
 
 using Words = std::vector<std::string>;
+
+constexpr const char* tickle_setting = "tickle-clients=true";
 
 /// The host's name, without its domain if the peer is named without one. The full name stays where corosync.conf or
 /// the fence map has it already.
@@ -89,7 +92,7 @@ Outcome<void> add_resources(std::vector<Words>& steps, const Invocation& call) {
               "ip=" + address->substr(0, slash),
               "cidr_netmask=" + address->substr(slash + 1)};
     if (const auto nic = call.value("nic")) vip.push_back("nic=" + *nic);
-    vip.insert(vip.end(), {"op", "monitor", "interval=30s", "--group=" + group});
+    vip.insert(vip.end(), {"op", "monitor", "interval=30s", "meta", tickle_setting, "--group=" + group});
     steps.push_back(std::move(vip));
   }
   if (const auto unit = call.value("service")) {
@@ -100,8 +103,14 @@ Outcome<void> add_resources(std::vector<Words>& steps, const Invocation& call) {
       if (!check) return usage_failure(check.error().what, check.error().fix);
       service.insert(service.end(), {"meta", "check-url=" + *url});
     }
-    service.push_back("--group=" + group);
-    steps.push_back(std::move(service));
+    service.push_back(call.has("on-both") ? "clone" : "--group=" + group);
+    if (call.has("on-both")) {
+      steps.insert(steps.end() - 1, std::move(service));  // before the address, which would refuse connections
+      steps.push_back({"constraint", "colocation", "add", group, "with", id + "-clone"});
+      steps.push_back({"constraint", "order", id + "-clone", "then", group});
+    } else {
+      steps.push_back(std::move(service));
+    }
   }
   return {};
 }
@@ -113,6 +122,8 @@ Outcome<std::vector<Words>> steps_of(Shell& shell, const Invocation& call) {
   }
   if (call.has("nic") && !call.has("vip")) return usage_failure("'--nic' needs '--vip'");
   if (call.has("check-url") && !call.has("service")) return usage_failure("'--check-url' needs '--service'");
+  if (call.has("on-both") && !(call.has("service") && call.has("vip")))
+    return usage_failure("'--on-both' needs '--service' and '--vip'");
   std::vector<Words> steps;
   add_cluster(steps, call, own_node_name(shell, call));
   if (auto good = add_fencing(steps, call); !good) return tl::unexpected(good.error());
@@ -124,6 +135,20 @@ std::string command_line(const Words& words) {
   Words quoted;
   for (const auto& word : words) quoted.push_back(shell_word(word));
   return "duet " + join(quoted, " ");
+}
+
+/// Leaves tickle-clients out beside an older node, and for an address that an older version has created, so that the
+/// same command still works there.
+void fit_to_cluster(Shell& shell, Words& step) {
+  const auto setting = std::ranges::find(step, tickle_setting);
+  if (setting == step.end()) return;
+  const auto view = shell.view();
+  if (!view) return;
+  const Primitive* address = (*view)->effective.primitive("VIP");
+  if (address != nullptr ? address->meta.contains(tickle_name) : (*view)->state.allows(Feature::tickled_clients))
+    return;
+  step.erase(setting - 1, setting + 1);
+  shell.note(fmt::format("Once both nodes have this version: duet resource meta VIP {}\n", tickle_setting));
 }
 
 Outcome<Exit> run_step(Shell& shell, const Words& words) {
@@ -145,7 +170,8 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
     for (const auto& step : *steps) preview += command_line(step) + "\n";
     return only_shown(shell, preview);
   }
-  for (const auto& step : *steps) {
+  for (auto& step : *steps) {
+    fit_to_cluster(shell, step);
     shell.note(command_line(step) + "\n");
     auto done = run_step(shell, step);
     if (done && *done == Exit::ok) continue;

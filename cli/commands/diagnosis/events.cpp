@@ -15,6 +15,8 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/model/members.hpp"
+#include "status/moves.hpp"
+#include "status/time_text.hpp"
 
 namespace duet::cli {
 
@@ -35,8 +37,8 @@ struct Choice {
 
   [[nodiscard]] bool takes(const ClusterEvent& event) const {
     const bool named = subjects.empty() || std::find(subjects.begin(), subjects.end(), event.subject) != subjects.end();
-    return named && event.unix_ms >= since_ms && event.unix_ms <= until_ms && (!node || event.node == node) &&
-           (!kind || event.kind == *kind);
+    return named && time_of_event(event) >= since_ms && time_of_event(event) <= until_ms &&
+           (!node || event.node == node) && (!kind || event.kind == *kind);
   }
   [[nodiscard]] std::vector<ClusterEvent> of(const std::vector<ClusterEvent>& events) const {
     std::vector<ClusterEvent> chosen;
@@ -78,7 +80,7 @@ Outcome<Choice> choice_of(const Invocation& call, const ClusterView& view) {
     if (auto found = need(view.effective, *id, Wanted::resource_or_device); !found)
       return tl::unexpected(found.error());
     choice.subjects = primitives_of(view.effective, *id);
-    if (choice.subjects.empty()) choice.subjects = {*id};
+    choice.subjects.push_back(outermost(view.effective, *id));  // the subject of its moves, or a fence device
   }
   if (const auto name = call.value("node")) {
     const auto node = find_node(view.effective, *name);
@@ -140,6 +142,9 @@ Outcome<Exit> events(Shell& shell, const Invocation& call) {
       shell.note("Last failover at " + missed->text + "\n");
     } else if (story) {
       shell.out(fail_over_text(*story, **view));
+      if (const auto moves = moves_in(*all); !moves.empty() && moves.back().reason.cause != MoveCause::fencing &&
+                                             moves.back().unix_ms > story->events.back().unix_ms)
+        shell.note(fmt::format("Later, at {}: {}\n", iso_time(moves.back().unix_ms), move_sentence(moves.back())));
       return Exit::ok;
     }
     choice->count = last_ones;

@@ -7,7 +7,6 @@
 #include "cli/change/change.hpp"
 #include "cli/change/declared.hpp"
 #include "cli/commands/handlers.hpp"
-#include "cli/render/last_move.hpp"
 #include "cli/render/simple_json.hpp"
 #include "cli/shell/config_file.hpp"
 #include "cli/words/lookup.hpp"
@@ -15,6 +14,7 @@
 #include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
+#include "status/moves.hpp"
 #include "status/why_text.hpp"
 
 namespace duet::cli {
@@ -33,13 +33,15 @@ Outcome<Exit> why_moved(Shell& shell, const Invocation& call) {
   if (!view) return tl::unexpected(view.error());
   const std::string& id = call.args[0];
   if (auto found = need((*view)->effective, id, Wanted::resource); !found) return tl::unexpected(found.error());
-  constexpr std::uint32_t commits = 100;  // what duetd keeps
-  auto history = shell.history(commits);
-  if (!history) return tl::unexpected(history.error());
-  const auto events = shell.events(0).value_or(std::vector<ClusterEvent>{});
-  const LastMove told = last_move(**view, plan_of(**view), *history, events, id);
+  // The record of a move to the other node comes with that node's next heartbeat.
+  constexpr int looks = 6;
+  LastMove told;
+  for (int look = 0; look < looks && !told.record; ++look) {
+    if (look > 0) shell.machine().sleep(250ms);
+    told = last_move(**view, shell.events(0).value_or(std::vector<ClusterEvent>{}), id);
+  }
   shell.out(shell.format == Format::json ? explanation_json(told.text, false) : told.text);
-  return told.known ? Exit::ok : Exit::failed;
+  return told.record ? Exit::ok : Exit::failed;
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 
 #include <array>
 
+#include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/diagnosis/moment.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/run.hpp"
@@ -17,8 +18,10 @@
 #include "cli/shell/shell.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/setup/corosync_conf.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::cli {
@@ -28,6 +31,7 @@ namespace {
 constexpr std::int64_t day_ms = 24LL * 3600 * 1000;
 /// Of the journal: the newest ones. A day of a quiet cluster has some hundred.
 constexpr const char* journal_lines = "--lines=100000";
+constexpr const char* service_lines = "--lines=5000";
 constexpr std::size_t journal_limit = 64UL * 1024 * 1024;
 
 struct Part {
@@ -81,17 +85,36 @@ std::string output_of(Shell& shell, std::vector<std::string> command) {
   return output ? output->text : failure_text(output.error(), false);
 }
 
-std::string journal(Shell& shell, const Span& span) {
-  std::vector<std::string> command{"/usr/bin/journalctl",
-                                   "--no-pager",
-                                   "--output=short-iso-precise",
-                                   journal_lines,
+std::string journal(Shell& shell, const Span& span, const std::vector<std::string>& selection) {
+  std::vector<std::string> command{"/usr/bin/journalctl", "--no-pager", "--output=short-iso-precise",
                                    fmt::format("--since=@{}", span.from_ms / 1000),
                                    fmt::format("--until=@{}", span.to_ms / 1000 + 1)};
-  for (const char* unit : {"corosync", "duetd", "duet-execd", "duet-admind", "duet-alertd", "duet-virtd"}) {
-    command.emplace_back(fmt::format("--unit={}.service", unit));
-  }
+  command.insert(command.end(), selection.begin(), selection.end());
   return output_of(shell, std::move(command));
+}
+
+std::string own_journal(Shell& shell, const Span& span) {
+  std::vector<std::string> selection{journal_lines};
+  for (const char* unit : {"corosync", "duetd", "duet-execd", "duet-admind", "duet-alertd", "duet-virtd"}) {
+    selection.emplace_back(fmt::format("--unit={}.service", unit));
+  }
+  return journal(shell, span, selection);
+}
+
+/// Each service has its own limit, so that an access log cannot displace the others. A service that an agent has
+/// started has no unit, and usually logs under the agent's name.
+std::string service_journals(Shell& shell, const Span& span) {
+  const auto view = shell.view();
+  if (!view) return "The services are not known, because duetd does not answer.\n";
+  std::set<std::string> sources;
+  for (const Primitive& primitive : (*view)->effective.primitives) {
+    const AgentRef& agent = primitive.agent;
+    sources.insert(agent.may_be_unit() ? "--unit=" + full_unit_name(agent.type) : "--identifier=" + agent.type);
+  }
+  std::string text;
+  for (const std::string& source : sources)
+    text += fmt::format("==== journalctl {}\n{}\n", source, journal(shell, span, {service_lines, source}));
+  return text;
 }
 
 std::string system_text(Shell& shell) {
@@ -117,28 +140,58 @@ std::set<std::string> known_secrets(Shell& shell) {
   return secrets;
 }
 
-std::string read_me(const Span& span, const std::string& host, const std::vector<std::string>& others) {
-  std::string text = fmt::format(
+std::string read_me(const Span& span, const std::string& host) {
+  return fmt::format(
       "Duet report, created on {}.\n"
       "Journal from {} to {}. Times are those of this node.\n"
       "Secrets are hidden; names, addresses and what services have logged about themselves are not.\n",
       host, iso_time(span.from_ms), iso_time(span.to_ms));
-  for (const std::string& name : others) {
-    text += fmt::format(
-        "Only doctor.txt and status.txt cover {0}. Its journal is not included: run 'duet report' on {0}, too.\n",
-        name);
-  }
-  return text;
 }
 
-std::vector<std::string> other_nodes(Shell& shell) {
-  std::vector<std::string> names;
-  const auto view = shell.view();
-  if (!view) return names;
-  for (const Node& node : (*view)->effective.nodes) {
-    if (node.id != (*view)->self) names.push_back(node.name);
+/// This node's name, and then the other node's. Without duetd they come from corosync.conf.
+std::vector<std::string> reporting_nodes(Shell& shell) {
+  std::vector<std::string> names{shell.machine().host_name};
+  if (const auto view = shell.view()) {
+    names = {(*view)->node_name};
+    for (const Node& node : (*view)->effective.nodes) {
+      if (node.id != (*view)->self) names.push_back(node.name);
+    }
+  } else if (const auto conf = setup::read_conf(shell.machine().corosync_conf().value_or(""))) {
+    for (const setup::CorosyncNode& node : setup::nodes_of(*conf)) {
+      if (node.name != names.front()) names.push_back(node.name);
+    }
   }
   return names;
+}
+
+Outcome<std::string> through_gzip(Shell& shell, const char* option, std::string input) {
+  ProgramCall gzip;
+  gzip.command = {"/usr/bin/gzip", "--stdout", option};
+  gzip.environment = {"LC_ALL=C"};
+  gzip.input = std::move(input);
+  gzip.timeout = 60s;
+  gzip.output_limit = 2 * journal_limit;
+  auto output = shell.machine().run(gzip);
+  if (!output) return tl::unexpected(output.error());
+  if (output->exit_code != 0) return failure({.what = "gzip could not process the report"});
+  return std::move(output->text);
+}
+
+Outcome<std::vector<ArchiveFile>> report_of(Shell& shell, const std::string& node, ReadReport read) {
+  std::string packed;
+  do {
+    read.offset = static_cast<std::uint32_t>(packed.size());
+    const auto part = order(shell, ReadReportOn{node, read});
+    if (!part) return tl::unexpected(part.error());
+    packed += part->answer;
+  } while (packed.size() - read.offset == transfer_size_max && packed.size() < journal_limit);
+  return through_gzip(shell, "--decompress", std::move(packed)).map(plain_files_in);
+}
+
+void add_folder(std::vector<ArchiveFile>& archive, const std::string& node, std::vector<ArchiveFile> files,
+                const std::set<std::string>& secrets) {
+  for (ArchiveFile& file : files)
+    archive.push_back({fmt::format("duet-report/{:.64}/{}", node, file.name), scrub(std::move(file.content), secrets)});
 }
 
 std::string file_name(const Invocation& call, const std::string& host, std::int64_t now_ms) {
@@ -151,16 +204,9 @@ std::string file_name(const Invocation& call, const std::string& host, std::int6
 }
 
 Outcome<void> write_packed(Shell& shell, const std::string& path, std::string archive) {
-  ProgramCall pack;
-  pack.command = {"/usr/bin/gzip", "--stdout", "--no-name"};
-  pack.environment = {"LC_ALL=C"};
-  pack.input = std::move(archive);
-  pack.timeout = 60s;
-  pack.output_limit = 2 * journal_limit;
-  const auto packed = shell.machine().run(pack);
+  const auto packed = through_gzip(shell, "--no-name", std::move(archive));
   if (!packed) return tl::unexpected(packed.error());
-  if (packed->exit_code != 0) return failure({.what = "gzip could not compress the report"});
-  if (auto written = write_named_file(path, packed->text); !written) {
+  if (auto written = write_named_file(path, *packed); !written) {
     return failure({.what = fmt::format("the report cannot be written: {}", written.error().what)});
   }
   return {};
@@ -179,8 +225,7 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
                     .what = fmt::format("{} already exists", cited(path)),
                     .fix = "choose another name, or add --overwrite"});
   }
-  const std::vector<std::string> others = other_nodes(shell);
-  std::vector<ArchiveFile> files{{"README.txt", read_me(*span, host, others)}};
+  std::vector<ArchiveFile> files{{"README.txt", read_me(*span, host)}};
   for (const Part& part : own_parts()) {
     shell.live(fmt::format("duet {}", join(part.words, " ")));
     // A failure is part of what the report tells.
@@ -189,19 +234,27 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
   shell.live("journal");
   files.push_back({"corosync.conf", shell.machine().corosync_conf().value_or("")});
   files.push_back({"system.txt", system_text(shell)});
-  files.push_back({"journal.txt", journal(shell, *span)});
+  files.push_back({"journal.txt", own_journal(shell, *span)});
+  files.push_back({"services.txt", service_journals(shell, *span)});
   const auto secrets = known_secrets(shell);
-  for (ArchiveFile& file : files) {
-    file.name = fmt::format("duet-report/{}", file.name);
-    file.content = scrub(std::move(file.content), secrets);
+  const std::vector<std::string> nodes = reporting_nodes(shell);
+  std::vector<ArchiveFile> archive;
+  add_folder(archive, nodes.front(), std::move(files), secrets);
+  for (std::size_t i = 1; i < nodes.size() && !call.has("this-node"); ++i) {
+    shell.live(nodes[i]);
+    auto theirs = report_of(shell, nodes[i], {span->from_ms, call.has("to") ? span->to_ms : 0});
+    shell.end_live();
+    if (!theirs) {
+      const std::string why = fmt::format("{} is not included: {}", nodes[i], theirs.error().what);
+      shell.warn(why, fmt::format("run 'duet report' on {}, too", nodes[i]));
+      theirs = std::vector<ArchiveFile>{{"MISSING.txt", why + "\n"}};
+    }
+    add_folder(archive, nodes[i], std::move(*theirs), secrets);
   }
   shell.end_live();
-  if (auto written = write_packed(shell, path, tar_archive(files, now_ms)); !written)
+  if (auto written = write_packed(shell, path, tar_archive(archive, now_ms)); !written)
     return tl::unexpected(written.error());
   shell.out(shell.format == Format::json ? list_json("duet.report/1", "files", {path}) : path + "\n");
-  for (const std::string& name : others) {
-    shell.note(fmt::format("The journal of {0} is not included: run 'duet report' on {0}, too.\n", name));
-  }
   return Exit::ok;
 }
 

@@ -17,6 +17,7 @@
 #include "core/base/escape.hpp"
 #include "core/model/members.hpp"
 #include "status/events.hpp"
+#include "status/overview.hpp"
 #include "status/status_json.hpp"
 #include "status/status_lines.hpp"
 #include "status/style.hpp"
@@ -65,6 +66,10 @@ std::string recent_fail_over(Shell& shell, const StatusModel& model) {
 
 Outcome<std::string> whole(Shell& shell, const Invocation& call, const StatusModel& model) {
   const StatusOptions options = options_of(shell, call, model);
+  if (call.has("compact")) {
+    const auto events = shell.events(0).value_or(std::vector<ClusterEvent>{});  // a configuration file has none
+    return overview_text(**shell.view(), model, events, {options.color, options.hide_inactive});
+  }
   if (selects_sections(call)) return selected_status(shell, call, model, options);
   if (shell.format == Format::xml) {
     auto view = shell.view();
@@ -97,6 +102,9 @@ Outcome<Exit> watch(Shell& shell, const Invocation& call) {
 Outcome<Exit> status(Shell& shell, const Invocation& call) {
   if (selects_sections(call) && !call.args.empty())
     return usage_failure("the status of one object has no sections", "leave out " + call.args[0]);
+  if (call.has("compact") && (!call.args.empty() || selects_sections(call) || call.has("full") || call.has("check") ||
+                              shell.format != Format::text))
+    return usage_failure("--compact is a layout of its own", "combine it only with --hide-inactive and -w");
   if (call.has("watch")) return watch(shell, call);
   auto model = get_model(shell);
   if (!model) {

@@ -10,6 +10,8 @@
 #include "cli/shell/shell.hpp"
 #include "core/base/escape.hpp"
 #include "status/events.hpp"
+#include "status/moves.hpp"
+#include "status/overview.hpp"
 #include "status/status_text.hpp"
 #include "status/time_text.hpp"
 
@@ -28,7 +30,7 @@ class Watched {
       : shell_{shell}, full_{call.has("full")}, hide_inactive_{call.has("hide-inactive")} {}
 
   /// After a failure the last text stays.
-  Outcome<void> refresh() {
+  Outcome<void> refresh(Screen::Size size) {
     shell_.forget_view();
     const auto view = shell_.view();
     auto fetched = view ? fetch_events(**view) : Outcome<void>{tl::unexpected(view.error())};
@@ -38,7 +40,7 @@ class Watched {
       return fetched;
     }
     seen_ = fmt::format("{} on {}", iso_time((*view)->now_unix_ms), (*view)->node_name);
-    text_ = render(**view);
+    text_ = render(**view, size);
     return {};
   }
 
@@ -59,20 +61,30 @@ class Watched {
     return {};
   }
 
-  [[nodiscard]] std::string render(const ClusterView& view) const {
+  [[nodiscard]] std::string status_part(const ClusterView& view, std::size_t columns) const {
+    const StatusModel model = status_model(view, plan_of(view));
+    if (!full_) return overview_text(view, model, events_, {shell_.color(), hide_inactive_, columns});
     StatusOptions options;
-    options.full = full_;
+    options.full = true;
     options.hide_inactive = hide_inactive_;
     options.color = shell_.color();
     if (const auto last = fail_over_summary(events_, view)) options.last_fail_over = last->text;
-    std::string text = status_text(status_model(view, plan_of(view)), options);
+    return status_text(model, options);
+  }
+
+  /// The events fill the rest of the screen, with one line each. If none would fit, the text scrolls.
+  [[nodiscard]] std::string render(const ClusterView& view, Screen::Size size) const {
+    std::string text = status_part(view, size.columns);
     if (!events_.empty()) text += "\nLatest Events, newest first:\n";
-    for (std::size_t age = 0; age < std::min(events_.size(), watched_events); ++age) {
+    const std::size_t used = wrap_lines(text, size.columns).size() + 2;  // with the headline and the line of help
+    const bool fits = !full_ && used < size.rows;
+    for (std::size_t age = 0; age < std::min(events_.size(), fits ? size.rows - used : watched_events); ++age) {
       const ClusterEvent& event = events_[events_.size() - 1 - age];
-      const std::string clock = iso_time(event.unix_ms);
-      text += fmt::format("  {}  {}{}{}\n", clock.size() < 19 ? clock : clock.substr(11, 8),
-                          event.node ? view.effective.node_name(*event.node) + "  " : "",
-                          event.subject.empty() ? "" : event.subject + "  ", escape_line(event.text));
+      const std::string clock = iso_time(time_of_event(event));
+      const std::string line = fmt::format("  {}  {}{}{}", clock.size() < 19 ? clock : clock.substr(11, 8),
+                                           event.node ? view.effective.node_name(*event.node) + "  " : "",
+                                           event.subject.empty() ? "" : event.subject + "  ", event.text);
+      text += (fits ? escape_line(line, std::max<std::size_t>(size.columns, 20) - 3) : escape_line(line)) + '\n';
     }
     return text;
   }
@@ -137,7 +149,7 @@ Outcome<Exit> watch_command(Shell& shell, const Invocation& call) {
   Viewport viewport;
   for (;;) {
     // Exit on errors that waiting cannot fix: missing permission, or a duetd of another version.
-    if (const auto fresh = watched.refresh(); !fresh) {
+    if (const auto fresh = watched.refresh(screen->size()); !fresh) {
       const Exit code = fresh.error().code;
       if (code == Exit::not_permitted || code == Exit::internal) return tl::unexpected(fresh.error());
     }

@@ -27,9 +27,9 @@ constexpr std::array general_table{
             .run = version},
     Command{.words = "report",
             .also = "cluster report",
-            .synopsis = "[FILE] [--from=T] [--to=T] [--overwrite]",
-            .summary = "Collect this node's state, history, checks and journal in a file, without secrets.",
-            .options = "from to overwrite",
+            .synopsis = "[FILE] [--from=T] [--to=T] [--this-node] [--overwrite]",
+            .summary = "Collect both nodes' state, history, checks and logs in a file, without secrets.",
+            .options = "from to this-node overwrite",
             .examples = "report | the last day, into a new file in the current directory\n"
                         "report crash.tar.gz --from 02:00 --to 02:30 | today from 02:00 to 02:30",
             .see = "duet events, duet doctor",

@@ -12,10 +12,11 @@ namespace {
 constexpr std::array status_table{
     Command{.words = "status",
             .also = "status xml;status cib",
-            .synopsis = "[ID] [--full] [--hide-inactive] [--check] [-w]",
+            .synopsis = "[ID] [--compact | --full] [--hide-inactive] [--check] [-w]",
             .summary = "Show the cluster: health, nodes, resources, failures, fencing.",
-            .options = "full hide-inactive check watch include exclude group-by-node node",
+            .options = "compact full hide-inactive check watch include exclude group-by-node node",
             .examples = "status | everything at a glance\n"
+                        "status --compact | one row for each node and each service\n"
                         "status hagroup | state of one resource, group, device or node, with the reason\n"
                         "status --full | with node ids, fail counts and fencing history\n"
                         "status --output-format json | machine-readable\n"
@@ -138,7 +139,7 @@ constexpr std::array status_table{
             .summary = "Show the live status and the latest events on the whole terminal.",
             .options = "full hide-inactive",
             .examples = "watch | q quits; the arrow keys, PgUp and PgDn scroll\n"
-                        "watch --full | with node ids, fail counts and fencing history",
+                        "watch --full | the long status, with node ids, fail counts and fencing history",
             .exits = "0 ended by q or Ctrl-C   64 no terminal",
             .see = "duet status -w, duet events -f, man duet-webd",
             .max_args = 0,

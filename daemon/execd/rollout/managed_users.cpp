@@ -175,9 +175,9 @@ Result<std::string> ManagedUsers::reload(const ReadinessList& list, const std::s
   for (const ReadinessSubject& user : *users) {
     if (!user.active) continue;
     const std::set<pid_t> workers = list.reloads.contains(name) ? std::set<pid_t>{} : workers_of(user);
-    const auto reloaded = reload_command(list, name, user).and_then([](const ServiceTest& command) {
-      return run_service_test(command, [](std::string_view) { return false; });
-    });
+    const auto command = reload_command(list, name, user);
+    const auto reloaded =
+        command ? run_service_test(*command, [](std::string_view) { return false; }) : tl::unexpected{command.error()};
     if (!checked) continue;
     const auto check = services.checks.find(user.resource);
     const bool has_check = check != services.checks.end();

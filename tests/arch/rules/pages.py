@@ -11,7 +11,7 @@ from .tree import Tree
 MAX_WORDS = 3000
 INTERNALS = "docs/internals.md"
 
-_PAGE = re.compile(r"README\.md|docs/[^/]+\.md|docs/man/[^/]+\.scd|examples/[^/]+/README\.md")
+_PAGE = re.compile(r"(README|CHANGELOG)\.md|docs/[^/]+\.md|docs/man/[^/]+\.scd|examples/[^/]+/README\.md")
 _FULL = "word\n" * MAX_WORDS
 _LONG = _FULL + "more\n"
 
@@ -31,7 +31,7 @@ class Pages:
     ]
     GOOD = [
         {"docs/a.md": _FULL},
-        {"docs/b.md": _LONG, INTERNALS: "[B](b.md)\n", "docs/protocol/c.md": _LONG, "CHANGELOG.md": _LONG},
+        {"docs/b.md": _LONG, INTERNALS: "[B](b.md)\n", "docs/protocol/c.md": _LONG},
     ]
 
     @staticmethod

@@ -12,7 +12,8 @@ duet_test(cli_test LABEL unit
           agent_values_test.cpp change_review_test.cpp duplicates_test.cpp known_config_test.cpp
           json_input_test.cpp object_checks_test.cpp deleting_test.cpp watch_test.cpp alert_test.cpp
           sbd_test.cpp health_promise_test.cpp panic_device_test.cpp
-  DEPENDS cli admin process xvm
+          node_reboot_test.cpp
+  DEPENDS cli admind_parts admin process xvm
   LINKS nlohmann_json::nlohmann_json)
 target_compile_definitions(cli_test PRIVATE
   DUET_GOLDEN_CLI="${PROJECT_SOURCE_DIR}/tests/golden/cli" DUET_SCHEMAS="${PROJECT_SOURCE_DIR}/docs/schema"

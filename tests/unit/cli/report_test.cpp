@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "cli/render/scrub.hpp"
+#include "cli/shell/archive.hpp"
 #include "cli/shell/subprocess.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
@@ -63,14 +64,33 @@ TEST_CASE("report: one file for its owner, with everything and no secret", "[cli
   CHECK((fs::status(file).permissions() & fs::perms::all) == (fs::perms::owner_read | fs::perms::owner_write));
   const std::string names = unpacked(file, "-t");
   for (const char* name : {"README.txt", "status.txt", "status.json", "events.txt", "config.json", "history.txt",
-                           "doctor.txt", "corosync.conf", "journal.txt", "system.txt", "version.txt"}) {
-    CHECK_THAT(names, Contains(std::string{"duet-report/"} + name + "\n"));
+                           "doctor.txt", "corosync.conf", "journal.txt", "services.txt", "system.txt", "version.txt"}) {
+    CHECK_THAT(names, Contains(std::string{"duet-report/server1/"} + name + "\n"));
   }
   const std::string all = unpacked(file, "-xO");
   CHECK_THAT(all, Contains("Health: ") && Contains("VIP started") && Contains("cluster_name: X"));
   CHECK_THAT(all, !Contains("canary"));
   CHECK(duet(daemon, {"report", file}, call).code == 108);
   CHECK(duet(daemon, {"report", file, "--overwrite"}, call).code == 0);
+}
+
+TEST_CASE("report: the other node's files stay in its folder, and are scrubbed again", "[cli][report][SEC-SECRET]") {
+  const ReportFolder folder;
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  const std::string theirs =
+      tar_archive({{"../../etc/journal.txt", "passwd=canary of the peer"}, {".bashrc", "x"}, {"last.txt", ""}}, 0);
+  daemon.admind.answer = [&](const SetupRequestBody&, const auto&) {
+    SetupResult result;
+    result.answer = run_program({.command = {"/usr/bin/gzip"}, .environment = {}, .input = theirs}).value().text;
+    return result;
+  };
+  const fs::path file = folder.path / "both.tar.gz";
+  REQUIRE(duet(daemon, {"report", file}, {.journal = "line\n"}).code == 0);
+  CHECK_THAT(unpacked(file, "-t"),
+             Catch::EndsWith("\nduet-report/server4/journal.txt\nduet-report/server4/last.txt\n"));
+  CHECK_THAT(unpacked(file, "-xO"),
+             Contains("passwd=<hidden> of the peer") && Contains("--unit=haproxy.service\nline"));
 }
 
 TEST_CASE("report: a daemon that is down is what it tells", "[cli][report]") {

@@ -209,6 +209,9 @@ node standby --all
 node unstandby server1
 node maintenance server1
 node unmaintenance --all
+node reboot --all --expires-after=1h --dry-run
+rollout haproxy.cfg FILE --dry-run
+status --compact
 cluster standby server1
 cluster unstandby server1
 node attribute

@@ -501,8 +501,8 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = chunk();
       break;
     case 2:
-      out.body =
-          Tick{u64(), node(), u64(), next(), u32(), list<std::string>(2, [this] { return name(); }), flip(), fitness()};
+      out.body = Tick{u64(),  node(),    u64(),          next(), u32(), list<std::string>(2, [this] { return name(); }),
+                      flip(), fitness(), {move_record()}};
       break;
     case 3:
       out.body = JoinReport{list<ReportedOp>(3, reported), ids(), flip(), list<ReportedFailures>(2, failures), ids()};
@@ -511,8 +511,15 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = JoinRecorded{node(), incarnation()};
       break;
     case 5:
-      out.body = Order{
-          op_id(), id(), node(), pick<Action>(), position(), text(), maybe<RoleStep>([this] { return role_step(); })};
+      out.body = Order{op_id(),
+                       id(),
+                       node(),
+                       pick<Action>(),
+                       position(),
+                       text(),
+                       maybe<RoleStep>([this] { return role_step(); }),
+                       maybe<MoveReason>([this] { return move_record().reason; }),
+                       flip()};
       break;
     case 6:
       out.body = OpResult{maybe_op_id(), id(), pick<Action>(), duration(), maybe_op_id(), outcome(), flip(), flip()};
@@ -757,7 +764,7 @@ ClusterEvent Generator::event() {
           maybe<EventStep>([this] { return static_cast<EventStep>(below(6)); }),
           text(),
           maybe<EventFacts>([this] {
-            return EventFacts{static_cast<EventAction>(below(32)),
+            return EventFacts{static_cast<EventAction>(below(33)),
                               static_cast<EventResult>(below(8)),
                               text(),
                               pick<OpStatus>(),
@@ -766,7 +773,8 @@ ClusterEvent Generator::event() {
                               pick<FenceAction>(),
                               u64(),
                               name(),
-                              below(2) == 0};
+                              below(2) == 0,
+                              maybe<MoveRecord>([this] { return move_record(); })};
           })};
 }
 

@@ -42,6 +42,11 @@ class Generator {
   IpcReply ipc_reply(std::size_t index);
   CauseFault cause_fault();
   ControlSbd control_sbd();
+  MoveRecord move_record();
+  ClientList client_list();
+  RebootMachine reboot_machine();
+  ControlReboot control_reboot();
+  ChangeFile change_file();
   MachineOrder machine_order(std::size_t index);
   MachineReply machine_reply();
   NodeRequest node_request(std::size_t index);

@@ -30,6 +30,39 @@ ControlSbd Generator::control_sbd() {
   return {static_cast<SbdVerb>(below(5)), {{id(), id()}, {id(), ""}}, flip()};
 }
 
+MoveRecord Generator::move_record() {
+  return {u64(),  id(),
+          node(), name(),
+          name(), {static_cast<MoveCause>(below(5)), id()},
+          u32(),  maybe<std::int64_t>([this] { return u32(); }),
+          flip()};
+}
+
+ClientList Generator::client_list() {
+  return {digest().substr(0, flip() ? 4 : 16), digest().substr(0, 40)};
+}
+
+RebootMachine Generator::reboot_machine() {
+  return {static_cast<RebootStep>(below(3)), BootId{digest()}};
+}
+
+ControlReboot Generator::control_reboot() {
+  return {static_cast<RebootVerb>(below(4)),
+          {static_cast<RebootState>(below(4)),
+           digest().substr(0, 32),
+           BootId{digest()},
+           BootId{digest()},
+           flip(),
+           duration(),
+           {text()},
+           machine_reply().error,
+           duration()}};
+}
+
+ChangeFile Generator::change_file() {
+  return {static_cast<FileStep>(below(6)), digest().substr(0, 32), id(), text()};
+}
+
 MachineOrder Generator::machine_order(std::size_t index) {
   switch (index % std::variant_size_v<MachineOrderBody>) {
     case 0:
@@ -53,6 +86,14 @@ MachineOrder Generator::machine_order(std::size_t index) {
       return {u64(), cause_fault()};
     case 10:
       return {u64(), control_sbd()};
+    case 11:
+      return {u64(), client_list()};
+    case 12:
+      return {u64(), reboot_machine()};
+    case 13:
+      return {u64(), change_file()};
+    case 14:
+      return {u64(), ReadReport{u32(), u32(), u32()}};
     default:
       return {u64(), CheckPassword{name(), "p" + text()}};
   }

@@ -75,6 +75,16 @@ NodeRequest Generator::node_request(std::size_t index) {
         return CauseFault{cause_fault()};
       case 14:
         return control_sbd();
+      case 15:
+        return ShareClients{{client_list(), client_list()}};
+      case 16:
+        return reboot_machine();
+      case 17:
+        return control_reboot();
+      case 18:
+        return change_file();
+      case 19:
+        return ReadReport{u32(), u32(), u32()};
       default:
         return AskDuetd{text()};
     }
@@ -104,6 +114,9 @@ NodeReply Generator::node_reply(std::size_t index) {
       break;
     case 6:
       out.body = FenceKey{digest().substr(0, 32), text()};
+      break;
+    case 8:
+      out.body = control_reboot().job;
       break;
     default:
       out.body = DuetdAnswer{text()};
@@ -190,6 +203,12 @@ SetupRequest Generator::setup_request(std::size_t index) {
       return {u64(), CauseFaultOn{name(), cause_fault()}};
     case 14:
       return {u64(), ControlSbdOn{name(), control_sbd()}};
+    case 15:
+      return {u64(), ControlRebootOn{name(), control_reboot()}};
+    case 16:
+      return {u64(), RollOutFile{id(), text(), name(), name(), flip()}};
+    case 17:
+      return {u64(), ReadReportOn{name(), ReadReport{u32(), u32(), u32()}}};
     default:
       return {u64(), AskDuetdOn{name(), AskDuetd{text()}}};
   }

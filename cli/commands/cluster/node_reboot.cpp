@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+// node reboot: begins a job in duet-admind, and shows its progress. The job goes on without this command.
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/planned_step.hpp"
+#include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/handlers.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/base/duration_text.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/readiness.hpp"
+#include "core/setup/corosync_conf.hpp"
+#include "status/serving.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr Duration reboot_poll = 250ms;
+/// For so long, a job may be on its way between the nodes, or its node may fail to answer.
+constexpr Duration reboot_silence = 15s;
+
+struct RebootOrder {
+  std::string runner;  ///< stays up during the first reboot
+  std::string target;
+  RebootJob job;
+};
+
+Outcome<RebootJob> ask_reboot(Shell& shell, const std::string& node, RebootVerb verb, const RebootJob& job = {}) {
+  return order(shell, ControlRebootOn{node, {verb, job}}).map([](const SetupResult& result) {
+    return result.reboot.value_or(RebootJob{});
+  });
+}
+
+Outcome<Exit> follow_reboots(Shell& shell, RebootOrder order) {
+  std::size_t shown = 0;
+  Instant heard = shell.machine().now();
+  for (;; shell.machine().sleep(reboot_poll)) {
+    const auto job = ask_reboot(shell, order.runner, RebootVerb::query);
+    const bool is_ours = job && job->id == order.job.id;
+    for (; is_ours && shown < job->lines.size(); ++shown) print_progress(shell, {"", job->lines[shown]});
+    if (is_ours && job->state == RebootState::ended) {
+      if (job->error) return failure(failure_of(*job->error));
+      return ordered(shell, {});
+    }
+    if (is_ours && job->state == RebootState::running) {
+      heard = shell.machine().now();
+    } else if (shell.machine().now() - heard > reboot_silence) {
+      return failure({.code = Exit::unknown_result,
+                      .what = "no node reports on the reboots any more",
+                      .why = "a node cannot be reached, or its duet-admind was restarted, which ends the job",
+                      .fix = "duet status; duet node reboot --status"});
+    } else {
+      std::swap(order.runner, order.target);
+    }
+  }
+}
+
+/// --status and --cancel. They use corosync.conf, because duetd of this node may have left.
+Outcome<Exit> find_reboots(Shell& shell, RebootVerb verb) {
+  const auto text = shell.machine().corosync_conf();
+  if (!text) return tl::unexpected(text.error());
+  const auto conf = setup::read_conf(*text);
+  const auto nodes = conf ? setup::nodes_of(*conf) : std::vector<setup::CorosyncNode>{};
+  std::optional<RebootOrder> newest;
+  std::optional<Failure> unheard;
+  for (std::size_t i = 0; i < nodes.size() && !(newest && newest->job.state == RebootState::running); ++i) {
+    auto job = ask_reboot(shell, nodes[i].name, verb);
+    if (!job) unheard = job.error();
+    if (!job || job->state == RebootState::none) continue;
+    if (job->state == RebootState::running || (verb == RebootVerb::query && (!newest || job->age < newest->job.age)))
+      newest = RebootOrder{nodes[i].name, nodes[(i + 1) % nodes.size()].name, std::move(*job)};
+  }
+  if (!newest)
+    return failure(unheard.value_or(Failure{.code = Exit::not_found, .what = "there is no job of 'duet node reboot'"}));
+  if (verb == RebootVerb::query) return follow_reboots(shell, *newest);
+  shell.note("The job takes no further step. To see where things stand: duet node reboot --status\n");
+  return ordered(shell, {});
+}
+
+Outcome<RebootOrder> plan_reboots(const ClusterView& view, const Invocation& call) {
+  if (view.effective.nodes.size() != 2) return failure({.what = "the cluster has no second node to take the services"});
+  // The idle node goes first, so that the services move only once, and to a node that has proven to boot.
+  const auto first = call.has("all") ? less_busy_node(view) : find_node(view.effective, call.args[0]);
+  if (!first) return tl::unexpected(first.error());
+  const NodeId other = view.effective.nodes[view.effective.nodes[0].id == *first ? 1 : 0].id;
+  const std::string limit = call.value("expires-after").value_or("30min");
+  const auto time = parse_duration(limit);
+  if (!time || *time < 1s || *time > 24h)
+    return usage_failure(fmt::format("--expires-after={} is not a time from 1s to 24h", cited(limit)),
+                         "--expires-after=45min");
+  const auto files_of = [&](NodeId node) { return view.state.node(node).fitness.readiness.value_or(Readiness{}); };
+  for (const FileDigest& file : differing_files(files_of(*first), files_of(other))) {
+    if (file.name.empty()) continue;
+    return failure(
+        {.what = fmt::format("the file {} of {} differs between the nodes", escape_line(file.name), file.resource),
+         .fix = "make it equal first, for example with 'duet rollout'"});
+  }
+  return RebootOrder{view.effective.node_name(other),
+                     view.effective.node_name(*first),
+                     {.runner_boot = view.state.node(other).incarnation.boot,
+                      .target_boot = view.state.node(*first).incarnation.boot,
+                      .both = call.has("all"),
+                      .time_left = *time}};
+}
+
+}  // namespace
+
+Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
+  const std::array forms{!call.args.empty(), call.has("all"), call.has("status"), call.has("cancel")};
+  if (std::ranges::count(forms, true) != 1) return usage_failure("give one of: a node, --all, --status, --cancel");
+  if (call.has("status") || call.has("cancel")) {
+    if (call.has("dry-run") || call.has("expires-after"))
+      return usage_failure("--status and --cancel take neither --dry-run nor --expires-after");
+    return find_reboots(shell, call.has("cancel") ? RebootVerb::cancel : RebootVerb::query);
+  }
+  Invocation thorough = call;
+  thorough.options.emplace_back("safe", "");
+  if (!renew_readiness(shell, thorough))
+    return failure({.what = "a node has not finished examining its readiness", .fix = "duet status"});
+  const auto view = shell.view();
+  auto planned = view ? plan_reboots(**view, call) : tl::unexpected(view.error());
+  if (!planned) return tl::unexpected(planned.error());
+  const auto checked = ask_reboot(shell, planned->runner, RebootVerb::check, planned->job);
+  if (!checked) return tl::unexpected(checked.error());
+  const std::string sequence = planned->target + (planned->job.both ? ", then " + planned->runner : "");
+  if (call.has("dry-run")) return only_shown(shell, "Would reboot " + sequence + ".");
+  const auto begun = ask_reboot(shell, planned->runner, RebootVerb::begin, planned->job);
+  if (!begun) return tl::unexpected(begun.error());
+  planned->job.id = begun->id;
+  shell.note(
+      fmt::format("Rebooting {}. That goes on if this command ends.\n"
+                  "To follow or end it, on either node: duet node reboot --status | --cancel\n",
+                  sequence));
+  return follow_reboots(shell, *planned);
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// See moves.hpp.
+#include "status/moves.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/base/escape.hpp"
+#include "core/model/clone.hpp"
+#include "core/model/members.hpp"
+#include "status/event_json.hpp"
+#include "status/time_text.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+std::vector<NodeId> active_nodes(const ClusterView& view, const ObjectId& primitive, bool by_role) {
+  std::vector<NodeId> nodes;
+  for (const Node& node : view.effective.nodes) {
+    const ResourceOnNode* on = view.state.find(primitive, node.id);
+    if (on != nullptr && (by_role ? on->promotion == Promotion::promoted : on->activity == Activity::running))
+      nodes.push_back(node.id);
+  }
+  return nodes;
+}
+
+std::string record_lines(const MoveRecord& move) {
+  const std::string away = move.away_ms ? seconds_text(*move.away_ms) : "not known";
+  return fmt::format("  When:   {}\n  Where:  from {} to {}\n  Cause:  {}: {}\n  Away:   {}\n", iso_time(move.unix_ms),
+                     move.from, move.to, to_string(move.reason.cause), escape_line(move.reason.text),
+                     move.started ? away : "its start on " + move.to + " failed");
+}
+
+}  // namespace
+
+std::vector<MoveRecord> moves_in(const std::vector<ClusterEvent>& events) {
+  std::vector<MoveRecord> moves;
+  for (const ClusterEvent& event : events) {
+    if (event.facts && event.facts->move) moves.push_back(*event.facts->move);
+  }
+  std::ranges::sort(moves, {}, &MoveRecord::key);
+  return moves;
+}
+
+std::int64_t time_of_event(const ClusterEvent& event) {
+  return event.facts && event.facts->move ? event.facts->move->unix_ms : event.unix_ms;
+}
+
+std::string move_sentence(const MoveRecord& move) {
+  return move.service + " " + escape_line(move_text(move));
+}
+
+nlohmann::ordered_json moves_json(const std::vector<MoveRecord>& moves) {
+  auto list = nlohmann::ordered_json::array();
+  for (const MoveRecord& move : moves) {
+    list.push_back({{"time", iso_time_ms(move.unix_ms)},
+                    {"service", move.service},
+                    {"from", move.from},
+                    {"to", move.to},
+                    {"cause", to_string(move.reason.cause)},
+                    {"reason", move.reason.text},
+                    {"started", move.started},
+                    {"away_ms", move.away_ms.value_or(-1)}});
+  }
+  return list;
+}
+
+LastMove last_move(const ClusterView& view, const std::vector<ClusterEvent>& events, const ObjectId& id) {
+  const ObjectId service = outermost(view.effective, id);
+  const std::vector<ObjectId> members = primitives_of(view.effective, id);
+  const bool by_role = is_promotable(view.effective, id);
+  const std::vector<NodeId> nodes = active_nodes(view, members.empty() ? id : members.front(), by_role);
+  if (nodes.size() > 1) return {id + " runs on both nodes, so it does not move.\n"};
+  const std::string place = fmt::format("{} {} on {}.", id, by_role ? "is promoted" : "runs",
+                                        nodes.empty() ? "no node" : view.effective.node_name(nodes.front()));
+  std::vector<MoveRecord> moves = moves_in(events);
+  std::erase_if(moves, [&](const MoveRecord& move) { return move.service != service && move.service != id; });
+  if (moves.empty() || (!nodes.empty() && moves.back().node != nodes.front())) {
+    return {fmt::format("{} No move is on record that explains this{}.\n", place,
+                        view.state.allows(Feature::move_records)
+                            ? "; a first start is no move"
+                            : "; the other node's version keeps no records of moves")};
+  }
+  return {fmt::format("{} The last move of {}:\n{}", place, moves.back().service, record_lines(moves.back())),
+          moves.back()};
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// The status on one screen: a row for each node and each service. `status --compact`, `watch` and the page show it.
+#pragma once
+
+#include <array>
+#include <string>
+#include <vector>
+
+#include "status/status_model.hpp"
+
+namespace duet::cli {
+
+/// The first row has the headings, and the second column a state.
+using OverviewTable = std::vector<std::vector<std::string>>;
+
+/// The table of the nodes, and that of the services.
+[[nodiscard]] std::array<OverviewTable, 2> overview_tables(const ClusterView& view, const StatusModel& model,
+                                                           const std::vector<ClusterEvent>& events,
+                                                           bool hide_inactive = false);
+
+struct OverviewOptions {
+  bool color = false;
+  bool hide_inactive = false;
+  std::size_t columns = 80;  ///< longer sentences are shortened, so that they leave room for the rest
+};
+/// The health, both tables, the newest failures and the last move.
+[[nodiscard]] std::string overview_text(const ClusterView& view, const StatusModel& model,
+                                        const std::vector<ClusterEvent>& events, const OverviewOptions& options);
+
+}  // namespace duet::cli

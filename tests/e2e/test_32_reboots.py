@@ -1,0 +1,111 @@
+# SPDX-License-Identifier: Apache-2.0
+"""`duet node reboot`."""
+
+import subprocess
+import time
+
+from harness.runner import expect, figure
+from harness.watch import Watch
+
+LEFT_OFF = 3  # seconds; libvirt sometimes leaves a container off that has asked for a reboot
+
+
+def _ready(c):
+    c.ready("server1")
+    c.pair()
+    c.duet("server1", "cluster enable --all")
+
+
+def _wait_rebooted(c, before, names):
+    """Waits for a new boot of these nodes. Both are never off at once."""
+    seen_on = time.time()
+
+    def rebooted():
+        nonlocal seen_on
+        boots = c.boots()
+        off = [name for name, boot in boots.items() if boot is None]
+        expect(len(off) < 2, "both nodes are off")
+        if not off:
+            seen_on = time.time()
+        elif time.time() - seen_on > LEFT_OFF:
+            c.nodes[off[0]].start()
+        return not off and all(boots[name] != before[name] for name in names)
+    c.wait(rebooted, 120, f"a new boot of {names}", 0.2)
+
+
+def _start(c, node, words):
+    return c.nodes[node].popen(["duet", "node", "reboot", *words.split()], stdout=subprocess.PIPE,
+                               stderr=subprocess.STDOUT, text=True)
+
+
+def _rounds(c, count):
+    _ready(c)
+    fencings = c.fencings()
+    for _ in range(count):  # the services change sides, so server1 is rebooted last and first in turn
+        before, idle = c.boots(), c.other(c.where("haproxy"))
+        with Watch(c) as watch, _start(c, "server1", "--all"):
+            _wait_rebooted(c, before, list(c.nodes))
+            told = c.duet(idle, "node reboot --status").stdout
+            seen = watch.stop()
+        seen.check_exclusive()
+        expect(told.startswith(idle) and told.count("rebooted; Health OK") == 2, told)
+        expect(c.fencings() == fencings and c.where("haproxy") == idle, "a node was fenced, or the group moved twice")
+        figure("node reboot --all: outage", seen.gap(), 0.5)
+
+
+def test_both_nodes(c):
+    """The job outlasts the node on which it was typed, moves the services once, and has no node fenced."""
+    _rounds(c, 2)
+
+
+def test_twenty_rounds(c):
+    """The same, twenty times."""
+    _rounds(c, 20)
+
+
+test_twenty_rounds.long = True
+
+
+def test_refusals(c):
+    """Nothing happens without a start at boot, or with a fault that the other node has had for only a moment."""
+    _ready(c)
+    before = c.boots(), c.unit_start("server1", "duetd"), c.unit_start("server4", "duetd")
+    for node, harm, repair, words in (
+            ("server1", "duet cluster disable", "duet cluster enable", "does not start at boot"),
+            ("server4", "systemctl mask haproxy", "systemctl unmask haproxy", "masked")):
+        c.sh(node, harm)
+        done = c.duet("server1", "node reboot --all", check=False)
+        c.sh(node, repair)
+        expect(done.returncode == 1 and words in done.stderr, str(done))
+    expect("server4, then server1" in c.duet("server4", "node reboot --all --dry-run").stdout, "no preview")
+    expect((c.boots(), c.unit_start("server1", "duetd"), c.unit_start("server4", "duetd")) == before, "a node left")
+
+
+def test_a_start_that_fails_on_the_peer(c):
+    """The node is not rebooted, and takes the services back."""
+    _ready(c)
+    before = c.boots()
+    c.duet("server1", "resource create app ocf:labtest:Puppet --group hagroup --wait=20")
+    c.sh("server4", "mkdir -p /run/puppet/app; echo 1 >/run/puppet/app/start.exit")
+    done = c.duet("server1", "node reboot server1", check=False)
+    expect(done.returncode == 1 and "server1 is not rebooted" in done.stderr, str(done))
+    c.wait_started("app", "server1")
+    c.duet("server1", "resource delete app")
+    expect(c.boots() == before, "a node has rebooted")
+
+
+def test_a_node_that_does_not_come_back(c):
+    """The job expires, and the other node is not touched, not even when the first one returns later."""
+    _ready(c)
+    before, served = c.boots(), c.unit_start("server1")
+    c.sh("server4", "mv /etc/corosync/authkey /root/authkey")
+    with _start(c, "server1", "--all --expires-after=20s") as command:
+        _wait_rebooted(c, before, ["server4"])
+        told = command.communicate(timeout=60)[0]
+    expect(command.returncode == 124 and "server4 is not back" in told and "server1 is left as it is" in told, told)
+    c.server4.wait_booted()
+    c.sh("server4", "mv /root/authkey /etc/corosync/authkey; duet cluster start")
+    c.wait_settled(60)
+    time.sleep(4)
+    expect(c.duet("server4", "node reboot --status", check=False).returncode == 124, "the job has gone on")
+    expect((c.boots()["server1"], c.unit_start("server1")) == (before["server1"], served), "server1 was touched")

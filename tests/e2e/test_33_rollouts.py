@@ -1,0 +1,102 @@
+# SPDX-License-Identifier: Apache-2.0
+"""`duet rollout` of haproxy.cfg under load. The files are compared from outside."""
+
+import itertools
+import subprocess
+
+from harness.runner import expect
+from harness.watch import Watch
+
+CONFIG = "/etc/haproxy/haproxy.cfg"
+COMMAND = ["rollout", "haproxy.cfg", "/root/draft"]
+VERSIONS = itertools.count(1)
+# What is wrong with a draft, and the words of the error.
+BAD = {"invalid": (lambda text: text + "\n    blance roundrobin\n", "unknown keyword 'blance'"),
+       "no answer": (lambda text: text.replace("monitor-uri /alive", "tcp-request connection reject"), "check of"),
+       "cannot bind": (lambda text: text + "\nlisten foreign\n    bind 192.0.2.1:81\n", "old workers")}
+
+
+def _files(c):
+    return {c.sh(node, f"cat {CONFIG}") for node in c.nodes}
+
+
+def _draft(c, node, spoil=str):
+    """Writes a new version, which names itself in each response. Returns its text."""
+    lines = [line for line in c.sh(node, f"cat {CONFIG}").splitlines() if "X-Version" not in line]
+    lines.insert(lines.index("frontend main") + 1, f"    http-response set-header X-Version v{next(VERSIONS)}v")
+    c.nodes[node].write("/root/draft", spoil("\n".join(lines)) + "\n")
+    return "\n".join(lines)
+
+
+def _expect_in_force(c, texts):
+    """Both nodes have the same one of these texts, with their owner and mode, and haproxy has loaded it."""
+    files = _files(c)
+    expect(len(files) == 1 and files <= texts, "the nodes differ, or have a wrong file")
+    modes = {c.sh(node, f"stat -c '%a %G' {CONFIG}") for node in c.nodes}
+    expect(modes == {"640 haproxy"}, str(modes))
+    version = files.pop().split("X-Version ")[1].split()[0]
+    c.wait(lambda: version in c.lab.host(["curl", "-si", "--noproxy", "*", "http://10.77.0.100/"], check=False).stdout,
+           5, f"{version} is served")
+
+
+def _plain(c, node, kind):
+    old = _files(c)
+    spoil, words = BAD.get(kind, (str, ""))
+    new = _draft(c, node, spoil)
+    with Watch(c) as watch:
+        done = c.duet(node, COMMAND, check=False)
+        seen = watch.stop()
+    expect((done.returncode != 0) == (kind in BAD) and words in done.stderr, f"{kind}: {done}")
+    _expect_in_force(c, old if kind in BAD else {new})
+    lost = [word for _, _, word in seen.requests if word != "ok"]
+    expect(not lost and not c.failed_actions(), f"{kind}: {lost}, {c.failed_actions()}")
+
+
+def _interrupted(c, node, kind):
+    """The fault comes while the active node has the new file, and the other node the old one."""
+    old, new, active = _files(c), _draft(c, node), c.where("haproxy")
+    with c.nodes[node].popen(["duet", *COMMAND], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL):
+        c.wait(lambda: c.sh(active, f"cat {CONFIG}") == new, 20, "the file is on trial", 0.1)
+        if kind == "power":
+            c.nodes[node].crash()
+        else:
+            c.sh(node, f"kill -9 $(pidof {kind})")
+    if kind == "power":
+        c.wait_served(c.other(node))
+        c.nodes[node].start()
+        c.wait_online(60)
+    c.wait(lambda: not c.sh(active, "ls /var/lib/duet-execd/rollout-*", check=False), 30, "the roll-out has ended", 0.3)
+    c.wait_settled()
+    _expect_in_force(c, {new} if kind == "duet" else old)
+
+
+def _roll_out(c, rounds):
+    c.ready("server1")
+    c.pair()
+    for node in c.nodes:
+        c.sh(node, f"chgrp haproxy {CONFIG}; chmod 640 {CONFIG}")
+    for node, kind in rounds:
+        (_plain if kind in ("good", *BAD) else _interrupted)(c, node, kind)
+
+
+def test_good_and_bad_files(c):
+    """A good file is in force on both nodes. A bad one is on neither, and costs no request."""
+    _roll_out(c, itertools.product(c.nodes, ("good", *BAD)))
+
+
+def test_interruptions(c):
+    """Whatever is killed, on the idle or on the active node, both nodes end with the same file."""
+    _roll_out(c, itertools.product(("server4", "server1"), ("good", "duet", "duet-admind", "duet-execd", "good", "power")))
+
+
+def test_an_unfinished_rollout_is_no_ok(c):
+    """While the idle node's duet-admind stays away, the health names the roll-out."""
+    _roll_out(c, [("server1", "good")])
+    old, new = _files(c), _draft(c, "server1")
+    with c.server1.popen(["duet", *COMMAND], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL):
+        c.wait(lambda: c.sh("server1", f"cat {CONFIG}") == new, 20, "the file is on trial", 0.1)
+        c.sh("server4", "systemctl stop duet-admind")
+    c.wait(lambda: "roll-out of haproxy.cfg is unfinished" in c.text_status("server4"), 20, "a warning", 0.3)
+    c.sh("server4", "systemctl start duet-admind")
+    c.wait_settled()
+    _expect_in_force(c, old)

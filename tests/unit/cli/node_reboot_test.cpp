@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+// node reboot: the command, and the steps of duet-admind on views of the tutorial's cluster.
+#include "core/codec/ipc_codec.hpp"
+#include "daemon/admind/reboot_desk.hpp"
+#include "daemon/admind/reboot_run.hpp"
+#include "tests/catch.hpp"
+#include "tests/unit/cli/fixture.hpp"
+
+namespace duet::cli::test::reboots {
+
+using Catch::Contains;
+
+/// server1 reboots server4, which has the services. `after` lets a test spoil the outcome of a step.
+struct Stage : admind::Nodes {
+  Stage() { serve_on(server4); }
+  void serve_on(NodeId node) {
+    for (const char* id : {"VIP", "haproxy"}) run_on(view, id, node);
+  }
+  NodeState& target() { return view.state.nodes[server4]; }
+  admind::NodeAnswer ask(const std::string& /*node*/, const NodeRequestBody& request, Duration /*limit*/) override {
+    if (std::holds_alternative<AskDuetd>(request)) {
+      const Bytes bytes = encode(IpcReply{1, view});
+      return DuetdAnswer{{bytes.begin(), bytes.end()}};
+    }
+    if (std::holds_alternative<ControlCluster>(request)) steps += "start ";
+    const auto* order = std::get_if<RebootMachine>(&request);
+    if (order == nullptr || order->step == RebootStep::check) return {};
+    CHECK(order->boot == target().incarnation.boot);
+    const bool leaves = order->step == RebootStep::leave;
+    steps += leaves ? "leave " : "reboot ";
+    serve_on(server1);
+    target().membership = leaves ? Membership::absent : Membership::joined;
+    target().evidence.reset();
+    if (leaves) target().evidence = Evidence{EvidenceKind::clean_leave, server4, order->boot, "E5-1", "", {}};
+    if (!leaves) target().incarnation.boot = BootId{std::string(64, 'f')};
+    if (after.contains(order->step)) after.at(order->step)();
+    return {};
+  }
+  [[nodiscard]] std::string self() const override { return "server1"; }
+  [[nodiscard]] bool is_self(const std::string& node) const override { return node == "server1"; }
+
+  /// The steps that were ordered, and the error.
+  std::string run() {
+    Instant now;
+    const RebootJob job{.runner_boot = view.state.node(server1).incarnation.boot,
+                        .target_boot = target().incarnation.boot,
+                        .time_left = 20s};
+    admind::RebootRun reboot{*this,
+                             "server4",
+                             job,
+                             {[&] { return now; }, [&](Duration time) { now = now + time; }, [](const std::string&) {},
+                              [&] { return is_cancelled; }}};
+    const auto checked = reboot.check();
+    const auto done = checked ? reboot.run() : tl::unexpected{checked.error()};
+    return steps + (done ? "done" : "| " + done.error().what + ": " + done.error().why);
+  }
+
+  ClusterView view = tutorial_view();
+  std::map<RebootStep, std::function<void()>> after;
+  bool is_cancelled = false;
+  std::string steps;
+};
+
+TEST_CASE("node reboot: the reboot needs Health OK, a recorded leave and a serving peer", "[cli][reboot]") {
+  Stage stage;
+  auto& after_leave = stage.after[RebootStep::leave] = [] {};
+  std::string expected = "leave start | server4 is not rebooted";
+  SECTION("all is well") {
+    expected = "leave reboot done";
+  }
+  SECTION("a warning") {
+    stage.view.warnings = {"a link is down"};
+    expected = "| server4 is not rebooted: the health is not OK: a link is down";
+  }
+  SECTION("no record") {
+    after_leave = [&] { stage.target().evidence.reset(); };
+  }
+  SECTION("another boot") {
+    after_leave = [&] { stage.target().evidence->boot = BootId{std::string(64, 'e')}; };
+  }
+  SECTION("left running") {
+    after_leave = [&] { stage.target().evidence->left_running = {"VIP"}; };
+  }
+  SECTION("no service") {
+    after_leave = [&] { stop_everywhere(stage.view, "haproxy"); };
+  }
+  SECTION("cancelled") {
+    after_leave = [&] { stage.is_cancelled = true; };
+  }
+  CHECK_THAT(stage.run(), Catch::StartsWith(expected));
+}
+
+TEST_CASE("node reboot: the job fails without a new boot and Health OK, or at a fencing", "[cli][reboot]") {
+  Stage stage;
+  const BootId old = stage.target().incarnation.boot;
+  auto& after_reboot = stage.after[RebootStep::reboot];
+  std::string expected = "the job has expired";
+  SECTION("not back") {
+    after_reboot = [&] { stage.target().membership = Membership::absent; };
+  }
+  SECTION("a warning") {
+    after_reboot = [&] { stage.view.warnings = {"a link is down"}; };
+  }
+  SECTION("the same boot") {
+    after_reboot = [&] { stage.target().incarnation.boot = old; };
+    expected = "without a reboot";
+  }
+  SECTION("a fencing") {
+    after_reboot = [&] {
+      stage.view.state.fencing.push_back({"F1", server4, server1, old, {}, {}, FenceOutcome::succeeded, "vmfence", ""});
+    };
+    expected = "lost or fenced";
+  }
+  CHECK_THAT(stage.run(), Contains("server1 is left as it is") && Contains(expected));
+}
+
+TEST_CASE("node reboot: a node with a job takes no second one, and may not leave", "[cli][reboot]") {
+  Stage stage;
+  admind::RebootDesk desk{[](const auto&) { return true; }, {}};
+  CHECK(desk.check_idle());
+  CHECK(desk.control(stage, {RebootVerb::begin}));
+  CHECK_FALSE(desk.control(stage, {RebootVerb::begin}));
+  CHECK_FALSE(desk.check_idle());
+}
+
+TEST_CASE("node reboot: --all begins with the idle node, and follows the job to it", "[cli][reboot]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.admind.answer = [](const SetupRequestBody& request, const auto&) {
+    SetupResult result;
+    const bool is_first = std::get<ControlRebootOn>(request).node == "server1";
+    result.reboot = {.state = is_first ? RebootState::handed_over : RebootState::ended, .id = "1", .lines = {"one"}};
+    if (!is_first) result.reboot->lines.emplace_back("two");
+    return result;
+  };
+  CHECK(duet(daemon, "node reboot").code == 64);
+  CHECK(duet(daemon, "node reboot server1 --all").code == 64);
+  const auto done = duet(daemon, "node reboot --all");
+  CHECK(done.code == 0);
+  CHECK(done.out == "one\ntwo\n");
+  CHECK(setup_of<ControlRebootOn>(daemon, 1).control.job.target_boot ==
+        daemon.view.state.node(server4).incarnation.boot);
+}
+
+}  // namespace duet::cli::test::reboots
