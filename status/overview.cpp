@@ -9,9 +9,12 @@
 #include <set>
 
 #include "core/base/escape.hpp"
+#include "core/policy/forecast.hpp"
+#include "core/policy/plan.hpp"
 #include "status/clones.hpp"
 #include "status/moves.hpp"
 #include "status/quotes.hpp"
+#include "status/serving.hpp"
 #include "status/status_lines.hpp"
 #include "status/style.hpp"
 #include "status/time_text.hpp"
@@ -57,17 +60,22 @@ std::string readiness_word(const NodeStatus& node) {
   return node.fitness.readiness && node.fitness.readiness->round > 0 ? "yes" : "unknown";
 }
 
-/// Whether a failover to `node` would be allowed, and nothing is known against its success.
-bool is_ready_for(const NodeStatus& node, const Plan& plan, const ObjectId& id) {
-  if (!node.online || node.fitness.lacks(Ability::execute) || node.fitness.lacks(Ability::start)) return false;
-  if (node.fitness.readiness && std::ranges::count(node.fitness.readiness->faults, id, &ServiceNote::resource) > 0)
-    return false;
-  const auto placed = plan.placement.find(id);
-  if (placed == plan.placement.end() || !placed->second.verdicts.contains(node.id)) return false;
-  const NodeVerdict& verdict = placed->second.verdicts.at(node.id);
-  return verdict.allowed || std::ranges::all_of(verdict.why, [](const Why& ban) {
-           return ban.reason == Reason::colocation || ban.reason == Reason::group;
-         });
+/// For each node that could be lost and fenced now, the services that might not serve afterwards.
+using Risks = std::map<std::string, std::vector<ServiceRisk>>;
+
+Risks risks_by_node(const ClusterView& view, const StatusModel& model) {
+  Risks risks;
+  if (view.state.joined().size() < 2) return risks;
+  for (const NodeStatus& node : model.nodes) {
+    const auto cannot_fence = [&](const NodeStatus& other) {
+      return other.id != node.id && other.fitness.lacks(Ability::fence);
+    };
+    ClusterState without = view.state;
+    if (std::ranges::any_of(model.nodes, cannot_fence) || !lose_node(view.effective, without, node.id)) continue;
+    risks[node.name] =
+        service_risks(view, view.effective, make_plan({view.effective, without, view.quorate, {}, false}));
+  }
+  return risks;
 }
 
 std::string address_cell(const ClusterConfig& config, const GroupStatus& service) {
@@ -98,7 +106,7 @@ std::string state_cell(const GroupStatus& service, const StatusModel& model) {
   return fmt::format("{}{}", shown_role(item), item.flags.empty() ? "" : " (" + item.flags.front() + ")");
 }
 
-std::vector<std::string> service_row(const ClusterView& view, const Plan& plan, const StatusModel& model,
+std::vector<std::string> service_row(const ClusterView& view, const Risks& risks, const StatusModel& model,
                                      const GroupStatus& service, const LastChanges& changes) {
   const std::string& inner = service.id.empty() ? service.items.front().id : service.id;
   const std::string& name = service.clone.empty() ? inner : service.clone;
@@ -108,14 +116,14 @@ std::vector<std::string> service_row(const ClusterView& view, const Plan& plan, 
     nodes.insert(item.nodes.begin(), item.nodes.end());
     changed = std::max(changed, changes.of(item.id));
   }
-  bool is_ready = false;
   for (const NodeStatus& node : model.nodes) {
     if (node.unclean && nodes.contains(node.name)) changed = std::max(changed, changes.of(node.id));
-    const auto could_start = [&](const ItemStatus& item) {
-      return item.disabled || (item.managed && is_ready_for(node, plan, item.id));
-    };
-    is_ready = is_ready || (!nodes.contains(node.name) && std::ranges::all_of(service.items, could_start));
   }
+  const auto is_covered = [&](const std::string& node) {
+    return risks.contains(node) && std::ranges::count(risks.at(node), name, &ServiceRisk::service) == 0;
+  };
+  const auto is_movable = [](const ItemStatus& item) { return item.managed && !item.blocked; };
+  const bool is_ready = std::ranges::all_of(nodes, is_covered) && std::ranges::all_of(service.items, is_movable);
   const char* const failover = nodes.empty() ? "-" : is_ready ? "ready" : "not ready";
   if (nodes.empty()) nodes.insert(service.instance_node.empty() ? "-" : service.instance_node);
   return {name,
@@ -184,7 +192,7 @@ std::string failure_lines(const StatusModel& model, const std::string& above, st
 std::array<OverviewTable, 2> overview_tables(const ClusterView& view, const StatusModel& model,
                                              const std::vector<ClusterEvent>& events, bool hide_inactive) {
   const LastChanges changes{view, events};
-  const Plan plan = plan_of(view);
+  const Risks risks = risks_by_node(view, model);
   OverviewTable nodes{{"Node", "State", "Ready", "Since"}};
   for (const NodeStatus& node : model.nodes)
     nodes.push_back({node.name, node.state, readiness_word(node), changes.age(changes.of(node.id))});
@@ -192,7 +200,7 @@ std::array<OverviewTable, 2> overview_tables(const ClusterView& view, const Stat
   for (const GroupStatus& service : model.resources) {
     if (service.items.empty() || is_device(service.items.front())) continue;
     if (hide_inactive && service.items.front().nodes.empty()) continue;
-    services.push_back(service_row(view, plan, model, service, changes));
+    services.push_back(service_row(view, risks, model, service, changes));
   }
   return {std::move(nodes), std::move(services)};
 }

@@ -17,6 +17,7 @@
 #include "platform/clock/clock.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "platform/net/announce.hpp"
+#include "platform/net/drain.hpp"
 #include "platform/net/network.hpp"
 
 namespace duet::ipaddr2 {
@@ -257,6 +258,10 @@ OcfResult<void> stop(const OcfEnvironment& environment) {
   if (!netlink) return failed(netlink.error());
   const auto before = net::read_network(*netlink);
   if (!before) return failed(before.error());
+  // A stop must not fail because it could not drain.
+  const unsigned drain_ms = find_holdings(*before, *target).empty() ? 0 : parse_drain_ms(environment).value_or(0);
+  const auto filter = drain_ms > 0 ? net::drain_address(target->ip, drain_ms * 1ms) : Result<UniqueFd>{};
+  if (!filter) note(environment, "drain_ms has no effect: " + filter.error().what);
   for (const Holding& holding : find_holdings(*before, *target)) {
     if (auto removed = remove_entry(*netlink, holding); !removed) return removed;
     note(environment, "removed " + target->ip.to_string() + " from " + holding.link->name);

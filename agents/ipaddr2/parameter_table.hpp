@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // All parameters of the agent in one table: meta-data and the check of unknown switches come from it. Names, types and
-// defaults are those of ocf:heartbeat:IPaddr2 4.12, so that a configuration fits both; duplicate_check is ours.
+// defaults are those of ocf:heartbeat:IPaddr2 4.12, so that a configuration fits both. duplicate_check and
+// drain_ms are ours.
 #pragma once
 
 #include <array>
@@ -16,7 +17,7 @@ struct ParameterInfo {
   std::string_view text;
 };
 
-inline constexpr std::array<ParameterInfo, 24> parameter_table{{
+inline constexpr std::array<ParameterInfo, 25> parameter_table{{
     {"ip", "string", "", "IPv4 or IPv6 address",
      "The address that this resource brings up, without prefix length: IPv4 as a dotted quad, for example 192.0.2.10, "
      "or IPv6, for example 2001:db8::10."},
@@ -68,6 +69,9 @@ inline constexpr std::array<ParameterInfo, 24> parameter_table{{
      "Before the address is added, the agent probes the network for another host that has it. If no host answers "
      "within 60 ms, the start continues. If a host keeps answering for 3 seconds, the start fails and names its MAC "
      "address."},
+    {"drain_ms", "integer", "0", "Time for open connections at a stop, in ms",
+     "Before the address is removed, new TCP connections are held back, and the open ones get at most this many "
+     "milliseconds to end, up to 5000. For a service that keeps running while its address moves. Needs Linux 5.12."},
     {"nodad", "boolean", "false", "No IPv6 duplicate detection by the kernel",
      "Whether an IPv6 address is usable immediately. The kernel's own detection takes more than a second; it is also "
      "skipped when duplicate_check has already probed the network."},

@@ -15,6 +15,7 @@ namespace {
 constexpr std::size_t name_length = 15;
 constexpr unsigned arp_count_max = 1000;
 constexpr unsigned arp_interval_max_ms = 60'000;
+constexpr unsigned drain_max_ms = 5000;  ///< well within the timeout of a stop
 
 tl::unexpected<OcfFailure> wrong(std::string_view name, std::string_view value, std::string_view allowed) {
   return ocf_fail(OcfExit::configured, "parameter " + std::string{name} + ": '" + std::string{value} +
@@ -191,6 +192,10 @@ OcfResult<Target> parse_target(const OcfEnvironment& environment) {
   return Target{*address, std::string{nic}, std::string{space}};
 }
 
+OcfResult<unsigned> parse_drain_ms(const OcfEnvironment& environment) {
+  return number_of(environment, "drain_ms", {0, drain_max_ms});
+}
+
 OcfResult<Parameters> parse_parameters(const OcfEnvironment& environment) {
   auto target = parse_target(environment);
   if (!target) return tl::unexpected{target.error()};
@@ -199,6 +204,7 @@ OcfResult<Parameters> parse_parameters(const OcfEnvironment& environment) {
     return ocf_fail(OcfExit::configured,
                     "parameter nic is required for a link-local address: every interface has that network");
   }
+  if (const auto drain = parse_drain_ms(environment); !drain) return tl::unexpected{drain.error()};
   Parameters parameters{.target = std::move(*target)};
   for (const auto read : {read_prefix, read_label, read_broadcast, read_announcements, read_switches, read_lifetime}) {
     if (auto done = read(environment, parameters); !done) return tl::unexpected{done.error()};

@@ -43,6 +43,7 @@ struct Parameters {
 
 /// Only ip, nic and network_namespace. Failure: OcfExit::configured.
 [[nodiscard]] OcfResult<Target> parse_target(const OcfEnvironment& environment);
+[[nodiscard]] OcfResult<unsigned> parse_drain_ms(const OcfEnvironment& environment);
 
 /// Everything. Failure: OcfExit::configured; also for what this agent does not offer (LVS, cluster IP, clones), since
 /// doing less than what was asked for would be noticed only in the fail-over.

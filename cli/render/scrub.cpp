@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/agentapi/secrets.hpp"
+#include "core/base/ascii.hpp"
 #include "core/base/url_text.hpp"
 
 namespace duet::cli {
@@ -29,6 +30,23 @@ std::string_view name_before(std::string_view text, std::size_t at) {
   return text.substr(begin, end - begin);
 }
 
+/// Services log the URLs of their databases, and HTTP headers.
+std::string hide_credentials(std::string text) {
+  const std::string lower = ascii_lower(text);
+  const auto blank_out = [&](std::size_t from, std::size_t end) {
+    for (; from < std::min(end, text.size()); ++from) text[from] = '*';
+  };
+  for (std::size_t at = lower.find("://"); at != std::string::npos; at = lower.find("://", at + 1)) {
+    const std::string_view authority =
+        std::string_view{lower}.substr(at + 3, lower.find_first_of("/ \t\n", at + 3) - at - 3);
+    if (const std::size_t user = authority.rfind('@'); user != std::string::npos) blank_out(at + 3, at + 3 + user);
+  }
+  constexpr std::string_view header = "authorization:";
+  for (std::size_t at = lower.find(header); at != std::string::npos; at = lower.find(header, at + 1))
+    blank_out(at + header.size(), lower.find_first_of("\n\"\\", at));
+  return text;
+}
+
 }  // namespace
 
 std::set<std::string> secrets_of(const ClusterConfig& config) {
@@ -43,12 +61,12 @@ std::set<std::string> secrets_of(const ClusterConfig& config) {
 
 std::string scrub(std::string text, const std::set<std::string>& secrets) {
   text = hide_secrets(std::move(text), {secrets.rbegin(), secrets.rend()});  // the longer of two that begin alike first
-  text = hide_url_paths(std::move(text));
+  text = hide_url_paths(hide_credentials(std::move(text)));
   std::string clean;
   std::size_t done = 0;
   for (std::size_t at = text.find_first_of("=:"); at != std::string::npos; at = text.find_first_of("=:", at + 1)) {
     const std::string_view name = name_before(text, at);
-    if (at < done || !is_secret(name)) continue;
+    if (at < done || !is_secret(ascii_lower(name))) continue;
     std::size_t value = text.find_first_not_of(" \t", at + 1);
     if (value == std::string::npos || text[value] == '\n') continue;
     const std::string ends = is_quote(text[value]) ? std::string{text[value++]} + "\n" : " \t\n\"',;)";

@@ -56,6 +56,10 @@ void MoveLog::explain(Order& order, const Plan& plan) const {
   order.move = goes_on ? known->second.reason
                        : reason_to_leave(config, state_, plan, order.resource, place->second.node,
                                          events_.recent_trigger(order.resource));
+  // The agent of a failed primary withdraws its score, and the plan knows only that.
+  if (order.move->cause == MoveCause::rule && place->second.has_failed)
+    order.move = {MoveCause::failure,
+                  fmt::format("{} failed on {}; {}", place->first, name_of(place->second.node), order.move->text)};
   order.move->text = escape_line(order.move->text, MoveReason::text_length - 3);  // "..." may follow
 }
 
@@ -84,17 +88,33 @@ void MoveLog::ended(NodeId node, const OpResult& result) {
       result.outcome.status != OpStatus::cancelled) {
     const bool started = result.outcome.status == OpStatus::done && result.outcome.exit_code == 0;
     if (!started || move->second.last == result.resource) {
-      if (node == self()) record(move->first, move->second.reason, result, started);
+      record(node, move->first, move->second.reason, result, started);
       moves_.erase(move);
     }
     if (!started) places_[result.resource].node = node;  // so that its return is a move, and a retry is none
+  } else if (move != moves_.end() && !move->second.to && result.action == Action::probe &&
+             on->activity == Activity::running) {
+    moves_.erase(move);  // the move was given up; otherwise the next order states its reason again
   }
+  update_place(node, result, *on);
+}
+
+void MoveLog::update_place(NodeId node, const OpResult& result, const ResourceOnNode& on) {
   const auto place = places_.find(result.resource);
-  if (place != places_.end() && place->second.node == node && is_departure(result.action)) {
-    place->second.has_ended = result.action == Action::demote ? on->promotion == Promotion::none : !on->may_run;
-  } else {
-    learn_place(result.resource, state_.resources.at(result.resource));
+  const bool is_there = place != places_.end() && place->second.node == node;
+  if (!is_there || !is_departure(result.action)) {
+    const bool is_healthy = on.activity == Activity::running && on.promotion != Promotion::failed;
+    if (is_there && !is_healthy && result.action == Action::monitor && !place->second.has_ended)
+      place->second.has_failed = true;
+    return learn_place(result.resource, state_.resources.at(result.resource));
   }
+  place->second.has_ended = result.action == Action::demote ? on.promotion == Promotion::none : !on.may_run;
+  // After a stop on purpose, the next start is a first start.
+  const ClusterConfig& config = config_.committed();
+  const Primitive* primitive = config.primitive(result.resource);
+  if (primitive != nullptr && !on.may_run &&
+      (resource_options(config, *primitive).stopped || cluster_options(config).stop_all_resources))
+    places_.erase(place);
 }
 
 void MoveLog::learn_place(const ObjectId& id, const ResourceState& resource) {
@@ -107,9 +127,13 @@ void MoveLog::learn_place(const ObjectId& id, const ResourceState& resource) {
   if (!on.pending || !places_.contains(id)) places_[id] = {node};
 }
 
-void MoveLog::record(const ObjectId& service, const MoveReason& reason, const OpResult& result, bool started) {
-  MoveRecord made{1, service, self(), name_of(*config_.peer()), name_of(self()), reason, step_.wall().unix_ms};
-  for (const MoveRecord* earlier : events_.moves()) made.sequence = std::max(made.sequence, earlier->sequence + 1);
+void MoveLog::record(NodeId node, const ObjectId& service, const MoveReason& reason, const OpResult& result,
+                     bool started) {
+  for (const MoveRecord* earlier : events_.moves()) sequence_ = std::max(sequence_, earlier->sequence);
+  ++sequence_;
+  if (node != self()) return;
+  MoveRecord made{sequence_,           service, node, name_of(config_.peer().value_or(node)), name_of(node), reason,
+                  step_.wall().unix_ms};
   made.started = started;
   if (const auto place = places_.find(result.resource); started && place != places_.end() && place->second.away_since)
     made.away_ms = result.action == Action::migrate_from ? 0 : (now() - *place->second.away_since) / 1ms;

@@ -35,6 +35,7 @@ class MoveLog : public Component {
     NodeId node;
     std::optional<Instant> away_since = {};
     bool has_ended = false;  ///< it was stopped there, or its node is down
+    bool has_failed = false;
   };
   struct Move {
     MoveReason reason;
@@ -45,13 +46,15 @@ class MoveLog : public Component {
   [[nodiscard]] bool is_arrival(const ObjectId& resource, Action action) const;
   void learn_place(const ObjectId& id, const ResourceState& resource);
   void node_ended(NodeId node, const MoveReason& reason);
-  void record(const ObjectId& service, const MoveReason& reason, const OpResult& result, bool started);
+  void update_place(NodeId node, const OpResult& result, const ResourceOnNode& on);
+  void record(NodeId node, const ObjectId& service, const MoveReason& reason, const OpResult& result, bool started);
 
   Heartbeat& heartbeat_;
   std::map<ObjectId, Place> places_;
   std::map<ObjectId, Move> moves_;  ///< in progress, by service
   BootId peer_boot_;
-  bool peer_is_told_ = false;  ///< the heartbeats have had all records since the epoch began
+  std::uint64_t sequence_ = 0;  ///< also counts the other node's moves whose records have not come yet
+  bool peer_is_told_ = false;   ///< the heartbeats have had all records since the epoch began
 };
 
 }  // namespace duet::node

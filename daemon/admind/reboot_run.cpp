@@ -17,6 +17,8 @@ namespace {
 constexpr Duration look_again = 250ms;
 /// A condition must hold in so many looks in a row, which span a heartbeat with the other node's reports.
 constexpr int steady_looks = 6;
+/// A promotion or a rule may wait for an agent's next monitor. After this time the outage counts as lasting.
+constexpr Duration stall_limit = 30s;
 
 const NodeState& target_in(const ClusterView& view) {
   const auto other = std::ranges::find_if(view.effective.nodes, [&](const Node& one) { return one.id != view.self; });
@@ -28,6 +30,14 @@ std::string health_fault(const ClusterView& view) {
   const cli::StatusModel status = cli::status_model(view, plan);
   if (!status.reasons.empty()) return status.reasons.front().text;
   return plan.operations.empty() ? "" : plan.operations.front().resource + " is being started or stopped";
+}
+
+std::map<ObjectId, std::int32_t> own_fail_counts(const ClusterView& view) {
+  std::map<ObjectId, std::int32_t> counts;
+  for (const auto& [id, resource] : view.state.resources) {
+    if (resource.on.contains(view.self)) counts[id] = resource.on.at(view.self).fail_count();
+  }
+  return counts;
 }
 
 bool is_working(const ClusterView& view, const Plan& plan) {
@@ -108,6 +118,7 @@ Result<void> RebootRun::check() {
   if (job_.time_left <= Duration{0}) return refuse({Errc::timeout, "the job has expired"});
   if (target_in(*view).membership != Membership::joined) return refuse({Errc::refused, "it is not in the cluster"});
   for (const FenceEvent& event : view->state.fencing) fencings_.insert(event.id);
+  fail_counts_ = own_fail_counts(*view);
   Result<void> good = order(target_, RebootStep::check, job_.target_boot);
   if (good && job_.both) good = order(self_, RebootStep::check, job_.runner_boot);
   if (good) good = reason_to_end(*view);
@@ -117,21 +128,24 @@ Result<void> RebootRun::check() {
   return {};
 }
 
-Result<std::string> RebootRun::takeover(const ClusterView& view) const {
+Result<std::string> RebootRun::takeover(const ClusterView& view) {
+  for (const auto& [id, count] : own_fail_counts(view)) {
+    if (count > fail_counts_[id]) return fail(Errc::refused, fmt::format("{} has failed on {}", id, self_));
+  }
   const auto& evidence = target_in(view).evidence;
   if (!evidence || evidence->kind != EvidenceKind::clean_leave || evidence->boot != job_.target_boot)
     return fmt::format("{} has not recorded that {} has left", self_, target_);
   if (!evidence->left_running.empty())
     return fail(Errc::refused, fmt::format("{} still runs on {}", evidence->left_running.front(), target_));
   const Plan plan = cli::plan_of(view);
-  if (is_working(view, plan)) return "the services are still starting";
   const cli::StatusModel status = cli::status_model(view, plan);
-  if (status.health == cli::Health::down || status.health == cli::Health::unknown) {
-    // Without a failure, a promotion or a rule may only be waiting for an agent's next monitor.
-    const bool has_failed = std::ranges::count(status.failed_actions, view.node_name, &cli::FailedAction::node) > 0;
-    if (has_failed) return fail(Errc::refused, status.reasons.front().text);
+  const bool is_down = status.health == cli::Health::down || status.health == cli::Health::unknown;
+  if (is_down && !is_working(view, plan)) {
+    if (hooks_.now() - last_progress_ > stall_limit) return fail(Errc::refused, status.reasons.front().text);
     return status.reasons.front().text;
   }
+  last_progress_ = hooks_.now();
+  if (is_working(view, plan)) return "the services are still starting";
   const auto unserved = cli::unserved_reasons(view, status);
   return unserved.empty() ? "" : unserved.front().text;
 }
@@ -140,10 +154,13 @@ Result<void> RebootRun::move_services() {
   hooks_.say(fmt::format("{}: leaving the cluster; its services move to {}", target_, self_));
   if (const auto left = order(target_, RebootStep::leave, job_.target_boot); !left)
     return standing(left.error(), target_ + " is not rebooted, and may have left the cluster", "duet status");
+  last_progress_ = hooks_.now();
   const auto served = await([this](const ClusterView& view) { return takeover(view); });
   if (served) return {};
-  // The node has served until now, so it can take the services back.
-  const bool is_back = order(target_, RebootStep::check, job_.target_boot) &&
+  // The node has served until now, so it can take the services back, unless the whole cluster is being stopped.
+  const auto view = view_on(self_);
+  const bool is_back = view && !view->state.node(view->self).leaving &&
+                       order(target_, RebootStep::check, job_.target_boot) &&
                        nodes_.ask(target_, ControlCluster{ClusterVerb::start}, limit_of(ClusterVerb::start));
   return standing(served.error(),
                   fmt::format("{} is not rebooted, and {}", target_,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 
@@ -34,7 +35,7 @@ class RebootRun {
   [[nodiscard]] Result<void> order(const std::string& node, RebootStep step, const BootId& boot);
   [[nodiscard]] Result<void> reason_to_end(const ClusterView& view) const;
   [[nodiscard]] Result<void> await(const Condition& condition);
-  [[nodiscard]] Result<std::string> takeover(const ClusterView& view) const;
+  [[nodiscard]] Result<std::string> takeover(const ClusterView& view);
   [[nodiscard]] std::string unhealthy(const ClusterView& view);
   [[nodiscard]] Result<void> move_services();
 
@@ -44,7 +45,9 @@ class RebootRun {
   RebootJob job_;
   Hooks hooks_;
   Instant deadline_;
-  std::set<std::string> fencings_;  ///< those from before the job
+  std::set<std::string> fencings_;                ///< those from before the job
+  std::map<ObjectId, std::int32_t> fail_counts_;  ///< on this node, before the job
+  Instant last_progress_;                         ///< when the takeover was last seen to work or to be done
 };
 
 }  // namespace duet::admind

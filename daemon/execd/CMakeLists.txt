@@ -14,6 +14,7 @@ duet_library(execd LAYER 7
           paused_triggers.cpp unit_stop.cpp
           descriptor_wait.cpp late_exit.cpp readiness/unit_needs.cpp machine_reboot.cpp own_report.cpp tickler.cpp
           rollout/file_steps.cpp rollout/file_swap.cpp rollout/managed_users.cpp rollout/rollouts.cpp
+          rollout/haproxy_binds.cpp
   DEPENDS agentapi base clock codec ipc keyfile log loop message model net process sbd service setup trace units xvm
   LINKS fmt::fmt)
 

@@ -43,7 +43,8 @@ def _rounds(c, count):
     fencings = c.fencings()
     for _ in range(count):  # the services change sides, so server1 is rebooted last and first in turn
         before, idle = c.boots(), c.other(c.where("haproxy"))
-        with Watch(c) as watch, _start(c, "server1", "--all"):
+        with Watch(c) as watch:
+            c.sh("server1", "systemd-run duet node reboot --all")  # a child of nsenter would hold up the shutdown
             _wait_rebooted(c, before, list(c.nodes))
             told = c.duet(idle, "node reboot --status").stdout
             seen = watch.stop()

@@ -13,7 +13,8 @@ VERSIONS = itertools.count(1)
 # What is wrong with a draft, and the words of the error.
 BAD = {"invalid": (lambda text: text + "\n    blance roundrobin\n", "unknown keyword 'blance'"),
        "no answer": (lambda text: text.replace("monitor-uri /alive", "tcp-request connection reject"), "check of"),
-       "cannot bind": (lambda text: text + "\nlisten foreign\n    bind 192.0.2.1:81\n", "old workers")}
+       "foreign address": (lambda text: text + "\nlisten more\n    bind 10.77.0.11:81\n", "server4: haproxy cannot"),
+       "port taken": (lambda text: text + "\nlisten more\n    bind :81,*:2224\n", "2224: the port is taken")}
 
 
 def _files(c):
@@ -84,9 +85,20 @@ def test_good_and_bad_files(c):
     _roll_out(c, itertools.product(c.nodes, ("good", *BAD)))
 
 
+def test_a_reload_that_fails_unseen(c):
+    """haproxy keeps answering with its old workers, and could not start with the file. The old file is put back."""
+    _roll_out(c, [("server1", "good")])
+    old = _files(c)
+    _draft(c, "server1", lambda text: text + "\nlisten more\n    bind /missing/socket\n")
+    done = c.duet("server1", COMMAND, check=False)
+    expect(done.returncode == 1 and "both nodes have their old file" in done.stderr, str(done))
+    _expect_in_force(c, old)
+
+
 def test_interruptions(c):
     """Whatever is killed, on the idle or on the active node, both nodes end with the same file."""
-    _roll_out(c, itertools.product(("server4", "server1"), ("good", "duet", "duet-admind", "duet-execd", "good", "power")))
+    kinds = ("good", "duet", "duet-admind", "duet-execd", "power")
+    _roll_out(c, itertools.product(("server4", "server1"), kinds))
 
 
 def test_an_unfinished_rollout_is_no_ok(c):

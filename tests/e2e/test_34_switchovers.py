@@ -2,6 +2,7 @@
 """With the service on both nodes, a switchover moves only the address."""
 
 import collections
+import time
 
 from harness.runner import expect, figure
 from harness.watch import Watch
@@ -20,6 +21,7 @@ def test_init_on_both(c):
             active = c.where("VIP")
             c.duet(active, f"node standby {active} --wait=30")
             c.duet(active, f"node unstandby {active} --wait=30")
+            time.sleep(1.5)  # or the clients that try again after a second would meet the next switchover
             c.wait_settled()
         seen = watch.stop(2.5)
     seen.check_exclusive()

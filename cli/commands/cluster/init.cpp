@@ -88,10 +88,11 @@ Outcome<void> add_resources(std::vector<Words>& steps, const Invocation& call) {
     Words vip{"resource",
               "create",
               "VIP",
-              "ocf:heartbeat:IPaddr2",
+              call.has("on-both") ? "ocf:duet:IPaddr2" : "ocf:heartbeat:IPaddr2",
               "ip=" + address->substr(0, slash),
               "cidr_netmask=" + address->substr(slash + 1)};
     if (const auto nic = call.value("nic")) vip.push_back("nic=" + *nic);
+    if (call.has("on-both")) vip.emplace_back("drain_ms=200");
     vip.insert(vip.end(), {"op", "monitor", "interval=30s", "meta", tickle_setting, "--group=" + group});
     steps.push_back(std::move(vip));
   }
@@ -171,6 +172,7 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
     return only_shown(shell, preview);
   }
   for (auto& step : *steps) {
+    shell.forget_view();
     fit_to_cluster(shell, step);
     shell.note(command_line(step) + "\n");
     auto done = run_step(shell, step);

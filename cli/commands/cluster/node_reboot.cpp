@@ -69,6 +69,10 @@ Outcome<Exit> find_reboots(Shell& shell, RebootVerb verb) {
   std::optional<Failure> unheard;
   for (std::size_t i = 0; i < nodes.size() && !(newest && newest->job.state == RebootState::running); ++i) {
     auto job = ask_reboot(shell, nodes[i].name, verb);
+    if (job && job->state == RebootState::handed_over && job->age < reboot_silence && verb == RebootVerb::cancel) {
+      shell.machine().sleep(1s);  // the job may still be on its way to the other node
+      job = ask_reboot(shell, nodes[(i + 1) % nodes.size()].name, verb);
+    }
     if (!job) unheard = job.error();
     if (!job || job->state == RebootState::none) continue;
     if (job->state == RebootState::running || (verb == RebootVerb::query && (!newest || job->age < newest->job.age)))

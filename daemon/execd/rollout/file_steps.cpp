@@ -106,9 +106,12 @@ Result<void> FileSteps::undo(const char* stage) {
   const auto record = record_of(stage);
   if (!record) return {};
   if (auto back = put_back(*record); !back) return back;
-  // If the bad file has ended the service, the reload fails, and the cluster starts the service with the old file.
-  static_cast<void>(users_.reload(read_readiness_list(list_path_).value_or(ReadinessList{}), record->name, false));
-  return remove_record(lib_directory_, stage);
+  const auto reloaded = users_.reload(read_readiness_list(list_path_).value_or(ReadinessList{}), record->name, false);
+  // While duetd is away the record stays, so that the reload follows later.
+  if (reloaded || reloaded.error().code != Errc::busy) {
+    if (auto removed = remove_record(lib_directory_, stage); !removed) return removed;
+  }
+  return reloaded.map([](const std::string& /*words*/) {});
 }
 
 Result<void> FileSteps::restore_untried() {

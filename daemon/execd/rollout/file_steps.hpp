@@ -19,6 +19,7 @@ class FileUsers {
   virtual ~FileUsers() = default;
   virtual Result<std::string> test(const ReadinessList& list, const std::string& name, std::string_view content) = 0;
   /// Reloads the services that run here; with `checked`, also waits until they have proven to answer.
+  /// Error busy: the services are not known at the moment.
   virtual Result<std::string> reload(const ReadinessList& list, const std::string& name, bool checked) = 0;
 };
 

@@ -21,6 +21,7 @@
 #include "daemon/execd/readiness/examination.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/rollout/file_swap.hpp"
+#include "daemon/execd/rollout/haproxy_binds.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -37,7 +38,8 @@ Result<std::vector<ReadinessSubject>> users_of(const ManagedServices& services, 
   std::vector<ReadinessSubject> users = services.subjects;
   std::erase_if(users, [&](const ReadinessSubject& one) { return !names_file(one.settings, name); });
   if (!users.empty()) return users;
-  return fail(Errc::refused, "this node manages no resource that has " + name + " in its ready-files",
+  return fail(services.subjects.empty() ? Errc::busy : Errc::not_found,
+              "this node manages no resource that has " + name + " in its ready-files",
               "the node is not in the cluster, or the resource is disabled", "duet status");
 }
 
@@ -57,6 +59,19 @@ Result<ServiceTest> reload_command(const ReadinessList& list, const std::string&
               fmt::format("add to {} on both nodes: reload {} PROGRAM [ARGUMENT...]", readiness_list_path, name));
 }
 
+bool can_bind(const net::IpAddress& address, const ManagedServices& services) {
+  const auto is_floating = [&](const ReadinessSubject& one) {
+    const char* const name = one.agent.address_parameter();
+    return name != nullptr && one.parameters.contains(name) &&
+           net::IpAddress::parse(one.parameters.at(name)) == address;
+  };
+  const auto network = net::read_network();
+  const char* const family = address.family() == net::Family::ipv4 ? "ipv4" : "ipv6";
+  return !network || std::ranges::any_of(network->addresses, [&](const auto& own) { return own.address == address; }) ||
+         std::ranges::any_of(services.subjects, is_floating) || address.to_string().starts_with("127.") ||
+         read_file(fmt::format("/proc/sys/net/{}/ip_nonlocal_bind", family)) != "0\n";
+}
+
 /// The processes of a unit whose reload starts new ones; empty for any other resource. haproxy and nginx keep their old
 /// workers if the new file fails only in use, as with a port that is taken. The check would pass, and the next start
 /// would fail.
@@ -72,13 +87,21 @@ std::set<pid_t> workers_of(const ReadinessSubject& user) {
   return {};
 }
 
-bool gets_new_workers(const ReadinessSubject& user, const std::set<pid_t>& before) {
+/// Why the unit does not run; empty if it does, or if the resource is no unit.
+std::string unit_failure(const ReadinessSubject& user) {
+  const auto unit = unit_of_user(user);
+  const bool runs = !unit || unit->active_state == "active" || unit->active_state == "reloading";
+  return runs ? "" : "its unit is " + unit->active_state;
+}
+
+std::string trial_by_workers(const ReadinessSubject& user, const std::set<pid_t>& before) {
   const Instant deadline = boot_now() + new_workers_limit;
   while (!before.empty() && std::ranges::includes(before, workers_of(user))) {
-    if (boot_now() > deadline) return false;
-    std::this_thread::sleep_for(100ms);
+    if (std::string failure = unit_failure(user); !failure.empty()) return failure;
+    if (boot_now() > deadline) return "it has kept its old workers";
+    std::this_thread::sleep_for(50ms);
   }
-  return true;
+  return {};
 }
 
 /// Why the check fails; empty once an attempt has passed that began after the trial time.
@@ -126,9 +149,7 @@ std::string trial_by_check(Attributes settings) {
 
 std::string trial_by_unit(const ReadinessSubject& user) {
   for (const Instant end = boot_now() + trial_time; boot_now() < end; std::this_thread::sleep_for(50ms)) {
-    const auto unit = unit_of_user(user);
-    if (unit && unit->active_state != "active" && unit->active_state != "reloading")
-      return "its unit is " + unit->active_state;
+    if (std::string failure = unit_failure(user); !failure.empty()) return failure;
   }
   return {};
 }
@@ -141,15 +162,21 @@ Result<std::string> ManagedUsers::test(const ReadinessList& list, const std::str
   if (!users) return tl::unexpected{users.error()};
   for (const ReadinessSubject& user : *users) {
     if (const auto command = reload_command(list, name, user); !command) return tl::unexpected{command.error()};
+    if (user.active && !user.agent.may_be_unit() && !services.checks.contains(user.resource)) {
+      return fail(Errc::refused, user.resource + " has no check that could show whether it works with the file", "",
+                  fmt::format("duet resource meta {} check-url=URL", user.resource));
+    }
   }
   std::vector<std::string> passed;
   std::vector<ServiceNote> faults;
+  bool is_haproxy = false;
   const auto swapped = with_file_swapped(list.files.at(name), content, settings_.run_directory, [&] {
     umask(S_IWGRP | S_IWOTH);  // for the logs that a test creates; the thread has a mask of its own
     units::UnitInspector systemd;
     const auto run = [&](const ServiceTest& one, const Excuse& excuse) {
       auto tested = run_service_test(one, excuse);
       if (tested) passed.push_back(one.command.front());
+      is_haproxy = is_haproxy || one.software == Software::haproxy;
       return tested;
     };
     faults = test_users_of_file(services.subjects, name,
@@ -159,8 +186,15 @@ Result<std::string> ManagedUsers::test(const ReadinessList& list, const std::str
                                  .program_directory = settings_.fence_directory});
   });
   if (!swapped) return tl::unexpected{swapped.error()};
+  if (is_haproxy) {
+    const std::string fault =
+        new_bind_fault(read_without_links(list.files.at(name)).value_or(""), std::string{content},
+                       net::read_listeners().value_or(std::vector<net::Listener>{}),
+                       [&](const net::IpAddress& address) { return can_bind(address, services); });
+    if (!fault.empty()) faults.push_back({users->front().resource, fault});
+  }
   if (!faults.empty()) {
-    return fail(Errc::invalid_config, fmt::format("{} rejects the file: {}", faults[0].resource, faults[0].text), "",
+    return fail(Errc::invalid_config, fmt::format("{} cannot use the file: {}", faults[0].resource, faults[0].text), "",
                 "correct the file, and roll it out again");
   }
   if (passed.empty()) return "has no test for the file";
@@ -178,11 +212,15 @@ Result<std::string> ManagedUsers::reload(const ReadinessList& list, const std::s
     const auto command = reload_command(list, name, user);
     const auto reloaded =
         command ? run_service_test(*command, [](std::string_view) { return false; }) : tl::unexpected{command.error()};
+    // If the bad file has ended the service, the cluster starts it with the old one.
+    if (!checked && !reloaded && unit_failure(user).empty())
+      return fail(Errc::backend, fmt::format("the reload of {} with the old file has failed: {}", user.resource,
+                                             reloaded.error().what));
     if (!checked) continue;
     const auto check = services.checks.find(user.resource);
     const bool has_check = check != services.checks.end();
     std::string failure = reloaded ? "" : "the reload has failed: " + reloaded.error().what;
-    if (failure.empty() && !gets_new_workers(user, workers)) failure = "it has kept its old workers";
+    if (failure.empty()) failure = trial_by_workers(user, workers);
     if (failure.empty()) failure = has_check ? trial_by_check(check->second) : trial_by_unit(user);
     if (!failure.empty()) {
       return fail(Errc::refused, fmt::format("{} does not work with the file: {}", user.resource, failure), "",

@@ -44,7 +44,7 @@ struct Stage : admind::Nodes {
     Instant now;
     const RebootJob job{.runner_boot = view.state.node(server1).incarnation.boot,
                         .target_boot = target().incarnation.boot,
-                        .time_left = 20s};
+                        .time_left = 40s};
     admind::RebootRun reboot{*this,
                              "server4",
                              job,
@@ -83,6 +83,18 @@ TEST_CASE("node reboot: the reboot needs Health OK, a recorded leave and a servi
   }
   SECTION("no service") {
     after_leave = [&] { stop_everywhere(stage.view, "haproxy"); };
+  }
+  SECTION("restarted after a failure") {
+    after_leave = [&] {
+      stage.view.state.resources["haproxy"].on[server1].failures = {failure(Action::monitor, 60s, 1, 7, "")};
+    };
+  }
+  SECTION("no node for the service") {
+    after_leave = [&] {
+      stop_everywhere(stage.view, "haproxy");
+      stage.view.effective.locations.push_back({"ban", "haproxy", server1, Score::minus_infinity()});
+    };
+    expected += ", and the cluster was started there again: haproxy is not running";
   }
   SECTION("cancelled") {
     after_leave = [&] { stage.is_cancelled = true; };

@@ -105,6 +105,8 @@ TEST_CASE("report: a daemon that is down is what it tells", "[cli][report]") {
 TEST_CASE("scrub: known secrets and what stands behind the name of one", "[cli][report][SEC-SECRET]") {
   CHECK(scrub("a swordfish b", {"swordfish"}) == "a <hidden> b");
   CHECK(scrub("token: 3000\ntoken=a1b2", {}) == "token: 3000\ntoken=<hidden>");
+  CHECK_THAT(scrub("DB_PASSWORD=canary postgres://u:canary@db/x Authorization: Basic canary\nend", {}),
+             !Contains("canary") && Contains("@db") && Contains("end"));
   CHECK(scrub("swordfish2 swordfish", {"swordfish", "swordfish2"}) == "<hidden> <hidden>");
   CHECK(scrub("passwd=x1 b=2\npassword: 'a b' c\nkey:\nmonkey=3", {}) ==
         "passwd=<hidden> b=2\npassword: '<hidden>' c\nkey:\nmonkey=3");

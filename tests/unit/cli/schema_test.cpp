@@ -29,6 +29,8 @@ std::string line_of(const Command& command, const std::string& fence_key, const 
       {"stonith key show-digest", "stonith key show-digest " + fence_key},
       {"config backup", "config backup"},
       {"report", "report --overwrite " + report},
+      {"node reboot", "node reboot --all --dry-run"},
+      {"rollout", "rollout app " + fence_key},
       {"why-not", "why-not VIP server4"},
   };
   if (const auto other = others.find(command.words); other != others.end()) return other->second;
@@ -45,6 +47,7 @@ TEST_CASE("schema: every command that shows something does so in JSON, as docs/s
   const auto check = [&](const std::string& line, const std::string& words) {
     INFO(line);
     FakeDaemon daemon = furnished();
+    daemon.view.effective.primitives.at(0).meta["ready-files"] = "app";
     const bool runs_agent = words == "resource debug-monitor";
     const auto done =
         duet(daemon, line + " --output-format=json", {.root = runs_agent, .corosync_conf = corosync_conf});

@@ -196,7 +196,7 @@ TEST_CASE("init: prints the commands that it equals and runs them", "[cli][init]
       "duet stonith create vmfence fence_xvm 'pcmk_host_map=server1:Node1;server4:Node4' notice=yes op monitor "
       "interval=30s\n"
       "duet resource create VIP ocf:heartbeat:IPaddr2 ip=192.168.122.100 cidr_netmask=24 op monitor interval=30s "
-      "--group=web\n"
+      "meta tickle-clients=true --group=web\n"
       "duet resource create haproxy systemd:haproxy op monitor interval=60s --group=web\n";
   CHECK(duet(daemon, line + " --dry-run").out == commands + "Nothing was changed.\n");
   CHECK(daemon.admind.requests.empty());
@@ -206,6 +206,9 @@ TEST_CASE("init: prints the commands that it equals and runs them", "[cli][init]
     CHECK_THAT(done.err, Catch::Contains(word));
   CHECK(daemon.view.effective.group("web")->members == std::vector<ObjectId>{"VIP", "haproxy"});
   CHECK(daemon.view.effective.devices.size() == 1);
+  // The address of an earlier version has no tickle-clients.
+  CHECK(daemon.view.effective.primitives.at(0).meta.erase("tickle-clients") == 1);
+  CHECK(duet(daemon, line).code == 0);
 }
 
 TEST_CASE("init: this node is named like its peer, with or without a domain", "[cli][init]") {

@@ -222,9 +222,9 @@ SetupReply Generator::setup_reply(std::size_t index) {
     return NodeOutcome{name(), maybe<Error>([this] { return error(); }),
                        maybe<NodeFacts>([this] { return node_facts(); }), flip() ? digest() : std::string{}};
   };
-  return {u64(),
-          SetupResult{maybe<Error>([this] { return error(); }), list<Error>(2, [this] { return error(); }), text(),
-                      list<NodeOutcome>(2, outcome), list<KnownNode>(2, [this] { return known_node(); }), text()}};
+  return {u64(), SetupResult{maybe<Error>([this] { return error(); }), list<Error>(2, [this] { return error(); }),
+                             text(), list<NodeOutcome>(2, outcome), list<KnownNode>(2, [this] { return known_node(); }),
+                             text(), maybe<RebootJob>([this] { return control_reboot().job; })}};
 }
 
 }  // namespace duet::test

@@ -120,6 +120,7 @@ TEST_CASE("move log: the time away runs from the first stop to the last start", 
   pair.ask_for(MoveResource{"hagroup", pair.other});
   pair.advance(5s);
   CHECK(pair.records(pair.other).empty());
+  pair.node(pair.other).hanging.clear();
   pair.let_go(pair.other);
   pair.advance(2s);
   CHECK(pair.records(pair.active).at(0).away_ms.value() / 1000 == 7);
@@ -146,6 +147,27 @@ TEST_CASE("move log: a restart in place is no move, and a failback names the exp
   const MoveReason back = pair.records(n4).at(1).reason;
   CHECK(back.cause == MoveCause::rule);
   CHECK_THAT(back.text, Catch::Contains("failures expired"));
+}
+
+TEST_CASE("move log: a start after a disable is no move, and a move that was given up leaves no reason",
+          "[node][moves]") {
+  Moving pair;
+  SECTION("disabled") {
+    pair.change({UpdateResource{"hagroup", {}, {{"target-role", "Stopped"}}, {}}});
+    pair.change({SetNodeAttributes{{pair.active}, {{"standby", "on"}}}});
+    pair.change({UpdateResource{"hagroup", {}, {{"target-role", ""}}, {}}});
+    REQUIRE(pair.runs_on("VIP") == pair.other);
+    CHECK(pair.records(n1).empty());
+  }
+  SECTION("given up") {
+    pair.change({SetAttributes{AttributeScope::properties, {{"stonith-enabled", "false"}}}});
+    pair.node(pair.active).next_exit["haproxy stop"] = 1;
+    pair.inject(5);
+    pair.ask_for(CleanupResource{});
+    REQUIRE(pair.runs_on("haproxy") == pair.active);
+    pair.inject(1);
+    CHECK(pair.records(n1).at(0).reason.cause == MoveCause::reboot);
+  }
 }
 
 }  // namespace duet::test::moves

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+// See haproxy_binds.hpp.
+#include "daemon/execd/rollout/haproxy_binds.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <set>
+#include <sstream>
+
+namespace duet::execd {
+
+namespace {
+
+using Bind = std::pair<net::IpAddress, std::string>;  ///< with the port
+
+void add_binds(const std::string& list, std::set<Bind>& binds) {
+  std::istringstream endpoints{list};
+  for (std::string endpoint; std::getline(endpoints, endpoint, ',');) {
+    std::erase_if(endpoint, [](char c) { return c == '[' || c == ']' || c == '*'; });
+    const std::size_t colon = endpoint.rfind(':');
+    const auto address = net::IpAddress::parse(colon == 0 ? "0.0.0.0" : endpoint.substr(0, colon));
+    if (address && colon != std::string::npos) binds.emplace(*address, endpoint.substr(colon + 1));
+  }
+}
+
+/// Leaves out the lines whose effect depends on more than their address.
+std::set<Bind> plain_binds(const std::string& configuration) {
+  std::set<Bind> binds;
+  std::istringstream lines{configuration};
+  int conditions = 0;
+  for (std::string line; std::getline(lines, line);) {
+    std::istringstream stream{line.substr(0, line.find('#'))};
+    const std::vector<std::string> words{std::istream_iterator<std::string>{stream}, {}};
+    const auto has = [&](const char* word) { return std::ranges::count(words, word) > 0; };
+    conditions += (has(".if") ? 1 : 0) - (has(".endif") ? 1 : 0);
+    if (words.size() < 2 || words[0] != "bind" || conditions > 0) continue;
+    if (!has("transparent") && !has("namespace") && !has("interface")) add_binds(words[1], binds);
+  }
+  return binds;
+}
+
+}  // namespace
+
+std::string new_bind_fault(const std::string& before, const std::string& after,
+                           const std::vector<net::Listener>& listeners,
+                           const std::function<bool(const net::IpAddress&)>& can_bind) {
+  const std::set<Bind> old = plain_binds(before);
+  for (const Bind& bind : plain_binds(after)) {
+    if (old.contains(bind)) continue;
+    const std::string host = bind.first.to_string();
+    const std::string endpoint =
+        (bind.first.family() == net::Family::ipv6 ? "[" + host + "]:" : host + ":") + bind.second;
+    if (!bind.first.is_unspecified() && !can_bind(bind.first))
+      return fmt::format("bind {}: that is neither an address of this node nor a floating one", endpoint);
+    const auto collides = [&](const net::Listener& one) { return net::endpoints_collide(endpoint, one.endpoint); };
+    // haproxy itself may hold a port of the old file.
+    if (std::ranges::count(old, bind.second, &Bind::second) == 0 && std::ranges::any_of(listeners, collides))
+      return fmt::format("bind {0}: the port is taken; ss -ltnp sport = :{1} shows by whom", endpoint, bind.second);
+  }
+  return {};
+}
+
+}  // namespace duet::execd
