@@ -224,10 +224,14 @@ Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
   if (const auto block = plan.blocked.find(not_yet); block != plan.blocked.end()) why = block->second.text;
   if (goal.target) {
     const auto& decisions = goal.promoted ? plan.promotion : plan.placement;
-    if (const auto placed = decisions.find(not_yet); placed != decisions.end()) {
-      const auto verdict = placed->second.verdicts.find(*goal.target);
-      if (verdict != placed->second.verdicts.end() && !verdict->second.why.empty())
-        why = verdict->second.why.front().text;
+    std::vector<ObjectId> suspects{not_yet};  // a later member may keep the whole group away
+    suspects.insert(suspects.end(), goal.ids.begin(), goal.ids.end());
+    for (const ObjectId& id : suspects) {
+      const auto placed = decisions.find(id);
+      if (placed == decisions.end() || !placed->second.verdicts.contains(*goal.target)) continue;
+      const std::vector<Why>& bans = placed->second.verdicts.at(*goal.target).why;
+      if (bans.empty() || (id != not_yet && bans.front().reason == Reason::group)) continue;
+      return {Progress::unreachable, (id == not_yet ? "" : id + ": ") + bans.front().text};
     }
   }
   return {Progress::unreachable, why};

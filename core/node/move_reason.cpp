@@ -8,6 +8,7 @@
 
 #include "core/model/members.hpp"
 #include "core/model/ties.hpp"
+#include "core/policy/trouble.hpp"
 
 namespace duet::node {
 
@@ -84,6 +85,9 @@ MoveReason reason_to_leave(const ClusterConfig& config, const ClusterState& stat
                            const ObjectId& resource, NodeId from, const ClusterEvent* trigger) {
   const auto [subject, why] = root_reason(config, plan, resource, from);
   const MoveCause cause = cause_of_reason(why.reason, state.node(from));
+  const ResourceOnNode* on = state.find(subject, from);
+  if (why.reason == Reason::migration_threshold && on != nullptr && !on->failures.empty())
+    return {cause, fmt::format("{}: {}; {}", subject, why.text, policy::describe(on->failures.back()))};
   if (cause == MoveCause::failure) return {cause, fmt::format("{}: {}", subject, why.text)};
   // No event reports a new promotion score, so the last trigger would be unrelated.
   const bool has_trigger = trigger != nullptr && trigger->facts && why.reason != Reason::promotion_score;

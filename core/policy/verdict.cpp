@@ -44,7 +44,8 @@ void failures(const Picture& picture, const Resource& resource, std::size_t node
     } else {
       forbid(verdict,
              {Reason::migration_threshold,
-              fmt::format("it failed {} times on {}, migration-threshold is {}", Score{place.fail_count()}.text(), name,
+              fmt::format("it failed {} on {}, migration-threshold is {}",
+                          place.fail_count() == 1 ? "once" : Score{place.fail_count()}.text() + " times", name,
                           Score{resource.options.migration_threshold}.text())},
              cleanup);
     }

@@ -151,9 +151,11 @@ Result<std::string> RebootRun::takeover(const ClusterView& view) {
 }
 
 Result<void> RebootRun::move_services() {
-  hooks_.say(fmt::format("{}: leaving the cluster; its services move to {}", target_, self_));
-  if (const auto left = order(target_, RebootStep::leave, job_.target_boot); !left)
-    return standing(left.error(), target_ + " is not rebooted, and may have left the cluster", "duet status");
+  hooks_.say(fmt::format("{}: leaving the cluster, so that {} runs all services", target_, self_));
+  if (const auto left = order(target_, RebootStep::leave, job_.target_boot); !left) {
+    const char* const doubt = left.error().code == Errc::busy ? "" : ", and may have left the cluster";
+    return standing(left.error(), target_ + " is not rebooted" + doubt, "duet status");
+  }
   last_progress_ = hooks_.now();
   const auto served = await([this](const ClusterView& view) { return takeover(view); });
   if (served) return {};

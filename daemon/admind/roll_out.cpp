@@ -8,6 +8,7 @@
 
 #include "daemon/admind/new_id.hpp"
 #include "daemon/admind/time_limits.hpp"
+#include "platform/tls/validity.hpp"
 
 namespace duet::admind {
 
@@ -46,7 +47,7 @@ std::string files_in_force(const Rollout& rollout) {
   }
   const bool first_is_new = of_first->sha256 == rollout.sha256;
   if (first_is_new == *of_last) return first_is_new ? "both nodes have this file" : "both nodes have their old file";
-  return fmt::format("the nodes differ: {} has this file, and {} has the old one",
+  return fmt::format("the nodes differ: {} has this file until you roll out the old one from {}",
                      first_is_new ? rollout.first : rollout.last, first_is_new ? rollout.last : rollout.first);
 }
 
@@ -62,9 +63,14 @@ SetupResult roll_out(Nodes& nodes, Progress& progress, const RollOutFile& wanted
         });
   };
   const auto failure = [](Error error, const std::string& state) {
-    error.why += (error.why.empty() ? "" : "; ") + state;
+    (error.why.empty() ? error.what : error.why) += "; " + state;
     return failed(std::move(error));
   };
+  if (const std::string fault = tls::validity_fault(wanted.content.view()); !fault.empty()) {
+    return failure({Errc::invalid_config, "the first certificate in the file " + fault, "clients would reject it",
+                    "see its dates: openssl x509 -noout -dates -in FILE"},
+                   "nothing was changed");
+  }
   Result<void> done = take(wanted.first, FileStep::test);
   if (done) done = take(wanted.last, FileStep::test);
   if (!done) return failure(done.error(), "nothing was changed");

@@ -45,9 +45,9 @@ Boolean values are yes, true, on, 1 and no, false, off, 0. Any other word is ref
 *duplicate_check* (true)
 	Refuse to start while another host has the address. *run_arping=true* is equivalent.
 
-*drain_ms*
+*drain_ms* (0)
 	Before a stop removes the address, new TCP connections are held back, and the open ones get at most this many
-	milliseconds to end, up to 5000. It needs nftables in Linux 5.12 or later. Default: 0.
+	milliseconds to end, up to 5000. It needs nftables in Linux 5.12 or later.
 
 *nodad* (false)
 	IPv6: skip the kernel's duplicate address detection, so that the address is usable immediately. The detection is

@@ -3,6 +3,6 @@
 # platform/ipc, whose frames it carries.
 duet_library(tls LAYER 4
   SOURCES client.cpp client_hello.cpp connection.cpp context.cpp dialer.cpp endpoint.cpp identity.cpp reject_log.cpp
-          server.cpp session.cpp
+          server.cpp session.cpp validity.cpp
   DEPENDS base clock ipc loop
   LINKS fmt::fmt OpenSSL::SSL OpenSSL::Crypto)

@@ -102,6 +102,8 @@ def test_a_node_that_does_not_come_back(c):
     c.sh("server4", "mv /etc/corosync/authkey /root/authkey")
     with _start(c, "server1", "--all --expires-after=20s") as command:
         _wait_rebooted(c, before, ["server4"])
+        second = c.duet("server1", "node reboot server1", check=False)
+        expect("is in progress" in second.stderr, str(second))
         told = command.communicate(timeout=60)[0]
     expect(command.returncode == 124 and "server4 is not back" in told and "server1 is left as it is" in told, told)
     c.server4.wait_booted()

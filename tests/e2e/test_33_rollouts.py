@@ -112,3 +112,30 @@ def test_an_unfinished_rollout_is_no_ok(c):
     c.sh("server4", "systemctl start duet-admind")
     c.wait_settled()
     _expect_in_force(c, old)
+
+
+def test_trial_rejects_new_server_errors(c):
+    """A check without check-status accepts a 500, but a file that begins to cause one is put back."""
+    _roll_out(c, [("server1", "good")])
+    old = _files(c)
+    _draft(c, "server1", lambda text: text.replace("monitor-uri /alive", "http-request return status 500"))
+    done = c.duet("server1", COMMAND, check=False)
+    expect(done.returncode == 1 and "500" in done.stderr, str(done))
+    _expect_in_force(c, old)
+
+
+def test_trial_needs_a_valid_certificate(c):
+    """An expired certificate is refused, although the service would load it."""
+    _roll_out(c, [])
+    for node in c.nodes:
+        c.sh(node, "echo old >/etc/haproxy/site.pem; "
+                   "echo 'file pem /etc/haproxy/site.pem replaceable' >>/etc/duet/readiness.conf")
+    c.duet("server1", "resource meta haproxy ready-files=haproxy.cfg,pem")
+    for days, status in ((-1, 78), (1, 0)):
+        key = subprocess.check_output(["openssl", "ecparam", "-genkey", "-name", "prime256v1", "-noout"], text=True)
+        sign = ["openssl", "x509", "-new", "-subj", "/CN=site", "-key", "/dev/stdin", "-days", str(days)]
+        c.server1.write("/root/site.pem", key + subprocess.check_output(sign, input=key, text=True))
+        done = c.duet("server1", "rollout pem /root/site.pem", check=False)
+        expect(done.returncode == status and (c.sh("server4", "cat /etc/haproxy/site.pem") == "old") == bool(status),
+               str(done))
+    c.duet("server1", "resource meta haproxy ready-files=haproxy.cfg")

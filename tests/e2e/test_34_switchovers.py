@@ -14,7 +14,8 @@ def test_init_on_both(c):
     code = c.duet("server4", "token").stdout.strip()
     for _ in range(2):
         c.duet("server1", f"init Pair server4 --token={code} '--fence-map=server1:Node1;server4:Node4' --vip={VIP}/24 "
-                          "--service=haproxy --check-url=http://127.0.0.2/alive --on-both", timeout=180)
+                          "--service=haproxy --check-url=http://127.0.0.2/alive --on-both --wait", timeout=180)
+        expect(c.where("VIP"), "--wait has ended before the start")
     c.wait_settled()
     with Watch(c) as watch:
         for _ in range(20):

@@ -127,15 +127,15 @@ def test_watch(c):
                 if select.select([terminal.master], [], [], 0.1)[0]:
                     seen += os.read(terminal.master, 65536).decode(errors="replace")
 
-        shows(r"(?s)\x1b\[\?1049h.*LIVE.*haproxy\): +Started server1")
+        shows(r"(?s)\x1b\[\?1049h.*LIVE.*hagroup +Started +server1")
         c.duet("server1", "resource move hagroup server4 --wait=30")
         moved = time.monotonic()
-        shows(r"haproxy\): +Started server4")
+        shows(r"hagroup +Started +server4")
         figure("duet watch shows a move", time.monotonic() - moved, 1.0)
         c.sh("server4", "systemctl stop duetd")
         shows("STALE: duetd is not running")
         c.sh("server4", "systemctl start duetd")
-        shows(r"(?s)LIVE.*Online: \[ server1 server4 \]")
+        shows(r"(?s)LIVE.*server4 +online")
         os.write(terminal.master, b"q")
         code, rest = terminal.finish(20)
     expect(code == 0 and rest.endswith("\x1b[?1049l"), f"exit {code}: {rest[-200:]!r}")

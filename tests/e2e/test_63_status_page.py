@@ -45,7 +45,7 @@ def test_page_follows_a_failover(c):
         for selector, text in (("#node-server1", "haproxy"), ("#node-server4", "No resources"), ("#links", "up"),
                                ("#links", "10.77.0.11"), ("#devices", "healthy"), ("#failovers", "no failover")):
             _shows(c, browser, selector, text)
-        for _ in range(3):  # server1, VIP, haproxy
+        for _ in range(4):  # the overview, server1, VIP, haproxy
             browser.press(TAB)
         browser.press(ENTER)
         _shows(c, browser, "#resource-haproxy pre", "haproxy is running on server1")

@@ -79,3 +79,16 @@ def test_a_rule_at_work_is_not_to_be_deleted(c):
         c.sh(active, f"{ATTRD} -n pingd -D")
     for rid in ("app", "reach"):
         c.duet("server1", f"resource delete {rid}")
+
+
+def test_a_failed_start_is_named_by_the_command(c):
+    """A restart that ends on the other node warns, and a group's move names the member that cannot start."""
+    c.ready("server1")
+    c.duet("server1", "resource create last ocf:labtest:Puppet --group hagroup --wait=20")
+    c.sh("server1", "echo 1 >/run/puppet/last/start.exit")
+    restart = c.duet("server1", "resource restart last").stderr
+    c.duet("server1", "resource cleanup")
+    c.wait_settled()
+    move = c.duet("server1", "resource move hagroup server1 --wait=20", check=False).stderr
+    c.duet("server1", "resource delete last")
+    expect("last has failed on server1" in restart and re.search("Why: .*start.*server1", move), restart + move)

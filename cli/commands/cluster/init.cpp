@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/tables/table.hpp"
@@ -166,6 +167,8 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
   }
   auto steps = steps_of(shell, call);
   if (!steps) return tl::unexpected(steps.error());
+  const auto limit = wait_limit(call);
+  if (!limit) return tl::unexpected(limit.error());
   if (call.has("dry-run")) {
     std::string preview;
     for (const auto& step : *steps) preview += command_line(step) + "\n";
@@ -190,8 +193,12 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
   }
   if (!call.has("fence-map")) {
     shell.warn("without a fence device no resource starts", "duet help fencing; duet stonith create --help");
+    return Exit::ok;
   }
-  return Exit::ok;
+  Goal running;
+  if (call.has("vip")) running.ids.emplace_back("VIP");
+  if (const auto unit = call.value("service")) running.ids.push_back(unit_id(*unit));
+  return call.has("wait") ? wait_for(shell, running, *limit) : Exit::ok;
 }
 
 }  // namespace duet::cli

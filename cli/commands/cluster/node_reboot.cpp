@@ -129,7 +129,13 @@ Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
   auto planned = view ? plan_reboots(**view, call) : tl::unexpected(view.error());
   if (!planned) return tl::unexpected(planned.error());
   const auto checked = ask_reboot(shell, planned->runner, RebootVerb::check, planned->job);
-  if (!checked) return tl::unexpected(checked.error());
+  if (!checked) {
+    // The runner may be away because an earlier job is rebooting it.
+    const auto earlier = ask_reboot(shell, planned->target, RebootVerb::query);
+    if (!earlier || earlier->state != RebootState::running) return tl::unexpected(checked.error());
+    return failure(
+        failure_of(Error{Errc::busy, "a 'duet node reboot' is in progress", "", "duet node reboot --status"}));
+  }
   const std::string sequence = planned->target + (planned->job.both ? ", then " + planned->runner : "");
   if (call.has("dry-run")) return only_shown(shell, "Would reboot " + sequence + ".");
   const auto begun = ask_reboot(shell, planned->runner, RebootVerb::begin, planned->job);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // rollout: has duet-admind replace a service's file on both nodes.
 #include <fmt/core.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -19,8 +20,10 @@ namespace {
 /// The node on which the service tries the file: the one that runs it, or the less busy one if both do.
 Outcome<NodeId> trial_node(const ClusterView& view, const std::string& name) {
   std::set<NodeId> running;
+  std::set<std::string> known;
   bool is_named = false;
   for (const Primitive& primitive : view.effective.primitives) {
+    if (primitive.meta.contains("ready-files")) known.insert(cited(primitive.meta.at("ready-files")));
     if (!names_file(primitive.meta, name)) continue;
     is_named = true;
     for (const Node& node : view.effective.nodes) {
@@ -29,11 +32,14 @@ Outcome<NodeId> trial_node(const ClusterView& view, const std::string& name) {
     }
   }
   if (!is_named) {
-    return failure({.code = Exit::not_found,
-                    .what = fmt::format("no resource has {} in its ready-files", cited(name)),
-                    .fix = fmt::format("add 'file NAME PATH replaceable' to {} on both nodes; then: duet resource meta "
-                                       "ID ready-files=NAME",
-                                       readiness_list_path)});
+    return failure(
+        {.code = Exit::not_found,
+         .what = fmt::format("no resource has {} in its ready-files", cited(name)),
+         .why = known.empty() ? "" : fmt::format("the first argument is a name, one of {}", fmt::join(known, ", ")),
+         .fix = fmt::format(
+             "for a new file, add 'file NAME PATH replaceable' to {} on both nodes; then: duet resource meta "
+             "ID ready-files=NAME",
+             readiness_list_path)});
   }
   return running.size() == 1 ? *running.begin() : less_busy_node(view);
 }

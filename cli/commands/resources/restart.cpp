@@ -43,6 +43,20 @@ Outcome<void> check_enabled(const ClusterConfig& config, const ObjectId& id, std
   return {};
 }
 
+/// A restart also succeeds if the start fails and the other node takes over, which may leave no failover.
+void warn_of_new_failures(Shell& shell, const ClusterState& before, const std::vector<ObjectId>& ids) {
+  const auto view = shell.view();
+  if (!view) return;
+  for (const ObjectId& id : ids) {
+    for (const Node& node : (*view)->effective.nodes) {
+      const ResourceOnNode* then = before.find(id, node.id);
+      const ResourceOnNode* now = (*view)->state.find(id, node.id);
+      if (then != nullptr && now != nullptr && now->fail_count() > then->fail_count())
+        shell.warn(fmt::format("{} has failed on {} during the restart", id, node.name), "duet why " + id);
+    }
+  }
+}
+
 }  // namespace
 
 Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
@@ -56,6 +70,7 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   if (auto good = check_enabled(config, id, "is disabled"); !good) return tl::unexpected(good.error());
   auto limit = wait_limit(call);
   if (!limit) return tl::unexpected(limit.error());
+  const ClusterState before = (*view)->state;
   Change stopping = disabling(shell, **view, {id}, *only_on);
   stopping.then = config;
   if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
@@ -73,6 +88,7 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   }
   auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id, .target = *only_on}, *limit);
   if (up && *up == Exit::ok) {
+    warn_of_new_failures(shell, before, stopping.goal.ids);
     shell.out(shell.format == Format::json ? result_json({.changed = true, .dry_run = false, .reply = *started})
                                            : fmt::format("{} successfully restarted\n", id));
   }

@@ -112,7 +112,8 @@ Result<UniqueFd> open_without_links(const std::filesystem::path& path) {
                   fmt::format("{}: {}", path.string(), std::generic_category().message(number)));
     }
     if (S_ISLNK(found.st_mode)) {
-      return fail(Errc::not_permitted, walked.string() + " is a symbolic link, and links are not followed");
+      return fail(Errc::not_permitted, walked.string() + " is a symbolic link, and links are not followed", "",
+                  "list the path that this prints: realpath " + path.string());
     }
     at = std::move(next);
   }

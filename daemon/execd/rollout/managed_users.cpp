@@ -98,14 +98,14 @@ std::string trial_by_workers(const ReadinessSubject& user, const std::set<pid_t>
   const Instant deadline = boot_now() + new_workers_limit;
   while (!before.empty() && std::ranges::includes(before, workers_of(user))) {
     if (std::string failure = unit_failure(user); !failure.empty()) return failure;
-    if (boot_now() > deadline) return "it has kept its old workers";
+    if (boot_now() > deadline) return "it has kept its old workers, as it does if it cannot open a new port or file";
     std::this_thread::sleep_for(50ms);
   }
   return {};
 }
 
-/// Why the check fails; empty once an attempt has passed that began after the trial time.
-std::string read_trial(const UniqueFd& output, const ServiceCheck& check) {
+/// Why the check fails; empty once an attempt has passed that began after `length`.
+std::string read_trial(const UniqueFd& output, const ServiceCheck& check, Duration length) {
   const Instant began = boot_now();
   CheckTally tally{check, began};
   std::string unread;
@@ -119,14 +119,14 @@ std::string read_trial(const UniqueFd& output, const ServiceCheck& check) {
       tally.take(*report);
       if (!tally.obstacle().empty()) return "its check cannot run: " + tally.obstacle();
       if (!tally.failure().empty()) return tally.failure();
-      if (report->verdict == CheckVerdict::passed && report->began - began >= trial_time) return {};
+      if (report->verdict == CheckVerdict::passed && report->began - began >= length) return {};
     }
   }
   return "its check has not passed";
 }
 
 /// Asks more often than the resource's own check, so that the old file is back before that counts a failure.
-std::string trial_by_check(Attributes settings) {
+std::string trial_by_check(Attributes settings, Duration length) {
   settings["check-interval"] = "100ms";
   settings["check-start-period"] = "0s";
   const auto check = parse_check(settings);
@@ -139,12 +139,23 @@ std::string trial_by_check(Attributes settings) {
   const auto child = spawn({check_program, command, {}, {{1, input.get()}}});
   if (!child) return child.error().what;
   input.reset();
-  std::string failure = read_trial(output, *check);
+  std::string failure = read_trial(output, *check, length);
   static_cast<void>(send_signal(child->pidfd, SIGKILL));
   pollfd ended{child->pidfd.get(), POLLIN, 0};
   poll(&ended, 1, static_cast<int>(trial_time / 1ms));
   reap(child->pidfd);
   return failure;
+}
+
+/// The check for the trial. By default a check accepts server errors, because a restart revives no back end. The new
+/// file must not cause any, so they fail the trial unless the service already answers with them.
+std::optional<Attributes> check_for_trial(const ManagedServices& services, const ReadinessSubject& user) {
+  const auto own = services.checks.find(user.resource);
+  if (own == services.checks.end()) return std::nullopt;
+  const auto check = parse_check(own->second);
+  Attributes strict = own->second;
+  if (!check || check->is_tcp() || !strict.try_emplace("check-status", "200-499").second) return own->second;
+  return trial_by_check(strict, 0s).empty() ? strict : own->second;
 }
 
 std::string trial_by_unit(const ReadinessSubject& user) {
@@ -209,6 +220,7 @@ Result<std::string> ManagedUsers::reload(const ReadinessList& list, const std::s
   for (const ReadinessSubject& user : *users) {
     if (!user.active) continue;
     const std::set<pid_t> workers = list.reloads.contains(name) ? std::set<pid_t>{} : workers_of(user);
+    const auto check = checked ? check_for_trial(services, user) : std::nullopt;
     const auto command = reload_command(list, name, user);
     const auto reloaded =
         command ? run_service_test(*command, [](std::string_view) { return false; }) : tl::unexpected{command.error()};
@@ -217,16 +229,14 @@ Result<std::string> ManagedUsers::reload(const ReadinessList& list, const std::s
       return fail(Errc::backend, fmt::format("the reload of {} with the old file has failed: {}", user.resource,
                                              reloaded.error().what));
     if (!checked) continue;
-    const auto check = services.checks.find(user.resource);
-    const bool has_check = check != services.checks.end();
     std::string failure = reloaded ? "" : "the reload has failed: " + reloaded.error().what;
     if (failure.empty()) failure = trial_by_workers(user, workers);
-    if (failure.empty()) failure = has_check ? trial_by_check(check->second) : trial_by_unit(user);
+    if (failure.empty()) failure = check ? trial_by_check(*check, trial_time) : trial_by_unit(user);
     if (!failure.empty()) {
       return fail(Errc::refused, fmt::format("{} does not work with the file: {}", user.resource, failure), "",
-                  "see the service's log on that node: journalctl -e");
+                  "on that node, see the service's own error log, or: journalctl -e");
     }
-    words += fmt::format("; reloaded {}, {}", user.resource, has_check ? "whose check passes" : "which has no check");
+    words += fmt::format("; reloaded {}, {}", user.resource, check ? "whose check passes" : "which has no check");
   }
   return words;
 }

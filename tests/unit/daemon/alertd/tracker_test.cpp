@@ -82,6 +82,16 @@ TEST_CASE("tracker: an operation is reported by its node, and health and summari
   CHECK(other.summaries.empty());
 }
 
+TEST_CASE("tracker: a summary tells the record of its move, but not one from before a join", "[alertd][moves]") {
+  Tracked node{server1};
+  const MoveRecord move{1, "hagroup", server4, "server1", "server4", {MoveCause::rule, "pingd is 0"}, 1000, 250};
+  const bool is_old = GENERATE(false, true);
+  for (const char* id : {"VIP", "haproxy"}) node.told.start(is_old ? server1 : server4, id);
+  node.told.add(EventKind::resource, server4, "hagroup", {.action = EventAction::move, .move = move}, false);
+  node.run(10);
+  CHECK((node.summaries.at(0) == "hagroup moved from server1 to server4, away for 0.250s: pingd is 0") == !is_old);
+}
+
 TEST_CASE("tracker: the failure that has the peer fenced is reported by the node that fences", "[alertd]") {
   Tracked node{server4};
   node.told.add(EventKind::resource, server1, "VIP", {EventAction::stop, EventResult::failed, "", OpStatus::done, 1},

@@ -63,6 +63,21 @@ auto has_line(const std::string& line) {
   return Contains("\n" + line + "\n");
 }
 
+TEST_CASE("webd: the page has the rows of the compact status, and the records of moves", "[webd][moves]") {
+  Visited visited{"healthy"};
+  const MoveRecord move{
+      1, "hagroup", server1, "server4", "server1", {MoveCause::rule, "<uplink>"}, visited.view.now_unix_ms - 5000};
+  visited.events = {{.number = 1,
+                     .node = server1,
+                     .subject = "hagroup",
+                     .facts = EventFacts{.action = EventAction::move, .move = move}}};
+  visited.update();
+  CHECK_THAT(
+      visited.get("/"),
+      Contains("<td>hagroup</td><td>Started</td><td>server1</td><td>192.168.122.100</td><td>ready</td><td>5s</td>") &&
+          Contains("hagroup moved from server4 to server1: &lt;uplink&gt;"));
+}
+
 TEST_CASE("webd: each disk of sbd is in the metrics, the JSON and the page", "[webd]") {
   Visited visited{"healthy"};
   Fitness& fitness = visited.view.state.nodes[server1].fitness;
