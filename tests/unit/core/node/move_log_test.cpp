@@ -21,12 +21,12 @@ struct Moving : Serving {
             CreateResource{primitive("follower"), std::nullopt},
             AddColocation{{"with", "follower", "hagroup", Score::infinity()}}});
   }
-  void change(std::vector<ConfigEdit> edits, const std::string& command = "other change") {
-    REQUIRE_FALSE(edit(other, std::move(edits), command).error);
+  void change(const std::vector<ConfigEdit>& edits, const std::string& command = "other change") {
+    REQUIRE_FALSE(edit(other, edits, command).error);
     advance(2s);
   }
-  void ask_for(ClusterAction action) {
-    REQUIRE_FALSE(act(other, std::move(action)).error);
+  void ask_for(const ClusterAction& action) {
+    REQUIRE_FALSE(act(other, action).error);
     advance(2s);
   }
   std::vector<MoveRecord> records(NodeId teller, const ObjectId& service = "hagroup") {
