@@ -75,7 +75,7 @@ TEST_CASE("webd: the page has the rows of the compact status, and the records of
   CHECK_THAT(
       visited.get("/"),
       Contains("<td>hagroup</td><td>Started</td><td>server1</td><td>192.168.122.100</td><td>ready</td><td>5s</td>") &&
-          Contains("hagroup moved from server4 to server1: &lt;uplink&gt;"));
+          Contains("hagroup moved from server4 to server1: &#60;uplink&#62;"));
 }
 
 TEST_CASE("webd: each disk of sbd is in the metrics, the JSON and the page", "[webd]") {
