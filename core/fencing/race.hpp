@@ -53,7 +53,8 @@ struct FenceRace {
   Contest contest = Contest::none;
 };
 
-/// Each slot is extended by the devices' own delays, so that those cannot cancel out the offset between the nodes.
+/// The length of one node's turn to fence. It includes the fence devices' own delays, which could otherwise make both
+/// nodes power each other off at the same time.
 [[nodiscard]] inline Duration slot_length(const FenceRace& race) {
   return race.delay == Duration{0} ? Duration{0} : race.delay + race.devices.first;
 }

@@ -54,7 +54,7 @@ class JoinProtocol : public Component {
     Hello hello;
   };
   [[nodiscard]] Hello own_hello();
-  /// Returns true if this node's incarnation is new in the shared state.
+  /// Records this run of duetd (its incarnation) in the shared state. Returns true if it was not recorded there yet.
   bool enter_own_incarnation(StateWriter& writer);
   [[nodiscard]] NodeId choose_donor() const;
   [[nodiscard]] std::uint16_t common_level() const;

@@ -16,11 +16,11 @@ class MoveLog : public Component {
  public:
   MoveLog(Services& services, Heartbeat& heartbeat) : Component{services}, heartbeat_{heartbeat} {}
 
-  /// Must precede the orders.
+  /// Call before OrderDispatcher::poll(), so that its orders can name a reboot of the peer as their reason.
   void poll();
   /// Fills in `move` and `completes` of an order that this node is about to give.
   void explain(Order& order, const Plan& plan) const;
-  /// These two follow the change of the shared state.
+  /// Call ordered() and ended() after the order or result has been applied to the shared state.
   void ordered(const Order& order);
   void ended(NodeId node, const OpResult& result);
   void receive(const std::vector<MoveRecord>& records);

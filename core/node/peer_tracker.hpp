@@ -17,7 +17,7 @@ class PeerTracker : public Observer {
   PeerTracker(Observers& observers, const StepContext& step) : Observer{observers}, step_{step} {}
 
   void heard(NodeId node) { heard_[node] = step_.now(); }
-  /// Also works for this node, whose own messages show that the stream works.
+  /// `node` may be this node, whose own messages show that corosync still delivers.
   [[nodiscard]] std::optional<Instant> last_heard(NodeId node) const {
     const auto found = heard_.find(node);
     return found == heard_.end() ? std::nullopt : std::optional{found->second};

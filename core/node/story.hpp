@@ -49,7 +49,7 @@ class EventLog : public Observer {
   [[nodiscard]] std::vector<const MoveRecord*> moves() const { return timeline_.moves(); }
   /// The last event that has changed the plan for the resource; null if it is too old to explain an operation.
   [[nodiscard]] const ClusterEvent* recent_trigger(const ObjectId& resource) const;
-  /// These two describe the loss of a node that has not joined since.
+  /// For a lost node that has not joined again: since when it has been silent, and why it was fenced.
   [[nodiscard]] std::optional<Instant> silent_since(NodeId node) const;
   [[nodiscard]] std::string fencing_reason(NodeId node) const;
 

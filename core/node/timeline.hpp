@@ -25,7 +25,7 @@ class Timeline {
   [[nodiscard]] bool has(const ClusterEvent& event) const;
   /// Ascending.
   [[nodiscard]] std::vector<ClusterEvent> after(std::uint64_t number) const;
-  /// Null if it has been dropped. This pointer and those of moves() are valid until the next add().
+  /// Null if the event has been dropped. This pointer and those of moves() are valid until the next add().
   [[nodiscard]] const ClusterEvent* find(std::uint64_t number) const;
   [[nodiscard]] std::vector<const MoveRecord*> moves() const;
   [[nodiscard]] std::size_t size() const { return events_.size(); }

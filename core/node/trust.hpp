@@ -33,7 +33,8 @@ class MessageFilter : public Component {
   [[nodiscard]] bool count_unreadable(NodeId sender);
   [[nodiscard]] bool had_unreadable_in_this_view(NodeId sender) const;
   void block(NodeId node, Block block);
-  /// Unblocks the nodes that have left or rejoined. Returns the view without the nodes that stay blocked.
+  /// Accepts messages again from blocked nodes that have left or rejoined corosync's group. Returns that group's
+  /// membership without the nodes that stay blocked.
   [[nodiscard]] ViewChanged without_blocked(const ViewChanged& view);
   void unblock_all();
   [[nodiscard]] const std::map<NodeId, Block>& blocked() const { return blocked_; }

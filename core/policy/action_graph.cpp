@@ -19,7 +19,8 @@ void add_probes(const Assessment& facts, std::size_t i, ActionGraph& graph) {
   for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
     const NodeInfo& node = facts.picture.nodes[n];
     const Copy& copy = facts.at(i, n);
-    // A node that is to be fenced may complete its join: if the fencing fails, only a commit can remove the cause.
+    // A node that is to be fenced is still probed while it joins, so that its join can finish. If the fencing fails,
+    // only a configuration change can remove its cause.
     if (!copy.needs_probe || copy.state->pending || (facts.nodes[n].to_be_fenced && node.joined)) continue;
     graph.push_back({{i, Action::probe}, n, {Reason::probe, fmt::format("its state on {} is unknown", node.name)}});
   }

@@ -35,7 +35,7 @@ Score add_follower_scores(const Board& board, std::size_t i, std::size_t node, S
   return total;
 }
 
-/// Sums the scores of the chain's members up to the first one that cannot run on `node`.
+/// Sums the scores of resources that are placed together, up to the first one that cannot run on `node`.
 Score total_score(const Board& board, const Chain& chain, std::size_t node, ColocationScores scores) {
   Score total;
   for (const std::size_t i : chain) {

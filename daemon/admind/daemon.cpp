@@ -31,7 +31,7 @@ WorkerPool& supplier() {
   return pool;
 }
 
-/// Apart from the others, which may be waiting for the lost node just when its address arrives here.
+/// Client lists have their own thread: the other workers may be waiting for the lost node when its address moves here.
 WorkerPool& takeover_worker() {
   static WorkerPool& pool = *new WorkerPool{1, 1};
   return pool;

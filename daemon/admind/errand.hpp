@@ -10,7 +10,7 @@
 
 namespace duet::admind {
 
-/// Belongs to the loop's thread. Once the loop has run, it must not be destroyed.
+/// Only the loop's thread may call an Errand. The object must not be destroyed once the loop has run.
 class Errand {
  public:
   using Work = std::function<Result<void>(const std::string& content)>;

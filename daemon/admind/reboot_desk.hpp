@@ -10,7 +10,7 @@
 
 namespace duet::admind {
 
-/// Any thread. It must outlive its job.
+/// Any thread may call a RebootDesk. The object must outlive the thread of its job.
 class RebootDesk {
  public:
   /// Runs the work in another thread, which may ask the nodes. False if there is no thread.

@@ -35,7 +35,8 @@ class Tracker {
   /// A health state must last this long to be reported. UNKNOWN is normal while duetd restarts or the node boots.
   static constexpr Duration health_hold = 3s;
   static constexpr Duration unknown_hold = 15s;
-  /// A burst ends when the cluster is at rest and has had no event for `burst_quiet`, or after `burst_max`.
+  /// A burst is a series of events that share one summary alert. It ends when the cluster is at rest and has had no
+  /// event for `burst_quiet`, or after `burst_max`.
   static constexpr Duration burst_quiet = 3s;
   static constexpr Duration burst_max = 60s;
 

@@ -40,7 +40,7 @@ WorkerPool& test_worker() {
   return *worker;
 }
 
-/// Apart from the tests, because a report runs `duet doctor`, which asks for one.
+/// Reports do not share the thread of service tests, because a report runs `duet doctor`, which waits for such a test.
 WorkerPool& report_worker() {
   static WorkerPool* const worker = new WorkerPool{1, 2};
   return *worker;

@@ -20,7 +20,7 @@ namespace duet::cli {
 namespace {
 
 constexpr Duration reboot_poll = 250ms;
-/// For so long, a job may be on its way between the nodes, or its node may fail to answer.
+/// How long the command waits while no node reports the reboot job, as during its handover to the other node.
 constexpr Duration reboot_silence = 15s;
 
 struct RebootOrder {

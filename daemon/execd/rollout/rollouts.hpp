@@ -10,7 +10,7 @@
 
 namespace duet::execd {
 
-/// Its worker uses it, so it ends only with the process. All arguments must live as long.
+/// The worker thread uses this object, so it and the constructor's arguments must live until the process ends.
 class Rollouts {
  public:
   using Done = std::function<void(const Result<FileState>&)>;
