@@ -135,8 +135,8 @@ class Pacemaker:
         procs.wait_until(self.is_idle, 90, "Pacemaker has elected its coordinator", 0.5)
         self.configure([])
 
-    def _ask(self, *argv):
-        return self.lab.node(SECOND).run(list(argv), check=False, timeout=30).stdout.strip()
+    def _ask(self, *argv, timeout=30):
+        return self.lab.node(SECOND).run(list(argv), check=False, timeout=timeout).stdout.strip()
 
     def configure(self, statements):
         """Makes these statements the whole configuration."""
@@ -171,4 +171,4 @@ class Pacemaker:
 
     def clean_up(self):
         """Forgets all failures."""
-        self._ask("crm_resource", "--cleanup")
+        self._ask("crm_resource", "--cleanup", timeout=180)  # it waits for a reply about each resource
