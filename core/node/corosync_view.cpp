@@ -2,6 +2,7 @@
 // See corosync_view.hpp.
 #include "core/node/corosync_view.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace duet::node {
@@ -23,6 +24,7 @@ void CorosyncView::set_group(std::set<NodeId> members, Instant now) {
 }
 
 void CorosyncView::set_quorum(const QuorumChanged& quorum, Instant now) {
+  if (quorum_lags_) caught_up_at_ = now;
   quorate_since_ = quorum.quorate ? std::optional{quorate_since_.value_or(now)} : std::nullopt;
   waits_for_all_ = quorum.waiting_for_all;
   machines_ = {quorum.members.begin(), quorum.members.end()};
@@ -32,6 +34,10 @@ void CorosyncView::set_quorum(const QuorumChanged& quorum, Instant now) {
 
 void CorosyncView::machine_left_group(NodeId node) {
   quorum_lags_ = has_machine(node) && quorum_ring_ < ring_;  // if the quorum's ring is not older, the node is back
+}
+
+std::optional<Instant> CorosyncView::voted_at() const {
+  return quorate_since_ ? std::optional{std::max(*quorate_since_, caught_up_at_)} : std::nullopt;
 }
 
 void CorosyncView::restart_quorum_time(Instant now) {

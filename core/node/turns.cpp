@@ -86,7 +86,7 @@ void FenceTurns::inherit(const Handover::Turn& turn) {
 FenceRace FenceTurns::race_against(NodeId other) {
   // Without the vote of its quorum device a node may not fence, so its slots count from that vote.
   auto loss = loss_;
-  if (const auto voted = view_.quorate_since();
+  if (const auto voted = view_.voted_at();
       loss && voted && view_.transport().vote_wait > Duration{0} && *voted <= loss->in_time_until) {
     loss->reported = std::max(loss->reported, *voted);
   }

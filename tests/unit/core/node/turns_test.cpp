@@ -284,5 +284,16 @@ TEST_CASE("turns: the wait for the vote of a quorum device is no missed slot", "
     race.told = race.now;
     race.step(id, QuorumChanged{true, false, {id}});
   }
+  SECTION("only the report of the quorum does") {
+    constexpr std::uint64_t ring = 100;
+    race.wire_cut = true;
+    race.advance(detection);
+    race.wire_cut = false;
+    race.hear_only(id);
+    race.step(id, ViewChanged{ring, {id}, {{id == n1 ? n4 : n1, LeaveReason::node_down}}, {}});
+    race.advance(12s);
+    race.told = race.now;
+    race.step(id, QuorumChanged{true, false, {id}, ring});
+  }
   CHECK(race.shoots(id) == turn);
 }
