@@ -74,7 +74,7 @@ class Service {
   std::optional<RunTrace> trace_;
   std::unique_ptr<Places> places_;
   LastStarts last_starts_;
-  Tickler tickler_{loop_, settings_.run_directory};
+  Tickler tickler_{loop_, settings_};
   std::unique_ptr<units::UnitManager> units_;
   std::unique_ptr<FitnessWatch> fitness_;
   std::unique_ptr<Watches> watches_;

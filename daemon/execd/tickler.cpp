@@ -2,7 +2,6 @@
 // See tickler.hpp.
 #include "daemon/execd/tickler.hpp"
 
-#include <fcntl.h>
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -15,7 +14,6 @@
 #include "platform/log/log.hpp"
 #include "platform/loop/worker_pool.hpp"
 #include "platform/net/connections.hpp"
-#include "platform/process/read_file.hpp"
 
 namespace duet::execd {
 
@@ -60,10 +58,10 @@ void tickle_in_background(Loop& loop, const ClientList& clients) {
   }));
 }
 
-Tickler::Tickler(Loop& loop, const std::string& run_directory, Send send)
-    : loop_{loop}, file_{run_directory + '/' + tickled_addresses_file}, send_{std::move(send)}, next_{loop, [this] {
-                                                                                                        send_due();
-                                                                                                      }} {}
+Tickler::Tickler(Loop& loop, const Settings& settings, Send send)
+    : loop_{loop}, file_{settings, tickled_addresses_file}, send_{std::move(send)}, next_{loop, [this] {
+                                                                                            send_due();
+                                                                                          }} {}
 
 void Tickler::configure(const std::vector<ReadinessSubject>& subjects) {
   std::string lines;
@@ -71,8 +69,8 @@ void Tickler::configure(const std::vector<ReadinessSubject>& subjects) {
     if (const auto address = tickled_address(subject.agent, subject.parameters, subject.settings))
       lines += address->to_string() + '\n';
   }
-  if (read_file(file_).value_or("") == lines) return;
-  if (const auto written = replace_file(AT_FDCWD, file_, lines, 0644); !written)
+  if (file_.has(lines)) return;
+  if (const auto written = file_.write(lines); !written)
     log::write(log::Level::warning, "clients will not be tickled: " + written.error().what);
 }
 

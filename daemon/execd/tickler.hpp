@@ -10,6 +10,7 @@
 
 #include "core/message/exec.hpp"
 #include "core/message/planned_work.hpp"
+#include "daemon/execd/errand_file.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/net/ip_address.hpp"
 
@@ -21,7 +22,7 @@ void tickle_in_background(Loop& loop, const ClientList& clients);
 class Tickler {
  public:
   using Send = std::function<void(Loop&, const ClientList&)>;
-  Tickler(Loop& loop, const std::string& run_directory, Send send = tickle_in_background);
+  Tickler(Loop& loop, const Settings& settings, Send send = tickle_in_background);
 
   /// Finds the addresses with tickle-clients=true, and publishes them for duet-admind.
   void configure(const std::vector<ReadinessSubject>& subjects);
@@ -41,7 +42,7 @@ class Tickler {
   void send_due();
 
   Loop& loop_;
-  std::string file_;
+  ErrandFile file_;
   Send send_;
   std::map<ObjectId, Takeover> takeovers_;
   Timer next_;

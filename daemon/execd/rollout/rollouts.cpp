@@ -2,14 +2,12 @@
 // See rollouts.hpp.
 #include "daemon/execd/rollout/rollouts.hpp"
 
-#include <fcntl.h>
 #include <unistd.h>
 
 #include <future>
 
 #include "platform/log/log.hpp"
 #include "platform/loop/worker_pool.hpp"
-#include "platform/process/read_file.hpp"
 
 namespace duet::execd {
 
@@ -34,7 +32,7 @@ Rollouts::Rollouts(Loop& loop, const Settings& settings, ReadinessWatch& readine
     : loop_{loop},
       readiness_{readiness},
       watches_{watches},
-      marker_{settings.run_directory + '/' + unfinished_rollout_file},
+      marker_{settings, unfinished_rollout_file},
       users_{settings, [this] { return ask_loop(); }},
       steps_{settings.etc_directory + "/duet/readiness.conf", settings.lib_directory, users_},
       follow_up_{loop, [this] { follow_up(); }} {
@@ -76,12 +74,8 @@ void Rollouts::follow_up() {
 /// The marker has duet-admind settle the roll-out with the other node, and is a fault of this node's readiness.
 void Rollouts::publish(const std::string& unfinished) {
   unfinished.empty() ? follow_up_.cancel() : follow_up_.arm_in(next_step_within);
-  if (read_file(marker_).value_or("") == unfinished) return;
-  if (unfinished.empty()) {
-    unlink(marker_.c_str());
-  } else if (const auto written = replace_file(AT_FDCWD, marker_, unfinished, 0644); !written) {
-    log::write(log::Level::error, written.error().what);
-  }
+  if (marker_.has(unfinished)) return;
+  if (const auto written = marker_.write(unfinished); !written) log::write(log::Level::error, written.error().what);
   readiness_.renew();
 }
 

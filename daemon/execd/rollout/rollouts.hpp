@@ -4,6 +4,7 @@
 
 #include <functional>
 
+#include "daemon/execd/errand_file.hpp"
 #include "daemon/execd/readiness/watch.hpp"
 #include "daemon/execd/rollout/managed_users.hpp"
 #include "daemon/execd/watches.hpp"
@@ -26,7 +27,7 @@ class Rollouts {
   Loop& loop_;
   ReadinessWatch& readiness_;
   const Watches& watches_;
-  std::string marker_;
+  ErrandFile marker_;
   ManagedUsers users_;
   FileSteps steps_;
   Timer follow_up_;

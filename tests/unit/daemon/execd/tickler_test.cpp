@@ -12,7 +12,9 @@ TEST_CASE("tickler: sends only between a successful start and the stop", "[execd
   const test::TemporaryDirectory directory;
   const auto loop = Loop::create().value();
   int rounds = 0;
-  Tickler tickler{*loop, directory.path(), [&](Loop&, const ClientList&) { ++rounds; }};
+  Settings settings;
+  settings.run_directory = directory.path();
+  Tickler tickler{*loop, settings, [&](Loop&, const ClientList&) { ++rounds; }};
   const auto rounds_after = [&](Duration time) {
     Timer end{*loop, [&] { loop->stop(); }};
     end.arm_in(time);
