@@ -146,10 +146,23 @@ class EdgeFinder {
       return Wait{{order.first, starts ? Action::start : Action::stop},
                   fmt::format("{} is {} first", id(order.first), participle(order.first, OrderAction::start))};
     }
+    if (order.kind == OrderKind::mandatory && order.first_action == OrderAction::stop &&
+        may_stop_once_probed(order.first))
+      return Wait{{order.first, Action::probe}, fmt::format("{} must be probed first", id(order.first))};
     const bool stuck = order.kind == OrderKind::mandatory && progress_.of(order.first, order.first_action).stuck;
     if ((!stuck && !awaits(order, order.first, order.first_action)) || awaits_restart(order)) return {};
     return Wait{{order.first, action_of(order.first_action)},
                 fmt::format("{} must be {} first", id(order.first), participle(order.first, order.first_action))};
+  }
+
+  /// No stop is planned for a copy whose state is unknown, as after a rejoin, although its probe may find it active.
+  [[nodiscard]] bool may_stop_once_probed(std::size_t i) const {
+    for (std::size_t n = 0; n < picture_.nodes.size(); ++n) {
+      const Copy& copy = facts_.at(i, n);
+      const bool gets_probe = copy.needs_probe && picture_.nodes[n].joined && !facts_.nodes[n].to_be_fenced;
+      if (gets_probe && copy.state->may_run && !copy.is_manual() && !needs_[i].stop[n]) return true;
+    }
+    return false;
   }
 
   /// The inverse of "start A then stop B" does not make the stop of A wait for a restart of B.
