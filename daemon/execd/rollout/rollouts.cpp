@@ -2,8 +2,6 @@
 // See rollouts.hpp.
 #include "daemon/execd/rollout/rollouts.hpp"
 
-#include <unistd.h>
-
 #include <future>
 
 #include "platform/log/log.hpp"
