@@ -111,7 +111,8 @@ void Scenario::device_returns_late() {
   const Duration since = world_.scheduler.now();
   world_.keep_dead(victim);
   world_.node(victim).power_off("experiment");
-  run_for(rng_.between(10s, 200s));
+  // No fencing begins before corosync has reported the loss and a quorum device has voted.
+  run_for(std::max<Duration>(rng_.between(10s, 200s), bounds_.detect));
   if (world_.plan.option("stonith") != 0) {
     expect_shown(1 - victim, "a fencing that does not succeed",
                  [](const ClusterView& view) { return !view.fencing.empty() || view.effective.primitives.empty(); });
