@@ -41,7 +41,7 @@ Failure unheard(const Error& error) {
           .fix = "duet pcsd status; journalctl -u duet-admind"};
 }
 
-/// Whether duet-admind may print nothing for minutes during this request, as while resources stop or reload.
+/// Returns true if duet-admind may send no reply for minutes, because the request waits for resources or services.
 bool may_take_long(const SetupRequestBody& body) {
   const auto* const set_up = std::get_if<SetUpCluster>(&body);
   return std::holds_alternative<ControlNodes>(body) || std::holds_alternative<RollOutFile>(body) ||

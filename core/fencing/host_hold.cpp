@@ -15,7 +15,8 @@ constexpr std::int32_t exit_rejoining = 5;  ///< exit code for a hold after the 
 /// For this long after the host last reported the hold, an agent failure does not end it: the agent may have been
 /// killed, or the only answer may have come from the other node's host, which does not know the machine.
 constexpr Duration hold_outlasts = 5s;
-/// The longest time for which a host can defer the fencing of a paused machine; above any pause_hold of duet-virtd.
+/// How long this node accepts that the hypervisor defers the fencing of a paused peer. The value exceeds the maximum
+/// of the setting pause_hold of duet-virtd.
 constexpr Duration hold_believed = 11min;
 
 bool reports_holds(const FenceAgent* agent) {

@@ -37,7 +37,8 @@ class CorosyncView {
   void restart_quorum_time(Instant now);
   [[nodiscard]] bool is_quorate() const { return quorate_since_.has_value(); }
   [[nodiscard]] std::optional<Instant> quorate_since() const { return quorate_since_; }
-  /// When a quorum device gave its vote. Until then, corosync either reports no quorum or delays its report.
+  /// Returns the time at which the quorum device voted for this node; empty without quorum. Before the vote, corosync
+  /// either reports no quorum or delays its quorum report.
   [[nodiscard]] std::optional<Instant> voted_at() const;
   [[nodiscard]] bool waits_for_all() const { return waits_for_all_; }
   [[nodiscard]] bool knows_machines() const { return !machines_.empty() && !quorum_lags_; }
@@ -60,7 +61,7 @@ class CorosyncView {
   std::optional<Instant> quorate_since_;  ///< set exactly while there is quorum
   bool waits_for_all_ = false;            ///< corosync withholds quorum until it has seen both nodes
   bool quorum_lags_ = false;              ///< the group has reported a lost machine that `machines_` still contains
-  Instant caught_up_at_;                  ///< when a report of the quorum service last ended such a lag
+  Instant caught_up_at_;                  ///< when a quorum report last cleared `quorum_lags_`
 };
 
 }  // namespace duet::node

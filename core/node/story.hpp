@@ -49,8 +49,9 @@ class EventLog : public Observer {
   [[nodiscard]] std::vector<const MoveRecord*> moves() const { return timeline_.moves(); }
   /// The last event that has changed the plan for the resource; null if it is too old to explain an operation.
   [[nodiscard]] const ClusterEvent* recent_trigger(const ObjectId& resource) const;
-  /// For a lost node that has not joined again: since when it has been silent, and why it was fenced.
+  /// Returns the time since which a lost node has been silent; empty once that node has rejoined.
   [[nodiscard]] std::optional<Instant> silent_since(NodeId node) const;
+  /// Returns the reason for fencing a lost node; empty if the event log has none.
   [[nodiscard]] std::string fencing_reason(NodeId node) const;
 
   [[nodiscard]] std::vector<ClusterEvent> after(std::uint64_t number) const { return timeline_.after(number); }

@@ -155,7 +155,8 @@ class EdgeFinder {
                 fmt::format("{} must be {} first", id(order.first), participle(order.first, order.first_action))};
   }
 
-  /// No stop is planned for a copy whose state is unknown, as after a rejoin, although its probe may find it active.
+  /// Returns true if the resource may be active on a node that has not probed it yet, as after a rejoin. The plan has
+  /// no stop for that node until the probe has ended.
   [[nodiscard]] bool may_stop_once_probed(std::size_t i) const {
     for (std::size_t n = 0; n < picture_.nodes.size(); ++n) {
       const Copy& copy = facts_.at(i, n);

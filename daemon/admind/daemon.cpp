@@ -31,7 +31,8 @@ WorkerPool& supplier() {
   return pool;
 }
 
-/// Client lists have their own thread: the other workers may be waiting for the lost node when its address moves here.
+/// The thread that handles a floating address's list of client connections after a takeover. The other worker threads
+/// may be blocked in requests to the lost node at that moment.
 WorkerPool& takeover_worker() {
   static WorkerPool& pool = *new WorkerPool{1, 1};
   return pool;

@@ -117,7 +117,7 @@ def test_fifty_resources_one_by_one(c):
 
 
 test_fifty_resources_one_by_one.fresh = True  # the small disk of the test before it stays small
-test_fifty_resources_one_by_one.alone = True  # it needs both processors
+test_fifty_resources_one_by_one.alone = True  # the test needs both processors
 
 
 def test_status_is_quick(c):

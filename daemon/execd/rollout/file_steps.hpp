@@ -32,7 +32,7 @@ class FileSteps {
   [[nodiscard]] Result<FileState> take(const ChangeFile& order);
   /// Restores a file that was on trial when the last process ended. Call it before any service starts.
   [[nodiscard]] Result<void> restore_untried();
-  /// Like restore_untried(), but also reloads the file's services, which ends the trial.
+  /// Restores the old version of a rolled-out file whose trial was interrupted, and reloads the services that use it.
   [[nodiscard]] Result<void> end_untried();
   /// The content for unfinished_rollout_file; empty if no roll-out is unfinished here.
   [[nodiscard]] std::string unfinished() const;

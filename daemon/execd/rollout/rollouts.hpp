@@ -11,7 +11,8 @@
 
 namespace duet::execd {
 
-/// The worker thread uses this object, so it and the constructor's arguments must live until the process ends.
+/// A worker thread runs the roll-out steps. A Rollouts object and its constructor's arguments must therefore live
+/// until duet-execd ends.
 class Rollouts {
  public:
   using Done = std::function<void(const Result<FileState>&)>;

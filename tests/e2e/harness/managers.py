@@ -171,4 +171,4 @@ class Pacemaker:
 
     def clean_up(self):
         """Forgets all failures."""
-        self._ask("crm_resource", "--cleanup", timeout=180)  # it waits for a reply about each resource
+        self._ask("crm_resource", "--cleanup", timeout=180)  # crm_resource waits for a reply about each resource
