@@ -65,6 +65,8 @@ std::string_view fence_cause_text(CauseKind cause) {
       return "it was not seen after startup";
     case CauseKind::administrator:
       return "an administrator requested it";
+    case CauseKind::dlm:
+      return "DLM had lost it";
     case CauseKind::notice:
       return "its fence device reported it off";
   }

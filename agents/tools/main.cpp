@@ -3,16 +3,19 @@
 #include <fcntl.h>
 #include <fmt/core.h>
 #include <spawn.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
 #include <cerrno>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
 
 #include "agents/tools/tool.hpp"
+#include "core/agentapi/dlm_settings.hpp"
 #include "core/codec/ipc_codec.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/ipc/client.hpp"
@@ -24,6 +27,15 @@ using namespace duet;
 /// Agents keep running while duetd restarts, and an error would fail their operation.
 constexpr Duration restart_patience = 30s;
 constexpr useconds_t retry_pause_us = 50'000;
+constexpr useconds_t attempt_pause_us = 250'000;
+
+std::string read_to_end(int descriptor) {
+  std::string text;
+  std::array<char, 4096> part{};
+  for (ssize_t size = 0; (size = read(descriptor, part.data(), part.size())) > 0;)
+    text.append(part.data(), static_cast<std::size_t>(size));
+  return text;
+}
 
 class LocalCluster : public tools::Cluster {
  public:
@@ -35,12 +47,14 @@ class LocalCluster : public tools::Cluster {
   }
 
   Result<bool> write(const WriteAttribute& write) override {
-    AdminRequest request;
-    request.body = ClusterAction{write};
-    const auto reply = ask(std::move(request));
-    if (!reply) return tl::unexpected{reply.error()};
-    if (const auto* answer = std::get_if<AdminReply>(&*reply)) return !answer->emergency;
-    return fail(Errc::malformed, "duetd has sent the wrong kind of answer");
+    return act(write).map([](const AdminReply& reply) { return !reply.emergency; });
+  }
+
+  Result<void> fence_for_dlm(NodeId target) override {
+    const auto reply = act(FenceForDlm{target});
+    if (reply) return {};
+    client_.reset();  // a late answer must not be taken for that of the next request
+    return tl::unexpected{reply.error()};
   }
 
   tools::Reply execute(const char* path, std::vector<std::string> words) override {
@@ -57,10 +71,7 @@ class LocalCluster : public tools::Cluster {
     const int error = posix_spawn(&child, path, &actions, nullptr, argv.data(), environ);
     posix_spawn_file_actions_destroy(&actions);
     close(ends[1]);
-    tools::Reply reply{tools::exit_error};
-    std::array<char, 4096> part{};
-    for (ssize_t size = 0; (size = read(ends[0], part.data(), part.size())) > 0;)
-      reply.out.append(part.data(), static_cast<std::size_t>(size));
+    tools::Reply reply{tools::exit_error, read_to_end(ends[0])};
     close(ends[0]);
     if (error != 0) return {tools::exit_error, {}, fmt::format("cannot run {}: {}", path, std::strerror(error))};
     if (int status = 0; waitpid(child, &status, 0) == child && WIFEXITED(status)) reply.exit_code = WEXITSTATUS(status);
@@ -68,8 +79,18 @@ class LocalCluster : public tools::Cluster {
   }
 
   Instant now() override { return boot_now(); }
+  void pause() override { usleep(attempt_pause_us); }
 
  private:
+  Result<AdminReply> act(ClusterAction action) {
+    AdminRequest request;
+    request.body = std::move(action);
+    const auto reply = ask(std::move(request));
+    if (!reply) return tl::unexpected{reply.error()};
+    if (const auto* answer = std::get_if<AdminReply>(&*reply)) return *answer;
+    return fail(Errc::malformed, "duetd has sent the wrong kind of answer");
+  }
+
   /// Retries while duetd is unavailable or busy. Every request is safe to repeat.
   Result<IpcReplyBody> ask(IpcRequestBody body) {
     const Bytes request = encode(IpcRequest{1, std::move(body)});
@@ -113,13 +134,19 @@ std::string variable(const char* name) {
 int main(int argc, char** argv) {
   if (argc < 1) return tools::exit_usage;
   const std::string_view path = argv[0];
-  const tools::Call call{std::string{path.substr(path.rfind('/') + 1)},
-                         {argv + 1, argv + argc},
-                         variable("OCF_RESOURCE_INSTANCE"),
-                         variable("DRBD_RESOURCE")};
+  tools::Call call{std::string{path.substr(path.rfind('/') + 1)},
+                   {argv + 1, argv + argc},
+                   variable("OCF_RESOURCE_INSTANCE"),
+                   variable("DRBD_RESOURCE"),
+                   OcfEnvironment{environ}};
+  if (call.program == dlm_fence_program && call.arguments.empty() && isatty(STDIN_FILENO) == 0) {
+    prctl(PR_SET_PDEATHSIG, SIGKILL);  // the request must end with the dlm_controld that has made it
+    call.input = read_to_end(STDIN_FILENO);
+  }
   LocalCluster cluster;
   const tools::Reply reply = tools::run_tool(call, cluster);
-  const std::string error = reply.error.empty() ? "" : fmt::format("{}: {}\n", call.program, reply.error);
+  std::string error = reply.error.empty() ? "" : fmt::format("{}: {}\n", call.program, reply.error);
+  if (!reply.exit_reason.empty()) error = exit_reason_line(call.environment, reply.exit_reason);
   static_cast<void>(std::fputs(error.c_str(), stderr));
   if (std::fputs(reply.out.c_str(), stdout) == EOF || std::fflush(stdout) != 0) return tools::exit_error;
   return reply.exit_code;

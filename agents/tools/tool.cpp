@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "core/agentapi/dlm_settings.hpp"
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/agent_calls.hpp"
@@ -33,6 +34,8 @@ Reply answer_call(const Call& call, Cluster& cluster) {
   if (name == "crm_resource") return crm_resource(call, cluster);
   if (name == "duet-fence-peer") return fence_peer(call, cluster);
   if (name == "duet-unfence-peer") return unfence_peer(call, cluster);
+  if (name == "duet-controld") return controld(call, cluster);
+  if (name == dlm_fence_program) return dlm_stonith(call, cluster);
   if (name == "pacemakerd") return unsupported(call, "--version");
   if (name != "cibadmin" && name != "crm_mon")
     return {exit_usage,

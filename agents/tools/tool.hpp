@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The programs of Pacemaker that OCF agents call, and DRBD's handlers. One program serves under all their names.
+// The programs of Pacemaker that OCF agents call, and those for DRBD and DLM. One program has all their names.
 #pragma once
 
 #include <map>
@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/agentapi/ocf_agent.hpp"
 #include "core/base/result.hpp"
 #include "core/message/ipc.hpp"
 
@@ -23,8 +24,9 @@ inline constexpr int exit_not_found = 105;
 struct Reply {
   int exit_code = 0;
   std::string out = {};
-  std::string error = {};  ///< one line, without the program's name
-  bool refused = false;    ///< Pacemaker would have accepted the call; exit_usage implies this flag
+  std::string error = {};        ///< one line, without the program's name
+  bool refused = false;          ///< Pacemaker would have accepted the call; exit_usage implies this flag
+  std::string exit_reason = {};  ///< of an agent's action
 };
 
 /// This node's duetd and programs.
@@ -35,9 +37,13 @@ class Cluster {
   virtual Result<ClusterView> view(std::uint64_t newer_than = 0) = 0;
   /// Returns true if the other node has also stored the attribute on disk.
   virtual Result<bool> write(const WriteAttribute& request) = 0;
+  /// Succeeds if DLM may recover the locks of that node.
+  virtual Result<void> fence_for_dlm(NodeId target) = 0;
   /// Runs the program at `path`; `words` is its argv, including argv[0]. The program inherits standard error.
   virtual Reply execute(const char* path, std::vector<std::string> words) = 0;
   virtual Instant now() = 0;
+  /// Waits between two attempts.
+  virtual void pause() = 0;
 };
 
 struct Call {
@@ -45,6 +51,9 @@ struct Call {
   std::vector<std::string> arguments;
   std::string resource = {};       ///< OCF_RESOURCE_INSTANCE
   std::string drbd_resource = {};  ///< DRBD_RESOURCE
+  OcfEnvironment environment = {};
+  std::string input = {};  ///< standard input; read only for dlm_stonith
+  std::string root = {};   ///< a prefix for the files of DLM, for tests
 };
 
 /// Runs the tool that `call` names. A refused call from an agent is also recorded for the health status.
@@ -75,6 +84,9 @@ using GivenOptions = std::map<char, std::string>;
 // query_tools.cpp
 [[nodiscard]] Reply crm_node(const Call& call, Cluster& cluster);
 [[nodiscard]] Reply crm_resource(const Call& call, Cluster& cluster);
+// dlm_tools.cpp
+[[nodiscard]] Reply controld(const Call& call, Cluster& cluster);
+[[nodiscard]] Reply dlm_stonith(const Call& call, Cluster& cluster);
 // drbd_handlers.cpp
 [[nodiscard]] Reply fence_peer(const Call& call, Cluster& cluster);
 [[nodiscard]] Reply unfence_peer(const Call& call, Cluster& cluster);

@@ -49,11 +49,7 @@ Outcome<AgentOutput> run_script(const AgentPaths& paths, const AgentRunner& runn
 
 Outcome<AgentOutput> run_ocf(const AgentPaths& paths, const AgentRunner& runner, const AgentRef& agent,
                              const OcfCall& call) {
-  auto path = trusted(paths.ocf, agent.provider + "/" + agent.type);
-  // Our native agents stand in for those of the resource-agents package where that is not installed.
-  if (!path && path.error().code == Exit::not_found && agent.provider == "heartbeat") {
-    if (auto ours = trusted(paths.ocf, "duet/" + agent.type)) path = std::move(ours);
-  }
+  const auto path = trusted(paths.ocf, ocf_agent_file(paths.ocf, agent.provider, agent.type));
   if (!path) return tl::unexpected(path.error());
   auto environment = ocf_environment(call);
   if (!environment) return failure(to_failure(environment.error()));

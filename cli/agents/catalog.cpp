@@ -129,8 +129,8 @@ class DirectoryCatalog final : public AgentCatalog {
   std::string refusal(const AgentRef& agent) override {
     const bool ocf = agent.standard == "ocf";
     if (!ocf && (agent.standard == "systemd" || !is_program(paths_.init_d + "/" + agent.type))) return {};
-    const auto file =
-        ocf ? open_agent(paths_.ocf, agent.provider + "/" + agent.type) : open_agent(paths_.init_d, agent.type);
+    const auto file = ocf ? open_agent(paths_.ocf, ocf_agent_file(paths_.ocf, agent.provider, agent.type))
+                          : open_agent(paths_.init_d, agent.type);
     return !file && file.error().code == Errc::not_permitted ? file.error().what : std::string{};
   }
 
@@ -226,10 +226,7 @@ class DirectoryCatalog final : public AgentCatalog {
   }
 
   [[nodiscard]] std::string ocf_path(const AgentRef& agent) const {
-    const std::string path = paths_.ocf + "/" + agent.provider + "/" + agent.type;
-    const std::string ours = paths_.ocf + "/duet/" + agent.type;
-    // Our native agents stand in for those of the resource-agents package where that is not installed.
-    return agent.provider == "heartbeat" && !exists(path) && exists(ours) ? ours : path;
+    return paths_.ocf + "/" + ocf_agent_file(paths_.ocf, agent.provider, agent.type);
   }
 
   /// Empty if it is in no directory.
@@ -274,7 +271,7 @@ class DirectoryCatalog final : public AgentCatalog {
       for (const auto& name : names_in(paths_.ocf + "/" + provider)) {
         if (!is_program(paths_.ocf + "/" + provider + "/" + name)) continue;
         found.insert({"ocf", provider, name});
-        if (provider == "duet") found.insert({"ocf", "heartbeat", name});
+        if (provider == "duet") found.insert({"ocf", name == "controld" ? "pacemaker" : "heartbeat", name});
       }
     }
   }
@@ -354,7 +351,8 @@ Outcome<ResolvedAgent> resolve_agent(AgentCatalog& catalog, std::string_view typ
   }
   std::vector<AgentRef> found;
   for (auto& agent : catalog.list()) {
-    if (agent.type != typed || agent.standard == "stonith") continue;
+    // Duet's own agents are also listed under the providers whose agents they replace.
+    if (agent.type != typed || agent.standard == "stonith" || agent.provider == "duet") continue;
     found.push_back(std::move(agent));
   }
   const auto heartbeat =

@@ -4,6 +4,7 @@ duet_library(agentapi LAYER 1
   SOURCES
     agent_name.cpp
     agent_output.cpp
+    dlm_settings.cpp
     ocf_agent.cpp
     ocf_call.cpp
     kept_secrets.cpp

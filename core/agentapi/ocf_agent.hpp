@@ -43,6 +43,7 @@ using OcfResult = tl::expected<T, OcfFailure>;
 /// A read-only view of `NAME=value` entries that outlive it, e.g. those that main() gets.
 class OcfEnvironment {
  public:
+  OcfEnvironment() = default;
   /// `entries` ends with a null pointer.
   explicit OcfEnvironment(const char* const* entries);
 

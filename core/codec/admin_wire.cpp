@@ -41,6 +41,9 @@ struct PutAction {
   }
   void operator()(const duet::GiveUpBranch& /*value*/) const { wire.mutable_give_up_branch(); }
   void operator()(const duet::RenewReadiness& /*value*/) const { wire.mutable_renew_readiness(); }
+  void operator()(const duet::FenceForDlm& value) const {
+    wire.mutable_fence_for_dlm()->set_target(value.target.get());
+  }
   void operator()(const duet::WriteAttribute& value) const {
     WriteAttribute& out = *wire.mutable_write_attribute();
     put(*out.mutable_key(), value.key);
@@ -145,6 +148,9 @@ void take(Check& check, const ClusterAction& wire, duet::ClusterAction& value) {
       return take_as<duet::WriteAttribute>(check, "write_attribute", wire.write_attribute(), value);
     case ClusterAction::kGiveUpBranch:
       value = duet::GiveUpBranch{};
+      return;
+    case ClusterAction::kFenceForDlm:
+      check.node("fence_for_dlm.target", wire.fence_for_dlm().target(), value.emplace<duet::FenceForDlm>().target);
       return;
     case ClusterAction::kRenewReadiness:
       value = duet::RenewReadiness{};

@@ -37,7 +37,7 @@ struct WireOf<duet::Ability> : WireEnum<Ability, duet::Ability::keep_stopped> {}
 template <>
 struct WireOf<duet::Membership> : WireEnum<Membership, duet::Membership::joined> {};
 template <>
-struct WireOf<duet::CauseKind> : WireEnum<CauseKind, duet::CauseKind::notice> {};
+struct WireOf<duet::CauseKind> : WireEnum<CauseKind, duet::CauseKind::dlm> {};
 template <>
 struct WireOf<duet::FenceAction> : WireEnum<FenceAction, duet::FenceAction::off> {};
 template <>
@@ -120,7 +120,7 @@ static_assert(to_wire(duet::CauseKind::lost) == CAUSE_KIND_LOST &&
               to_wire(duet::CauseKind::resource_rule) == CAUSE_KIND_RESOURCE_RULE &&
               to_wire(duet::CauseKind::startup) == CAUSE_KIND_STARTUP &&
               to_wire(duet::CauseKind::administrator) == CAUSE_KIND_ADMINISTRATOR &&
-              to_wire(duet::CauseKind::notice) == CAUSE_KIND_NOTICE);
+              to_wire(duet::CauseKind::notice) == CAUSE_KIND_NOTICE && to_wire(duet::CauseKind::dlm) == CAUSE_KIND_DLM);
 static_assert(to_wire(duet::FenceAction::reboot) == FENCE_ACTION_REBOOT &&
               to_wire(duet::FenceAction::off) == FENCE_ACTION_OFF);
 static_assert(to_wire(duet::FenceOutcome::pending) == FENCE_OUTCOME_PENDING &&

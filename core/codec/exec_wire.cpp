@@ -270,6 +270,7 @@ void put(ReadinessSubject& wire, const duet::ReadinessSubject& value) {
   wire.set_active(value.active);
   wire.set_on_both(value.on_both);
   wire.set_follows(value.follows);
+  wire.set_runs_on_peer(value.runs_on_peer);
   put_texts(*wire.mutable_listeners(), value.listeners, duet::ServiceNote::text_length);
 }
 
@@ -281,6 +282,7 @@ void take(Check& check, const ReadinessSubject& wire, duet::ReadinessSubject& va
   value.active = wire.active();
   value.on_both = wire.on_both();
   value.follows = wire.follows();
+  value.runs_on_peer = wire.runs_on_peer();
   take_texts(check, "listeners", wire.listeners(), duet::Readiness::listeners_max, duet::ServiceNote::text_length,
              value.listeners);
 }

@@ -438,6 +438,10 @@ void put(Fitness& wire, const duet::Fitness& value) {
   if (value.checks) put_list(*wire.mutable_checks(), *value.checks);
   if (value.readiness) put(*wire.mutable_readiness(), *value.readiness);
   if (value.sbd) put(*wire.mutable_sbd(), *value.sbd);
+  if (value.dlm) {
+    wire.mutable_dlm()->set_boot(value.dlm->boot.get());
+    wire.mutable_dlm()->set_preferred(value.dlm->preferred);
+  }
   for (const duet::Impairment& one : value.impairments) {
     Impairment& out = *wire.add_impairments();
     out.set_ability(to_wire(one.ability));
@@ -450,6 +454,10 @@ void take(Check& check, const Fitness& wire, duet::Fitness& value) {
   if (wire.lists_checks()) take_list(check, "checks", wire.checks(), duet::Fitness::checks_max, value.checks.emplace());
   if (wire.has_readiness()) take_part(check, "readiness", wire.readiness(), value.readiness.emplace());
   if (wire.has_sbd()) take_part(check, "sbd", wire.sbd(), value.sbd.emplace());
+  if (wire.has_dlm()) {
+    value.dlm = {{}, wire.dlm().preferred()};
+    check.boot("dlm.boot", wire.dlm().boot(), value.dlm->boot);
+  }
   for (const Impairment& in : wire.impairments()) {
     duet::Impairment one;
     take_enum(check, "ability", in.ability(), one.ability);

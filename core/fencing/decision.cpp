@@ -45,7 +45,7 @@ FenceRequest request_for(const FenceInputs& in, CauseKind cause, std::string why
   return request;
 }
 
-/// Causes (b) and (d): a failed stop, or on-fail=fence.
+/// Causes (b), (d) and (h): a failed stop, on-fail=fence, or a request of DLM.
 Cause demanded_cause(const FenceInputs& in) {
   if (in.demand == nullptr || in.target.state.evidence || !in.self.fresh) return std::nullopt;
   // If a stop has failed on both nodes, the node that failed first is normally being powered off by now. Otherwise the

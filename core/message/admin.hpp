@@ -170,9 +170,13 @@ struct WriteAttribute {
 };
 /// Both nodes examine their readiness now. The answer does not wait for that; Readiness::round shows its end.
 struct RenewReadiness {};
+/// From DLM's fence program, which repeats it until it succeeds. It is refused while the target may hold locks.
+struct FenceForDlm {
+  NodeId target;
+};
 
 using ClusterAction = std::variant<MoveResource, CleanupResource, FenceNode, ConfirmFenced, ClearFenceHistory,
-                                   TryDevice, StopFencing, GiveUpBranch, WriteAttribute, RenewReadiness>;
+                                   TryDevice, StopFencing, GiveUpBranch, WriteAttribute, RenewReadiness, FenceForDlm>;
 
 /// On a configuration that waits to be confirmed. It is a commit: with `keep` of the edits of its request, which may be
 /// none; with `take_back` of what was there before.

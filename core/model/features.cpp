@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/model/dlm.hpp"
 #include "core/model/lone_start.hpp"
 #include "core/model/node_health.hpp"
 #include "core/model/readiness.hpp"
@@ -80,6 +81,8 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::node_health, "a node-health-strategy", 3, has_health_strategy, OlderNode::keeps},
     {Feature::readiness_settings, "ready-test and ready-files", 4, has_readiness_settings, OlderNode::keeps},
     {Feature::tickled_clients, tickle_name, 4, has_tickle_settings, OlderNode::keeps},
+    {Feature::dlm, "DLM", 4, [](const ClusterConfig& config) { return dlm_resource(config) != nullptr; },
+     OlderNode::keeps},
 });
 
 }  // namespace

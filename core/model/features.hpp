@@ -47,6 +47,7 @@ enum class Feature : std::uint8_t {
   node_health,
   readiness_settings,
   tickled_clients,
+  dlm,
 };
 
 /// What a node that does not know a feature does with a configuration that uses it.

@@ -66,6 +66,13 @@ struct Readiness {
   friend bool operator==(const Readiness&, const Readiness&) = default;
 };
 
+/// This node's DLM grants no lock until a boot of the peer is fenced (dlm.hpp).
+struct DlmRequest {
+  BootId boot;
+  bool preferred = false;  ///< this node was the preferred survivor when the nodes lost contact
+  friend bool operator==(const DlmRequest&, const DlmRequest&) = default;
+};
+
 struct Fitness {
   /// The fitness is sent with each heartbeat, which must stay small.
   static constexpr std::size_t why_length = 160;
@@ -78,6 +85,7 @@ struct Fitness {
   /// passed since the resource's start. Absent: the node does not report checks, or has too many.
   std::optional<std::vector<ServiceNote>> checks = {};
   std::optional<Readiness> readiness = {};  ///< absent: the node does not examine its readiness
+  std::optional<DlmRequest> dlm = {};
 
   /// The first reason for an ability is kept, unless it is only a warning and this one is not.
   void add(Impairment impairment);

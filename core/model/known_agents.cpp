@@ -21,6 +21,8 @@ constexpr std::array known_agents{
     KnownAgent{"named", "named", "named_config", "/etc/bind/named.conf /etc/named.conf"},
     KnownAgent{"postfix", "postfix", "config_dir", "/etc/postfix"},
     KnownAgent{"nfsserver", "nfs-server", "", ""},
+    KnownAgent{"controld", "dlm", "", ""},
+    KnownAgent{"lvmlockd", "lvmlockd lvmlocks", "", ""},
     KnownAgent{"dhcpd", "isc-dhcp-server dhcpd", "config", "/etc/dhcp/dhcpd.conf"},
     KnownAgent{"slapd", "slapd", "config", "/etc/ldap/slapd.d /etc/openldap/slapd.d"},
     KnownAgent{"dnsmasq", "dnsmasq", "config", "/etc/dnsmasq.conf"},

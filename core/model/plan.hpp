@@ -50,7 +50,7 @@ struct PlannedOp {
   std::optional<RoleStep> step = {};  ///< of a ready operation of a clone with notifications
 };
 
-/// A fencing that a resource's failure demands: causes (b) and (d).
+/// A fencing that a resource demands: causes (b), (d) and (h).
 struct FenceDemand {
   NodeId target;
   BootId boot;

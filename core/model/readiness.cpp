@@ -6,13 +6,12 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <set>
 
 #include "core/model/clone.hpp"
-#include "core/model/members.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/tickle.hpp"
+#include "core/model/ties.hpp"
 
 namespace duet {
 
@@ -30,17 +29,18 @@ constexpr std::array all_readiness_options{
 
 /// Other parameters can hold secrets, or be too long for one request.
 constexpr auto examined_parameters = std::to_array<std::string_view>(
-    {"binary", "conffile", "config", "config_dir", "config_file", "configfile", "device", "directory", "envfiles",
-     "httpd", "ip", "ipv6addr", "link", "named_config", "nic", "options", "pgdata"});
+    {"binary",   "conffile", "config",         "config_dir", "config_file", "configfile", "device",       "directory",
+     "envfiles", "fstype",   "httpd",          "ip",         "ipv6addr",    "link",       "named_config", "nic",
+     "options",  "pgdata",   "vg_access_mode", "vgname"});
 constexpr std::size_t examined_value_length = 255;
 
 /// Whether the resource may provide a device or a network interface. Addresses, file systems and the common servers do
 /// not; any other resource might.
 bool may_provide(const Primitive& primitive) {
   constexpr auto servers = std::to_array<std::string_view>(
-      {"Filesystem", "apache",  "apache2",    "exportfs",  "galera", "haproxy", "httpd",
-       "mariadb",    "mysql",   "named",      "nfsserver", "nginx",  "pgsql",   "pgsqlms",
-       "ping",       "postfix", "postgresql", "redis",     "smb",    "smbd",    "symlink"});
+      {"Filesystem", "apache", "apache2",   "exportfs", "galera",  "haproxy",  "httpd",   "mariadb",
+       "mysql",      "named",  "nfsserver", "nginx",    "pgsql",   "pgsqlms",  "ping",    "postfix",
+       "postgresql", "redis",  "smb",       "smbd",     "symlink", "controld", "lvmlockd"});
   const std::string_view type = primitive.agent.type;
   return primitive.agent.address_parameter() == nullptr &&
          std::ranges::count(servers, type.substr(0, type.find_first_of(".@"))) == 0;
@@ -48,28 +48,11 @@ bool may_provide(const Primitive& primitive) {
 
 /// The primitives that start, by any chain of groups and orders, after one that may provide a device or an interface.
 std::set<ObjectId> followers_of_providers(const ClusterConfig& config) {
-  std::multimap<ObjectId, ObjectId> next;
-  for (const Group& group : config.groups) {
-    for (std::size_t i = 1; i < group.members.size(); ++i) next.emplace(group.members[i - 1], group.members[i]);
-  }
-  for (const OrderConstraint& order : config.orders) {
-    const std::vector<ObjectId> first = primitives_of(config, order.first);
-    const std::vector<ObjectId> then = primitives_of(config, order.then);
-    if (!first.empty() && !then.empty()) next.emplace(first.back(), then.front());
-  }
-  std::vector<ObjectId> open;
+  std::vector<ObjectId> providers;
   for (const Primitive& primitive : config.primitives) {
-    if (may_provide(primitive)) open.push_back(primitive.id);
+    if (may_provide(primitive)) providers.push_back(primitive.id);
   }
-  std::set<ObjectId> followers;
-  while (!open.empty()) {
-    const auto [begin, end] = next.equal_range(open.back());
-    open.pop_back();
-    for (auto edge = begin; edge != end; ++edge) {
-      if (followers.insert(edge->second).second) open.push_back(edge->second);
-    }
-  }
-  return followers;
+  return starting_after(config, std::move(providers));
 }
 
 ReadinessSubject configured_subject(const ClusterConfig& config, const Primitive& primitive) {
@@ -87,6 +70,11 @@ ReadinessSubject configured_subject(const ClusterConfig& config, const Primitive
 }
 
 }  // namespace
+
+std::string ReadinessSubject::parameter(const char* name) const {
+  const auto found = parameters.find(name);
+  return found == parameters.end() ? "" : found->second;
+}
 
 std::span<const AttributeInfo> readiness_options() {
   return all_readiness_options;
@@ -130,6 +118,8 @@ std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, co
     subject.active = on != nullptr && on->may_run;
     subject.follows = followers.contains(primitive.id);
     for (const auto& [id, other] : state.nodes) {
+      const ResourceOnNode* there = id == node ? nullptr : state.find(primitive.id, id);
+      if (there != nullptr) subject.runs_on_peer = there->activity == Activity::running;
       if (id == node || !other.fitness.readiness || subject.active) continue;
       for (const ServiceNote& listener : other.fitness.readiness->listeners) {
         if (listener.resource == primitive.id) subject.listeners.push_back(listener.text);

@@ -39,6 +39,10 @@ struct ReadinessSubject {
   bool on_both = false;                     ///< the resource may run on both nodes, so a start at boot is harmless
   bool follows = false;                     ///< an earlier resource may provide this one's device or interface
   std::vector<std::string> listeners = {};  ///< where the resource listens on the other node
+  bool runs_on_peer = false;
+
+  /// Empty if the parameter is not set.
+  [[nodiscard]] std::string parameter(const char* name) const;
   friend bool operator==(const ReadinessSubject&, const ReadinessSubject&) = default;
 };
 

@@ -69,6 +69,7 @@ std::string_view to_string(Reason reason) {
     case Reason::phase: return "phase";
     case Reason::notification: return "notification";
     case Reason::migration: return "migration";
+    case Reason::frozen_locks: return "frozen_locks";
   }
   // clang-format on
   return {};

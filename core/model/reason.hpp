@@ -77,7 +77,8 @@ enum class Reason : std::uint8_t {
   promotion_lock,  ///< only the other node has current data
   phase,           ///< the instances are demoted, stopped, started and promoted in this order
   notification,
-  migration,  ///< the steps of a live migration
+  migration,     ///< the steps of a live migration
+  frozen_locks,  ///< DLM waits for a fencing
 };
 
 /// The enumerator's name. Programs rely on these words, so none is ever renamed.

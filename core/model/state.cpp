@@ -235,6 +235,9 @@ void ResourceState::end_change(const RoleChangeEnd& end) {
 
 void ClusterState::set_level(std::uint16_t wanted) {
   level = wanted;
+  for (FenceEvent& event : fencing) {
+    if (event.cause == CauseKind::dlm && !allows(Feature::dlm)) event.cause = CauseKind::resource_rule;
+  }
   for (auto& [id, node] : nodes) {
     if (!allows(Feature::service_reports)) node.fitness = node.fitness.without_services();
     if (allows(Feature::fitness)) continue;
@@ -301,6 +304,7 @@ std::uint64_t ClusterState::digest() const {
       if (!one.imminent) result.add(static_cast<std::uint64_t>(one.ability));
     }
     if (node.provisional_standby) result.add(Fitness::abilities + std::uint64_t{*node.provisional_standby});
+    if (node.fitness.dlm) result.add(Fitness::abilities + 2 + std::uint64_t{node.fitness.dlm->preferred});
   }
   result.add(resources.size());
   for (const auto& [id, resource] : resources) {

@@ -253,6 +253,7 @@ enum class CauseKind : std::uint8_t {
   startup,        ///< (e) ledger boot, never seen since
   administrator,  ///< (f)
   notice,         ///< (g) host notice confirmed by the device
+  dlm,            ///< (h) DLM has lost a node that is still a member
 };
 
 enum class FenceOutcome : std::uint8_t { pending, succeeded, failed, cancelled };

@@ -108,6 +108,8 @@ std::string_view to_string(CauseKind value) {
       return "startup";
     case CauseKind::administrator:
       return "administrator";
+    case CauseKind::dlm:
+      return "dlm";
     case CauseKind::notice:
       return "notice";
   }

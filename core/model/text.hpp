@@ -65,7 +65,7 @@ inline constexpr std::array enum_values<Membership>{Membership::absent, Membersh
 template <>
 inline constexpr std::array enum_values<CauseKind>{
     CauseKind::lost,    CauseKind::stop_failed,   CauseKind::silent, CauseKind::resource_rule,
-    CauseKind::startup, CauseKind::administrator, CauseKind::notice};
+    CauseKind::startup, CauseKind::administrator, CauseKind::notice, CauseKind::dlm};
 template <>
 inline constexpr std::array enum_values<FenceOutcome>{FenceOutcome::pending, FenceOutcome::succeeded,
                                                       FenceOutcome::failed, FenceOutcome::cancelled};

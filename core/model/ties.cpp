@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/model/clone.hpp"
+#include "core/model/members.hpp"
 
 namespace duet {
 
@@ -103,6 +104,27 @@ std::optional<std::set<ObjectId>> affected_primitives(const ClusterConfig& befor
   std::erase_if(affected, [&](const ObjectId& id) { return after.primitive(id) == nullptr; });
   affected.merge(related_to_differences(after, before));
   return affected;
+}
+
+std::set<ObjectId> starting_after(const ClusterConfig& config, std::vector<ObjectId> firsts) {
+  std::multimap<ObjectId, ObjectId> next;
+  for (const Group& group : config.groups) {
+    for (std::size_t i = 1; i < group.members.size(); ++i) next.emplace(group.members[i - 1], group.members[i]);
+  }
+  for (const OrderConstraint& order : config.orders) {
+    const std::vector<ObjectId> first = primitives_of(config, order.first);
+    const std::vector<ObjectId> then = primitives_of(config, order.then);
+    if (!first.empty() && !then.empty()) next.emplace(first.back(), then.front());
+  }
+  std::set<ObjectId> followers;
+  while (!firsts.empty()) {
+    const auto [begin, end] = next.equal_range(firsts.back());
+    firsts.pop_back();
+    for (auto edge = begin; edge != end; ++edge) {
+      if (followers.insert(edge->second).second) firsts.push_back(edge->second);
+    }
+  }
+  return followers;
 }
 
 }  // namespace duet

@@ -206,6 +206,7 @@ TraceEvent request_event(std::uint64_t client, const AdminRequest& request) {
   };
   if (const auto* const fence = std::get_if<FenceNode>(action)) about("fence", fence->target);
   if (const auto* const confirm = std::get_if<ConfirmFenced>(action)) about("confirm", confirm->target);
+  if (const auto* const dlm = std::get_if<FenceForDlm>(action)) about("dlm", dlm->target);
   if (std::holds_alternative<GiveUpBranch>(*action)) event.text["what"] = "adopt";
   return event;
 }

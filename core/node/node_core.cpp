@@ -120,9 +120,11 @@ void NodeCore::Impl::handle(const Event& event) {
 
 void NodeCore::Impl::ask(const AdminAsked& asked) {
   const auto* action = std::get_if<ClusterAction>(&asked.request.body);
-  const auto* write = action == nullptr ? nullptr : std::get_if<WriteAttribute>(action);
-  const bool is_write = write != nullptr && !asked.request.dry_run && services.step.knows_boot();
-  is_write ? config.attributes.ask(asked.client, *write) : handler.ask(asked.client, asked.request);
+  if (!asked.request.dry_run && services.step.knows_boot()) {
+    if (const auto* write = std::get_if<WriteAttribute>(action)) return config.attributes.ask(asked.client, *write);
+    if (const auto* fence = std::get_if<FenceForDlm>(action)) return fencing.dlm.ask(asked.client, fence->target);
+  }
+  handler.ask(asked.client, asked.request);
 }
 
 void NodeCore::Impl::apply(const StreamMessage& message) {
@@ -256,6 +258,7 @@ void NodeCore::Impl::poll() {
   // 1. The disk and the stream, because everything below asks whether they are up to date.
   services.writes.poll();
   fencing.sbd.poll();
+  fencing.dlm.poll();
   members.fitness.poll();  // before the heartbeat, so that the peer learns of a fault before its effects
   base.heartbeat.poll();
   base.solo.poll();

@@ -71,6 +71,7 @@ Fitness OwnFitness::judge() const {
   fitness.add_all(of_disks_);
   fitness.checks = of_executor_.checks;
   fitness.readiness = readiness_.report();
+  fitness.dlm = dlm_.report();
   if (const std::string fault = writes_.fault(); !fault.empty()) {
     fitness.add({Ability::store, fault});
     if (joining_since_ && now() - *joining_since_ >= join_deadline && !writes_.is_empty()) {

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "core/node/devices.hpp"
+#include "core/node/dlm_requests.hpp"
 #include "core/node/heartbeat.hpp"
 #include "core/node/own_readiness.hpp"
 #include "core/node/sbd_guard.hpp"
@@ -14,7 +15,7 @@ namespace duet::node {
 class OwnFitness : public Component {
  public:
   OwnFitness(Services& services, Heartbeat& heartbeat, const DeviceMonitor& devices, SbdGuard& sbd,
-             OwnReadiness& readiness)
+             OwnReadiness& readiness, const DlmRequests& dlm)
       : Component{services},
         executor_{services.executor},
         fencer_{services.fencer},
@@ -22,7 +23,8 @@ class OwnFitness : public Component {
         heartbeat_{heartbeat},
         devices_{devices},
         sbd_{sbd},
-        readiness_{readiness} {}
+        readiness_{readiness},
+        dlm_{dlm} {}
 
   void executor_reported(const Fitness& fitness);
   void disks_checked(const Fitness& fitness) { of_disks_ = fitness; }
@@ -47,6 +49,7 @@ class OwnFitness : public Component {
   const DeviceMonitor& devices_;
   SbdGuard& sbd_;
   OwnReadiness& readiness_;
+  const DlmRequests& dlm_;
   Fitness of_executor_;
   Fitness of_disks_;
   std::optional<Instant> executor_lost_;

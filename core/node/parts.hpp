@@ -67,6 +67,7 @@ struct FencingParts {
   EvidenceLog evidence{services, writer, base.fork, base.turns, config.commits, causes, history};
   AgentCatalog agents{services};
   SbdGuard sbd{services};
+  DlmRequests dlm{services, base.heartbeat, base.turns};
   RefutedDevices refuted{services, base.heartbeat};
   DeviceMonitor devices{services, agents, refuted};
   UnfenceController unfencing{services, base.planner, base.heartbeat, base.self_fence, manual, agents, devices};
@@ -98,7 +99,7 @@ struct MemberParts {
   ConfigParts& config;
   FencingParts& fencing;
   OwnReadiness readiness{services};
-  OwnFitness fitness{services, base.heartbeat, fencing.devices, fencing.sbd, readiness};
+  OwnFitness fitness{services, base.heartbeat, fencing.devices, fencing.sbd, readiness, fencing.dlm};
   ShutdownProtocol shutdown{services, config.resources, config.attributes, fencing.evidence};
   JoinReporter reporter{services, config.failed_stops, fencing.causes};
   SnapshotTransfer snapshots{services, config.failed_stops, config.commits, config.resources};

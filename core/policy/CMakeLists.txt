@@ -7,7 +7,7 @@ duet_library(policy LAYER 4
           instances.cpp links.cpp phases.cpp promotion.cpp role_results.cpp migrations.cpp score_feedback.cpp
           deadlock.cpp
           unfit_nodes.cpp
-          score_cause.cpp rule_ban.cpp
+          score_cause.cpp rule_ban.cpp dlm_demand.cpp
   DEPENDS agentapi model base)
 
 # A release is optimised for size. A decision has a budget (1 ms for 100 resources), and would take more than twice as

@@ -8,6 +8,7 @@
 
 #include "core/base/ascii.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/dlm.hpp"
 
 namespace duet {
 
@@ -56,9 +57,10 @@ std::vector<MonitorDue> wanted_monitors(const ClusterConfig& config, const Clust
   for (const Group& group : config.groups) {
     for (const ObjectId& member : group.members) group_of.emplace(member, &group);
   }
+  const std::set<ObjectId> frozen = frozen_locks(config, state).value_or(FrozenLocks{}).users;
   for (const Primitive& primitive : config.primitives) {
     const ResourceOnNode* place = state.find(primitive.id, node);
-    if (place == nullptr) continue;
+    if (place == nullptr || frozen.contains(primitive.id)) continue;
     const auto group = group_of.find(primitive.id);
     const ResourceOptions options =
         resource_options(config, cluster, primitive, group == group_of.end() ? nullptr : group->second);

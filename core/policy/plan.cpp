@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/policy/action_graph.hpp"
+#include "core/policy/dlm_demand.hpp"
 #include "core/policy/edges.hpp"
 #include "core/policy/phases.hpp"
 #include "core/policy/trouble.hpp"
@@ -52,7 +53,7 @@ Plan make_plan(const PolicyInput& input) {
 std::vector<FenceDemand> fence_demands(const PolicyInput& input) {
   const auto has_failed = [](const auto& place) { return place.second.stop_failed || !place.second.failures.empty(); };
   const auto anywhere = [&](const auto& resource) { return std::ranges::any_of(resource.second.on, has_failed); };
-  if (std::ranges::none_of(input.state.resources, anywhere)) return {};
+  if (std::ranges::none_of(input.state.resources, anywhere) && !policy::dlm_demand(input)) return {};
   const policy::Picture picture{input};
   return policy::assess(picture).fences;
 }

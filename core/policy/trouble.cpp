@@ -8,10 +8,12 @@
 #include <algorithm>
 
 #include "core/base/duration_text.hpp"
+#include "core/model/dlm.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/text.hpp"
+#include "core/policy/dlm_demand.hpp"
 #include "core/policy/failure.hpp"
 
 namespace duet::policy {
@@ -68,6 +70,7 @@ class Assessor {
       if (resource.clone) clone_switches(i);
       multiple_active(i);
     }
+    await_dlm();
   }
 
  private:
@@ -89,13 +92,33 @@ class Assessor {
   void fence(std::size_t n, CauseKind cause, const Resource& resource, const FailureRecord* failure) {
     const NodeInfo& node = picture_.nodes[n];
     const std::string what = failure != nullptr ? describe(*failure) : "its stop failed";
-    const std::string text = fmt::format("{} on {}: {}", resource.id(), node.name, what);
-    facts_.fences.push_back({node.id, node.state->incarnation.boot, cause, resource.id(), text});
+    fence(n, {node.id, node.state->incarnation.boot, cause, resource.id(),
+              fmt::format("{} on {}: {}", resource.id(), node.name, what)});
+  }
+
+  void fence(std::size_t n, const FenceDemand& demand) {
+    facts_.fences.push_back(demand);
     NodeStatus& status = facts_.nodes[n];
     status.to_be_fenced = true;
     if (!status.obstacle || status.obstacle->reason != Reason::to_be_fenced) {
-      status.obstacle = Why{Reason::to_be_fenced, fmt::format("{} must be fenced: {}", node.name, text)};
+      status.obstacle =
+          Why{Reason::to_be_fenced, fmt::format("{} must be fenced: {}", picture_.nodes[n].name, demand.why)};
       status.obstacle_fix.clear();
+    }
+  }
+
+  void await_dlm() {
+    // A fencing for a failed operation goes first: it answers DLM's request, or ends the node that asks.
+    if (const auto demand = facts_.fences.empty() ? dlm_demand(picture_.input) : std::nullopt)
+      fence(*picture_.node_index(demand->target), *demand);
+    const auto frozen = frozen_locks(picture_.input.config, picture_.input.state);
+    if (!frozen) return;
+    const NodeId awaited = facts_.fences.empty() ? frozen->awaited : facts_.fences.front().target;
+    const std::string text =
+        fmt::format("DLM grants no lock until {0} is fenced; if no fencing is pending: duet stonith fence {0}",
+                    picture_.input.config.node_name(awaited));
+    for (std::size_t i = 0; i < picture_.resources.size(); ++i) {
+      if (frozen->users.contains(picture_.resources[i].id())) block(i, Reason::frozen_locks, text);
     }
   }
 

@@ -28,9 +28,7 @@ bool has_init_script(const std::string& name, const AgentDirectories& directorie
 
 Result<AgentFile> open_as_executor(const AgentRef& agent, const AgentDirectories& directories) {
   if (agent.standard == "ocf") {
-    auto file = open_agent(directories.ocf, agent.provider + '/' + agent.type);
-    const bool have_native = agent.provider == "heartbeat" && agent.type == "IPaddr2";
-    return is_missing_file(file) && have_native ? open_agent(directories.ocf, "duet/IPaddr2") : std::move(file);
+    return open_agent(directories.ocf, ocf_agent_file(directories.ocf, agent.provider, agent.type));
   }
   if (agent.standard == "stonith") {
     auto file = open_agent(directories.own_fence, agent.type);

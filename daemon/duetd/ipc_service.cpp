@@ -119,9 +119,10 @@ void IpcService::serve(Caller caller, AdminRequest request) {
   request.author = user_name(peer->uid) + "@" + driver_.node_name();
   request.unix_ms = wall_now().unix_ms;
   const std::uint64_t client = next_++;
-  // Agents repeat their attributes in every monitor. The core logs those that change.
+  // Agents repeat their attributes in every monitor, and DLM's fence program its request. The core logs the changes.
   const auto* action = std::get_if<ClusterAction>(&request.body);
-  const bool audited = action == nullptr || !std::holds_alternative<WriteAttribute>(*action) || peer->uid != 0;
+  const bool repeats = std::get_if<WriteAttribute>(action) != nullptr || std::get_if<FenceForDlm>(action) != nullptr;
+  const bool audited = !repeats || peer->uid != 0;
   if (audited) log::audit(fmt::format("{} (uid {}): {}", request.author, peer->uid, request.command));
   asked_.emplace(client, Asked{caller, request.author, request.command, audited, request.dry_run});
   if (driver_.ask(client, std::move(request))) return;

@@ -37,12 +37,7 @@ Error bad_name(const AgentRef& agent) {
 
 Result<AgentFile> open_ocf_agent(const AgentRef& agent, const Settings& settings) {
   if (!is_agent_name(agent.provider) || !is_agent_name(agent.type)) return tl::unexpected{bad_name(agent)};
-  auto file = open_agent(settings.ocf_directory, agent.provider + '/' + agent.type);
-  const bool have_native = agent.provider == "heartbeat" && agent.type == "IPaddr2";
-  if (!file && file.error().code == Errc::not_found && have_native) {
-    file = open_agent(settings.ocf_directory, "duet/IPaddr2");  // resource-agents is not installed
-  }
-  return file;
+  return open_agent(settings.ocf_directory, ocf_agent_file(settings.ocf_directory, agent.provider, agent.type));
 }
 
 /// Ours if we have one of that name, whatever another package has put into sbin (docs/adr/0019-fence-xvm-path.md).

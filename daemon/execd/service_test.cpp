@@ -126,7 +126,7 @@ std::optional<std::string> first_complaint(Software software, std::string_view o
   return found == complaints.end() ? std::nullopt : std::optional{shortened(software, *found)};
 }
 
-Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse) {
+Result<ProgramEnd> run_test_program(const ServiceTest& test) {
   static auto* const undead = new UndeadTests;  // never taken down, as the threads that use it
   const std::filesystem::path path = test.command.front();
   const auto timed_out = [&] {
@@ -152,9 +152,16 @@ Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse) {
   const auto code = reap(child->pidfd);
   if (!code) undead->add(test.command, std::move(child->pidfd));
   if (!in_time || !code) return timed_out();
-  const auto complaint = *code == 0 ? std::nullopt : first_complaint(test.software, output, excuse);
+  return ProgramEnd{*code, std::move(output)};
+}
+
+Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse) {
+  const auto end = run_test_program(test);
+  if (!end) return tl::unexpected{end.error()};
+  const auto complaint = end->exit_code == 0 ? std::nullopt : first_complaint(test.software, end->output, excuse);
   if (!complaint) return {};
-  return fail(Errc::invalid_config, complaint->empty() ? path.string() + " fails without a message" : *complaint);
+  return fail(Errc::invalid_config,
+              complaint->empty() ? test.command.front() + " fails without a message" : *complaint);
 }
 
 }  // namespace duet::execd

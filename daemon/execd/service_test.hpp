@@ -32,8 +32,15 @@ using Excuse = std::function<bool(std::string_view)>;
 [[nodiscard]] std::optional<std::string> first_complaint(Software software, std::string_view output,
                                                          const Excuse& excuse);
 
-/// Blocks for about its limit at most, and kills what the test leaves behind. Errors: invalid_config with the
-/// complaint, not_found (not installed), not_permitted (as open_agent()), timeout, backend.
+struct ProgramEnd {
+  int exit_code = 0;
+  std::string output;  ///< the beginning of standard output and standard error
+};
+
+/// Blocks for about its limit at most, and kills what the program leaves behind. Errors: not_found (not installed),
+/// not_permitted (as open_agent()), timeout, backend.
+[[nodiscard]] Result<ProgramEnd> run_test_program(const ServiceTest& test);
+/// Errors: those of run_test_program(), and invalid_config with the complaint.
 [[nodiscard]] Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse);
 
 }  // namespace duet::execd

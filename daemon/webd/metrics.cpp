@@ -296,8 +296,9 @@ void state_metrics(const Snapshot& snapshot, Exposition& out) {
 void failover_metrics(const Counts& counts, Exposition& out) {
   // Each cause starts at 0, or increase() would miss its first failover.
   out.family("duet_failover_total", "Failovers by their cause, since duet-webd started.", "counter");
-  for (const CauseKind cause : {CauseKind::lost, CauseKind::notice, CauseKind::silent, CauseKind::stop_failed,
-                                CauseKind::resource_rule, CauseKind::startup, CauseKind::administrator}) {
+  for (const CauseKind cause :
+       {CauseKind::lost, CauseKind::notice, CauseKind::silent, CauseKind::stop_failed, CauseKind::resource_rule,
+        CauseKind::startup, CauseKind::administrator, CauseKind::dlm}) {
     const auto found = counts.failovers.find(cause);
     out.sample({{"cause", to_string(cause)}}, found == counts.failovers.end() ? 0 : found->second);
   }

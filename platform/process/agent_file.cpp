@@ -176,4 +176,10 @@ Result<AgentFile> open_unprivileged_agent(const std::string& path) {
   return opened;
 }
 
+std::string ocf_agent_file(const std::string& directory, const std::string& provider, const std::string& type) {
+  const std::string name = provider + '/' + type;
+  const auto is_absent = [&] { return access((directory + '/' + name).c_str(), F_OK) != 0 && errno == ENOENT; };
+  return name == "pacemaker/controld" || (name == "heartbeat/IPaddr2" && is_absent()) ? "duet/" + type : name;
+}
+
 }  // namespace duet

@@ -21,6 +21,11 @@ struct AgentFile {
 /// not_permitted (owner, mode, or it cannot be executed), backend (also: a caller other than root may not look).
 [[nodiscard]] Result<AgentFile> open_agent(const std::string& directory, const std::string& name);
 
+/// The file below `directory` that runs for ocf:PROVIDER:TYPE. Duet's IPaddr2 stands in if resource-agents is not
+/// installed. Its controld always does, because Pacemaker's calls Pacemaker's fencer.
+[[nodiscard]] std::string ocf_agent_file(const std::string& directory, const std::string& provider,
+                                         const std::string& type);
+
 /// Opens a program that runs without privileges, as an alert agent does. Anyone may own it, but not everyone may write
 /// it. Errors: as open_agent().
 [[nodiscard]] Result<AgentFile> open_unprivileged_agent(const std::string& path);

@@ -76,6 +76,9 @@ def _stage(build_dir, source, version):
         folders.sort()
         for name in sorted(names):
             path = os.path.join(place, name)
+            if os.path.islink(path):  # its target may be in another package
+                total.update(f"{os.path.relpath(path, source)} -> {os.readlink(path)}\n".encode())
+                continue
             with open(path, "rb") as data:
                 mark = hashlib.file_digest(data, "sha256").hexdigest()
             total.update(f"{os.path.relpath(path, source)} {os.stat(path).st_mode:o} {mark}\n".encode())

@@ -8,6 +8,7 @@
 #include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/handlers.hpp"
+#include "core/model/dlm.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {
@@ -135,6 +136,11 @@ Outcome<Exit> cluster_hand_back(Shell& shell, const Invocation& call) {
     return failure({.what = "there is no Pacemaker to hand back to",
                     .why = cib ? "its CIB records no takeover by duet" : cib.error().what,
                     .fix = "this works only for root, after 'duet cluster take-over', while Pacemaker is installed"});
+  }
+  if (const auto view = shell.view(); view && dlm_resource((*view)->effective) != nullptr) {
+    shell.warn(
+        "a dlm_controld that duet has started asks duetd to fence a lost node; afterwards, put each node in standby "
+        "and back");
   }
   if (call.has("dry-run")) return only_shown(shell, "Stop duetd and start Pacemaker on all nodes\n");
   auto done =

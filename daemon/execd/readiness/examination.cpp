@@ -14,8 +14,10 @@
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/dlm.hpp"
 #include "core/model/service_check.hpp"
 #include "daemon/execd/readiness/list.hpp"
+#include "daemon/execd/readiness/shared_disk.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/readiness/storage.hpp"
 #include "daemon/execd/readiness/unit_needs.hpp"
@@ -35,6 +37,11 @@ std::string value_in(const Attributes& attributes, const char* name) {
 
 bool is_switched_on(const ReadinessSubject& subject, const char* setting) {
   return parse_bool(value_in(subject.settings, setting)).value_or(true);
+}
+
+/// Such a clone must not start at boot, before the cluster knows whether the other node holds locks.
+bool uses_dlm(const ReadinessSubject& subject) {
+  return is_dlm_agent(subject.agent) || subject.agent.type == "lvmlockd" || subject.parameter("fstype") == "gfs2";
 }
 
 /// The inodes of a cgroup and its descendants; empty unless the hierarchy is cgroup v2.
@@ -71,9 +78,9 @@ std::string content_of_configuration(const std::vector<std::string>& paths) {
 }
 
 std::string address_fault(const ReadinessSubject& subject, const net::Network& network) {
-  const std::string text = value_in(subject.parameters, subject.agent.address_parameter());
+  const std::string text = subject.parameter(subject.agent.address_parameter());
   const auto address = net::IpAddress::parse(text);
-  std::string name = value_in(subject.parameters, "nic");
+  std::string name = subject.parameter("nic");
   name = name.substr(0, name.find(':'));  // eth0:1 is a label on eth0
   const net::Link* link = network.find_link(name);
   if (name.empty()) {
@@ -138,8 +145,8 @@ class Examiner {
   void survey(const ReadinessSubject& subject) {
     const units::UnitDescription* unit = unit_of(subject);
     if (!subject.active) {
-      if (subject.agent.type == "Filesystem") later_.add(value_in(subject.parameters, "directory"));
-      if (subject.agent.type == "symlink") later_.add(value_in(subject.parameters, "link"));
+      if (subject.agent.type == "Filesystem") later_.add(subject.parameter("directory"));
+      if (subject.agent.type == "symlink") later_.add(subject.parameter("link"));
       if (unit != nullptr) later_.add(unit->mount_point);
       has_storage_elsewhere_ = has_storage_elsewhere_ || subject.agent.type == "Filesystem" ||
                                (unit != nullptr && !unit->mount_point.empty());
@@ -182,7 +189,9 @@ class Examiner {
                                 ? fmt::format("{0} is masked; systemctl unmask {0}", unit_name_of(subject))
                                 : fmt::format("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state));
     }
-    if (!subject.on_both) examine_boot(subject);
+    if (!subject.on_both || uses_dlm(subject)) examine_boot(subject);
+    if (subject.agent.type == "LVM-activate") fault(subject, volume_group_fault(subject, machine_));
+    if (is_dlm_agent(subject.agent)) fault(subject, dlm_fault(machine_));
     examine_configuration(subject);
     if (subject.active) return;
     examine_ports(subject);
@@ -194,8 +203,7 @@ class Examiner {
       fault(subject, unmet_need(unit_name_of(subject), *unit, around));
     }
     if (subject.follows) return;
-    if (subject.agent.type == "Filesystem")
-      fault(subject, device_fault(value_in(subject.parameters, "device"), later_));
+    if (subject.agent.type == "Filesystem") fault(subject, device_fault(subject.parameter("device"), later_));
     if (unit != nullptr) fault(subject, device_fault(unit->mounted_device, later_));
   }
 
@@ -232,7 +240,7 @@ class Examiner {
     return [this](std::string_view complaint) {
       const auto is_bound = [&](const ReadinessSubject& one) {
         if (one.agent.address_parameter() == nullptr) return false;
-        const auto address = net::IpAddress::parse(value_in(one.parameters, one.agent.address_parameter()));
+        const auto address = net::IpAddress::parse(one.parameter(one.agent.address_parameter()));
         return !address || complaint.find(" " + address->to_string() + ":") != std::string_view::npos ||
                complaint.find("[" + address->to_string() + "]") != std::string_view::npos;
       };

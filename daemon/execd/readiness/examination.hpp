@@ -19,12 +19,13 @@ namespace duet::execd {
 struct ReadinessMachine {
   units::UnitLookup unit;
   std::function<Result<void>(const ServiceTest&, const Excuse&)> test;
+  std::function<Result<ProgramEnd>(const ServiceTest&)> run = run_test_program;
   Result<net::Network> network = net::Network{};
   std::vector<net::Listener> listeners = {};
   std::map<ObjectId, std::string> agent_cgroups = {};  ///< cgroups of the services that agents have started here
   std::string etc_directory = "/etc";
   std::string program_directory = "/usr/sbin";
-  std::string root_directory = {};  ///< prefix for the paths that units need
+  std::string root_directory = {};  ///< prefix for the paths that units and DLM need
   std::string cgroup_mount = "/sys/fs/cgroup";
   std::function<void(const ObjectId&)> turns_to = [](const ObjectId&) {};  ///< progress callback, to locate a hang
   std::string unfinished_rollout = {};                                     ///< the name of its file

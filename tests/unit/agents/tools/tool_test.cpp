@@ -32,6 +32,8 @@ struct FakeCluster : Cluster {
     return reply;
   }
   Instant now() override { return time = time + 1s; }
+  void pause() override {}
+  Result<void> fence_for_dlm(NodeId /*target*/) override { return {}; }
 
   /// Runs the tool and returns "EXIT-CODE:OUTPUT".
   std::string run(const std::string& program, const std::vector<std::string>& arguments) {

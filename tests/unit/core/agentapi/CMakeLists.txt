@@ -4,6 +4,7 @@ duet_test(agentapi_test LABEL unit
   SOURCES
     agent_name_test.cpp
     agent_output_test.cpp
+    dlm_settings_test.cpp
     kept_secrets_test.cpp
     metadata_scan_test.cpp
     metadata_test.cpp

@@ -22,6 +22,7 @@ TEST_CASE("admin wire: a fixed action of each kind comes back as it was", "[code
       StopFencing{NodeId{4}, BootId{std::string(64, 'a')}},
       GiveUpBranch{},
       RenewReadiness{},
+      FenceForDlm{NodeId{2}},
       TryDevice{{"vmfence", "fence_xvm", {{"port", "x"}}, {}, {}}},
   };
   for (const ClusterAction& action : actions) {

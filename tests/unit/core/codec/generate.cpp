@@ -412,6 +412,8 @@ ClusterAction Generator::action(std::size_t index) {
       return WriteAttribute{attribute_key(), maybe<std::string>([this] { return text(); }), duration()};
     case 9:
       return RenewReadiness{};
+    case 10:
+      return FenceForDlm{node()};
     default:
       return TryDevice{listed<FenceDevice>()};
   }

@@ -69,7 +69,8 @@ TEST_CASE("reason: every name that was published still exists, once", "[model]")
                            "promotion_score",
                            "promotion_lock",
                            "phase",
-                           "notification"}) {
+                           "notification",
+                           "frozen_locks"}) {
     CAPTURE(name);
     CHECK(names.count(name) == 1);
   }

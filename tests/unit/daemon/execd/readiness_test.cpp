@@ -210,4 +210,44 @@ TEST_CASE_METHOD(IdleNode, "readiness: a unit needs its program and its director
   CHECK(fault_of({proxy}).empty());
 }
 
+TEST_CASE_METHOD(IdleNode, "readiness: a volume group with a system ID", "[execd]") {
+  ReadinessSubject group{
+      "lvm", {"ocf", "heartbeat", "LVM-activate"}, {{"vgname", "web"}, {"vg_access_mode", "system_id"}}};
+  Attributes said{{"vgs", "  LVM2_VG_NAME='web'\n  LVM2_VG_SYSTEMID='a'\n  LVM2_VG_AUTOACTIVATION='1'\n"},
+                  {"systemid", "  system ID: b\n"},
+                  {"config", "activation {\n\tauto_activation_volume_list=[\"web2\"]\n}\n"}};
+  const auto fault_if = [&](const std::string& command, const std::string& output) {
+    machine.run = [&](const ServiceTest& test) {
+      return ProgramEnd{0, test.command[1] == command ? output : said[test.command[1]]};
+    };
+    return fault_of({group});
+  };
+  CHECK(fault_if("systemid", "  system ID: a\n").empty());
+  group.runs_on_peer = true;
+  CHECK(fault_if("", "").empty());
+  CHECK_THAT(fault_if("systemid", "  system ID: a\n"), Catch::Contains("has this node's system ID a"));
+  CHECK_THAT(fault_if("systemid", "  system ID: \n"), Catch::Contains("system_id_source"));
+  for (const char* settings : {"", "auto_activation_volume_list=\"web\"", "auto_activation_volume_list=[\"web/a\"]"})
+    CHECK_THAT(fault_if("config", settings), Catch::Contains("activates itself at boot"));
+  CHECK_THAT(fault_if("config", "\tvolume_list=[]"), Catch::Contains("does not let this node activate"));
+  CHECK_THAT(fault_if("vgs", said["vgs"] + "LVM2_VG_PARTIAL='1'"), Catch::Contains("all disks"));
+  CHECK_THAT(fault_if("vgs", "  Volume group \"web\" not found\n"), Catch::Contains("does not see the volume group"));
+  group.follows = true;
+  CHECK(fault_if("vgs", "").empty());
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: DLM must start in the cluster, and call its fence program", "[execd]") {
+  ReadinessSubject dlm{"dlm", {"ocf", "pacemaker", "controld"}};
+  dlm.on_both = dlm.active = true;
+  CHECK(fault_of({dlm}).empty());
+  write("run/dlm_controld/dlm_controld.pid", "7\n");
+  write("proc/7/cmdline", "dlm_controld");
+  CHECK_THAT(fault_of({dlm}), Catch::Contains("was not started by duet"));
+  write("etc/dlm/dlm.conf", "fence_all /bin/true\n");
+  CHECK_THAT(fault_of({dlm}), Catch::Contains("would bypass"));
+  units["dlm.service"].load_state = "loaded";
+  units["dlm.service"].file_state = "enabled";
+  CHECK_THAT(fault_of({dlm}), Catch::Contains("dlm.service starts at boot"));
+}
+
 }  // namespace duet::execd

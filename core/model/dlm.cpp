@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// See dlm.hpp.
+#include "core/model/dlm.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/model/clone.hpp"
+#include "core/model/fence_cover.hpp"
+#include "core/model/ties.hpp"
+#include "core/model/validate_parts.hpp"
+
+namespace duet {
+
+bool is_dlm_agent(const AgentRef& agent) {
+  return agent.type == "controld" && (agent.provider == "pacemaker" || agent.provider == "duet");
+}
+
+const Primitive* dlm_resource(const ClusterConfig& config) {
+  const auto found = std::ranges::find_if(config.primitives, is_dlm_agent, &Primitive::agent);
+  return found == config.primitives.end() ? nullptr : &*found;
+}
+
+std::optional<BootId> boot_with_dlm(const ClusterConfig& config, const ClusterState& state, NodeId node) {
+  const Primitive* dlm = dlm_resource(config);
+  const ResourceOnNode* on = dlm == nullptr ? nullptr : state.find(dlm->id, node);
+  return on != nullptr && on->may_run ? std::optional{on->may_run->boot} : std::nullopt;
+}
+
+bool holds_no_locks(const NodeState& node, const BootId& boot, const ObjectId& dlm) {
+  if (node.incarnation.boot != boot) return true;
+  return node.evidence && node.evidence->kind != EvidenceKind::fencing_disabled &&
+         !std::ranges::binary_search(node.evidence->left_running, dlm);
+}
+
+bool dlm_asks_to_fence(const ClusterState& state, const ObjectId& dlm, NodeId asker, NodeId target) {
+  const NodeState& node = state.node(asker);
+  return asker != target && node.membership != Membership::absent && node.fitness.dlm &&
+         !holds_no_locks(state.node(target), node.fitness.dlm->boot, dlm);
+}
+
+std::optional<FrozenLocks> frozen_locks(const ClusterConfig& config, const ClusterState& state) {
+  const Primitive* dlm = dlm_resource(config);
+  if (dlm == nullptr) return std::nullopt;
+  for (const auto& [id, node] : state.nodes) {
+    if (node.membership == Membership::absent || !boot_with_dlm(config, state, id)) continue;
+    for (const auto& [other, peer] : state.nodes) {
+      const bool is_lost =
+          peer.membership == Membership::absent && !peer.in_corosync && boot_with_dlm(config, state, other);
+      if (is_lost || dlm_asks_to_fence(state, dlm->id, id, other))
+        return FrozenLocks{other, starting_after(config, {dlm->id})};
+    }
+  }
+  return std::nullopt;
+}
+
+void validation::check_dlm(const ClusterConfig& config, Findings& out) {
+  const Primitive* dlm = dlm_resource(config);
+  if (dlm == nullptr) return;
+  const std::set<ObjectId> users = starting_after(config, {dlm->id});
+  for (const Primitive& one : config.primitives) {
+    if (&one != dlm && is_dlm_agent(one.agent)) {
+      error(out, one.id, fmt::format("{} already manages dlm_controld, of which a node runs one", dlm->id),
+            fmt::format("order all users of DLM after {}", dlm->id));
+    }
+    const auto type = one.parameters.find("fstype");
+    if (type != one.parameters.end() && type->second == "gfs2" && !users.contains(one.id)) {
+      const Clone* clone = config.clone_around(dlm->id);
+      warning(out, one.id, fmt::format("{} mounts GFS2, but does not start after {}", one.id, dlm->id),
+              fmt::format("duet constraint order {} then RESOURCE", clone != nullptr ? clone->id : dlm->id));
+    }
+  }
+  if (resource_options(config, *dlm).stopped) return;
+  const bool is_enabled = cluster_options(config).stonith_enabled;
+  if (is_enabled && std::ranges::any_of(config.devices, device_enabled)) return;
+  error(out, dlm->id,
+        fmt::format("{} needs {}: after a node has failed, DLM grants no lock until that node is fenced", dlm->id,
+                    is_enabled ? "a fence device" : "stonith-enabled=true"),
+        fmt::format("keep fencing configured while {} is enabled; see 'duet help stonith'", dlm->id));
+}
+
+}  // namespace duet

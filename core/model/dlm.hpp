@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// DLM, the kernel's distributed lock manager, which GFS2 and lvmlockd use: its resource, and what it means for the
+// other resources (docs/adr/0051-dlm.md).
+#pragma once
+
+#include <optional>
+#include <set>
+
+#include "core/model/state.hpp"
+
+namespace duet {
+
+/// Whether the agent manages dlm_controld.
+[[nodiscard]] bool is_dlm_agent(const AgentRef& agent);
+/// Null if the configuration has none.
+[[nodiscard]] const Primitive* dlm_resource(const ClusterConfig& config);
+/// The node's boot, if it may run the DLM resource.
+[[nodiscard]] std::optional<BootId> boot_with_dlm(const ClusterConfig& config, const ClusterState& state, NodeId node);
+/// Whether that boot of the node is off, or has left the cluster with DLM stopped.
+[[nodiscard]] bool holds_no_locks(const NodeState& node, const BootId& boot, const ObjectId& dlm);
+/// Whether the DLM of the member `asker` needs a boot of `target` fenced that may still hold locks.
+[[nodiscard]] bool dlm_asks_to_fence(const ClusterState& state, const ObjectId& dlm, NodeId asker, NodeId target);
+
+/// DLM grants no lock until a failed node is fenced. Any operation on shared storage would time out meanwhile.
+struct FrozenLocks {
+  NodeId awaited;
+  std::set<ObjectId> users;  ///< the resources that start after DLM
+};
+[[nodiscard]] std::optional<FrozenLocks> frozen_locks(const ClusterConfig& config, const ClusterState& state);
+
+}  // namespace duet

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// DlmRequests: answers DLM's fence program, and reports a request that evidence does not answer to the peer.
+#pragma once
+
+#include <optional>
+
+#include "core/node/turns.hpp"
+
+namespace duet::node {
+
+class DlmRequests : public Component {
+ public:
+  DlmRequests(Services& services, const Heartbeat& heartbeat, FenceTurns& turns)
+      : Component{services}, heartbeat_{heartbeat}, turns_{turns} {}
+
+  /// Succeeds if the peer's last boot that ran DLM holds no locks. The caller repeats its request until then.
+  void ask(ClientId client, NodeId target);
+  void poll();
+  /// The request for this node's heartbeat.
+  [[nodiscard]] const std::optional<DlmRequest>& report() const { return report_; }
+
+ private:
+  void withdraw();
+
+  struct Asked {
+    Instant first;
+    Instant last;
+  };
+  const Heartbeat& heartbeat_;
+  FenceTurns& turns_;
+  std::optional<BootId> ran_dlm_;  ///< the peer's last boot that may have run DLM, until DLM is told of its end
+  std::optional<Asked> asked_;
+  std::optional<DlmRequest> report_;
+};
+
+}  // namespace duet::node

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+// See shared_disk.hpp.
+#include "daemon/execd/readiness/shared_disk.hpp"
+
+#include <fmt/core.h>
+
+#include <sstream>
+
+#include "core/agentapi/dlm_settings.hpp"
+#include "platform/process/dlm_daemon.hpp"
+#include "platform/process/read_file.hpp"
+
+namespace duet::execd {
+
+namespace {
+
+/// The rest of the first line that has `key`, without blanks and quotes around it; absent if there is no such line.
+std::optional<std::string> lvm_value(const std::string& output, std::string_view key) {
+  std::istringstream lines{output};
+  for (std::string line; std::getline(lines, line);) {
+    line.erase(0, line.find_first_not_of(" \t"));
+    if (!line.starts_with(key)) continue;
+    line.erase(0, line.find_first_not_of(" '\"", key.size()));
+    return line.substr(0, line.find_last_not_of(" '\"") + 1);
+  }
+  return std::nullopt;
+}
+
+class VolumeGroup {
+ public:
+  VolumeGroup(const ReadinessSubject& subject, const ReadinessMachine& machine)
+      : subject_{subject}, machine_{machine}, name_{subject.parameter("vgname")} {}
+
+  std::string fault() {
+    // --readonly takes no lock, so it needs no lvmlockd and delays no command of the other node.
+    const auto report = lvm({"vgs", "--foreign", "--shared", "--readonly", "--noheadings", "--nameprefixes", "--rows",
+                             "--binary", "--options=vg_all", "--", name_});
+    if (!report) return report.error().code == Errc::timeout ? report.error().what : "";
+    report_ = *report;
+    const bool is_visible = field("NAME") == name_;
+    if (!is_visible && !subject_.follows) {
+      return fmt::format("this node does not see the volume group {}; check its disk, and LVM's filter or devices file",
+                         name_);
+    }
+    if (field("PARTIAL") == "1" && !subject_.follows)
+      return fmt::format("this node does not see all disks of the volume group {}; see pvs --foreign --shared", name_);
+    if (subject_.parameter("vg_access_mode") != "system_id") return {};
+    if (std::string wrong = system_id_fault(); !wrong.empty()) return wrong;
+    return is_visible ? activation_fault() : "";
+  }
+
+ private:
+  [[nodiscard]] std::string system_id_fault() const {
+    const auto own = lvm_value(lvm({"systemid"}).value_or(""), "system ID:");
+    if (own == "") return "LVM has no system ID here; set system_id_source = \"uname\" in /etc/lvm/lvm.conf";
+    if (!own) return {};
+    if (field("SYSTEMID") == "")
+      return fmt::format("the volume group {0} has no system ID; vgchange --systemid {1} {0}", name_, *own);
+    if (!subject_.runs_on_peer || subject_.active || field("SYSTEMID") != own) return {};
+    return fmt::format(
+        "the volume group {} is active on the other node, but has this node's system ID {}; give each "
+        "node its own with system_id_source = \"uname\"",
+        name_, *own);
+  }
+
+  /// A node that crashed still owns the group when it boots, until its peer has taken the group over.
+  [[nodiscard]] std::string activation_fault() const {
+    const auto settings = lvm({"config"});
+    if (!settings) return {};
+    const auto lists_group = [&](std::string_view setting, bool by_tag) {
+      const auto list = lvm_value(*settings, setting);
+      const auto has = [&](const std::string& text) { return list->find('"' + text) != std::string::npos; };
+      return !list || *list == name_ || has(name_ + '"') || has(name_ + '/') || (by_tag && has("@"));
+    };
+    if (!lists_group("volume_list=", true))
+      return fmt::format("volume_list in /etc/lvm/lvm.conf does not let this node activate {}", name_);
+    if (field("AUTOACTIVATION") == "0" || !lists_group("auto_activation_volume_list=", false)) return {};
+    return fmt::format(
+        "the volume group {0} activates itself at boot; leave it out of auto_activation_volume_list, or "
+        "run on its owner: vgchange --setautoactivation n {0}",
+        name_);
+  }
+
+  [[nodiscard]] std::optional<std::string> field(std::string_view name) const {
+    return lvm_value(report_, fmt::format("LVM2_VG_{}=", name));
+  }
+
+  [[nodiscard]] Result<std::string> lvm(std::vector<std::string> words) const {
+    words.insert(words.begin(), machine_.program_directory + "/lvm");
+    return machine_.run({Software::other, std::move(words)}).map([](const ProgramEnd& end) { return end.output; });
+  }
+
+  const ReadinessSubject& subject_;
+  const ReadinessMachine& machine_;
+  std::string name_;
+  std::string report_;
+};
+
+}  // namespace
+
+std::string volume_group_fault(const ReadinessSubject& subject, const ReadinessMachine& machine) {
+  return subject.parameter("vgname").empty() ? "" : VolumeGroup{subject, machine}.fault();
+}
+
+std::string dlm_fault(const ReadinessMachine& machine) {
+  const DlmSettings settings = read_dlm_settings(read_file(machine.root_directory + dlm_conf_path).value_or(""), "");
+  const DlmDaemon daemon = find_dlm_daemon(machine.root_directory);
+  if (!settings.fault.empty() || daemon.pid.empty() || daemon.started_by_duet || settings.names_duets_program)
+    return settings.fault;
+  return "dlm_controld was not started by duet, and would wait for Pacemaker to fence a lost node; put this node in "
+         "standby and back";
+}
+
+}  // namespace duet::execd

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// The dlm_controld of this machine, and the lockspaces in its kernel.
+#pragma once
+
+#include <string>
+
+namespace duet {
+
+struct DlmDaemon {
+  std::string pid;               ///< empty if the daemon does not run
+  bool started_by_duet = false;  ///< its PATH then leads to Duet's fence program
+  std::string lockspace;         ///< one of the kernel's lockspaces, which can outlast the daemon; empty if it has none
+};
+
+/// `root` is a prefix for /run, /proc and /sys.
+[[nodiscard]] DlmDaemon find_dlm_daemon(const std::string& root);
+
+}  // namespace duet
