@@ -72,6 +72,7 @@ class TrueCause final : public Checker {
         return;
       case TraceKind::admin_req:
         if (event.get("what") == "fence") asked_[target_of(event)].push_back(now);
+        if (event.get("what") == "dlm") dlm_asked_[event.boot] = now;
         return;
       case TraceKind::fence_done:
         if (event.get("result") == "ok" && event.get("cause_kind") == "administrator") answered(now, event);
@@ -95,7 +96,7 @@ class TrueCause final : public Checker {
  private:
   static const std::set<std::string_view>& closed_list() {
     static const std::set<std::string_view> kinds{"lost",    "stop_failed",   "silent", "resource_rule",
-                                                  "startup", "administrator", "notice"};
+                                                  "startup", "administrator", "notice", "dlm"};
     return kinds;
   }
 
@@ -125,12 +126,19 @@ class TrueCause final : public Checker {
     if (kind == "resource_rule" && !failed_by_rule_.contains(std::string{event.get("target_boot")})) {
       return wrong("no operation with on-fail=fence has failed in that boot");
     }
+    if (kind == "dlm" && !dlm_asks(self.view.contains(target) ? now : self.view_at, event.boot))
+      return wrong("DLM does not ask for it");
     if (kind == "silent" && !is_silent(now, target, event)) return wrong("its daemon was heard less than 30 s ago");
     if (kind == "startup" && now - self.quorate_changed < startup_wait_ - observed_later) {
       return wrong("too soon after quorum");
     }
     if (kind == "startup" && self.joined.contains(target)) return wrong("it is joined");
     if (kind == "administrator" && open_requests(now, target).empty()) return wrong("no administrator asked");
+  }
+
+  /// A request lasts for 5 s, and its end must pass through the stream.
+  [[nodiscard]] bool dlm_asks(Duration at, const std::string& boot) const {
+    return dlm_asked_.contains(boot) && at - dlm_asked_.at(boot) < 10s;
   }
 
   static NodeNumber target_of(const TraceEvent& event) { return static_cast<NodeNumber>(number(event, "target")); }
@@ -238,9 +246,10 @@ class TrueCause final : public Checker {
   std::set<std::string> failed_by_rule_;
   std::map<std::pair<std::string, std::string>, Duration> dismissed_;  ///< boot that has evidence against a boot: since
   std::map<NodeNumber, std::vector<Duration>> asked_;
-  std::map<NodeNumber, Duration> gone_;     ///< since when the last duetd that ended has been silent
-  std::map<NodeNumber, Duration> slept_;    ///< when the last pause began
-  std::map<NodeNumber, Duration> outside_;  ///< since when the running duetd has been outside the process group
+  std::map<std::string, Duration> dlm_asked_;  ///< the last request of each boot
+  std::map<NodeNumber, Duration> gone_;        ///< since when the last duetd that ended has been silent
+  std::map<NodeNumber, Duration> slept_;       ///< when the last pause began
+  std::map<NodeNumber, Duration> outside_;     ///< since when the running duetd has been outside the process group
 };
 
 class RealSuccess final : public Checker {

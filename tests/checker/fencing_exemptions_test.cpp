@@ -101,6 +101,10 @@ TEST_CASE("fencing exemptions: the end of a failed stop is not known behind a cu
   check_limit("S4", repaired + loses_b("@") + fences_b("100", "stop_failed"), "15.9", "16.1");
 }
 
+TEST_CASE("fencing exemptions: a request of DLM counts for 10 s", "[checker][S4]") {
+  check_limit("S4", "5 n1/a admin_req client=1 what=dlm target=2\n" + fences_b("@", "dlm"), "14.9", "15.1");
+}
+
 TEST_CASE("fencing exemptions: on-fail=fence counts until 10 s after its removal", "[checker][S4]") {
   check_limit("S4",
               "5 n1/a config fences=r/monitor\n6 n1/a config fences=\n"

@@ -198,6 +198,7 @@ class Timely final : public Checker {
         self.dropped.reset();  // until the ring was formed anew nothing came back: a wait begins anew
         return;
       case TraceKind::admin_req:  // a cleanup takes a failed stop back; a request to fence ends by itself
+        if (event.get("what") == "dlm") return;
         for (auto& [node, each] : nodes_) each.dropped.reset();
         return;
       case TraceKind::op_begin:  // and so does the probe that follows it

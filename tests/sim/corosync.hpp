@@ -50,6 +50,7 @@ class SimCorosync {
   void pause(int node, bool paused);
   void cancel_wait_for_all(int node);
   [[nodiscard]] bool running(int node) const { return member(node).running; }
+  [[nodiscard]] bool ring_has_peer(int node) const { return member(node).both; }
 
   /// cpg_join: false if corosync does not run.
   bool attach(int node, CorosyncClient& client);

@@ -49,6 +49,7 @@ struct Arguments {
   std::size_t enumerate = 0;
   bool storm = false;
   bool clones = false;
+  bool dlm = false;
   bool rewrite = false;
   bool canary = false;
   std::string plan_directory;
@@ -70,6 +71,7 @@ bool parse_range(const std::string& text, FarmOptions& farm) {
 }
 
 std::string family_of(const Arguments& arguments) {
+  if (arguments.dlm) return arguments.storm ? "--dlm --storm " : "--dlm ";
   if (arguments.clones) return arguments.storm ? "--clones --storm " : "--clones ";
   if (arguments.storm) return "--storm ";
   return arguments.enumerate == 0 ? "" : fmt::format("--enumerate {} ", arguments.enumerate);
@@ -77,6 +79,7 @@ std::string family_of(const Arguments& arguments) {
 
 sim::Plan plan_of(const Arguments& arguments, std::uint64_t seed) {
   sim::Plan plan = arguments.storm ? draw_storm(seed) : draw_plan(seed);
+  if (arguments.dlm) return with_dlm(std::move(plan));
   return arguments.clones ? with_clones(std::move(plan)) : plan;
 }
 
@@ -150,7 +153,8 @@ int run_many(const Arguments& arguments) {
   farm.family = family_of(arguments);
   farm.ends_early = !farm.family.empty();
   if (arguments.enumerate == 3) farm.out_of_reach = "S17";  // none of the core dozen brings another version
-  if (arguments.storm || arguments.clones) farm.plan_of = [&](std::uint64_t seed) { return plan_of(arguments, seed); };
+  if (arguments.storm || arguments.clones || arguments.dlm)
+    farm.plan_of = [&](std::uint64_t seed) { return plan_of(arguments, seed); };
   farm.has_clones = arguments.clones;
   std::optional<Enumeration> enumeration;
   if (arguments.enumerate != 0) {
@@ -266,6 +270,7 @@ int main(int argc, char** argv) {
   app.add_flag("--storm", arguments.storm, "the faults of each seed in a sixth of the time, and no liveness phase")
       ->excludes("--enumerate");
   app.add_flag("--clones", arguments.clones, "with a clone and a promotable clone")->excludes("--enumerate");
+  app.add_flag("--dlm", arguments.dlm, "with DLM, and network splits that heal")->excludes("--enumerate", "--clones");
   app.add_option("--step", arguments.step, "with --enumerate: only every so manieth combination");
   app.add_option("--coverage", arguments.coverage, "which fault met which state of the cluster is added there");
   app.add_option("--fingerprint", arguments.fingerprint, "write a hash of all commands of each run to this file");

@@ -126,7 +126,8 @@ void draw_further(Plan& plan) {
   o["salvage"] = 1;  // 0: nothing is saved of a damaged store
   o["clock"] = 0;    // 1: every reading of the wall clock is noise (S13)
   o["liveness"] = 1;  // 0: the run ends when all is well after the faults
-  for (const char* name : {"clones", "notify", "permanent_scores", "migration"}) o[name] = 0;  // see with_clones()
+  for (const char* name : {"clones", "notify", "permanent_scores", "migration", "dlm"})
+    o[name] = 0;  // see with_clones()
   draw_faults(plan, rng, o["further"], &FaultKind::further);
   draw_steps(plan, rng, "word", o["words"]);
 }
@@ -589,6 +590,28 @@ Result<Plan> parse_plan(std::string_view text) {
   }
   if (plan.options.empty()) return fail(Errc::invalid_argument, "plan: it has no line \"seed N\"");
   return plan;
+}
+
+Plan with_dlm(Plan plan) {
+  Rng rng{plan.seed, "dlm"};
+  plan.options["clones"] = plan.options["dlm"] = plan.options["resources"] = 1;
+  plan.options["minor_n1"] = plan.options["minor_n2"] = stream_minor;
+  plan.options["stonith"] = 1;
+  plan.options["forks"] = 0;
+  // With these faults a node that runs can count as off, or DLM can run outside the cluster (O1 to O3).
+  constexpr auto outside = std::to_array<std::string_view>({"fence-lies", "by-hand", "blind-monitor", "newer-feature"});
+  std::erase_if(plan.faults, [&](const Fault& fault) { return std::ranges::count(outside, fault.kind) > 0; });
+  // Splits that heal before either node can fence.
+  for (std::int64_t i = rng.range(1, 3); i > 0; --i) {
+    const Duration at = std::chrono::floor<milliseconds>(rng.between(safety_begin, safety_end(plan) - 60s));
+    const Duration length = std::chrono::floor<milliseconds>(rng.between(3s, 20s));
+    plan.faults.push_back(Fault{"cut-link", "link", at, length, rng.below(1000000), {}});
+    for (const char* node : {"n1", "n2"}) {
+      const Duration longer = std::chrono::floor<milliseconds>(length + rng.between(0ms, 15s));
+      plan.faults.push_back(Fault{"fence-net-cut", node, at, longer, rng.below(1000000), {}});
+    }
+  }
+  return in_order(std::move(plan));
 }
 
 }  // namespace duet::sim

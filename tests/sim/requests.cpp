@@ -109,7 +109,10 @@ void add_clones(const Plan& plan, std::vector<ConfigEdit>& edits) {
   if (rng.chance(1, 3)) promoted.on_fail = OnFail::demote;
   db.operations.push_back(std::move(promoted));
   edits.emplace_back(CreateResource{std::move(db), std::nullopt});
-  for (const char* id : {"web", "db-ip"}) edits.emplace_back(CreateResource{primitive(id, plan, rng), std::nullopt});
+  Primitive web = primitive("web", plan, rng);
+  if (plan.option("dlm") != 0) web.agent = {"ocf", "pacemaker", "controld"};
+  edits.emplace_back(CreateResource{std::move(web), std::nullopt});
+  edits.emplace_back(CreateResource{primitive("db-ip", plan, rng), std::nullopt});
   const std::string notify = plan.option("notify") != 0 ? "true" : "false";
   edits.emplace_back(CreateClone{{"db-clone", "db", {{"promotable", "true"}, {"notify", notify}}}});
   edits.emplace_back(CreateClone{{"web-clone", "web", {{"notify", notify}}}});

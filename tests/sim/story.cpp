@@ -103,6 +103,7 @@ class Teller {
         if (event.get("status") == "done" && event.get("rc") == "0") return {};
         return fmt::format("{} of {} failed", event.get("action"), resource);
       case TraceKind::admin_req:
+        if (event.get("what") == "dlm") return {};
         return fmt::format("is asked: {}", plain(event.get("command")));
       case TraceKind::admin_resp:
         if (event.get("result") == "ok")

@@ -8,6 +8,7 @@
 
 #include "tests/sim/admin.hpp"
 #include "tests/sim/corosync.hpp"
+#include "tests/sim/dlm.hpp"
 #include "tests/sim/fence.hpp"
 #include "tests/sim/keys.hpp"
 #include "tests/sim/node.hpp"
@@ -53,6 +54,7 @@ class World final : public PowerGrid {
   SimNotices notices;
   SimAdmin admin;
   SimKeys keys;
+  SimDlm dlm{*this};
   std::string traced_config;                      ///< hash of the newest configuration in the trace
   std::map<std::string, std::uint64_t> coverage;  ///< "fault/state of the cluster" -> how often it came together
 
