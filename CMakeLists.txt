@@ -45,7 +45,7 @@ add_subdirectory(docs/man)
 
 install(DIRECTORY examples/haproxy-pair examples/postgresql-pair examples/drbd-pair examples/from-keepalived
                   examples/redis-pair examples/mariadb-pair examples/rabbitmq-pair examples/ansible
-                  examples/production-pair
+                  examples/production-pair examples/lvm-pair examples/gfs2-pair
         DESTINATION share/doc/duet/examples USE_SOURCE_PERMISSIONS)
 install(SCRIPT cmake/InstallManual.cmake)  # after the examples, whose pages it rewrites
 

@@ -6,7 +6,7 @@ set -eu
 
 : "${portals:?the addresses of the three machines with a disk}"
 : "${link:?NODE=ADDRESS of both nodes in the second network}"
-: "${map:?which virtual machine is which node, as in server1:Node1;server4:Node4}"
+: "${map:?which virtual machine is which node, as in server1:Node1;server4:Node4; or none for physical nodes}"
 nodes=$(echo "$link" | sed 's/=[^ ]*//g')
 set --
 for portal in $portals; do
@@ -25,6 +25,7 @@ for node in $nodes; do
     duet cluster start "$node" --wait=120
 done
 
+[ "$map" != none ] || exec duet stonith create disk fence_sbd
 duet stonith create vmfence fence_xvm pcmk_host_map="$map" notice=yes op monitor interval=30s
 duet stonith create disk fence_sbd
 for node in $nodes; do

@@ -20,6 +20,9 @@ END
 chmod 755 /usr/local/sbin/wait-for-sbd-disks
 mkdir -p /etc/systemd/system/sbd.service.d
 cat >/etc/systemd/system/sbd.service.d/production-pair.conf <<END
+[Unit]
+# A node that exports one of the disks keeps it until sbd has stopped.
+After=tgt.service
 [Service]
 # systemd's modules-load.d skips watchdog drivers on systems that blacklist them, as Ubuntu does.
 ExecStartPre=/sbin/modprobe $watchdog

@@ -31,6 +31,11 @@ remember_owner = 0
 LEAN = "mitigations=off tsc=reliable init_on_alloc=0 audit=0"
 
 SPARE_SIZE = "32M"  # of the empty disk vdc, for DRBD
+SHARED_SIZE = 512 << 20  # of vdd and vde, which both machines have if their root has LVM
+SHARED_DISK = """<disk type='file' device='disk'>
+      <driver name='qemu' type='raw' cache='writeback'/><source file='{path}'/><target dev='{name}' bus='virtio'/>
+      <shareable/>
+    </disk>"""
 
 # on_crash=preserve: a panic that the guest reports is seen as "crashed", and stays to be looked at until it is fenced.
 # pit=off: a kernel that has to wait for the host while it measures its processor against that timer can get a sixtieth
@@ -60,6 +65,7 @@ DOMAIN = """<domain type='{accelerator}' xmlns:qemu='http://libvirt.org/schemas/
     <disk type='file' device='disk'>
       <driver name='qemu' type='raw' cache='writeback'/><source file='{spare}'/><target dev='vdc' bus='virtio'/>
     </disk>
+    {shared}
     <interface type='bridge'><source bridge='{bridge}'/><mac address='{mac}'/><model type='virtio'/></interface>
     <serial type='file'><source path='{console}' append='on'/></serial>
     <channel type='file'><source path='{trace}' append='on'/><target type='virtio' name='duetd'/></channel>
@@ -106,6 +112,19 @@ def _clock_option() -> str:
     return f" tsc_early_khz={statistics.median(rates) / 1000:.0f}"
 
 
+def kernel_options(kind: str) -> str:
+    """The options for the kernel of a machine with this accelerator."""
+    return LEAN + (_clock_option() if kind == "qemu" else "")
+
+
+def _shared_disk(folder: str, name: str) -> str:
+    """Makes the disk unless the other host has done so; returns its XML."""
+    path = os.path.join(folder, f"shared-{name}.img")
+    with open(path, "ab") as disk:
+        disk.truncate(SHARED_SIZE)
+    return SHARED_DISK.format(path=path, name=name)
+
+
 def _users(settings):
     """Mounts that show libvirtd the user that Debian's libvirt-daemon-system would have made: it must exist, although
     the configuration names another."""
@@ -138,7 +157,9 @@ def start(settings, journal, layers, prepare=()):
         out.write(QEMU_CONF)
     hypervisor.launch_covered(settings, journal, _users(settings))
     kind = accelerator()
-    options = LEAN + (_clock_option() if kind == "qemu" else "")
+    options = kernel_options(kind)
+    has_lvm = os.path.exists(os.path.join(layers[-1], "usr/sbin/lvm"))
+    shared = "".join(_shared_disk(settings.data, name) for name in ("vdd", "vde") if has_lvm)
     for spec in settings.specs:
         folder = settings.node_dir(spec)
         procs.run(["qemu-img", "create", "-q", "-f", "qcow2", "-F", "raw", "-b", disk, f"{folder}/disk.qcow2"])
@@ -149,7 +170,7 @@ def start(settings, journal, layers, prepare=()):
         hypervisor.define_domain(settings, spec, DOMAIN.format(
             accelerator=kind, domain=spec.domain, kernel=kernel, initrd=initrd, machine_id=spec.machine_id,
             disk=f"{folder}/disk.qcow2", files=f"{folder}/files.tar", bridge=BRIDGE, mac=hypervisor.mac(spec),
-            spare=f"{folder}/spare.img",
+            spare=f"{folder}/spare.img", shared=shared,
             options=options, trace=trace_path(settings),
             console=os.path.join(settings.logs, f"{spec.name}.console")))
 

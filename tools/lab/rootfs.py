@@ -25,6 +25,10 @@ RECIPES["pacemaker-database"] = RECIPES["pacemaker"] + ["postgresql", "resource-
 RECIPES["hypervisor"] = BASE + ["libvirt-daemon-system", "libvirt-clients", "qemu-system-x86", "libxml2-utils"]
 RECIPES["vm-sbd"] = RECIPES["vm"] + ["sbd", "fence-agents", "open-iscsi"]
 RECIPES["vm-sbd-pacemaker"] = RECIPES["vm-sbd"] + ["pacemaker", "pacemaker-cli-utils"]
+RECIPES["vm-sbd-targets"] = RECIPES["vm-sbd"] + ["tgt"]
+# The cloud kernel has neither DLM nor GFS2.
+RECIPES["vm-storage"] = BASE + ["linux-image-amd64", "initramfs-tools", "busybox", "openssh-server", "lvm2", "apache2",
+                                "nfs-kernel-server", "dlm-controld", "lvm2-lockd", "gfs2-utils", "e2fsprogs"]
 RECIPES["iscsi-target"] = ["tgt"]
 RECIPES["keepalived"] = BASE + ["keepalived"]
 RECIPES["servers"] = BASE + ["redis-server", "mariadb-server", "rabbitmq-server", "libxml2-utils", "python3-pika"]
@@ -117,7 +121,8 @@ def _customise(root):
         procs.run([*systemctl, "disable", "redis-server", "mariadb", "rabbitmq-server"])
     if os.path.exists(os.path.join(root, "usr/sbin/sbd")):  # as installed, without disks, it is required by corosync
         procs.run([*systemctl, "disable", "sbd.service", "sbd_remote.service"])
-    if os.path.exists(os.path.join(root, "usr/sbin/iscsid")):  # udev names its disks, which appear after the boot
+    # udev names the disks and volumes that appear after the boot.
+    if any(os.path.exists(os.path.join(root, "usr/sbin", program)) for program in ("iscsid", "lvm")):
         procs.run([*systemctl, "unmask", *(unit for unit in MASKED if unit.startswith("systemd-udevd"))])
     for path in ("etc/corosync/corosync.conf", "etc/machine-id", "etc/hostname", "etc/resolv.conf"):
         try:

@@ -30,13 +30,13 @@ class Life:
 class Lives:
     """with Lives(cluster) as lives: ...; lives.check_exclusive()"""
 
-    def __init__(self, cluster):
+    def __init__(self, cluster, port=PORT):
         self.found = {}  # by name, in the order of their beginnings
         with network.entered(f"/run/netns/{cluster.lab.settings.netns}"):
             self.socket = socket.socket(socket.AF_INET, socket.SOCK_DGRAM | socket.SOCK_NONBLOCK)
         self.socket.setsockopt(socket.SOL_SOCKET, SO_RCVBUFFORCE, BUFFER)
         self.socket.setsockopt(socket.SOL_SOCKET, SO_TIMESTAMPNS, 1)
-        self.socket.bind((HOST_IP, PORT))
+        self.socket.bind((HOST_IP, port))
 
     def __enter__(self):
         return self

@@ -1,0 +1,161 @@
+# SPDX-License-Identifier: Apache-2.0
+"""examples/gfs2-pair on virtual machines with a shared disk. Both nodes append records to one file throughout."""
+
+import contextlib
+import time
+
+from harness import links, shared_disk
+from harness.runner import expect
+from harness.shared_disk import Records, expect_warning, failing_fencing, on_both
+
+FILE = "/srv/shared/records"
+BETWEEN_NODES = "ip saddr { 10.77.0.11, 10.77.0.14 } ip daddr { 10.77.0.11, 10.77.0.14 }"
+
+
+def _refused(c, words, reason):
+    done = c.duet("server1", words, check=False)
+    expect(done.returncode != 0 and reason in done.stderr, f"{words}: exit {done.returncode}\n{done.stderr}")
+
+
+def _set_up(c):
+    shared_disk.prepare(c, "nfs-server nfs-blkmap nfs-client.target rpcbind.socket rpcbind")
+    for node in c.nodes.values():
+        node.write("/usr/local/lib/writer.py", shared_disk.WRITER)
+        node.write("/etc/systemd/system/writer.service", f"[Service]\nExecStart=python3 /usr/local/lib/writer.py {FILE}")
+    on_both(c, shared_disk.example("gfs2-pair/prepare.sh"))
+    _refused(c, "resource create dlm ocf:pacemaker:controld clone", "dlm needs a fence device")
+    shared_disk.add_fence_device(c)
+    shared_disk.run_example(c, "gfs2-pair/cluster.sh", disk="/dev/vdd")
+    c.duet("server1", "resource create writer systemd:writer --group storage --wait=400", timeout=450)
+    # A monitor of the frozen file system would time out while fencing fails.
+    c.duet("server1", "resource update files op monitor interval=20s timeout=60s on-fail=fence OCF_CHECK_LEVEL=20")
+    # server4 is the preferred survivor, so that a win is not that of the lower id.
+    c.duet("server1", "resource create anchor ocf:labtest:Puppet op monitor interval=600s meta priority=10 --disabled")
+    c.duet("server1", "constraint location anchor avoids server1")
+    c.duet("server1", "resource enable anchor")
+    on_both(c, "")
+
+
+@contextlib.contextmanager
+def _writing(c, fenced):
+    """Both nodes write before and after the block, no record is lost, and only the nodes in `fenced` reboot."""
+    if "locking-clone" not in c.text_status("server1"):
+        _set_up(c)
+    with Records(c) as records:
+        records.wait_for_more(*c.nodes)
+        boots = {name: node.boot_id() for name, node in c.nodes.items()}
+        before = c.fencings()
+        yield records
+        for name in fenced:
+            domain, survivor = c.nodes[name].spec.domain, c.other(name)
+            c.wait(lambda: c.fencings()[domain] > before[domain], 60, f"{name} is fenced")
+            records.wait_for_more(survivor)
+            expect(not c.is_online(name, survivor), "the survivor has waited for the return of the fenced node")
+            expect(not c.failed_actions(survivor), c.text_status(survivor))
+            c.duet(survivor, f"resource cleanup dlm node={name}")  # on-fail=fence may have banned it there
+        records.wait_for_more(*c.nodes)
+        for name, node in c.nodes.items():
+            records.expect_stored(name, c.other(name), FILE)
+            expect((node.boot_id() != boots[name]) == (name in fenced), f"fenced before: {before}, now: {c.fencings()}")
+
+
+def _wait_until_dlm_asks(c, node):
+    c.wait(lambda: c.sh(node, "pgrep -x dlm_stonith", check=False), 30, f"DLM on {node} asks for a fencing", 4)
+
+
+def test_standby_leave_and_clock_step(c):
+    """A standby, a clean leave and a step of the clock have nobody fenced."""
+    with _writing(c, ()) as records:
+        c.wait_settled(60)
+        _refused(c, "property set stonith-enabled=false --yes", "dlm needs stonith-enabled=true")
+        c.sh("server4", "date -s '+1 hour'")
+        for away, back in (("node standby --wait=300", "node unstandby"), ("cluster stop", "cluster start")):
+            c.duet("server1", away, timeout=400)
+            expect(not c.sh("server1", "pgrep -x dlm_controld; ls /sys/kernel/dlm", check=False), "DLM still runs")
+            records.wait_for_more("server4")
+            c.duet("server1", back, timeout=400)
+            records.wait_for_more("server1")
+
+
+def test_unsafe_dlm_conf(c):
+    """The health and doctor name a dlm.conf that bypasses the cluster's fencing."""
+    with _writing(c, ()):
+        c.pair()
+        expect_warning(c, "server1", "mkdir -p /etc/dlm; echo enable_fencing=0 >/etc/dlm/dlm.conf",
+                       "duet doctor >/tmp/said; rm /etc/dlm/dlm.conf", "'enable_fencing=0' in /etc/dlm/dlm.conf")
+        said = c.sh("server1", "cat /tmp/said")
+        expect("enable_fencing=0" in said, said)
+
+
+def test_crash(c):
+    """The survivor of a kernel crash goes on."""
+    with _writing(c, ["server1"]):
+        c.server1.panic()
+
+
+def test_cable_while_fencing_fails(c):
+    """The survivor replays no journal and gets no lock of the lost node until fencing succeeds. Its clock is stepped
+    back first, so that any earlier fencing seems newer than this failure."""
+    replays = "dmesg | grep -c 'jid=.*Looking at journal'"
+    with _writing(c, ["server1"]) as records:
+        c.sh("server1", "systemd-run flock /srv/shared/lock sh -c 'touch /run/held; sleep 3600';"
+                        "until [ -e /run/held ]; do sleep 1; done")
+        c.sh("server4", "date -s '-1 day'; systemd-run flock /srv/shared/lock touch /run/granted")
+        replayed = c.sh("server4", replays, check=False)
+        with failing_fencing(c):
+            c.server1.unplug()
+            _wait_until_dlm_asks(c, "server4")
+            written = records.of("server4")
+            time.sleep(90)
+            expect(records.of("server4") == written, "the survivor has written")
+            expect(c.sh("server4", f"{replays}; ls /run/granted", check=False) == replayed, c.sh("server4", "dmesg"))
+            why = c.duet("server4", "why files", check=False).stdout
+            expect("DLM grants no lock until server1 is fenced" in why, why)
+    expect(c.sh("server4", f"rm /run/granted && {replays}") != replayed, "no journal was replayed after the fencing")
+
+
+def test_split_that_heals(c):
+    """Both nodes' DLM asks, and only the preferred survivor fences."""
+    with _writing(c, ["server1"]), failing_fencing(c):
+        with links.dropping(c, BETWEEN_NODES):
+            for name in c.nodes:
+                _wait_until_dlm_asks(c, name)
+        c.wait(lambda: "DLM on server4 has lost server1" in c.sh("server4", "journalctl -b -u duetd -o cat -n 30"), 30,
+               "DLM's request is a cause", 4)
+    history = c.duet("server4", "stonith history --output-format json").stdout
+    expect('"dlm"' in history, history)
+
+
+def test_freeze_and_thaw(c):
+    """A node that wakes up before it could be fenced is fenced all the same."""
+    with _writing(c, ["server1"]), failing_fencing(c):
+        c.server1.freeze()
+        _wait_until_dlm_asks(c, "server4")
+        c.server1.thaw()
+        time.sleep(10)
+
+
+def test_snapshot(c):
+    """The host holds the power-off during its job. Afterwards one node is fenced, because DLM cannot rejoin."""
+    with _writing(c, ["server1"]), c.server1.paused_for_job():
+        _wait_until_dlm_asks(c, "server4")
+        c.wait(lambda: "the host holds the power-off" in c.text_status("server4"), 30, "a hold", 4)
+
+
+def test_killed_daemon(c):
+    """The node whose dlm_controld is killed is fenced, although it is the preferred survivor."""
+    with _writing(c, ["server4"]):
+        c.sh("server4", "systemd-run --on-active=1 pkill -KILL -x dlm_controld")
+
+
+def test_file_system_is_clean(c):
+    """After the faults of this file, fsck finds nothing."""
+    with _writing(c, ()):
+        pass
+    c.duet("server1", "resource disable files --wait=300", timeout=350)
+    c.sh("server1", "fsck.gfs2 -n /dev/shared/data", timeout=300)
+
+
+for _name, _test in list(globals().items()):
+    if _name.startswith("test_"):
+        _test.vm, _test.recipe = True, "vm-storage"
