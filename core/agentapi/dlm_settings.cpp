@@ -3,7 +3,6 @@
 #include "core/agentapi/dlm_settings.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <iterator>
 #include <sstream>
 
@@ -22,7 +21,9 @@ std::vector<std::string> dlm_words(std::string_view text) {
 
 /// dlm_controld reads a switch as a number, so "yes" means off.
 std::string dlm_switch_fault(std::string_view name, const std::string& value) {
-  const bool is_on = std::strtol(value.c_str(), nullptr, 10) != 0;
+  int number = 0;
+  std::istringstream{value} >> number;
+  const bool is_on = number != 0;
   if ((name == "enable_fencing" || name == "f") && !is_on) return "would let both nodes write during a network split";
   if ((name == "enable_startup_fencing" || name == "s") && is_on) return "would have a node in standby fenced";
   return {};

@@ -21,7 +21,8 @@ def _set_up(c):
     shared_disk.prepare(c, "nfs-server nfs-blkmap nfs-client.target rpcbind.socket rpcbind")
     for node in c.nodes.values():
         node.write("/usr/local/lib/writer.py", shared_disk.WRITER)
-        node.write("/etc/systemd/system/writer.service", f"[Service]\nExecStart=python3 /usr/local/lib/writer.py {FILE}")
+        node.write("/etc/systemd/system/writer.service",
+                   f"[Service]\nExecStart=python3 /usr/local/lib/writer.py {FILE}")
     on_both(c, shared_disk.example("gfs2-pair/prepare.sh"))
     _refused(c, "resource create dlm ocf:pacemaker:controld clone", "dlm needs a fence device")
     shared_disk.add_fence_device(c)

@@ -63,7 +63,8 @@ def _set_up(c):
 
 
 def _wait_served(c, node):
-    c.wait(lambda: c.where("nfs-notify", node) == node == c.where("web-server", node), 150, f"both groups on {node}", 10)
+    c.wait(lambda: c.where("nfs-notify", node) == node == c.where("web-server", node), 150,
+           f"both groups on {node}", 10)
 
 
 def _ready(c):

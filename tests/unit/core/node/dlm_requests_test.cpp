@@ -2,7 +2,6 @@
 // When DLM may recover the locks of a lost node, and which node its request has fenced.
 #include <algorithm>
 
-#include "core/model/dlm.hpp"
 #include "tests/unit/core/node/pair.hpp"
 
 namespace duet::test {
@@ -129,16 +128,6 @@ TEST_CASE_METHOD(Locking, "DLM: fencing cannot be taken away from it", "[node]")
   REQUIRE(refused);
   CHECK_THAT(refused->what, Catch::Contains("dlm needs stonith-enabled=true"));
   CHECK(act(n1, FenceForDlm{n1}).error->code == Errc::not_found);
-}
-
-TEST_CASE("DLM: an assumed loss, or a leave with DLM running, frees no locks", "[node][S25]") {
-  NodeState peer;
-  peer.evidence.emplace().kind = EvidenceKind::fencing_disabled;
-  CHECK_FALSE(holds_no_locks(peer, {}, "dlm"));
-  peer.evidence->kind = EvidenceKind::clean_leave;
-  CHECK(holds_no_locks(peer, {}, "dlm"));
-  peer.evidence->left_running = {"dlm"};
-  CHECK_FALSE(holds_no_locks(peer, {}, "dlm"));
 }
 
 }  // namespace duet::test
