@@ -149,7 +149,7 @@ class Lab:
                 nodefiles.write(f"{upper}/root/.ssh/authorized_keys", machine.make_key(self.settings), 0o600)
             if cluster:
                 # An emulated machine on a busy host stands still for longer than corosync's 3 s.
-                nodefiles.write_cluster(upper, authkey, enable, 10000 if self.settings.vm else 3000)
+                nodefiles.write_cluster(upper, authkey, enable, 10000 if self.settings.vm else 3000, self.settings.vm)
             for target, (source, mode) in files.items():
                 with open(source, "rb") as content:
                     nodefiles.write(upper + target, content.read(), mode)

@@ -27,8 +27,9 @@ namespaces = [ ]
 remember_owner = 0
 """
 
-# What costs an emulated processor most and protects nothing here: guards against speculation, a clock that is a device.
-LEAN = "mitigations=off tsc=reliable init_on_alloc=0 audit=0"
+# What costs an emulated processor most and protects nothing here: guards against speculation, a clock that is a device,
+# and random addresses, for which each program is translated again.
+LEAN = "mitigations=off tsc=reliable init_on_alloc=0 audit=0 norandmaps"
 
 SPARE_SIZE = "32M"  # of the empty disk vdc, for DRBD
 SHARED_SIZE = 512 << 20  # of vdd and vde, which both machines have if their root has LVM

@@ -42,7 +42,7 @@ totem {{
     token: {token}
     link_mode: active
     consensus: {consensus}
-    hold: 100
+    hold: 100{rotations}
     interface {{
         linknumber: 0
         knet_ping_interval: 200
@@ -115,11 +115,13 @@ def link(path, target):
     os.symlink(target, path)
 
 
-def corosync_conf(token=3000):
+def corosync_conf(token=3000, vm=False):
     """corosync.conf of the two nodes; `token` in milliseconds."""
     nodes = "".join(COROSYNC_NODE.format(address=n.address, name=n.name, nodeid=n.nodeid) for n in NODES)
+    # By default the token circles 30 times after each message, which takes a quarter of an emulated processor.
+    rotations = "\n    seqno_unchanged_const: 2" if vm else ""
     return COROSYNC_CONF.format(cluster=CLUSTER, token=token, consensus=max(300, token // 10), ping_timeout=token // 2,
-                                nodes=nodes)
+                                nodes=nodes, rotations=rotations)
 
 
 def write_identity(upper, spec, partition):
@@ -136,9 +138,9 @@ def write_identity(upper, spec, partition):
     link(f"{upper}/etc/systemd/system/default.target", "/lib/systemd/system/multi-user.target")
 
 
-def write_cluster(upper, authkey, enable=True, token=3000):
+def write_cluster(upper, authkey, enable=True, token=3000, vm=False):
     """corosync's configuration and key; `enable` starts it at boot. `token`: milliseconds."""
-    write(f"{upper}/etc/corosync/corosync.conf", corosync_conf(token))
+    write(f"{upper}/etc/corosync/corosync.conf", corosync_conf(token, vm))
     write(f"{upper}/etc/corosync/authkey", authkey, 0o400)
     if enable:
         link(f"{upper}/etc/systemd/system/multi-user.target.wants/corosync.service",
