@@ -183,6 +183,17 @@ TEST_CASE("fencing exemptions: orders that keep to no slot", "[checker][S5]") {
               "lost");
 }
 
+TEST_CASE("fencing exemptions: a retry has no lead over a node that was paused at the loss", "[checker][S5]") {
+  const std::string lost = loses_b("250") + fences_b("255", "lost");
+  const std::string woke = "260 n2/b resume\n265 n2/b fence_cause cause_kind=lost target=1 target_boot=a\n";
+  const std::string failed = against_b("270", "fence_done result=failed");
+  const std::string race = against_b("299", "fence_dispatch cause_kind=lost") + kill_each_other();
+  check_limit("S5", "@" + woke + failed + race, "249 n2/b pause\n" + lost, lost + "256 n2/b pause\n");
+  const std::string asleep = "249 n2/b pause\n" + lost;
+  check_limit("S5", asleep + "@" + race, woke + failed, against_b("259", "fence_done result=failed") + woke);
+  check_limit("S5", asleep + woke + failed + "280 n1/a view members=@\n" + race, "1", "1,2");
+}
+
 TEST_CASE("fencing exemptions: a false off excuses a race only if it is trusted", "[checker][S5]") {
   const std::string trace =
       "298 n1/a dev_result action=status rc=2 @\n" + against_b("299", "fence_dispatch") + kill_each_other();

@@ -24,6 +24,12 @@ class OneWinner final : public Checker {
         return;
       case TraceKind::fence_cause:
         boots_[event.boot].request = {};
+        boots_[event.boot].split.has_cause = true;
+        return;
+      case TraceKind::view:
+        return viewed(event);
+      case TraceKind::fence_done:
+        if (event.get("result") == "failed") attempt_failed(event);
         return;
       case TraceKind::fence_dispatch:
         return dispatched(now, event);
@@ -51,7 +57,14 @@ class OneWinner final : public Checker {
     bool has_failed = false;
     bool misled = false;  ///< the last answer of a trusted device was a false "off"
   };
+  /// What has happened since this boot last saw both nodes as members.
+  struct Split {
+    bool has_cause = false;
+    bool peer_is_late = false;  ///< the peer was paused when this boot lost it
+    bool has_no_lead = false;   ///< an attempt has failed after the late peer had begun to count its own slots
+  };
   struct Boot {
+    Split split;
     std::vector<Order> orders;
     Request request;
     std::string asleep_at_start;  ///< the boot of the peer, if that was paused when this duetd started
@@ -62,6 +75,17 @@ class OneWinner final : public Checker {
   void started(const TraceEvent& event) {
     const NodeModel& peer = model_.node(3 - event.node);
     boots_[event.boot].asleep_at_start = peer.paused ? peer.boot : "";
+  }
+
+  void viewed(const TraceEvent& event) {
+    Split& split = boots_[event.boot].split;
+    if (event.get("members") == "1,2") split = {};
+    if (!event.get("left").empty() && model_.node(3 - event.node).paused) split.peer_is_late = true;
+  }
+
+  void attempt_failed(const TraceEvent& event) {
+    Split& split = boots_[event.boot].split;
+    split.has_no_lead = split.peer_is_late && boots_[std::string{event.get("target_boot")}].split.has_cause;
   }
 
   void dispatched(Duration now, const TraceEvent& event) {
@@ -75,7 +99,7 @@ class OneWinner final : public Checker {
     const bool strangers =
         kind == "startup" && !self.asleep_at_start.empty() && self.asleep_at_start == event.get("target_boot");
     self.orders.push_back({now, next_supply ? self.orders.back().began : now, kind, request.has_failed,
-                           kind == "administrator" || strangers || request.misled});
+                           kind == "administrator" || strangers || request.misled || self.split.has_no_lead});
   }
 
   void answered(const TraceEvent& event) {
