@@ -7,6 +7,10 @@ set -eu
 
 : "${ip:?the floating address}" "${clients:?the network that may mount the export}"
 netmask=${netmask:-24}
+if ! getent hosts "$ip" >/dev/null; then
+    echo "nfsnotify needs a name for $ip; add one to /etc/hosts on both nodes. Nothing was changed" >&2
+    exit 1
+fi
 
 pcs resource create nfs-volume ocf:heartbeat:LVM-activate vgname=nfs vg_access_mode=system_id --group nfs
 pcs resource create nfs-files Filesystem device=/dev/nfs/data directory=/srv/nfs fstype=ext4 --group nfs

@@ -3,6 +3,7 @@
 # Makes an empty shared disk a volume group with the volume "data" and a file system. Run it as root on one node.
 #
 #   disk=/dev/sdb group=web ./volume.sh
+#   disk=/dev/sdc group=nfs directory=export ./volume.sh    # with this empty directory
 set -eu
 
 : "${disk:?the empty shared disk}" "${group:?the name of the new volume group}"
@@ -13,5 +14,8 @@ fi
 
 vgcreate --setautoactivation n "$group" "$disk"
 lvcreate --extents 100%FREE --name data "$group"
-mkfs.ext4 -q "/dev/$group/data"
+content=$(mktemp -d)
+mkdir -p "$content/${directory:-}"
+mkfs.ext4 -q -d "$content" "/dev/$group/data"
+rm -r "$content"
 vgchange --activate n "$group"

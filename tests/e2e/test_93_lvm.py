@@ -32,6 +32,8 @@ while :; do
     read -rt 0.3 -u "$silent"
 done
 """
+# Ten shell agents on one emulated processor cannot keep their usual intervals and timeouts.
+PATIENT_PCS = 'pcs() { command pcs "$@" op start timeout=4m stop timeout=4m monitor interval=5m timeout=4m --wait; }\n'
 RECORD_PROGRAM = """#!/bin/sh
 echo "http $QUERY_STRING" >>/var/www/html/records && sync /var/www/html/records && printf 'Status: 201\\n\\n'
 """
@@ -47,16 +49,12 @@ def _set_up(c):
                    "[Unit]\nAfter=lab-network.service\n[Service]\nExecStart=/usr/local/sbin/volume-watch\n"
                    "[Install]\nWantedBy=multi-user.target\n")
     on_both(c, "ln -s ../mods-available/cgi.load /etc/apache2/mods-enabled; systemctl enable --now volume-watch\n"
-            + shared_disk.example("lvm-pair/prepare.sh"))
-    for disk, group in (("/dev/vdd", "web"), ("/dev/vde", "nfs")):
-        run_example(c, "lvm-pair/volume.sh", disk=disk, group=group)
+               f"echo {NFS_IP} files >>/etc/hosts\n" + shared_disk.example("lvm-pair/prepare.sh"))
+    run_example(c, "lvm-pair/volume.sh", disk="/dev/vdd", group="web")
+    run_example(c, "lvm-pair/volume.sh", disk="/dev/vde", group="nfs", directory="export")
     c.duet("server1", "node standby server4")
-    run_example(c, "lvm-pair/web.sh", ip=VIP)
-    run_example(c, "lvm-pair/nfs.sh", ip=NFS_IP, clients="10.77.0.0/24")
-    # At their usual intervals, ten shell agents would take all of an emulated processor.
-    for group in c.status()["resources"]:
-        for member in group.get("members", ()):
-            c.duet("server1", f"resource update {member['id']} op monitor interval=300s timeout=240s")
+    run_example(c, "lvm-pair/web.sh", PATIENT_PCS, ip=VIP)
+    run_example(c, "lvm-pair/nfs.sh", PATIENT_PCS, ip=NFS_IP, clients="10.77.0.0/24")
     _wait_served(c, "server1")
     c.sh("server1", "install -o www-data /dev/null /var/www/html/records; sync")
     c.duet("server1", "node unstandby server4")
@@ -69,7 +67,7 @@ def _wait_served(c, node):
 
 def _ready(c):
     """Returns the active node and the idle one."""
-    if c.resource("web-server") is None:
+    if not shared_disk.is_prepared(c):
         _set_up(c)
     c.wait_settled(90)
     active = c.where("web-server")

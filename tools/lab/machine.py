@@ -145,7 +145,8 @@ def _mask_generators(root, upper):
     masks = os.path.join(upper, "etc/systemd/system-generators")
     os.makedirs(masks, exist_ok=True)
     for name in set(os.listdir(os.path.join(root, "usr/lib/systemd/system-generators"))) - set(os.listdir(masks)):
-        os.symlink(os.devnull, os.path.join(masks, name))
+        if name != "rpc-pipefs-generator":  # Debian's NFS daemons need its mount unit
+            os.symlink(os.devnull, os.path.join(masks, name))
 
 
 def start(settings, journal, layers, prepare=()):

@@ -78,9 +78,9 @@ def example(name):
     return pathlib.Path(ROOT, "examples", name).read_text()
 
 
-def run_example(c, name, **variables):
+def run_example(c, name, preamble="", **variables):
     """Runs a script below examples/ on server1."""
-    c.server1.run(["sh", "-c", example(name)], timeout=900, env=variables)
+    c.server1.run(["sh", "-c", preamble + example(name)], timeout=900, env=variables)
 
 
 def prepare(c, unused):
@@ -88,6 +88,11 @@ def prepare(c, unused):
     on_both(c, f"ln -s duet /usr/bin/pcs; systemctl mask --now {unused}")
     c.duet("server1", "resource op defaults timeout=240s")
     c.duet("server1", "resource defaults resource-stickiness=100")
+
+
+def is_prepared(c):
+    """Returns whether an earlier test has prepared this lab."""
+    return bool(c.sh("server1", "find /usr/bin -name pcs"))
 
 
 def add_fence_device(c):
