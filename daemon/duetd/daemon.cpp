@@ -11,6 +11,7 @@
 
 #include "platform/ipc/listen.hpp"
 #include "platform/log/log.hpp"
+#include "platform/process/dlm_daemon.hpp"
 #include "platform/units/own_job.hpp"
 
 namespace duet {
@@ -121,8 +122,10 @@ void Daemon::leave() {
     entry_patience_ -= entry_poll;
     return postponed_leave_.arm_in(entry_poll);
   }
+  // dlm_controld ends with corosync, and only a reboot clears the lockspaces that it leaves behind.
+  const bool loses_dlm = !find_dlm_daemon("").lockspace.empty() && units::is_being_restarted("corosync");
   // Nobody would take over, and without the other node nothing could be started here again (F19).
-  if (driver_->alone() && units::is_being_restarted()) {
+  if (driver_->alone() && !loses_dlm && units::is_being_restarted("duetd")) {
     log::write(log::Level::notice, "restarting while the other node is offline: resources keep running");
     return loop_->stop();
   }

@@ -16,7 +16,6 @@ namespace duet::units {
 namespace {
 
 constexpr const char* manager = "org.freedesktop.systemd1";
-constexpr const char* own_unit = "/org/freedesktop/systemd1/unit/duetd_2eservice";
 constexpr std::uint64_t patience = 150'000;  // microseconds, for each of two questions
 
 template <auto Unref>
@@ -29,11 +28,12 @@ struct Release {
 
 }  // namespace
 
-bool is_being_restarted() {
+bool is_being_restarted(const std::string& service) {
+  const std::string unit = "/org/freedesktop/systemd1/unit/" + service + "_2eservice";
   const std::unique_ptr<sd_bus, Release<sd_bus_close_unref>> bus{open_blocking_bus(patience)};
   if (!bus) return false;
   sd_bus_message* answer = nullptr;
-  if (sd_bus_get_property(bus.get(), manager, own_unit, "org.freedesktop.systemd1.Unit", "Job", nullptr, &answer,
+  if (sd_bus_get_property(bus.get(), manager, unit.c_str(), "org.freedesktop.systemd1.Unit", "Job", nullptr, &answer,
                           "(uo)") < 0) {
     return false;
   }
