@@ -25,8 +25,8 @@ FRESH_SEEDS = 200  # a minimum, enough for two canaries
 FULL_SEEDS_SECONDS = 60
 SEEDS_ALONE_SECONDS = 300
 CAMPAIGNS: dict[str, list[str]] = {"seeds": [], "storms": ["--storm"], "clones": ["--clones"],
-                                   "clone storms": ["--clones", "--storm"]}
-CAMPAIGN_SECONDS = 450  # per campaign
+                                   "clone storms": ["--clones", "--storm"], "DLM": ["--dlm"]}
+CAMPAIGN_SECONDS = 360  # per campaign
 LABS = 4  # parallel labs in `full`; together they keep two cores busy
 BUILD = "build"
 PRODUCT = "build of the programs"

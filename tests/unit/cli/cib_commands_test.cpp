@@ -285,4 +285,26 @@ TEST_CASE("import: a rule does not matter for properties that have no effect", "
   CHECK(duet(daemon, "import " + file.path()).code == (name == "cluster-delay" ? 0 : 1));
 }
 
+TEST_CASE("import: the guides' DLM clone carries over, unless fencing is disabled", "[cli][cib]") {
+  const std::string fencing = GENERATE("true", "false");
+  const PlanFile cib{cib_of("<crm_config>" + pair_xml("cluster_property_set", "no-quorum-policy", "freeze") +
+                            pair_xml("cluster_property_set", "stonith-enabled", fencing) +
+                            "</crm_config><resources><primitive id='plug' class='stonith' type='fence_xvm'/>"
+                            "<clone id='locking'><primitive id='dlm' class='ocf' provider='pacemaker' type='controld'>"
+                            "<operations><op name='monitor' interval='30s' on-fail='fence'/></operations></primitive>" +
+                            pair_xml("meta_attributes", "interleave", "true") +
+                            pair_xml("meta_attributes", "ordered", "true") + "</clone></resources>")};
+  Script script;
+  const Printed printed = duet(script.daemon, "import " + cib.path() + " " + script.copy.path());
+  INFO(printed.out);
+  REQUIRE(printed.code == (fencing == "true" ? 0 : 1));
+  if (fencing == "false") {
+    CHECK_THAT(printed.out, Catch::Contains("dlm needs stonith-enabled=true"));
+    return;
+  }
+  script.run("apply --force -f " + script.copy.path());  // the fake node lacks the agent
+  CHECK(script.config().properties.at("no-quorum-policy") == "freeze");
+  CHECK(script.config().primitive("dlm")->operations.at(0).on_fail == OnFail::fence);
+}
+
 }  // namespace duet::cli::test

@@ -248,6 +248,7 @@ Fitness Generator::fitness() {
   const auto file = [this] { return FileDigest{id(), id(), digest()}; };
   out.checks = maybe<std::vector<ServiceNote>>(notes);
   out.readiness = maybe<Readiness>([&] { return Readiness{u32(), notes(), notes(), list<FileDigest>(3, file)}; });
+  out.dlm = maybe<DlmRequest>([this] { return DlmRequest{boot(), flip()}; });
   return out;
 }
 
@@ -662,7 +663,8 @@ ExecRequest Generator::exec_request(std::size_t index) {
       return ExamineReadiness{u32(), list<ReadinessSubject>(3, [this] {
                                 return ReadinessSubject{
                                     id(),   agent(), attributes(), attributes(),
-                                    flip(), flip(),  flip(),       list<std::string>(3, [this] { return id(); })};
+                                    flip(), flip(),  flip(),       list<std::string>(3, [this] { return id(); }),
+                                    flip()};
                               })};
     default:
       return RelyOnSbd{flip()};

@@ -50,8 +50,8 @@ TEST_CASE("state wire: each refused value is named with its place", "[codec]") {
           s.mutable_resources(0)->mutable_on(0)->mutable_failures(0)->set_count(-1);
         }).starts_with("resources[0].on[0].failures[0].count: -1 is not within 0 .. 1000000"));
   CHECK(spoiled_state([](auto& s) {
-          s.mutable_fencing(0)->set_cause(static_cast<v1::CauseKind>(8));
-        }).starts_with("fencing[0].cause: '8' is not"));
+          s.mutable_fencing(0)->set_cause(static_cast<v1::CauseKind>(9));
+        }).starts_with("fencing[0].cause: '9' is not"));
   CHECK(spoiled_state([](auto& s) { s.mutable_fencing(0)->set_target(0); }).starts_with("fencing[0].target: "));
   CHECK(spoiled_state([](auto& s) { s.mutable_prepared()->set_origin(0); }).starts_with("prepared.origin: "));
   CHECK(spoiled_state([](auto& s) { s.mutable_prepared()->set_acked(0, 0); }).starts_with("prepared.acked[0]: "));
