@@ -67,6 +67,7 @@ class Judge {
     add_all(unserved_reasons(view_, model_));
     if (view_.state.fork) add(Health::down, *view_.state.fork, end_of_fork());
     nodes();
+    locks();
     switches();
     corosync();
     fencing();
@@ -100,6 +101,20 @@ class Judge {
 
   void add_all(const std::vector<HealthReason>& reasons) {
     for (const HealthReason& reason : reasons) add(reason.level, reason.text, reason.next);
+  }
+
+  void locks() {
+    for (const auto& [id, asker] : view_.state.nodes) {
+      if (asker.membership == Membership::absent || !asker.fitness.dlm) continue;
+      if (std::ranges::count(plan_.fences, id, &FenceDemand::target) > 0) continue;
+      for (const Node& lost : view_.effective.nodes) {
+        if (lost.id == id) continue;
+        add(Health::down,
+            fmt::format("DLM on {} grants no lock until {} is fenced", view_.effective.node_name(id), lost.name),
+            "duet stonith history; if no fencing is pending: duet stonith fence " + lost.name);
+        return;  // if both nodes ask, one fencing is enough
+      }
+    }
   }
 
   void unconfirmed(const Unconfirmed& waits) {

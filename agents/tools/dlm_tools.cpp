@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <sstream>
 
 #include "agents/tools/tool.hpp"
 #include "core/agentapi/dlm_settings.hpp"
@@ -18,6 +19,31 @@ namespace {
 
 constexpr unsigned any_number = std::numeric_limits<unsigned>::max();
 constexpr int program_not_found = 127;
+
+Reply run_dlm_program(Cluster& cluster, std::vector<std::string> words) {
+  const std::string path = fmt::format("PATH={}:/usr/sbin:/usr/bin:/sbin:/bin", default_tool_directory);
+  words.insert(words.begin(), {"env", "-i", path});
+  return cluster.execute("/usr/bin/env", std::move(words));
+}
+
+/// Returns whether the newest membership of any lockspace has the node.
+bool is_in_a_lockspace(Cluster& cluster, NodeId node) {
+  std::istringstream lines{run_dlm_program(cluster, {"dlm_tool", "ls"}).out};
+  bool is_member = false;
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with("name") && is_member) break;
+    if (line.starts_with("members") || line.starts_with("new members"))
+      is_member = (line + " ").find(fmt::format(" {} ", node.get())) != std::string::npos;
+  }
+  return is_member;
+}
+
+/// A node that has rejoined after a split fails a second time when it is fenced. A lockspace that notices this failure
+/// after the fence program's success waits for ever. The limit is for a node that only a fabric device has cut off.
+void wait_until_lockspaces_lose(Cluster& cluster, NodeId node) {
+  for (const Instant limit = cluster.now() + 2min; cluster.now() < limit && is_in_a_lockspace(cluster, node);)
+    cluster.pause();
+}
 
 class DlmAgent {
  public:
@@ -53,6 +79,8 @@ class DlmAgent {
     if (auto valid = validate(); !valid) return valid;
     DlmSettings settings = read_dlm_settings(read_file(call_.root + dlm_conf_path).value_or(""), parameter("args"));
     if (!settings.fault.empty()) return ocf_fail(OcfExit::args, settings.fault);
+    if (run({"corosync-cmapctl", "-g", "quorum.device.model"}).out.starts_with("quorum.device.model"))
+      return ocf_fail(OcfExit::args, dlm_quorum_device_fault);
     if (const DlmDaemon daemon = find_dlm_daemon(call_.root); daemon.pid.empty() || is_to_be_replaced(daemon)) {
       if (auto stopped = stop(); !stopped) return stopped;
       if (run({"modprobe", "dlm"}).exit_code != 0) return ocf_fail(OcfExit::installed, "this kernel has no module dlm");
@@ -83,7 +111,7 @@ class DlmAgent {
   }
 
  private:
-  /// A daemon that its package has started would call Pacemaker's fence program.
+  /// A dlm_controld started by dlm.service would call Pacemaker's fence program.
   static bool is_to_be_replaced(const DlmDaemon& daemon) { return !daemon.started_by_duet && daemon.lockspace.empty(); }
 
   static OcfResult<void> abandoned(const DlmDaemon& daemon) {
@@ -92,8 +120,8 @@ class DlmAgent {
                                                   daemon.lockspace));
   }
 
-  /// This wait replaces DLM's startup fencing. A daemon that has not met the other node's would take all locks,
-  /// although that node may hold them.
+  /// Returns why the start must still wait. The wait replaces DLM's startup fencing: a dlm_controld that has not met
+  /// the other node's would take all locks, although that node may hold them.
   std::string start_obstacle() {
     const auto view = cluster_.view();
     if (!view) return failed(view.error()).error;
@@ -113,11 +141,7 @@ class DlmAgent {
     return std::string{call_.environment.parameter(name).value_or(otherwise)};
   }
 
-  Reply run(std::vector<std::string> words) {
-    const std::string path = fmt::format("PATH={}:/usr/sbin:/usr/bin:/sbin:/bin", default_tool_directory);
-    words.insert(words.begin(), {"env", "-i", path});
-    return cluster_.execute("/usr/bin/env", std::move(words));
-  }
+  Reply run(std::vector<std::string> words) { return run_dlm_program(cluster_, std::move(words)); }
 
   const Call& call_;
   Cluster& cluster_;
@@ -149,7 +173,10 @@ Reply dlm_stonith(const Call& call, Cluster& cluster) {
     return {exit_usage, {}, "only dlm_controld calls this program, with node=ID on standard input"};
   for (;; cluster.pause()) {
     const auto fenced = cluster.fence_for_dlm(NodeId{*id});
-    if (fenced) return {};
+    if (fenced) {
+      wait_until_lockspaces_lose(cluster, NodeId{*id});
+      return {};
+    }
     if (fenced.error().code != Errc::not_found) continue;
     cluster.pause();  // dlm_controld calls again at once
     return failed(fenced.error());

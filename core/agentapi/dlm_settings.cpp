@@ -43,7 +43,7 @@ DlmSettings read_dlm_settings(std::string_view conf, std::string_view args) {
     const std::string name = line.substr(0, line.find_first_of(" \t="));
     const std::vector<std::string> words = dlm_words(line);
     const std::string program = name == "fence_all" && words.size() == 2 ? words[1] : "";
-    settings.names_duets_program = settings.names_duets_program || program == own_program;
+    if (name == "protocol") settings.names_protocol = line.find("detect") == std::string::npos;
     const bool fences = name.starts_with("fence_all") || name.starts_with("device") || name.starts_with("unfence_all");
     // Only the first two words of a device are quoted, because its arguments may have a password.
     if (fences && program != own_program && program != dlm_fence_program)
@@ -61,6 +61,12 @@ DlmSettings read_dlm_settings(std::string_view conf, std::string_view args) {
     std::string value = equals != std::string::npos ? word->substr(equals + 1) : is_long ? "" : word->substr(2);
     if (value.empty() && std::next(word) != words.end()) value = *std::next(word);
     object("the parameter args", *word, dlm_switch_fault(name, value));
+    if (name == "protocol" || name == "r") settings.names_protocol = value != "detect";
+    // Letters after a flag, as in -Ks, are switches that are turned on.
+    const std::string flags = name == "D" || name == "K" || name == "L" || name == "P" ? *word : "";
+    if (flags.find('s') != std::string::npos) object("the parameter args", *word, dlm_switch_fault("s", "1"));
+    if (flags.find('D') != std::string::npos || name == "daemon_debug" || name == "foreground")
+      object("the parameter args", *word, "would keep the start from ending");
   }
   return settings;
 }

@@ -12,9 +12,13 @@ inline constexpr const char* dlm_conf_path = "/etc/dlm/dlm.conf";
 /// dlm_controld looks for this program in its PATH, unless dlm.conf names another.
 inline constexpr const char* dlm_fence_program = "dlm_stonith";
 
+/// Without corosync's `two_node`, each dlm_controld may kill the other node's corosync after a network split.
+inline constexpr const char* dlm_quorum_device_fault =
+    "with a quorum device, DLM can end corosync on both nodes after a network split; use two_node instead";
+
 struct DlmSettings {
   std::string fault;                   ///< why DLM would be unsafe with these settings; empty if it is not
-  bool names_duets_program = false;    ///< `fence_all` has the full path of Duet's fence program
+  bool names_protocol = false;         ///< TCP or SCTP is chosen explicitly
   std::vector<std::string> arguments;  ///< for dlm_controld: Duet's defaults, then the given arguments
 };
 

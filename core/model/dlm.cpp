@@ -17,6 +17,13 @@ bool is_dlm_agent(const AgentRef& agent) {
   return agent.type == "controld" && (agent.provider == "pacemaker" || agent.provider == "duet");
 }
 
+bool has_lockspace(const AgentRef& agent, const Attributes& parameters) {
+  return agent.type == "lvmlockd" || std::ranges::any_of(parameters, [](const auto& item) {
+           const auto& [name, value] = item;
+           return (name == "fstype" && value == "gfs2") || (name == "vg_access_mode" && value == "lvmlockd");
+         });
+}
+
 const Primitive* dlm_resource(const ClusterConfig& config) {
   const auto found = std::ranges::find_if(config.primitives, is_dlm_agent, &Primitive::agent);
   return found == config.primitives.end() ? nullptr : &*found;
@@ -44,12 +51,9 @@ std::optional<FrozenLocks> frozen_locks(const ClusterConfig& config, const Clust
   const Primitive* dlm = dlm_resource(config);
   if (dlm == nullptr) return std::nullopt;
   for (const auto& [id, node] : state.nodes) {
-    if (node.membership == Membership::absent || !boot_with_dlm(config, state, id)) continue;
+    if (!boot_with_dlm(config, state, id)) continue;
     for (const auto& [other, peer] : state.nodes) {
-      const bool is_lost =
-          peer.membership == Membership::absent && !peer.in_corosync && boot_with_dlm(config, state, other);
-      if (is_lost || dlm_asks_to_fence(state, dlm->id, id, other))
-        return FrozenLocks{other, starting_after(config, {dlm->id})};
+      if (dlm_asks_to_fence(state, dlm->id, id, other)) return FrozenLocks{other, starting_after(config, {dlm->id})};
     }
   }
   return std::nullopt;
@@ -58,16 +62,19 @@ std::optional<FrozenLocks> frozen_locks(const ClusterConfig& config, const Clust
 void validation::check_dlm(const ClusterConfig& config, Findings& out) {
   const Primitive* dlm = dlm_resource(config);
   if (dlm == nullptr) return;
-  const std::set<ObjectId> users = starting_after(config, {dlm->id});
+  ClusterConfig binding = config;
+  std::erase_if(binding.orders,
+                [](const OrderConstraint& order) { return order.kind != OrderKind::mandatory || !order.symmetrical; });
+  const std::set<ObjectId> users = starting_after(binding, {dlm->id});
   for (const Primitive& one : config.primitives) {
     if (&one != dlm && is_dlm_agent(one.agent)) {
       error(out, one.id, fmt::format("{} already manages dlm_controld, of which a node runs one", dlm->id),
             fmt::format("order all users of DLM after {}", dlm->id));
     }
-    const auto type = one.parameters.find("fstype");
-    if (type != one.parameters.end() && type->second == "gfs2" && !users.contains(one.id)) {
+    if (has_lockspace(one.agent, one.parameters) && !users.contains(one.id)) {
       const Clone* clone = config.clone_around(dlm->id);
-      warning(out, one.id, fmt::format("{} mounts GFS2, but does not start after {}", one.id, dlm->id),
+      warning(out, one.id,
+              fmt::format("{0} has no mandatory order after {1}, so a stop of {1} would fail", one.id, dlm->id),
               fmt::format("duet constraint order {} then RESOURCE", clone != nullptr ? clone->id : dlm->id));
     }
   }

@@ -29,7 +29,8 @@ void DlmRequests::ask(ClientId client, NodeId target) {
   const NodeState& peer = state_.node(target);
   const BootId boot = ran_dlm_.value_or(peer.incarnation.boot);
   const bool is_member = peer.membership != Membership::absent;
-  if (holds_no_locks(peer, boot, dlm->id)) {
+  const bool has_unknown_boot = peer.evidence && peer.evidence->id == outdated_evidence_;
+  if (holds_no_locks(peer, boot, dlm->id) && !has_unknown_boot) {
     withdraw();
     // After a pause, a start of DLM on the peer's new boot may still be waiting in the stream.
     if (is_member && !heartbeat_.is_fresh()) return answer_error(client, {Errc::busy, "this node was paused"});
@@ -53,10 +54,22 @@ void DlmRequests::ask(ClientId client, NodeId target) {
 void DlmRequests::poll() {
   if (asked_ && now() - asked_->last >= dlm_request_lease) withdraw();
   const auto peer = config_.peer();
-  const auto boot = peer ? boot_with_dlm(config_.effective(), state_, *peer) : std::nullopt;
+  if (!peer) return;
+  watch_for_return(*peer);
+  const auto boot = boot_with_dlm(config_.effective(), state_, *peer);
   if (!boot || boot == ran_dlm_) return;
   ran_dlm_ = boot;
   withdraw();
+}
+
+void DlmRequests::watch_for_return(NodeId peer) {
+  const auto& evidence = state_.node(peer).evidence;
+  if (!evidence) return;
+  if (!view_.sees(peer)) {
+    gone_evidence_ = evidence->id;
+  } else if (evidence->id == gone_evidence_) {
+    outdated_evidence_ = evidence->id;
+  }
 }
 
 void DlmRequests::withdraw() {

@@ -21,6 +21,7 @@ class DlmRequests : public Component {
 
  private:
   void withdraw();
+  void watch_for_return(NodeId peer);
 
   struct Asked {
     Instant first;
@@ -29,6 +30,9 @@ class DlmRequests : public Component {
   const Heartbeat& heartbeat_;
   FenceTurns& turns_;
   std::optional<BootId> ran_dlm_;  ///< the peer's last boot that may have run DLM, until DLM is told of its end
+  std::string gone_evidence_;      ///< the id of the peer's evidence when corosync last lacked the peer
+  /// The id of the evidence after which corosync has seen the peer again. That boot may run DLM without duetd.
+  std::optional<std::string> outdated_evidence_;
   std::optional<Asked> asked_;
   std::optional<DlmRequest> report_;
 };

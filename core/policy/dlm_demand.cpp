@@ -30,7 +30,9 @@ std::optional<FenceDemand> dlm_demand(const PolicyInput& input) {
     for (const auto& [other, target] : input.state.nodes) {
       // An absent node is fenced for its absence, in the slots that both sides of a split keep (S5).
       if (target.membership == Membership::absent || !dlm_asks_to_fence(input.state, dlm->id, id, other)) continue;
-      if (!options.stonith_enabled || is_left_alone(input.config, options, dlm->id, other)) continue;
+      if (!options.stonith_enabled || is_left_alone(input.config, options, dlm->id, other) ||
+          is_left_alone(input.config, options, dlm->id, id))
+        continue;
       if (survivor != nullptr && rank_as_survivor(asker) <= rank_as_survivor(*survivor)) continue;
       survivor = &asker;
       demand = {other, target.incarnation.boot, CauseKind::dlm, dlm->id,

@@ -7,6 +7,7 @@ import time
 from harness import links, shared_disk
 from harness.runner import expect
 from harness.shared_disk import Records, expect_warning, failing_fencing, on_both
+from lab import debs
 
 FILE = "/srv/shared/records"
 BETWEEN_NODES = "ip saddr { 10.77.0.11, 10.77.0.14 } ip daddr { 10.77.0.11, 10.77.0.14 }"
@@ -32,7 +33,7 @@ def _set_up(c):
     c.duet("server1", "resource update files op monitor interval=20s timeout=60s on-fail=fence OCF_CHECK_LEVEL=20")
     # server4 is the preferred survivor, so that a win is not that of the lower id.
     c.duet("server1", "resource create anchor ocf:labtest:Puppet op monitor interval=600s meta priority=10 --disabled")
-    c.duet("server1", "constraint location anchor avoids server1")
+    c.duet("server1", "constraint location anchor prefers server4")
     c.duet("server1", "resource enable anchor")
     on_both(c, "")
 
@@ -40,7 +41,7 @@ def _set_up(c):
 @contextlib.contextmanager
 def _writing(c, fenced):
     """Both nodes write before and after the block, no record is lost, and only the nodes in `fenced` reboot."""
-    if "locking-clone" not in c.text_status("server1"):
+    if not shared_disk.is_prepared(c):
         _set_up(c)
     with Records(c) as records:
         records.wait_for_more(*c.nodes)
@@ -50,6 +51,7 @@ def _writing(c, fenced):
         for name in fenced:
             domain, survivor = c.nodes[name].spec.domain, c.other(name)
             c.wait(lambda: c.fencings()[domain] > before[domain], 60, f"{name} is fenced")
+            c.sh(survivor, "mktemp -p /srv/shared", timeout=120)  # needs new locks; the writer's may be cached
             records.wait_for_more(survivor)
             expect(not c.is_online(name, survivor), "the survivor has waited for the return of the fenced node")
             expect(not c.failed_actions(survivor), c.text_status(survivor))
@@ -69,6 +71,9 @@ def test_standby_leave_and_clock_step(c):
     with _writing(c, ()) as records:
         c.wait_settled(60)
         _refused(c, "property set stonith-enabled=false --yes", "dlm needs stonith-enabled=true")
+        c.duet("server1", "node maintenance")
+        _refused(c, "cluster stop", "dlm would be left running on server1")
+        c.duet("server1", "node unmaintenance")
         c.sh("server4", "date -s '+1 hour'")
         for away, back in (("node standby --wait=300", "node unstandby"), ("cluster stop", "cluster start")):
             c.duet("server1", away, timeout=400)
@@ -76,6 +81,20 @@ def test_standby_leave_and_clock_step(c):
             records.wait_for_more("server4")
             c.duet("server1", back, timeout=400)
             records.wait_for_more("server1")
+
+
+def test_upgrade_and_restart_of_corosync(c):
+    """An upgrade of Duet and a restart of corosync have nobody fenced, even on a node without a peer."""
+    with _writing(c, ()) as records:
+        c.install("server4", debs.make(c.build_dir).files["duet"])
+        c.wait_online(60)
+        c.sh("server1", "systemctl restart corosync", timeout=400)
+        on_both(c, "")
+        records.wait_for_more(*c.nodes)
+        c.duet("server1", "cluster stop", timeout=400)
+        c.sh("server4", "systemctl restart corosync", timeout=400)
+        expect(not c.sh("server4", "ls /sys/kernel/dlm"), "lockspaces have outlasted dlm_controld")
+        c.duet("server1", "cluster start", timeout=400)
 
 
 def test_unsafe_dlm_conf(c):
@@ -98,21 +117,25 @@ def test_cable_while_fencing_fails(c):
     """The survivor replays no journal and gets no lock of the lost node until fencing succeeds. Its clock is stepped
     back first, so that any earlier fencing seems newer than this failure."""
     replays = "dmesg | grep -c 'jid=.*Looking at journal'"
-    with _writing(c, ["server1"]) as records:
-        c.sh("server1", "systemd-run flock /srv/shared/lock sh -c 'touch /run/held; sleep 3600';"
+    with _writing(c, ["server1"]):
+        c.sh("server1", "echo synced >/srv/shared/own; sync /srv/shared/own;"
+                        "systemd-run flock /srv/shared/lock sh -c 'touch /run/held; sleep 3600';"
                         "until [ -e /run/held ]; do sleep 1; done")
         c.sh("server4", "date -s '-1 day'; systemd-run flock /srv/shared/lock touch /run/granted")
         replayed = c.sh("server4", replays, check=False)
         with failing_fencing(c):
             c.server1.unplug()
             _wait_until_dlm_asks(c, "server4")
-            written = records.of("server4")
+            c.sh("server4", "systemd-run cp /srv/shared/own /run/read")
             time.sleep(90)
-            expect(records.of("server4") == written, "the survivor has written")
-            expect(c.sh("server4", f"{replays}; ls /run/granted", check=False) == replayed, c.sh("server4", "dmesg"))
+            seen = c.sh("server4", f"{replays}; ls /run/granted /run/read", check=False)
+            expect(seen == replayed, f"{replayed} replays before, now: {seen}")
             why = c.duet("server4", "why files", check=False).stdout
             expect("DLM grants no lock until server1 is fenced" in why, why)
+            health = c.status("server4")["health"]
+            expect(health["state"] == "down" and "DLM on server4 grants no lock" in str(health), str(health))
     expect(c.sh("server4", f"rm /run/granted && {replays}") != replayed, "no journal was replayed after the fencing")
+    expect(c.sh("server4", "cat /run/read") == "synced", "the survivor cannot read the lost node's file")
 
 
 def test_split_that_heals(c):

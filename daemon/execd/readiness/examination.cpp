@@ -39,9 +39,9 @@ bool is_switched_on(const ReadinessSubject& subject, const char* setting) {
   return parse_bool(value_in(subject.settings, setting)).value_or(true);
 }
 
-/// Such a clone must not start at boot, before the cluster knows whether the other node holds locks.
+/// A clone that uses DLM must not start at boot, before the cluster knows whether the other node holds locks.
 bool uses_dlm(const ReadinessSubject& subject) {
-  return is_dlm_agent(subject.agent) || subject.agent.type == "lvmlockd" || subject.parameter("fstype") == "gfs2";
+  return is_dlm_agent(subject.agent) || has_lockspace(subject.agent, subject.parameters);
 }
 
 /// The inodes of a cgroup and its descendants; empty unless the hierarchy is cgroup v2.
@@ -191,7 +191,7 @@ class Examiner {
     }
     if (!subject.on_both || uses_dlm(subject)) examine_boot(subject);
     if (subject.agent.type == "LVM-activate") fault(subject, volume_group_fault(subject, machine_));
-    if (is_dlm_agent(subject.agent)) fault(subject, dlm_fault(machine_));
+    if (is_dlm_agent(subject.agent)) fault(subject, dlm_fault(subject, machine_));
     examine_configuration(subject);
     if (subject.active) return;
     examine_ports(subject);

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "core/agentapi/dlm_settings.hpp"
+#include "core/setup/corosync_conf.hpp"
 #include "platform/process/dlm_daemon.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -32,9 +33,9 @@ class VolumeGroup {
       : subject_{subject}, machine_{machine}, name_{subject.parameter("vgname")} {}
 
   std::string fault() {
-    // --readonly takes no lock, so it needs no lvmlockd and delays no command of the other node.
+    // --readonly takes no lock, so it delays no command of the other node. lvmlockd hangs while DLM waits.
     const auto report = lvm({"vgs", "--foreign", "--shared", "--readonly", "--noheadings", "--nameprefixes", "--rows",
-                             "--binary", "--options=vg_all", "--", name_});
+                             "--config=global/use_lvmlockd=0", "--binary", "--options=vg_all", "--", name_});
     if (!report) return report.error().code == Errc::timeout ? report.error().what : "";
     report_ = *report;
     const bool is_visible = field("NAME") == name_;
@@ -67,14 +68,19 @@ class VolumeGroup {
   [[nodiscard]] std::string activation_fault() const {
     const auto settings = lvm({"config"});
     if (!settings) return {};
-    const auto lists_group = [&](std::string_view setting, bool by_tag) {
+    const auto lists_group = [&](std::string_view setting) {
       const auto list = lvm_value(*settings, setting);
       const auto has = [&](const std::string& text) { return list->find('"' + text) != std::string::npos; };
-      return !list || *list == name_ || has(name_ + '"') || has(name_ + '/') || (by_tag && has("@"));
+      if (!list || *list == name_ || has(name_ + '"') || has(name_ + '/')) return true;
+      std::istringstream tags{field("TAGS").value_or("")};
+      for (std::string tag; std::getline(tags, tag, ',');) {
+        if (*list == "@" + tag || has("@" + tag + '"') || has("@*")) return true;
+      }
+      return false;
     };
-    if (!lists_group("volume_list=", true))
+    if (!lists_group("volume_list="))
       return fmt::format("volume_list in /etc/lvm/lvm.conf does not let this node activate {}", name_);
-    if (field("AUTOACTIVATION") == "0" || !lists_group("auto_activation_volume_list=", false)) return {};
+    if (field("AUTOACTIVATION") == "0" || !lists_group("auto_activation_volume_list=")) return {};
     return fmt::format(
         "the volume group {0} activates itself at boot; leave it out of auto_activation_volume_list, or "
         "run on its owner: vgchange --setautoactivation n {0}",
@@ -102,13 +108,27 @@ std::string volume_group_fault(const ReadinessSubject& subject, const ReadinessM
   return subject.parameter("vgname").empty() ? "" : VolumeGroup{subject, machine}.fault();
 }
 
-std::string dlm_fault(const ReadinessMachine& machine) {
-  const DlmSettings settings = read_dlm_settings(read_file(machine.root_directory + dlm_conf_path).value_or(""), "");
-  const DlmDaemon daemon = find_dlm_daemon(machine.root_directory);
-  if (!settings.fault.empty() || daemon.pid.empty() || daemon.started_by_duet || settings.names_duets_program)
-    return settings.fault;
-  return "dlm_controld was not started by duet, and would wait for Pacemaker to fence a lost node; put this node in "
-         "standby and back";
+std::string dlm_fault(const ReadinessSubject& subject, const ReadinessMachine& machine) {
+  const auto content_of = [&](const char* path) { return read_file(machine.root_directory + path).value_or(""); };
+  const DlmSettings settings = read_dlm_settings(content_of(dlm_conf_path), subject.parameter("args"));
+  if (!settings.fault.empty()) return settings.fault;
+  if (const DlmDaemon daemon = find_dlm_daemon(machine.root_directory);
+      !daemon.pid.empty() && !daemon.started_by_duet) {
+    return "dlm_controld was not started by duet, and would wait for Pacemaker to fence a lost node; put this node in "
+           "standby and back";
+  }
+  if (subject.active) {
+    const auto lockspaces = machine.run({Software::other, {machine.program_directory + "/dlm_tool", "ls"}});
+    if (lockspaces && lockspaces->output.find("wait fencing") != std::string::npos)
+      return "a lockspace of DLM waits until the other node is fenced; see dlm_tool ls";
+  }
+  const auto corosync = setup::read_conf(content_of("/etc/corosync/corosync.conf"));
+  if (!corosync) return {};
+  if (setup::find_option(*corosync, "quorum.device.model") != nullptr) return dlm_quorum_device_fault;
+  const auto nodes = setup::nodes_of(*corosync);
+  if (settings.names_protocol || nodes.empty() || nodes.front().addresses.size() < 2) return {};
+  return "DLM uses only corosync's first link, and its locks hang if that link fails; bond that link, then set "
+         "protocol=tcp in /etc/dlm/dlm.conf";
 }
 
 }  // namespace duet::execd

@@ -3,6 +3,7 @@
 #include <array>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 
 #include "agents/tools/tool.hpp"
 #include "tests/catch.hpp"
@@ -28,7 +29,7 @@ struct DlmMachine : Cluster {
   Reply execute(const char* /*path*/, std::vector<std::string> words) override {
     if (words.at(3) == "dlm_controld") run_daemon(words.at(2));
     if (words.at(3) == "kill") put("proc/7/cmdline", "");
-    return {0, members};
+    return {0, words.back() == "ls" ? lockspaces() : members};
   }
   Instant now() override { return time; }
   void pause() override { time = time + 1s; }
@@ -55,6 +56,7 @@ struct DlmMachine : Cluster {
   std::string root = folder.path();
   ClusterView seen;
   std::string members = "node 1 M add 5\nnode 2 X add 5\n";
+  std::function<std::string()> lockspaces = [] { return ""; };
   std::vector<NodeId> asked;
   Instant time;
 };
@@ -92,6 +94,8 @@ TEST_CASE_METHOD(DlmMachine, "controld: a lockspace in the kernel is never repor
 TEST_CASE_METHOD(DlmMachine, "controld: nothing starts without the cluster's fencing", "[tools]") {
   CHECK_THAT(agent("start", "OCF_RESKEY_allow_stonith_disabled=true"), Catch::StartsWith("6:"));
   CHECK_THAT(agent("start", "OCF_RESKEY_args=-f 0"), Catch::StartsWith("6:"));
+  members = "quorum.device.model (str) = net\n";
+  CHECK_THAT(agent("start"), Catch::StartsWith("2:with a quorum device"));
   put("etc/dlm/dlm.conf", "enable_fencing=0\n");
   CHECK_THAT(agent("start"), Catch::StartsWith("2:'enable_fencing=0'"));
   CHECK(agent("monitor") == "7:");
@@ -105,6 +109,16 @@ TEST_CASE_METHOD(DlmMachine, "dlm_stonith: asks until duetd has evidence, whatev
   for (const char* input : {"", "node=", "node=0\n", "node=2x\n", "node=2\naction=on\n"}) CHECK(call(input) == 64);
   CHECK(call("fail_time=1\nnode=2\n") == 0);
   CHECK(asked == std::vector(500, NodeId{2}));
+}
+
+TEST_CASE_METHOD(DlmMachine, "dlm_stonith: succeeds only after every lockspace has lost the node", "[tools]") {
+  int looks = 0;
+  lockspaces = [&] {
+    return std::string{"name  a\nmembers  1 2 \nnew members  1 "} + (++looks < 5 ? "2 " : "") +
+           "\n\nname  b\nmembers  1 2 \nnew members  1 \n";
+  };
+  CHECK(run_tool({.program = "dlm_stonith", .arguments = {}, .input = "node=2\n"}, *this).exit_code == 0);
+  CHECK(looks == 5);
 }
 
 }  // namespace duet::tools

@@ -2,6 +2,7 @@
 // Which evidence shows that a node holds no locks.
 #include "core/model/dlm.hpp"
 
+#include "core/model/validate_parts.hpp"
 #include "tests/catch.hpp"
 
 namespace duet {
@@ -14,6 +15,17 @@ TEST_CASE("DLM: an assumed loss, or a leave with DLM running, frees no locks", "
   CHECK(holds_no_locks(peer, {}, "dlm"));
   peer.evidence->left_running = {"dlm"};
   CHECK_FALSE(holds_no_locks(peer, {}, "dlm"));
+}
+
+TEST_CASE("DLM: only an order that also stops a user of DLM ends the warning", "[model]") {
+  ClusterConfig config;
+  config.primitives = {{"dlm", {"ocf", "pacemaker", "controld"}, {}, {}, {{"target-role", "Stopped"}}},
+                       {"locks", {"ocf", "heartbeat", "lvmlockd"}, {}, {}, {}}};
+  config.orders = {{"order", "dlm", "locks"}};
+  config.orders.front().symmetrical = GENERATE(true, false);
+  validation::Findings findings;
+  validation::check_dlm(config, findings);
+  CHECK(findings.empty() == config.orders.front().symmetrical);
 }
 
 }  // namespace duet

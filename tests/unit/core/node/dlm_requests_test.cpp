@@ -51,6 +51,7 @@ struct Locking : Serving {
 TEST_CASE_METHOD(Locking, "DLM: no recovery while fencing fails, and nothing touches its users", "[node][S25]") {
   fence_works = false;
   lose(n4);
+  CHECK_FALSE(keep_asking({n1}, 4s));  // far less than the timeout of a monitor that hangs
   node(n1).always_exit["files monitor"] = 1;
   node(n1).operations.clear();
   CHECK_FALSE(keep_asking({n1}, 100s));
@@ -121,6 +122,31 @@ TEST_CASE_METHOD(Locking, "DLM: the fencing of an earlier boot is no answer for 
   advance(5s);
   REQUIRE(node(n4).running["dlm"]);
   CHECK_FALSE(may_recover(n1));
+}
+
+TEST_CASE_METHOD(Locking, "DLM: a fencing is no answer for a later boot that ran without duetd", "[node][S25]") {
+  lose(n4);
+  REQUIRE(keep_asking({n1}, 20s) == n1);
+  step(n1, QuorumChanged{true, false, {n1, n4}, 100});
+  advance(5s);
+  step(n1, QuorumChanged{true, false, {n1}, 101});
+  CHECK_FALSE(keep_asking({n1}, 20s));
+  act(n1, FenceNode{n4});
+  CHECK(keep_asking({n1}, 20s) == n1);
+}
+
+TEST_CASE_METHOD(Locking, "DLM: its users are still monitored after a loss that DLM does not wait for", "[node]") {
+  fence_works = false;
+  lose(n4);
+  node(n1).always_exit["files monitor"] = 1;
+  advance(30s);
+  CHECK_FALSE(state(n1).find("files", n1)->failures.empty());
+}
+
+TEST_CASE_METHOD(Locking, "DLM: the maintenance of one node protects both", "[node][S4]") {
+  REQUIRE_FALSE(edit(n1, {SetNodeAttributes{{n1}, {{"maintenance", "on"}}}}).error);
+  CHECK_FALSE(keep_asking({n1, n4}, 60s));
+  CHECK(powered_off.empty());
 }
 
 TEST_CASE_METHOD(Locking, "DLM: fencing cannot be taken away from it", "[node]") {

@@ -229,7 +229,9 @@ TEST_CASE_METHOD(IdleNode, "readiness: a volume group with a system ID", "[execd
   CHECK_THAT(fault_if("systemid", "  system ID: \n"), Catch::Contains("system_id_source"));
   for (const char* settings : {"", "auto_activation_volume_list=\"web\"", "auto_activation_volume_list=[\"web/a\"]"})
     CHECK_THAT(fault_if("config", settings), Catch::Contains("activates itself at boot"));
-  CHECK_THAT(fault_if("config", "\tvolume_list=[]"), Catch::Contains("does not let this node activate"));
+  said["vgs"] += "  LVM2_VG_TAGS='x,y'\n";
+  CHECK_THAT(fault_if("config", R"(auto_activation_volume_list=["@y"])"), Catch::Contains("activates itself at boot"));
+  CHECK_THAT(fault_if("config", R"(volume_list=["@z"])"), Catch::Contains("does not let this node activate"));
   CHECK_THAT(fault_if("vgs", said["vgs"] + "LVM2_VG_PARTIAL='1'"), Catch::Contains("all disks"));
   CHECK_THAT(fault_if("vgs", "  Volume group \"web\" not found\n"), Catch::Contains("does not see the volume group"));
   group.follows = true;
@@ -239,7 +241,16 @@ TEST_CASE_METHOD(IdleNode, "readiness: a volume group with a system ID", "[execd
 TEST_CASE_METHOD(IdleNode, "readiness: DLM must start in the cluster, and call its fence program", "[execd]") {
   ReadinessSubject dlm{"dlm", {"ocf", "pacemaker", "controld"}};
   dlm.on_both = dlm.active = true;
+  machine.run = [](const ServiceTest&) { return ProgramEnd{0, "new status    wait fencing\n"}; };
+  CHECK_THAT(fault_of({dlm}), Catch::Contains("waits until the other node is fenced"));
+  machine.run = [](const ServiceTest&) { return ProgramEnd{0, ""}; };
   CHECK(fault_of({dlm}).empty());
+  write("etc/corosync/corosync.conf", "nodelist {\nnode {\nring0_addr: a\nring1_addr: b\n}\n}\n");
+  CHECK_THAT(fault_of({dlm}), Catch::Contains("only corosync's first link"));
+  write("etc/dlm/dlm.conf", "protocol=tcp\n");
+  CHECK(fault_of({dlm}).empty());
+  write("etc/corosync/corosync.conf", "quorum {\ndevice {\nmodel: net\n}\n}\n");
+  CHECK_THAT(fault_of({dlm}), Catch::Contains("with a quorum device"));
   write("run/dlm_controld/dlm_controld.pid", "7\n");
   write("proc/7/cmdline", "dlm_controld");
   CHECK_THAT(fault_of({dlm}), Catch::Contains("was not started by duet"));
