@@ -39,7 +39,7 @@ bool is_in_a_lockspace(Cluster& cluster, NodeId node) {
 }
 
 /// A node that has rejoined after a split fails a second time when it is fenced. A lockspace that notices this failure
-/// after the fence program's success waits for ever. The limit is for a node that only a fabric device has cut off.
+/// after the fence program's success waits for ever. The wait is limited because fabric fencing leaves a node running.
 void wait_until_lockspaces_lose(Cluster& cluster, NodeId node) {
   for (const Instant limit = cluster.now() + 2min; cluster.now() < limit && is_in_a_lockspace(cluster, node);)
     cluster.pause();

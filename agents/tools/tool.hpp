@@ -26,7 +26,7 @@ struct Reply {
   std::string out = {};
   std::string error = {};        ///< one line, without the program's name
   bool refused = false;          ///< Pacemaker would have accepted the call; exit_usage implies this flag
-  std::string exit_reason = {};  ///< of an agent's action
+  std::string exit_reason = {};  ///< why an agent's action has failed
 };
 
 /// This node's duetd and programs.

@@ -170,7 +170,7 @@ struct WriteAttribute {
 };
 /// Both nodes examine their readiness now. The answer does not wait for that; Readiness::round shows its end.
 struct RenewReadiness {};
-/// From DLM's fence program, which repeats it until it succeeds. It is refused while the target may hold locks.
+/// The request of DLM's fence program. duetd refuses it while the target may hold locks, and the program repeats it.
 struct FenceForDlm {
   NodeId target;
 };

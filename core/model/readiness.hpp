@@ -41,7 +41,7 @@ struct ReadinessSubject {
   std::vector<std::string> listeners = {};  ///< where the resource listens on the other node
   bool runs_on_peer = false;
 
-  /// Empty if the parameter is not set.
+  /// Returns the parameter's value, or an empty string if it is not set.
   [[nodiscard]] std::string parameter(const char* name) const;
   friend bool operator==(const ReadinessSubject&, const ReadinessSubject&) = default;
 };

@@ -16,7 +16,7 @@ namespace duet {
 /// The primitives that any chain of orders and colocations connects with one of `ids`, their own included.
 [[nodiscard]] std::set<ObjectId> related_primitives(const ClusterConfig& config, const std::vector<ObjectId>& ids);
 
-/// The primitives that start after one of `firsts`, by any chain of groups and orders.
+/// Returns the primitives that start after one of `firsts`, by any chain of groups and orders.
 [[nodiscard]] std::set<ObjectId> starting_after(const ClusterConfig& config, std::vector<ObjectId> firsts);
 
 /// The primitives that the change can start, stop or move; nullopt means all primitives.

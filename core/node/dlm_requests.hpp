@@ -16,7 +16,7 @@ class DlmRequests : public Component {
   /// Succeeds if the peer's last boot that ran DLM holds no locks. The caller repeats its request until then.
   void ask(ClientId client, NodeId target);
   void poll();
-  /// The request for this node's heartbeat.
+  /// Returns DLM's open request, which this node sends with its heartbeat.
   [[nodiscard]] const std::optional<DlmRequest>& report() const { return report_; }
 
  private:

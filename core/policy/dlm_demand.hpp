@@ -8,7 +8,8 @@
 
 namespace duet::policy {
 
-/// Cause (h). Both nodes compute it from the shared state, so at most one of them has a cause even if both ask.
+/// Returns the fencing that DLM needs, cause S4(h). Both nodes compute it from the shared state, so they agree on one
+/// target even if both ask.
 [[nodiscard]] std::optional<FenceDemand> dlm_demand(const PolicyInput& input);
 
 }  // namespace duet::policy

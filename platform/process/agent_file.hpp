@@ -21,8 +21,8 @@ struct AgentFile {
 /// not_permitted (owner, mode, or it cannot be executed), backend (also: a caller other than root may not look).
 [[nodiscard]] Result<AgentFile> open_agent(const std::string& directory, const std::string& name);
 
-/// The file below `directory` that runs for ocf:PROVIDER:TYPE. Duet's IPaddr2 stands in if resource-agents is not
-/// installed. Its controld always does, because Pacemaker's calls Pacemaker's fencer.
+/// Returns the file below `directory` that runs for ocf:PROVIDER:TYPE. Duet's IPaddr2 is used if resource-agents is not
+/// installed. Duet's controld is always used, because Pacemaker's agent calls Pacemaker's fencer.
 [[nodiscard]] std::string ocf_agent_file(const std::string& directory, const std::string& provider,
                                          const std::string& type);
 

@@ -8,7 +8,7 @@ namespace duet {
 
 struct DlmDaemon {
   std::string pid;               ///< empty if the daemon does not run
-  bool started_by_duet = false;  ///< its PATH then leads to Duet's fence program
+  bool started_by_duet = false;  ///< the daemon's PATH then leads to Duet's fence program
   std::string lockspace;         ///< one of the kernel's lockspaces, which can outlast the daemon; empty if it has none
 };
 

@@ -6,8 +6,8 @@
 
 namespace duet::units {
 
-/// Whether the service, "duetd" or "corosync", is stopped only to be started again. Asks systemd over D-Bus, 0.3 s at
-/// most; no answer is no.
+/// Returns whether the service, "duetd" or "corosync", is stopped only to be started again. Returns false if systemd
+/// does not answer over D-Bus within 0.3 s.
 [[nodiscard]] bool is_being_restarted(const std::string& service);
 
 }  // namespace duet::units

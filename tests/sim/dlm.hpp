@@ -23,8 +23,8 @@ class SimDlm {
  private:
   struct Daemon {
     std::string boot;           ///< empty: the daemon does not run
-    std::uint64_t life = 0;     ///< counts its starts and ends
-    std::uint64_t partner = 0;  ///< the life of the peer's daemon that it has met; 0: none
+    std::uint64_t life = 0;     ///< counts the daemon's starts and ends
+    std::uint64_t partner = 0;  ///< `life` of the peer's daemon when the two daemons met; 0: none
     bool has_lost_partner = false;
   };
   void tick();

@@ -61,7 +61,7 @@ struct FaultKind {
 /// The same faults for a cluster that also has a clone, and a promotable clone with an address on its promoted node.
 /// In every second plan, the resources that are not cloned migrate live, and all reload.
 [[nodiscard]] Plan with_clones(Plan plan);
-/// Likewise with a clone that is DLM (dlm.hpp), and with further network splits.
+/// Returns the plan with a DLM clone (dlm.hpp) and further network splits.
 [[nodiscard]] Plan with_dlm(Plan plan);
 
 [[nodiscard]] std::string to_text(const Plan& plan);

@@ -22,7 +22,7 @@ ip link set eth0 up
 
 
 def console(settings: Settings) -> str:
-    """The file with the output of the script and the kernel."""
+    """Returns the path of the file with the output of the script and the kernel."""
     return os.path.join(settings.logs, "guest.console")
 
 

@@ -114,7 +114,7 @@ def _clock_option() -> str:
 
 
 def kernel_options(kind: str) -> str:
-    """The options for the kernel of a machine with this accelerator."""
+    """Returns the options for the kernel of a machine with this accelerator."""
     return LEAN + (_clock_option() if kind == "qemu" else "")
 
 

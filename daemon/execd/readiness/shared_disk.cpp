@@ -15,7 +15,7 @@ namespace duet::execd {
 
 namespace {
 
-/// The rest of the first line that has `key`, without blanks and quotes around it; absent if there is no such line.
+/// Returns the rest of the first line that starts with `key`, without surrounding blanks and quotes, if there is one.
 std::optional<std::string> lvm_value(const std::string& output, std::string_view key) {
   std::istringstream lines{output};
   for (std::string line; std::getline(lines, line);) {

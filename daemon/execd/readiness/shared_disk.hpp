@@ -8,9 +8,9 @@
 
 namespace duet::execd {
 
-/// The first fault of an LVM-activate resource on this node; empty if there is none, or LVM cannot be asked.
+/// Returns the first fault of an LVM-activate resource on this node; empty if there is none, or LVM cannot be asked.
 [[nodiscard]] std::string volume_group_fault(const ReadinessSubject& subject, const ReadinessMachine& machine);
-/// The fault if this node's DLM would not have Duet fence a lost node; otherwise empty.
+/// Returns why this node's DLM is unsafe or may hang; empty if there is no such fault.
 [[nodiscard]] std::string dlm_fault(const ReadinessSubject& subject, const ReadinessMachine& machine);
 
 }  // namespace duet::execd

@@ -14,7 +14,7 @@ from .lives import BUFFER, SO_RCVBUFFORCE
 from .runner import ROOT, expect
 
 PORT = 7701
-# It opens its file once, and ends at the first error. The lab's host hears of a record when that is synced.
+# The writer opens its file once, and ends at the first error. It reports each synced record to the lab's host.
 WRITER = f"""
 import fcntl, itertools, os, socket, sys, time
 name = socket.gethostname() + " " + os.urandom(4).hex()
@@ -48,7 +48,7 @@ class Records:
         self.socket.close()
 
     def of(self, writer):
-        """The records of one writer so far."""
+        """Returns the records of one writer so far."""
         with contextlib.suppress(BlockingIOError):
             while True:
                 self.known.append(self.socket.recv(256).decode().strip())
@@ -61,7 +61,7 @@ class Records:
                     f"further records of {writers}")
 
     def expect_stored(self, writer, node, path):
-        """The file has every acknowledged record of the writer."""
+        """Checks that the file has every acknowledged record of the writer."""
         acknowledged = set(self.of(writer))
         lost = acknowledged - set(self.c.sh(node, f"cat {path}").splitlines())
         expect(acknowledged and not lost, f"of {len(acknowledged)} records, {path} on {node} lacks {sorted(lost)}")
@@ -74,7 +74,7 @@ def on_both(c, script):
 
 
 def example(name):
-    """The text of a script below examples/."""
+    """Returns the text of a script below examples/."""
     return pathlib.Path(ROOT, "examples", name).read_text()
 
 
@@ -96,13 +96,13 @@ def is_prepared(c):
 
 
 def add_fence_device(c):
-    """The lab's fence device."""
+    """Creates the lab's fence device."""
     c.duet("server1", DEVICE.replace(" op ", " notice=yes op "))
 
 
 @contextlib.contextmanager
 def failing_fencing(c):
-    """The fence host's daemon is stopped meanwhile."""
+    """Stops the fence host's daemon for the duration of the block."""
     fencehost.stop(c.journal)
     try:
         yield
