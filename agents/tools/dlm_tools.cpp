@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The actions of the agent controld, and the fence program that dlm_controld calls (docs/adr/0051-dlm.md).
+// Two programs for dlm_controld, the daemon of the kernel's lock manager (docs/adr/0051-dlm.md). The OCF resource
+// agent controld starts, stops and monitors the daemon. The daemon runs dlm_stonith to have a lost node fenced.
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -50,7 +51,7 @@ class DlmAgent {
   DlmAgent(const Call& call, Cluster& cluster)
       : call_{call},
         cluster_{cluster},
-        // The agent gives up before its timeout, so that it can report the reason.
+        // A start or stop fails at 80 % of its timeout, so that it can report why before duet-execd kills it.
         deadline_{cluster.now() + 800us * parse_ocf_number(parameter("CRM_meta_timeout"), any_number).value_or(90000)} {
   }
 

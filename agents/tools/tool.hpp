@@ -37,12 +37,12 @@ class Cluster {
   virtual Result<ClusterView> view(std::uint64_t newer_than = 0) = 0;
   /// Returns true if the other node has also stored the attribute on disk.
   virtual Result<bool> write(const WriteAttribute& request) = 0;
-  /// Succeeds if DLM may recover the locks of that node.
+  /// Asks duetd to fence `target` for DLM. Succeeds once `target` can no longer hold locks.
   virtual Result<void> fence_for_dlm(NodeId target) = 0;
   /// Runs the program at `path`; `words` is its argv, including argv[0]. The program inherits standard error.
   virtual Reply execute(const char* path, std::vector<std::string> words) = 0;
   virtual Instant now() = 0;
-  /// Waits between two attempts.
+  /// Sleeps briefly, before a tool repeats a request or a check.
   virtual void pause() = 0;
 };
 

@@ -22,7 +22,7 @@ struct DlmSettings {
   std::vector<std::string> arguments;  ///< for dlm_controld: Duet's defaults, then the given arguments
 };
 
-/// `conf` is the content of dlm.conf, and `args` the agent's parameter.
+/// Checks the settings of dlm_controld. `conf` is the content of dlm.conf; `args` is a parameter of the DLM resource.
 [[nodiscard]] DlmSettings read_dlm_settings(std::string_view conf, std::string_view args);
 
 }  // namespace duet

@@ -45,7 +45,8 @@ FenceRequest request_for(const FenceInputs& in, CauseKind cause, std::string why
   return request;
 }
 
-/// Causes (b), (d) and (h): a failed stop, on-fail=fence, or a request of DLM.
+/// Returns the fencing that the scheduler demands for a failed stop, on-fail=fence or a request of the lock manager
+/// DLM. These are the causes S4(b), (d) and (h) in docs/invariants.md.
 Cause demanded_cause(const FenceInputs& in) {
   if (in.demand == nullptr || in.target.state.evidence || !in.self.fresh) return std::nullopt;
   // If a stop has failed on both nodes, the node that failed first is normally being powered off by now. Otherwise the

@@ -55,7 +55,7 @@ struct FenceInputs {
   std::optional<FenceAction> ordered = {};        ///< an administrator's request to fence the current boot
   bool cancelled = false;                         ///< an administrator has cancelled the fencing of that boot
   std::optional<FenceRequest> reported_off = {};  ///< cause (g): the fence device reports the target as off
-  const FenceDemand* demand = nullptr;            ///< causes (b), (d) and (h): from the plan
+  const FenceDemand* demand = nullptr;            ///< the fencing that the scheduler demands, if any
   std::optional<FenceRequest> begun = {};         ///< Fencer::begun()
   bool backs_off = false;                         ///< Fencer::backs_off()
   bool lone_start = false;                        ///< the cluster property lone-start

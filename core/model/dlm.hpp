@@ -10,17 +10,18 @@
 
 namespace duet {
 
-/// Returns whether the agent manages dlm_controld.
+/// Returns whether `agent` is the OCF resource agent controld, which starts and stops DLM's daemon, dlm_controld.
 [[nodiscard]] bool is_dlm_agent(const AgentRef& agent);
 /// Returns whether a resource with this agent and these parameters keeps DLM in use while it runs.
 [[nodiscard]] bool has_lockspace(const AgentRef& agent, const Attributes& parameters);
 /// Returns the DLM resource, or null if none is configured.
 [[nodiscard]] const Primitive* dlm_resource(const ClusterConfig& config);
-/// Returns the node's boot, if that boot may run the DLM resource.
+/// Returns the boot id of `node` if the DLM resource may be running there.
 [[nodiscard]] std::optional<BootId> boot_with_dlm(const ClusterConfig& config, const ClusterState& state, NodeId node);
-/// Returns whether that boot of the node is off, or has left the cluster with DLM stopped.
+/// Returns whether `node` has ended the boot with the id `boot`, or has left the cluster with DLM stopped.
 [[nodiscard]] bool holds_no_locks(const NodeState& node, const BootId& boot, const ObjectId& dlm);
-/// Returns whether the DLM of the member `asker` needs a boot of `target` fenced that may still hold locks.
+/// Returns whether dlm_controld on the node `asker` waits for the node `target` to be fenced. Returns false if `asker`
+/// has left the cluster, or if `target` can no longer hold locks.
 [[nodiscard]] bool dlm_asks_to_fence(const ClusterState& state, const ObjectId& dlm, NodeId asker, NodeId target);
 
 /// DLM grants no lock until a failed node is fenced. Any operation on shared storage would time out meanwhile.

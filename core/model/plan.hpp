@@ -50,7 +50,7 @@ struct PlannedOp {
   std::optional<RoleStep> step = {};  ///< of a ready operation of a clone with notifications
 };
 
-/// A fencing that a resource demands: causes (b), (d) and (h).
+/// A fencing that the scheduler demands for a failed stop, on-fail=fence or a request of the lock manager DLM.
 struct FenceDemand {
   NodeId target;
   BootId boot;

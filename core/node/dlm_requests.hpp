@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// DlmRequests: answers DLM's fence program, and reports a request that evidence does not answer to the peer.
+// DlmRequests: answers dlm_stonith, the program through which dlm_controld asks to have the peer fenced. While the
+// peer may still hold locks, the request is published in this node's heartbeat.
 #pragma once
 
 #include <optional>
@@ -16,7 +17,7 @@ class DlmRequests : public Component {
   /// Succeeds if the peer's last boot that ran DLM holds no locks. The caller repeats its request until then.
   void ask(ClientId client, NodeId target);
   void poll();
-  /// Returns DLM's open request, which this node sends with its heartbeat.
+  /// Returns the local dlm_controld's pending request to fence the peer, if any. duetd sends it with each heartbeat.
   [[nodiscard]] const std::optional<DlmRequest>& report() const { return report_; }
 
  private:
@@ -30,8 +31,8 @@ class DlmRequests : public Component {
   const Heartbeat& heartbeat_;
   FenceTurns& turns_;
   std::optional<BootId> ran_dlm_;  ///< the peer's last boot that may have run DLM, until DLM is told of its end
-  std::string gone_evidence_;      ///< the id of the peer's evidence when corosync last lacked the peer
-  /// The id of the evidence after which corosync has seen the peer again. That boot may run DLM without duetd.
+  std::string gone_evidence_;      ///< the id of the evidence that the peer is down, noted while corosync lacks it
+  /// Equals `gone_evidence_` once corosync has seen the peer again. The peer may then run DLM without duetd.
   std::optional<std::string> outdated_evidence_;
   std::optional<Asked> asked_;
   std::optional<DlmRequest> report_;

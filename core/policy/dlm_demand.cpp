@@ -13,7 +13,7 @@ namespace duet::policy {
 
 namespace {
 
-/// If both nodes ask, the one with the higher rank survives.
+/// If DLM on each node asks to fence the other, the node with the higher rank survives.
 auto rank_as_survivor(const NodeState& node) {
   return std::tuple{!node.fitness.lacks(Ability::fence), !node.leaving, node.fitness.dlm->preferred};
 }

@@ -28,7 +28,7 @@ struct MonitorDue {
 
 /// In configuration order. Where the resource runs; if it is unmanaged also where it has failed or ran last: people may
 /// start it again. Those with role=Stopped run where it is idle instead. None in maintenance of the cluster, the node
-/// or the resource, none for switched-off operations, and none for the users of frozen locks.
+/// or the resource, none for switched-off operations, and none for resources that use DLM while it waits for a fencing.
 [[nodiscard]] std::vector<MonitorDue> wanted_monitors(const ClusterConfig& config, const ClusterState& state,
                                                       NodeId node);
 

@@ -37,10 +37,11 @@ struct ProgramEnd {
   std::string output;  ///< the beginning of standard output and standard error
 };
 
-/// Blocks for about its limit at most, and kills what the program leaves behind. Errors: not_found (not installed),
-/// not_permitted (as open_agent()), timeout, backend.
+/// Runs `test.command` for about `test.limit` at most, and kills any processes that it leaves behind.
+/// Errors: not_found (not installed), not_permitted (as open_agent()), timeout, backend.
 [[nodiscard]] Result<ProgramEnd> run_test_program(const ServiceTest& test);
-/// Errors: those of run_test_program(), and invalid_config with the complaint.
+/// Runs a service's configuration test. Fails as run_test_program() does, or with invalid_config and the first error
+/// line of the test's output that `excuse` does not accept.
 [[nodiscard]] Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse);
 
 }  // namespace duet::execd

@@ -136,7 +136,7 @@ class TrueCause final : public Checker {
     if (kind == "administrator" && open_requests(now, target).empty()) return wrong("no administrator asked");
   }
 
-  /// A request lasts for 5 s, and its end must pass through the stream.
+  /// DLM's fencing request stays valid for 5 s after its last repetition, and corosync must then deliver its end.
   [[nodiscard]] bool dlm_asks(Duration at, const std::string& boot) const {
     return dlm_asked_.contains(boot) && at - dlm_asked_.at(boot) < 10s;
   }
@@ -246,7 +246,7 @@ class TrueCause final : public Checker {
   std::set<std::string> failed_by_rule_;
   std::map<std::pair<std::string, std::string>, Duration> dismissed_;  ///< boot that has evidence against a boot: since
   std::map<NodeNumber, std::vector<Duration>> asked_;
-  std::map<std::string, Duration> dlm_asked_;  ///< the last request of each boot
+  std::map<std::string, Duration> dlm_asked_;  ///< by boot id: when DLM last asked for a fencing
   std::map<NodeNumber, Duration> gone_;        ///< since when the last duetd that ended has been silent
   std::map<NodeNumber, Duration> slept_;       ///< when the last pause began
   std::map<NodeNumber, Duration> outside_;     ///< since when the running duetd has been outside the process group

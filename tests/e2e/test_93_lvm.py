@@ -20,7 +20,7 @@ from lab.settings import HOST_IP, VIP
 RECIPE = "vm-storage"
 NFS_IP = "10.77.0.101"
 PORTS = {"web": 7702, "nfs": 7703}
-# The kernel's list of volumes, reported as agents/Life reports itself.
+# This script reports each active logical volume to the lab's host, in the format that harness/lives.py reads.
 VOLUME_WATCH = f"""#!/bin/bash
 exec {{silent}}<> <(:) {{web}}>/dev/udp/{HOST_IP}/{PORTS["web"]} {{nfs}}>/dev/udp/{HOST_IP}/{PORTS["nfs"]} 2>/dev/null
 read -r boot </proc/sys/kernel/random/boot_id

@@ -76,7 +76,7 @@ def _stage(build_dir, source, version):
         folders.sort()
         for name in sorted(names):
             path = os.path.join(place, name)
-            if os.path.islink(path):  # its target may be in another package
+            if os.path.islink(path):  # the link's target may be in another package
                 total.update(f"{os.path.relpath(path, source)} -> {os.readlink(path)}\n".encode())
                 continue
             with open(path, "rb") as data:

@@ -118,7 +118,7 @@ def link(path, target):
 def corosync_conf(token=3000, vm=False):
     """corosync.conf of the two nodes; `token` in milliseconds."""
     nodes = "".join(COROSYNC_NODE.format(address=n.address, name=n.name, nodeid=n.nodeid) for n in NODES)
-    # By default the token circles 30 times after each message, which takes a quarter of an emulated processor.
+    # By default corosync's token circles 30 times after each message, which takes a quarter of an emulated processor.
     rotations = "\n    seqno_unchanged_const: 2" if vm else ""
     return COROSYNC_CONF.format(cluster=CLUSTER, token=token, consensus=max(300, token // 10), ping_timeout=token // 2,
                                 nodes=nodes, rotations=rotations)

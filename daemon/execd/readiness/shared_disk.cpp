@@ -64,7 +64,8 @@ class VolumeGroup {
         name_, *own);
   }
 
-  /// A node that crashed still owns the group when it boots, until its peer has taken the group over.
+  /// Returns a fault if LVM forbids activating the volume group, or activates it at boot. A crashed node could then
+  /// activate the volume group during its reboot, while the other node takes it over.
   [[nodiscard]] std::string activation_fault() const {
     const auto settings = lvm({"config"});
     if (!settings) return {};
