@@ -61,7 +61,6 @@ DlmSettings read_dlm_settings(std::string_view conf, std::string_view args) {
     std::string value = equals != std::string::npos ? word->substr(equals + 1) : is_long ? "" : word->substr(2);
     if (value.empty() && std::next(word) != words.end()) value = *std::next(word);
     object("the parameter args", *word, dlm_switch_fault(name, value));
-    if (name == "protocol" || name == "r") settings.names_protocol = value != "detect";
     // Letters after a flag, as in -Ks, are switches that are turned on.
     const std::string flags = name == "D" || name == "K" || name == "L" || name == "P" ? *word : "";
     if (flags.find('s') != std::string::npos) object("the parameter args", *word, dlm_switch_fault("s", "1"));

@@ -18,7 +18,7 @@ inline constexpr const char* dlm_quorum_device_fault =
 
 struct DlmSettings {
   std::string fault;                   ///< why DLM would be unsafe with these settings; empty if it is not
-  bool names_protocol = false;         ///< TCP or SCTP is chosen explicitly
+  bool names_protocol = false;         ///< dlm.conf chooses TCP or SCTP explicitly
   std::vector<std::string> arguments;  ///< for dlm_controld: Duet's defaults, then the given arguments
 };
 

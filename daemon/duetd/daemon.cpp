@@ -123,9 +123,9 @@ void Daemon::leave() {
     return postponed_leave_.arm_in(entry_poll);
   }
   // dlm_controld ends with corosync, and only a reboot clears the lockspaces that it leaves behind.
-  const bool loses_dlm = !find_dlm_daemon("").lockspace.empty() && units::is_being_restarted("corosync");
+  const auto loses_dlm = [] { return !find_dlm_daemon("").lockspace.empty() && units::is_being_restarted("corosync"); };
   // Nobody would take over, and without the other node nothing could be started here again (F19).
-  if (driver_->alone() && !loses_dlm && units::is_being_restarted("duetd")) {
+  if (driver_->alone() && !loses_dlm() && units::is_being_restarted("duetd")) {
     log::write(log::Level::notice, "restarting while the other node is offline: resources keep running");
     return loop_->stop();
   }

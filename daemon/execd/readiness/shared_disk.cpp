@@ -111,7 +111,7 @@ std::string volume_group_fault(const ReadinessSubject& subject, const ReadinessM
 
 std::string dlm_fault(const ReadinessSubject& subject, const ReadinessMachine& machine) {
   const auto content_of = [&](const char* path) { return read_file(machine.root_directory + path).value_or(""); };
-  const DlmSettings settings = read_dlm_settings(content_of(dlm_conf_path), subject.parameter("args"));
+  const DlmSettings settings = read_dlm_settings(content_of(dlm_conf_path), "");
   if (!settings.fault.empty()) return settings.fault;
   if (const DlmDaemon daemon = find_dlm_daemon(machine.root_directory);
       !daemon.pid.empty() && !daemon.started_by_duet) {
