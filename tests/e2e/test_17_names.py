@@ -27,8 +27,7 @@ def _network(c, verb, number):
 
 def _refused(c, command, words):
     before = _files(c)
-    done = c.duet("server1", command, check=False)
-    expect(done.returncode != 0 and words in done.stderr, f"{command}: {done.returncode} {done.stderr}")
+    c.refused(command, words)
     expect(_files(c) == before, f"{command} has changed corosync.conf")
 
 

@@ -11,8 +11,7 @@ OVERWRITE = f"cp /usr/local/share/lab-stock{CONF} {CONF}"  # as by a wrong answe
 
 
 def _refused(c, words, reason):
-    done = c.duet("server4", words, check=False)
-    expect(done.returncode != 0 and reason in done.stderr, f"{words}: {done.returncode} {done.stderr}")
+    c.refused(words, reason, "server4")
 
 
 def test_no_resource_has_what_the_cluster_needs(c):

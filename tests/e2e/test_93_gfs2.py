@@ -13,11 +13,6 @@ FILE = "/srv/shared/records"
 BETWEEN_NODES = "ip saddr { 10.77.0.11, 10.77.0.14 } ip daddr { 10.77.0.11, 10.77.0.14 }"
 
 
-def _refused(c, words, reason):
-    done = c.duet("server1", words, check=False)
-    expect(done.returncode != 0 and reason in done.stderr, f"{words}: exit {done.returncode}\n{done.stderr}")
-
-
 def _set_up(c):
     shared_disk.prepare(c, "nfs-server nfs-blkmap nfs-client.target rpcbind.socket rpcbind")
     for node in c.nodes.values():
@@ -25,7 +20,7 @@ def _set_up(c):
         node.write("/etc/systemd/system/writer.service",
                    f"[Service]\nExecStart=python3 /usr/local/lib/writer.py {FILE}")
     on_both(c, shared_disk.example("gfs2-pair/prepare.sh"))
-    _refused(c, "resource create dlm ocf:pacemaker:controld clone", "dlm needs a fence device")
+    c.refused("resource create dlm ocf:pacemaker:controld clone", "dlm needs a fence device")
     shared_disk.add_fence_device(c)
     shared_disk.run_example(c, "gfs2-pair/cluster.sh", disk="/dev/vdd")
     c.duet("server1", "resource create writer systemd:writer --group storage --wait=400", timeout=450)
@@ -70,9 +65,9 @@ def test_standby_leave_and_clock_step(c):
     """A standby, a clean leave and a step of the clock have nobody fenced."""
     with _writing(c, ()) as records:
         c.wait_settled(60)
-        _refused(c, "property set stonith-enabled=false --yes", "dlm needs stonith-enabled=true")
+        c.refused("property set stonith-enabled=false --yes", "dlm needs stonith-enabled=true")
         c.duet("server1", "node maintenance")
-        _refused(c, "cluster stop", "dlm would be left running on server1")
+        c.refused("cluster stop", "dlm would be left running on server1")
         c.duet("server1", "node unmaintenance")
         c.sh("server4", "date -s '+1 hour'")
         for away, back in (("node standby --wait=300", "node unstandby"), ("cluster stop", "cluster start")):

@@ -26,11 +26,6 @@ PACEMAKER_RESOURCES = """<resources>
 </resources>"""
 
 
-def _refused(c, words, reason):
-    done = c.duet("server1", words, check=False)
-    expect(done.returncode != 0 and reason in done.stderr, f"{words}: exit {done.returncode}\n{done.stderr}")
-
-
 def _boot_ids(c):
     return {name: node.boot_id() for name, node in c.nodes.items()}
 
@@ -49,13 +44,13 @@ def _run_example(c, node, script, **variables):
 def _without_sbd(c):
     """Checks what is refused, or not started, until sbd runs."""
     first, second, _ = (f"device={disk}" for disk in _disks(c))
-    _refused(c, "stonith sbd device setup device=/dev/vda --force", "is in use")
+    c.refused("stonith sbd device setup device=/dev/vda --force", "is in use")
     c.sh("server1", "mke2fs -q /dev/vdc")
-    _refused(c, f"stonith sbd device setup {first} {second} device=/dev/vdc --force", "holds data")
-    _refused(c, f"stonith sbd enable {first} watchdog=/dev/watchdog7", "no watchdog")
-    _refused(c, f"stonith sbd enable {first}", "not initialised")
+    c.refused(f"stonith sbd device setup {first} {second} device=/dev/vdc --force", "holds data")
+    c.refused(f"stonith sbd enable {first} watchdog=/dev/watchdog7", "no watchdog")
+    c.refused(f"stonith sbd enable {first}", "not initialised")
     expect("/dev/watchdog0" in c.duet("server1", "stonith sbd watchdog list").stdout, "softdog is not listed")
-    _refused(c, "stonith create disk fence_sbd", "the daemon is not running")
+    c.refused("stonith create disk fence_sbd", "the daemon is not running")
     c.duet("server1", "stonith create disk fence_sbd --no-proof")
     c.duet("server1", LIFE)
     c.wait(lambda: "cannot use sbd" in c.duet("server1", "why life", check=False).stdout, 20, "nothing may start")
@@ -78,7 +73,7 @@ def _wait_reset(c, node, since):
 
 
 def _reset_by_watchdog_test(c, node):
-    _refused(c, "stonith sbd watchdog test --yes", "duet cluster stop")
+    c.refused("stonith sbd watchdog test --yes", "duet cluster stop")
     c.duet(node, "cluster stop")
     expect(c.duet(node, "stonith sbd watchdog test", check=False).returncode == 107, "no confirmation is needed")
     began = c.now()
@@ -176,14 +171,14 @@ def test_set_up(c):
     status = c.duet("server4", "stonith sbd status --full").stdout
     expect(status.count(f"msgwait {MSGWAIT} s") == 6 and status.count("YES | YES | YES") == 2, status)
     expect(";".join(disks) in c.duet("server4", "stonith sbd config").stdout, "the disks are not shown")
-    _refused(c, f"stonith sbd device setup device={disks[0]} --force", "may be using")
+    c.refused(f"stonith sbd device setup device={disks[0]} --force", "may be using")
     c.duet("server1", "cluster stop", timeout=150)
     c.sh("server4", "systemctl stop duet-admind.socket duet-admind")
-    _refused(c, f"stonith sbd device setup device={disks[0]} --force", "server4 does not answer")
+    c.refused(f"stonith sbd device setup device={disks[0]} --force", "server4 does not answer")
     c.sh("server4", "systemctl start duet-admind.socket duet-admind")
     c.duet("server1", "cluster start --wait=120", timeout=200)
-    _refused(c, f"stonith update disk devices={disks[0]}", "other disks")
-    _refused(c, f"property set stonith-timeout={MSGWAIT}", "does not exceed msgwait")
+    c.refused(f"stonith update disk devices={disks[0]}", "other disks")
+    c.refused(f"property set stonith-timeout={MSGWAIT}", "does not exceed msgwait")
     c.duet("server1", f"stonith sbd device message {disks[0]} server4 test")
 
 
@@ -338,7 +333,7 @@ def test_removal(c):
     """The steps of docs/sbd.md stop sbd on both nodes, and neither node resets."""
     _ready(c)
     boots = _boot_ids(c)
-    _refused(c, "stonith sbd disable", "disk")
+    c.refused("stonith sbd disable", "disk")
     c.duet("server1", "stonith enable vmfence")
     with Lives(c) as lives:
         for words in ("stonith level clear", "stonith delete disk", "stonith sbd disable"):
@@ -386,7 +381,7 @@ def test_takeover_from_pacemaker(c):
         for target in iscsi.targets(c)[1:]:
             target.stop()
         time.sleep(MSGWAIT)
-        _refused(c, "cluster take-over --force", "would reset when Pacemaker stops")
+        c.refused("cluster take-over --force", "would reset when Pacemaker stops")
         for target in iscsi.targets(c)[1:]:
             target.start()
         for name in c.nodes:

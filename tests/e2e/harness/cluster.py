@@ -94,6 +94,12 @@ class Cluster:
             raise Failure(f"{node}# {shlex.join(argv)[:300]}: exit {done.returncode}\n{done.stdout}{done.stderr}")
         return done
 
+    def refused(self, words, reason, node="server1"):
+        """Checks that `duet WORDS` fails on the node, with `reason` in its error message."""
+        done = self.duet(node, words, check=False)
+        if done.returncode == 0 or reason not in done.stderr:
+            raise Failure(f"{words}: exit {done.returncode}\n{done.stderr}")
+
     def install(self, node, path):
         """`dpkg -i` of a package of this machine in a node; what dpkg prints."""
         target = f"/root/{os.path.basename(path)}"
