@@ -81,6 +81,9 @@ def test_upgrade_keeps_resources(c):
     expect(not c.failed_actions(), f"failed actions: {c.failed_actions()}")
 
 
+test_upgrade_keeps_resources.alone = True  # dpkg and its Perl helpers compute for most of the measured time
+
+
 def test_upgrade_of_libraries(c):
     """What needrestart runs for duetd after that replaces the daemon and nothing else."""
     c.ready("server1")

@@ -22,6 +22,11 @@ def names(mode):
     return [part.name for stage in modes.MODES[mode].stages(NO_PASSES) for part in (*stage.parts, *stage.beside)]
 
 
+def end_to_end_parts(mode):
+    return [part for stage in modes.MODES[mode].stages(NO_PASSES) for part in stage.parts
+            if getattr(part.run, "func", None) is modes.real_nodes.end_to_end]
+
+
 class Modes(unittest.TestCase):
     def test_the_gate_takes_no_seeds_from_the_clock(self):
         self.assertNotIn("fresh seeds", names("gate"))
@@ -38,8 +43,7 @@ class Modes(unittest.TestCase):
         self.assertIn("soak of the release build", names("release"))
 
     def end_to_end_tests(self, mode):
-        chosen = {part.run.args[2] for stage in modes.MODES[mode].stages(NO_PASSES) for part in stage.parts
-                  if getattr(part.run, "func", None) is modes.real_nodes.end_to_end}
+        chosen = {part.run.args[2] for part in end_to_end_parts(mode)}
         return {test for test in self.all_tests if runner.part_of(test[0], test[2]) in chosen}
 
     def test_each_end_to_end_test_has_its_mode(self):
@@ -90,10 +94,10 @@ class Modes(unittest.TestCase):
         self.assertEqual({path.name for path in (ROOT / "tests/releases").iterdir() if path.is_dir()}, versions)
         self.assertEqual(len(runner.discover("test_92_upgrade.test_upgrade_from_")), len(versions))
 
-    def test_the_end_to_end_tests_of_the_gate_exist_and_can_share_the_machine(self):
-        files = {file for file, _, _ in runner.of_the_gate()}
-        self.assertTrue(files)
-        self.assertFalse(files & set(runner.ALONE))
+    def test_the_gate_runs_each_of_its_end_to_end_tests_and_shares_the_machine_only_where_allowed(self):
+        labs = {runner.GATE_PARTS[part.run.args[2]]: part.run.args[3] for part in end_to_end_parts("gate")}
+        self.assertEqual({runner.part_of(file, function) for file, _, function in runner.of_the_gate()}, set(labs))
+        self.assertEqual(labs["alone"], 1)
 
 
 class RememberedPasses(unittest.TestCase):

@@ -28,6 +28,7 @@ CAMPAIGNS: dict[str, list[str]] = {"seeds": [], "storms": ["--storm"], "clones":
                                    "clone storms": ["--clones", "--storm"], "DLM": ["--dlm"]}
 CAMPAIGN_SECONDS = 360  # per campaign
 LABS = 4  # parallel labs in `full`; together they keep two cores busy
+GATE_LABS = 2  # one per core: more labs miss time limits, and the compiler uses the idle time anyway
 BUILD = "build"
 PRODUCT = "build of the programs"
 DEBIAN_13_BUILD = "build on Debian 13"
@@ -134,7 +135,8 @@ _OLD_TOOLS = [Part(_RHEL_9_BUILD, (), partial(parts.old_tools_build, _RHEL_9_BUI
 
 def _gate(passes: Passes) -> list[Stage]:
     return [Stage([_PRODUCT], [_NODE_ROOT]),
-            Stage([_end_to_end(passes, "end to end", (PRODUCT,), "gate", "gate", 3), _INTEGRATION, _UNIT],
+            Stage([_end_to_end(passes, "end to end", (PRODUCT,), "gate", "gate", GATE_LABS),
+                   _end_to_end(passes, "end to end alone", (PRODUCT,), "gate", "gate-alone"), _INTEGRATION, _UNIT],
                   [_ALL, *_LINT, _RULES, _SIMULATOR])]
 
 

@@ -32,6 +32,7 @@ ALONE = ("test_00_lab", "test_45_races", "test_95_readme")
 # Files that need other builds than that of this checkout.
 OWN_PARTS = {"test_92_upgrade": "upgrade", "test_96_debian13": "debian13"}
 PARTS = ("beside", "alone", "vm", "long", *OWN_PARTS.values())  # each test is in exactly one
+GATE_PARTS = {"gate": "beside", "gate-alone": "alone"}  # the tests of gate.txt in that part
 # Seconds that a busy machine may add to any time. `tools/bench --limits` has the machine to itself and allows none.
 SLACK = 0 if os.environ.get("DUET_EXACT_LIMITS") else 2
 PAUSE = 0.3 + SLACK  # seconds: the longest wait for an answer when nothing happens to the service
@@ -122,17 +123,18 @@ def main():
                         help="build directory to install from (default: build/release)")
     parser.add_argument("--keep", action="store_true", help="leave the lab up afterwards; stop at the first failure")
     parser.add_argument("--long", action="store_true", help="also the tests that take half an hour")
-    parser.add_argument("--part", choices=["gate", *PARTS],
-                        help="gate: those of gate.txt; beside: on containers, beside other labs; alone: on containers, "
-                             "with no other lab; vm: on emulated machines; long: as --long adds; upgrade: from "
-                             "earlier releases; debian13: with the build for Debian 13")
+    parser.add_argument("--part", choices=[*GATE_PARTS, *PARTS],
+                        help="beside: on containers, beside other labs; alone: on containers, with no other lab; "
+                             "gate, gate-alone: of these two, those of gate.txt; vm: on emulated machines; long: as "
+                             "--long adds; upgrade: from earlier releases; debian13: with the build for Debian 13")
     parser.add_argument("--list", action="store_true", help="only list the tests")
     parser.add_argument("--lab", default="e2e", help="id of the lab")
     parser.add_argument("-v", action="store_true", help="tell what the lab does")
     args = parser.parse_args()
     tests = discover(args.k, args.long or args.part == "long")
-    if args.part == "gate":
-        tests = [test for test in of_the_gate() if args.k in f"{test[0]}.{test[1]}"]
+    if args.part in GATE_PARTS:
+        tests = [(file, name, function) for file, name, function in of_the_gate()
+                 if args.k in f"{file}.{name}" and part_of(file, function) == GATE_PARTS[args.part]]
     elif args.part:
         tests = [(file, name, function) for file, name, function in tests if part_of(file, function) == args.part]
         tests.sort(key=lambda test: not getattr(test[2], "slow", False))
