@@ -148,7 +148,7 @@ class Answered final : public Checker {
         if (question.node == stalled) question.until += watchdog;
       }
     }
-    if (event.kind == TraceKind::admin_req && event.get("what") != "dlm") {  // DLM repeats an unanswered request
+    if (event.kind == TraceKind::admin_req) {
       const Duration bound = event.get("what") == "fence" ? fence_bound : answer_bound;
       const Duration heard = std::max(now, stalled_until_[event.node]);
       open_[std::string{event.get("client")}] = Question{event.node, heard + bound, std::string{event.get("command")}};

@@ -109,6 +109,7 @@ TEST_CASE("liveness: only a fencing, or a pause of the node that was asked, excu
   const std::string asked = "5 n1/a admin_req client=1 command=x what=";
   CHECK_FALSE(violated_by(asked + "fence\n705 n2/b boot\n").contains("L8"));
   CHECK(violated_by(asked + "fence\n706 n2/b boot\n").contains("L8"));
+  CHECK(violated_by(asked + "dlm target=2\n40 n2/b boot\n").contains("L8"));
   CHECK_FALSE(violated_by(asked + "edit\n6 n1/a pause\n40 n2/b boot\n").contains("L8"));
   CHECK(violated_by(asked + "edit\n6 n2/b pause\n40 n2/b boot\n").contains("L8"));
 }

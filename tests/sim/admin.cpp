@@ -102,6 +102,7 @@ void SimAdmin::answered(int node, std::uint64_t client, const AdminReply& reply)
   const auto found = open_.find(client);
   if (found == open_.end()) return;
   world_.node(node).emit(answer_event(client, found->second.what, reply));
+  if (found->second.what == "dlm") world_.dlm.answered(node, reply);
   if (const auto watched = watched_.find(client); watched != watched_.end()) watched->second = reply;
   open_.erase(client);
 }

@@ -3,7 +3,6 @@
 #include "tests/sim/dlm.hpp"
 
 #include "core/base/invariant.hpp"
-#include "core/node/driver_trace.hpp"
 #include "tests/sim/requests.hpp"
 #include "tests/sim/world.hpp"
 
@@ -32,7 +31,6 @@ void SimDlm::act(int node) {
   observe();
   Daemon& own = daemon(node);
   const Daemon& peer = daemon(1 - node);
-  SimNode& machine = world_.node(node);
   if (own.boot.empty() || !world_.corosync.running(node)) return;
   if (!world_.corosync.ring_has_peer(node)) {
     own.has_lost_partner = own.partner != 0;
@@ -41,10 +39,9 @@ void SimDlm::act(int node) {
   } else if (peer.boot.empty() && !own.has_lost_partner && world_.node(1 - node).booted()) {  // a clean leave
     own.partner = 0;
   }
-  if (!own.has_lost_partner || machine.duetd() == nullptr) return;
-  const AdminRequest request = action_request(FenceForDlm{world_.node(1 - node).id()}, "dlm_stonith");
-  machine.emit(request_event(client, request));
-  machine.duetd()->ask(client, request);
+  if (!own.has_lost_partner) return;
+  const NodeId target = world_.node(1 - node).id();
+  world_.admin.send(node, action_request(FenceForDlm{target}, "dlm_stonith"), "dlm", std::to_string(target.get()));
 }
 
 void SimDlm::answered(int node, const AdminReply& reply) {

@@ -14,8 +14,6 @@ class World;
 
 class SimDlm {
  public:
-  static constexpr std::uint64_t client = 1ULL << 41U;  ///< a client number that SimAdmin never reaches
-
   explicit SimDlm(World& world);
   /// Aborts the run if DLM may recover locks that the peer still holds (S25).
   void answered(int node, const AdminReply& reply);

@@ -341,7 +341,6 @@ void Driver::perform_one(const FollowNotices& command) {
 }
 
 void Driver::perform_one(const Answer& command) {
-  if (command.client == SimDlm::client) return node_.world().dlm.answered(node_.index(), command.reply);
   node_.world().admin.answered(node_.index(), command.client, command.reply);
 }
 

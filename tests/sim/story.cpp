@@ -106,6 +106,7 @@ class Teller {
         if (event.get("what") == "dlm") return {};
         return fmt::format("is asked: {}", plain(event.get("command")));
       case TraceKind::admin_resp:
+        if (event.get("what") == "dlm") return {};
         if (event.get("result") == "ok")
           return fmt::format("answers: done{}", event.get("local").empty() ? "" : ", here only");
         return fmt::format("answers: {}{}{}", event.get("result"), event.get("error").empty() ? "" : ", ",
