@@ -3,21 +3,16 @@
 #include "core/agentapi/dlm_settings.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <sstream>
 
 #include "core/agentapi/ocf_call.hpp"
 #include "core/base/concat.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/split.hpp"
 
 namespace duet {
 
 namespace {
-
-std::vector<std::string> dlm_words(std::string_view text) {
-  std::istringstream stream{std::string{text}};
-  return {std::istream_iterator<std::string>{stream}, {}};
-}
 
 /// dlm_controld reads a switch as a number, so "yes" means off.
 std::string dlm_switch_fault(std::string_view name, const std::string& value) {
@@ -41,7 +36,7 @@ DlmSettings read_dlm_settings(std::string_view conf, std::string_view args) {
   std::istringstream lines{std::string{conf}};
   for (std::string line; std::getline(lines, line);) {
     const std::string name = line.substr(0, line.find_first_of(" \t="));
-    const std::vector<std::string> words = dlm_words(line);
+    const std::vector<std::string> words = split_at_blanks(line);
     const std::string program = name == "fence_all" && words.size() == 2 ? words[1] : "";
     if (name == "protocol") settings.names_protocol = line.find("detect") == std::string::npos;
     const bool fences = name.starts_with("fence_all") || name.starts_with("device") || name.starts_with("unfence_all");
@@ -51,7 +46,7 @@ DlmSettings read_dlm_settings(std::string_view conf, std::string_view args) {
     object(dlm_conf_path, line, name.size() > 1 ? dlm_switch_fault(name, line.substr(line.find('=') + 1)) : "");
     if (name == "post_join_delay") std::erase(settings.arguments, "--post_join_delay=0");
   }
-  const std::vector<std::string> words = dlm_words(args);
+  const std::vector<std::string> words = split_at_blanks(args);
   for (auto word = words.begin(); word != words.end(); ++word) {
     settings.arguments.push_back(*word);
     if (!word->starts_with('-') || word->size() < 2) continue;

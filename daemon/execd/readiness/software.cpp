@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "core/base/split.hpp"
 #include "core/model/known_agents.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -17,11 +18,6 @@ namespace duet::execd {
 namespace {
 
 using Words = std::vector<std::string>;
-
-Words split_at_blanks(std::string_view text) {
-  std::istringstream stream{std::string{text}};
-  return {std::istream_iterator<std::string>{stream}, {}};
-}
 
 void assign_variable(std::string_view assignment, Attributes& variables) {
   const std::size_t equals = assignment.find('=');

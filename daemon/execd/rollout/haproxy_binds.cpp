@@ -8,6 +8,8 @@
 #include <set>
 #include <sstream>
 
+#include "core/base/split.hpp"
+
 namespace duet::execd {
 
 namespace {
@@ -30,8 +32,7 @@ std::set<Bind> plain_binds(const std::string& configuration) {
   std::istringstream lines{configuration};
   int conditions = 0;
   for (std::string line; std::getline(lines, line);) {
-    std::istringstream stream{line.substr(0, line.find('#'))};
-    const std::vector<std::string> words{std::istream_iterator<std::string>{stream}, {}};
+    const std::vector<std::string> words = split_at_blanks(line.substr(0, line.find('#')));
     const auto has = [&](const char* word) { return std::ranges::count(words, word) > 0; };
     conditions += (has(".if") ? 1 : 0) - (has(".endif") ? 1 : 0);
     if (words.size() < 2 || words[0] != "bind" || conditions > 0) continue;
