@@ -65,6 +65,8 @@ class DlmAgent {
     return {};
   }
 
+  /// A hung dlm_controld makes `dlm_tool status`, and so the monitor, time out. An error of dlm_tool itself is no
+  /// failure of the daemon: with on-fail=fence, a broken dlm_tool would have a healthy node powered off.
   OcfResult<void> monitor() {
     const DlmDaemon daemon = find_dlm_daemon(call_.root);
     if (daemon.pid.empty() && !daemon.lockspace.empty()) return abandoned(daemon);

@@ -204,6 +204,20 @@ def test_abandoned_hand_back(c):
     expect(note == "new", note)
 
 
+def test_dlm_is_imported_and_named_at_the_hand_back(c):
+    """The guides' DLM clone is taken over as pcs has stored it. It is disabled, because containers have no DLM."""
+    _pacemaker_pair(c)
+    _install_duet(c)
+    c.sh("server1", "pcs property set no-quorum-policy=freeze && pcs resource create dlm ocf:pacemaker:controld "
+                    "op monitor interval=30s on-fail=fence clone interleave=true ordered=true --disabled && "
+                    "crm_resource --wait", timeout=120)
+    _take_over(c)
+    exported = c.duet("server1", "export").stdout
+    expect(all(word in exported for word in ("controld", "on-fail=fence", "no-quorum-policy=freeze")), exported)
+    said = c.duet("server1", "cluster hand-back --dry-run").stderr
+    expect("dlm_controld" in said and "standby" in said, said)
+
+
 def test_dry_run_knows_the_alert_user(c):
     """An agent or a log file that only hacluster may use is found before anything is changed."""
     _pacemaker_pair(c)
@@ -253,5 +267,6 @@ def test_removal_of_pacemaker(c):
 
 
 for _test in (test_haproxy_group, test_duetd_cannot_start, test_postgresql, test_interruptions,
-              test_abandoned_hand_back, test_dry_run_knows_the_alert_user, test_removal_of_pacemaker):
+              test_abandoned_hand_back, test_dry_run_knows_the_alert_user, test_removal_of_pacemaker,
+              test_dlm_is_imported_and_named_at_the_hand_back):
     _test.own_lab = _test.slow = True

@@ -84,6 +84,20 @@ TEST_CASE("cluster stop: refuses to stop the service for good, unless that is wh
   CHECK(cluster.daemon.admind.requests.size() == 4);
 }
 
+TEST_CASE("cluster stop: refuses to leave DLM running", "[cli][cluster]") {
+  Cluster cluster;
+  ClusterView& view = cluster.daemon.view;
+  view.effective.primitives.push_back({"dlm", {"ocf", "pacemaker", "controld"}, {}, {}, {}});
+  run_on(view, "dlm", server1);
+  CHECK(cluster.run("cluster stop").code == 0);
+  view.effective.primitives.back().meta["is-managed"] = "false";
+  const auto refused = cluster.run("cluster stop");
+  CHECK(refused.code == 107);
+  CHECK_THAT(refused.err, Catch::Contains("dlm would be left running on server1"));
+  CHECK(cluster.run("cluster stop server4").code == 0);
+  CHECK(cluster.run("cluster stop --force").code == 0);
+}
+
 TEST_CASE("cluster enable, disable, kill, destroy", "[cli][cluster]") {
   Cluster cluster;
   CHECK(cluster.run("cluster enable --all").code == 0);

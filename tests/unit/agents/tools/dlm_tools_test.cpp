@@ -29,7 +29,7 @@ struct DlmMachine : Cluster {
   Reply execute(const char* /*path*/, std::vector<std::string> words) override {
     if (words.at(3) == "dlm_controld") run_daemon(words.at(2));
     if (words.at(3) == "kill") put("proc/7/cmdline", "");
-    return {0, words.back() == "ls" ? lockspaces() : members};
+    return {exit_code, words.back() == "ls" ? lockspaces() : members};
   }
   Instant now() override { return time; }
   void pause() override { time = time + 1s; }
@@ -55,6 +55,7 @@ struct DlmMachine : Cluster {
   test::TemporaryDirectory folder;
   std::string root = folder.path();
   ClusterView seen;
+  int exit_code = 0;
   std::string members = "node 1 M add 5\nnode 2 X add 5\n";
   std::function<std::string()> lockspaces = [] { return ""; };
   std::vector<NodeId> asked;
@@ -89,6 +90,14 @@ TEST_CASE_METHOD(DlmMachine, "controld: a lockspace in the kernel is never repor
   put("proc/7/cmdline", "");
   for (const char* action : {"monitor", "stop", "start"})
     CHECK_THAT(agent(action), Catch::StartsWith("1:dlm_controld has ended and left the lockspace data"));
+}
+
+TEST_CASE_METHOD(DlmMachine, "controld: a missing dlm_tool does not fail a running daemon", "[tools]") {
+  REQUIRE(agent("start") == "0:");
+  exit_code = 127;
+  CHECK(agent("monitor") == "0:");
+  put("proc/7/cmdline", "");
+  CHECK_THAT(agent("monitor"), Catch::StartsWith("5:DLM is not installed"));
 }
 
 TEST_CASE_METHOD(DlmMachine, "controld: nothing starts without the cluster's fencing", "[tools]") {
