@@ -106,6 +106,8 @@ def keep_logs(cluster, name):
     for node in cluster.nodes.values():
         path = os.path.join(settings.node_dir(node.spec), "upper", "var/log/journal")
         commands = {"journal": ["journalctl", "-q", "-D", path, "-o", "short-precise", "--no-pager"]}
+        if settings.vm:  # a virtual machine's journal is inside its disk image
+            commands["journal"] = ["timeout", "25", *node.command(["journalctl", "-n", "2000", "-o", "short-precise"])]
         for what, argv in commands.items():
             with open(os.path.join(target, f"{node.name}.{what}"), "wb") as out:
                 import subprocess  # pylint: disable=import-outside-toplevel
