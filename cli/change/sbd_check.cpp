@@ -10,23 +10,38 @@ namespace duet::cli {
 
 namespace {
 
+constexpr Duration sbd_report_patience = 10s;
+
 std::string sbd_flaw_under(const ClusterConfig& config, const Node& node, const SbdReport& report) {
   return sbd::is_relied_on(config) ? sbd::flaw(config, node, report) : "";
+}
+
+/// A node reports a running sbd only after reading the disks, which can take until some seconds after it has joined.
+SbdReport await_sbd_report(Shell& shell, const Node& node, Instant deadline) {
+  while (shell.machine().now() < deadline) {
+    const auto view = shell.fetch_view();
+    if (!view) break;
+    if (const auto& report = view->state.node(node.id).fitness.sbd) return *report;
+    shell.machine().sleep(250ms);
+  }
+  return {};
 }
 
 }  // namespace
 
 Outcome<void> check_sbd_change(Shell& shell, const Invocation& call, const ClusterView& view,
                                const ClusterConfig& after) {
-  if (call.has("no-proof") || shell.is_file()) return {};
+  if (call.has("no-proof") || shell.is_file() || !sbd::is_relied_on(after)) return {};
+  const bool begins_to_rely = !sbd::is_relied_on(view.effective);
+  const Instant deadline = begins_to_rely ? shell.machine().now() + sbd_report_patience : Instant{};
   for (const Node& node : after.nodes) {
     const NodeState& state = view.state.node(node.id);
     const bool has_told = state.membership == Membership::joined && !state.awaits_unfencing &&
                           (node.id == view.self || view.state.allows(Feature::fitness));
     if (!state.fitness.sbd && !has_told) continue;
-    const SbdReport report = state.fitness.sbd.value_or(SbdReport{});
+    const SbdReport report = state.fitness.sbd ? *state.fitness.sbd : await_sbd_report(shell, node, deadline);
     const std::string why = sbd_flaw_under(after, node, report);
-    if (why.empty() && sbd::is_relied_on(after) && !sbd::is_relied_on(view.effective)) {
+    if (why.empty() && begins_to_rely) {
       if (const auto warning = sbd::margin_warning(report); !warning.empty()) shell.warn(warning, sbd::margin_fix);
     }
     if (why.empty() || why == sbd_flaw_under(view.effective, node, report)) continue;

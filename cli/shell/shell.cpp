@@ -128,12 +128,18 @@ Outcome<const ClusterView*> Shell::refresh(Duration wait) {
     request.newer_than = view_->generation;
     request.wait_ms = static_cast<std::uint32_t>(std::min<std::int64_t>(wait / 1ms, 30'000));
   }
+  auto view = fetch_view(request);
+  if (!view) return tl::unexpected(view.error());
+  view_ = std::move(*view);
+  return &*view_;
+}
+
+Outcome<ClusterView> Shell::fetch_view(const GetCluster& request) {
   auto reply = call(request);
   if (!reply) return tl::unexpected(reply.error());
   auto* view = std::get_if<ClusterView>(&*reply);
   if (view == nullptr) return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
-  view_ = std::move(*view);
-  return &*view_;
+  return std::move(*view);
 }
 
 Outcome<HistoryReply> Shell::history(std::uint32_t count, bool brief) {

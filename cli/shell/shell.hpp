@@ -120,6 +120,8 @@ class Shell {
   /// While duetd has no configuration at all, view() fails with 69; `refresh` does not, so that a start can be awaited.
   [[nodiscard]] Outcome<const ClusterView*> view();
   [[nodiscard]] Outcome<const ClusterView*> refresh(Duration wait);
+  /// Asks for a view without replacing that of view(), into which callers may hold references.
+  [[nodiscard]] Outcome<ClusterView> fetch_view(const GetCluster& request = {});
   /// `brief`: without the configurations.
   [[nodiscard]] Outcome<HistoryReply> history(std::uint32_t count, bool brief = false);
   /// What happened after the event of this number; 0: all that is kept.

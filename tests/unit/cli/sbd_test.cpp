@@ -151,6 +151,19 @@ TEST_CASE_METHOD(SbdCluster, "sbd: a takeover needs a daemon that can do without
   CHECK(refusal() == "server4 would reset when Pacemaker stops");
 }
 
+TEST_CASE_METHOD(SbdCluster, "sbd: a change waits for the report of a node that has just joined", "[cli][sbd]") {
+  use_sbd();
+  daemon.view.effective.devices.back().meta["target-role"] = "Stopped";
+  daemon.view.committed.config = daemon.view.effective;
+  daemon.view.state.nodes[server1].fitness.sbd.reset();
+  CHECK_THAT(duet(daemon, "stonith enable disk").err, Catch::Contains("the daemon is not running"));
+  daemon.questions = 0;
+  daemon.later = [this](ClusterView& view) {
+    if (daemon.questions > 20) view.state.nodes[server1].fitness.sbd = duet::test::healthy_sbd("server1");
+  };
+  CHECK(duet(daemon, "stonith enable disk").code == 0);
+}
+
 TEST_CASE_METHOD(SbdCluster, "sbd enable: the disks that a device relies on stay", "[cli][sbd]") {
   use_sbd();
   CHECK_THAT(duet(daemon, "stonith sbd enable device=/dev/a device=/dev/b device=/dev/d").err,
