@@ -9,6 +9,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/same_word.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/sbd_report.hpp"
 
 namespace duet {
 
@@ -47,7 +48,10 @@ bool is_fabric(const FenceDevice& device, const FenceAgent* agent) {
 }
 
 bool reboots_by_reset(const FenceDevice& device, const FenceAgent* agent) {
-  if (agent == nullptr || !agent->offers("reboot") || is_heuristic(device)) return false;
+  // A node that fence_sbd has powered off stays off, so that agent's default must not depend on its metadata.
+  if (agent == nullptr)
+    return device.agent == sbd_agent && same_word(device_parameter(device, "method", "cycle"), "cycle");
+  if (!agent->offers("reboot") || is_heuristic(device)) return false;
   return same_word(effective_parameter({}, agent, "method"), "cycle") &&
          same_word(effective_parameter(device, agent, "method"), "cycle");
 }

@@ -5,6 +5,7 @@
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
 #include "core/fencing/answer.hpp"
+#include "core/model/sbd_report.hpp"
 
 namespace duet {
 
@@ -42,8 +43,8 @@ Duration SilenceWatch::watch(const DeviceStep& step, const Haste& haste, Duratio
   const bool was_silent = std::exchange(device.unanswered, Duration{0}) >= shortest_silence;
   if (device.state == State::responsive && !mutant::active("TM6")) return timeout;
   haste_ = haste;
-  // The status of fence_sbd needs an answer from the target, so its silence says nothing about the device.
-  if (step.resets) haste_.deadline.reset();
+  // A kill of fence_sbd cannot take back its message on the disks, and one dead disk delays its status for seconds.
+  if (step.agent == sbd_agent) haste_.deadline.reset();
   if (!context_.offers(step.agent, "status") || step.heuristic) return timeout;
   if (haste_.has_next_level && was_silent) return std::min(timeout, last_chance + step.agent_delay);
   if (!haste_.deadline && !haste_.has_next_level) return timeout;

@@ -60,6 +60,15 @@ TEST_CASE("fencer: each kind of agent gets the calls that it is made for", "[fen
   CHECK(bench.finish() == row.calls);
 }
 
+TEST_CASE("fencer: fence_sbd resets also before it has returned its metadata", "[fencing]") {
+  const bool cycles = GENERATE(true, false);
+  const ClusterConfig config = pair_with_device("fence_sbd", cycles ? Attributes{} : Attributes{{"method", "onoff"}});
+  FencerBench bench;
+  bench.levels = device_levels(config, *config.node("server4"), "", {}, {});
+  bench.want();
+  CHECK(bench.call().action == (cycles ? "reboot" : "off"));
+}
+
 TEST_CASE("fencer: a reset does not answer a request for off that came while it ran", "[fencing][S21]") {
   KindBench bench{pair_with_device("fence_sbd", {})};
   bench.want();

@@ -134,6 +134,17 @@ TEST_CASE("fencer silence: nothing is asked beside a power-off that cannot give 
   CHECK(bench.advance(59s).empty());
 }
 
+TEST_CASE("fencer silence: only an order of fence_sbd outlasts its window unwatched", "[fencing][S5]") {
+  const bool is_sbd = GENERATE(true, false);
+  FencerBench bench;
+  DeviceStep& step = bench.levels.at(0).steps.at(0);
+  step.resets = GENERATE(true, false);
+  if (is_sbd) step.agent = "fence_sbd";
+  bench.lose({.has_lower_id = true, .favoured = true});
+  CHECK(bench.call().timeout == 60s);
+  CHECK(bench.advance(1s).empty() == is_sbd);
+}
+
 TEST_CASE("fencer silence: a request that is cancelled ends both agents", "[fencing][S4]") {
   TwoLevelFencer bench;
   bench.want();

@@ -20,7 +20,9 @@ TEST_CASE("agent catalog: an agent without metadata is asked again after 30 s, a
   rig.pass(29s);
   CHECK(calls().empty());
   rig.pass(1s);
-  CHECK(calls().size() == 1);
+  const auto retries = calls();
+  REQUIRE(retries.size() == 1);
+  CHECK(retries[0].timeout == 60s);
 }
 
 }  // namespace duet::test
