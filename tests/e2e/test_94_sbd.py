@@ -276,6 +276,10 @@ def test_crash_test(c):
     """A crash test waits for a fencing through sbd, and passes."""
     victim, heir = _ready(c)
     _leave_only_sbd(c)
+    # On an emulated processor, doctor's status query takes over a minute if it coincides with the device's monitor.
+    c.duet(heir, "stonith update disk pcmk_status_timeout=180 --no-proof")
+    c.wait_settled(60)
+    c.wait(lambda: "not yet" not in c.duet(heir, "status --full").stdout, 30, "both nodes have checked the device", 3)
     with Lives(c) as lives:
         time.sleep(1)
         c.sh(victim, "sync")
