@@ -314,6 +314,8 @@ class Bench:
         node.wait_booted()
         if self.pair.tool == "pcs":
             node.run(["systemctl", "start", "pcsd", "pacemaker"], timeout=60)
+        elif self.pair.tool == "duet":
+            wait_online(node, "duet")
 
     def failed_stop(self):
         """The last member of the group cannot be stopped: its node is fenced, then the group starts elsewhere."""
