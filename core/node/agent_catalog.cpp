@@ -21,7 +21,7 @@ void AgentCatalog::poll() {
       continue;
     }
     asked_.insert(device.agent);
-    // Starts wait for the first request only. A retry gets the time that an agent may need on an overloaded node.
+    // Resources wait for the first request, so it is short. A retry is long enough for an agent on an overloaded node.
     const Duration timeout = retry == retry_at_.end() ? Duration{limits::trial_call} : limits::fence_timeout_default;
     RunFenceAgent call{runs_.take(), device.agent, "metadata", {}, timeout};
     running_[call.run] = device.agent;
