@@ -244,6 +244,7 @@ class Bench:
     def host_notices(self):
         """Duet's device listens to its host, as after `duet init` and in the demo."""
         if self.pair.tool == "duet":
+            wait_online(self.lab.node("server1"), "duet")
             self.tool("server1", "stonith", "update", "vmfence", "notice=yes")
         yield
         if self.pair.tool == "duet":
@@ -314,8 +315,6 @@ class Bench:
         node.wait_booted()
         if self.pair.tool == "pcs":
             node.run(["systemctl", "start", "pcsd", "pacemaker"], timeout=60)
-        elif self.pair.tool == "duet":
-            wait_online(node, "duet")
 
     def failed_stop(self):
         """The last member of the group cannot be stopped: its node is fenced, then the group starts elsewhere."""
