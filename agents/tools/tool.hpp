@@ -42,7 +42,7 @@ class Cluster {
   /// Runs the program at `path`; `words` is its argv, including argv[0]. The program inherits standard error.
   virtual Reply execute(const char* path, std::vector<std::string> words) = 0;
   virtual Instant now() = 0;
-  /// Sleeps briefly, before a tool repeats a request or a check.
+  /// Sleeps for one polling interval. Programs such as dlm_stonith call this while they wait for duetd or DLM.
   virtual void pause() = 0;
 };
 

@@ -16,7 +16,8 @@ std::string sbd_flaw_under(const ClusterConfig& config, const Node& node, const 
   return sbd::is_relied_on(config) ? sbd::flaw(config, node, report) : "";
 }
 
-/// A node reports a running sbd only after reading the disks, which can take until some seconds after it has joined.
+/// Returns the node's report on its sbd daemon, or an empty report at `deadline`. duet-execd reads sbd's disks first,
+/// so the report can arrive seconds after the node has joined the cluster.
 SbdReport await_sbd_report(Shell& shell, const Node& node, Instant deadline) {
   while (shell.machine().now() < deadline) {
     const auto view = shell.fetch_view();

@@ -120,7 +120,7 @@ class Shell {
   /// While duetd has no configuration at all, view() fails with 69; `refresh` does not, so that a start can be awaited.
   [[nodiscard]] Outcome<const ClusterView*> view();
   [[nodiscard]] Outcome<const ClusterView*> refresh(Duration wait);
-  /// Returns a new view from duetd. The cached view stays unchanged, because callers may hold references into it.
+  /// Asks duetd for the cluster's configuration and state. Unlike refresh(), keeps references from view() valid.
   [[nodiscard]] Outcome<ClusterView> fetch_view(const GetCluster& request = {});
   /// `brief`: without the configurations.
   [[nodiscard]] Outcome<HistoryReply> history(std::uint32_t count, bool brief = false);

@@ -48,7 +48,7 @@ bool is_fabric(const FenceDevice& device, const FenceAgent* agent) {
 }
 
 bool reboots_by_reset(const FenceDevice& device, const FenceAgent* agent) {
-  // fence_sbd cannot power a node on again, so it must reset even while its metadata is unknown.
+  // The agent fence_sbd cannot power a node on, so Duet orders a reset even before it has read that agent's metadata.
   if (agent == nullptr)
     return device.agent == sbd_agent && same_word(device_parameter(device, "method", "cycle"), "cycle");
   if (!agent->offers("reboot") || is_heuristic(device)) return false;

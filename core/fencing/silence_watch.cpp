@@ -43,7 +43,8 @@ Duration SilenceWatch::watch(const DeviceStep& step, const Haste& haste, Duratio
   const bool was_silent = std::exchange(device.unanswered, Duration{0}) >= shortest_silence;
   if (device.state == State::responsive && !mutant::active("TM6")) return timeout;
   haste_ = haste;
-  // A kill of fence_sbd cannot take back its message on the disks, and one dead disk delays its status for seconds.
+  // The agent fence_sbd is not killed at the end of the fencing window: a reset message that it has written to the
+  // shared disks takes effect anyway. A slow status query also proves no outage, because one dead disk delays it.
   if (step.agent == sbd_agent) haste_.deadline.reset();
   if (!context_.offers(step.agent, "status") || step.heuristic) return timeout;
   if (haste_.has_next_level && was_silent) return std::min(timeout, last_chance + step.agent_delay);

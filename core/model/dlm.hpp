@@ -16,9 +16,10 @@ namespace duet {
 [[nodiscard]] bool has_lockspace(const AgentRef& agent, const Attributes& parameters);
 /// Returns the DLM resource, or null if none is configured.
 [[nodiscard]] const Primitive* dlm_resource(const ClusterConfig& config);
-/// Returns the boot id of `node` if the DLM resource may be running there.
+/// Returns the id of the boot in which `node` may be running dlm_controld, or nullopt if there is no such boot.
 [[nodiscard]] std::optional<BootId> boot_with_dlm(const ClusterConfig& config, const ClusterState& state, NodeId node);
-/// Returns whether `node` has ended the boot with the id `boot`, or has left the cluster with DLM stopped.
+/// Returns whether the DLM locks that `node` took during `boot` are gone, because the node has rebooted, has been
+/// fenced, or has left the cluster with the resource `dlm` stopped.
 [[nodiscard]] bool holds_no_locks(const NodeState& node, const BootId& boot, const ObjectId& dlm);
 /// Returns whether dlm_controld on the node `asker` waits for the node `target` to be fenced. Returns false if `asker`
 /// has left the cluster, or if `target` can no longer hold locks.

@@ -21,7 +21,8 @@ void AgentCatalog::poll() {
       continue;
     }
     asked_.insert(device.agent);
-    // Resources wait for the first request, so it is short. A retry is long enough for an agent on an overloaded node.
+    // No resource starts during the first request for a fence agent's metadata, so that request has a short timeout.
+    // A retry has a longer timeout, which the agent may need on an overloaded node.
     const Duration timeout = retry == retry_at_.end() ? Duration{limits::trial_call} : limits::fence_timeout_default;
     RunFenceAgent call{runs_.take(), device.agent, "metadata", {}, timeout};
     running_[call.run] = device.agent;

@@ -31,8 +31,10 @@ class DlmRequests : public Component {
   const Heartbeat& heartbeat_;
   FenceTurns& turns_;
   std::optional<BootId> ran_dlm_;  ///< the peer's last boot that may have run DLM, until DLM is told of its end
-  std::string gone_evidence_;      ///< the id of the evidence that the peer is down, noted while corosync lacks it
-  /// Equals `gone_evidence_` once corosync has seen the peer again. The peer may then run DLM without duetd.
+  /// The id of the peer's fencing or clean-leave record, saved while the peer is outside corosync's membership.
+  std::string gone_evidence_;
+  /// The id of a fencing or clean-leave record that no longer proves that the peer holds no locks: the peer has since
+  /// rejoined corosync, and may run dlm_controld without duetd.
   std::optional<std::string> outdated_evidence_;
   std::optional<Asked> asked_;
   std::optional<DlmRequest> report_;

@@ -37,8 +37,9 @@ struct ProgramEnd {
   std::string output;  ///< the beginning of standard output and standard error
 };
 
-/// Runs `test.command` for about `test.limit` at most, and kills any processes that it leaves behind.
-/// Errors: not_found (not installed), not_permitted (as open_agent()), timeout, backend.
+/// Runs a checking program, such as `haproxy -c`, and returns its exit code and output. Kills leftover child processes.
+/// Fails with not_found if the program is not installed, not_permitted if open_agent() rejects the program's file,
+/// timeout if the program exceeds `test.limit`, and backend if the run fails for another reason.
 [[nodiscard]] Result<ProgramEnd> run_test_program(const ServiceTest& test);
 /// Runs a service's configuration test. Fails as run_test_program() does, or with invalid_config and the first error
 /// line of the test's output that `excuse` does not accept.

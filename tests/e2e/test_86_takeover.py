@@ -205,7 +205,7 @@ def test_abandoned_hand_back(c):
 
 
 def test_dlm_is_imported_and_named_at_the_hand_back(c):
-    """The guides' DLM clone is taken over as pcs has stored it. It is disabled, because containers have no DLM."""
+    """Duet takes over a DLM clone that pcs has created. The clone is disabled, because containers have no DLM."""
     _pacemaker_pair(c)
     _install_duet(c)
     c.sh("server1", "pcs property set no-quorum-policy=freeze && pcs resource create dlm ocf:pacemaker:controld "

@@ -28,7 +28,7 @@ CAMPAIGNS: dict[str, list[str]] = {"seeds": [], "storms": ["--storm"], "clones":
                                    "clone storms": ["--clones", "--storm"], "DLM": ["--dlm"]}
 CAMPAIGN_SECONDS = 360  # per campaign
 LABS = 4  # parallel labs in `full`; together they keep two cores busy
-GATE_LABS = 2  # one per core: more labs miss time limits, and the compiler uses the idle time anyway
+GATE_LABS = 2  # parallel labs in the gate, one per core; with more labs, end-to-end tests miss their time limits
 BUILD = "build"
 PRODUCT = "build of the programs"
 DEBIAN_13_BUILD = "build on Debian 13"

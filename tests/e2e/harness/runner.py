@@ -32,7 +32,7 @@ ALONE = ("test_00_lab", "test_45_races", "test_95_readme")
 # Files that need other builds than that of this checkout.
 OWN_PARTS = {"test_92_upgrade": "upgrade", "test_96_debian13": "debian13"}
 PARTS = ("beside", "alone", "vm", "long", *OWN_PARTS.values())  # each test is in exactly one
-GATE_PARTS = {"gate": "beside", "gate-alone": "alone"}  # each selects the tests of gate.txt from one of PARTS
+GATE_PARTS = {"gate": "beside", "gate-alone": "alone"}  # --part KEY runs gate.txt's tests of the part VALUE
 # Seconds that a busy machine may add to any time. `tools/bench --limits` has the machine to itself and allows none.
 SLACK = 0 if os.environ.get("DUET_EXACT_LIMITS") else 2
 PAUSE = 0.3 + SLACK  # seconds: the longest wait for an answer when nothing happens to the service
