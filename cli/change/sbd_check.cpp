@@ -12,10 +12,6 @@ namespace {
 
 constexpr Duration sbd_report_patience = 10s;
 
-std::string sbd_flaw_under(const ClusterConfig& config, const Node& node, const SbdReport& report) {
-  return sbd::is_relied_on(config) ? sbd::flaw(config, node, report) : "";
-}
-
 /// Returns the node's report on its sbd daemon, or an empty report at `deadline`. duet-execd reads sbd's disks first,
 /// so the report can arrive seconds after the node has joined the cluster.
 SbdReport await_sbd_report(Shell& shell, const Node& node, Instant deadline) {
@@ -41,11 +37,11 @@ Outcome<void> check_sbd_change(Shell& shell, const Invocation& call, const Clust
                           (node.id == view.self || view.state.allows(Feature::fitness));
     if (!state.fitness.sbd && !has_told) continue;
     const SbdReport report = state.fitness.sbd ? *state.fitness.sbd : await_sbd_report(shell, node, deadline);
-    const std::string why = sbd_flaw_under(after, node, report);
+    const std::string why = sbd::flaw(after, node, report);
     if (why.empty() && begins_to_rely) {
       if (const auto warning = sbd::margin_warning(report); !warning.empty()) shell.warn(warning, sbd::margin_fix);
     }
-    if (why.empty() || why == sbd_flaw_under(view.effective, node, report)) continue;
+    if (why.empty() || (!begins_to_rely && why == sbd::flaw(view.effective, node, report))) continue;
     const std::string text = escape_line(impairment_text(node.name, {Ability::use_sbd, why}), 400);
     if (!shell.force) {
       return failure({.what = text,
