@@ -128,9 +128,11 @@ void IpcService::serve(Caller caller, AdminRequest request) {
   if (driver_.ask(client, std::move(request))) return;
   asked_.erase(client);
   if (!driver_.view().executor_connected) {
-    return refuse(caller, {Errc::not_running, "duet-execd", "has not answered duetd", "systemctl status duet-execd"});
+    return refuse(caller, {Errc::not_running, "this node cannot accept the request",
+                           "duet-execd has not answered duetd", "systemctl status duet-execd"});
   }
-  refuse(caller, {Errc::not_running, "corosync", "is not running on this node, or refuses connections from duetd",
+  refuse(caller, {Errc::not_running, "this node cannot accept the request",
+                  "corosync is not running, or refuses connections from duetd",
                   "systemctl start corosync; journalctl -u corosync -u duetd"});
 }
 

@@ -15,8 +15,8 @@ namespace duet::corosync {
 namespace {
 
 tl::unexpected<Error> not_running(const Error& error) {
-  return fail(Errc::not_running, "corosync",
-              "is not running here, or refuses the connection: " + error.what + ": " + error.why, "duet cluster start");
+  return fail(Errc::not_running, "corosync is not running here, or refuses the connection",
+              error.what + ": " + error.why, "duet cluster start");
 }
 
 }  // namespace
