@@ -212,7 +212,7 @@ def test_dlm_is_imported_and_named_at_the_hand_back(c):
                     "op monitor interval=30s on-fail=fence clone interleave=true ordered=true --disabled && "
                     "crm_resource --wait", timeout=120)
     _take_over(c)
-    exported = c.duet("server1", "export").stdout
+    exported = c.duet("server1", "export cmd").stdout
     expect(all(word in exported for word in ("controld", "on-fail=fence", "no-quorum-policy=freeze")), exported)
     said = c.duet("server1", "cluster hand-back --dry-run").stderr
     expect("dlm_controld" in said and "standby" in said, said)
