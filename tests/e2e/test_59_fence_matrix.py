@@ -251,7 +251,11 @@ def test_every_agent_with_every_host(c):
         _side_by_side([lambda host=host: _questions(c, host, uuids) for host in plain] +
                       [lambda host=host: _permitted(c, host) for host in hosts if host.groups] +
                       [lambda host=host: _wrong_key(c, host) for host in hosts if host.groups])
-        _side_by_side([lambda name=name, agent=agent, some=some: _power(c, some, agent, name)
-                       for name, (agent, some) in powers.items()])
+        # One at a time: libvirt can stall for 2 s while it ends a container, and duet-virtd drops an order that old.
+        for name, (agent, some) in powers.items():
+            _power(c, some, agent, name)
     figure("the whole matrix of agents and hosts", time.monotonic() - began, 60)
     expect(c.boots() == boots and c.fencings() == fencings, "no node of the cluster was switched off")
+
+
+test_every_agent_with_every_host.alone = True  # beside other labs, the matrix exceeds its time limit
