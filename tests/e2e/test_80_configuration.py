@@ -127,3 +127,6 @@ def test_status_is_quick(c):
               "echo $(((e-s)/1000)); done")
     times = sorted(int(line) / 1e6 for line in c.sh("server1", script).splitlines())
     figure("duet status", times[len(times) // 2], 0.020)
+
+
+test_status_is_quick.fresh = True  # test_disk_full_is_refused leaves a node with a nearly full disk
