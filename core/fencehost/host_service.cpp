@@ -279,7 +279,7 @@ void HostService::conclude(Instant now, CallId id, Call& call, const Outcome& ou
       return answer(now, id, one_byte(xvm::Answer::denied));
     case OutcomeCode::requester_gone:
       ++counters_.gone;
-      return give_up(now, id, "disconnected before the hypervisor was called", true);
+      return give_up(now, id, "had disconnected or waited too long, so nothing was switched", true);
     case OutcomeCode::held_paused:
     case OutcomeCode::held_rejoining: {
       if (call.request.report_hold && outcome.code == OutcomeCode::held_rejoining) {

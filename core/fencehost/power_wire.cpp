@@ -127,7 +127,7 @@ std::string_view to_string(OutcomeCode code) {
     case OutcomeCode::denied:
       return "denied by the groups";
     case OutcomeCode::requester_gone:
-      return "the requester disconnected";
+      return "dropped";
     case OutcomeCode::unreachable:
       return "the hypervisor does not answer";
     case OutcomeCode::off_verified:

@@ -62,6 +62,11 @@ struct Power::Task {
   [[nodiscard]] Outcome failed(const Error& error) const {
     return end(error.code == Errc::disconnected ? OutcomeCode::unreachable : OutcomeCode::failed, reason(error));
   }
+  /// Returns the outcome of an order that still_wanted() or may_destroy() has refused.
+  [[nodiscard]] Outcome dropped() const {
+    return end(OutcomeCode::requester_gone,
+               requester_there() ? "the hypervisor answered too slowly" : "the requester disconnected");
+  }
   /// What has the name now is not what was looked up: permission and lane were another domain's.
   [[nodiscard]] bool renamed() const { return !order.uuid.empty() && order.uuid != domain.uuid; }
   /// The last moment to see whether anybody still wants this. `now`: a question before may have hung.
@@ -103,7 +108,7 @@ Outcome Power::carry_out(const Order& order, const std::function<bool()>& reques
     return off;
   }
   // If it was off already, this is the first change that is made.
-  if (!task.still_wanted(clock_.now())) return task.end(OutcomeCode::requester_gone);
+  if (!task.still_wanted(clock_.now())) return task.dropped();
   tell(task.end(OutcomeCode::off_verified));
   const auto started = start(task);
   // The fencing is done. That the node stays down is for people to see, not for the cluster to fence again.
@@ -214,7 +219,7 @@ Outcome Power::switch_off(Task& task) {
     if (definition) task.definition = std::move(*definition);
   }
   if (is_off(domain) && domain.unexplained) clock_.sleep(others_first);
-  if (!task.still_wanted(clock_.now())) return task.end(OutcomeCode::requester_gone);
+  if (!task.still_wanted(clock_.now())) return task.dropped();
   if (is_off(domain)) {
     // Its memory first: whoever brings that back at this very moment is seen by the look that follows.
     const auto forgotten = hypervisor_.forget_saved(domain);
@@ -232,7 +237,7 @@ Outcome Power::switch_off(Task& task) {
   }
   std::string trouble;
   const auto destroyed = hypervisor_.destroy(domain, [&] { return task.may_destroy(clock_.now()); });
-  if (!destroyed && destroyed.error().code == Errc::refused) return task.end(OutcomeCode::requester_gone);
+  if (!destroyed && destroyed.error().code == Errc::refused) return task.dropped();
   if (!destroyed) trouble = reason(destroyed.error());
   return verify_off(task, trouble);
 }
@@ -301,7 +306,7 @@ Outcome Power::switch_on(Task& task) {
   if (!executes_nothing(task.domain)) return task.end(OutcomeCode::done, "is " + virt::to_string(task.domain.state));
   // A second copy of a machine would ruin its disks. The agent has left when the host that has it has done its part.
   if (task.domain.unexplained) clock_.sleep(others_first);
-  if (!task.still_wanted(clock_.now())) return task.end(OutcomeCode::requester_gone);
+  if (!task.still_wanted(clock_.now())) return task.dropped();
   if (task.domain.state == State::crashed) {
     // What crashed still holds its place; the original leaves it there and calls that "on".
     auto now = hypervisor_.look_again(task.domain);

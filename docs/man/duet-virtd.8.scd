@@ -136,6 +136,9 @@ the next command to run. Existing settings are kept unless an option overrides t
 	While the domain is paused for a snapshot, dump, save or migration, the request is held: see *pause_hold* in
 	*fence_virt.conf*(5). It does not block the queue meanwhile.
 
+	If libvirt stalls for more than 2 s before the domain is powered off, the request is dropped and the agent fails. The
+	requester may have been fenced itself in that time.
+
 	An outgoing migration is aborted first, and an incoming migration is waited for. The action fails if the migration
 	cannot be aborted or does not finish in time, or if the domain has moved to another host.
 

@@ -258,6 +258,7 @@ TEST_CASE("power: a hypervisor that was slow to answer is not told to destroy an
     Bench slow_find;
     slow_find.hypervisor.before_find = [&] { slow_find.now = slow_find.now + 3s; };
     CHECK(slow_find.run(verb).code == OutcomeCode::requester_gone);
+    CHECK(slow_find.run(verb).text == "the hypervisor answered too slowly");
     CHECK_FALSE(slow_find.hypervisor.called("destroy"));
     Bench slow_way;  // the look-up inside of the call hangs, and the requester gives up meanwhile
     slow_way.hypervisor.before_destroy = [&] { slow_way.there = false; };
