@@ -10,10 +10,53 @@
 #include "cli/render/corosync_text.hpp"
 #include "cli/shell/files.hpp"
 #include "core/base/digest.hpp"
+#include "core/model/dlm.hpp"
 #include "core/setup/corosync_format.hpp"
 #include "core/setup/corosync_reload.hpp"
 
 namespace duet::cli {
+
+namespace {
+
+std::vector<std::string> first_link_addresses(const setup::ConfEntry& conf) {
+  std::vector<std::string> addresses;
+  for (const setup::CorosyncNode& node : setup::nodes_of(conf)) {
+    if (!node.addresses.empty()) addresses.push_back(node.addresses.begin()->second);
+  }
+  return addresses;
+}
+
+std::string name_of_cluster(const setup::ConfEntry& conf) {
+  const std::string* name = setup::find_option(conf, "totem.cluster_name");
+  return name != nullptr ? *name : "";
+}
+
+/// Refuses a change of corosync.conf that the lock manager DLM cannot follow. The check needs a running duetd.
+Outcome<void> check_dlm_follows(Shell& shell, const Invocation& call, const setup::ConfEntry& before,
+                                const setup::ConfEntry& after) {
+  const bool renames = name_of_cluster(before) != name_of_cluster(after);
+  const bool moves = first_link_addresses(before) != first_link_addresses(after);
+  if ((!renames && !moves) || call.has("corosync_conf") || shell.force) return {};
+  const auto view = shell.view();
+  const Primitive* dlm = view ? dlm_resource((*view)->effective) : nullptr;
+  if (dlm == nullptr) return {};
+  if (renames) {
+    return failure({.code = Exit::dangerous,
+                    .what = fmt::format("the storage that uses {} would not start under a new cluster name", dlm->id),
+                    .why = "GFS2 and shared volume groups keep the cluster's name on their disks",
+                    .fix = "change the name there too, as tunegfs2(8) and lvmlockd(8) describe, and add --force"});
+  }
+  for (const Node& node : (*view)->effective.nodes) {
+    if (!boot_with_dlm((*view)->effective, (*view)->state, node.id)) continue;
+    return failure({.code = Exit::dangerous,
+                    .what = fmt::format("{} on {} uses the addresses of the first link", dlm->id, node.name),
+                    .why = "a running DLM keeps the old addresses, and its locks hang when they are removed",
+                    .fix = fmt::format("'duet resource disable {} --wait' first, and enable it afterwards", dlm->id)});
+  }
+  return {};
+}
+
+}  // namespace
 
 Outcome<LoadedConf> load_conf(Shell& shell, const Invocation& call) {
   const auto file = call.value("corosync_conf");
@@ -40,6 +83,7 @@ Outcome<Exit> change_conf(Shell& shell, const Invocation& call,
   if (changed == conf->tree) return unchanged(shell);
   if (auto good = setup::check_startable(changed); !good) return failure(to_failure(good.error()));
   if (auto good = check_link_addresses(shell, call, conf->tree, changed); !good) return tl::unexpected(good.error());
+  if (auto good = check_dlm_follows(shell, call, conf->tree, changed); !good) return tl::unexpected(good.error());
   auto text = setup::write_conf(changed);
   if (!text) return failure(to_failure(text.error()));
   if (call.has("dry-run")) return only_shown(shell, changed_lines(conf->text, *text));

@@ -98,6 +98,18 @@ TEST_CASE("cluster stop: refuses to leave DLM running", "[cli][cluster]") {
   CHECK(cluster.run("cluster stop --force").code == 0);
 }
 
+TEST_CASE("corosync.conf: DLM follows neither new addresses nor a new name", "[cli][corosync]") {
+  Cluster cluster;
+  const char* move = "cluster link update 0 server4=192.168.122.15";
+  cluster.daemon.view.effective.primitives.push_back({"dlm", {"ocf", "pacemaker", "controld"}, {}, {}, {}});
+  CHECK(cluster.run(move).code == 0);
+  CHECK_THAT(cluster.run("cluster rename Other").err, Catch::Contains("would not start under a new cluster name"));
+  CHECK(cluster.run("cluster rename Other --force").code == 0);
+  run_on(cluster.daemon.view, "dlm", server4);
+  CHECK_THAT(cluster.run(move).err, Catch::Contains("dlm on server4 uses the addresses of the first link"));
+  CHECK(cluster.run("cluster link add server1=10.1.0.11 server4=10.1.0.14").code == 0);
+}
+
 TEST_CASE("cluster enable, disable, kill, destroy", "[cli][cluster]") {
   Cluster cluster;
   CHECK(cluster.run("cluster enable --all").code == 0);
