@@ -192,6 +192,8 @@ class Examiner {
     if (!subject.on_both || uses_dlm(subject)) examine_boot(subject);
     if (subject.agent.type == "LVM-activate") fault(subject, volume_group_fault(subject, machine_));
     if (is_dlm_agent(subject.agent)) fault(subject, dlm_fault(subject, machine_));
+    if (uses_dlm(subject) && std::ranges::none_of(subjects_, is_dlm_agent, &ReadinessSubject::agent))
+      fault(subject, outside_dlm_fault(machine_));
     examine_configuration(subject);
     if (subject.active) return;
     examine_ports(subject);

@@ -132,4 +132,11 @@ std::string dlm_fault(const ReadinessSubject& subject, const ReadinessMachine& m
          "protocol=tcp in /etc/dlm/dlm.conf";
 }
 
+std::string outside_dlm_fault(const ReadinessMachine& machine) {
+  const DlmDaemon daemon = find_dlm_daemon(machine.root_directory);
+  if (daemon.pid.empty() || daemon.started_by_duet) return {};
+  return "dlm_controld runs outside the cluster, so its locks would hang after a fencing; replace dlm.service with a "
+         "clone of ocf:pacemaker:controld";
+}
+
 }  // namespace duet::execd

@@ -261,4 +261,14 @@ TEST_CASE_METHOD(IdleNode, "readiness: DLM must start in the cluster, and call i
   CHECK_THAT(fault_of({dlm}), Catch::Contains("dlm.service starts at boot"));
 }
 
+TEST_CASE_METHOD(IdleNode, "readiness: GFS2 must not rely on a DLM outside the cluster", "[execd]") {
+  ReadinessSubject files{"files", {"ocf", "heartbeat", "Filesystem"}};
+  files.parameters["fstype"] = "gfs2";
+  files.on_both = files.active = true;
+  CHECK(fault_of({files}).empty());  // as with lock_nolock
+  write("run/dlm_controld/dlm_controld.pid", "7\n");
+  write("proc/7/cmdline", "dlm_controld");
+  CHECK_THAT(fault_of({files}), Catch::Contains("dlm_controld runs outside the cluster"));
+}
+
 }  // namespace duet::execd
