@@ -29,8 +29,7 @@ void DlmRequests::ask(ClientId client, NodeId target) {
   const NodeState& peer = state_.node(target);
   const BootId boot = ran_dlm_.value_or(peer.incarnation.boot);
   const bool is_member = peer.membership != Membership::absent;
-  const bool has_unknown_boot = peer.evidence && peer.evidence->id == outdated_evidence_;
-  if (holds_no_locks(peer, boot, dlm->id) && !has_unknown_boot) {
+  if (holds_no_locks(peer, boot, dlm->id) && !evidence_.is_outdated) {
     withdraw();
     // After a pause, a start of DLM on the peer's new boot may still be waiting in the stream.
     if (is_member && !heartbeat_.is_fresh()) return answer_error(client, {Errc::busy, "this node was paused"});
@@ -55,21 +54,29 @@ void DlmRequests::poll() {
   if (asked_ && now() - asked_->last >= dlm_request_lease) withdraw();
   const auto peer = config_.peer();
   if (!peer) return;
-  watch_for_return(*peer);
+  watch_evidence(*peer);
   const auto boot = boot_with_dlm(config_.effective(), state_, *peer);
   if (!boot || boot == ran_dlm_) return;
   ran_dlm_ = boot;
   withdraw();
 }
 
-void DlmRequests::watch_for_return(NodeId peer) {
+void DlmRequests::watch_evidence(NodeId peer) {
   const auto& evidence = state_.node(peer).evidence;
-  if (!evidence) return;
-  if (!view_.sees(peer)) {
-    gone_evidence_ = evidence->id;
-  } else if (evidence->id == gone_evidence_) {
-    outdated_evidence_ = evidence->id;
+  if (!evidence) {
+    evidence_ = {};
+    return;
   }
+  if (evidence->id != evidence_.id) evidence_ = {evidence->id, now()};
+  if (!view_.sees(peer)) {
+    evidence_.peer_was_gone = true;
+    return;
+  }
+  // The peer's corosync can outlive a clean leave. The leave still counts for a few seconds, because DLM may yet ask
+  // about a dlm_controld that failed during it.
+  const bool has_stayed = evidence->kind == EvidenceKind::clean_leave &&
+                          now() - evidence_.known_since > view_.transport().gives_up_after + dlm_request_lease;
+  if (evidence_.peer_was_gone || has_stayed) evidence_.is_outdated = true;
 }
 
 void DlmRequests::withdraw() {

@@ -22,20 +22,24 @@ class DlmRequests : public Component {
 
  private:
   void withdraw();
-  void watch_for_return(NodeId peer);
+  void watch_evidence(NodeId peer);
 
   struct Asked {
     Instant first;
     Instant last;
   };
+  /// The record of the peer's fencing or clean leave, and what corosync has seen of the peer since then.
+  struct WatchedEvidence {
+    std::string id;
+    Instant known_since;
+    bool peer_was_gone = false;
+    /// The peer has run corosync since, and may have run dlm_controld without duetd. It can hold locks again.
+    bool is_outdated = false;
+  };
   const Heartbeat& heartbeat_;
   FenceTurns& turns_;
   std::optional<BootId> ran_dlm_;  ///< the peer's last boot that may have run DLM, until DLM is told of its end
-  /// The id of the peer's fencing or clean-leave record, saved while the peer is outside corosync's membership.
-  std::string gone_evidence_;
-  /// The id of a fencing or clean-leave record that no longer proves that the peer holds no locks: the peer has since
-  /// rejoined corosync, and may run dlm_controld without duetd.
-  std::optional<std::string> outdated_evidence_;
+  WatchedEvidence evidence_;
   std::optional<Asked> asked_;
   std::optional<DlmRequest> report_;
 };

@@ -42,9 +42,10 @@ void EmergencyCommands::confirm_fenced(ClientId client, NodeId target) {
     return answer_error(
         client, {Errc::refused, fmt::format("{} is in the cluster and responding, so it is not off", name), {}, {}});
   }
-  // Beside other evidence a confirmation still opens a solo epoch, covers what a clean leave left running, or ends a
-  // fork.
-  if (node.evidence && state_.solo && node.evidence->left_running.empty() && !state_.fork)
+  // Beside other evidence a confirmation still opens a solo epoch, covers what a clean leave left running, ends a
+  // fork, or answers a fencing request of DLM.
+  const bool dlm_waits = state_.node(self()).fitness.dlm.has_value();
+  if (node.evidence && state_.solo && node.evidence->left_running.empty() && !state_.fork && !dlm_waits)
     return answer_error(client, {Errc::unchanged, fmt::format("{} is known to be down", name), {}, {}});
   if (evidence_.is_pending())
     return answer_error(client, {Errc::busy, "the node is already being recorded as down", {}, "try again"});

@@ -19,9 +19,11 @@ void add_probes(const Assessment& facts, std::size_t i, ActionGraph& graph) {
   for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
     const NodeInfo& node = facts.picture.nodes[n];
     const Copy& copy = facts.at(i, n);
-    // A node that is to be fenced is still probed while it joins, so that its join can finish. If the fencing fails,
-    // only a configuration change can remove its cause.
-    if (!copy.needs_probe || copy.state->pending || (facts.nodes[n].to_be_fenced && node.joined)) continue;
+    // A probe of shared storage hangs while DLM waits for a fencing, and its timeout would restart the resource.
+    const bool awaits_fencing = facts.nodes[n].to_be_fenced || facts.resources[i].is_blocked_by(Reason::frozen_locks);
+    // A joining node is probed in any case, so that its join can finish. If the fencing fails, only a configuration
+    // change can remove its cause.
+    if (!copy.needs_probe || copy.state->pending || (awaits_fencing && node.joined)) continue;
     graph.push_back({{i, Action::probe}, n, {Reason::probe, fmt::format("its state on {} is unknown", node.name)}});
   }
 }

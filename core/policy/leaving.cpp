@@ -31,7 +31,10 @@ std::vector<ObjectId> left_running(const PolicyInput& input, NodeId node) {
   std::vector<std::vector<bool>> held(picture.resources.size(), std::vector<bool>(picture.nodes.size(), false));
   for (auto it = picture.start_order.rbegin(); it != picture.start_order.rend(); ++it) {
     for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
-      held[*it][n] = stays(facts.at(*it, n));
+      const policy::Copy& copy = facts.at(*it, n);
+      // DLM's block ends with a fencing, which a clean leave would cancel. The node must wait instead.
+      const bool awaits_dlm = facts.resources[*it].is_blocked_by(Reason::frozen_locks) && !copy.is_unmanaged();
+      held[*it][n] = stays(copy) && !awaits_dlm;
       for (const std::size_t index : picture.resources[*it].after) {
         const OrderEdge& edge = picture.orders[index];
         for (std::size_t m = 0; edge.pulls_down() && m < picture.nodes.size(); ++m) {

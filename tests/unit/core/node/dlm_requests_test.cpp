@@ -124,15 +124,60 @@ TEST_CASE_METHOD(Locking, "DLM: the fencing of an earlier boot is no answer for 
   CHECK_FALSE(may_recover(n1));
 }
 
-TEST_CASE_METHOD(Locking, "DLM: a fencing is no answer for a later boot that ran without duetd", "[node][S25]") {
-  lose(n4);
-  REQUIRE(keep_asking({n1}, 20s) == n1);
-  step(n1, QuorumChanged{true, false, {n1, n4}, 100});
-  advance(5s);
+TEST_CASE_METHOD(Locking, "DLM: evidence is no answer once the peer has run without duetd", "[node][S25]") {
+  const bool is_confirmed = GENERATE(false, true);
+  SECTION("in a boot after its fencing") {
+    lose(n4);
+    REQUIRE(keep_asking({n1}, 20s) == n1);
+    step(n1, QuorumChanged{true, false, {n1, n4}, 100});
+    advance(1s);
+  }
+  SECTION("in a boot that began before this duetd") {
+    lose(n4);
+    REQUIRE(keep_asking({n1}, 20s) == n1);
+    restart(n1);
+    step(n1, QuorumChanged{true, false, {n1, n4}, 100});
+    step(n1, ViewChanged{100, {n1}, {}, {n1}});
+    advance(30s);
+  }
+  SECTION("after a clean leave") {
+    step(n4, StopWanted{});
+    advance(2s);
+    lose(n4, LeaveReason::process_down);
+    advance(30s);
+  }
+  REQUIRE(state(n1).node(n4).evidence);
   step(n1, QuorumChanged{true, false, {n1}, 101});
   CHECK_FALSE(keep_asking({n1}, 20s));
-  act(n1, FenceNode{n4});
+  CHECK_FALSE((is_confirmed ? act(n1, ConfirmFenced{n4}) : act(n1, FenceNode{n4})).error);
   CHECK(keep_asking({n1}, 20s) == n1);
+}
+
+TEST_CASE_METHOD(Locking, "DLM: the awaited node cannot end its fencing by a leave", "[node]") {
+  act(n1, MoveResource{"hagroup", n1});
+  advance(5s);
+  fence_works = false;
+  CHECK_FALSE(keep_asking({n1}, 10s));
+  step(n4, StopWanted{});
+  CHECK_FALSE(keep_asking({n1}, 10s));
+  CHECK_FALSE(state(n1).node(n4).evidence);
+  fence_works = true;
+  CHECK(keep_asking({n1}, 70s) == n1);
+}
+
+TEST_CASE_METHOD(Locking, "DLM: a refresh probes its users only after the fencing", "[node]") {
+  fence_works = false;
+  lose(n4);
+  CHECK_FALSE(keep_asking({n1}, 10s));
+  node(n1).operations.clear();
+  REQUIRE_FALSE(act(n1, CleanupResource{std::nullopt, std::nullopt, true, false}).error);
+  CHECK_FALSE(keep_asking({n1}, 30s));
+  CHECK(std::ranges::count(node(n1).operations, "probe files") == 0);
+  fence_works = true;
+  CHECK(keep_asking({n1}, 70s) == n1);
+  advance(2s);
+  CHECK(std::ranges::count(node(n1).operations, "probe files") == 1);
+  CHECK(std::ranges::count(node(n1).operations, "stop files") == 0);
 }
 
 TEST_CASE_METHOD(Locking, "DLM: its users are still monitored after a loss that DLM does not wait for", "[node]") {
