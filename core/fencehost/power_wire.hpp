@@ -53,7 +53,7 @@ enum class OutcomeCode : std::uint8_t {
   failed,
   unknown_domain,
   denied,
-  requester_gone,  ///< its connection was closed before the hypervisor was called: nothing was done
+  requester_gone,  ///< the fence agent has disconnected, or its request is too old: nothing was switched
   unreachable,     ///< no hypervisor answers
   off_verified,    ///< of a reboot: the fencing is done, the domain is being started; another Outcome follows
   held_paused,     ///< nothing was done: see Holds

@@ -16,7 +16,7 @@ namespace duet {
 [[nodiscard]] bool has_lockspace(const AgentRef& agent, const Attributes& parameters);
 /// Returns the DLM resource, or null if none is configured.
 [[nodiscard]] const Primitive* dlm_resource(const ClusterConfig& config);
-/// Returns the id of the boot in which `node` may be running dlm_controld, or nullopt if there is no such boot.
+/// If DLM's daemon may be running on `node`, returns the kernel boot id recorded for that daemon; otherwise nullopt.
 [[nodiscard]] std::optional<BootId> boot_with_dlm(const ClusterConfig& config, const ClusterState& state, NodeId node);
 /// Returns whether the DLM locks that `node` took during `boot` are gone, because the node has rebooted, has been
 /// fenced, or has left the cluster with the resource `dlm` stopped.

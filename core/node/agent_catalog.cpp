@@ -22,7 +22,7 @@ void AgentCatalog::poll() {
     }
     asked_.insert(device.agent);
     // No resource starts during the first request for a fence agent's metadata, so that request has a short timeout.
-    // A retry has a longer timeout, which the agent may need on an overloaded node.
+    // Later metadata requests have a longer timeout, because a fence agent starts slowly on an overloaded node.
     const Duration timeout = retry == retry_at_.end() ? Duration{limits::trial_call} : limits::fence_timeout_default;
     RunFenceAgent call{runs_.take(), device.agent, "metadata", {}, timeout};
     running_[call.run] = device.agent;

@@ -72,8 +72,8 @@ void DlmRequests::watch_evidence(NodeId peer) {
     evidence_.peer_was_gone = true;
     return;
   }
-  // The peer's corosync can outlive a clean leave. The leave still counts for a few seconds, because DLM may yet ask
-  // about a dlm_controld that failed during it.
+  // corosync can keep running on the peer after its duetd has left cleanly. That leave answers fencing requests for a
+  // few seconds only: long enough for a request about a dlm_controld that failed while the peer was leaving.
   const bool has_stayed = evidence->kind == EvidenceKind::clean_leave &&
                           now() - evidence_.known_since > view_.transport().gives_up_after + dlm_request_lease;
   if (evidence_.peer_was_gone || has_stayed) evidence_.is_outdated = true;

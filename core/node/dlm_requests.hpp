@@ -28,12 +28,12 @@ class DlmRequests : public Component {
     Instant first;
     Instant last;
   };
-  /// The record of the peer's fencing or clean leave, and what corosync has seen of the peer since then.
+  /// Tracks whether the other node's last fencing or clean leave still proves that this other node holds no DLM locks.
   struct WatchedEvidence {
     std::string id;
     Instant known_since;
     bool peer_was_gone = false;
-    /// The peer has run corosync since, and may have run dlm_controld without duetd. It can hold locks again.
+    /// True if the other node has run corosync after that fencing or leave, and so may have started DLM without duetd.
     bool is_outdated = false;
   };
   const Heartbeat& heartbeat_;

@@ -19,7 +19,8 @@ void add_probes(const Assessment& facts, std::size_t i, ActionGraph& graph) {
   for (std::size_t n = 0; n < facts.nodes.size(); ++n) {
     const NodeInfo& node = facts.picture.nodes[n];
     const Copy& copy = facts.at(i, n);
-    // A probe of shared storage hangs while DLM waits for a fencing, and its timeout would restart the resource.
+    // While the lock manager DLM waits for a node to be fenced, a probe of a resource such as a GFS2 mount hangs.
+    // Duet would count the probe's timeout as a failure and restart that resource, so the probe is deferred.
     const bool awaits_fencing = facts.nodes[n].to_be_fenced || facts.resources[i].is_blocked_by(Reason::frozen_locks);
     // A joining node is probed in any case, so that its join can finish. If the fencing fails, only a configuration
     // change can remove its cause.

@@ -32,7 +32,8 @@ std::vector<ObjectId> left_running(const PolicyInput& input, NodeId node) {
   for (auto it = picture.start_order.rbegin(); it != picture.start_order.rend(); ++it) {
     for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
       const policy::Copy& copy = facts.at(*it, n);
-      // DLM's block ends with a fencing, which a clean leave would cancel. The node must wait instead.
+      // Resources that use the lock manager DLM are blocked until a failed node is fenced. They do not count as left
+      // running, because the failed node could then leave the cluster cleanly and would never be fenced.
       const bool awaits_dlm = facts.resources[*it].is_blocked_by(Reason::frozen_locks) && !copy.is_unmanaged();
       held[*it][n] = stays(copy) && !awaits_dlm;
       for (const std::size_t index : picture.resources[*it].after) {

@@ -62,7 +62,7 @@ struct Power::Task {
   [[nodiscard]] Outcome failed(const Error& error) const {
     return end(error.code == Errc::disconnected ? OutcomeCode::unreachable : OutcomeCode::failed, reason(error));
   }
-  /// Returns the outcome of an order that still_wanted() or may_destroy() has refused.
+  /// Returns the outcome of a power request that is dropped because it is too old or its fence agent has disconnected.
   [[nodiscard]] Outcome dropped() const {
     return end(OutcomeCode::requester_gone,
                requester_there() ? "the hypervisor answered too slowly" : "the requester disconnected");
