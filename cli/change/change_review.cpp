@@ -27,7 +27,7 @@ std::vector<Finding> added_findings(const std::vector<Finding>& before, std::vec
 
 bool is_monitored(const Primitive& primitive) {
   return std::ranges::any_of(primitive.operations, [](const Operation& operation) {
-    return operation.action == "monitor" && operation.interval > Duration{0} && !watches_stopped(operation);
+    return operation.is_recurring_monitor() && !watches_stopped(operation);
   });
 }
 

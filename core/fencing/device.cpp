@@ -267,7 +267,7 @@ RunFenceAgent list_call(const ClusterConfig& config, const FenceDevice& device, 
 Duration monitor_interval(const FenceDevice& device) {
   Duration interval = monitor_interval_default;
   for (const Operation& operation : device.operations) {
-    if (operation.action == "monitor" && operation.interval > Duration{0}) interval = operation.interval;
+    if (operation.is_recurring_monitor()) interval = operation.interval;
   }
   return interval;
 }

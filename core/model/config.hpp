@@ -49,6 +49,7 @@ struct Operation {
   bool enabled = true;
   Duration start_delay{0};
   Attributes extra;
+  [[nodiscard]] bool is_recurring_monitor() const { return action == "monitor" && interval > Duration{0}; }
   friend bool operator==(const Operation&, const Operation&) = default;
 };
 

@@ -33,10 +33,6 @@ const AttributeInfo* option_named(std::span<const AttributeInfo> options, std::s
   return found == options.end() ? nullptr : &*found;
 }
 
-bool is_recurring_monitor(const Operation& operation) {
-  return operation.action == "monitor" && operation.interval > Duration{0};
-}
-
 bool is_zero_time(std::string_view value) {
   const auto time = parse_duration(value);
   return time && *time == Duration{0};
@@ -243,7 +239,7 @@ class OptionReview {
     }
     const auto of = [&](std::string_view option) { return fmt::format("{} of {}", option, operation.action); };
     constexpr std::string_view only_recurring = "it applies only to a recurring monitor";
-    const bool recurs = is_recurring_monitor(operation);
+    const bool recurs = operation.is_recurring_monitor();
     if (!operation.enabled && !recurs) no_effect(owner, of("enabled=false"), only_recurring);
     on_fail_fence(owner, of("on-fail=fence"), operation.on_fail);
     for (const auto& [name, value] : operation.extra) {
@@ -264,7 +260,8 @@ class OptionReview {
 
   void device_operations(const FenceDevice& device) {
     constexpr std::string_view why = "a fence device has one recurring monitor, with an interval and a timeout";
-    const auto used = std::find_if(device.operations.rbegin(), device.operations.rend(), is_recurring_monitor);
+    const auto used =
+        std::ranges::find_if(device.operations.rbegin(), device.operations.rend(), &Operation::is_recurring_monitor);
     for (const Operation& operation : device.operations) {
       if (used == device.operations.rend() || &operation != &*used) {
         const std::string interval = " with interval " + format_duration(operation.interval);

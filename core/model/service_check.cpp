@@ -121,8 +121,7 @@ bool is_monitored_as(const Primitive& primitive, bool promoted) {
   return std::ranges::any_of(primitive.operations, [&](const Operation& one) {
     const auto role = one.extra.find("role");
     if (role != one.extra.end() && ascii_lower(role->second) == "stopped") return false;
-    return one.action == "monitor" && one.interval > Duration{0} && one.enabled &&
-           (role_of(one) == ResourceRole::promoted) == promoted;
+    return one.is_recurring_monitor() && one.enabled && (role_of(one) == ResourceRole::promoted) == promoted;
   });
 }
 

@@ -52,8 +52,7 @@ void check_instances(const ClusterConfig& config, const Clone& clone, Findings& 
       continue;
     }
     const auto watches_promoted = [](const Operation& operation) {
-      return operation.action == "monitor" && operation.interval > Duration{0} && operation.enabled &&
-             role_of(operation) == ResourceRole::promoted;
+      return operation.is_recurring_monitor() && operation.enabled && role_of(operation) == ResourceRole::promoted;
     };
     if (options.promotable && std::ranges::none_of(primitive->operations, watches_promoted)) {
       warning(out, id, fmt::format("{}: the promoted instance is not monitored", id),

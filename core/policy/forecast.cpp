@@ -125,7 +125,7 @@ void kill_resource(const ClusterConfig& config, ClusterState& state, const Objec
   if (primitive == nullptr) return;
   const bool promoted = state.resources[id].on[node].promotion != Promotion::none;
   const auto monitor = std::ranges::find_if(primitive->operations, [&](const Operation& op) {
-    return op.action == "monitor" && op.interval > Duration{0} && (role_of(op) == ResourceRole::promoted) == promoted;
+    return op.is_recurring_monitor() && (role_of(op) == ResourceRole::promoted) == promoted;
   });
   const Duration interval = monitor == primitive->operations.end() ? Duration{10s} : monitor->interval;
   OpOutcome outcome;

@@ -22,7 +22,7 @@ std::uint32_t check_level(const Attributes& extra) {
 }
 
 bool is_recurring(const Operation& operation) {
-  return operation.action == "monitor" && operation.interval > Duration{0} && operation.enabled;
+  return operation.is_recurring_monitor() && operation.enabled;
 }
 
 bool expects_stopped(const Operation& operation) {
