@@ -63,6 +63,10 @@ std::string value_of(const ConfEntry& conf, std::string_view path) {
 
 }  // namespace
 
+std::string cluster_name_of(const ConfEntry& conf) {
+  return value_of(conf, "totem.cluster_name");
+}
+
 std::string cluster_of(const ConfEntry& conf) {
   const auto nodes = nodes_of(conf);
   const bool reaches_others = std::any_of(nodes.begin(), nodes.end(), [](const CorosyncNode& node) {
@@ -70,8 +74,8 @@ std::string cluster_of(const ConfEntry& conf) {
                        [](const auto& link) { return !is_local(link.second); });
   });
   if (!reaches_others) return {};
-  const std::string* name = find_option(conf, "totem.cluster_name");
-  return name != nullptr && !name->empty() ? *name : "unnamed";
+  const std::string name = cluster_name_of(conf);
+  return name.empty() ? "unnamed" : name;
 }
 
 Result<void> check_cluster_name(std::string_view name) {
@@ -86,7 +90,7 @@ Result<void> check_cluster_name(std::string_view name) {
 
 Result<void> rename_cluster(ConfEntry& conf, std::string_view name) {
   if (auto good = check_cluster_name(name); !good) return good;
-  const std::string now = value_of(conf, "totem.cluster_name");
+  const std::string now = cluster_name_of(conf);
   if (now == name) return fail(Errc::unchanged, fmt::format("the cluster is named {}", name));
   const std::string before = value_of(conf, former_names);
   if (!now.empty()) set_option(conf, former_names, before.empty() ? now : before + ' ' + now);

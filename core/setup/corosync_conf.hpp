@@ -36,6 +36,8 @@ struct CorosyncNode {
 /// So it is with the file that Debian's package brings, whose only node has the address 127.0.0.1.
 [[nodiscard]] std::string cluster_of(const ConfEntry& conf);
 
+/// Returns totem.cluster_name, or an empty string if it is not set.
+[[nodiscard]] std::string cluster_name_of(const ConfEntry& conf);
 /// Letters, digits, _ . and -, at most 64.
 [[nodiscard]] Result<void> check_cluster_name(std::string_view name);
 /// Adds the name until now to the former ones. Errors: invalid_argument, unchanged.

@@ -10,6 +10,8 @@ struct DlmDaemon {
   std::string pid;               ///< empty if the daemon does not run
   bool started_by_duet = false;  ///< the daemon's PATH then leads to Duet's fence program
   std::string lockspace;         ///< one of the kernel's lockspaces, which can outlast the daemon; empty if it has none
+
+  [[nodiscard]] bool runs_outside_duet() const { return !pid.empty() && !started_by_duet; }
 };
 
 /// `root` is a prefix for /run, /proc and /sys.

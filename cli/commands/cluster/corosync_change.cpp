@@ -26,15 +26,10 @@ std::vector<std::string> first_link_addresses(const setup::ConfEntry& conf) {
   return addresses;
 }
 
-std::string name_of_cluster(const setup::ConfEntry& conf) {
-  const std::string* name = setup::find_option(conf, "totem.cluster_name");
-  return name != nullptr ? *name : "";
-}
-
 /// Refuses a change of corosync.conf that the lock manager DLM cannot follow. The check needs a running duetd.
 Outcome<void> check_dlm_follows(Shell& shell, const Invocation& call, const setup::ConfEntry& before,
                                 const setup::ConfEntry& after) {
-  const bool renames = name_of_cluster(before) != name_of_cluster(after);
+  const bool renames = setup::cluster_name_of(before) != setup::cluster_name_of(after);
   const bool moves = first_link_addresses(before) != first_link_addresses(after);
   if ((!renames && !moves) || call.has("corosync_conf") || shell.force) return {};
   const auto view = shell.view();

@@ -113,8 +113,7 @@ std::string dlm_fault(const ReadinessSubject& subject, const ReadinessMachine& m
   const auto content_of = [&](const char* path) { return read_file(machine.root_directory + path).value_or(""); };
   const DlmSettings settings = read_dlm_settings(content_of(dlm_conf_path), "");
   if (!settings.fault.empty()) return settings.fault;
-  if (const DlmDaemon daemon = find_dlm_daemon(machine.root_directory);
-      !daemon.pid.empty() && !daemon.started_by_duet) {
+  if (find_dlm_daemon(machine.root_directory).runs_outside_duet()) {
     return "dlm_controld was not started by duet, and would wait for Pacemaker to fence a lost node; put this node in "
            "standby and back";
   }
@@ -133,8 +132,7 @@ std::string dlm_fault(const ReadinessSubject& subject, const ReadinessMachine& m
 }
 
 std::string outside_dlm_fault(const ReadinessMachine& machine) {
-  const DlmDaemon daemon = find_dlm_daemon(machine.root_directory);
-  if (daemon.pid.empty() || daemon.started_by_duet) return {};
+  if (!find_dlm_daemon(machine.root_directory).runs_outside_duet()) return {};
   return "dlm_controld runs outside the cluster, so its locks would hang after a fencing; replace dlm.service with a "
          "clone of ocf:pacemaker:controld";
 }
