@@ -88,7 +88,7 @@ void ShutdownProtocol::apply(StateWriter& writer, NodeId sender, const LeaveWant
   writer.mark_leaving(config_.committed(), sender);
   events_.leaving(sender);
   // Stops are ordered from here on. One that fails, with nobody to fence this node, must not hold it up for ever.
-  if (sender == self() && step_.is_shutting_down()) {
+  if (sender == self() && step_.is_shutting_down() && !mutant::active("PM38")) {
     const Duration time = stopping_time(config_.effective(), state_, self()) + leave_margin;
     deadline_ = std::min(began_ + leave_limit, now() + time);
   }

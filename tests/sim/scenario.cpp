@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/policy/leaving.hpp"
 #include "core/policy/plan.hpp"
 #include "tests/sim/requests.hpp"
 
@@ -14,10 +15,16 @@ namespace duet::sim {
 
 namespace {
 constexpr Duration converged_within = 30s;  // L3, and the longest operations
-constexpr Duration healing_max = 300s;      // an agent's time-out, the stops of a leave one after the other
+constexpr Duration healing_max = 300s;      // the time-outs of agents that hang
 constexpr int choices_max = 5;              // between two branches: the one who is asked may be busy
 Duration time_of_power_devices(const World& world) {
   return world.fence.action_time() * (world.plan.option("topology") >= 3 ? 2 : 1) + 200ms;
+}
+
+/// Returns how long the node's shutdown may take under L11.
+Duration shutdown_bound(SimNode& node) {
+  const ClusterView view = node.duetd()->core().view(node.clock(), {});
+  return stopping_time(view.effective, view.state, node.id()) + 5s;
 }
 
 /// A first level that has called a running node off is tried last.
@@ -101,9 +108,14 @@ void Scenario::heal_and_converge() {
 }
 
 void Scenario::heal_for_good() {
-  const Duration latest = world_.scheduler.now() + healing_max;
+  Duration latest = world_.scheduler.now() + healing_max;
+  std::set<int> seen_stopping;
   do {  // an agent that began before may still do its work, or a node go down for a last time
     world_.heal();
+    for (int i = 0; i < 2; ++i) {
+      if (world_.node(i).stopping() && seen_stopping.insert(i).second)
+        latest = std::max(latest, world_.scheduler.now() + shutdown_bound(world_.node(i)));
+    }
     run_for(500ms);
     // Who was called off and was not goes down when he hears of it (S6), and that takes both.
     if (world_.fence.has_lied() && calm()) run_for(10s);
