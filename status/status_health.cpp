@@ -66,6 +66,7 @@ class Judge {
     services();
     add_all(unserved_reasons(view_, model_));
     if (view_.state.fork) add(Health::down, *view_.state.fork, end_of_fork());
+    last_resorts();  // before the advice to bring a node back, which would move these resources
     nodes();
     locks();
     switches();
@@ -101,6 +102,17 @@ class Judge {
 
   void add_all(const std::vector<HealthReason>& reasons) {
     for (const HealthReason& reason : reasons) add(reason.level, reason.text, reason.next);
+  }
+
+  void last_resorts() {
+    for (const auto& [id, resource] : view_.state.resources) {
+      for (const auto& [node, on] : resource.on) {
+        if (!on.caused_fencing || on.activity != Activity::running) continue;
+        add(Health::warning,
+            fmt::format("{} runs on {} although it has had that node fenced", id, view_.effective.node_name(node)),
+            "fix the cause, then: duet resource cleanup " + id);
+      }
+    }
   }
 
   void locks() {
@@ -352,7 +364,7 @@ class Judge {
         std::ranges::all_of(verdict.why, [](const Why& ban) { return ban.reason == Reason::caused_fencing; });
     add(Health::warning,
         fmt::format("{} {} on {}: {}", group.id.empty() ? item.id : group.id,
-                    is_last_resort ? "runs only as the last resort" : "cannot run", node->name,
+                    is_last_resort ? "would run only as the last resort" : "cannot run", node->name,
                     escape_line(verdict.why.front().text, quoting_clause_length)),
         fmt::format("duet why-not {} {}", item.id, node->name));
     return true;

@@ -21,7 +21,8 @@ void FencingCauses::mark(StateWriter& writer, NodeId node) {
   for (const ObjectId& id : causes_of_fencing(planner_.input(), node)) {
     writer.mark_caused_fencing(id, node);
     step_.log(Level::warning,
-              fmt::format("{} had {} fenced and stays banned from it until a cleanup", id, name_of(node)));
+              fmt::format("{} had {} fenced and stays banned from it until a cleanup, unless it can run nowhere else",
+                          id, name_of(node)));
   }
 }
 

@@ -31,6 +31,14 @@ TEST_CASE("reasons: why quotes the failure of a resource that runs again", "[cli
   CHECK_THAT(duet(daemon, "why haproxy").out, Contains("disk is full"));
 }
 
+TEST_CASE("reasons: a resource on a node that it has had fenced asks for a cleanup", "[cli][why][S23]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.view.state.resources["haproxy"].on[server1].caused_fencing = true;
+  CHECK_THAT(duet(daemon, "why health").out,
+             Contains("haproxy runs on server1 although") && Contains("duet resource cleanup haproxy"));
+}
+
 TEST_CASE("reasons: a node that is down is explained without internal words", "[cli][why]") {
   FakeDaemon daemon;
   daemon.view = states().at("took-over")();
