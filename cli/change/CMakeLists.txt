@@ -3,5 +3,5 @@
 duet_library(cli_change LAYER 10
   SOURCES agent_check.cpp alert_check.cpp change.cpp change_review.cpp declared.cpp deleting.cpp device_trial.cpp
           duplicates.cpp machine_check.cpp object_checks.cpp removal.cpp set_gaps.cpp temporary_stop.cpp wait.cpp
-          sbd_check.cpp planned_step.cpp foundations.cpp
+          sbd_check.cpp planned_step.cpp foundations.cpp dlm_check.cpp
   DEPENDS cli_shell cli_grammar cli_render sbd)

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <set>
 
+#include "cli/change/dlm_check.hpp"
 #include "cli/change/duplicates.hpp"
 #include "cli/change/foundations.hpp"
 #include "cli/words/arguments.hpp"
@@ -63,6 +64,7 @@ Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterC
     if (auto good = check_duplicates(shell.agents(), before, after); !good) return good;
   }
   if (auto good = check_foundations(shell, call, before, after); !good) return good;
+  if (auto good = check_dlm_change(shell, before, after); !good) return good;
   for (const Finding& finding : added_findings(validate(before), validate(after))) {
     if (finding.error) continue;
     std::erase_if(found, [&](const Finding& same) { return finding.text.starts_with(same.text); });

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "cli/change/dlm_check.hpp"
 #include "cli/change/temporary_stop.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/words/words.hpp"
@@ -47,6 +48,7 @@ Outcome<ClusterConfig> check_removal(Shell& shell, const Invocation& call, const
     after = apply_edits(view.effective, edits, true);
   }
   if (!after) return failure(to_failure(after.error()));
+  if (auto good = check_dlm_change(shell, view.effective, *after); !good) return tl::unexpected(good.error());
   AdminRequest request;
   request.command = call.typed;
   request.dry_run = request.stops_first = true;

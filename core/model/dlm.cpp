@@ -29,6 +29,22 @@ const Primitive* dlm_resource(const ClusterConfig& config) {
   return found == config.primitives.end() ? nullptr : &*found;
 }
 
+std::set<ObjectId> stopping_before(const ClusterConfig& config, const ObjectId& id) {
+  ClusterConfig binding = config;
+  std::erase_if(binding.orders,
+                [](const OrderConstraint& order) { return order.kind != OrderKind::mandatory || !order.symmetrical; });
+  return starting_after(binding, {id});
+}
+
+bool needs_lock_daemon(const Primitive& user, const Primitive& daemon) {
+  if (!has_lockspace(user.agent, user.parameters)) return false;
+  return is_dlm_agent(daemon.agent) || (daemon.agent.type == "lvmlockd" && user.agent.type == "LVM-activate");
+}
+
+bool can_fence_for_dlm(const ClusterConfig& config) {
+  return cluster_options(config).stonith_enabled && std::ranges::any_of(config.devices, device_enabled);
+}
+
 std::optional<BootId> boot_with_dlm(const ClusterConfig& config, const ClusterState& state, NodeId node) {
   const Primitive* dlm = dlm_resource(config);
   const ResourceOnNode* on = dlm == nullptr ? nullptr : state.find(dlm->id, node);
@@ -62,28 +78,26 @@ std::optional<FrozenLocks> frozen_locks(const ClusterConfig& config, const Clust
 void validation::check_dlm(const ClusterConfig& config, Findings& out) {
   const Primitive* dlm = dlm_resource(config);
   if (dlm == nullptr) return;
-  ClusterConfig binding = config;
-  std::erase_if(binding.orders,
-                [](const OrderConstraint& order) { return order.kind != OrderKind::mandatory || !order.symmetrical; });
-  const std::set<ObjectId> users = starting_after(binding, {dlm->id});
+  const std::set<ObjectId> users = stopping_before(config, dlm->id);
+  const auto clone_or_self = [&](const ObjectId& id) {
+    const Clone* clone = config.clone_around(id);
+    return clone != nullptr ? clone->id : id;
+  };
   for (const Primitive& one : config.primitives) {
     if (&one != dlm && is_dlm_agent(one.agent)) {
       error(out, one.id, fmt::format("{} already manages dlm_controld, of which a node runs one", dlm->id),
             fmt::format("order all users of DLM after {}", dlm->id));
     }
     if (has_lockspace(one.agent, one.parameters) && !users.contains(one.id)) {
-      const Clone* clone = config.clone_around(dlm->id);
       warning(out, one.id,
               fmt::format("{0} has no mandatory order after {1}, so a stop of {1} would fail", one.id, dlm->id),
-              fmt::format("duet constraint order {} then RESOURCE", clone != nullptr ? clone->id : dlm->id));
+              fmt::format("duet constraint order {} then {}", clone_or_self(dlm->id), clone_or_self(one.id)));
     }
   }
-  if (resource_options(config, *dlm).stopped) return;
-  const bool is_enabled = cluster_options(config).stonith_enabled;
-  if (is_enabled && std::ranges::any_of(config.devices, device_enabled)) return;
+  if (resource_options(config, *dlm).stopped || can_fence_for_dlm(config)) return;
   error(out, dlm->id,
         fmt::format("{} needs {}: after a node has failed, DLM grants no lock until that node is fenced", dlm->id,
-                    is_enabled ? "a fence device" : "stonith-enabled=true"),
+                    cluster_options(config).stonith_enabled ? "a fence device" : "stonith-enabled=true"),
         fmt::format("keep fencing configured while {} is enabled; see 'duet help stonith'", dlm->id));
 }
 

@@ -10,12 +10,22 @@
 
 namespace duet {
 
+inline constexpr unsigned dlm_default_port = 21064;
+inline constexpr const char* dlm_keeps_addresses =
+    "a running DLM keeps the old addresses, and its locks hang when they are removed";
+
 /// Returns whether `agent` is the OCF resource agent controld, which starts and stops DLM's daemon, dlm_controld.
 [[nodiscard]] bool is_dlm_agent(const AgentRef& agent);
 /// Returns whether a resource with this agent and these parameters keeps DLM in use while it runs.
 [[nodiscard]] bool has_lockspace(const AgentRef& agent, const Attributes& parameters);
 /// Returns the DLM resource, or null if none is configured.
 [[nodiscard]] const Primitive* dlm_resource(const ClusterConfig& config);
+/// Returns the resources that groups and mandatory, symmetrical orders stop before the resource `id`.
+[[nodiscard]] std::set<ObjectId> stopping_before(const ClusterConfig& config, const ObjectId& id);
+/// Returns whether `daemon` manages dlm_controld or lvmlockd, and `user` cannot run without that daemon.
+[[nodiscard]] bool needs_lock_daemon(const Primitive& user, const Primitive& daemon);
+/// Returns whether fencing is enabled and has an enabled device.
+[[nodiscard]] bool can_fence_for_dlm(const ClusterConfig& config);
 /// If DLM's daemon may be running on `node`, returns the kernel boot id recorded for that daemon; otherwise nullopt.
 [[nodiscard]] std::optional<BootId> boot_with_dlm(const ClusterConfig& config, const ClusterState& state, NodeId node);
 /// Returns whether the DLM locks that `node` took during `boot` are gone, because the node has rebooted, has been

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <thread>
 
+#include "core/model/dlm.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/corosync_reload.hpp"
 #include "core/setup/node_entries.hpp"
@@ -17,6 +18,7 @@
 #include "platform/clock/clock.hpp"
 #include "platform/corosync/cmap.hpp"
 #include "platform/corosync/control.hpp"
+#include "platform/process/dlm_daemon.hpp"
 
 namespace duet::admind {
 namespace {
@@ -58,6 +60,19 @@ Result<void> check_running_addresses(const std::vector<setup::CorosyncNode>& nod
   return {};
 }
 
+/// Refuses a file that lacks the running corosync's first link while DLM, the lock manager of GFS2, uses that link.
+Result<void> check_link_of_dlm(const LinkSet& listed) {
+  if (find_dlm_daemon("").lockspace.empty()) return {};
+  const auto running = corosync::Cmap::connect();
+  for (unsigned link = 0; running && link < setup::links_max; ++link) {
+    if (!(*running)->text(fmt::format("nodelist.node.0.ring{}_addr", link))) continue;
+    if (listed.contains(link)) break;
+    return fail(Errc::refused, fmt::format("corosync.conf lacks link {}, which DLM uses", link), dlm_keeps_addresses,
+                "put the link back into the file, or disable the DLM resource first");
+  }
+  return {};
+}
+
 /// The links on which the running corosync reaches the other node now. `names` are in the order of the node list.
 LinkSet working_links(const Nodes& nodes, const std::vector<std::string>& names, const ConfEntry& conf) {
   const auto peer = std::ranges::find_if_not(names, [&](const auto& name) { return nodes.is_self(name); });
@@ -69,7 +84,10 @@ LinkSet working_links(const Nodes& nodes, const std::vector<std::string>& names,
 
 /// Refuses a file that was edited in a way that the running ring would not survive.
 Result<void> check_against_ring(const Nodes& nodes, const std::vector<std::string>& names, const ConfEntry& conf) {
-  const auto fits = call_within(question_limit, [listed = nodes_of(conf)] { return check_running_addresses(listed); });
+  const auto fits = call_within(question_limit, [conf] {
+    const auto same = check_running_addresses(nodes_of(conf));
+    return same ? check_link_of_dlm(links_of(conf)) : same;
+  });
   if (fits && !*fits) return *fits;
   const LinkSet working = working_links(nodes, names, conf);
   if (working.empty() || std::ranges::find_first_of(working, links_of(conf)) != working.end()) return {};

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
+#include "cli/change/dlm_check.hpp"
 #include "cli/change/planned_step.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
@@ -15,8 +16,6 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
-#include "core/model/dlm.hpp"
-#include "core/policy/leaving.hpp"
 #include "core/setup/corosync_conf.hpp"
 
 namespace duet::cli {
@@ -113,21 +112,6 @@ Outcome<void> check_last_node(Shell& shell, const ClusterView& view, const std::
                   .fix = "add --yes to proceed"});
 }
 
-Outcome<void> check_dlm_stops(const Shell& shell, const ClusterView& view, const std::vector<NodeId>& leaving) {
-  const ClusterConfig& config = view.effective;
-  for (const NodeId node : leaving) {
-    if (shell.force || !boot_with_dlm(config, view.state, node)) continue;
-    const ObjectId& dlm = dlm_resource(config)->id;
-    const std::vector<ObjectId> left = left_running({config, view.state, true, {}}, node);
-    if (std::ranges::find(left, dlm) == left.end()) continue;
-    return failure({.code = Exit::dangerous,
-                    .what = fmt::format("{} would be left running on {}", dlm, config.node_name(node)),
-                    .why = "dlm_controld ends with corosync, and then no node gets a lock until that node has rebooted",
-                    .fix = "end the maintenance and manage all users of DLM first, or add --force"});
-  }
-  return {};
-}
-
 /// Steps of the resources, one line each, while the daemons are stopped.
 class StepNotes {
  public:
@@ -180,7 +164,7 @@ Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
   if (view) {  // else nothing is known of resources here, and nothing of them runs on this node
     auto leaving = find_nodes(**view, which->names, which->all);
     if (!leaving) return tl::unexpected(leaving.error());
-    if (auto good = check_dlm_stops(shell, **view, *leaving); !good) return tl::unexpected(good.error());
+    if (auto good = check_dlm_stops(shell, *which); !good) return tl::unexpected(good.error());
     preview = leaving_preview(**view, *leaving);
     if (!call.has("dry-run")) {
       if (auto good = check_last_node(shell, **view, *leaving); !good) return tl::unexpected(good.error());
@@ -214,6 +198,7 @@ Outcome<Exit> cluster_disable(Shell& shell, const Invocation& call) {
 Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
   auto which = which_nodes(call, ClusterVerb::destroy);
   if (!which) return tl::unexpected(which.error());
+  if (auto good = check_dlm_stops(shell, *which); !good) return tl::unexpected(good.error());
   const std::string names = names_text(shell, *which);
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Stop the cluster and remove its configuration on {}\n", names));

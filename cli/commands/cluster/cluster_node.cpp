@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
+#include "cli/change/dlm_check.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/cluster.hpp"
@@ -69,13 +70,15 @@ Outcome<Exit> node_remove(Shell& shell, const Invocation& call) {
     return failure(
         {.what = "a node cannot remove itself", .fix = "run the command on the other node, or: duet cluster destroy"});
   }
+  const ControlNodes removal{ClusterVerb::destroy, {name}, false};
+  if (auto good = check_dlm_stops(shell, removal); !good) return tl::unexpected(good.error());
   if (call.has("dry-run")) {
     return only_shown(shell,
                       fmt::format("Stop the cluster on {0}, remove its configuration there, forget {0}\n", name));
   }
   const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", name);
   if (auto sure = confirm(shell, what, name); !sure) return tl::unexpected(sure.error());
-  auto gone = order(shell, ControlNodes{ClusterVerb::destroy, {name}, false});
+  auto gone = order(shell, removal);
   if (!gone) {
     Failure why = gone.error();
     why.detail.push_back(fmt::format("If that machine is permanently lost: duet cluster node clear {}", name));

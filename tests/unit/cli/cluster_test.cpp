@@ -96,6 +96,31 @@ TEST_CASE("cluster stop: refuses to leave DLM running", "[cli][cluster]") {
   CHECK_THAT(refused.err, Catch::Contains("dlm would be left running on server1"));
   CHECK(cluster.run("cluster stop server4").code == 0);
   CHECK(cluster.run("cluster stop --force").code == 0);
+  CHECK_THAT(cluster.run("cluster destroy --yes").err, Catch::Contains("dlm would be left running on server1"));
+  run_on(view, "dlm", server4);
+  CHECK_THAT(cluster.run("cluster node remove server4 --yes").err, Catch::Contains("left running on server4"));
+}
+
+TEST_CASE("DLM: its order and its fencing cannot be deleted while it runs", "[cli][cluster]") {
+  Cluster cluster;
+  ClusterView& view = cluster.daemon.view;
+  view.effective.primitives.push_back({"dlm", {"ocf", "pacemaker", "controld"}, {}, {}, {{"target-role", "Stopped"}}});
+  view.effective.primitives.push_back({"locks", {"ocf", "heartbeat", "lvmlockd"}, {}, {}, {}});
+  view.effective.orders.push_back({"order", "dlm", "locks"});
+  view.effective.primitives.push_back(
+      {"volume", {"ocf", "heartbeat", "LVM-activate"}, {{"vg_access_mode", "lvmlockd"}}, {}, {}});
+  view.effective.orders.push_back({"second", "locks", "volume"});
+  view.effective.orders.push_back({"third", "dlm", "volume"});
+  view.committed.config = view.effective;
+  const auto [command, reason] = GENERATE(
+      table<std::string, std::string>({{"constraint delete order", "locks needs dlm"},
+                                       {"resource delete dlm", "locks needs dlm"},
+                                       {"resource delete locks", "volume needs locks"},
+                                       {"property set stonith-enabled=false --yes", "dlm still runs on server1"}}));
+  CHECK(cluster.run(command + " --dry-run").code == 0);
+  run_on(view, "dlm", server1);
+  CHECK_THAT(cluster.run(command).err, Catch::Contains(reason));
+  CHECK(cluster.run(command + " --dry-run --force").code == 0);
 }
 
 TEST_CASE("corosync.conf: DLM follows neither new addresses nor a new name", "[cli][corosync]") {
