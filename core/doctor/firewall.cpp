@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "core/base/number_text.hpp"
+#include "core/model/dlm.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/network.hpp"
@@ -43,6 +44,7 @@ std::set<NeededPort> needed_ports(const Facts& facts, const Firewall& firewall) 
   }
   for (const unsigned port : firewall.web_ports) needed.insert({"tcp", port, "the status page", firewall::web_service});
   if (!facts.view) return needed;
+  if (dlm_resource(facts.view->effective) != nullptr) needed.insert({"tcp", dlm_default_port, "DLM"});
   for (const FenceDevice& device : facts.view->effective.devices) {
     const unsigned port = port_or(device_parameter(device, "ipport"), xvm::default_port);
     if (sends_notices(device)) needed.insert({"udp", port, "the fence host's notices"});

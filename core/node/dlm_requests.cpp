@@ -4,7 +4,10 @@
 
 #include <fmt/core.h>
 
+#include "core/base/duration_text.hpp"
 #include "core/model/dlm.hpp"
+#include "core/model/options.hpp"
+#include "core/model/validate_parts.hpp"
 
 namespace duet::node {
 
@@ -14,6 +17,8 @@ namespace {
 /// counts only after it has been repeated for this long, and ends when the repetitions end.
 constexpr Duration dlm_request_proof = 2s;
 constexpr Duration dlm_request_lease = 5s;
+/// Time allowed from corosync's loss of a node until duetd has suspended the monitors of the resources that use DLM.
+constexpr Duration dlm_monitor_margin = 10s;
 
 }  // namespace
 
@@ -29,7 +34,7 @@ void DlmRequests::ask(ClientId client, NodeId target) {
   const NodeState& peer = state_.node(target);
   const BootId boot = ran_dlm_.value_or(peer.incarnation.boot);
   const bool is_member = peer.membership != Membership::absent;
-  if (holds_no_locks(peer, boot, dlm->id) && !evidence_.is_outdated) {
+  if (holds_no_locks(peer, boot, dlm->id) && !(peer.evidence && evidence_.is_outdated)) {
     withdraw();
     // After a pause, a start of DLM on the peer's new boot may still be waiting in the stream.
     if (is_member && !heartbeat_.is_fresh()) return answer_error(client, {Errc::busy, "this node was paused"});
@@ -61,12 +66,35 @@ void DlmRequests::poll() {
   withdraw();
 }
 
+std::vector<std::string> DlmRequests::warnings() const {
+  const ClusterConfig& config = config_.effective();
+  if (dlm_resource(config) == nullptr) return {};
+  const Duration needed =
+      std::chrono::ceil<std::chrono::seconds>(view_.transport().gives_up_after + dlm_monitor_margin);
+  std::vector<std::string> found;
+  if (!state_.allows(Feature::dlm))
+    found.emplace_back("the other node runs an older version of duet, which cannot fence for DLM; upgrade that node");
+  validation::Findings findings;
+  validation::check_dlm(config, findings);
+  for (const Finding& finding : findings) found.push_back(fmt::format("{}; {}", finding.text, finding.fix));
+  for (const Primitive& one : config.primitives) {
+    if (!has_lockspace(one.agent, one.parameters)) continue;
+    for (const Operation& operation : one.operations) {
+      if (!operation.is_recurring_monitor() || !operation.enabled) continue;
+      const Duration timeout = operation_timeout(config, one.operations, "monitor", operation.interval);
+      if (timeout >= needed) continue;
+      found.push_back(fmt::format(
+          "a node's failure can stop {} on the other node too: its monitor with interval={} has timeout={}, but can "
+          "hang until corosync has noticed the failure; raise that timeout to {}",
+          one.id, format_duration(operation.interval), format_duration(timeout), format_duration(needed)));
+    }
+  }
+  return found;
+}
+
 void DlmRequests::watch_evidence(NodeId peer) {
   const auto& evidence = state_.node(peer).evidence;
-  if (!evidence) {
-    evidence_ = {};
-    return;
-  }
+  if (!evidence) return;
   if (evidence->id != evidence_.id) evidence_ = {evidence->id, now()};
   if (!view_.sees(peer)) {
     evidence_.peer_was_gone = true;

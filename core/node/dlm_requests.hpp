@@ -4,6 +4,8 @@
 #pragma once
 
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "core/node/turns.hpp"
 
@@ -19,6 +21,8 @@ class DlmRequests : public Component {
   void poll();
   /// Returns the local dlm_controld's pending request to fence the peer, if any. duetd sends it with each heartbeat.
   [[nodiscard]] const std::optional<DlmRequest>& report() const { return report_; }
+  /// Returns the health warnings about DLM: an older peer, a missing order, and monitor timeouts that are too short.
+  [[nodiscard]] std::vector<std::string> warnings() const;
 
  private:
   void withdraw();

@@ -2,12 +2,38 @@
 // See dlm_daemon.hpp.
 #include "platform/process/dlm_daemon.hpp"
 
+#include <netinet/tcp.h>
+
 #include <filesystem>
+#include <fstream>
+#include <sstream>
 
 #include "core/agentapi/ocf_call.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet {
+
+namespace {
+
+struct TcpTableRow {
+  unsigned local_port = 0;
+  unsigned remote_port = 0;
+  unsigned state = 0;
+  unsigned retransmissions = 0;
+};
+
+/// A line of /proc/net/tcp is "SLOT: ADDRESS:PORT ADDRESS:PORT STATE QUEUES TIMER RETRANSMISSIONS ...", in hexadecimal.
+TcpTableRow parse_tcp_table_row(const std::string& line) {
+  TcpTableRow row;
+  std::istringstream fields{line};
+  std::string skipped;
+  fields >> std::hex >> skipped;
+  std::getline(fields, skipped, ':') >> row.local_port;
+  std::getline(fields, skipped, ':') >> row.remote_port >> row.state >> skipped >> skipped >> row.retransmissions;
+  return row;
+}
+
+}  // namespace
 
 DlmDaemon find_dlm_daemon(const std::string& root) {
   DlmDaemon found;
@@ -23,6 +49,25 @@ DlmDaemon find_dlm_daemon(const std::string& root) {
   const std::string environment = '\0' + read_file(process + "/environ").value_or("");
   found.started_by_duet = environment.find(std::string{'\0'} + "PATH=" + default_tool_directory) != std::string::npos;
   return found;
+}
+
+std::optional<unsigned> stalled_dlm_port(const std::string& root) {
+  constexpr unsigned retransmissions_of_a_stall = 4;  // at least 3 s
+  const std::string settings = root + "/sys/kernel/config/dlm/cluster/";
+  const bool uses_tcp = read_file(settings + "protocol") == "0\n";
+  unsigned port = 0;
+  if (!uses_tcp || !(std::ifstream{settings + "tcp_port"} >> port)) return std::nullopt;
+  bool is_connected = false;
+  for (const char* table : {"/proc/net/tcp", "/proc/net/tcp6"}) {
+    std::ifstream lines{root + table};
+    for (std::string line; std::getline(lines, line);) {
+      const TcpTableRow row = parse_tcp_table_row(line);
+      if (row.state != TCP_ESTABLISHED || (row.local_port != port && row.remote_port != port)) continue;
+      if (row.retransmissions >= retransmissions_of_a_stall) return port;
+      is_connected = true;
+    }
+  }
+  return is_connected ? std::nullopt : std::optional{port};
 }
 
 }  // namespace duet

@@ -2,6 +2,7 @@
 // The dlm_controld of this machine, and the lockspaces in its kernel.
 #pragma once
 
+#include <optional>
 #include <string>
 
 namespace duet {
@@ -16,5 +17,9 @@ struct DlmDaemon {
 
 /// `root` is a prefix for /run, /proc and /sys.
 [[nodiscard]] DlmDaemon find_dlm_daemon(const std::string& root);
+
+/// Returns DLM's TCP port if the kernel has no connection on that port, or one whose data the other node does not
+/// acknowledge. It sends nothing, because DLM takes any connection from a node's address for that node's DLM.
+[[nodiscard]] std::optional<unsigned> stalled_dlm_port(const std::string& root);
 
 }  // namespace duet

@@ -68,7 +68,10 @@ def test_standby_leave_and_clock_step(c):
         c.refused("property set stonith-enabled=false --yes", "dlm needs stonith-enabled=true")
         c.duet("server1", "node maintenance")
         c.refused("cluster stop", "dlm would be left running on server1")
+        c.refused("cluster destroy --yes", "dlm would be left running on server1")
         c.duet("server1", "node unmaintenance")
+        said = c.sh("server4", "systemctl restart lvmlockd 2>&1", check=False)
+        expect("masked" in said, said)
         c.sh("server4", "date -s '+1 hour'")
         for away, back in (("node standby --wait=300", "node unstandby"), ("cluster stop", "cluster start")):
             c.duet("server1", away, timeout=400)
@@ -102,6 +105,41 @@ def test_unsafe_dlm_conf(c):
         expect("enable_fencing=0" in said, said)
 
 
+def test_unmasked_unit(c):
+    """The health names a unit whose restart would break the cluster's lvmlockd."""
+    with _writing(c, ()):
+        expect_warning(c, "server4", "systemctl unmask lvmlockd", "systemctl mask lvmlockd", "systemctl mask lvmlockd")
+
+
+def test_blocked_port(c):
+    """The health names DLM's port while a firewall blocks it, and the writers go on afterwards."""
+    rule = "add table inet t; add chain inet t i { type filter hook input priority 0; }; add rule inet t i tcp"
+    with _writing(c, ()) as records:
+        c.duet("server1", "resource meta files maintenance=true")  # its monitor writes, and would time out
+        expect_warning(c, "server4", f"nft '{rule} dport 21064 drop; {rule} sport 21064 drop'",
+                       "nft delete table inet t", "does not answer on TCP port 21064")
+        records.wait_for_more(*c.nodes)
+        c.duet("server1", "resource meta files maintenance=")
+
+
+def test_changes_that_dlm_cannot_follow(c):
+    """Another first link, cluster name or order is refused, and the health warns of a short monitor timeout."""
+    with _writing(c, ()):
+        c.refused("cluster rename other", "would not start under a new cluster name")
+        c.refused("cluster link update 0 server1=10.77.0.21 server4=10.77.0.24", "addresses of the first link")
+        c.refused("constraint order remove locking-clone", "needs dlm, and would no longer be ordered after it")
+        c.refused("resource delete locking-clone --yes", "needs dlm, and would no longer be ordered after it")
+        c.refused("resource delete lvmlockd", "volume needs lvmlockd")
+        c.sh("server1", "sed -i s/ring0_/ring1_/ /etc/corosync/corosync.conf")
+        c.refused("cluster reload corosync", "lacks link 0, which DLM uses")
+        c.sh("server1", "sed -i s/ring1_/ring0_/ /etc/corosync/corosync.conf; sync")
+        monitor = "resource update lvmlockd op monitor interval=30s on-fail=fence timeout={}".format
+        c.duet("server1", monitor("30s"))
+        health = c.status()["health"]
+        c.duet("server1", monitor("90s"))
+        expect(health["state"] == "warning" and "raise that timeout to 32s" in str(health), str(health))
+
+
 def test_crash(c):
     """The survivor of a kernel crash goes on."""
     with _writing(c, ["server1"]):
@@ -122,7 +160,9 @@ def test_cable_while_fencing_fails(c):
             c.server1.unplug()
             _wait_until_dlm_asks(c, "server4")
             c.sh("server4", "systemd-run cp /srv/shared/own /run/read")
-            time.sleep(90)
+            time.sleep(10)
+            c.duet("server4", "resource refresh files", check=False)  # its probe must wait for the fencing
+            time.sleep(80)
             seen = c.sh("server4", f"{replays}; ls /run/granted /run/read", check=False)
             expect(seen == replayed, f"{replayed} replays before, now: {seen}")
             why = c.duet("server4", "why files", check=False).stdout

@@ -217,6 +217,12 @@ class Examiner {
     for (const std::string& name : names) {
       const auto& unit = describe(name);
       if (!unit || unit->load_state != "loaded") continue;
+      // When a second lvmlockd fails to start, systemd deletes the pid file by which the agent finds the first one.
+      if (subject.agent.type == "lvmlockd") {
+        return fault(
+            subject,
+            fmt::format("a restart of {} would break the cluster's lvmlockd; systemctl mask lvmlockd lvmlocks", name));
+      }
       const auto cause = units::boot_cause(*unit, [this](const std::string& other) { return describe(other); });
       if (!cause) continue;
       return fault(subject, cause->empty()

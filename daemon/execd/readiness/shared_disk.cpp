@@ -103,6 +103,18 @@ class VolumeGroup {
   std::string report_;
 };
 
+std::string lockspace_fault(const ReadinessMachine& machine) {
+  const auto listed = machine.run({Software::other, {machine.program_directory + "/dlm_tool", "ls"}});
+  const auto says = [&](const char* words) { return listed && listed->output.find(words) != std::string::npos; };
+  if (says("wait fencing")) return "a lockspace of DLM waits until the other node is fenced; see dlm_tool ls";
+  const bool has_two_members = says(" member 2 joined ");
+  const auto port = has_two_members ? stalled_dlm_port(machine.root_directory) : std::nullopt;
+  if (!port) return {};
+  return fmt::format(
+      "DLM's locks hang: the other node does not answer on TCP port {}; check the firewalls and corosync's first link",
+      *port);
+}
+
 }  // namespace
 
 std::string volume_group_fault(const ReadinessSubject& subject, const ReadinessMachine& machine) {
@@ -117,11 +129,7 @@ std::string dlm_fault(const ReadinessSubject& subject, const ReadinessMachine& m
     return "dlm_controld was not started by duet, and would wait for Pacemaker to fence a lost node; put this node in "
            "standby and back";
   }
-  if (subject.active) {
-    const auto lockspaces = machine.run({Software::other, {machine.program_directory + "/dlm_tool", "ls"}});
-    if (lockspaces && lockspaces->output.find("wait fencing") != std::string::npos)
-      return "a lockspace of DLM waits until the other node is fenced; see dlm_tool ls";
-  }
+  if (std::string hung = subject.active ? lockspace_fault(machine) : ""; !hung.empty()) return hung;
   const auto corosync = setup::read_conf(content_of("/etc/corosync/corosync.conf"));
   if (!corosync) return {};
   if (setup::find_option(*corosync, "quorum.device.model") != nullptr) return dlm_quorum_device_fault;

@@ -33,9 +33,11 @@ TEST_CASE("firewall: only ports in use are demanded, by service or else by numbe
       "totem {\ninterface {\nlinknumber: 1\nmcastport: 6000\n}\n}\n"
       "nodelist {\nnode {\nring0_addr: 10.0.0.1\nring1_addr: 10.0.1.1\n}\n}\n";
   firewall.web_ports = {9664};
+  facts.view->effective.primitives.push_back({"dlm", {"ocf", "pacemaker", "controld"}, {}, {}, {}});
   CHECK(closed_ports(facts, firewall) ==
         Lines{closed_port("tcp 1300 for the fence host's callback", "--add-port=1300/tcp"),
               closed_port("tcp 9664 for the status page", "--add-service=duet-webd"),
+              closed_port("tcp 21064 for DLM", "--add-port=21064/tcp"),
               closed_port("udp 1229 for the fence host's notices", "--add-service=duet"),
               closed_port("udp 6000 for corosync", "--add-port=6000/udp")});
 }

@@ -188,6 +188,36 @@ TEST_CASE_METHOD(Locking, "DLM: its users are still monitored after a loss that 
   CHECK_FALSE(state(n1).find("files", n1)->failures.empty());
 }
 
+TEST_CASE_METHOD(Locking, "DLM: the health warns of a monitor that cannot outwait corosync", "[node]") {
+  Primitive mount = primitive("mount");
+  mount.parameters = {{"fstype", "gfs2"}};
+  mount.operations.at(0).timeout = 40s;
+  REQUIRE_FALSE(edit(n1, {CreateResource{mount, GroupPlace{"locking", {}, {}}}}).error);
+  step(n1, DetectionChanged{30s});
+  CHECK(node(n1).core->view(now, {}).warnings.empty());
+  step(n1, DetectionChanged{30100ms});
+  const auto warnings = node(n1).core->view(now, {}).warnings;
+  REQUIRE(warnings.size() == 1);
+  CHECK_THAT(warnings.front(), Catch::Contains("can stop mount") && Catch::Contains("timeout to 41s"));
+}
+
+TEST_CASE_METHOD(Locking, "DLM: the health warns of a missing order and of an older peer", "[node]") {
+  std::string expected;
+  SECTION("order") {
+    Primitive mount = primitive("mount");
+    mount.parameters = {{"fstype", "gfs2"}};
+    REQUIRE_FALSE(edit(n1, {CreateResource{mount, std::nullopt}}).error);
+    expected = "duet constraint order locking-clone then mount";
+  }
+  SECTION("peer") {
+    stream_minor = 3;
+    reboot_n4();
+    expected = "cannot fence for DLM";
+  }
+  CHECK(std::ranges::any_of(node(n1).core->view(now, {}).warnings,
+                            [&](const std::string& text) { return text.find(expected) != std::string::npos; }));
+}
+
 TEST_CASE_METHOD(Locking, "DLM: the maintenance of one node protects both", "[node][S4]") {
   REQUIRE_FALSE(edit(n1, {SetNodeAttributes{{n1}, {{"maintenance", "on"}}}}).error);
   CHECK_FALSE(keep_asking({n1, n4}, 60s));

@@ -261,6 +261,36 @@ TEST_CASE_METHOD(IdleNode, "readiness: DLM must start in the cluster, and call i
   CHECK_THAT(fault_of({dlm}), Catch::Contains("dlm.service starts at boot"));
 }
 
+TEST_CASE_METHOD(IdleNode, "readiness: DLM must reach the other member of a lockspace", "[execd]") {
+  ReadinessSubject dlm{"dlm", {"ocf", "pacemaker", "controld"}};
+  dlm.on_both = dlm.active = true;
+  write("sys/kernel/config/dlm/cluster/protocol", "0\n");
+  write("sys/kernel/config/dlm/cluster/tcp_port", "21064\n");
+  write("proc/net/tcp",
+        "  sl  local_address\n   3: 0E004D0A:5248 00000000:0000 0A 00000000:00000000 00:00000000 00000000\n");
+  machine.run = [](const ServiceTest&) { return ProgramEnd{0, "change        member 1 joined 1 remove 0\n"}; };
+  CHECK(fault_of({dlm}).empty());
+  machine.run = [](const ServiceTest&) { return ProgramEnd{0, "change        member 2 joined 1 remove 0\n"}; };
+  CHECK_THAT(fault_of({dlm}), Catch::Contains("TCP port 21064"));
+  const std::string connection = "   4: 0E004D0A:9DF1 0B004D0A:5248 01 00000070:00000000 01:000001CF ";
+  write("proc/net/tcp", connection + "00000001     0\n");
+  CHECK(fault_of({dlm}).empty());
+  write("proc/net/tcp", connection + "0000000A     0\n");
+  CHECK_THAT(fault_of({dlm}), Catch::Contains("TCP port 21064"));
+  write("sys/kernel/config/dlm/cluster/protocol", "1\n");
+  CHECK(fault_of({dlm}).empty());
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: the units of lvmlockd must be masked", "[execd]") {
+  ReadinessSubject locks{"locks", {"ocf", "heartbeat", "lvmlockd"}};
+  locks.on_both = locks.active = true;
+  auto& unit = units[GENERATE(as<std::string>{}, "lvmlockd.service", "lvmlocks.service")];
+  unit.load_state = "masked";
+  CHECK(fault_of({locks}).empty());
+  unit.load_state = "loaded";
+  CHECK_THAT(fault_of({locks}), Catch::Contains("systemctl mask lvmlockd lvmlocks"));
+}
+
 TEST_CASE_METHOD(IdleNode, "readiness: GFS2 must not rely on a DLM outside the cluster", "[execd]") {
   ReadinessSubject files{"files", {"ocf", "heartbeat", "Filesystem"}};
   files.parameters["fstype"] = "gfs2";
