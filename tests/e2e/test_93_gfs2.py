@@ -134,10 +134,10 @@ def test_changes_that_dlm_cannot_follow(c):
         c.refused("cluster reload corosync", "lacks link 0, which DLM uses")
         c.sh("server1", "sed -i s/ring1_/ring0_/ /etc/corosync/corosync.conf; sync")
         monitor = "resource update lvmlockd op monitor interval=30s on-fail=fence timeout={}".format
-        c.duet("server1", monitor("30s"))
+        c.duet("server1", monitor("20s"))
         health = c.status()["health"]
         c.duet("server1", monitor("90s"))
-        expect(health["state"] == "warning" and "raise that timeout to 32s" in str(health), str(health))
+        expect(health["state"] == "warning" and "raise that timeout to 21s" in str(health), str(health))
 
 
 def test_crash(c):
