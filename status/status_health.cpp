@@ -66,7 +66,7 @@ class Judge {
     services();
     add_all(unserved_reasons(view_, model_));
     if (view_.state.fork) add(Health::down, *view_.state.fork, end_of_fork());
-    last_resorts();  // before the advice to bring a node back, which would move these resources
+    last_resorts();
     nodes();
     locks();
     switches();
@@ -104,6 +104,8 @@ class Judge {
     for (const HealthReason& reason : reasons) add(reason.level, reason.text, reason.next);
   }
 
+  /// Warns of each resource that runs on a node that was fenced because of that resource. The warning precedes the
+  /// advice to bring the other node back, because without a cleanup the resource would then move to that node.
   void last_resorts() {
     for (const auto& [id, resource] : view_.state.resources) {
       for (const auto& [node, on] : resource.on) {

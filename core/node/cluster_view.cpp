@@ -23,7 +23,7 @@ std::vector<std::string> warnings_of(const Parts& parts, const ClusterView& view
   for (std::string& orphan : parts.config.resources.warnings()) all.push_back(std::move(orphan));
   for (std::string& role : parts.resources.flaps.warnings()) all.push_back(std::move(role));
   for (std::string& device : parts.fencing.refuted.warnings()) all.push_back(std::move(device));
-  for (std::string& monitor : parts.fencing.dlm.warnings()) all.push_back(std::move(monitor));
+  for (std::string& risk : parts.fencing.dlm.warnings()) all.push_back(std::move(risk));
   if (const std::string& lone = parts.members.lone_start.warning(); !lone.empty()) all.push_back(lone);
   if (view.state.fork) all.push_back(*view.state.fork);
   if (const auto other = config.peer(); other && config.fencing_is_cancelled(*other)) {

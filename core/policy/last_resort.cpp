@@ -32,7 +32,7 @@ class LastResorts {
     if (!instance.home) return false;
     const ResourceOnNode& place = *instance.on[*instance.home];
     if (!place.caused_fencing && place.unanswered_starts == 0) return false;
-    // Stopping a working instance would interrupt its service, and the instance on the other node may not serve yet.
+    // A clone's running instance is kept, because the instance on the other node may not have started yet.
     if (place.unanswered_starts == 0 && place.activity == Activity::running) return false;
     bool has_sibling = false;
     for (std::size_t k = 0; k < placed_.size(); ++k) {

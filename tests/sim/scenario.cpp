@@ -21,7 +21,7 @@ Duration time_of_power_devices(const World& world) {
   return world.fence.action_time() * (world.plan.option("topology") >= 3 ? 2 : 1) + 200ms;
 }
 
-/// Returns how long the node's shutdown may take under L11.
+/// Returns how long the node's shutdown may take: its resources' stop timeouts plus 5 s (invariant L11).
 Duration shutdown_bound(SimNode& node) {
   const ClusterView view = node.duetd()->core().view(node.clock(), {});
   return stopping_time(view.effective, view.state, node.id()) + 5s;
