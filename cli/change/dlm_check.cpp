@@ -60,7 +60,8 @@ Outcome<void> check_dlm_change(Shell& shell, const ClusterConfig& before, const 
     if (resource_options(after, user).stopped && !may_run(**view, {user.id})) continue;
     if (auto good = check_stays_ordered(user, before, after); !good) return good;
   }
-  // A change that deletes the DLM resource stops it first, while fencing is still configured.
+  // An administrator may delete the DLM resource and the fence devices in one change, because Duet stops a deleted
+  // resource before the new configuration takes effect.
   if (dlm_resource(after) == nullptr || can_fence_for_dlm(after) || !can_fence_for_dlm(before)) return {};
   return failure({.code = Exit::dangerous,
                   .what = fmt::format("{} still runs on {}, and needs fencing", dlm->id, node->name),

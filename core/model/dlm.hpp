@@ -20,11 +20,13 @@ inline constexpr const char* dlm_keeps_addresses =
 [[nodiscard]] bool has_lockspace(const AgentRef& agent, const Attributes& parameters);
 /// Returns the DLM resource, or null if none is configured.
 [[nodiscard]] const Primitive* dlm_resource(const ClusterConfig& config);
-/// Returns the resources that groups and mandatory, symmetrical orders stop before the resource `id`.
+/// Returns the resources that the cluster must stop before it stops the resource `id`. Only the order within a group
+/// and mandatory, symmetrical order constraints count.
 [[nodiscard]] std::set<ObjectId> stopping_before(const ClusterConfig& config, const ObjectId& id);
-/// Returns whether `daemon` manages dlm_controld or lvmlockd, and `user` cannot run without that daemon.
+/// Returns whether the resource `user` needs the lock daemon that the resource `daemon` runs. GFS2 mounts, lvmlockd and
+/// shared LVM volumes need dlm_controld; shared LVM volumes also need lvmlockd.
 [[nodiscard]] bool needs_lock_daemon(const Primitive& user, const Primitive& daemon);
-/// Returns whether fencing is enabled and has an enabled device.
+/// Returns whether the cluster has stonith-enabled=true and at least one enabled fence device.
 [[nodiscard]] bool can_fence_for_dlm(const ClusterConfig& config);
 /// If DLM's daemon may be running on `node`, returns the kernel boot id recorded for that daemon; otherwise nullopt.
 [[nodiscard]] std::optional<BootId> boot_with_dlm(const ClusterConfig& config, const ClusterState& state, NodeId node);

@@ -36,7 +36,7 @@ struct CorosyncNode {
 /// So it is with the file that Debian's package brings, whose only node has the address 127.0.0.1.
 [[nodiscard]] std::string cluster_of(const ConfEntry& conf);
 
-/// Returns totem.cluster_name, or an empty string if it is not set.
+/// Returns the cluster's name from a parsed corosync.conf, or an empty string if the file sets no name.
 [[nodiscard]] std::string cluster_name_of(const ConfEntry& conf);
 /// Letters, digits, _ . and -, at most 64.
 [[nodiscard]] Result<void> check_cluster_name(std::string_view name);

@@ -60,7 +60,7 @@ Result<void> check_running_addresses(const std::vector<setup::CorosyncNode>& nod
   return {};
 }
 
-/// Refuses a file that lacks the running corosync's first link while DLM, the lock manager of GFS2, uses that link.
+/// Refuses a corosync.conf without the running corosync's first link while DLM, GFS2's lock manager, uses that link.
 Result<void> check_link_of_dlm(const LinkSet& listed) {
   if (find_dlm_daemon("").lockspace.empty()) return {};
   const auto running = corosync::Cmap::connect();

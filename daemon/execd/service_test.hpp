@@ -37,7 +37,8 @@ struct ProgramEnd {
   std::string output;  ///< the beginning of standard output and standard error
 };
 
-/// Runs `test.command`, such as `haproxy -c`, and returns its exit code and output. Kills processes that it leaves.
+/// Runs a program that checks a service, such as `haproxy -c`, and returns the program's exit code and output. Child
+/// processes that outlive the program are killed.
 /// Fails with not_found if the program is not installed, not_permitted if open_agent() rejects the program's file,
 /// timeout if the program exceeds `test.limit`, and backend if the run fails for another reason.
 [[nodiscard]] Result<ProgramEnd> run_test_program(const ServiceTest& test);

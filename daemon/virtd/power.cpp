@@ -62,7 +62,8 @@ struct Power::Task {
   [[nodiscard]] Outcome failed(const Error& error) const {
     return end(error.code == Errc::disconnected ? OutcomeCode::unreachable : OutcomeCode::failed, reason(error));
   }
-  /// Returns the outcome of a power request that is dropped because it is too old or its fence agent has disconnected.
+  /// Returns the outcome for a request to switch a virtual machine that duet-virtd will not carry out, because the
+  /// request is too old or the fence agent that sent it has disconnected.
   [[nodiscard]] Outcome dropped() const {
     return end(OutcomeCode::requester_gone,
                requester_there() ? "the hypervisor answered too slowly" : "the requester disconnected");

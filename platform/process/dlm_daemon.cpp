@@ -22,7 +22,8 @@ struct TcpTableRow {
   unsigned retransmissions = 0;
 };
 
-/// A line of /proc/net/tcp is "SLOT: ADDRESS:PORT ADDRESS:PORT STATE QUEUES TIMER RETRANSMISSIONS ...", in hexadecimal.
+/// Parses one socket of the kernel's TCP table, /proc/net/tcp. The ports, state and count are hexadecimal:
+/// "SLOT: LOCAL_ADDRESS:PORT REMOTE_ADDRESS:PORT STATE QUEUES TIMER RETRANSMISSIONS ...".
 TcpTableRow parse_tcp_table_row(const std::string& line) {
   TcpTableRow row;
   std::istringstream fields{line};
@@ -52,7 +53,7 @@ DlmDaemon find_dlm_daemon(const std::string& root) {
 }
 
 std::optional<unsigned> stalled_dlm_port(const std::string& root) {
-  constexpr unsigned retransmissions_of_a_stall = 4;  // at least 3 s
+  constexpr unsigned retransmissions_of_a_stall = 4;  // TCP needs at least 3 s for four retransmissions
   const std::string settings = root + "/sys/kernel/config/dlm/cluster/";
   const bool uses_tcp = read_file(settings + "protocol") == "0\n";
   unsigned port = 0;

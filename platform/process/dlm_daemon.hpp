@@ -19,7 +19,7 @@ struct DlmDaemon {
 [[nodiscard]] DlmDaemon find_dlm_daemon(const std::string& root);
 
 /// Returns DLM's TCP port if the kernel has no connection on that port, or one whose data the other node does not
-/// acknowledge. It sends nothing, because DLM takes any connection from a node's address for that node's DLM.
+/// acknowledge. This function opens no test connection, because the other node's DLM would take it for this node's DLM.
 [[nodiscard]] std::optional<unsigned> stalled_dlm_port(const std::string& root);
 
 }  // namespace duet

@@ -217,7 +217,8 @@ class Examiner {
     for (const std::string& name : names) {
       const auto& unit = describe(name);
       if (!unit || unit->load_state != "loaded") continue;
-      // When a second lvmlockd fails to start, systemd deletes the pid file by which the agent finds the first one.
+      // lvmlockd.service cannot start beside the cluster's lvmlockd. systemd then deletes the pid file that both share,
+      // and the resource agent reports the cluster's lvmlockd as stopped.
       if (subject.agent.type == "lvmlockd") {
         return fault(
             subject,
