@@ -8,6 +8,7 @@
 
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/members.hpp"
 #include "core/model/ties.hpp"
 #include "core/model/validate_parts.hpp"
 
@@ -79,9 +80,11 @@ void validation::check_dlm(const ClusterConfig& config, Findings& out) {
   const Primitive* dlm = dlm_resource(config);
   if (dlm == nullptr) return;
   const std::set<ObjectId> users = stopping_before(config, dlm->id);
-  const auto clone_or_self = [&](const ObjectId& id) {
-    const Clone* clone = config.clone_around(id);
-    return clone != nullptr ? clone->id : id;
+  const auto ordering_command = [&](const ObjectId& user) {
+    const Group* group = config.group_of(user);
+    if (group != nullptr && group == config.group_of(dlm->id))
+      return fmt::format("duet resource group add {} {} --before {}", group->id, dlm->id, user);
+    return fmt::format("duet constraint order {} then {}", outermost(config, dlm->id), outermost(config, user));
   };
   for (const Primitive& one : config.primitives) {
     if (&one != dlm && is_dlm_agent(one.agent)) {
@@ -91,7 +94,7 @@ void validation::check_dlm(const ClusterConfig& config, Findings& out) {
     if (has_lockspace(one.agent, one.parameters) && !users.contains(one.id)) {
       warning(out, one.id,
               fmt::format("{0} has no mandatory order after {1}, so a stop of {1} would fail", one.id, dlm->id),
-              fmt::format("duet constraint order {} then {}", clone_or_self(dlm->id), clone_or_self(one.id)));
+              ordering_command(one.id));
     }
   }
   if (resource_options(config, *dlm).stopped || can_fence_for_dlm(config)) return;

@@ -28,4 +28,17 @@ TEST_CASE("DLM: only an order that also stops a user of DLM ends the warning", "
   CHECK(findings.empty() == config.orders.front().symmetrical);
 }
 
+TEST_CASE("DLM: the advice for a missing order depends on whether the user is in DLM's group", "[model]") {
+  ClusterConfig config;
+  config.primitives = {{"dlm", {"ocf", "pacemaker", "controld"}, {}, {}, {{"target-role", "Stopped"}}},
+                       {"locks", {"ocf", "heartbeat", "lvmlockd"}, {}, {}, {}},
+                       {"files", {"ocf", "heartbeat", "Filesystem"}, {{"fstype", "gfs2"}}, {}, {}}};
+  config.groups = {{"locking", {"locks", "dlm"}, {}}};
+  validation::Findings findings;
+  validation::check_dlm(config, findings);
+  REQUIRE(findings.size() == 2);
+  CHECK(findings.front().fix == "duet resource group add locking dlm --before locks");
+  CHECK(findings.back().fix == "duet constraint order locking then files");
+}
+
 }  // namespace duet
