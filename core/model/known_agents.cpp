@@ -22,7 +22,8 @@ constexpr std::array known_agents{
     KnownAgent{"postfix", "postfix", "config_dir", "/etc/postfix"},
     KnownAgent{"nfsserver", "nfs-server", "", ""},
     KnownAgent{"controld", "dlm", "", ""},
-    KnownAgent{"lvmlockd", "lvmlockd lvmlocks", "", ""},
+    KnownAgent{
+        .types = "lvmlockd", .units = "lvmlockd lvmlocks", .parameter = "", .packaged = "", .shares_pid_file = true},
     KnownAgent{"dhcpd", "isc-dhcp-server dhcpd", "config", "/etc/dhcp/dhcpd.conf"},
     KnownAgent{"slapd", "slapd", "config", "/etc/ldap/slapd.d /etc/openldap/slapd.d"},
     KnownAgent{"dnsmasq", "dnsmasq", "config", "/etc/dnsmasq.conf"},

@@ -10,13 +10,16 @@
 
 namespace duet {
 
-/// Each field is a list of words with one blank between them.
+/// Each text field is a list of words with one blank between them.
 struct KnownAgent {
   std::string_view types;
   std::string_view units;
   std::string_view parameter;      ///< the parameter that selects the instance
   std::string_view packaged;       ///< its values for the instance that the units start
   std::string_view programs = {};  ///< programs that can test the configuration, the best first
+  /// The units and the agent use one pid file. systemd deletes that file when a unit fails to start beside the
+  /// cluster's daemon, and the agent then reports that daemon as stopped.
+  bool shares_pid_file = false;
 };
 
 /// Returns the agent's entry in the table of known agents, or null if it has none.

@@ -15,6 +15,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/dlm.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/model/service_check.hpp"
 #include "daemon/execd/readiness/list.hpp"
 #include "daemon/execd/readiness/shared_disk.hpp"
@@ -217,12 +218,9 @@ class Examiner {
     for (const std::string& name : names) {
       const auto& unit = describe(name);
       if (!unit || unit->load_state != "loaded") continue;
-      // lvmlockd.service cannot start beside the cluster's lvmlockd. systemd then deletes the pid file that both share,
-      // and the resource agent reports the cluster's lvmlockd as stopped.
-      if (subject.agent.type == "lvmlockd") {
-        return fault(
-            subject,
-            fmt::format("a restart of {} would break the cluster's lvmlockd; systemctl mask lvmlockd lvmlocks", name));
+      if (const KnownAgent* known = known_agent(subject.agent); known != nullptr && known->shares_pid_file) {
+        return fault(subject, fmt::format("a restart of {} would break the cluster's {}; systemctl mask {}", name,
+                                          subject.agent.type, known->units));
       }
       const auto cause = units::boot_cause(*unit, [this](const std::string& other) { return describe(other); });
       if (!cause) continue;
