@@ -85,7 +85,8 @@ Result<void> read_connections(const std::function<void(const IpAddress& local, c
         std::memcpy(&found, view.payload.data(), sizeof found);
         visit(socket_end(std::bit_cast<AddressField>(found.id.idiag_src), found.idiag_family),
               {socket_end(std::bit_cast<AddressField>(found.id.idiag_dst), found.idiag_family),
-               ntohs(found.id.idiag_sport), ntohs(found.id.idiag_dport)});
+               ntohs(found.id.idiag_sport), ntohs(found.id.idiag_dport), found.idiag_state == TCP_ESTABLISHED,
+               found.idiag_retrans});
       });
 }
 

@@ -17,9 +17,11 @@ struct Client {
   IpAddress address;
   std::uint16_t local_port = 0;
   std::uint16_t port = 0;
+  bool established = true;           ///< false while the connection opens or closes
+  std::uint8_t retransmissions = 0;  ///< of the segment that the client has not acknowledged
 };
 
-/// The records of ClientList::connections. Pure.
+/// The records of ClientList::connections, which hold the address and the ports. Pure.
 void append_client(std::string& records, const Client& client);
 [[nodiscard]] std::vector<Client> parse_clients(std::string_view records, Family family);
 

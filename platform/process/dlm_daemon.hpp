@@ -18,8 +18,7 @@ struct DlmDaemon {
 /// `root` is a prefix for /run, /proc and /sys.
 [[nodiscard]] DlmDaemon find_dlm_daemon(const std::string& root);
 
-/// Returns DLM's TCP port if the kernel has no connection on that port, or one whose data the other node does not
-/// acknowledge. This function opens no test connection, because the other node's DLM would take it for this node's DLM.
-[[nodiscard]] std::optional<unsigned> stalled_dlm_port(const std::string& root);
+/// Returns the port of the kernel's DLM, or nothing if DLM uses SCTP or is not configured.
+[[nodiscard]] std::optional<unsigned> dlm_tcp_port(const std::string& root);
 
 }  // namespace duet

@@ -10,6 +10,7 @@ from harness.shared_disk import Records, expect_warning, failing_fencing, on_bot
 from lab import debs
 
 FILE = "/srv/shared/records"
+MONITOR = "resource update files op monitor interval=20s timeout=60s on-fail=fence"
 BETWEEN_NODES = "ip saddr { 10.77.0.11, 10.77.0.14 } ip daddr { 10.77.0.11, 10.77.0.14 }"
 
 
@@ -25,7 +26,7 @@ def _set_up(c):
     shared_disk.run_example(c, "gfs2-pair/cluster.sh", disk="/dev/vdd")
     c.duet("server1", "resource create writer systemd:writer --group storage --wait=400", timeout=450)
     # A monitor of the frozen file system would time out while fencing fails.
-    c.duet("server1", "resource update files op monitor interval=20s timeout=60s on-fail=fence OCF_CHECK_LEVEL=20")
+    c.duet("server1", MONITOR + " OCF_CHECK_LEVEL=20")
     # server4 is the preferred survivor, so that a win is not that of the lower id.
     c.duet("server1", "resource create anchor ocf:labtest:Puppet op monitor interval=600s meta priority=10 --disabled")
     c.duet("server1", "constraint location anchor prefers server4")
@@ -115,11 +116,13 @@ def test_blocked_port(c):
     """The health names DLM's port while a firewall blocks it, and the writers go on afterwards."""
     rule = "add table inet t; add chain inet t i { type filter hook input priority 0; }; add rule inet t i tcp"
     with _writing(c, ()) as records:
-        c.duet("server1", "resource meta files maintenance=true")  # its monitor writes, and would time out
+        c.duet("server1", MONITOR + " OCF_CHECK_LEVEL=0")  # as in the example; a monitor that writes would time out
+        c.wait_settled(60)
         expect_warning(c, "server4", f"nft '{rule} dport 21064 drop; {rule} sport 21064 drop'",
                        "nft delete table inet t", "does not answer on TCP port 21064")
         records.wait_for_more(*c.nodes)
-        c.duet("server1", "resource meta files maintenance=")
+        c.wait_settled(60)
+        c.duet("server1", MONITOR + " OCF_CHECK_LEVEL=20")
 
 
 def test_changes_that_dlm_cannot_follow(c):

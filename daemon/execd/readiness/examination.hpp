@@ -9,6 +9,7 @@
 
 #include "core/model/readiness.hpp"
 #include "daemon/execd/service_test.hpp"
+#include "platform/net/connections.hpp"
 #include "platform/net/listeners.hpp"
 #include "platform/net/network.hpp"
 #include "platform/units/boot_start.hpp"
@@ -20,6 +21,7 @@ struct ReadinessMachine {
   units::UnitLookup unit;
   std::function<Result<void>(const ServiceTest&, const Excuse&)> test;
   std::function<Result<ProgramEnd>(const ServiceTest&)> run = run_test_program;
+  std::function<decltype(net::read_connections)> connections = net::read_connections;
   Result<net::Network> network = net::Network{};
   std::vector<net::Listener> listeners = {};
   std::map<ObjectId, std::string> agent_cgroups = {};  ///< cgroups of the services that agents have started here

@@ -4,6 +4,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <sstream>
 
 #include "core/agentapi/dlm_settings.hpp"
@@ -103,13 +104,25 @@ class VolumeGroup {
   std::string report_;
 };
 
+/// Whether DLM has no connection on its port, or one whose data the other node does not acknowledge. This function
+/// opens no test connection, because the other node's DLM would take it for this node's DLM.
+bool is_dlm_stalled(unsigned port, const ReadinessMachine& machine) {
+  constexpr unsigned retransmissions_of_a_stall = 4;  // TCP needs at least 3 s for four retransmissions
+  std::optional<unsigned> most_retransmissions;
+  const auto listed = machine.connections([&](const net::IpAddress&, const net::Client& other) {
+    if (other.established && (other.local_port == port || other.port == port))
+      most_retransmissions = std::max<unsigned>(most_retransmissions.value_or(0), other.retransmissions);
+  });
+  return listed && (!most_retransmissions || *most_retransmissions >= retransmissions_of_a_stall);
+}
+
 std::string lockspace_fault(const ReadinessMachine& machine) {
   const auto listed = machine.run({Software::other, {machine.program_directory + "/dlm_tool", "ls"}});
   const auto says = [&](const char* words) { return listed && listed->output.find(words) != std::string::npos; };
   if (says("wait fencing")) return "a lockspace of DLM waits until the other node is fenced; see dlm_tool ls";
   const bool has_two_members = says(" member 2 joined ");
-  const auto port = has_two_members ? stalled_dlm_port(machine.root_directory) : std::nullopt;
-  if (!port) return {};
+  const auto port = has_two_members ? dlm_tcp_port(machine.root_directory) : std::nullopt;
+  if (!port || !is_dlm_stalled(*port, machine)) return {};
   return fmt::format(
       "DLM's locks hang: the other node does not answer on TCP port {}; check the firewalls and corosync's first link",
       *port);

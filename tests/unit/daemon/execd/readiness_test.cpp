@@ -266,16 +266,22 @@ TEST_CASE_METHOD(IdleNode, "readiness: DLM must reach the other member of a lock
   dlm.on_both = dlm.active = true;
   write("sys/kernel/config/dlm/cluster/protocol", "0\n");
   write("sys/kernel/config/dlm/cluster/tcp_port", "21064\n");
-  write("proc/net/tcp",
-        "  sl  local_address\n   3: 0E004D0A:5248 00000000:0000 0A 00000000:00000000 00:00000000 00000000\n");
+  net::Client other{*net::IpAddress::parse("10.77.0.11"), 40433, 22};
+  machine.connections = [&](const auto& visit) {
+    visit(other.address, other);
+    return Result<void>{};
+  };
   machine.run = [](const ServiceTest&) { return ProgramEnd{0, "change        member 1 joined 1 remove 0\n"}; };
   CHECK(fault_of({dlm}).empty());
   machine.run = [](const ServiceTest&) { return ProgramEnd{0, "change        member 2 joined 1 remove 0\n"}; };
   CHECK_THAT(fault_of({dlm}), Catch::Contains("TCP port 21064"));
-  const std::string connection = "   4: 0E004D0A:9DF1 0B004D0A:5248 01 00000070:00000000 01:000001CF ";
-  write("proc/net/tcp", connection + "00000001     0\n");
+  other.port = 21064;
+  other.established = false;
+  CHECK_THAT(fault_of({dlm}), Catch::Contains("TCP port 21064"));
+  other.established = true;
+  other.retransmissions = 1;
   CHECK(fault_of({dlm}).empty());
-  write("proc/net/tcp", connection + "0000000A     0\n");
+  other.retransmissions = 10;
   CHECK_THAT(fault_of({dlm}), Catch::Contains("TCP port 21064"));
   write("sys/kernel/config/dlm/cluster/protocol", "1\n");
   CHECK(fault_of({dlm}).empty());
