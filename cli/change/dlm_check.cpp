@@ -10,6 +10,7 @@
 #include "cli/words/lookup.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/options.hpp"
+#include "core/model/ties.hpp"
 #include "core/policy/leaving.hpp"
 
 namespace duet::cli {

@@ -30,13 +30,6 @@ const Primitive* dlm_resource(const ClusterConfig& config) {
   return found == config.primitives.end() ? nullptr : &*found;
 }
 
-std::set<ObjectId> stopping_before(const ClusterConfig& config, const ObjectId& id) {
-  ClusterConfig binding = config;
-  std::erase_if(binding.orders,
-                [](const OrderConstraint& order) { return order.kind != OrderKind::mandatory || !order.symmetrical; });
-  return starting_after(binding, {id});
-}
-
 bool needs_lock_daemon(const Primitive& user, const Primitive& daemon) {
   if (!has_lockspace(user.agent, user.parameters)) return false;
   return is_dlm_agent(daemon.agent) || (daemon.agent.type == "lvmlockd" && user.agent.type == "LVM-activate");

@@ -20,9 +20,6 @@ inline constexpr const char* dlm_keeps_addresses =
 [[nodiscard]] bool has_lockspace(const AgentRef& agent, const Attributes& parameters);
 /// Returns the DLM resource, or null if none is configured.
 [[nodiscard]] const Primitive* dlm_resource(const ClusterConfig& config);
-/// Returns the resources that the cluster must stop before it stops the resource `id`. Only the order within a group
-/// and mandatory, symmetrical order constraints count.
-[[nodiscard]] std::set<ObjectId> stopping_before(const ClusterConfig& config, const ObjectId& id);
 /// Returns whether the resource `user` needs the lock daemon that the resource `daemon` runs. GFS2 mounts, lvmlockd and
 /// shared LVM volumes need dlm_controld; shared LVM volumes also need lvmlockd.
 [[nodiscard]] bool needs_lock_daemon(const Primitive& user, const Primitive& daemon);

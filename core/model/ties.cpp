@@ -75,6 +75,30 @@ std::set<ObjectId> related_to_differences(const ClusterConfig& one, const Cluste
   return related_primitives(one, ids);
 }
 
+/// Returns the primitives that follow one of `firsts`, by any chain of groups and of the orders that `counts` accepts.
+std::set<ObjectId> ordered_after(const ClusterConfig& config, std::vector<ObjectId> firsts,
+                                 bool (*counts)(const OrderConstraint&)) {
+  std::multimap<ObjectId, ObjectId> next;
+  for (const Group& group : config.groups) {
+    for (std::size_t i = 1; i < group.members.size(); ++i) next.emplace(group.members[i - 1], group.members[i]);
+  }
+  for (const OrderConstraint& order : config.orders) {
+    if (!counts(order)) continue;
+    const std::vector<ObjectId> first = primitives_of(config, order.first);
+    const std::vector<ObjectId> then = primitives_of(config, order.then);
+    if (!first.empty() && !then.empty()) next.emplace(first.back(), then.front());
+  }
+  std::set<ObjectId> followers;
+  while (!firsts.empty()) {
+    const auto [begin, end] = next.equal_range(firsts.back());
+    firsts.pop_back();
+    for (auto edge = begin; edge != end; ++edge) {
+      if (followers.insert(edge->second).second) firsts.push_back(edge->second);
+    }
+  }
+  return followers;
+}
+
 }  // namespace
 
 std::set<ObjectId> moving_together(const ClusterConfig& config, const ObjectId& id) {
@@ -107,24 +131,13 @@ std::optional<std::set<ObjectId>> affected_primitives(const ClusterConfig& befor
 }
 
 std::set<ObjectId> starting_after(const ClusterConfig& config, std::vector<ObjectId> firsts) {
-  std::multimap<ObjectId, ObjectId> next;
-  for (const Group& group : config.groups) {
-    for (std::size_t i = 1; i < group.members.size(); ++i) next.emplace(group.members[i - 1], group.members[i]);
-  }
-  for (const OrderConstraint& order : config.orders) {
-    const std::vector<ObjectId> first = primitives_of(config, order.first);
-    const std::vector<ObjectId> then = primitives_of(config, order.then);
-    if (!first.empty() && !then.empty()) next.emplace(first.back(), then.front());
-  }
-  std::set<ObjectId> followers;
-  while (!firsts.empty()) {
-    const auto [begin, end] = next.equal_range(firsts.back());
-    firsts.pop_back();
-    for (auto edge = begin; edge != end; ++edge) {
-      if (followers.insert(edge->second).second) firsts.push_back(edge->second);
-    }
-  }
-  return followers;
+  return ordered_after(config, std::move(firsts), [](const OrderConstraint&) { return true; });
+}
+
+std::set<ObjectId> stopping_before(const ClusterConfig& config, const ObjectId& id) {
+  return ordered_after(config, {id}, [](const OrderConstraint& order) {
+    return order.kind == OrderKind::mandatory && order.symmetrical;
+  });
 }
 
 }  // namespace duet

@@ -23,4 +23,8 @@ namespace duet {
 [[nodiscard]] std::optional<std::set<ObjectId>> affected_primitives(const ClusterConfig& before,
                                                                     const ClusterConfig& after);
 
+/// Returns the resources that the cluster must stop before it stops the resource `id`. Only the order within a group
+/// and mandatory, symmetrical order constraints count.
+[[nodiscard]] std::set<ObjectId> stopping_before(const ClusterConfig& config, const ObjectId& id);
+
 }  // namespace duet
