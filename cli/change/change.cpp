@@ -269,9 +269,6 @@ Outcome<Exit> unchanged(Shell& shell) {
   return Exit::ok;
 }
 
-namespace {
-
-/// Edits that cannot be applied are left to duetd, which knows better why not.
 Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& change) {
   const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body);
   if (edits == nullptr || change.reviewed) return {};
@@ -282,6 +279,8 @@ Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& c
   if (auto good = check_sbd_change(shell, call, **view, *after); !good) return good;
   return review_change(shell, call, (*view)->effective, *after);
 }
+
+namespace {
 
 Outcome<void> guard_change(Shell& shell, const Invocation& call, const Change& change) {
   if (change.planned == Change::Planned::no) return {};

@@ -45,6 +45,10 @@ struct Change {
 [[nodiscard]] Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& change,
                                      const AdminReply& reply, Duration limit);
 
+/// Refuses, or warns of, a harmful configuration that the change would leave. submit() calls it. Edits that cannot be
+/// applied pass, because duetd gives the better reason for refusing them.
+[[nodiscard]] Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& change);
+
 /// With --safe: error 107 if duetd says that the change would stop resources outside its goal. submit() calls it.
 [[nodiscard]] Outcome<void> check_safe(Shell& shell, const Invocation& call, const Change& change);
 

@@ -6,7 +6,6 @@
 
 #include <algorithm>
 
-#include "cli/change/dlm_check.hpp"
 #include "cli/change/temporary_stop.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/words/words.hpp"
@@ -48,7 +47,7 @@ Outcome<ClusterConfig> check_removal(Shell& shell, const Invocation& call, const
     after = apply_edits(view.effective, edits, true);
   }
   if (!after) return failure(to_failure(after.error()));
-  if (auto good = check_dlm_change(shell, view.effective, *after); !good) return tl::unexpected(good.error());
+  if (auto good = review_edits(shell, call, change); !good) return tl::unexpected(good.error());
   AdminRequest request;
   request.command = call.typed;
   request.dry_run = request.stops_first = true;

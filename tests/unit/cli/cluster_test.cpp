@@ -123,6 +123,18 @@ TEST_CASE("DLM: its order and its fencing cannot be deleted while it runs", "[cl
   CHECK(cluster.run(command + " --dry-run --force").code == 0);
 }
 
+TEST_CASE("resource delete: warns of what it breaks, whether or not the resource runs", "[cli][cluster]") {
+  Cluster cluster;
+  ClusterView& view = cluster.daemon.view;
+  view.effective.primitives.push_back({"dlm", {"ocf", "pacemaker", "controld"}, {}, {}, {}});
+  view.effective.primitives.push_back({"between", {"ocf", "heartbeat", "Dummy"}, {}, {}, {}});
+  view.effective.primitives.push_back({"locks", {"ocf", "heartbeat", "lvmlockd"}, {}, {}, {}});
+  view.effective.orders = {{"first", "dlm", "between"}, {"second", "between", "locks"}};
+  view.committed.config = view.effective;
+  if (GENERATE(false, true)) run_on(view, "between", server1);
+  CHECK_THAT(cluster.run("resource delete between --dry-run").err, Catch::Contains("locks has no mandatory order"));
+}
+
 TEST_CASE("corosync.conf: DLM follows neither new addresses nor a new name", "[cli][corosync]") {
   Cluster cluster;
   const char* move = "cluster link update 0 server4=192.168.122.15";
