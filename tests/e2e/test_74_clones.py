@@ -119,6 +119,28 @@ def test_attributes_across_a_reboot(c):
     expect(after.get("for-forever") == "a b" and "for-reboot" not in after, after)
 
 
+def test_last_resort_instance(c):
+    """An instance that has had its node fenced serves there during the other node's standby, and outlasts it."""
+    def runs_on(node):
+        return bool(c.sh(node, "ls /run/puppet/twin/running", check=False))
+
+    c.ready("server1")
+    c.duet("server1", "resource create twin ocf:labtest:Puppet op monitor interval=1s on-fail=fence clone --wait=30")
+    before = c.fencings()
+    c.sh("server4", "rm /run/puppet/twin/running")
+    c.wait(lambda: c.fencings() != before, 30, "server4 is fenced")
+    c.server4.wait_booted(40)
+    c.wait_online(60)
+    c.duet("server1", "node standby server1 --force --wait=30")
+    c.wait(lambda: runs_on("server4"), 10, "the instance on server4")
+    c.duet("server1", "node unstandby server1 --wait=30")
+    expect(runs_on("server1") and runs_on("server4"), c.text_status("server1"))
+    why = c.duet("server1", "why health", check=False).stdout
+    expect("twin runs on server4 although it has had that node fenced" in why, why)
+    c.duet("server1", "resource cleanup twin")
+    c.wait_settled()
+
+
 def test_haproxy_as_a_clone(c):
     """examples/haproxy-pair/clone.sh: standby and a power cut move only the address."""
     c.ready("server1")
