@@ -156,6 +156,25 @@ TEST_CASE("fencing exemptions: a fault allows no fencing once the pair has settl
   check_limit("L2", healed + "200 n1/a fence_done result=ok cause_kind=@\n", "stop_failed", "lost");
 }
 
+TEST_CASE("fencing exemptions: a pair whose DLM asks for a fencing has not settled", "[checker][L2]") {
+  const std::string healed =
+      "5 -- fault fault=phase target=set-up\n6 -- fault fault=cut-link length_ms=4000\n7 n2/b view members=1,2\n";
+  check_limit("L2", healed + "@ n1/a admin_req what=dlm\n" + success_at("200"), "129.9", "130.1");
+  const std::string asked = healed + "100 n1/a admin_req what=dlm\n";
+  check_limit("L2", asked + success_at("@"), "219.9", "220.1");
+  check_limit("L2", asked + success_at("200") + "@", "", success_at("201"));
+}
+
+TEST_CASE("fencing exemptions: a delayed power loss allows one fencing once it has happened", "[checker][L2]") {
+  const auto [kind, why] = GENERATE(table<std::string, std::string>(
+      {{"power-mid-write", "power~lost~during~a~write"}, {"power-mid-step", "power~lost~between~two~commands"}}));
+  const std::string armed =
+      "5 -- fault fault=phase target=set-up\n6 -- fault fault=" + kind + "\n7 n2/b view members=1,2\n";
+  const std::string lost = " n2/b power_off why=" + why + "\n";
+  check_limit("L2", armed + "@" + success_at("9"), "8" + lost, "");
+  check_limit("L2", armed + "200" + lost + success_at("201") + "@", "", success_at("202"));
+}
+
 TEST_CASE("fencing exemptions: a slow or late power-off excuses a race only if it strikes", "[checker][S5]") {
   check_limit("S5", fences_b("@", "lost") + kill_each_other(), "297.4", "297.6");
   check_limit("S5", fences_b("290", "lost") + kill_each_other("lost", "took_ms=9999 retried_ms=@"), "7400", "7600");

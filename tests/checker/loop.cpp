@@ -53,6 +53,7 @@ class OnePerFault final : public Checker {
     expire(now, event);
     if (event.kind == TraceKind::fault) fault(now, event);
     if (event.kind == TraceKind::admin_req && event.get("what") == "fence") ++allowed_;
+    if (event.kind == TraceKind::power_off && is_delayed_power_loss(event.get("why"))) ++allowed_;
     if (event.kind != TraceKind::fence_done || event.get("result") != "ok" || !faults_are_told_) return;
     evaluated();
     if (now <= striking_until_) return;
@@ -75,6 +76,11 @@ class OnePerFault final : public Checker {
     const bool strikes = kind == "fence-race" || kind == "fence-slow" || kind == "fence-hang";
     return kinds.contains(kind) || (kind.starts_with("fence-") && !strikes);
   }
+  /// These faults cut the power at duetd's next write or command, which can be minutes away. They count only then.
+  static bool is_delayed(std::string_view kind) { return kind == "power-mid-write" || kind == "power-mid-step"; }
+  static bool is_delayed_power_loss(std::string_view why) {
+    return why == "power lost during a write" || why == "power lost between two commands";
+  }
   /// These are many faults: as long as they last they strike again, also a node that has just come back.
   static bool strikes_again(std::string_view kind) {
     static const std::set<std::string_view> kinds{"flap",         "packet-loss",  "stop-fail",  "agent-fail",
@@ -93,7 +99,9 @@ class OnePerFault final : public Checker {
     }
     if (event.kind == TraceKind::power_off) whole_.clear();
     if (event.kind == TraceKind::fault) disturbed_until_ = std::max(disturbed_until_, fault_end(now, event));
-    const bool asked = event.kind == TraceKind::admin_req && event.get("what") == "fence";
+    // After a split, DLM repeats its request until a node is fenced. Maintenance can put that off for any time.
+    const bool asked =
+        event.kind == TraceKind::admin_req && (event.get("what") == "fence" || event.get("what") == "dlm");
     if (asked || event.kind == TraceKind::view || event.kind == TraceKind::fence_dispatch)
       disturbed_until_ = std::max(disturbed_until_, now);
   }
@@ -111,7 +119,7 @@ class OnePerFault final : public Checker {
       alone_.insert(event.boot);
       return;
     }
-    if (!is_harmless(kind)) ++allowed_;
+    if (!is_harmless(kind) && !is_delayed(kind)) ++allowed_;
     if (kind == "lie") ++allowed_;  // who was called off may fence back, and is lost once more when he hears of it (S6)
     if (strikes_again(kind)) striking_until_ = std::max(striking_until_, fault_end(now, event));
   }
