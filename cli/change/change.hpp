@@ -45,8 +45,8 @@ struct Change {
 [[nodiscard]] Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& change,
                                      const AdminReply& reply, Duration limit);
 
-/// Refuses, or warns of, a harmful configuration that the change would leave. submit() calls it. Edits that cannot be
-/// applied pass, because duetd gives the better reason for refusing them.
+/// Checks the configuration that the change would produce, and prints warnings or returns an error. Edits that cannot
+/// be applied pass this check, because duetd explains their refusal better. submit() calls this function.
 [[nodiscard]] Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& change);
 
 /// With --safe: error 107 if duetd says that the change would stop resources outside its goal. submit() calls it.

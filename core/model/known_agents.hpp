@@ -17,8 +17,8 @@ struct KnownAgent {
   std::string_view parameter;      ///< the parameter that selects the instance
   std::string_view packaged;       ///< its values for the instance that the units start
   std::string_view programs = {};  ///< programs that can test the configuration, the best first
-  /// The units and the agent use one pid file. systemd deletes that file when a unit fails to start beside the
-  /// cluster's daemon, and the agent then reports that daemon as stopped.
+  /// Whether the systemd units and the resource agent use the same pid file. systemd deletes that file when a unit
+  /// fails to start beside the cluster's daemon, and the agent then reports that daemon as stopped.
   bool shares_pid_file = false;
 };
 

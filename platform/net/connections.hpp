@@ -18,10 +18,10 @@ struct Client {
   std::uint16_t local_port = 0;
   std::uint16_t port = 0;
   bool established = true;           ///< false while the connection opens or closes
-  std::uint8_t retransmissions = 0;  ///< of the segment that the client has not acknowledged
+  std::uint8_t retransmissions = 0;  ///< how often the kernel has resent the oldest unacknowledged segment
 };
 
-/// The records of ClientList::connections, which hold the address and the ports. Pure.
+/// Encode and decode the records of ClientList::connections. A record holds only a client's address and ports. Pure.
 void append_client(std::string& records, const Client& client);
 [[nodiscard]] std::vector<Client> parse_clients(std::string_view records, Family family);
 

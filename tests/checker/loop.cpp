@@ -76,7 +76,8 @@ class OnePerFault final : public Checker {
     const bool strikes = kind == "fence-race" || kind == "fence-slow" || kind == "fence-hang";
     return kinds.contains(kind) || (kind.starts_with("fence-") && !strikes);
   }
-  /// These faults cut the power at duetd's next write or command, which can be minutes away. They count only then.
+  /// A delayed fault cuts the power at a later write or command of duetd, which can be minutes away. The checker
+  /// therefore allows a fencing for the power loss, and none for the injection of the fault.
   static bool is_delayed(std::string_view kind) { return kind == "power-mid-write" || kind == "power-mid-step"; }
   static bool is_delayed_power_loss(std::string_view why) {
     return why == "power lost during a write" || why == "power lost between two commands";
@@ -99,7 +100,7 @@ class OnePerFault final : public Checker {
     }
     if (event.kind == TraceKind::power_off) whole_.clear();
     if (event.kind == TraceKind::fault) disturbed_until_ = std::max(disturbed_until_, fault_end(now, event));
-    // After a split, DLM repeats its request until a node is fenced. Maintenance can put that off for any time.
+    // After a split, DLM keeps asking for a fencing, which maintenance mode can postpone without limit.
     const bool asked =
         event.kind == TraceKind::admin_req && (event.get("what") == "fence" || event.get("what") == "dlm");
     if (asked || event.kind == TraceKind::view || event.kind == TraceKind::fence_dispatch)

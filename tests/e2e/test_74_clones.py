@@ -120,7 +120,7 @@ def test_attributes_across_a_reboot(c):
 
 
 def test_last_resort_instance(c):
-    """An instance that has had its node fenced serves there during the other node's standby, and outlasts it."""
+    """A clone instance whose failure had server4 fenced runs there during server1's standby, and keeps running."""
     def runs_on(node):
         return bool(c.sh(node, "ls /run/puppet/twin/running", check=False))
 

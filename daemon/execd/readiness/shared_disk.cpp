@@ -104,8 +104,8 @@ class VolumeGroup {
   std::string report_;
 };
 
-/// Whether DLM has no connection on its port, or one whose data the other node does not acknowledge. This function
-/// opens no test connection, because the other node's DLM would take it for this node's DLM.
+/// Returns whether DLM has no TCP connection on its port, or one whose data the other node does not acknowledge. This
+/// function opens no test connection, because the other node would mistake it for a connection from this node's DLM.
 bool is_dlm_stalled(unsigned port, const ReadinessMachine& machine) {
   constexpr unsigned retransmissions_of_a_stall = 4;  // TCP needs at least 3 s for four retransmissions
   std::optional<unsigned> most_retransmissions;
