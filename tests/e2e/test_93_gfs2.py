@@ -71,6 +71,9 @@ def test_standby_leave_and_clock_step(c):
         c.refused("cluster stop", "dlm would be left running on server1")
         c.refused("cluster destroy --yes", "dlm would be left running on server1")
         c.duet("server1", "node unmaintenance")
+        c.duet("server4", "node maintenance")
+        c.refused("cluster node remove server4 --yes", "dlm would be left running on server4")
+        c.duet("server4", "node unmaintenance")
         said = c.sh("server4", "systemctl restart lvmlockd 2>&1", check=False)
         expect("masked" in said, said)
         c.sh("server4", "date -s '+1 hour'")
@@ -141,6 +144,26 @@ def test_changes_that_dlm_cannot_follow(c):
         health = c.status()["health"]
         c.duet("server1", monitor("90s"))
         expect(health["state"] == "warning" and "raise that timeout to 21s" in str(health), str(health))
+
+
+def test_missing_order(c):
+    """The health warns of a user of DLM whose order was removed by force."""
+    with _writing(c, ()):
+        c.wait_settled(60)
+        c.duet("server1", "constraint order remove locking-clone --force")
+        health = c.status()["health"]
+        c.duet("server1", "constraint order start locking-clone then storage-clone")
+        expect(health["state"] == "warning" and "no mandatory order after dlm" in str(health), str(health))
+
+
+def test_fencing_stays_while_disabled_dlm_runs(c):
+    """Fencing cannot be switched off while maintenance keeps a disabled DLM running."""
+    with _writing(c, ()):
+        c.duet("server1", "property set maintenance-mode=true")
+        c.duet("server1", "resource disable dlm")
+        c.refused("property set stonith-enabled=false --yes", "dlm still runs on server1")
+        c.duet("server1", "resource enable dlm")
+        c.duet("server1", "property set maintenance-mode=false")
 
 
 def test_crash(c):
