@@ -10,7 +10,7 @@
 
 namespace duet {
 
-/// Each text field is a list of words with one blank between them.
+/// Describes an OCF agent and the systemd units of the same service. Each string is a space-separated list.
 struct KnownAgent {
   std::string_view types;
   std::string_view units;

@@ -75,7 +75,8 @@ std::set<ObjectId> related_to_differences(const ClusterConfig& one, const Cluste
   return related_primitives(one, ids);
 }
 
-/// Returns the primitives that follow one of `firsts`, by any chain of groups and of the orders that `counts` accepts.
+/// Returns the resources that are ordered after any resource in `firsts`, directly or indirectly. The order within a
+/// group always applies; an order constraint applies only if the predicate `counts` returns true for it.
 std::set<ObjectId> ordered_after(const ClusterConfig& config, std::vector<ObjectId> firsts,
                                  bool (*counts)(const OrderConstraint&)) {
   std::multimap<ObjectId, ObjectId> next;

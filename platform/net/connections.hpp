@@ -21,7 +21,8 @@ struct Client {
   std::uint8_t retransmissions = 0;  ///< how often the kernel has resent the oldest unacknowledged segment
 };
 
-/// Encode and decode the records of ClientList::connections. A record holds only a client's address and ports. Pure.
+/// These two functions encode and decode the list of TCP clients that a node sends to its peer
+/// (ClientList::connections). Each record holds only the client's address and both ports. They do no I/O.
 void append_client(std::string& records, const Client& client);
 [[nodiscard]] std::vector<Client> parse_clients(std::string_view records, Family family);
 

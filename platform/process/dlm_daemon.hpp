@@ -18,7 +18,7 @@ struct DlmDaemon {
 /// `root` is a prefix for /run, /proc and /sys.
 [[nodiscard]] DlmDaemon find_dlm_daemon(const std::string& root);
 
-/// Returns the port of the kernel's DLM, or nothing if DLM uses SCTP or is not configured.
+/// Returns the TCP port of the kernel's lock manager (DLM), or nothing if DLM uses SCTP or is not configured.
 [[nodiscard]] std::optional<unsigned> dlm_tcp_port(const std::string& root);
 
 }  // namespace duet
