@@ -106,14 +106,15 @@ class VolumeGroup {
 
 /// Returns whether DLM has no TCP connection on its port, or one whose data the other node does not acknowledge. This
 /// function opens no test connection, because the other node would mistake it for a connection from this node's DLM.
-bool is_dlm_stalled(unsigned port, const ReadinessMachine& machine) {
+Result<bool> is_dlm_stalled(unsigned port, const ReadinessMachine& machine) {
   constexpr unsigned retransmissions_of_a_stall = 4;  // TCP needs at least 3 s for four retransmissions
   std::optional<unsigned> most_retransmissions;
   const auto listed = machine.connections([&](const net::IpAddress&, const net::Client& other) {
     if (other.established && (other.local_port == port || other.port == port))
       most_retransmissions = std::max<unsigned>(most_retransmissions.value_or(0), other.retransmissions);
   });
-  return listed && (!most_retransmissions || *most_retransmissions >= retransmissions_of_a_stall);
+  if (!listed) return tl::unexpected{listed.error()};
+  return !most_retransmissions || *most_retransmissions >= retransmissions_of_a_stall;
 }
 
 std::string lockspace_fault(const ReadinessMachine& machine) {
@@ -122,7 +123,11 @@ std::string lockspace_fault(const ReadinessMachine& machine) {
   if (says("wait fencing")) return "a lockspace of DLM waits until the other node is fenced; see dlm_tool ls";
   const bool has_two_members = says(" member 2 joined ");
   const auto port = has_two_members ? dlm_tcp_port(machine.root_directory) : std::nullopt;
-  if (!port || !is_dlm_stalled(*port, machine)) return {};
+  if (!port) return {};
+  const auto is_stalled = is_dlm_stalled(*port, machine);
+  if (!is_stalled)
+    return fmt::format("DLM's connection cannot be checked: {}; try modprobe tcp_diag", is_stalled.error().what);
+  if (!*is_stalled) return {};
   return fmt::format(
       "DLM's locks hang: the other node does not answer on TCP port {}; check the firewalls and corosync's first link",
       *port);

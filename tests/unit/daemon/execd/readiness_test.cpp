@@ -283,6 +283,8 @@ TEST_CASE_METHOD(IdleNode, "readiness: DLM must reach the other member of a lock
   CHECK(fault_of({dlm}).empty());
   other.retransmissions = 10;
   CHECK_THAT(fault_of({dlm}), Catch::Contains("TCP port 21064"));
+  machine.connections = [](const auto&) -> Result<void> { return fail(Errc::backend, "no netlink"); };
+  CHECK_THAT(fault_of({dlm}), Catch::Contains("cannot be checked") && Catch::Contains("no netlink"));
   write("sys/kernel/config/dlm/cluster/protocol", "1\n");
   CHECK(fault_of({dlm}).empty());
 }
