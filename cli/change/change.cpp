@@ -269,18 +269,22 @@ Outcome<Exit> unchanged(Shell& shell) {
   return Exit::ok;
 }
 
+Outcome<void> review_result(Shell& shell, const Invocation& call, const ClusterView& view, const ClusterConfig& after) {
+  if (auto good = check_sbd_change(shell, call, view, after); !good) return good;
+  return review_change(shell, call, view.effective, after);
+}
+
+namespace {
+
+/// Edits that cannot be applied pass this review, because duetd explains their refusal better.
 Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& change) {
   const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body);
   if (edits == nullptr || change.reviewed) return {};
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   const auto after = apply_edits((*view)->effective, *edits, true);
-  if (!after) return {};
-  if (auto good = check_sbd_change(shell, call, **view, *after); !good) return good;
-  return review_change(shell, call, (*view)->effective, *after);
+  return after ? review_result(shell, call, **view, *after) : Outcome<void>{};
 }
-
-namespace {
 
 Outcome<void> guard_change(Shell& shell, const Invocation& call, const Change& change) {
   if (change.planned == Change::Planned::no) return {};

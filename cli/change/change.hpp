@@ -45,9 +45,10 @@ struct Change {
 [[nodiscard]] Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& change,
                                      const AdminReply& reply, Duration limit);
 
-/// Checks the configuration that the change would produce, and prints warnings or returns an error. Edits that cannot
-/// be applied pass this check, because duetd explains their refusal better. submit() calls this function.
-[[nodiscard]] Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& change);
+/// Checks the configuration that a change would produce, and prints warnings or returns an error. submit() calls this
+/// function.
+[[nodiscard]] Outcome<void> review_result(Shell& shell, const Invocation& call, const ClusterView& view,
+                                          const ClusterConfig& after);
 
 /// With --safe: error 107 if duetd says that the change would stop resources outside its goal. submit() calls it.
 [[nodiscard]] Outcome<void> check_safe(Shell& shell, const Invocation& call, const Change& change);

@@ -47,7 +47,9 @@ Outcome<ClusterConfig> check_removal(Shell& shell, const Invocation& call, const
     after = apply_edits(view.effective, edits, true);
   }
   if (!after) return failure(to_failure(after.error()));
-  if (auto good = review_edits(shell, call, change); !good) return tl::unexpected(good.error());
+  if (!change.reviewed) {
+    if (auto good = review_result(shell, call, view, *after); !good) return tl::unexpected(good.error());
+  }
   AdminRequest request;
   request.command = call.typed;
   request.dry_run = request.stops_first = true;
