@@ -165,12 +165,11 @@ TEST_CASE("fencing exemptions: a pair whose DLM asks for a fencing has not settl
   check_limit("L2", asked + success_at("200") + "@", "", success_at("201"));
 }
 
-TEST_CASE("fencing exemptions: a delayed power loss allows one fencing once it has happened", "[checker][L2]") {
-  const auto [kind, why] = GENERATE(table<std::string, std::string>(
-      {{"power-mid-write", "power~lost~during~a~write"}, {"power-mid-step", "power~lost~between~two~commands"}}));
+TEST_CASE("fencing exemptions: a delayed fault allows one fencing once it has happened", "[checker][L2]") {
+  const std::string kind = GENERATE("power-mid-write", "power-mid-step", "crash-mid-step");
   const std::string armed =
       "5 -- fault fault=phase target=set-up\n6 -- fault fault=" + kind + "\n7 n2/b view members=1,2\n";
-  const std::string lost = " n2/b power_off why=" + why + "\n";
+  const std::string lost = " n2/b fault fault=delayed-effect\n";
   check_limit("L2", armed + "@" + success_at("9"), "8" + lost, "");
   check_limit("L2", armed + "200" + lost + success_at("201") + "@", "", success_at("202"));
 }

@@ -53,7 +53,6 @@ class OnePerFault final : public Checker {
     expire(now, event);
     if (event.kind == TraceKind::fault) fault(now, event);
     if (event.kind == TraceKind::admin_req && event.get("what") == "fence") ++allowed_;
-    if (event.kind == TraceKind::power_off && is_delayed_power_loss(event.get("why"))) ++allowed_;
     if (event.kind != TraceKind::fence_done || event.get("result") != "ok" || !faults_are_told_) return;
     evaluated();
     if (now <= striking_until_) return;
@@ -76,12 +75,9 @@ class OnePerFault final : public Checker {
     const bool strikes = kind == "fence-race" || kind == "fence-slow" || kind == "fence-hang";
     return kinds.contains(kind) || (kind.starts_with("fence-") && !strikes);
   }
-  /// A delayed fault cuts the power at a later write or command of duetd, which can be minutes away. The checker
-  /// therefore allows a fencing for the power loss, and none for the injection of the fault.
-  static bool is_delayed(std::string_view kind) { return kind == "power-mid-write" || kind == "power-mid-step"; }
-  static bool is_delayed_power_loss(std::string_view why) {
-    return why == "power lost during a write" || why == "power lost between two commands";
-  }
+  /// A delayed fault takes effect at a later write or command of duetd, which can be minutes away. The simulator then
+  /// reports the fault `delayed-effect`, which allows the fencing in place of the injection.
+  static bool is_delayed(std::string_view kind) { return kind.ends_with("-mid-write") || kind.ends_with("-mid-step"); }
   /// These are many faults: as long as they last they strike again, also a node that has just come back.
   static bool strikes_again(std::string_view kind) {
     static const std::set<std::string_view> kinds{"flap",         "packet-loss",  "stop-fail",  "agent-fail",

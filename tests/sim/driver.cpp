@@ -219,6 +219,7 @@ void Driver::feed(const Event& event) {
     perform(command);
     if (dead_) return;
     if (crash_countdown_ != 0 && --crash_countdown_ == 0) {
+      trace_fault("delayed-effect");
       if (crash_with_node_) return node_.power_off("power lost between two commands");
       return node_.kill_duetd(node_.rng.between(200ms, 2s));
     }
@@ -300,7 +301,9 @@ void Driver::perform_one(const Persist& command) {
     const bool power_fails = fatal_write_ == command.token;
     // F46: the transaction is there as a whole or not at all, and nobody has heard which.
     if (!power_fails || node_.rng.chance(1, 2)) make_durable(command);
-    if (power_fails) node_.power_off("power lost during a write");
+    if (!power_fails) return;
+    trace_fault("delayed-effect");
+    node_.power_off("power lost during a write");
   });
 }
 
@@ -332,7 +335,7 @@ void Driver::perform_one(const Execute& command) {
 
 void Driver::perform_one(const CancelWaitForAll&) {
   DUET_INVARIANT(node_.world().plan.option("lone_start") != 0);
-  emit({TraceKind::fault, 0, {}, 0, {{"fault", "lone-start"}}});
+  trace_fault("lone-start");
   in_process(node_.rng.between(1ms, 30ms), [this] { node_.world().corosync.cancel_wait_for_all(node_.index()); });
 }
 
@@ -365,6 +368,10 @@ void Driver::perform_one(const Stopped& command) {
 void Driver::emit(TraceEvent event) {
   if (event.start == 0) event.start = start_;
   node_.emit(std::move(event));
+}
+
+void Driver::trace_fault(const std::string& kind) {
+  emit({TraceKind::fault, 0, {}, 0, {{"fault", kind}}});
 }
 
 /// S15. Alone by evidence a node applies its own messages in the same step: that is no effect of this one.

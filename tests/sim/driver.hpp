@@ -73,6 +73,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   void connect_corosync();
   void connect_exec();
   void watch_fitness(const Fitness& known);
+  void trace_fault(const std::string& kind);
   void trace_refusal(const MessageRefused& refused, std::uint64_t before);
   void trace_config();
   void judge(const PolicyInput& input, const ::duet::Plan& plan);
