@@ -327,3 +327,6 @@ def test_pauses_fence_nobody(c):
     c.wait_online()
     expect(c.boots() == boots and c.unit_start("server1") == served, "a node was fenced, or haproxy was restarted")
     expect("was overdue, but" in c.sh("server1", "journalctl -b -u duetd"), "no pause was long enough to be noticed")
+
+
+test_pauses_fence_nobody.alone = True  # beside other labs, a slow virsh extends a pause beyond corosync's token timeout
