@@ -15,10 +15,10 @@ namespace duet::cli {
 namespace {
 
 /// The request may have just started duet-execd, whose disk reads time out after 5 s.
-constexpr Duration sbd_report_patience = 15s;
+constexpr Duration inherited_sbd_timeout = 15s;
 
 Outcome<SbdReport> running_sbd(Shell& shell, const std::string& node) {
-  const Instant deadline = shell.machine().now() + sbd_report_patience;
+  const Instant deadline = shell.machine().now() + inherited_sbd_timeout;
   for (; shell.machine().now() < deadline; shell.machine().sleep(500ms)) {
     const auto result = order(shell, ControlSbdOn{node, {SbdVerb::report}});
     if (!result) return tl::unexpected(result.error());
