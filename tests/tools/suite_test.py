@@ -3,6 +3,7 @@
 
 import contextlib
 import io
+import json
 import subprocess
 import tempfile
 import threading
@@ -41,6 +42,12 @@ class Modes(unittest.TestCase):
         self.assertEqual(others - set(names("release")),
                          {modes.PRODUCT, "soak of the gate build", "RPMs on real nodes"})
         self.assertIn("soak of the release build", names("release"))
+
+    def test_the_release_preset_keeps_the_warning_option_of_the_suite(self):
+        # The tutorial's test configures build/release again. A reset of the option would recompile the tested build.
+        presets = json.loads((ROOT / "CMakePresets.json").read_text(encoding="utf-8"))["configurePresets"]
+        release = next(preset for preset in presets if preset["name"] == "release")
+        self.assertIsNone(release["cacheVariables"]["DUET_WARNINGS_AS_ERRORS"])
 
     def end_to_end_tests(self, mode):
         chosen = {part.run.args[2] for part in end_to_end_parts(mode)}
