@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "core/base/concat.hpp"
 #include "core/message/run_event.hpp"
 #include "core/model/clone.hpp"
