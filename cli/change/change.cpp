@@ -276,7 +276,8 @@ Outcome<void> review_result(Shell& shell, const Invocation& call, const ClusterV
 
 namespace {
 
-/// Edits that cannot be applied pass this review, because duetd explains their refusal better.
+/// Applies the command's configuration edits to a copy, and checks that copy with review_result(). If the edits are
+/// invalid, this function reports no error: duetd will reject them with a more precise message.
 Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& change) {
   const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body);
   if (edits == nullptr || change.reviewed) return {};

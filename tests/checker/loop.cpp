@@ -76,7 +76,7 @@ class OnePerFault final : public Checker {
     return kinds.contains(kind) || (kind.starts_with("fence-") && !strikes);
   }
   /// A delayed fault takes effect at a later write or command of duetd, which can be minutes away. The simulator then
-  /// reports the fault `delayed-effect`, which allows the fencing in place of the injection.
+  /// reports the fault `delayed-effect`, and this checker allows one fencing only after that report.
   static bool is_delayed(std::string_view kind) { return kind.ends_with("-mid-write") || kind.ends_with("-mid-step"); }
   /// These are many faults: as long as they last they strike again, also a node that has just come back.
   static bool strikes_again(std::string_view kind) {
