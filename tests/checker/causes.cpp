@@ -68,7 +68,8 @@ class OneFencingPerResource final : public Checker {
         event.kind == TraceKind::clean_leave)
       befalls(event.node);
     if (event.kind == TraceKind::fence_cause) befalls(3 - event.node);
-    if (event.kind == TraceKind::fault) able_.clear();
+    // The effect of a delayed fault concerns one node, whose exit or power-off follows in the trace.
+    if (event.kind == TraceKind::fault && event.get("fault") != "delayed-effect") able_.clear();
   }
 
   void before_operation(Duration now, const TraceEvent& event, const Place& place) {

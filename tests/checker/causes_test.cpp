@@ -52,6 +52,8 @@ TEST_CASE("S23: the fenced node is the last resort only when something has befal
   CHECK_FALSE(breaks_after("n1/a exec_end resource=r2 action=monitor interval_ms=9000 status=done rc=7"));
   CHECK(breaks_after("n1/a exec_end resource=r2 action=monitor interval_ms=9000 status=done rc=0"));
   CHECK_FALSE(breaks_after("n1/a power_off"));
+  CHECK_FALSE(breaks_after("-- fault fault=packet-loss"));
+  CHECK(breaks_after("n2/c fault fault=delayed-effect"));
   CHECK_FALSE(breaks_after("n1/a msg_send body=leave_wanted"));
   CHECK(breaks_after("n2/c msg_send body=leave_wanted"));
   CHECK(breaks_after("n1/a op_end resource=r1 action=stop status=done rc=0"));

@@ -75,9 +75,6 @@ class OnePerFault final : public Checker {
     const bool strikes = kind == "fence-race" || kind == "fence-slow" || kind == "fence-hang";
     return kinds.contains(kind) || (kind.starts_with("fence-") && !strikes);
   }
-  /// A delayed fault takes effect at a later write or command of duetd, which can be minutes away. The simulator then
-  /// reports the fault `delayed-effect`, and this checker allows one fencing only after that report.
-  static bool is_delayed(std::string_view kind) { return kind.ends_with("-mid-write") || kind.ends_with("-mid-step"); }
   /// These are many faults: as long as they last they strike again, also a node that has just come back.
   static bool strikes_again(std::string_view kind) {
     static const std::set<std::string_view> kinds{"flap",         "packet-loss",  "stop-fail",  "agent-fail",
@@ -116,7 +113,8 @@ class OnePerFault final : public Checker {
       alone_.insert(event.boot);
       return;
     }
-    if (!is_harmless(kind) && !is_delayed(kind)) ++allowed_;
+    // A delayed fault allows one fencing only when the trace reports its effect.
+    if (!is_harmless(kind) && !is_delayed_fault(kind)) ++allowed_;
     if (kind == "lie") ++allowed_;  // who was called off may fence back, and is lost once more when he hears of it (S6)
     if (strikes_again(kind)) striking_until_ = std::max(striking_until_, fault_end(now, event));
   }

@@ -91,6 +91,10 @@ Duration fault_end(Duration now, const TraceEvent& fault) {
   return now + std::chrono::milliseconds{number(fault, "length_ms")};
 }
 
+bool is_delayed_fault(std::string_view kind) {
+  return kind.ends_with("-mid-write") || kind.ends_with("-mid-step");
+}
+
 std::string cause_key(const TraceEvent& event) {
   return event.boot + '/' + std::to_string(event.start) + '/' + std::string{event.get("cause")};
 }

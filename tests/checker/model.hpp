@@ -33,6 +33,9 @@ struct OpNumber {
 [[nodiscard]] std::vector<std::string> split(std::string_view text, char separator);
 /// Of a fault that begins `now`.
 [[nodiscard]] Duration fault_end(Duration now, const TraceEvent& fault);
+/// A delayed fault takes effect at a later write or command of duetd, which can be minutes away. The simulator then
+/// reports the fault `delayed-effect`.
+[[nodiscard]] bool is_delayed_fault(std::string_view kind);
 /// Of an event of a fencing: ids of causes are unique in one life of a daemon only.
 [[nodiscard]] std::string cause_key(const TraceEvent& event);
 /// The end of a stop or a probe that proves that the resource does not run there.

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "tests/checker/model.hpp"
 
 namespace duet::sim {
 
@@ -67,12 +68,6 @@ std::vector<Fault> faults(bool only_dozen) {
     }
   }
   return all;
-}
-
-/// What it does comes after so many steps of duetd, whatever happens meanwhile: no state of the cluster tells how many
-/// are left.
-bool counts_down(const Fault& fault) {
-  return fault.kind.ends_with("-mid-step") || fault.kind.ends_with("-mid-write");
 }
 
 /// That long after the last fault all is repaired, and must become well.
@@ -155,7 +150,8 @@ void Enumeration::look_ahead(Branch& branch, std::size_t faults, const std::vect
   for (const Step& step : branch.course) {
     if (step.at <= newest.at || step.at > newest.at + follow_up) continue;
     const bool visited = std::find(before.begin(), before.end(), step) != before.end();
-    if (branch.next.empty() || counts_down(newest) || !visited) branch.next.push_back(step.at);
+    // The cluster's state does not show how many steps remain until a delayed fault takes effect.
+    if (branch.next.empty() || checker::is_delayed_fault(newest.kind) || !visited) branch.next.push_back(step.at);
   }
   DUET_INVARIANT(!branch.next.empty());
   if (branch.next.size() > next_max) branch.next.resize(next_max);
