@@ -89,6 +89,21 @@ TEST_CASE("operations: a start that was never decided is caught", "[checker][S12
       violates("S12", lone_node + exec_begun + "4.61 n1/a proc_exit process=duetd\n6 n1/a view members=1 ring=1\n"));
 }
 
+TEST_CASE("operations: a start is compared with the decision of its own boot", "[checker][S12]") {
+  const std::string rebooted = lone_node + start_order + decided + exec_begun + ended + R"(
+    10 n1/b boot
+    11 n1/b proc_start process=duetd
+    12 n1/b view members=1 ring=2
+    14 n1/b msg_recv body=order resource=r action=start target=1 op=2.2.1
+  )";
+  const std::string decision = "14.5 n1/b op_begin resource=r action=start op=2.2.1 run=2 mode=normal\n";
+  const std::string execution = " n1/b exec_begin resource=r action=start op=2.2.1 run=2\n";
+  const std::string later = "17 n1/b view members=1 ring=2\n";
+  CHECK_FALSE(violates("S12", rebooted + "14.49" + execution + decision + later));
+  CHECK(violates("S12", rebooted + "14.49" + execution + later));
+  CHECK(violates("S12", rebooted + decision + "15.6" + execution + later));
+}
+
 TEST_CASE("operations: solo without evidence against the peer is caught", "[checker][S12]") {
   const std::string peer_joined = "0 n2/b boot\n2 n1/a join member=2 member_boot=b step=joined\n";
   const std::string solo = "4.5 n1/a op_begin resource=r action=start op=1.2.1 run=2 mode=solo\n";
