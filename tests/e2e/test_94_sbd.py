@@ -276,8 +276,9 @@ def test_crash_test(c):
     """A crash test waits for a fencing through sbd, and passes."""
     victim, heir = _ready(c)
     _leave_only_sbd(c)
-    # On an emulated processor, doctor's status query takes over a minute if it coincides with the device's monitor.
-    c.duet(heir, "stonith update disk pcmk_status_timeout=180 --no-proof")
+    # On an emulated processor, each query of doctor can take over a minute if it coincides with the device's monitor.
+    timeouts = " ".join(f"pcmk_{action}_timeout=180" for action in ("monitor", "list", "status"))
+    c.duet(heir, f"stonith update disk {timeouts} --no-proof")
     c.wait_settled(60)
     c.wait(lambda: "not yet" not in c.duet(heir, "status --full").stdout, 30, "both nodes have checked the device", 3)
     with Lives(c) as lives:
