@@ -54,7 +54,7 @@ class Modes(unittest.TestCase):
         return {test for test in self.all_tests if runner.part_of(test[0], test[2]) in chosen}
 
     def test_each_end_to_end_test_has_its_mode(self):
-        self.all_tests = set(runner.discover("", long=True))
+        self.all_tests = set(runner.discover(long=True))
         self.assertEqual(self.end_to_end_tests("release"), self.all_tests)
         emulated = {test for test in self.all_tests if getattr(test[2], "vm", False)}
         long = {test for test in self.all_tests if getattr(test[2], "long", False)}
@@ -99,7 +99,8 @@ class Modes(unittest.TestCase):
     def test_each_release_has_fixtures_and_an_upgrade_test(self):
         versions = {release.version for release in released.RELEASES}
         self.assertEqual({path.name for path in (ROOT / "tests/releases").iterdir() if path.is_dir()}, versions)
-        self.assertEqual(len(runner.discover("test_92_upgrade.test_upgrade_from_")), len(versions))
+        tests = [name for file, name, _ in runner.discover() if file == "test_92_upgrade"]
+        self.assertEqual(sum(name.startswith("test_upgrade_from_") for name in tests), len(versions))
 
     def test_the_gate_runs_each_of_its_end_to_end_tests_and_shares_the_machine_only_where_allowed(self):
         labs = {runner.GATE_PARTS[part.run.args[2]]: part.run.args[3] for part in end_to_end_parts("gate")}

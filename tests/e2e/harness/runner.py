@@ -15,6 +15,7 @@ import argparse
 import importlib.util
 import os
 import shutil
+import signal
 import sys
 import time
 import traceback
@@ -52,7 +53,7 @@ def expect(condition, text):
         raise AssertionError(text)
 
 
-def discover(pattern, long=False):
+def discover(long=False):
     """[(file name, test name, function)] in the order of files and of lines; `long`: those that take long, too."""
     found = []
     for name in sorted(os.listdir(HERE)):
@@ -64,8 +65,7 @@ def discover(pattern, long=False):
         for test, function in vars(module).items():
             if not (test.startswith("test_") and callable(function)) or (getattr(function, "long", False) and not long):
                 continue
-            if not pattern or pattern in f"{name[:-3]}.{test}":
-                found.append((name[:-3], test, function))
+            found.append((name[:-3], test, function))
     return found
 
 
@@ -73,7 +73,7 @@ def of_the_gate():
     """The tests that gate.txt names, in its order."""
     with open(os.path.join(HERE, "gate.txt"), encoding="utf-8") as lines:
         names = [line.strip() for line in lines if line.strip() and not line.startswith("#")]
-    known = {f"{test[0]}.{test[1]}": test for test in discover("")}
+    known = {f"{test[0]}.{test[1]}": test for test in discover()}
     if unknown := [name for name in names if name not in known]:
         raise LabError(f"tests/e2e/gate.txt names tests that do not exist: {', '.join(unknown)}")
     return [known[name] for name in names]
@@ -120,7 +120,8 @@ def keep_logs(cluster, name):
 def main():
     """Command line of tests/e2e/run."""
     parser = argparse.ArgumentParser(prog="tests/e2e/run", description="End-to-end tests on two real nodes (root).")
-    parser.add_argument("-k", metavar="NAME", default="", help="only tests whose file.name contains NAME")
+    parser.add_argument("-k", metavar="NAME", action="append",
+                        help="only tests whose file.name contains NAME; repeat the option to add more tests")
     parser.add_argument("--build", metavar="DIR", default=os.path.join(ROOT, "build", "release"),
                         help="build directory to install from (default: build/release)")
     parser.add_argument("--keep", action="store_true", help="leave the lab up afterwards; stop at the first failure")
@@ -133,13 +134,15 @@ def main():
     parser.add_argument("--lab", default="e2e", help="id of the lab")
     parser.add_argument("-v", action="store_true", help="tell what the lab does")
     args = parser.parse_args()
-    tests = discover(args.k, args.long or args.part == "long")
+    tests = discover(args.long or args.part == "long")
     if args.part in GATE_PARTS:
         tests = [(file, name, function) for file, name, function in of_the_gate()
-                 if args.k in f"{file}.{name}" and part_of(file, function) == GATE_PARTS[args.part]]
+                 if part_of(file, function) == GATE_PARTS[args.part]]
     elif args.part:
         tests = [(file, name, function) for file, name, function in tests if part_of(file, function) == args.part]
         tests.sort(key=lambda test: not getattr(test[2], "slow", False))
+    if args.k:
+        tests = [test for test in tests if any(pattern in f"{test[0]}.{test[1]}" for pattern in args.k)]
     if args.list or not tests:
         for file, name, function in tests:
             print(f"{file}.{name}: {(function.__doc__ or '').strip().splitlines()[0]}")
@@ -201,8 +204,15 @@ def print_figures():
         print(f"  {ordered[len(ordered) // 2] * 1000:8.0f} {ordered[-1] * 1000:8.0f}  {name}")
 
 
+def _exit_on_signal(number: int, _frame: object) -> None:
+    """Raises SystemExit, so that main() takes the lab down; its nodes are not in the runner's process group."""
+    signal.signal(number, lambda *_: None)  # a second signal must not interrupt the cleanup
+    sys.exit(128 + number)
+
+
 def command_line():
     """Runs main() with exit code and words of a program."""
+    signal.signal(signal.SIGTERM, _exit_on_signal)
     try:
         sys.exit(main())
     except LabError as error:
