@@ -66,7 +66,7 @@ class Node:
         data = content if isinstance(content, bytes) else content.encode()
         script = 'mkdir -p "$(dirname "$1")" && cat >"$1" && chmod "$2" "$1"'
         done = subprocess.run(self.command(["sh", "-c", script, "sh", path, oct(mode)[2:]]), input=data,
-                              timeout=20, capture_output=True, check=False)
+                              timeout=2 * self.answers_within, capture_output=True, check=False)
         if done.returncode != 0:
             raise LabError(f"{self.name}: could not write {path}: {done.stderr.decode('utf-8', 'replace')}")
 
