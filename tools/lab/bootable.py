@@ -51,9 +51,9 @@ def kernel(root):
     return tuple(glob.glob(os.path.join(root, "boot", name))[0] for name in ("vmlinuz-*", "initrd.img-*"))
 
 
-def image(layers, prepare=()):
-    """The disk image of these layers, uppermost first; cached. The machines write into overlays over it. `prepare`:
-    command lines that change it before, with {root} replaced by where it is mounted."""
+def image(layers, prepare, target):
+    """Creates `target`, the disk image of these layers, uppermost first; cached. The machines write into overlays over
+    it. `prepare`: command lines that change it before, with {root} replaced by where it is mounted."""
     # The uppermost may be a copy in a lab's own folder: its files are what counts, not its name.
     listing = procs.run(["sh", "-c", 'cd "$1" && find . -type f -printf "%p %s %T@\\n" | sort', "sh", layers[0]])
     key = hashlib.sha256("\n".join([*layers[1:], SIZE, str(prepare), listing.stdout]).encode()).hexdigest()[:16]
@@ -66,7 +66,11 @@ def image(layers, prepare=()):
             _make(layers, prepare, final + ".partial")
             os.rename(final + ".partial", final)
         os.utime(final)
-    return final
+        # QEMU opens the image at every power-on, and another lab may have evicted it from the cache by then.
+        try:
+            os.link(final, target)
+        except OSError:  # a hard link cannot cross file systems
+            procs.run(["cp", "--sparse=always", final, target], timeout=300)
 
 
 def _make(layers, prepare, path):

@@ -151,7 +151,9 @@ def _mask_generators(root, upper):
 
 def start(settings, journal, layers, prepare=()):
     """Starts libvirtd and defines the host's machines on disks over the image of `layers` (uppermost first)."""
-    disk = bootable.image(layers, prepare)
+    os.makedirs(settings.host_data, exist_ok=True)
+    disk = os.path.join(settings.host_data, "base.img")
+    bootable.image(layers, prepare, disk)
     kernel, initrd = bootable.kernel(layers[-1])
     conf = os.path.join(settings.host_data, "libvirt/etc/qemu.conf")  # over the machine's /etc/libvirt
     os.makedirs(os.path.dirname(conf), exist_ok=True)
