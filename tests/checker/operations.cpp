@@ -127,7 +127,7 @@ class FreshDecision final : public Checker {
   };
   void decided(Duration now, const TraceEvent& event) {
     evaluated();
-    decided_[{event.boot, std::string{event.get("run")}}] = now;
+    decided_[run_key(event)] = now;
     undecided_.erase({event.node, std::string{event.get("run")}});
     const auto wrong = [&](std::string_view what) {
       violated(now, fmt::format("n{} begins start of {} ({}, {}): {}", event.node, event.get("resource"),
@@ -161,7 +161,7 @@ class FreshDecision final : public Checker {
   }
   void begun(Duration now, const TraceEvent& event) {
     evaluated();
-    const auto decision = decided_.find({event.boot, std::string{event.get("run")}});
+    const auto decision = decided_.find(run_key(event));
     if (decision == decided_.end()) {
       if (event.get("op").empty()) return;  // by the hand of an administrator: debug-start
       undecided_[{event.node, std::string{event.get("run")}}] = now;
@@ -182,8 +182,7 @@ class FreshDecision final : public Checker {
 
   const ClusterModel& model_;
   std::map<std::pair<NodeNumber, std::string>, Delivery> orders_;
-  /// Decision times by boot and run number, because a node uses the same run numbers again after a reboot.
-  std::map<std::pair<std::string, std::string>, Duration> decided_;
+  std::map<std::string, Duration> decided_;                           ///< decision times by run_key()
   std::map<std::pair<NodeNumber, std::string>, Duration> undecided_;  ///< executed, its decision not seen yet
   std::map<NodeNumber, std::pair<Duration, Duration>> paused_;        ///< the last pause: from, to
   std::map<std::string, std::pair<Duration, NodeNumber>> sent_;       ///< by operation: when, to whom

@@ -197,8 +197,6 @@ class ProvenFencing final : public Checker {
     std::map<std::string, Device> devices;
   };
 
-  static std::string run_key(const TraceEvent& event) { return fmt::format("{}/{}", event.boot, event.get("run")); }
-
   void learn(const TraceEvent& event) {
     constexpr std::uint64_t first_commit = 2;  // the first entry is made by each node itself, and has no devices
     const std::string hash{event.get("hash")};
