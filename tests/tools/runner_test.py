@@ -27,6 +27,23 @@ runner.discover = lambda *_: [("test_file", "test_one", terminate)]
 runner.command_line()
 """
 
+# This program runs one test in a mock lab. The test fails, and then its own cleanup fails.
+FAILED_TWICE = """
+from unittest import mock
+from harness import runner
+
+def test(_):
+    try:
+        raise runner.LabError("the node did not boot")
+    finally:
+        runner.expect(False, "the setting was not restored")
+
+runner.Cluster = mock.Mock()
+runner.keep_logs = lambda *_: "logs"
+runner.discover = lambda *_: [("test_file", "test_one", test)]
+runner.command_line()
+"""
+
 
 def python(*arguments):
     return subprocess.run([sys.executable, "-B", *arguments], capture_output=True, text=True, timeout=300, check=False)
@@ -42,6 +59,15 @@ class CommandLine(unittest.TestCase):
         names = [f"{file}.{name}" for file, name, _ in runner.of_the_gate()]
         self.assertLessEqual({names[0], names[-1]}, set(listed("-k", names[0], "-k", names[-1])))
         self.assertNotIn(names[0], listed("-k", names[-1]))
+
+    def test_a_pattern_that_matches_no_test_is_an_error(self):
+        done = python(Path(runner.HERE, "run"), "--list", "-k", "test_", "-k", "no_such_test")
+        self.assertEqual((done.returncode, done.stdout), (1, ""))
+        self.assertIn("no test matches -k no_such_test", done.stderr)
+
+    def test_a_failed_cleanup_does_not_hide_the_first_error(self):
+        done = python("-c", FAILED_TWICE)
+        self.assertRegex(done.stdout, "(?s)the node did not boot.*the setting was not restored.*0 passed, 1 failed")
 
     def test_sigterm_takes_the_lab_down(self):
         done = python("-c", TERMINATED)

@@ -142,7 +142,11 @@ def main():
         tests = [(file, name, function) for file, name, function in tests if part_of(file, function) == args.part]
         tests.sort(key=lambda test: not getattr(test[2], "slow", False))
     if args.k:
-        tests = [test for test in tests if any(pattern in f"{test[0]}.{test[1]}" for pattern in args.k)]
+        names = [f"{file}.{name}" for file, name, _ in tests]
+        for pattern in args.k:
+            if not any(pattern in name for name in names):
+                raise LabError(f"no test matches -k {pattern}; --list shows the tests that --part and --long select")
+        tests = [test for test, name in zip(tests, names) if any(pattern in name for pattern in args.k)]
     if args.list or not tests:
         for file, name, function in tests:
             print(f"{file}.{name}: {(function.__doc__ or '').strip().splitlines()[0]}")
@@ -179,7 +183,9 @@ def run_all(cluster, tests, stop_at_failure):
         except (Exception, KeyboardInterrupt) as problem:  # pylint: disable=broad-except
             took = time.monotonic() - began
             print(f"FAIL  {file}.{name}  {took:.1f} s", flush=True)
-            text = str(problem) if isinstance(problem, (AssertionError, LabError)) else traceback.format_exc()
+            # If a test's cleanup fails too, only the traceback shows the first error.
+            brief = isinstance(problem, (AssertionError, LabError)) and problem.__context__ is None
+            text = str(problem) if brief else traceback.format_exc()
             place = traceback.extract_tb(problem.__traceback__)
             lines = [f"{os.path.basename(frame.filename)}:{frame.lineno}" for frame in place][-4:]
             print("      " + text.strip().replace("\n", "\n      ") + f"\n      at {' > '.join(lines)}")
