@@ -89,7 +89,7 @@ examples, add *--help* to a command.
 	terminal it needs *--yes*.
 
 	If the fencing finds _NODE_ running, the verdict gives the time that the device needed to power it off, and the
-	shortest safe *priority-fencing-delay*.
+	shortest *priority-fencing-delay* that is safe for the slowest power-off in either node's events.
 
 	The test is refused unless *duet status* shows OK, *duet doctor* finds no errors, and the surviving node has
 	verified that it can fence _NODE_ and is able to run all resources.

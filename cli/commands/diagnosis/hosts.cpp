@@ -74,22 +74,6 @@ void check_host_of(const ClusterView& view, const FenceAgents& agents, const Nod
               "add a fencing level that does not need that host, such as fence_sbd or a power switch");
 }
 
-/// Each node's event log holds the power-offs that it requested. A node that does not answer is skipped.
-std::vector<ClusterEvent> events_of_both_nodes(Shell& shell, const ClusterView& view) {
-  auto all = shell.events(0).value_or(std::vector<ClusterEvent>{});
-  for (const NodeId node : view.state.joined()) {
-    if (node == view.self) continue;
-    const Bytes question = encode(IpcRequest{1, GetEvents{0}});
-    const auto result =
-        shell.setup(AskDuetdOn{view.effective.node_name(node), {std::string{question.begin(), question.end()}}});
-    if (!result || result->error) continue;
-    const auto reply = decode_ipc_reply(as_bytes(result->answer));
-    const auto* events = reply ? std::get_if<EventsReply>(&reply->body) : nullptr;
-    if (events != nullptr) all.insert(all.end(), events->items.begin(), events->items.end());
-  }
-  return all;
-}
-
 void check_off_times(Shell& shell, const ClusterView& view, const FenceAgents& agents, doctor::Report& report) {
   const auto slowest = slowest_level(view.effective, agents, events_of_both_nodes(shell, view));
   const Duration delay = fence_delay(cluster_options(view.effective));
@@ -129,6 +113,21 @@ FenceAgents installed_fence_agents(Shell& shell, const ClusterConfig& config) {
     if (auto agent = installed_fence_agent(shell, device)) agents[device.agent] = std::move(*agent);
   }
   return agents;
+}
+
+std::vector<ClusterEvent> events_of_both_nodes(Shell& shell, const ClusterView& view) {
+  auto all = shell.events(0).value_or(std::vector<ClusterEvent>{});
+  for (const NodeId node : view.state.joined()) {
+    if (node == view.self) continue;
+    const Bytes question = encode(IpcRequest{1, GetEvents{0}});
+    const auto result =
+        shell.setup(AskDuetdOn{view.effective.node_name(node), {std::string{question.begin(), question.end()}}});
+    if (!result || result->error) continue;
+    const auto reply = decode_ipc_reply(as_bytes(result->answer));
+    const auto* events = reply ? std::get_if<EventsReply>(&reply->body) : nullptr;
+    if (events != nullptr) all.insert(all.end(), events->items.begin(), events->items.end());
+  }
+  return all;
 }
 
 void NodeHosts::learn(const ClusterConfig& config, const FenceDevice& device,

@@ -18,6 +18,9 @@ namespace duet::cli {
 /// The fence agents of `config` that are installed on this machine.
 [[nodiscard]] FenceAgents installed_fence_agents(Shell& shell, const ClusterConfig& config);
 
+/// Each node's event log holds the power-offs that it requested. A node that does not answer is skipped.
+[[nodiscard]] std::vector<ClusterEvent> events_of_both_nodes(Shell& shell, const ClusterView& view);
+
 /// The hosts that have answered for each node's machine. A host with several networks can have several addresses.
 class NodeHosts {
  public:

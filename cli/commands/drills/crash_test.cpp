@@ -178,13 +178,20 @@ void add_off_time(Shell& shell, const DrillWish& wish, DrillReport& report) {
   const auto view = shell.view();
   if (!view || !wish.method->fenced || wish.method->fault == DrillFault::power_off) return;
   const ClusterConfig config = (*view)->effective;
-  const auto slowest = slowest_level(config, installed_fence_agents(shell, config), report.events);
-  if (!slowest) return;
+  const FenceAgents agents = installed_fence_agents(shell, config);
+  const auto measured = slowest_level(config, agents, report.events);
+  if (!measured) return;
+  // The delay must cover the slowest power-off of either node, which one test may not show.
+  const auto recorded = slowest_level(config, agents, events_of_both_nodes(shell, **view));
+  const LevelOffTime& slowest = recorded && recorded->took > measured->took ? *recorded : *measured;
+  report.power_off = slowest.text();
+  if (slowest.took > measured->took) {
+    report.power_off += fmt::format(" (this test's power-off took {:.1f} s)", measured->took / 1.0s);
+  }
+  report.power_off_ms = measured->took / 1ms;
+  report.safe_delay_ms = shortest_safe_delay(slowest.took) / 1ms;
   const Duration delay = fence_delay(cluster_options(config));
-  report.power_off = slowest->text();
-  report.power_off_ms = slowest->took / 1ms;
-  report.safe_delay_ms = shortest_safe_delay(slowest->took) / 1ms;
-  report.delay_is_too_short = delay > Duration{0} && 2 * slowest->took > delay;
+  report.delay_is_too_short = delay > Duration{0} && 2 * slowest.took > delay;
 }
 
 Outcome<DrillReport> carry_out(Shell& shell, const DrillWish& wish) {

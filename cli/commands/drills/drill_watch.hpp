@@ -48,7 +48,7 @@ struct DrillReport {
   std::set<ObjectId> promoted = {};     ///< those of `stopped` that were promoted
   std::string power_off = {};           ///< how long the fence device needed; empty: the test cannot tell
   std::int64_t power_off_ms = 0;
-  std::int64_t safe_delay_ms = 0;  ///< the shortest priority-fencing-delay for that time
+  std::int64_t safe_delay_ms = 0;  ///< the shortest priority-fencing-delay for the slowest recorded power-off
   bool delay_is_too_short = false;
 
   /// The resource of the event serves again: it has been started, or promoted if it was before.

@@ -41,7 +41,7 @@ struct Pair {
       IpcReplyBody body = daemon.view;
       if (harmed && daemon.events.items.empty()) react(daemon.view);
       if (const auto* news = std::get_if<GetEvents>(&question->body)) {
-        body = events_after(daemon.events, news->newer_than);
+        body = events_after(ask->node == "server1" ? events_of_target : daemon.events, news->newer_than);
       }
       const Bytes reply = encode(IpcReply{question->number, std::move(body)});
       result.answer = {reply.begin(), reply.end()};
@@ -85,6 +85,7 @@ struct Pair {
   }
 
   FakeDaemon daemon;
+  EventsReply events_of_target;
   std::optional<Error> refusal;
   bool answer_lost = false;  ///< that of the order; what is only asked is answered
   bool harmed = false;
@@ -112,6 +113,41 @@ TEST_CASE("crash-test: asks the node, harms it, tells each step and the verdict"
   CHECK_THAT(done.out, Contains("    3.150 s  server4: VIP started\n    3.250 s  server4: haproxy started\n"));
   CHECK_THAT(done.out, Contains("PASS  service back after 3.250 s; fenced: server1; never active on both nodes (") &&
                            Contains(" samples); both nodes online after "));
+}
+
+TEST_CASE("crash-test: the safe delay allows for the slowest recorded power-off", "[cli][drill]") {
+  const auto power_off = [](NodeId target, std::uint64_t number, std::int64_t took_ms) {
+    return ClusterEvent{.number = number,
+                        .took_ms = took_ms,
+                        .kind = EventKind::fencing,
+                        .node = target,
+                        .subject = "vmfence",
+                        .text = "powered off",
+                        .facts = EventFacts{EventAction::power_off, EventResult::ok}};
+  };
+  Pair pair;
+  std::vector<ClusterEvent>& events = pair.daemon.events.items;
+  pair.daemon.later = [&](ClusterView& view) {
+    if (!pair.harmed || !view.state.fencing.empty()) return;
+    pair.react(view);
+    events.push_back(power_off(server1, events.size() + 1, 900));
+  };
+  const std::string command = "crash-test server1 --method=freeze --yes";
+  SECTION("in this test") {
+    CHECK_THAT(duet(pair.daemon, command).out,
+               Contains("up to 0.9 s to power server1 off; shortest safe priority-fencing-delay: 2s\n"));
+  }
+  SECTION("earlier, by the observer") {
+    events = {power_off(server1, 1, 3200)};
+    CHECK_THAT(duet(pair.daemon, command).out,
+               Contains("up to 3.2 s to power server1 off (this test's power-off took 0.9 s)") &&
+                   Contains("priority-fencing-delay: 7s, which is more"));
+  }
+  SECTION("earlier, by the target") {
+    pair.events_of_target.items = {power_off(server4, 1, 3200)};
+    CHECK_THAT(duet(pair.daemon, command + " --output-format=json").out,
+               Contains(R"("power_off_ms": 900)") && Contains(R"("shortest_safe_delay_ms": 7000)"));
+  }
 }
 
 TEST_CASE("crash-test: nothing is harmed unless everything speaks for it", "[cli][drill]") {
