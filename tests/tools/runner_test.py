@@ -34,7 +34,7 @@ from harness import runner
 
 def test(_):
     try:
-        raise runner.LabError("the node did not boot")
+        raise runner.LabError("the node did not boot") from TimeoutError()
     finally:
         runner.expect(False, "the setting was not restored")
 
@@ -67,7 +67,8 @@ class CommandLine(unittest.TestCase):
 
     def test_a_failed_cleanup_does_not_hide_the_first_error(self):
         done = python("-c", FAILED_TWICE)
-        self.assertRegex(done.stdout, "(?s)the node did not boot.*the setting was not restored.*0 passed, 1 failed")
+        self.assertRegex(done.stdout, r"FAIL .*\n +the node did not boot\n +the setting was not restored\n")
+        self.assertIn("0 passed, 1 failed", done.stdout)
 
     def test_sigterm_takes_the_lab_down(self):
         done = python("-c", TERMINATED)

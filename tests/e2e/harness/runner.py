@@ -162,6 +162,15 @@ def main():
     return 1 if failed else 0
 
 
+def describe(problem: BaseException) -> str:
+    """Describes a failure. If a test's cleanup failed too, the test's own error comes first."""
+    if not isinstance(problem, (AssertionError, LabError)):
+        return "".join(traceback.format_exception(problem))
+    if problem.__context__ is None or problem.__suppress_context__:
+        return str(problem)
+    return f"{describe(problem.__context__).rstrip()}\n{problem}"
+
+
 def run_all(cluster, tests, stop_at_failure):
     """Runs the tests; returns how many did not pass."""
     failed, broken, last_file = 0, True, None
@@ -183,9 +192,7 @@ def run_all(cluster, tests, stop_at_failure):
         except (Exception, KeyboardInterrupt) as problem:  # pylint: disable=broad-except
             took = time.monotonic() - began
             print(f"FAIL  {file}.{name}  {took:.1f} s", flush=True)
-            # If a test's cleanup fails too, only the traceback shows the first error.
-            brief = isinstance(problem, (AssertionError, LabError)) and problem.__context__ is None
-            text = str(problem) if brief else traceback.format_exc()
+            text = describe(problem)
             place = traceback.extract_tb(problem.__traceback__)
             lines = [f"{os.path.basename(frame.filename)}:{frame.lineno}" for frame in place][-4:]
             print("      " + text.strip().replace("\n", "\n      ") + f"\n      at {' > '.join(lines)}")
