@@ -16,11 +16,12 @@ duet resource create db ocf:heartbeat:pgsqlms bindir="/usr/lib/postgresql/$versi
     pgdata="/etc/postgresql/$version/main" datadir="/var/lib/postgresql/$version/main" \
     op start timeout=60s op stop timeout=60s op promote timeout=30s op demote timeout=120s op notify timeout=60s \
     op monitor interval=15s timeout=10s role=Promoted op monitor interval=16s timeout=10s role=Unpromoted \
-    meta migration-threshold=5 promotable notify=true
+    meta migration-threshold=5 promotable notify=true --disabled
 duet resource create dbip ocf:heartbeat:IPaddr2 ip="$ip" cidr_netmask="$netmask" op monitor interval=10s \
     meta tickle-clients=true --disabled
 duet constraint colocation add dbip with Promoted db-clone INFINITY
 # The standby replicates through the address, so the address must outlast the demote.
 duet constraint order promote db-clone "then" start dbip symmetrical=false kind=Mandatory
 duet constraint order demote db-clone "then" stop dbip symmetrical=false kind=Mandatory
-duet resource enable dbip --wait=60
+# The resources start last: if pcs runs these commands, a constraint command can overwrite a new promotion score.
+duet resource enable db-clone dbip --wait=60
