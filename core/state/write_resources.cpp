@@ -56,8 +56,13 @@ void StateWriter::note_changed_resources(const ClusterConfig& before, const Clus
     if (was == nullptr) continue;
     if (changed) forget_changed(resource->second);
     // Reprobe: a new agent means another service under the old name, whose state is unknown (S10). A resource that has
-    // become promotable may have been promoted all along.
-    if (was->agent != primitive.agent || (is_promotable(now, primitive.id) && !is_promotable(before, primitive.id))) {
+    // become promotable may have been promoted all along. The new parameters of a stopped resource may name an object
+    // that is already active, such as a renamed volume group.
+    const auto may_run = [](const auto& place) { return place.second.may_run.has_value(); };
+    const bool changed_while_stopped =
+        changed && state.allows(Feature::inconclusive_probes) && std::ranges::none_of(resource->second.on, may_run);
+    if (was->agent != primitive.agent || changed_while_stopped ||
+        (is_promotable(now, primitive.id) && !is_promotable(before, primitive.id))) {
       for (auto& [node, place] : resource->second.on) place.probed = false;
     }
   }

@@ -305,6 +305,19 @@ TEST_CASE("commits: a name that gets another agent is probed before it is starte
   CHECK(pair.runs_on("db"));
 }
 
+TEST_CASE("commits: a stopped resource is probed with its new parameters before it is started", "[node][S10]") {
+  Serving pair;
+  Primitive volume = primitive("volume");
+  volume.meta["target-role"] = "Stopped";
+  REQUIRE_FALSE(pair.edit(n1, {CreateResource{volume, {}}}).error);
+  pair.advance(2s);
+  const NodeId holder = GENERATE(n1, n4);
+  pair.node(holder).running["volume"] = true;  // only a probe with the new name finds the volume
+  REQUIRE_FALSE(pair.edit(n1, {UpdateResource{"volume", {{"vgname", "new"}}, {{"target-role", "Started"}}, {}}}).error);
+  pair.advance(2s);
+  CHECK(pair.node(n1).running["volume"] != pair.node(n4).running["volume"]);
+}
+
 TEST_CASE("commits: what may have been acknowledged waits for a disk that refuses it, and the status says so",
           "[node][S3][L10][L14]") {
   Pair pair;
