@@ -56,7 +56,8 @@ examples, add *--help* to a command.
 	Same as *resource promotable*, in the syntax of pcs 0.9.
 
 *duet resource unclone* _ID_
-	Remove a clone that runs on at most one node. A promotable clone must be stopped first.
+	Remove a clone. If it runs on both nodes, one instance is stopped first. A promotable clone must be stopped
+	beforehand.
 
 *duet resource move* _ID_ [_NODE_] [--strict] [--promoted]
 	Move a resource or group to the other node without creating a constraint. What must share its node moves too.

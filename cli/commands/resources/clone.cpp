@@ -170,7 +170,14 @@ Outcome<Exit> resource_unclone(Shell& shell, const Invocation& call) {
   const auto limit = wait_limit(call);
   if (!limit) return tl::unexpected(limit.error());
   if (auto sent = send_change(shell, call, std::move(fewer), false); !sent) return tl::unexpected(sent.error());
-  if (auto done = wait_for(shell, {.ids = goal.ids, .named = clone->id}, *limit); !done) return done;
+  if (auto done = wait_for(shell, {.ids = goal.ids, .named = clone->id}, *limit); !done) {
+    // The wait also fails if the remaining instance does not work, which is no reason to keep the clone.
+    if (view = shell.view(); !view || active_nodes(**view, goal.ids).size() > 1) {
+      shell.warn(fmt::format("{} is still a clone, now with clone-max=1", clone->id),
+                 "repeat this command once one instance has stopped");
+      return done;
+    }
+  }
   return submit(shell, call, {.body = removal, .goal = std::move(goal)});
 }
 

@@ -231,4 +231,27 @@ TEST_CASE("properties: each can be set to its default", "[cli]") {
     commit(daemon, "property set " + std::string{property.name} + "=" + std::string{property.default_value});
 }
 
+TEST_CASE("unclone: needs one instance to stop, but not the other to work", "[cli][clones]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  REQUIRE(duet(daemon, "resource clone hagroup").code == 0);
+  auto& resources = daemon.view.state.resources;
+  resources["VIP"].on[server4].activity = Activity::running;
+  stop_everywhere(daemon.view, "haproxy");
+  resources["haproxy"].fatal = true;
+  SECTION("the second instance stops") {
+    daemon.later = [](ClusterView& view) {
+      if (!view.effective.clones.empty() && view.effective.clones.front().meta.contains("clone-max"))
+        run_on(view, "VIP", server1);
+    };
+    CHECK(duet(daemon, "resource unclone hagroup").code == 0);
+    CHECK(daemon.view.effective.clones.empty());
+  }
+  SECTION("the second instance keeps running") {
+    const Printed done = duet(daemon, "resource unclone hagroup --wait=5", {.clock_step = 1s});
+    CHECK(done.code != 0);
+    CHECK_THAT(done.err, Catch::Contains("hagroup-clone is still a clone, now with clone-max=1"));
+  }
+}
+
 }  // namespace duet::cli::test
