@@ -113,6 +113,14 @@ bool is_address(const std::string& text) {
   return inet_pton(AF_INET, text.c_str(), parsed.data()) == 1 || inet_pton(AF_INET6, text.c_str(), parsed.data()) == 1;
 }
 
+/// The values of a parameter that the agent's metadata declares as a plain string; empty if any value may be valid.
+std::vector<std::string> undeclared_choices(std::string_view agent, std::string_view name) {
+  if (agent != "ocf:heartbeat:LVM-activate") return {};
+  if (name == "vg_access_mode") return {"system_id", "lvmlockd", "tagging", "clvmd"};
+  if (name == "activation_mode") return {"exclusive", "shared"};
+  return {};
+}
+
 Outcome<void> check_one(const ParameterCheck& check, const std::string& name, const std::string& value,
                         std::vector<std::string>& warnings) {
   if (check.fence && name == "action") {
@@ -150,6 +158,10 @@ Outcome<void> check_one(const ParameterCheck& check, const std::string& name, co
     warnings.push_back(fmt::format("{} option '{}' is deprecated and should not be used{}",
                                    check.fence ? "stonith" : "resource", name,
                                    newer.empty() ? "" : fmt::format(", use '{}' instead", newer)));
+  }
+  if (const auto choices = undeclared_choices(check.agent, name);
+      !choices.empty() && !value.empty() && std::ranges::count(choices, value) == 0) {
+    return usage_failure(fmt::format("{} is not a value of {}", cited(value), name), "one of: " + join(choices, ", "));
   }
   const std::string allowed = is_secret(name) ? "" : wrong_value(*parameter, value);
   if (allowed.empty()) return {};

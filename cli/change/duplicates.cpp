@@ -10,6 +10,7 @@
 
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/clone.hpp"
 #include "core/xvm/address.hpp"
 
 namespace duet::cli {
@@ -65,6 +66,14 @@ std::vector<Claim> unique_claims(const Primitive& primitive, const AgentMetadata
   return claims;
 }
 
+/// With a system ID or a tag, LVM-activate takes the volume group from the other node even while it is active there.
+bool is_cloned_exclusive_volume(const ClusterConfig& config, const Primitive& primitive) {
+  if (primitive.agent.type != "LVM-activate") return false;
+  const std::string mode = parameter_or_empty(primitive, "vg_access_mode");
+  const auto clone = clone_options(config, primitive.id);
+  return (mode == "system_id" || mode == "tagging") && clone && clone->max > 1;
+}
+
 class DuplicateSearch {
  public:
   explicit DuplicateSearch(AgentCatalog& agents) : agents_{agents} {}
@@ -106,6 +115,14 @@ Outcome<void> check_duplicates(AgentCatalog& agents, const ClusterConfig& before
   DuplicateSearch search{agents};
   for (const Primitive& changed : after.primitives) {
     const Primitive* was = before.primitive(changed.id);
+    if (is_cloned_exclusive_volume(after, changed) && (was == nullptr || !is_cloned_exclusive_volume(before, *was))) {
+      return failure(
+          {.what = fmt::format("a clone of {} would activate the volume group {} on both nodes", changed.id,
+                               escape_line(parameter_or_empty(changed, "vgname"), 200)),
+           .why = "its vg_access_mode has no locks, so both nodes could write to the same disk",
+           .fix = "keep it out of the clone, or use lvmlockd; if each node has its own disk: --skip-check=unique",
+           .subject = changed.id});
+    }
     if (was != nullptr && was->agent == changed.agent && was->parameters == changed.parameters) continue;
     for (const Primitive& other : after.primitives) {
       if (&other == &changed) continue;

@@ -9,7 +9,8 @@
 namespace duet::cli {
 
 /// Error 1 if two resources of `after` have the same address or unit, or the same agent and equal values where its
-/// metadata demands unique ones. A duplicate that `before` has already is let through.
+/// metadata demands unique ones, or if it clones an exclusive volume group. A duplicate that `before` has already is
+/// let through.
 [[nodiscard]] Outcome<void> check_duplicates(AgentCatalog& agents, const ClusterConfig& before,
                                              const ClusterConfig& after);
 

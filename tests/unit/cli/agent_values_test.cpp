@@ -47,4 +47,16 @@ TEST_CASE("agent values: the default of a required parameter or of action passes
   CHECK_FALSE(check_parameters(check, {{"action", "off"}}, warnings));
 }
 
+TEST_CASE("agent values: the modes of LVM-activate are checked, although it declares strings", "[cli][values]") {
+  AgentMetadata metadata;
+  metadata.parameters = {declared_as("vg_access_mode", "string", ""), declared_as("activation_mode", "string", "")};
+  const ParameterCheck check{metadata, "ocf:heartbeat:LVM-activate", "volume"};
+  std::vector<std::string> warnings;
+  CHECK(check_parameters(check, {{"vg_access_mode", "system_id"}, {"activation_mode", ""}}, warnings));
+  CHECK_FALSE(check_parameters(check, {{"activation_mode", "exlusive"}}, warnings));
+  const auto refused = check_parameters(check, {{"vg_access_mode", "systemid"}}, warnings);
+  REQUIRE_FALSE(refused);
+  CHECK_THAT(refused.error().fix, Catch::Contains("system_id"));
+}
+
 }  // namespace duet::cli::test

@@ -49,4 +49,28 @@ TEST_CASE("duplicates: one that is stored already blocks no other change", "[cli
   CHECK(duet(daemon, "resource create W IPaddr2 ip=192.168.122.100").code == 1);
 }
 
+TEST_CASE("duplicates: an exclusive volume group cannot be cloned to both nodes", "[cli][review]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  Primitive& volume = daemon.view.effective.primitives.front();
+  volume.agent = {"ocf", "heartbeat", "LVM-activate"};
+  volume.parameters = {{"vgname", "web"}, {"vg_access_mode", GENERATE("system_id", "tagging")}};
+  SECTION("a clone with two instances is refused") {
+    CHECK_THAT(duet(daemon, "resource clone hagroup").err, Catch::Contains("volume group web on both nodes"));
+    CHECK(daemon.requests.empty());
+  }
+  SECTION("a second instance is refused later too") {
+    REQUIRE(duet(daemon, "resource clone hagroup clone-max=1").code == 0);
+    CHECK(duet(daemon, "resource meta hagroup-clone clone-max=2").code == 1);
+  }
+  SECTION("a skipped check blocks no later change") {
+    REQUIRE(duet(daemon, "resource clone hagroup --skip-check=unique").code == 0);
+    CHECK(duet(daemon, "resource meta VIP priority=3").code == 0);
+  }
+  SECTION("a shared volume group is accepted") {
+    volume.parameters["vg_access_mode"] = "lvmlockd";
+    CHECK(duet(daemon, "resource clone hagroup").code == 0);
+  }
+}
+
 }  // namespace duet::cli::test
