@@ -49,6 +49,20 @@ void add_differing_files(const ClusterView& view, const Plan& plan, std::vector<
   }
 }
 
+/// A storage fault also matters on the node that a service leaves, because both nodes use the same disk: the stop may
+/// fail, the device may be missing on both nodes, or that node may mount the disk again at its next boot.
+void add_storage_faults(const ClusterView& view, const Plan& plan, std::vector<std::string>& objections) {
+  for (const PlannedOp& op : plan.operations) {
+    const Primitive* stopped = op.action == Action::stop ? view.effective.primitive(op.resource) : nullptr;
+    if (stopped == nullptr || (stopped->agent.type != "LVM-activate" && stopped->agent.type != "Filesystem")) continue;
+    for (const ServiceNote& fault : view.state.node(op.node).fitness.readiness.value_or(Readiness{}).faults) {
+      if (fault.resource != op.resource) continue;
+      objections.push_back(escape_line(
+          op.resource + " would be stopped on " + view.effective.node_name(op.node) + ", but " + fault.text, 400));
+    }
+  }
+}
+
 std::vector<std::string> objections_to(const ClusterView& view, const PlannedStep& step, bool is_renewed,
                                        bool means_to_stop, bool is_safe) {
   ClusterConfig config = view.effective;
@@ -65,6 +79,7 @@ std::vector<std::string> objections_to(const ClusterView& view, const PlannedSte
     objections.push_back(risk.stops && means_to_stop ? risk.service + " would stop" : escape_line(risk.text, 400));
   }
   add_differing_files(view, plan, objections);
+  add_storage_faults(view, plan, objections);
   if (!is_renewed)
     objections.emplace_back("a node has not finished examining its readiness; one of its tests may be slow");
   return objections;

@@ -13,7 +13,7 @@ if [ -n "$(wipefs "$disk")" ]; then
 fi
 
 vgcreate --setautoactivation n "$group" "$disk"
-lvcreate --extents 100%FREE --name data "$group"
+lvcreate --extents 90%FREE --name data "$group" # the rest is for snapshots
 content=$(mktemp -d)
 mkdir -p "$content/${directory:-}"
 mkfs.ext4 -q -d "$content" "/dev/$group/data"

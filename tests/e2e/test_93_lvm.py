@@ -110,6 +110,28 @@ def test_drift(c):
     c.wait_settled(60)
 
 
+def test_changes_by_hand(c):
+    """The health names a renamed volume, a read-only disk and a volume on the idle node. A clone is refused."""
+    active, idle = _ready(c)
+    expect_warning(c, active, "lvrename web data new", "lvrename web new data", "/dev/web/data no longer exists")
+    expect_warning(c, idle, "blockdev --setro /dev/vdd", "blockdev --setrw /dev/vdd", "group web is read-only")
+    expect_warning(c, idle, "dmsetup create web-old --table '0 8 error'", "dmsetup remove /dev/mapper/web-old",
+                   "web-old is active on both nodes")
+    refused = c.duet(active, "resource clone web", check=False)
+    expect(refused.returncode == 1 and "volume group web on both nodes" in refused.stderr, refused.stderr)
+    c.wait_settled(60)
+
+
+def test_backup_from_a_snapshot(c):
+    """While a snapshot is mounted, a safe standby is refused."""
+    active, _ = _ready(c)
+    c.sh(active, "lvcreate -s -l 100%FREE -n copy web/data && mount -o ro /dev/web/copy /mnt", timeout=120)
+    refused = c.duet(active, f"node standby {active} --safe --no-strict", check=False, timeout=120)
+    expect(refused.returncode == 107 and "web-copy is mounted on /mnt" in refused.stderr, refused.stderr)
+    c.sh(active, "umount /mnt && lvremove -y web/copy", timeout=120)
+    c.wait_settled(60)
+
+
 def _switchover(c, node):
     c.duet(node, f"node standby {node}")
     _wait_served(c, c.other(node))
@@ -161,5 +183,5 @@ def test_no_record_is_lost(c):
     c.sh(active, "e2fsck -fn /dev/web/data && e2fsck -fn /dev/nfs/data")
 
 
-for _test in (test_drift, test_no_record_is_lost):
+for _test in (test_drift, test_changes_by_hand, test_backup_from_a_snapshot, test_no_record_is_lost):
     _test.vm, _test.recipe = True, RECIPE

@@ -17,11 +17,12 @@
 #include "core/model/dlm.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/service_check.hpp"
+#include "daemon/execd/readiness/dlm.hpp"
 #include "daemon/execd/readiness/list.hpp"
-#include "daemon/execd/readiness/shared_disk.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/readiness/storage.hpp"
 #include "daemon/execd/readiness/unit_needs.hpp"
+#include "daemon/execd/readiness/volume_group.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -142,15 +143,22 @@ class Examiner {
     return !name.empty() && describe(name) ? &*describe(name) : nullptr;
   }
 
+  std::optional<Mount> mount_of(const ReadinessSubject& subject) {
+    if (subject.agent.type == "Filesystem") return Mount{subject.parameter("device"), subject.parameter("directory")};
+    const units::UnitDescription* unit = unit_of(subject);
+    if (unit == nullptr || unit->mount_point.empty()) return std::nullopt;
+    return Mount{unit->mounted_device, unit->mount_point};
+  }
+
   /// Records how a resource affects the others: the paths that it provides and the ports that it holds.
   void survey(const ReadinessSubject& subject) {
     const units::UnitDescription* unit = unit_of(subject);
+    const auto mount = mount_of(subject);
+    if (mount) managed_mounts_.push_back(*mount);
     if (!subject.active) {
-      if (subject.agent.type == "Filesystem") later_.add(subject.parameter("directory"));
+      if (mount) later_.add(mount->directory);
       if (subject.agent.type == "symlink") later_.add(subject.parameter("link"));
-      if (unit != nullptr) later_.add(unit->mount_point);
-      has_storage_elsewhere_ = has_storage_elsewhere_ || subject.agent.type == "Filesystem" ||
-                               (unit != nullptr && !unit->mount_point.empty());
+      has_storage_elsewhere_ = has_storage_elsewhere_ || mount.has_value();
     }
     for (const std::string& directory : unit != nullptr ? unit->own_directories : std::vector<std::string>{}) {
       if (is_missing(directory, later_, machine_.root_directory)) later_.add(directory);
@@ -191,11 +199,13 @@ class Examiner {
                                 : fmt::format("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state));
     }
     if (!subject.on_both || uses_dlm(subject)) examine_boot(subject);
-    if (subject.agent.type == "LVM-activate") fault(subject, volume_group_fault(subject, machine_));
+    if (subject.agent.type == "LVM-activate") fault(subject, volume_group_fault(subject, managed_mounts_, machine_));
     if (is_dlm_agent(subject.agent)) fault(subject, dlm_fault(subject, machine_));
     if (uses_dlm(subject) && std::ranges::none_of(subjects_, is_dlm_agent, &ReadinessSubject::agent))
       fault(subject, outside_dlm_fault(machine_));
     examine_configuration(subject);
+    if (const auto mount = mount_of(subject); mount && subject.active)
+      fault(subject, renamed_device_fault(*mount, machine_.root_directory));
     if (subject.active) return;
     examine_ports(subject);
     if (subject.agent.address_parameter() != nullptr && machine_.network)
@@ -305,6 +315,7 @@ class Examiner {
   const ReadinessMachine& machine_;
   std::map<std::string, std::optional<units::UnitDescription>> units_;
   LaterPaths later_;
+  std::vector<Mount> managed_mounts_;
   bool has_storage_elsewhere_ = false;
   std::set<std::uint64_t> managed_cgroups_;
   std::optional<Result<ReadinessList>> list_;

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <memory>
+#include <set>
 
 namespace duet::execd {
 
@@ -37,9 +38,36 @@ std::string device_path(std::string_view device) {
   return std::string{device};
 }
 
-bool is_same_device(const std::string& one, const std::string& other) {
+/// Gives all paths of a device the same form, also those of a logical volume that is not active on this node.
+fs::path resolved_device(const fs::path& path) {
   std::error_code error;
-  return one.starts_with("/dev/") && other.starts_with("/dev/") && (one == other || fs::equivalent(one, other, error));
+  if (fs::path resolved = fs::canonical(path, error); !error) return resolved;
+  const fs::path group = path.parent_path();
+  if (group.parent_path() != "/dev" || group == "/dev/mapper") return path;
+  return mapper_path(group.filename().string(), path.filename().string());
+}
+
+bool is_same_device(const std::string& one, const std::string& other) {
+  return one.starts_with("/dev/") && other.starts_with("/dev/") && resolved_device(one) == resolved_device(other);
+}
+
+/// Directories are compared by name, because any access to a mounted file system can hang.
+bool share_device_or_directory(const Mount& one, const Mount& other) {
+  return (!one.directory.empty() && plain_path(one.directory) == plain_path(other.directory)) ||
+         is_same_device(device_path(one.device), device_path(other.device));
+}
+
+/// Reads a file in the format of fstab, and skips the lines that are mounted only by hand.
+std::vector<Mount> read_mount_table(const std::string& path) {
+  const std::unique_ptr<FILE, int (*)(FILE*)> table{setmntent(path.c_str(), "re"), endmntent};
+  std::vector<Mount> mounts;
+  mntent entry{};
+  std::array<char, 4096> line{};
+  while (table && getmntent_r(table.get(), &entry, line.data(), line.size()) != nullptr) {
+    if (hasmntopt(&entry, "noauto") != nullptr && hasmntopt(&entry, "x-systemd.automount") == nullptr) continue;
+    mounts.push_back({entry.mnt_fsname, entry.mnt_dir});
+  }
+  return mounts;
 }
 
 }  // namespace
@@ -77,18 +105,42 @@ bool LaterPaths::are_named_in(std::string_view text) const {
   return false;
 }
 
+std::string mapper_path(std::string_view group, std::string_view volume) {
+  const auto with_doubled_dashes = [](std::string_view name) {
+    std::string escaped;
+    for (const char letter : name) escaped.append(letter == '-' ? 2 : 1, letter);
+    return escaped;
+  };
+  return fmt::format("/dev/mapper/{}-{}", with_doubled_dashes(group), with_doubled_dashes(volume));
+}
+
+std::vector<Mount> unmanaged_mounts(const std::vector<Mount>& managed, const std::string& root) {
+  std::vector<Mount> mounts = read_mount_table(root + "/proc/mounts");
+  std::set<std::string> managed_devices;
+  for (const Mount& mount : mounts) {
+    if (std::ranges::any_of(managed, [&](const Mount& one) { return share_device_or_directory(mount, one); }))
+      managed_devices.insert(mount.device);
+  }
+  std::erase_if(mounts, [&](const Mount& mount) { return managed_devices.contains(mount.device); });
+  return mounts;
+}
+
+std::string renamed_device_fault(const Mount& configured, const std::string& root) {
+  if (!configured.device.starts_with("/dev/") || device_fault(configured.device, {}).empty()) return {};
+  // The device also disappears in an ordinary stop, but only after the unmount.
+  const auto is_configured = [&](const Mount& mount) { return share_device_or_directory(mount, configured); };
+  if (std::ranges::none_of(read_mount_table(root + "/proc/mounts"), is_configured)) return {};
+  return fmt::format(
+      "the device {} no longer exists, so the next mount would fail; restore that name, or update the resource",
+      configured.device);
+}
+
 std::string fstab_fault(const ReadinessSubject& file_system, const std::string& fstab) {
-  const std::unique_ptr<FILE, int (*)(FILE*)> table{setmntent(fstab.c_str(), "re"), endmntent};
-  Attributes given = file_system.parameters;
-  mntent entry{};
-  std::array<char, 4096> line{};
-  while (table && getmntent_r(table.get(), &entry, line.data(), line.size()) != nullptr) {
-    if (hasmntopt(&entry, "noauto") != nullptr && hasmntopt(&entry, "x-systemd.automount") == nullptr) continue;
-    const bool same_place = !given["directory"].empty() && plain_path(entry.mnt_dir) == plain_path(given["directory"]);
-    if (same_place || is_same_device(device_path(entry.mnt_fsname), device_path(given["device"]))) {
-      return fmt::format("/etc/fstab mounts {} outside the cluster; remove that line, or give it noauto alone",
-                         entry.mnt_dir);
-    }
+  for (const Mount& mount : read_mount_table(fstab)) {
+    if (!share_device_or_directory(mount, {file_system.parameter("device"), file_system.parameter("directory")}))
+      continue;
+    return fmt::format("/etc/fstab mounts {} outside the cluster; remove that line, or give it noauto alone",
+                       mount.directory);
   }
   return {};
 }

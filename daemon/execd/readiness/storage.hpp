@@ -23,6 +23,17 @@ class LaterPaths {
   std::vector<std::filesystem::path> paths_;
 };
 
+struct Mount {
+  std::string device;
+  std::string directory;
+};
+
+/// The path in /dev/mapper of a logical volume. Without `volume`, the prefix of all paths of the volume group.
+[[nodiscard]] std::string mapper_path(std::string_view group, std::string_view volume);
+/// This node's mounts of the devices that none of the `managed` mounts uses.
+[[nodiscard]] std::vector<Mount> unmanaged_mounts(const std::vector<Mount>& managed, const std::string& root);
+/// The fault if a file system is mounted, but its configured device no longer exists; otherwise empty.
+[[nodiscard]] std::string renamed_device_fault(const Mount& configured, const std::string& root);
 /// The fault if fstab also mounts a Filesystem resource's device or directory; otherwise empty.
 [[nodiscard]] std::string fstab_fault(const ReadinessSubject& file_system, const std::string& fstab);
 /// The fault if this node lacks the device; empty if it exists, or is no path, label or UUID.

@@ -113,6 +113,13 @@ TEST_CASE_METHOD(ExaminedCluster, "planned steps: --safe needs a fresh report an
     view.effective.nodes.back().attributes["standby"] = "on";
     CHECK(run(step).code == 107);
   }
+  SECTION("the storage has a fault on the node that is left") {
+    view.effective.primitives.front().agent = {"ocf", "heartbeat", GENERATE("LVM-activate", "Filesystem")};
+    fitness(server1).readiness->faults = {{"VIP", "a snapshot is mounted"}};
+    const Printed refused = run(step);
+    CHECK(refused.code == 107);
+    CHECK_THAT(refused.err, Catch::Contains("VIP would be stopped on server1, but a snapshot is mounted"));
+  }
   SECTION("a fault of the node that is left is no objection") {
     fitness(server1).readiness->faults = {{"haproxy", "it starts at boot"}};
     CHECK(run(step).code == 0);

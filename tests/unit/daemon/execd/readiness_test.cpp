@@ -125,6 +125,21 @@ TEST_CASE_METHOD(IdleNode, "readiness: fstab counts unless nothing mounts its li
   CHECK_FALSE(is_found("tmpfs /srv/d2 tmpfs defaults"));
   data.parameters["device"] = "/dev/null";
   CHECK(is_found("/dev/null /mnt ext4 defaults"));
+  CHECK(is_found("/dev/../dev/null /mnt ext4 defaults"));
+  data.follows = true;
+  data.parameters["device"] = "/dev/my-web/data";
+  CHECK(is_found("/dev/mapper/my--web-data /mnt ext4 defaults"));
+  CHECK_FALSE(is_found("/dev/mapper/my-web--data /mnt ext4 defaults"));
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: the device of a mounted file system has been renamed", "[execd]") {
+  data.active = data.follows = true;
+  data.parameters["device"] = "/dev/web/old";
+  CHECK(fault_of({data}).empty());
+  write("proc/mounts", "/dev/mapper/web-old /srv/d ext4 rw 0 0\n");
+  CHECK_THAT(fault_of({data}), Catch::Contains("/dev/web/old no longer exists"));
+  data.parameters["device"] = "/dev/null";
+  CHECK(fault_of({data}).empty());
 }
 
 TEST_CASE_METHOD(IdleNode, "readiness: a missing device counts unless an earlier resource may provide it", "[execd]") {
@@ -232,10 +247,57 @@ TEST_CASE_METHOD(IdleNode, "readiness: a volume group with a system ID", "[execd
   said["vgs"] += "  LVM2_VG_TAGS='x,y'\n";
   CHECK_THAT(fault_if("config", R"(auto_activation_volume_list=["@y"])"), Catch::Contains("activates itself at boot"));
   CHECK_THAT(fault_if("config", R"(volume_list=["@z"])"), Catch::Contains("does not let this node activate"));
+  CHECK_THAT(fault_if("config", R"(read_only_volume_list=["web"])"), Catch::Contains("read_only_volume_list"));
   CHECK_THAT(fault_if("vgs", said["vgs"] + "LVM2_VG_PARTIAL='1'"), Catch::Contains("all disks"));
   CHECK_THAT(fault_if("vgs", "  Volume group \"web\" not found\n"), Catch::Contains("does not see the volume group"));
   group.follows = true;
   CHECK(fault_if("vgs", "").empty());
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: the volumes and disks of a volume group", "[execd]") {
+  ReadinessSubject group{
+      "lvm", {"ocf", "heartbeat", "LVM-activate"}, {{"vgname", "web"}, {"vg_access_mode", "system_id"}}};
+  const std::string report =
+      "LVM2_VG_NAME='web'\nLVM2_VG_AUTOACTIVATION='0'\nLVM2_PV_NAME='/dev/a' LVM2_PV_NAME='/dev/b'\n";
+  machine.run = [&](const ServiceTest&) { return ProgramEnd{0, report}; };
+  SECTION("a volume is active on the idle node") {
+    group.runs_on_peer = true;
+    write("dev/mapper/web--2-data", "");
+    CHECK(fault_of({group}).empty());
+    write("dev/mapper/web-data", "");
+    CHECK_THAT(fault_of({group}), Catch::Contains("/dev/mapper/web-data is active on both nodes"));
+  }
+  SECTION("a snapshot is mounted outside the cluster") {
+    group.active = data.active = true;
+    const std::string managed =
+        "/dev/mapper/web-data /var/lib/nfs ext4 rw 0 0\n/dev/mapper/web-data /srv/d ext4 rw 0 0\n";
+    write("proc/mounts", managed + "/dev/mapper/system-root / ext4 rw 0 0\n");
+    CHECK(fault_of({group, data}).empty());
+    write("proc/mounts", managed + "/dev/mapper/web-snap /mnt ext4 ro 0 0\n");
+    CHECK_THAT(fault_of({group, data}), Catch::Contains("/dev/mapper/web-snap is mounted on /mnt outside the cluster"));
+    units["mnt.mount"].load_state = "loaded";
+    units["mnt.mount"].mount_point = "/mnt";
+    CHECK(fault_of({group, data, {"unit", {"systemd", "", "mnt.mount"}}}).empty());
+    group.parameters["lvname"] = "data";
+    CHECK(fault_of({group, data}).empty());
+  }
+  SECTION("a disk is read-only") {
+    write("sys/class/block/a/ro", "0\n");
+    CHECK(fault_of({group}).empty());
+    write("sys/class/block/b/ro", "1\n");
+    CHECK_THAT(fault_of({group}), Catch::Contains("/dev/b of the volume group web is read-only"));
+  }
+  SECTION("the other node has added a disk that LVM's hints lack") {
+    machine.run = [&](const ServiceTest& test) {
+      const auto ignores_hints = [](const std::string& word) { return word.ends_with("hints=none"); };
+      return ProgramEnd{0, report + (std::ranges::any_of(test.command, ignores_hints) ? "" : "LVM2_VG_PARTIAL='1'")};
+    };
+    CHECK(fault_of({group}).empty());
+  }
+  SECTION("lvm.conf has a syntax error") {
+    machine.run = [](const ServiceTest&) { return ProgramEnd{4, "Failed to load config file /etc/lvm/lvm.conf"}; };
+    CHECK_THAT(fault_of({group}), Catch::Contains("LVM cannot load /etc/lvm/lvm.conf"));
+  }
 }
 
 TEST_CASE_METHOD(IdleNode, "readiness: DLM must start in the cluster, and call its fence program", "[execd]") {

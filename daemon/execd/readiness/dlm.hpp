@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The readiness of a volume group on a shared disk, and of DLM.
+// The readiness of DLM.
 #pragma once
 
 #include <string>
@@ -8,8 +8,6 @@
 
 namespace duet::execd {
 
-/// Returns the first fault of an LVM-activate resource on this node; empty if there is none, or LVM cannot be asked.
-[[nodiscard]] std::string volume_group_fault(const ReadinessSubject& subject, const ReadinessMachine& machine);
 /// Returns why this node's DLM is unsafe or may hang; empty if there is no such fault.
 [[nodiscard]] std::string dlm_fault(const ReadinessSubject& subject, const ReadinessMachine& machine);
 /// Returns a fault if a dlm_controld runs that Duet did not start. For clusters that have no DLM resource.
