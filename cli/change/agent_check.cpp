@@ -113,7 +113,7 @@ bool is_address(const std::string& text) {
   return inet_pton(AF_INET, text.c_str(), parsed.data()) == 1 || inet_pton(AF_INET6, text.c_str(), parsed.data()) == 1;
 }
 
-/// The values of a parameter that the agent's metadata declares as a plain string; empty if any value may be valid.
+/// Returns the valid values of an agent's parameter if the agent's metadata omits them; empty if Duet knows none.
 std::vector<std::string> undeclared_choices(std::string_view agent, std::string_view name) {
   if (agent != "ocf:heartbeat:LVM-activate") return {};
   if (name == "vg_access_mode") return {"system_id", "lvmlockd", "tagging", "clvmd"};

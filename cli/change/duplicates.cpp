@@ -66,7 +66,8 @@ std::vector<Claim> unique_claims(const Primitive& primitive, const AgentMetadata
   return claims;
 }
 
-/// With a system ID or a tag, LVM-activate takes the volume group from the other node even while it is active there.
+/// Returns whether a clone would run this LVM-activate resource on both nodes with vg_access_mode system_id or tagging.
+/// In those modes, the agent activates the volume group even while the other node uses it.
 bool is_cloned_exclusive_volume(const ClusterConfig& config, const Primitive& primitive) {
   if (primitive.agent.type != "LVM-activate") return false;
   const std::string mode = parameter_or_empty(primitive, "vg_access_mode");

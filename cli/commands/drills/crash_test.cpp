@@ -181,7 +181,8 @@ void add_off_time(Shell& shell, const DrillWish& wish, DrillReport& report) {
   const FenceAgents agents = installed_fence_agents(shell, config);
   const auto measured = slowest_level(config, agents, report.events);
   if (!measured) return;
-  // The delay must cover the slowest power-off of either node, which one test may not show.
+  // priority-fencing-delay must cover the slowest power-off of either node. An earlier fencing may have taken longer
+  // than the one in this crash test.
   const auto recorded = slowest_level(config, agents, events_of_both_nodes(shell, **view));
   const LevelOffTime& slowest = recorded && recorded->took > measured->took ? *recorded : *measured;
   report.power_off = slowest.text();

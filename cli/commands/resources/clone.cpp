@@ -171,7 +171,7 @@ Outcome<Exit> resource_unclone(Shell& shell, const Invocation& call) {
   if (!limit) return tl::unexpected(limit.error());
   if (auto sent = send_change(shell, call, std::move(fewer), false); !sent) return tl::unexpected(sent.error());
   if (auto done = wait_for(shell, {.ids = goal.ids, .named = clone->id}, *limit); !done) {
-    // The wait also fails if the remaining instance does not work, which is no reason to keep the clone.
+    // wait_for() also fails if the clone's remaining instance has failed, but the clone can still be removed then.
     if (view = shell.view(); !view || active_nodes(**view, goal.ids).size() > 1) {
       shell.warn(fmt::format("{} is still a clone, now with clone-max=1", clone->id),
                  "repeat this command once one instance has stopped");

@@ -38,7 +38,7 @@ std::string device_path(std::string_view device) {
   return std::string{device};
 }
 
-/// Gives all paths of a device the same form, also those of a logical volume that is not active on this node.
+/// Returns a block device's canonical path. For an inactive logical volume, returns its path in /dev/mapper.
 fs::path resolved_device(const fs::path& path) {
   std::error_code error;
   if (fs::path resolved = fs::canonical(path, error); !error) return resolved;
@@ -51,13 +51,14 @@ bool is_same_device(const std::string& one, const std::string& other) {
   return one.starts_with("/dev/") && other.starts_with("/dev/") && resolved_device(one) == resolved_device(other);
 }
 
-/// Directories are compared by name, because any access to a mounted file system can hang.
+/// Returns whether two mounts have the same device or mount point. This function compares mount points as text, because
+/// any access to a mounted file system can hang.
 bool share_device_or_directory(const Mount& one, const Mount& other) {
   return (!one.directory.empty() && plain_path(one.directory) == plain_path(other.directory)) ||
          is_same_device(device_path(one.device), device_path(other.device));
 }
 
-/// Reads a file in the format of fstab, and skips the lines that are mounted only by hand.
+/// Returns the entries of /etc/fstab or /proc/mounts. Skips noauto entries, unless systemd mounts them on access.
 std::vector<Mount> read_mount_table(const std::string& path) {
   const std::unique_ptr<FILE, int (*)(FILE*)> table{setmntent(path.c_str(), "re"), endmntent};
   std::vector<Mount> mounts;
@@ -127,7 +128,8 @@ std::vector<Mount> unmanaged_mounts(const std::vector<Mount>& managed, const std
 
 std::string renamed_device_fault(const Mount& configured, const std::string& root) {
   if (!configured.device.starts_with("/dev/") || device_fault(configured.device, {}).empty()) return {};
-  // The device also disappears in an ordinary stop, but only after the unmount.
+  // An ordinary stop of LVM-activate also removes the device path, so a missing path is a fault only while the file
+  // system is still mounted.
   const auto is_configured = [&](const Mount& mount) { return share_device_or_directory(mount, configured); };
   if (std::ranges::none_of(read_mount_table(root + "/proc/mounts"), is_configured)) return {};
   return fmt::format(

@@ -28,11 +28,12 @@ struct Mount {
   std::string directory;
 };
 
-/// The path in /dev/mapper of a logical volume. Without `volume`, the prefix of all paths of the volume group.
+/// Returns a logical volume's path in /dev/mapper. If `volume` is empty, returns the volume group's common prefix.
 [[nodiscard]] std::string mapper_path(std::string_view group, std::string_view volume);
-/// This node's mounts of the devices that none of the `managed` mounts uses.
+/// Returns this node's mounts of devices that no cluster resource has mounted. `managed` lists the resources' mounts.
 [[nodiscard]] std::vector<Mount> unmanaged_mounts(const std::vector<Mount>& managed, const std::string& root);
-/// The fault if a file system is mounted, but its configured device no longer exists; otherwise empty.
+/// Returns a readiness fault if a resource's file system is mounted although its configured device path no longer
+/// exists, as after an lvrename. Otherwise returns an empty string.
 [[nodiscard]] std::string renamed_device_fault(const Mount& configured, const std::string& root);
 /// The fault if fstab also mounts a Filesystem resource's device or directory; otherwise empty.
 [[nodiscard]] std::string fstab_fault(const ReadinessSubject& file_system, const std::string& fstab);

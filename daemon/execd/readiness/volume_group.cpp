@@ -36,7 +36,8 @@ class VolumeGroup {
       return wrong;
     report_ = vgs("vg_all");
     if (report_ && !visibility_fault().empty()) {
-      // LVM's hints file lacks a disk that the other node has added. The agent scans all disks, so it would find it.
+      // LVM's hints file may lack a disk that the other node has added. LVM-activate scans all disks at its start, so
+      // this check must scan them too.
       overrides_ += " devices/hints=none";
       report_ = vgs("vg_all");
     }
@@ -53,11 +54,11 @@ class VolumeGroup {
  private:
   [[nodiscard]] bool has_system_id() const { return subject_.parameter("vg_access_mode") == "system_id"; }
 
-  /// Whether the resource activates the volume with this path in /dev/mapper.
+  /// Returns whether the LVM-activate resource activates the logical volume at `device`, a path in /dev/mapper.
   [[nodiscard]] bool activates(const std::string& device) const {
     const std::string volume = subject_.parameter("lvname");
     const std::string path = mapper_path(name_, volume);
-    // A further dash would be part of a longer group name.
+    // LVM doubles each dash in a name, so "web--2-data" belongs to the volume group "web-2", not to "web".
     return volume.empty() ? device.starts_with(path) && !device.starts_with(path + '-') : device == path;
   }
 
@@ -155,7 +156,7 @@ class VolumeGroup {
     return lvm_value(*report_, fmt::format("LVM2_VG_{}=", name));
   }
 
-  /// --readonly takes no lock, so it delays no command of the other node.
+  /// Runs vgs for this volume group. With --readonly, vgs takes no lock and delays no LVM command of the other node.
   [[nodiscard]] Result<std::string> vgs(const std::string& fields) const {
     return lvm({"vgs", "--foreign", "--shared", "--readonly", "--noheadings", "--nameprefixes", "--rows",
                 "--config=" + overrides_, "--binary", "--options=" + fields, "--", name_});
