@@ -17,7 +17,7 @@
 %global list_units find /usr/lib/systemd/system -maxdepth 1 -name 'duet-*' ! -name '*@.*' ! -name 'duet-virtd*' ! -type d -printf '%%%%f\\n'
 
 Name:           duet
-Version:        0.4.0
+Version:        0.5.0
 Release:        1%{?dist}
 Summary:        High-availability manager for exactly two nodes
 License:        Apache-2.0
@@ -185,6 +185,9 @@ fi
 %license LICENSE
 
 %changelog
+* Sat Jan 02 2027 Duet maintainers <maintainers@users.noreply.duet.example> - 0.5.0-1
+- CHANGELOG.md in the sources lists the changes of each version.
+
 * Thu Dec 31 2026 Duet maintainers <maintainers@users.noreply.duet.example> - 0.4.0-1
 - CHANGELOG.md in the sources lists the changes of each version.
 
