@@ -4,8 +4,9 @@
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
-from lab import distribution
+from lab import distribution, packages, rootfs
 from lab.settings import LabError
 
 
@@ -39,6 +40,32 @@ class Sources(unittest.TestCase):
             self.assertEqual(distribution.package_sources("trixie", apt),
                              ["deb http://a.example trixie contrib main",
                               "deb [signed-by=/k.gpg] http://e.example trixie-updates main"])
+
+
+class Ubuntu(unittest.TestCase):
+    def test_universe_counts_on_a_line_of_its_own(self):
+        apt = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        lines = ["deb http://a.example noble main restricted", "deb http://a.example noble universe"]
+        (apt / "sources.list").write_text("\n".join(lines))
+        self.assertEqual(distribution.package_sources("noble", apt), lines)
+
+    def asked_for(self, recipe):
+        """The packages that mmdebstrap is asked for on Ubuntu 24.04."""
+        with (mock.patch.multiple(distribution, of_machine=lambda: distribution.Distribution("trixie", "noble"),
+                                  sources_for=lambda suite: []),
+              mock.patch.object(rootfs, "CACHE", "/nonexistent"),
+              mock.patch("lab.procs.run", return_value=mock.Mock(returncode=0, stdout="")) as run):
+            rootfs.rehearse(recipe)
+        return {word.removeprefix("--include=") for word in run.call_args.args[0]}
+
+    def test_the_nodes_get_the_names_of_their_own_archive(self):
+        names = {"resource-agents", "resource-agents-base", "resource-agents-extra"}
+        self.assertEqual(self.asked_for("base") & names, names - {"resource-agents"})
+        self.assertEqual(self.asked_for("debian13") & names, {"resource-agents"})
+
+    def test_each_translated_name_is_in_use(self):
+        used = set(Path(packages.LIST).read_text(encoding="utf-8").split()).union(*rootfs.RECIPES.values())
+        self.assertLessEqual(set(packages._IN_UBUNTU), used)
 
 
 if __name__ == "__main__":

@@ -13,7 +13,8 @@ from unittest import mock
 
 from harness import runner
 from lab import released
-from suite import changed, command, modes, parts, passes, run
+from lab.prerequisites import Lack
+from suite import changed, command, machine, modes, parts, passes, run
 
 ROOT = Path(command.ROOT)
 NO_PASSES = mock.Mock(run=lambda name, tests, file="": tests())
@@ -150,6 +151,10 @@ class RememberedPasses(unittest.TestCase):
         (self.root / "tests/e2e/test_a.py").write_text("changed")
         self.assertEqual(self.what_runs(), ["a", "c"])
 
+    def test_a_part_with_skips_runs_again(self):
+        passes.Passes(self.root, True).run("unit", lambda: parts.Count(7, skipped=["needs root"]))
+        self.assertIn("unit", self.what_runs())
+
     def test_a_pass_during_an_edit_does_not_count(self):
         self.what_runs(meanwhile=lambda: (self.root / "main.cpp").write_text("changed"))
         (self.root / "main.cpp").write_text("")
@@ -185,13 +190,13 @@ class Changed(unittest.TestCase):
 
 class Counting(unittest.TestCase):
     def counted(self, script):
-        """Runs the real ctest with `script` as its only test and returns (passed, failed)."""
+        """Runs the real ctest with `script` as its only test and returns (passed, failed, reason of each skip...)."""
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         (folder / "program").write_text(script)
         (folder / "CTestTestfile.cmake").write_text("add_test(program sh program)\n")
         with mock.patch.object(command, "LOGS", str(folder)), contextlib.redirect_stdout(io.StringIO()):
             count = parts.ctest("counting", str(folder), [], "1", 60)
-        return count.passed, count.failed
+        return count.passed, count.failed, *count.skipped.elements()
 
     def test_each_case_of_a_program_counts(self):
         self.assertEqual(self.counted("seq 5000; echo 'All tests passed (90 assertions in 7 test cases)'"), (7, 0))
@@ -203,6 +208,47 @@ class Counting(unittest.TestCase):
 
     def test_a_failure_after_the_last_case_counts(self):
         self.assertEqual(self.counted("echo 'All tests passed (9 assertions in 7 test cases)'; exit 1"), (7, 1))
+
+    def test_a_skipped_case_has_not_passed(self):
+        skip = "echo 'SKIPPED disk: full: needs root'"
+        self.assertEqual(self.counted(skip), (0, 0, "needs root"))
+        twice = f"{skip}; {skip}; seq 5000"  # once for each of its sections
+        self.assertEqual(self.counted(f"{twice}; echo 'All tests passed (9 assertions in 7 test cases)'"),
+                         (6, 0, "needs root"))
+        self.assertEqual(self.counted(f"{skip}; echo 'test cases: 7 | 5 passed | 2 failed'; exit 2"),
+                         (4, 2, "needs root"))
+
+
+class Skipping(unittest.TestCase):
+    def gate(self, lacks, strict=""):
+        """(exit status, output) of a gate in which each part that runs is one passed test."""
+        self.ran, printed = [], io.StringIO()
+
+        def stand_in(part):
+            return part._replace(run=lambda: self.ran.append(part.name) or parts.Count(1), remembered=False)
+
+        gate = modes.MODES["gate"]
+        stages = [modes.Stage(*(list(map(stand_in, row)) for row in stage)) for stage in gate.stages(NO_PASSES)]
+        with (mock.patch.dict(modes.MODES, gate=gate._replace(stages=lambda _: stages)),
+              mock.patch.object(machine, "prepare", return_value=lacks), mock.patch.object(run, "Passes"),
+              mock.patch.multiple(command, end_all=mock.Mock(), LOGS=self.enterContext(tempfile.TemporaryDirectory())),
+              mock.patch.dict("os.environ", DUET_TEST_STRICT=strict), mock.patch("sys.argv", ["test"]),
+              contextlib.redirect_stdout(printed)):
+            return run.main(""), printed.getvalue().splitlines()
+
+    def test_without_skips_the_sum_names_none(self):
+        status, lines = self.gate({modes.NODES: []})
+        self.assertEqual((status, lines[-1]), (0, f"{len(names('gate'))} passed, 0 failed"))
+
+    def test_tests_on_nodes_are_skipped_or_in_ci_failed(self):
+        lacks = {modes.NODES: [Lack("no namespaces", "")]}
+        on_nodes = len(list(runner.of_the_gate())) + 1  # and their file system
+        status, lines = self.gate(lacks)
+        self.assertEqual((status, lines[-1]), (0, f"{len(self.ran)} passed, 0 failed, {on_nodes} skipped"))
+        self.assertIn(f"{modes.NODE_ROOT}: 1 skipped: no namespaces", lines)
+        self.assertLessEqual({"unit", "integration", "linters"}, set(self.ran))
+        status, lines = self.gate(lacks, strict="1")
+        self.assertEqual((status, lines[-1]), (1, f"{len(self.ran)} passed, {on_nodes} failed"))
 
 
 if __name__ == "__main__":

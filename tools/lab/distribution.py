@@ -2,15 +2,16 @@
 """Which distribution a machine runs, and where it gets its packages. The nodes are made from the same sources, so that
 programs which were built on the machine run in them."""
 
-import platform
+from __future__ import annotations  # the commands without root run on Python 3.9, too
+
 import re
 from pathlib import Path
 from typing import Mapping, NamedTuple
 
 from .settings import LabError
 
-DEBIAN_13 = "trixie"
-_SUPPORTED = {"12": "bookworm", "13": DEBIAN_13}
+DEBIAN_12, DEBIAN_13, UBUNTU_24_04 = "bookworm", "trixie", "noble"
+_SUPPORTED = {"12": DEBIAN_12, "13": DEBIAN_13}
 
 
 class Distribution(NamedTuple):
@@ -34,13 +35,23 @@ def identify(release: Mapping[str, str], debian_version: str | None = None) -> D
     """Identifies a distribution from `release`, the fields of /etc/os-release."""
     debian = debian_release(debian_version)
     if debian not in _SUPPORTED.values():
-        raise LabError(f"needs Debian 12, Debian 13 or a derivative; this is {release.get('PRETTY_NAME', 'unknown')}")
+        raise LabError(f"needs Debian 12, Debian 13 or Ubuntu 24.04; this is {release.get('PRETTY_NAME', 'unknown')}")
     return Distribution(debian, release.get("UBUNTU_CODENAME", debian))
 
 
 def of_machine() -> Distribution:
     """This machine's distribution. Raises LabError if the tools do not support it."""
-    return identify(platform.freedesktop_os_release())
+    path = Path("/etc/os-release")
+    text = path.read_text(encoding="utf-8") if path.exists() else ""
+    return identify({name: value.strip("\"'") for name, value in re.findall(r"^(\w+)=(.*)$", text, re.MULTILINE)})
+
+
+def suite() -> str:
+    """The code name in this machine's package sources; empty if the tools do not support its distribution."""
+    try:
+        return of_machine().suite
+    except LabError:
+        return ""
 
 
 def _field(stanza: str, name: str) -> list[str]:
@@ -67,7 +78,7 @@ def package_sources(suite: str, apt: Path = Path("/etc/apt")) -> list[str]:
             lines += [line for stanza in re.split(r"\n\s*\n", text) for line in _lines_of_stanza(stanza)]
         elif path.suffix == ".list":
             lines += text.splitlines()
-    own = re.compile(rf"deb\s+(\[.*?\]\s+)?\S+\s+{re.escape(suite)}(-updates|-security)?\s+(\S+\s+)*main\b")
+    own = re.compile(rf"deb\s+(\[.*?\]\s+)?\S+\s+{re.escape(suite)}(-updates|-security)?\s+(\S+\s+)*(main|universe)\b")
     return [line for line in lines if own.match(line)]
 
 

@@ -5,11 +5,13 @@ import fcntl
 import hashlib
 import os
 import shutil
+import tempfile
 
 from . import bootable, distribution, packages, procs, stock
 from .settings import CACHE, LabError
 
 FORMAT = "5"  # raise it when CUSTOMIZE changes what a root looks like
+_FAILED = "mmdebstrap cannot make the nodes' file system:"
 
 BASE = """systemd systemd-sysv dbus udev kmod iproute2 iputils-ping procps psmisc python3-minimal
 corosync haproxy rsyslog fence-virt resource-agents curl nftables apache2-bin
@@ -56,9 +58,13 @@ def _suite(recipe):
     return distribution.DEBIAN_13 if recipe.startswith("debian13") else distribution.of_machine().suite
 
 
+def _packages(recipe: str) -> list[str]:
+    return packages.named_in(_suite(recipe), RECIPES[recipe])
+
+
 def root_path(recipe):
     """Where the finished root of a recipe is, whether or not it exists yet."""
-    text = "\n".join([FORMAT, _suite(recipe), *RECIPES[recipe], *DISABLED, *MASKED, *SKIPPED_PATHS])
+    text = "\n".join([FORMAT, _suite(recipe), *_packages(recipe), *DISABLED, *MASKED, *SKIPPED_PATHS])
     digest = hashlib.sha256(text.encode()).hexdigest()[:16]
     return os.path.join(CACHE, f"root-{recipe}-{digest}")
 
@@ -83,6 +89,13 @@ def ensure(recipe):
     return final, True
 
 
+def rehearse(recipe: str) -> None:
+    """Raises LabError unless the root exists or the package sources can supply it. Downloads only their indexes."""
+    if not os.path.isdir(root_path(recipe)):
+        with tempfile.TemporaryDirectory() as target:
+            _bootstrap(recipe, target, "--simulate")
+
+
 def _remove_old(recipe):
     """Drops half made roots. Finished roots of older recipes stay: another checkout's lab may be running on them."""
     for name in os.listdir(CACHE):
@@ -99,14 +112,19 @@ def _apt_options():
     return options
 
 
-def _bootstrap(recipe, target):
+def _bootstrap(recipe, target, *options):
     suite = _suite(recipe)
-    command = [*CONTAINED, "mmdebstrap", "--mode=root", "--variant=minbase", "--format=directory", "--quiet"]
-    command += [f"--include={name}" for name in RECIPES[recipe]]
+    command = [*CONTAINED, "mmdebstrap", "--mode=root", "--variant=minbase", "--format=directory", *options]
+    command += [f"--include={name}" for name in _packages(recipe)]
     command += [f"--aptopt={option}" for option in _apt_options()]
     command += [f"--dpkgopt=path-exclude={path}" for path in SKIPPED_PATHS]
     command += ["--dpkgopt=force-unsafe-io", suite, target, *distribution.sources_for(suite)]
-    procs.run(command, timeout=600)
+    try:
+        done = procs.run(command, timeout=600, check=False)
+    except LabError as failed:  # its text begins with the whole command line
+        raise LabError(f"{_FAILED} {str(failed).rpartition(': ')[2]}") from None
+    if done.returncode != 0:
+        raise LabError(f"{_FAILED}\n{packages.complaints(done.stdout + done.stderr)}")
 
 
 def _customise(root):

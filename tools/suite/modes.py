@@ -6,7 +6,7 @@ from functools import partial
 from pathlib import Path
 from typing import Callable, NamedTuple, Sequence
 
-from lab import distribution, old_tools, released
+from lab import old_tools, released
 from lab.settings import LabError
 
 from . import changed, lint, parts, real_nodes
@@ -33,15 +33,20 @@ BUILD = "build"
 PRODUCT = "build of the programs"
 DEBIAN_13_BUILD = "build on Debian 13"
 NODE_ROOT = "nodes' file system"  # also supplies corosync for the integration tests
+# What a machine may be unable to run.
+NODES, LINTERS, SCRIPTS = "real nodes", "linters", "tests of the tree and the tools"
 
 
 class Part(NamedTuple):
     """Tests that are counted and timed together; it runs only if the parts in `needs` have passed. The pass of a part
-    that is `remembered` can stand in for a later run (passes.py)."""
+    that is `remembered` can stand in for a later run (passes.py). On a machine that cannot run what the part `uses`,
+    its size() tests are skipped."""
     name: str
     needs: Sequence[str]
     run: Callable[[], Count]
     remembered: bool = False
+    uses: str = ""
+    size: Callable[[], int] = lambda: 1
 
 
 class Stage(NamedTuple):
@@ -53,10 +58,11 @@ class Stage(NamedTuple):
 
 
 class Mode(NamedTuple):
-    """`packages` are sections of tools/packages.txt. A mode that `continues` skips what has passed before."""
+    """`packages` are sections of tools/packages.txt. A mode that `continues` skips what has passed before. A mode
+    is refused on a machine that cannot run what it `insists_on`."""
     stages: Callable[[Passes], list[Stage]]
     packages: Sequence[str]
-    needs_root: bool
+    insists_on: str = ""
     continues: bool = False
 
 
@@ -85,7 +91,8 @@ def _remembered(*slow: Part) -> list[Part]:
 
 
 def _end_to_end(passes: Passes, name: str, needs: Sequence[str], preset: str, part: str, labs: int = 1) -> Part:
-    return Part(name, (*needs, NODE_ROOT), partial(real_nodes.end_to_end, name, preset, part, labs, passes))
+    return Part(name, (*needs, NODE_ROOT), partial(real_nodes.end_to_end, name, preset, part, labs, passes),
+                uses=NODES, size=partial(real_nodes.number_of_tests, part))
 
 
 def _seeds(last: int) -> Part:
@@ -103,16 +110,16 @@ def _campaign(name: str, family: list[str], seconds: int) -> Part:
 _ALL = _build(BUILD, "gate")
 _PRODUCT = _build(PRODUCT, "gate", ["duet_product", "duet-check"])
 _RELEASE = _build("release build", "release", options=("-DBUILD_TESTING=OFF", "-DDUET_WARNINGS_AS_ERRORS=ON"))
-_NODE_ROOT = Part(NODE_ROOT, (), parts.node_root)
+_NODE_ROOT = Part(NODE_ROOT, (), parts.node_root, uses=NODES)
 _UNIT, _SIMULATOR, _INTEGRATION = _remembered(_ctest("unit", (BUILD,), ["-L", "unit"]),
                                               _ctest("simulator", (BUILD,), ["-L", "sim"]),
                                               _ctest("integration", (BUILD, NODE_ROOT), ["-L", "integration"]))
-# The verdicts of the formatter and the linters differ between their versions. Those of Debian 12 count.
-JUDGES_STYLE = distribution.debian_release() != distribution.DEBIAN_13
+_STYLE_TESTS = r"^(arch\.format|tools\.lint)$"
 _RULES = _ctest("tree rules and tools", (BUILD,),
-                ["-LE", "unit|sim|integration", *([] if JUDGES_STYLE else ["-E", r"^(arch\.format|tools\.lint)$"])])
-_LINT = [Part("linters", (BUILD,), partial(parts.linters, lint.check))] if JUDGES_STYLE else []
-_ANALYSIS = [Part("path analysis", (BUILD,), partial(parts.linters, lint.analyze))] if JUDGES_STYLE else []
+                ["-LE", "unit|sim|integration", "-E", _STYLE_TESTS])._replace(uses=SCRIPTS)
+_LINT = [Part("linters", (BUILD,), partial(parts.linters, lint.check), uses=LINTERS),
+         _ctest("formatter", (BUILD,), ["-R", _STYLE_TESTS])._replace(uses=LINTERS)]
+_ANALYSIS = [Part("path analysis", (BUILD,), partial(parts.linters, lint.analyze), uses=LINTERS)]
 _RELEASES = [Part(f"packages of {release.version}", (), partial(parts.release_packages, release))
              for release in released.RELEASES]
 
@@ -126,7 +133,7 @@ _DEBIAN_13_BUILD = _in_debian13(
     "cmake --install build", "duet --version", "systemd-analyze verify duetd.service",
     "cmake -B build -D BUILD_TESTING=ON", "cmake --build build --target duet_unit_tests")
 _DEBIAN_13_UNIT = _in_debian13("unit on Debian 13", (DEBIAN_13_BUILD,),
-                               "ctest --test-dir build -j 2 -L unit --output-on-failure")
+                               "DUET_TEST_STRICT=1 ctest --test-dir build -j 2 -L unit --output-on-failure")
 _RHEL_9_BUILD = "build with the tools of RHEL 9"
 _OLD_TOOLS = [Part(_RHEL_9_BUILD, (), partial(parts.old_tools_build, _RHEL_9_BUILD, old_tools.RHEL_9)),
               Part("RPMs of that build", (_RHEL_9_BUILD,), parts.old_tools_rpms),
@@ -145,7 +152,7 @@ def _all_containers(passes: Passes, preset: str, builds: Sequence[str]) -> Stage
     sanitized, mutants = "sanitizer build", "mutants build"
     waiting = [_end_to_end(passes, "end to end", builds, preset, "beside", LABS),
                _end_to_end(passes, "end to end alone", builds, preset, "alone"),
-               *_remembered(Part(f"soak of the {preset} build", builds, partial(real_nodes.soak, preset))),
+               *_remembered(Part(f"soak of the {preset} build", builds, partial(real_nodes.soak, preset), uses=NODES)),
                _UNIT,
                _INTEGRATION,
                # The corpus of the fuzz targets is replayed by tests of the label `unit`.
@@ -231,21 +238,20 @@ def _changed(_: Passes) -> list[Stage]:
     return [Stage(chosen[:1]), Stage(chosen[1:], [_seeds(CHANGED_SEEDS)] if selection.simulator else [])]
 
 
-_COMPILE = ("build", "presets", "test")
+_COMPILE = ("build", "presets")
 # The integration tests use the original fence agent and its daemon, so `quick` needs the lab's packages, too.
-_EVERYTHING = (*_COMPILE, "lint", "package", "lab", "vm")
+_EVERYTHING = (*_COMPILE, "test", "lint", "package", "lab", "vm")
 MODES = {
-    "gate": Mode(_gate, _EVERYTHING, True),
-    "full": Mode(_full, (*_EVERYTHING, "monitoring", "rpm"), True, continues=True),
-    "vm": Mode(_vm, (*_COMPILE, "package", "lab", "vm"), True, continues=True),
-    "release": Mode(_release, (*_EVERYTHING, "monitoring", "rpm", "portability"), True, continues=True),
-    "debian13": Mode(_debian13, _EVERYTHING, True),
-    "portability": Mode(_portability, (*_COMPILE, "package", "lab", "rpm", "portability"), True),
-    "quick": Mode(_quick, _EVERYTHING, True),
-    "unit": Mode(lambda _: [Stage([_ALL, _UNIT, _SIMULATOR])], _COMPILE, False),
-    "changed": Mode(_changed, _COMPILE, False),
-    "lint": Mode(lambda _: [Stage([_build(BUILD, "gate", ["duet_proto"]), *_LINT])], (*_COMPILE, "lint"),
-                 False),
+    "gate": Mode(_gate, _EVERYTHING),
+    "full": Mode(_full, (*_EVERYTHING, "monitoring", "rpm"), continues=True),
+    "vm": Mode(_vm, (*_COMPILE, "test", "package", "lab", "vm"), NODES, continues=True),
+    "release": Mode(_release, (*_EVERYTHING, "monitoring", "rpm", "portability"), NODES, continues=True),
+    "debian13": Mode(_debian13, _EVERYTHING, NODES),
+    "portability": Mode(_portability, (*_COMPILE, "test", "package", "lab", "rpm", "portability"), NODES),
+    "quick": Mode(_quick, _EVERYTHING),
+    "unit": Mode(lambda _: [Stage([_ALL, _UNIT, _SIMULATOR])], _COMPILE),
+    "changed": Mode(_changed, _COMPILE),
+    "lint": Mode(lambda _: [Stage([_build(BUILD, "gate", ["duet_proto"]), *_LINT])], (*_COMPILE, "lint"), LINTERS),
     "seeds": Mode(lambda _: [Stage([_build(BUILD, "gate", ["duet-sim"]), _fresh_seeds(SEEDS_ALONE_SECONDS)])],
-                  _COMPILE, False),
+                  _COMPILE),
 }

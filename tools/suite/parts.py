@@ -5,6 +5,7 @@ import os
 import re
 import sys
 import xml.etree.ElementTree
+from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -16,16 +17,22 @@ from .command import ROOT, say
 
 
 class Count:
-    """Passed and failed tests of a part; `causes`: lines that say which failed, and why."""
+    """Passed and failed tests of a part; `causes`: lines that say which failed, and why; `skipped`: {reason: number}
+    of the tests that could not run."""
 
-    def __init__(self, passed=0, failed=0, causes=()):
-        self.passed, self.failed, self.causes = passed, failed, list(causes)
+    def __init__(self, passed=0, failed=0, causes=(), skipped=()):
+        self.passed, self.failed, self.causes, self.skipped = passed, failed, list(causes), Counter(skipped)
+
+    def __str__(self) -> str:
+        skipped = f", {sum(self.skipped.values())} skipped" if self.skipped else ""
+        return f"{self.passed} passed, {self.failed} failed{skipped}"
 
     def add(self, other):
         """Takes the other's numbers in."""
         self.passed += other.passed
         self.failed += other.failed
         self.causes += other.causes
+        self.skipped += other.skipped
 
 
 # Programs that start threads: the store's worker, the loop's posted work, the session's connector, the fence host's
@@ -80,17 +87,20 @@ def _catch_cases(output):
 
 
 def _read_junit(path):
-    """(passed, failed, {name of one that did not pass: its output}); each case of a Catch2 program counts."""
+    """(Count, {name of one that did not pass: its output}); each case of a Catch2 program counts."""
     count, failed = Count(), {}
     for case in xml.etree.ElementTree.parse(path).getroot().iter("testcase"):
         output = case.findtext("system-out") or ""
         cases = _catch_cases(output)
+        # Catch2 and ctest take a skipped case for passed. See tests/prerequisites.hpp.
+        skips = dict(re.findall(r"^SKIPPED (.*): (needs .*)$", output, re.MULTILINE))
+        count.skipped.update(skips.values())
         if case.get("status") == "run" and case.find("failure") is None:
-            count.passed += cases[0] if cases else 1
+            count.passed += (cases[0] if cases else 1) - len(skips)
         elif case.get("status") != "disabled" or case.find("skipped") is not None:
             failed[case.get("name") + ("" if case.find("skipped") is None else " (not run)")] = output
-            count.add(Count(cases[0], max(cases[1], 1)) if cases else Count(0, 1))
-    return count.passed, count.failed, failed
+            count.add(Count(max(cases[0] - len(skips), 0), max(cases[1], 1)) if cases else Count(0, 1))
+    return count, failed
 
 
 def _gist(output):
@@ -107,10 +117,11 @@ def ctest(name, folder, arguments, jobs, timeout):
     if os.path.exists(report):
         os.unlink(report)
     ended = command.run(name, ["ctest", "--test-dir", folder, "-j", jobs, "--output-on-failure", "--no-tests=error",
+                               "--test-output-size-passed", "10000000",  # no line about a skip may be cut off
                                "--test-output-truncation", "head", "--output-junit", report, *arguments], timeout)
     if not os.path.exists(report):
         return Count(0, 1, [show_failure(name, ended)])
-    passed, failures, failed = _read_junit(report)
+    count, failed = _read_junit(report)
     if failed:
         say(f"  {name}: output of the failed tests in {ended.log}")
         for test, output in failed.items():
@@ -119,7 +130,7 @@ def ctest(name, folder, arguments, jobs, timeout):
     elif not ended.ok:
         show_failure(name, ended)
     causes = [f"{test}: {_gist(output)}" for test, output in failed.items()]
-    return Count(passed, max(failures, 0 if ended.ok else 1), causes)
+    return Count(count.passed, max(count.failed, 0 if ended.ok else 1), causes, count.skipped)
 
 
 def node_root():

@@ -9,6 +9,7 @@ import hashlib
 import json
 import os
 import re
+import shutil
 import subprocess
 from pathlib import Path
 from typing import Callable, Optional
@@ -21,6 +22,8 @@ _END_TO_END_FILE = re.compile(r"tests/e2e/(test_\w+)\.py")
 
 def _checkout(root: Path) -> Optional[dict[str, str]]:
     """{name: mode and digest} of the files that git does not ignore; None outside a git checkout."""
+    if not shutil.which("git"):
+        return None
     listed = subprocess.run(["git", "-C", root, "ls-files", "-z", "--cached", "--others", "--exclude-standard"],
                             capture_output=True, check=False)
     if listed.returncode != 0:
@@ -32,7 +35,8 @@ def _checkout(root: Path) -> Optional[dict[str, str]]:
 
 def _surroundings() -> list[str]:
     """The installed packages and DUET_* variables, which select a fence agent, a fence host or stricter limits."""
-    installed = subprocess.run(["dpkg-query", "--show"], capture_output=True, text=True, check=False).stdout
+    queries = [query for query in (["dpkg-query", "--show"], ["rpm", "--query", "--all"]) if shutil.which(query[0])]
+    installed = subprocess.run(queries[0], capture_output=True, text=True, check=False).stdout if queries else ""
     return [installed, *sorted(f"{name}={value}" for name, value in os.environ.items() if name.startswith("DUET_"))]
 
 
@@ -56,8 +60,9 @@ class Passes:
             return Count(passed)
         path.unlink(missing_ok=True)
         count = tests()
+        complete = count.passed and not count.failed and not count.skipped
         # Record no pass if files were edited during the run, because it is unknown which version was tested.
-        if count.passed and not count.failed and self._digest(_checkout(self._root) or {}, end_to_end_file) == digest:
+        if complete and self._digest(_checkout(self._root) or {}, end_to_end_file) == digest:
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(json.dumps({digest: count.passed}), encoding="ascii")
         return count

@@ -4,6 +4,7 @@
 import os
 import queue
 import re
+import sys
 from concurrent.futures import ThreadPoolExecutor
 
 from . import command
@@ -35,6 +36,12 @@ def _runner(preset: str) -> list[str]:
 def rpms_on_nodes() -> Count:
     """The end-to-end tests of the RPMs. They pack the gate's build, whose libraries the nodes have."""
     return _run_file("RPMs on real nodes", [*_runner("gate"), "-k", "test_92_rpms."], 3600)
+
+
+def number_of_tests(part: str) -> int:
+    """How many end-to-end tests a part has. Listing them needs neither nodes nor a build."""
+    listed = command.capture([sys.executable, "-B", "tests/e2e/run", "--part", part, "--list"], ROOT, 300)[1]
+    return len(re.findall(r"^test_\w+\.", listed, re.MULTILINE)) or 1  # an old Python cannot list them
 
 
 def end_to_end(name: str, preset: str, part: str, labs: int, passes: Passes) -> Count:

@@ -10,12 +10,11 @@ import time
 from concurrent.futures import ThreadPoolExecutor, wait
 from pathlib import Path
 
-from lab import packages
 from lab.settings import LabError
 
-from . import command
+from . import command, machine
 from .command import say
-from .modes import JUDGES_STYLE, MODES, only
+from .modes import MODES, only
 from .parts import Count
 from .passes import Passes
 
@@ -25,7 +24,7 @@ CAUSES_SHOWN = 10  # of each part
 def _run_parts(chosen, passes, results, times, others=None):
     """One after the other; their counts and seconds are entered by name. `others` is the future of the row beside
     this one: a part waits for what it needs of that."""
-    for name, needs, function, remembered in chosen:
+    for name, needs, function, remembered, *_ in chosen:
         while others and not all(need in results for need in needs):
             if wait([others], 0.2).done:
                 others.result()
@@ -37,10 +36,10 @@ def _run_parts(chosen, passes, results, times, others=None):
             count = Count(0, 1, ["not run"])
         else:
             count = passes.run(name, function) if remembered else function()
-        if count.passed + count.failed == 0:
+        if count.passed + count.failed == 0 and not count.skipped:
             count = Count(0, 1, ["no test ran"])
         results[name], times[name] = count, time.monotonic() - began
-        say(f"{name}: {count.passed} passed, {count.failed} failed in {_minutes(times[name])}")
+        say(f"{name}: {count} in {_minutes(times[name])}")
 
 
 def _run_stages(stages, passes, results, times):
@@ -54,20 +53,6 @@ def _run_stages(stages, passes, results, times):
             command.end_all()
 
 
-def _prepare(mode):
-    if "lint" in mode.packages and not JUDGES_STYLE:
-        if not mode.needs_root:
-            raise LabError("the linters need Debian 12: other versions of them have other findings")
-        say("the formatter and the linters are left out: they need the versions of Debian 12")
-    if mode.needs_root or os.geteuid() == 0:
-        packages.check_machine()
-        packages.install(*mode.packages, tell=lambda text: say("  " + text))
-        os.environ["DUET_TEST_STRICT"] = "1"  # a test that finds a prerequisite missing fails
-    elif wanted := packages.missing(packages.load(*mode.packages)):
-        raise LabError("packages are missing, and only root can install them: "
-                       f"sudo apt-get install --no-install-recommends {' '.join(wanted)}")
-
-
 def _minutes(seconds):
     return f"{int(seconds) // 60:2d}:{int(seconds) % 60:02d}"
 
@@ -79,6 +64,17 @@ def _print_times(times):
     os.makedirs(command.LOGS, exist_ok=True)
     with open(os.path.join(command.LOGS, "times.txt"), "w", encoding="utf-8") as kept:
         kept.write(table)
+
+
+def _print_skips(results: dict[str, Count]) -> None:
+    for name, count in results.items():
+        for reason, number in count.skipped.items():
+            print(f"{name}: {number} skipped: {reason}")
+
+
+def _skips_as_failures(count: Count) -> Count:
+    causes = [f"{number} could not run: {reason}" for reason, number in count.skipped.items()]
+    return Count(count.passed, count.failed + sum(count.skipped.values()), count.causes + causes)
 
 
 def _print_failures(results):
@@ -100,10 +96,11 @@ def main(text):
     arguments = parser.parse_args()
     mode = MODES[arguments.how]
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # whoever ends this ends what it has started
+    strict = bool(os.environ.get(machine.STRICT))
     try:
-        _prepare(mode)
+        lacks = machine.prepare(mode)
         passes = Passes(Path(command.ROOT), mode.continues and not arguments.again)
-        stages = mode.stages(passes)
+        stages = machine.with_skips(mode.stages(passes), lacks)
         if arguments.only:
             stages = only(stages, arguments.only)
     except LabError as error:
@@ -118,12 +115,15 @@ def main(text):
     except KeyboardInterrupt:
         say("interrupted")
         total.failed += 1
+    if strict:
+        results = {name: _skips_as_failures(count) for name, count in results.items()}
     for count in results.values():
         total.add(count)
     _print_times(times)
     if passes.recalled:
         print(f"{len(passes.recalled)} parts or files were not run, because they had passed in an earlier run; "
               "--again runs them")
+    _print_skips(results)
     _print_failures(results)
-    print(f"{total.passed} passed, {total.failed} failed", flush=True)
+    print(total, flush=True)
     return 1 if total.failed else 0
