@@ -37,7 +37,7 @@ ClusterInfo info_of_running_corosync() {
 }
 
 TEST_CASE("corosync.conf: secauth is encryption, unless the crypto options switch it off", "[corosync][A9]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   const std::string key = "/run/duet-test/authkey";
   std::ofstream{key} << std::string(256, 'k');
   REQUIRE(chmod(key.c_str(), 0400) == 0);
@@ -52,7 +52,7 @@ TEST_CASE("corosync.conf: secauth is encryption, unless the crypto options switc
 }
 
 TEST_CASE("corosync.conf: the nodes need no link 0", "[corosync][A10]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   const test::PrivateCorosync corosync{nodelist_on_link('3')};
   const ClusterInfo info = info_of_running_corosync();
   REQUIRE(info.nodes.size() == 2);
@@ -61,7 +61,7 @@ TEST_CASE("corosync.conf: the nodes need no link 0", "[corosync][A10]") {
 }
 
 TEST_CASE("corosync.conf: a quorum device is reported only while it does not vote", "[corosync]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   const test::PrivateCorosync corosync{nodelist_on_link('0') +
                                        "quorum {\ntwo_node: 0\ndevice {\nmodel: net\nvotes: 1\n}\n}\n"};
   CHECK(info_of_running_corosync().quorum_device);

@@ -108,7 +108,7 @@ const std::vector<LinkDown> link1{{NodeId{8}, 1, "10.7.1.7", "10.7.1.8"}};
 
 TEST_CASE("links: of two links the one that is cut is told while the node is there, and its return",
           "[corosync][F07]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   const OtherNode other;
   test::PrivateCorosync corosync{links_nodelist};
   Watcher watcher;
@@ -138,7 +138,7 @@ TEST_CASE("links: of two links the one that is cut is told while the node is the
 }
 
 TEST_CASE("health: that corosync was not scheduled is told, and forgotten with that corosync", "[corosync][A12]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   test::PrivateCorosync corosync;
   Watcher watcher;
   watcher.health.start({NodeId{8}});

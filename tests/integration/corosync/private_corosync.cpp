@@ -25,6 +25,7 @@
 
 #include "platform/clock/clock.hpp"
 #include "tests/catch.hpp"
+#include "tests/prerequisites.hpp"
 
 namespace duet::test {
 namespace {
@@ -96,7 +97,6 @@ bool loopback_up() {
 }
 
 bool make_sandbox() {
-  if (geteuid() != 0 || find_corosync().empty()) return false;
   if (unshare(CLONE_NEWNET | CLONE_NEWNS) != 0) return false;
   if (mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) return false;
   for (const char* const path : {"/run", "/dev/shm"}) {
@@ -107,12 +107,10 @@ bool make_sandbox() {
 
 }  // namespace
 
-bool enter_sandbox() {
+void enter_sandbox() {
   static const bool inside = make_sandbox();
-  constexpr const char* missing = "not root, or no corosync on this machine: nothing was tested";
-  if (!inside && std::getenv("DUET_TEST_STRICT") != nullptr) FAIL(missing);
-  if (!inside) WARN(missing);
-  return inside;
+  skip_unless(inside, "the right to make namespaces");
+  skip_unless(!find_corosync().empty(), "corosync");
 }
 
 PrivateCorosync::PrivateCorosync() : PrivateCorosync{alone} {}

@@ -54,7 +54,7 @@ Bytes bytes_of(const std::string& text) {
 }
 
 TEST_CASE("corosync: the session reports cluster, quorum and a view with itself and a ring number", "[corosync]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   const test::PrivateCorosync corosync;
   Recorder recorder;
   recorder.session.start();
@@ -87,7 +87,7 @@ cs_error_t ask_for_shutdown(corosync_cfg_shutdown_flags_t flags) {
 }
 
 TEST_CASE("corosync: the session vetoes a shutdown unless it is forced, also after a restart", "[corosync]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   test::PrivateCorosync corosync;
   Recorder recorder;
   recorder.session.start();
@@ -102,7 +102,7 @@ TEST_CASE("corosync: the session vetoes a shutdown unless it is forced, also aft
 }
 
 TEST_CASE("corosync: messages come back complete and in order, also when more are sent than it takes", "[corosync]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   const test::PrivateCorosync corosync;
   Recorder recorder;
   recorder.session.start();
@@ -116,7 +116,7 @@ TEST_CASE("corosync: messages come back complete and in order, also when more ar
 }
 
 TEST_CASE("corosync: what was not handed over yet can be discarded", "[corosync]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   test::PrivateCorosync corosync;
   Recorder recorder;
   recorder.session.start();
@@ -131,7 +131,7 @@ TEST_CASE("corosync: what was not handed over yet can be discarded", "[corosync]
 }
 
 TEST_CASE("corosync: more messages than the queue holds end the connection, and it comes back", "[corosync][A7]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   test::PrivateCorosync corosync;
   Recorder recorder;
   recorder.session.start();
@@ -145,7 +145,7 @@ TEST_CASE("corosync: more messages than the queue holds end the connection, and 
 }
 
 TEST_CASE("corosync: a killed corosync closes the stream, a new one opens it with a new view", "[corosync][S6]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   test::PrivateCorosync corosync;
   Recorder recorder;
   recorder.session.start();
@@ -165,7 +165,7 @@ TEST_CASE("corosync: a killed corosync closes the stream, a new one opens it wit
 }
 
 TEST_CASE("corosync: a session that starts first waits for corosync", "[corosync]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   Recorder recorder;
   recorder.session.start();
   REQUIRE(recorder.until([&] { return recorder.said.size() >= 2; }));
@@ -175,7 +175,7 @@ TEST_CASE("corosync: a session that starts first waits for corosync", "[corosync
 }
 
 TEST_CASE("corosync: a stopped corosync does not hold up the loop", "[corosync][L9]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   test::PrivateCorosync corosync;
   Recorder recorder;
   recorder.session.start();
@@ -222,7 +222,7 @@ int intrude(pid_t child) {
 }
 
 TEST_CASE("corosync: a second process of the node in the group is no member and not heard", "[corosync][A11]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   const test::PrivateCorosync corosync;
   const pid_t intruder = prepare_intruder();
   Recorder recorder;
@@ -236,7 +236,7 @@ TEST_CASE("corosync: a second process of the node in the group is no member and 
 }
 
 TEST_CASE("corosync: the second process of the node is no member, also with the lower pid", "[corosync][A11]") {
-  if (!test::enter_sandbox()) return;
+  test::enter_sandbox();
   const test::PrivateCorosync corosync;
   const pid_t child = test::fork_without_threads();  // the higher pid, but for the moment when they wrap around
   REQUIRE(child >= 0);

@@ -193,7 +193,7 @@ std::string logged() {
 }
 
 TEST_CASE("duetd: answers before corosync is there, and says what it waits for", "[duetd]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   node.corosync.kill();
   node.restart_duetd();
@@ -212,7 +212,7 @@ TEST_CASE("duetd: answers before corosync is there, and says what it waits for",
 }
 
 TEST_CASE("duetd: the read-only socket follows changes and refuses all else, even to root", "[duetd][V4]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   ipc::Client reader = connect(read_socket);
   const ClusterView joined = view_when(reader, is_joined, 30'000);
@@ -230,7 +230,7 @@ TEST_CASE("duetd: the read-only socket follows changes and refuses all else, eve
 }
 
 TEST_CASE("duetd: before corosync is there it answers with the stored configuration", "[duetd]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   {
     ipc::Client client = connect();
@@ -257,7 +257,7 @@ TEST_CASE("duetd: before corosync is there it answers with the stored configurat
 }
 
 TEST_CASE("duetd: stays out of the group until duet-execd has answered", "[duetd][L14]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   node.executor.stop(SIGKILL);
   node.restart_duetd();
@@ -270,7 +270,7 @@ TEST_CASE("duetd: stays out of the group until duet-execd has answered", "[duetd
 }
 
 TEST_CASE("duetd: connects corosync and executor, and shows what is weak", "[duetd][A9]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   ipc::Client client = connect();
   const ClusterView up = view_when(client, is_up);
@@ -286,7 +286,7 @@ TEST_CASE("duetd: connects corosync and executor, and shows what is weak", "[due
 }
 
 TEST_CASE("duetd: a client that waits for a change is answered when there is one", "[duetd]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   ipc::Client client = connect();
   const ClusterView up = view_when(client, is_up);
@@ -308,7 +308,7 @@ TEST_CASE("duetd: a client that waits for a change is answered when there is one
 }
 
 TEST_CASE("duetd: corosync killed and back: seen, and joined again", "[duetd][S6][L7]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   ipc::Client client = connect();
   REQUIRE(is_up(view_when(client, is_up)));
@@ -319,7 +319,7 @@ TEST_CASE("duetd: corosync killed and back: seen, and joined again", "[duetd][S6
 }
 
 TEST_CASE("duetd: what is no request is refused with its number, and the connection goes on", "[duetd][S15]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   ipc::Client client = connect();
   Bytes request = encode(IpcRequest{11, GetCluster{}});
@@ -331,7 +331,7 @@ TEST_CASE("duetd: what is no request is refused with its number, and the connect
 }
 
 TEST_CASE("duetd: a second one on the same state is refused, the first goes on", "[duetd][R49]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   ipc::Client client = connect();
   REQUIRE(is_up(view_when(client, is_up)));
@@ -347,7 +347,7 @@ TEST_CASE("duetd: a second one on the same state is refused, the first goes on",
 }
 
 TEST_CASE("duetd: ends cleanly when asked, and after a kill it comes back", "[duetd][L6]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   {
     ipc::Client client = connect();
@@ -363,7 +363,7 @@ TEST_CASE("duetd: ends cleanly when asked, and after a kill it comes back", "[du
 }
 
 TEST_CASE("duetd: makes way for the next one without leaving the cluster", "[duetd][L6]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   {
     ipc::Client client = connect();
@@ -379,7 +379,7 @@ TEST_CASE("duetd: makes way for the next one without leaving the cluster", "[due
 }
 
 TEST_CASE("duetd: memory that is refused for a moment costs only that moment", "[duetd][F64]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   for (std::int64_t number = 1; number < 2'000; number *= 2) {
     node.restart_duetd([number] { fail_allocation(number, false); });
@@ -391,7 +391,7 @@ TEST_CASE("duetd: memory that is refused for a moment costs only that moment", "
 }
 
 TEST_CASE("duetd: wherever a lack of memory ends it, the next one finds a sound store", "[duetd][F64]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   for (std::int64_t number = 1; number < 10'000; number += number / 8 + 1) {
     node.restart_duetd([number] {
@@ -416,7 +416,7 @@ TEST_CASE("duetd: wherever a lack of memory ends it, the next one finds a sound 
 }
 
 TEST_CASE("duetd: a storm of signals, interrupted calls and short reads and writes have no effect", "[duetd][F65]") {
-  if (!enter_sandbox()) return;
+  enter_sandbox();
   Node node;
   node.duetd.reset();
   fs::remove("/run/duet-test/duetd.log");

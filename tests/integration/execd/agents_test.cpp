@@ -468,6 +468,7 @@ TEST_CASE("execd: an order that cannot be read ends with an error", "[execd]") {
 
 TEST_CASE("execd: what an agent puts into cgroups of its own is killed with it", "[execd][R25]") {
   Executor executor;
+  executor.skip_without_cgroups();
   executor.install("ocf/test", "engine",
                    "path=$(sed -n 's/^0:://p' /proc/self/cgroup)\n"
                    "for top in /sys/fs/cgroup /sys/fs/cgroup/unified; do [ -d $top$path ] && d=$top$path; done\n"
@@ -478,10 +479,6 @@ TEST_CASE("execd: what an agent puts into cgroups of its own is killed with it",
   Client client{executor};
   const OpOutcome outcome = run_to_timeout(client, order(8, "engine", Action::monitor), executor.scratch("inner"));
   const long inner = number_in(executor.scratch("inner"));
-  if (outcome.status == OpStatus::done && inner == 0) {
-    WARN("no cgroup of version 2 can be made here");
-    return;
-  }
   CHECK(outcome.status == OpStatus::timed_out);
   CHECK(eventually([&] { return !is_alive(static_cast<pid_t>(inner)); }));
 }

@@ -14,6 +14,7 @@
 #include "core/codec/exec_codec.hpp"
 #include "platform/process/cgroup.hpp"
 #include "tests/catch.hpp"
+#include "tests/prerequisites.hpp"
 
 namespace duet::test {
 
@@ -34,6 +35,7 @@ long number_in(const std::string& file) {
 }
 
 Executor::Executor() {
+  skip_unless_root();  // agents must lie where only root can write
   directory_ = "/run/duet-test-XXXXXX";
   REQUIRE(mkdtemp(directory_.data()) != nullptr);
   REQUIRE(chmod(directory_.c_str(), 0755) == 0);
@@ -56,6 +58,13 @@ Executor::~Executor() {
   }
   remove_cgroups();
   std::filesystem::remove_all(directory_);
+}
+
+void Executor::skip_without_cgroups() const {
+  const auto tree = CgroupTree::create(cgroup_);
+  const bool unified = tree && tree->hierarchy() == "unified";
+  remove_cgroups();
+  skip_unless(unified, "the right to make cgroups of version 2");
 }
 
 void Executor::remove_cgroups() const {

@@ -40,6 +40,8 @@ class Executor {
   void keep_secret(const std::string& reference, const std::string& value) const;
   /// Takes away the directory in which it makes cgroups; nothing may run.
   void remove_cgroups() const;
+  /// Skips the test case unless the executor can make cgroups of version 2. To be called before start().
+  void skip_without_cgroups() const;
   /// Path of a scratch file that agents may use; its name is in their scripts.
   [[nodiscard]] std::string scratch(const std::string& name) const { return directory_ + "/scratch/" + name; }
 

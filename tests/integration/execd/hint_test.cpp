@@ -2,9 +2,7 @@
 // Hints: what goes away by itself is told at once, what we end ourselves is not. Units and addresses are tested in the
 // lab's nodes, where ending them harms nobody.
 #include <csignal>
-#include <cstdlib>
 
-#include "platform/process/cgroup.hpp"
 #include "tests/catch.hpp"
 #include "tests/integration/execd/executor.hpp"
 
@@ -14,17 +12,6 @@ namespace {
 
 bool is_hint(const ExecReply& reply) {
   return std::holds_alternative<ResourceHint>(reply);
-}
-
-/// Hints for agents' services come from cgroup.events of version 2.
-bool have_cgroup_events() {
-  auto tree = CgroupTree::create("duet-test-probe");
-  const bool have = tree && tree->hierarchy() == "unified";
-  if (tree) CgroupTree::remove(tree->path("x").substr(0, tree->path("x").size() - 2));
-  constexpr const char* missing = "no cgroup of version 2 here: nothing to test";
-  if (!have && std::getenv("DUET_TEST_STRICT") != nullptr) FAIL(missing);
-  if (!have) WARN(missing);
-  return have;
 }
 
 void install_service(const Executor& executor) {
@@ -46,8 +33,8 @@ void install_service(const Executor& executor) {
 }  // namespace
 
 TEST_CASE("execd: the end of an agent's service is told at once", "[execd][L1]") {
-  if (!have_cgroup_events()) return;
   Executor executor;
+  executor.skip_without_cgroups();  // hints for agents' services come from cgroup.events
   install_service(executor);
   executor.start();
   Client client{executor};
@@ -64,6 +51,7 @@ TEST_CASE("execd: the end of an agent's service is told at once", "[execd][L1]")
 TEST_CASE("execd: the end of a service's main process is told, also by an executor that did not start it",
           "[execd][L1]") {
   Executor executor;
+  executor.skip_without_cgroups();
   const std::string main = executor.scratch("main");
   executor.install("ocf/test", "forking",
                    "[ $1 = start ] || exit 0\n"
@@ -90,6 +78,7 @@ TEST_CASE("execd: the end of a service's main process is told, also by an execut
 
 TEST_CASE("execd: what our own stop ends gives no hint", "[execd]") {
   Executor executor;
+  executor.skip_without_cgroups();
   install_service(executor);
   executor.start();
   Client client{executor};

@@ -14,6 +14,7 @@
 #include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"
 #include "tests/integration/execd/executor.hpp"
+#include "tests/prerequisites.hpp"
 
 namespace duet::test {
 
@@ -45,6 +46,7 @@ TEST_CASE("execd: a monitor that takes too much memory fails", "[execd][SEC-AGEN
 
 TEST_CASE("execd: a monitor that forks without end is killed with all it forked", "[execd][SEC-AGENT]") {
   Executor executor;
+  executor.skip_without_cgroups();
   executor.install("ocf/test", "bomb",
                    "echo $$ > " + executor.scratch("self") + "\nfor i in {1..3000}; do sleep 1000 & echo $! > " +
                        executor.scratch("last") + "; done\nsleep 1000");
@@ -136,7 +138,7 @@ TEST_CASE("execd: where there is no room for what an agent says, its result is k
   executor.install("ocf/test", "loud", "head -c 60000 /dev/zero | tr '\\0' x >&2; exit 0");
   const std::string operations = executor.directory() + "/ops";
   REQUIRE(mkdir(operations.c_str(), 0700) == 0);
-  REQUIRE(mount("none", operations.c_str(), "tmpfs", 0, "size=32k,mode=0700") == 0);
+  skip_unless(mount("none", operations.c_str(), "tmpfs", 0, "size=32k,mode=0700") == 0, "the right to mount");
   const auto unmount = [](const std::string* place) { umount2(place->c_str(), MNT_DETACH); };
   const std::unique_ptr<const std::string, decltype(unmount)> small{&operations, unmount};
   executor.start();
@@ -198,6 +200,7 @@ TEST_CASE("execd: a fence key on a disk that hangs holds up nobody", "[execd][S6
   Client client{executor};
   // Who opens it waits until we allow it, or end.
   UniqueFd disk{fanotify_init(FAN_CLASS_CONTENT | FAN_CLOEXEC, O_RDONLY)};
+  skip_unless(disk.get() >= 0, "the right to use fanotify");
   REQUIRE(fanotify_mark(disk.get(), FAN_MARK_ADD, FAN_OPEN_PERM, AT_FDCWD, key.c_str()) == 0);
   client.send(DeriveNoticeKey{1, key});
   CHECK(client.run(order(2, "good", Action::monitor)).outcome.exit_code == 0);

@@ -292,6 +292,7 @@ TEST_CASE("execd: nothing is stopped while processes of its start do not die", "
   const bool restart = GENERATE(false, true);
   CAPTURE(static_cast<int>(action), restart);
   Executor executor;
+  executor.skip_without_cgroups();
   executor.install("ocf/test", "mount", "exit 0");
   // As duet-run tells of a mount that hangs in its system call: killed, and there all the same.
   const std::string remains = executor.scratch("remains");
@@ -329,6 +330,7 @@ TEST_CASE("execd: nothing is stopped while processes of its start do not die", "
 TEST_CASE("execd: while processes of a promote live on, nothing says that the instance is unpromoted", "[execd][S24]") {
   const Action action = GENERATE(Action::demote, Action::probe);
   Executor executor;
+  executor.skip_without_cgroups();
   executor.install("ocf/test", "disk", "exit 0");
   const std::string remains = executor.scratch("remains");
   executor.install_supervisor(

@@ -15,6 +15,7 @@
 #include <fstream>
 
 #include "tests/catch.hpp"
+#include "tests/prerequisites.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet::test {
@@ -29,7 +30,8 @@ int open_namespace() {
 
 int new_namespace() {
   const int made = unshare(CLONE_NEWNET);
-  INFO("unshare(CLONE_NEWNET): " << std::strerror(errno) << "; this test needs root");
+  skip_unless(made == 0 || errno != EPERM, "the right to make namespaces");
+  INFO("unshare(CLONE_NEWNET): " << std::strerror(errno));
   REQUIRE(made == 0);
   return open_namespace();
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Two network namespaces joined by a veth pair: "own", where the test and the agents run, and "peer". Needs root; a
-// machine where it cannot be made fails the test, it does not skip it.
+// Two network namespaces joined by a veth pair: "own", where the test and the agents run, and "peer". The test is
+// skipped on a machine that does not allow them.
 #pragma once
 
 #include <sys/types.h>

@@ -22,7 +22,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
 from virtd_lab import OFF, STATUS, ByteAgent, HostLab, PuppetHost, packet  # noqa: E402
 import one_port  # noqa: E402
-from xvm_lab import ORIGINAL_AGENT, ORIGINAL_DAEMON, PATIENCE, UUID, domain  # noqa: E402
+from xvm_lab import ORIGINAL_AGENT, ORIGINAL_DAEMON, PATIENCE, UUID, domain, skip_without  # noqa: E402
 
 DAEMON = AGENT = None
 ENDED = {"capture_output": True, "text": True, "timeout": PATIENCE, "check": False}
@@ -755,6 +755,7 @@ def main():
     parser.add_argument("tests", nargs="+")
     options = parser.parse_args()
     DAEMON, AGENT = os.path.abspath(options.daemon), os.path.abspath(options.agent)
+    skip_without(ORIGINAL_AGENT, ORIGINAL_DAEMON, "/usr/sbin/nft")
     for name in options.tests:
         globals()[name]()
         print("ok", name)

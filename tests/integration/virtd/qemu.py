@@ -19,7 +19,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
 from virtd_lab import HostLab  # noqa: E402
-from xvm_lab import missing  # noqa: E402
+from xvm_lab import skip_without  # noqa: E402
 
 DAEMON = AGENT = None
 QEMU = "/usr/bin/qemu-system-x86_64"
@@ -419,10 +419,7 @@ def main():
     parser.add_argument("tests", nargs="+")
     options = parser.parse_args()
     DAEMON, AGENT = os.path.abspath(options.daemon), os.path.abspath(options.agent)
-    lacking = missing(QEMU, "/usr/sbin/libvirtd", "/usr/bin/virsh")
-    if lacking:
-        print(lacking)
-        return 1 if os.environ.get("DUET_TEST_STRICT") else 0
+    skip_without(QEMU, "/usr/sbin/libvirtd", "/usr/bin/virsh")
     for name in options.tests:
         globals()[name]()
         print("ok", name)

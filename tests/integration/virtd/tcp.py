@@ -19,7 +19,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 import host  # noqa: E402
 from host import ENDED, check  # noqa: E402
 from virtd_lab import OFF, STATUS, ByteAgent, HostLab, digest, packet  # noqa: E402
-from xvm_lab import ORIGINAL_TCP_AGENT as ORIGINAL, PATIENCE, UUID, Lab  # noqa: E402
+from xvm_lab import ORIGINAL_DAEMON, ORIGINAL_TCP_AGENT as ORIGINAL, PATIENCE, UUID, Lab, skip_without  # noqa: E402
 
 DAEMON = AGENT = None
 HOST = "10.99.0.1"
@@ -295,6 +295,7 @@ def main():
     options = parser.parse_args()
     DAEMON, AGENT = os.path.abspath(options.daemon), os.path.abspath(options.agent)
     host.AGENT, host.ORIGINAL_AGENT = AGENT, ORIGINAL
+    skip_without(ORIGINAL, ORIGINAL_DAEMON, "/usr/sbin/nft")
     for name in options.tests:
         globals()[name]()
         print("ok", name)

@@ -15,7 +15,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
 import one_port  # noqa: E402
-from xvm_lab import ORIGINAL_AGENT, ORIGINAL_DAEMON, UUID, Lab, domain, missing  # noqa: E402
+from xvm_lab import ORIGINAL_AGENT, ORIGINAL_DAEMON, UUID, Lab, domain, skip_without  # noqa: E402
 
 AGENT = None
 
@@ -415,10 +415,7 @@ def main():
     parser.add_argument("tests", nargs="+")
     arguments = parser.parse_args()
     AGENT = str(pathlib.Path(arguments.agent).resolve())
-    lacking = missing(ORIGINAL_AGENT, ORIGINAL_DAEMON, "/usr/sbin/nft")
-    if lacking:
-        print(lacking)
-        return 1 if os.environ.get("DUET_TEST_STRICT") else 0
+    skip_without(ORIGINAL_AGENT, ORIGINAL_DAEMON, "/usr/sbin/nft")
     for name in arguments.tests:
         globals()[name]()
         print(f"{name}: passed")

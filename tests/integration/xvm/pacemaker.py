@@ -15,8 +15,8 @@ sys.dont_write_bytecode = True
 HERE = pathlib.Path(__file__).resolve()
 sys.path[:0] = [str(HERE.parent), str(HERE.parents[3] / "tools")]
 
-from lab import rootfs  # noqa: E402
-from xvm_lab import ORIGINAL_DAEMON, UUID, Lab, missing  # noqa: E402
+from lab import distribution, rootfs  # noqa: E402
+from xvm_lab import ORIGINAL_DAEMON, UUID, Lab, skip_without  # noqa: E402
 
 # {0} root of Pacemaker, {1} scratch folder, {2} agent, {3} key
 PREPARE = """set -e
@@ -82,11 +82,9 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__.split("\n", maxsplit=1)[0])
     parser.add_argument("--agent", required=True)
     agent = pathlib.Path(parser.parse_args().agent).resolve()
-    strict = bool(os.environ.get("DUET_TEST_STRICT"))
-    lacking = missing(ORIGINAL_DAEMON, *([] if strict else [rootfs.root_path("pacemaker")]))
-    if lacking:
-        print(lacking)
-        return 1 if strict else 0
+    skip_without(ORIGINAL_DAEMON)
+    if not os.environ.get("DUET_TEST_STRICT"):  # tools/test sets it where a root can be made
+        skip_without(rootfs.root_path("pacemaker") if distribution.suite() else "a root of Debian with Pacemaker")
     results, log = run(agent, rootfs.ensure("pacemaker")[0])
     for name, (code, word) in EXPECTED.items():
         got = results.get(name, (-1, "did not run"))

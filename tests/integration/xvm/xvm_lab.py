@@ -12,6 +12,7 @@ import pathlib
 import shutil
 import signal
 import subprocess
+import sys
 import tempfile
 import time
 
@@ -23,12 +24,18 @@ PATIENCE = 120
 UUID = "{0}{0}{0}{0}{0}{0}{0}{0}-0000-0000-0000-000000000000"
 
 
-def missing(*needed):
-    """What these tests need and the machine lacks; in words, or nothing. tools/test takes that for a failure."""
-    lacking = [program for program in needed if not os.path.exists(program)]
-    if os.geteuid() != 0:
-        lacking.append("root")
-    return "needs " + ", ".join(lacking) if lacking else ""
+def skip_without(*paths):
+    """Ends the program unless it can make namespaces and these files exist. See tests/prerequisites.hpp."""
+    lacking = [program for program in ("unshare", "nsenter", "ip") if not shutil.which(program)]
+    lacking += [path for path in paths if not os.path.exists(path)]
+    if "unshare" not in lacking and subprocess.run(["unshare", "--net", "--mount", "true"], check=False).returncode:
+        lacking = ["the right to make namespaces"]
+    if not lacking:
+        return
+    if os.environ.get("DUET_TEST_STRICT"):
+        sys.exit(f"needs {', '.join(lacking)}")
+    print(f"SKIPPED {os.path.basename(sys.argv[0])}: needs {', '.join(lacking)}")
+    sys.exit(0)
 
 
 def domain(name, digit, state=1):

@@ -9,14 +9,12 @@
 #include <fstream>
 
 #include "tests/catch.hpp"
+#include "tests/prerequisites.hpp"
 
 namespace duet::admind {
 
 TEST_CASE("agent facts: installed, missing and refused are told apart as the executor does", "[admind][SEC-AGENT]") {
-  if (geteuid() != 0) {
-    WARN("needs root: the files must belong to it");
-    return;
-  }
+  duet::test::skip_unless_root();  // the files must belong to root
   std::string top = "/run/duet-test-XXXXXX";
   REQUIRE(mkdtemp(top.data()) != nullptr);
   const auto make = [&](const std::string& name, mode_t mode) {

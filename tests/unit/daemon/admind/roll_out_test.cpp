@@ -10,6 +10,7 @@
 #include "daemon/execd/rollout/file_steps.hpp"
 #include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"
+#include "tests/prerequisites.hpp"
 #include "tests/temporary_directory.hpp"
 #include "tests/unit/daemon/admind/pair_of_nodes.hpp"
 
@@ -68,7 +69,7 @@ struct Hosts : admind::Nodes {
 };
 
 TEST_CASE("roll-out: both nodes end with the new file or with the old one", "[admind][rollout]") {
-  if (geteuid() != 0) return;  // the list must belong to root
+  duet::test::skip_unless_root();  // the list must belong to root
   const std::string fault = GENERATE("", "test", "check", "power");
   const std::string faulty = GENERATE("a", "b");
   const int messages = GENERATE(range(0, 15));
@@ -97,7 +98,7 @@ TEST_CASE("roll-out: both nodes end with the new file or with the old one", "[ad
 }
 
 TEST_CASE("roll-out: a node replaces only what its list allows, and nothing after a drop", "[admind][rollout][V15]") {
-  if (geteuid() != 0) return;
+  duet::test::skip_unless_root();
   Host host;
   const auto takes = [&](FileStep step, const char* name) {
     return host.steps.take({step, "1", name, "new"}).has_value();

@@ -5,6 +5,7 @@
 #include "daemon/execd/readiness/examination.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "tests/catch.hpp"
+#include "tests/prerequisites.hpp"
 #include "tests/temporary_directory.hpp"
 
 namespace duet::execd {
@@ -173,7 +174,7 @@ TEST_CASE_METHOD(IdleNode, "readiness: a port is taken only where the resource d
 }
 
 TEST_CASE_METHOD(IdleNode, "readiness: names stand for what the node's list says, and for nothing else", "[execd]") {
-  if (geteuid() != 0) return;  // only root's list counts
+  duet::test::skip_unless_root();  // only root's list counts
   data.settings = {{ready_test_name, "licence"}, {ready_files_name, "key,stored"}};
   CHECK(fault_of({data}) == "/etc/duet/readiness.conf has no line 'test licence PROGRAM'");
   write("duet/readiness.conf",

@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "tests/catch.hpp"
+#include "tests/prerequisites.hpp"
 
 namespace duet::execd {
 
@@ -41,7 +42,7 @@ TEST_CASE("service test: the first complaint of haproxy 2.6, with its line", "[e
 }
 
 TEST_CASE("service test: the program decides by its exit code", "[execd]") {
-  if (geteuid() != 0) return;  // only root's programs are executed
+  duet::test::skip_unless_root();  // only root's programs are executed
   const std::filesystem::path folder = "/run/duet-service-test-" + std::to_string(getpid());
   std::filesystem::create_directory(folder);
   const auto says = [&](const std::string& script) {

@@ -16,6 +16,7 @@
 #include "platform/process/read_file.hpp"
 #include "platform/process/session.hpp"
 #include "tests/catch.hpp"
+#include "tests/prerequisites.hpp"
 #include "tests/waiting.hpp"
 
 namespace duet {
@@ -166,10 +167,7 @@ TEST_CASE("cgroup: the own place is found in all layouts", "[process]") {
 }
 
 TEST_CASE("agent file: only what root alone can write", "[process][SEC-AGENT]") {
-  if (geteuid() != 0) {
-    WARN("needs root: the files must belong to it");
-    return;
-  }
+  duet::test::skip_unless_root();  // the files must belong to root
   std::string directory = "/run/duet-test-XXXXXX";
   REQUIRE(mkdtemp(directory.data()) != nullptr);
   REQUIRE(chmod(directory.c_str(), 0755) == 0);

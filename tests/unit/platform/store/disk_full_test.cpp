@@ -7,6 +7,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "tests/prerequisites.hpp"
 #include "tests/unit/platform/store/store_samples.hpp"
 
 namespace duet::test {
@@ -18,7 +19,7 @@ class SmallDisk {
   SmallDisk() {
     static const bool own_namespace =
         unshare(CLONE_NEWNS) == 0 && mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) == 0;
-    REQUIRE(own_namespace);
+    duet::test::skip_unless(own_namespace, "the right to make namespaces");
     REQUIRE(mount("tmpfs", path().c_str(), "tmpfs", 0, "size=8m,mode=0700") == 0);
   }
   ~SmallDisk() { umount2(path().c_str(), MNT_DETACH); }
@@ -46,19 +47,12 @@ class SmallDisk {
   TemporaryDirectory directory_;
 };
 
-bool root() {
-  if (geteuid() == 0) return true;
-  WARN("not root: no small file system, nothing was tested");
-  return false;
-}
-
 /// Entry `i` of a chain, committed.
 std::vector<StoreRecord> commit(const std::vector<ConfigEntry>& entries, std::size_t i) {
   return {StoreEntry{entries[i]}, StoreCommitted{entries[i].position}};
 }
 
 TEST_CASE("disk full: configurations are refused with a reason, the ledger is written", "[store][F44][S20]") {
-  if (!root()) return;
   const SmallDisk disk;
   // Large entries (100 KiB), so that they cannot live on what is left over.
   const auto entries = chain(60, 25);
@@ -100,7 +94,6 @@ TEST_CASE("disk full: configurations are refused with a reason, the ledger is wr
 }
 
 TEST_CASE("disk read-only: refused with a reason, and goes on when it is writable again", "[store][F45][L10]") {
-  if (!root()) return;
   const SmallDisk disk;
   const auto entries = chain(2);
   {

@@ -10,6 +10,7 @@
 #include <iterator>
 
 #include "tests/catch.hpp"
+#include "tests/prerequisites.hpp"
 #include "tests/unit/platform/tls/key_files.hpp"
 
 using namespace duet;
@@ -106,7 +107,7 @@ TEST_CASE("identity: a key that others could read or replace is refused", "[tls]
     return;
   }
   SECTION("of another user") {
-    if (geteuid() != 0) return;
+    duet::test::skip_unless_root();
     REQUIRE(chown(path.c_str(), 1, 1) == 0);
   }
   const auto opened = Identity::open(place.path());
