@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # The unit tests, the linters and the packages, by the commands of the README. The tests on real nodes need a machine
-# of their own: .ci/run runs those.
+# of their own: .ci/run without a mode runs those.
 name: CI
 
 on:
@@ -11,35 +11,44 @@ on:
 permissions:
   contents: read
 
+env:
+  DEBIAN_FRONTEND: noninteractive  # Ubuntu's python3 brings tzdata, which asks for a time zone
+
 jobs:
   test:
-    name: tools/test ${{ matrix.mode }}
+    name: tools/test ${{ matrix.mode }} on ${{ matrix.image }}
     runs-on: ubuntu-latest
     timeout-minutes: 90
     container:
-      image: debian:12
-      # As root, a test fails if it cannot make cgroups and namespaces. --init reaps the processes that tests orphan.
+      image: ${{ matrix.image }}
+      # In .ci/run, a test fails if it cannot make namespaces. --init reaps the processes that tests orphan.
       options: --privileged --init
     strategy:
       fail-fast: false
       matrix:
-        mode: [unit, lint]
+        include:
+          - {mode: unit, image: "debian:12"}
+          - {mode: lint, image: "debian:12"}
+          - {mode: unit, image: "ubuntu:24.04"}
     steps:
       - name: Install what a bare container lacks
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git python3
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: tools/test ${{ matrix.mode }}
+      - run: .ci/run ${{ matrix.mode }}
 
   debian-packages:
-    name: Packages of Debian ${{ matrix.release }}
+    name: Packages of ${{ matrix.system }} ${{ matrix.release }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
-    container: debian:${{ matrix.release }}
+    container: ${{ matrix.system }}:${{ matrix.release }}
     strategy:
       fail-fast: false
       matrix:
-        release: [12, 13]
+        include:
+          - {system: debian, release: "12"}
+          - {system: debian, release: "13"}
+          - {system: ubuntu, release: "24.04"}
     steps:
       - name: Install what a bare container lacks
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git python3
@@ -47,7 +56,7 @@ jobs:
       - run: tools/package
       - uses: actions/upload-artifact@v4
         with:
-          name: debian-${{ matrix.release }}
+          name: ${{ matrix.system }}-${{ matrix.release }}
           path: build/release/packages/*.deb
           if-no-files-found: error
 
