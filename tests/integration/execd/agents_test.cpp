@@ -31,15 +31,17 @@ OpOutcome run_to_timeout(Client& client, RunAgent job, const std::string& begun)
   }
 }
 
-/// Resident memory of a process in KiB.
+/// Resident memory of a process in KiB, without its code: the first operation pages in a MiB of unoptimised code.
 long resident(pid_t pid) {
   std::ifstream status{"/proc/" + std::to_string(pid) + "/status"};
   std::string word;
   long value = 0;
+  long sum = 0;
   while (status >> word) {
-    if (word == "VmRSS:" && status >> value) return value;
+    if ((word == "RssAnon:" || word == "RssShmem:") && status >> value) sum += value;
   }
-  return 0;
+  REQUIRE(sum > 0);
+  return sum;
 }
 
 }  // namespace
