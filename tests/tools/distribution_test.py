@@ -53,9 +53,8 @@ class Ubuntu(unittest.TestCase):
         """The packages that mmdebstrap is asked for on Ubuntu 24.04."""
         with (mock.patch.multiple(distribution, of_machine=lambda: distribution.Distribution("trixie", "noble"),
                                   sources_for=lambda suite: []),
-              mock.patch.object(rootfs, "CACHE", "/nonexistent"),
               mock.patch("lab.procs.run", return_value=mock.Mock(returncode=0, stdout="")) as run):
-            rootfs.rehearse(recipe)
+            rootfs._bootstrap(recipe, "root")
         return {word.removeprefix("--include=") for word in run.call_args.args[0]}
 
     def test_the_nodes_get_the_names_of_their_own_archive(self):

@@ -16,4 +16,5 @@ a network namespace and a mount namespace of its own, so that several labs and t
     machine     nodes that are virtual machines          bootable    their disk image and initial RAM disk
     answers     who answers for the address, by ARP               host       one of two hosts, and its faults
     demo        the commands of tools/demo                       bench      side by side with Pacemaker
+    prerequisites   what this machine lacks for the build and for nodes
 """

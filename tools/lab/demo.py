@@ -3,22 +3,28 @@
 
 import contextlib
 import os
+import signal
 import subprocess
-from concurrent.futures import ThreadPoolExecutor, wait
+import threading
+from typing import Iterator
 
-from . import build, example, fencehost, packages, procs, rootfs, web
+from . import build, example, fencehost, packages, prerequisites, procs, rootfs, simulated, web
 from .lab import Lab, LabError, Progress
 from .settings import VIP
 
 URL = f"http://{VIP}/"
+_NO_NODES = "the demo's nodes cannot run on this machine"
+_OFFER = "A simulated pair needs neither root nor containers: tools/demo simulate"
 
 
 def run(args):
     """Runs the command that the parsed command line names; returns the exit code."""
-    packages.check_machine()
+    if args.command == "simulate":
+        return simulate()
     lab = Lab(args.id or ("vm" if args.vm else "demo"), Progress(), args.vm)
     if args.command == "up":
         return up(lab, args.build, args.two_hosts, args.stock)
+    packages.check_machine()
     if not lab.exists():
         if args.command == "down":
             print("nothing to undo")
@@ -27,23 +33,65 @@ def run(args):
     return globals()["do_" + args.command](lab, args)
 
 
+def simulate() -> int:
+    """`simulate`: the tutorial's failures in the simulator."""
+    prerequisites.prepare_build(prerequisites.PROGRAMS_MB, Progress().say)
+    return simulated.run()
+
+
+def _prepare_machine(recipe: str, builds: bool, progress: Progress) -> None:
+    """Installs packages between the checks that need none and those that do."""
+    def tell(text: str) -> None:
+        progress.say("  " + text)
+
+    prerequisites.require(_NO_NODES, prerequisites.for_nodes(recipe), _OFFER)
+    if builds:
+        prerequisites.prepare_build(prerequisites.PROGRAMS_MB, tell)
+    lacks = prerequisites.install(["build", "package", "lab", *(["vm"] if recipe == "vm" else [])], tell)
+    prerequisites.require(_NO_NODES, lacks or prerequisites.for_nodes_after_installation(recipe), _OFFER)
+
+
+@contextlib.contextmanager
+def _making_root(recipe: str) -> Iterator[threading.Thread]:
+    """Makes the nodes' file system in a thread. Its failure is raised at once in the body of the `with`."""
+    failures: list[Exception] = []
+    main = threading.get_ident()
+
+    def make() -> None:
+        try:
+            rootfs.ensure(recipe)
+        except (LabError, OSError) as failed:
+            failures.append(failed)
+            signal.pthread_kill(main, signal.SIGUSR1)  # only a signal ends the wait for a silent compiler
+
+    def give_up(*_: object) -> None:
+        if failures:
+            raise LabError(f"{failures[0]}\n{_OFFER}")
+
+    signal.signal(signal.SIGUSR1, give_up)
+    thread = threading.Thread(target=make, daemon=True)  # a failed build does not wait for it
+    try:
+        thread.start()
+        yield thread
+    finally:
+        signal.signal(signal.SIGUSR1, lambda *_: None)  # child processes would inherit SIG_IGN
+
+
 def up(lab, build_dir, two_hosts=False, stock=False):
     """`up`: from nothing to a page fetched through the floating address."""
     progress = lab.progress
-    with progress.step("packages"):
-        sections = ["build", "presets", "package", "lab", *(["vm"] if lab.settings.vm else [])]
-        added = packages.install(*sections, tell=lambda text: progress.say("  " + text))
-        progress.say(f"installed {len(added)} packages" if added else "all there")
-    with ThreadPoolExecutor(1) as beside:
-        # It downloads while the compiler computes.
-        root = beside.submit(rootfs.ensure, "vm" if lab.settings.vm else "base")
+    recipe = "vm" if lab.settings.vm else "base"
+    with progress.step("prerequisites and packages"):
+        _prepare_machine(recipe, build_dir is None, progress)
+    with _making_root(recipe) as root:  # it downloads while the compiler computes
         if build_dir is None:
-            with progress.step("build (log: build/release/build.log)"):
-                build_dir = build.compile_preset("release", tell=lambda text: progress.say("  build " + text))
+            with progress.step("build (log: build/gate/build.log)"):
+                build_dir = build.quick(["duet_product"], tell=lambda text: progress.say("  build " + text))
         with progress.step("the nodes' file system (cached below /var/cache/duet-lab)"):
-            while not wait([root], procs.SIGN_OF_LIFE).done:
+            root.join(procs.SIGN_OF_LIFE)
+            while root.is_alive():
                 progress.say("  still downloading and unpacking packages")
-            root.result()
+                root.join(procs.SIGN_OF_LIFE)
     lab.up(lab.lock(), build_dir=os.path.abspath(build_dir), cluster=not stock, enable=not stock, files=example.files(),
            two_hosts=two_hosts, stock=stock)
     if stock:

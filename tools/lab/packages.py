@@ -21,6 +21,7 @@ _IN_UBUNTU = {
     "chromium": ["chromium-browser"],
     "chromium-driver": ["chromium-chromedriver"],
 }
+_ONLY_CONSEQUENCES = ("E: setup failed: E: apt-get", "E: apt-get ", "E: mmdebstrap failed")
 
 
 def named_in(suite: str, names: Iterable[str]) -> list[str]:
@@ -33,6 +34,7 @@ def complaints(output: str) -> str:
     """The first errors in the output of apt or mmdebstrap, or else its end, as a few short lines."""
     lines = [line.strip() for line in output.splitlines() if line.strip()]
     errors = [line for line in lines if line.startswith(("E: ", "dpkg: error")) or "Depends: " in line]
+    errors = [line for line in errors if not line.startswith(_ONLY_CONSEQUENCES)] or errors
     return "\n".join(textwrap.fill(line, 100, initial_indent="  ", subsequent_indent="     ", max_lines=2)
                      for line in errors[:3] or lines[-3:])
 

@@ -21,9 +21,9 @@ from .build import ROOT
 from .settings import CACHE, DATA, LabError
 
 BUILD_PACKAGES = ("build", "presets")  # sections of tools/packages.txt
-# The space that is needed, in MB: measured sizes with about half as much again.
-PROGRAMS_MB, TESTS_MB = 1500, 3000
-_NODE_ROOT_MB, _LAB_MB = 800, 300
+# The space that is needed, in MB: about twice the measured sizes, for downloads and temporary files.
+PROGRAMS_MB, TESTS_MB = 600, 2000
+_NODE_ROOT_MB, _LAB_MB = 600, 200
 # CMake's is that of CMakeLists.txt. The others are the oldest with which tools/test builds.
 _OLDEST = {"cmake": (3, 25), "ninja": (1, 10), "protoc": (3, 14), "clang++": (14, 0), "c++": (11, 0)}
 _FILES_THAT_FIND = ("cmake/DuetDependencies.cmake", "tests/bench/CMakeLists.txt", "docs/man/CMakeLists.txt")
@@ -42,8 +42,8 @@ def describe(lacks: Sequence[Lack]) -> str:
     """Lists the lacks in short lines, with each remedy below those that it mends."""
     lines = []
     for remedy in dict.fromkeys(lack.remedy for lack in lacks):
-        lines += [textwrap.fill(lack.what, 100, initial_indent="  - ", subsequent_indent="    ", max_lines=6,
-                                break_on_hyphens=False) for lack in lacks if lack.remedy == remedy]
+        lines += [textwrap.fill(" ".join(lack.what.split()), 100, initial_indent="  - ", subsequent_indent="    ",
+                                max_lines=6, break_on_hyphens=False) for lack in lacks if lack.remedy == remedy]
         # A command stays one command when it is copied.
         joint = " \\\n      " if remedy.startswith("sudo ") else "\n      "
         lines.append("    Fix: " + joint.join(textwrap.wrap(remedy, 88, break_on_hyphens=False)))
@@ -142,7 +142,7 @@ def _mounts() -> list[Lack]:
         # The folder itself comes and goes with other labs, unless it is on a file system of its own.
         parent = place if os.path.ismount(place) or os.path.islink(place) else os.path.dirname(place)
         try:
-            with tempfile.TemporaryDirectory(prefix=".probe-", dir=parent) as base:
+            with tempfile.TemporaryDirectory(prefix="duet-probe-", dir=parent) as base:
                 os.mkdir(f"{base}/lower")
                 script = f"{overlay.prepare([f'{base}/lower'], base)}; mknod {shlex.quote(base)}/root/null c 1 3"
                 lacks += _attempt(["unshare", "--mount", "sh", "-ec", script], what, remedy)
@@ -156,7 +156,7 @@ def _cgroups() -> list[Lack]:
     roots = [entry[1] for entry in entries if entry[2] in ("cgroup", "cgroup2")]
     for root in roots:
         try:
-            os.rmdir(tempfile.mkdtemp(prefix="probe-", dir=root))
+            os.rmdir(tempfile.mkdtemp(prefix="duet-probe-", dir=root))
         except OSError as failed:
             return [Lack(f"cgroups cannot be made in {root} ({failed.strerror})", _PRIVILEGED)]
     return [] if roots else [Lack("no cgroup file system is mounted", _PRIVILEGED)]

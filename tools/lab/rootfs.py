@@ -90,10 +90,14 @@ def ensure(recipe):
 
 
 def rehearse(recipe: str) -> None:
-    """Raises LabError unless the root exists or the package sources can supply it. Downloads only their indexes."""
-    if not os.path.isdir(root_path(recipe)):
-        with tempfile.TemporaryDirectory() as target:
-            _bootstrap(recipe, target, "--simulate")
+    """Raises LabError unless a root of this machine's release exists, or the package sources can supply it."""
+    if os.path.isdir(root_path(recipe)):
+        return
+    with tempfile.TemporaryDirectory() as folder:
+        try:
+            procs.run(["apt-get", "download", *_packages(recipe)], timeout=20, cwd=folder)
+        except LabError:  # the machine's indexes may be old; mmdebstrap fetches its own, which takes ten seconds
+            _bootstrap(recipe, os.path.join(folder, "root"), "--simulate")
 
 
 def _remove_old(recipe):
