@@ -47,9 +47,9 @@ ExecReply through_codec(const ExecReply& reply) {
   return accepted(decode_exec_reply(encode(reply)));
 }
 
-NodeIdentity identity_of(NodeId id, std::uint16_t minor) {
-  return NodeIdentity{id,   fmt::format("n{}", id.get()), "sim", {{NodeId{1}, "n1", {}}, {NodeId{2}, "n2", {}}}, "sim",
-                      minor};
+NodeIdentity identity_of(NodeId id, std::uint16_t minor, const Naming& naming) {
+  const std::vector<Node> nodes{{NodeId{1}, naming.nodes[0], {}}, {NodeId{2}, naming.nodes[1], {}}};
+  return NodeIdentity{id, naming.nodes.at(id.get() - 1), naming.cluster, nodes, naming.version, minor};
 }
 
 }  // namespace
@@ -76,7 +76,7 @@ void Driver::start() {
   emit(std::move(begins));
   const StoreImage& image = node_.disk.image();
   emit(store_trace_.loaded(image));
-  core_ = std::make_unique<NodeCore>(identity_of(node_.id(), node_.minor), image);
+  core_ = std::make_unique<NodeCore>(identity_of(node_.id(), node_.minor, node_.world().naming), image);
   handover_ = decode_handover(node_.handover);
   if (handover_) core_->inherit(*handover_);
   core_->watch_plans([this](const PolicyInput& input, const ::duet::Plan& plan) { judge(input, plan); });

@@ -20,6 +20,13 @@
 
 namespace duet::sim {
 
+/// The names that the cores are given. Plans, traces and key changes always use n1 and n2.
+struct Naming {
+  std::string cluster = "sim";
+  std::array<std::string, 2> nodes{"n1", "n2"};
+  std::string version = "sim";
+};
+
 class World final : public PowerGrid {
  public:
   World(const Plan& plan, Recorder& recorder);
@@ -55,6 +62,7 @@ class World final : public PowerGrid {
   SimAdmin admin;
   SimKeys keys;
   SimDlm dlm{*this};
+  Naming naming;                                  ///< must not change after the first boot
   std::string traced_config;                      ///< hash of the newest configuration in the trace
   std::map<std::string, std::uint64_t> coverage;  ///< "fault/state of the cluster" -> how often it came together
 
