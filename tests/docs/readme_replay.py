@@ -202,7 +202,7 @@ def replay(name="readme", build=None):
 def main():
     """Command line."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--build", metavar="DIR", help="install from there instead of building build/release")
+    parser.add_argument("--build", metavar="DIR", help="install from there instead of building build/gate")
     parser.add_argument("--id", default="readme", help="name of the demo")
     args = parser.parse_args()
     try:
