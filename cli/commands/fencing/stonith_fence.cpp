@@ -47,9 +47,9 @@ std::set<std::string> known_events(const ClusterView& view, NodeId target) {
 }
 
 /// Shows each step of the fencing once.
-class StepNotes {
+class FenceNotes {
  public:
-  StepNotes(Shell& shell, NodeId target, std::string name) : shell_{shell}, target_{target}, name_{std::move(name)} {}
+  FenceNotes(Shell& shell, NodeId target, std::string name) : shell_{shell}, target_{target}, name_{std::move(name)} {}
   void operator()(const ClusterView& view) {
     for (const auto& progress : view.fencing) {
       if (progress.target != target_) continue;
@@ -136,7 +136,7 @@ Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
   if (call.has("dry-run")) return submit(shell, call, {.body = request});
   const Instant start = shell.machine().now();
   const bool waits_for_all = (*view)->waiting_for_all;
-  StepNotes notes{shell, *target, name};
+  FenceNotes notes{shell, *target, name};
   CallOptions waiting;
   const Duration limit = fence_request_limit((*view)->effective, *node) + fence_margin;
   waiting.timeout = limit;

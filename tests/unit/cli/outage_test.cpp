@@ -8,7 +8,6 @@
 using namespace duet;
 using duet::cli::expected_outage;
 using duet::cli::OutageStep;
-namespace test = duet::cli::test;
 using Catch::Contains;
 
 namespace {
@@ -40,13 +39,13 @@ TEST_CASE("expected outage: medians of the last five times, of what is stopped a
 }
 
 TEST_CASE("expected outage: --dry-run and simulate tell it", "[cli][outage]") {
-  test::FakeDaemon daemon;
-  daemon.view = test::tutorial_view();
+  cli::test::FakeDaemon daemon;
+  daemon.view = cli::test::tutorial_view();
   for (const char* id : {"VIP", "haproxy"}) {
     daemon.events.items.push_back(resource_event(id, "stopped", 200));
     daemon.events.items.push_back(resource_event(id, "started", 300));
   }
-  CHECK_THAT(test::duet(daemon, "resource move hagroup server4 --dry-run").out,
+  CHECK_THAT(cli::test::duet(daemon, "resource move hagroup server4 --dry-run").out,
              Contains("Expected outage about 1.0 s") && Contains("Nothing was changed.\n"));
-  CHECK_THAT(test::duet(daemon, "simulate --standby server1").out, Contains("Expected outage about 1.0 s"));
+  CHECK_THAT(cli::test::duet(daemon, "simulate --standby server1").out, Contains("Expected outage about 1.0 s"));
 }
