@@ -27,6 +27,7 @@
 #include "cli/shell/stream.hpp"
 #include "cli/shell/subprocess.hpp"
 #include "core/agentapi/ocf_call.hpp"
+#include "core/setup/corosync_format.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/follow/alert_call.hpp"
 #include "platform/nodename/node_name.hpp"
@@ -122,7 +123,7 @@ Machine make_machine(const AgentPaths& paths, std::string_view program_name) {
     return failure({.code = Exit::not_found,
                     .what = "this node is not in a cluster",
                     .why = path + " does not exist",
-                    .fix = "duet cluster setup --help"});
+                    .fix = setup::init_advice});
   };
   machine.agent_secrets = [secrets = paths.secrets] { return read_file(secrets).value_or(""); };
   machine.now = boot_now;

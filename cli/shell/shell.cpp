@@ -14,6 +14,7 @@
 #include "cli/shell/remote_connection.hpp"
 #include "cli/shell/secret_parameters.hpp"
 #include "core/base/escape.hpp"
+#include "core/setup/corosync_format.hpp"
 
 namespace duet::cli {
 
@@ -27,6 +28,18 @@ std::string request_text(const IpcRequestBody& body) {
   if (std::holds_alternative<GetHistory>(body)) return "the history";
   if (std::holds_alternative<GetEvents>(body)) return "the events";
   return "the cluster";
+}
+
+/// On a machine without a cluster there is nothing to start, so the advice becomes to form one.
+Failure with_forming_advice(const Machine& machine, Failure down) {
+  const auto conf = machine.corosync_conf();
+  if (!conf && conf.error().code != Exit::not_found) return down;
+  const auto member =
+      setup::check_in_cluster("this node", conf ? std::optional<std::string_view>{*conf} : std::nullopt);
+  if (member) return down;
+  down.why = fmt::format("{}: {}", member.error().what, member.error().why);
+  down.fix = member.error().fix;
+  return down;
 }
 
 }  // namespace
@@ -85,6 +98,7 @@ Outcome<IpcReplyBody> Shell::call(IpcRequestBody body, const CallOptions& option
     err_.write(fmt::format("debug: {}: {} after {} ms\n", what, reply ? "answered" : reply.error().what,
                            (machine_.now() - begin) / 1ms));
   }
+  if (!reply && reply.error().id == "E18") return failure(with_forming_advice(machine_, reply.error()));
   return reply;
 }
 

@@ -98,7 +98,7 @@ void check_corosync_conf(const Facts& facts, bool absence_explained, Report& rep
     return report.error(Area::corosync, "", usable.error().what + ": " + usable.error().why, usable.error().fix);
   }
   if (setup::cluster_of(*conf).empty()) {
-    return report.warning(Area::corosync, "", "this machine is not in a cluster", "duet cluster setup NAME NODE NODE");
+    return report.warning(Area::corosync, "", "this machine is not in a cluster", setup::init_advice);
   }
   check_names_in_conf(*conf, report);
   suggest_consensus(*conf, report);

@@ -17,17 +17,10 @@ namespace duet::admind {
 Result<FileState> own_corosync_conf(Nodes& nodes) {
   auto file = part_of<FileState>(nodes.ask(nodes.self(), ReadFile{FileKind::corosync_conf}, file_limit), nodes.self());
   if (!file) return file;
-  const auto conf = setup::read_conf(file->content.view());
-  // One that cannot be read belongs to a cluster all the same: its error is for whoever needs the content.
-  if (file->exists && (!conf || !setup::cluster_of(*conf).empty())) return file;
-  if (const auto usable = file->exists ? setup::check_conf_format(*conf) : Result<void>{}; !usable) {
-    return fail(Errc::not_found, usable.error().what, usable.error().why, usable.error().fix);
-  }
-  if (file->exists) {
-    return fail(Errc::not_found, nodes.self() + " is not in a cluster", "its corosync.conf is that of no pair",
-                "duet cluster setup NAME NODE NODE; if the file was overwritten, on the other node: duet cluster sync");
-  }
-  return fail(Errc::not_found, nodes.self() + " is not in a cluster", "", "duet cluster setup NAME NODE NODE");
+  const auto member =
+      setup::check_in_cluster(nodes.self(), file->exists ? std::optional{file->content.view()} : std::nullopt);
+  if (member) return file;
+  return fail(Errc::not_found, member.error().what, member.error().why, member.error().fix);
 }
 
 Result<std::vector<std::string>> names_in(const Nodes& nodes, std::string_view text) {

@@ -57,10 +57,10 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
   using units::JobKind;
   const std::vector<std::string> both{corosync_unit, duetd_unit};
   const Step disable = [this, both](Sequence&, Done done) { units_.disable(both, std::move(done)); };
+  const Step check_conf = [this](Sequence&, Done done) { hooks_.check_conf(std::move(done)); };
   switch (verb) {
     case ClusterVerb::start:
-      return {[this](Sequence&, Done done) { hooks_.check_conf(std::move(done)); }, forgive(corosync_unit),
-              start(corosync_unit), forgive(duetd_unit), start(duetd_unit)};
+      return {check_conf, forgive(corosync_unit), start(corosync_unit), forgive(duetd_unit), start(duetd_unit)};
     case ClusterVerb::stop:
       return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync_unit)};
     case ClusterVerb::kill:
@@ -69,7 +69,7 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
       return {kill(corosync_unit), kill(duetd_unit), job(JobKind::stop_now, duetd_unit),
               job(JobKind::stop_now, corosync_unit)};
     case ClusterVerb::enable:
-      return {[this, both](Sequence&, Done done) { units_.enable(both, std::move(done)); }};
+      return {check_conf, [this, both](Sequence&, Done done) { units_.enable(both, std::move(done)); }};
     case ClusterVerb::disable:
       return {disable};
     case ClusterVerb::destroy:

@@ -78,12 +78,11 @@ const char* name_of(ClusterVerb verb) {
   return "?";
 }
 
-/// A file that is missing or cannot be parsed is left to corosync, which names the cause.
+/// A file that cannot be read or parsed is left to corosync, which names the cause.
 Result<void> check_own_conf(const NodeFiles& files) {
   const auto file = files.read(FileKind::corosync_conf, false);
-  if (!file || !file->exists) return {};
-  const auto conf = setup::read_conf(file->content.view());
-  return conf ? setup::check_conf_format(*conf) : Result<void>{};
+  if (!file) return {};
+  return setup::check_in_cluster("the machine", file->exists ? std::optional{file->content.view()} : std::nullopt);
 }
 
 /// For the log; nothing for what only looks. PasswordCheck has a line of its own.

@@ -265,9 +265,10 @@ Html content(const Snapshot& snapshot) {
 
 Html outage_banner(const Snapshot* snapshot, const std::string& outage) {
   if (outage.empty()) return {};
-  const Html last = snapshot == nullptr
-                        ? Html{"To start the cluster: <code>duet cluster start</code>"}
-                        : Html{"Below is the state as of {}.", time_element(snapshot->model.now_unix_ms)};
+  const Html last =
+      snapshot == nullptr
+          ? Html{"To start the cluster: <code>duet cluster start</code>. To create one: <code>duet init</code>"}
+          : Html{"Below is the state as of {}.", time_element(snapshot->model.now_unix_ms)};
   return Html{R"(<p class="banner" id="outage" role="alert"><b>{}</b> {}. {}</p>)",
               snapshot == nullptr ? "No status." : "Stale.", outage, last};
 }

@@ -26,6 +26,9 @@ Outcome<LoadedConf> load_conf(Shell& shell, const Invocation& call) {
     what.code = Exit::data;
     return failure(std::move(what));
   }
+  if (const auto member = setup::check_in_cluster("this node", *text); !member && !file) {
+    return failure(to_failure(member.error()));
+  }
   std::string digest = to_hex(sha256(as_bytes(*text)));
   return LoadedConf{std::move(*text), std::move(digest), std::move(*tree)};
 }

@@ -187,7 +187,15 @@ TEST_CASE("messages: what the daemon refuses keeps its words and gets its code",
 TEST_CASE("messages: E18 without a daemon, E27 when the connection is lost after a change", "[cli][messages]") {
   FakeDaemon daemon;
   daemon.down = true;
-  const auto down = duet(daemon, "status");
+  const auto ring_on = [](const std::string& address) {
+    return Call{.corosync_conf = "nodelist {\nnode {\nnodeid: 1\nring0_addr: " + address + "\n}\n}\n"};
+  };
+  for (const Call& fresh : {Call{}, ring_on("127.0.0.1")}) {
+    const auto advised = duet(daemon, "status", fresh);
+    CHECK(advised.code == 69);
+    CHECK_THAT(advised.err, Catch::Contains("Fix:  duet init NAME PEER"));
+  }
+  const auto down = duet(daemon, "status", ring_on("192.0.2.1"));
   CHECK(down.code == 69);
   CHECK(down.err == "Error: duetd is not running on this node\n  Fix:  duet cluster start\n");
   CHECK(duet(daemon, "status --check").out.starts_with("DUET UNKNOWN - "));

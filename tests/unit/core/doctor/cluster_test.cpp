@@ -107,8 +107,8 @@ TEST_CASE("cluster: what corosync.conf lacks, and a machine without duetd", "[do
   facts.corosync_conf += "quorum {\ndevice {\nmodel: net\n}\n}\n";  // excludes two_node
   CHECK(findings(facts, check_cluster) == Lines{lines[1]});
   facts.corosync_conf.clear();
-  CHECK(findings(facts, check_cluster) ==
-        Lines{"corosync  WARNING this machine is not in a cluster / duet cluster setup NAME NODE NODE"});
+  CHECK(findings(facts, check_cluster) == Lines{"corosync  WARNING this machine is not in a cluster / duet init NAME "
+                                                "PEER --token=CODE, with the code of 'duet token' on PEER"});
 }
 
 TEST_CASE("cluster: what a member cannot do is an error, and what it soon cannot a warning", "[doctor]") {

@@ -58,7 +58,7 @@ TEST_CASE("commands: --all without a cluster says what to do", "[admind]") {
   const auto result = pair.run(ControlNodes{ClusterVerb::start, {}, true});
   REQUIRE(result.error);
   CHECK(result.error->code == Errc::not_found);
-  CHECK(result.error->fix == "duet cluster setup NAME NODE NODE");
+  CHECK(result.error->fix == "duet init NAME PEER --token=CODE, with the code of 'duet token' on PEER");
 }
 
 TEST_CASE("commands: a node that cannot be reached is named, the other one has done it", "[admind]") {
