@@ -6,6 +6,7 @@
 
 #include "core/doctor/doctor.hpp"
 #include "core/model/features.hpp"
+#include "core/setup/corosync_conf.hpp"
 #include "core/setup/network.hpp"
 #include "core/setup/setup_check.hpp"
 
@@ -25,8 +26,18 @@ std::string source_of(const NameFact& name) {
   return name.source.empty() ? "" : fmt::format(" ({})", name.source);
 }
 
+bool has_numeric_links(const Facts& facts) {
+  const auto conf = setup::read_conf(facts.corosync_conf);
+  if (!conf) return false;
+  for (const setup::CorosyncNode& node : setup::nodes_of(*conf)) {
+    const auto is_numeric = [](const auto& link) { return xvm::parse_address(link.second).has_value(); };
+    if (node.addresses.empty() || !std::ranges::all_of(node.addresses, is_numeric)) return false;
+  }
+  return true;
+}
+
 /// What `name`, the name of the machine `meant`, stands for on the machine `at`.
-void check_name(const Machine& at, const Machine& meant, const NameFact& name, Report& report) {
+void check_name(const Machine& at, const Machine& meant, const NameFact& name, const Facts& facts, Report& report) {
   if (name.addresses.empty()) {
     report.warning(Area::names, at.name, fmt::format("'{}' cannot be resolved", name.name),
                    "add it to /etc/hosts or DNS");
@@ -36,8 +47,11 @@ void check_name(const Machine& at, const Machine& meant, const NameFact& name, R
   const std::string says = fmt::format("'{}' resolves to {}{}", name.name, first, source_of(name));
   const auto address = xvm::parse_address(first);
   if (address && xvm::is_loopback(*address)) {
-    // corosync.conf has numbers, so a cluster that exists goes on; the next set-up may not find another address.
     const bool in_cluster = !at.facts->cluster.empty();
+    // Debian's installer writes such a line for the machine's own name.
+    if (in_cluster && at.name == meant.name && has_numeric_links(facts)) {
+      return report.passed(Area::names, at.name, says + ", but corosync.conf has numeric addresses");
+    }
     if (in_cluster) report.warning(Area::names, at.name, says, "remove the line");
     if (!in_cluster) report.error(Area::names, at.name, says, "remove the line or set addr= in cluster setup");
     return;
@@ -86,7 +100,7 @@ void check_machine(const Machine& machine, const Facts& facts, Report& report) {
   for (const NameFact& name : machine.facts->names) {
     const auto meant =
         std::find_if(all.begin(), all.end(), [&](const Machine& other) { return other.name == name.name; });
-    if (meant != all.end()) check_name(machine, *meant, name, report);
+    if (meant != all.end()) check_name(machine, *meant, name, facts, report);
   }
   const std::uint64_t free = machine.facts->free_bytes;
   const std::string space = fmt::format("{} MiB free for configuration and state", free >> 20U);

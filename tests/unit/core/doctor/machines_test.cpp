@@ -12,6 +12,8 @@ TEST_CASE("machines: names", "[doctor]") {
   Facts facts = healthy_pair();
   NodeFacts& four = *facts.machines[1].facts;
   four.names[1] = {"server4", {"127.0.1.1"}, "/etc/hosts line 2"};
+  CHECK(findings(facts, check_machines).empty());
+  facts.corosync_conf = "nodelist {\nnode {\nnodeid: 2\nring0_addr: server4\n}\n}\n";
   CHECK(findings(facts, check_machines) ==
         Lines{"names server4 WARNING 'server4' resolves to 127.0.1.1 (/etc/hosts line 2) / remove the line"});
   four.cluster.clear();
