@@ -53,6 +53,7 @@ Requires:       procps-ng
 Requires(pre):  findutils
 Requires(post): findutils grep systemd
 Requires(preun): findutils systemd
+Requires(postun): coreutils systemd
 Recommends:     ca-certificates
 Recommends:     resource-agents
 Suggests:       duet-fence-virt
@@ -147,6 +148,17 @@ if [ "$1" -eq 0 ]; then
         systemctl stop $(%{list_units}) || :
     fi
     systemctl --no-reload --quiet disable duetd.service $(%{list_units}) || :
+fi
+
+%postun
+# The managed units get their own settings back, such as Restart=. None is started or enabled: the peer may run it.
+if [ "$1" -eq 0 ] && [ -d /run/systemd/system ]; then
+    for drop_in in /run/systemd/system/*.d/50-duet.conf; do
+        [ -e "$drop_in" ] || continue
+        rm -f "$drop_in"
+        rmdir --ignore-fail-on-non-empty "$(dirname "$drop_in")" || :
+    done
+    systemctl daemon-reload || :
 fi
 
 %post pcs

@@ -174,10 +174,14 @@ def test_purge_and_first_installation(c):
     kept = c.sh("server1", "ls -A /etc/duet")
     expect(kept == "readiness.conf", f"in /etc/duet after the purge: {kept}")
     c.sh("server1", "test -e /etc/cluster/fence_xvm.key && test -e /etc/corosync/corosync.conf")
+    c.sh("server1", "test ! -e /run/systemd/system/haproxy.service.d/50-duet.conf")
+    unit = set(c.sh("server1", "systemctl show -p Restart,ActiveState,UnitFileState haproxy").split())
+    expect(unit == {"Restart=always", "ActiveState=inactive", "UnitFileState=disabled"}, f"haproxy has {unit}")
     c.sh("server1", "systemctl restart corosync")  # now it has never heard of user duet
     c.install("server1", debs.make(c.build_dir).files["duet"])
     expect(_units(c, "server1") == {"duetd": ("disabled", "inactive"), "duet-execd": ("enabled", "active")},
            f"after a first installation: {_units(c, 'server1')}")
+    c.sh("server1", "dpkg -L duet | grep -x /etc/duet")
     c.sh("server1", "systemctl enable --now duetd")
     c.wait_online(30)
     expect(c.where("haproxy", "server1") == "server4", "it did not take the configuration over")
@@ -257,3 +261,23 @@ def test_beside_pacemaker(c):
         with open(os.path.join(target, "var/lib/dpkg/status"), encoding="utf-8") as status:
             wanted = re.findall(r"^Package: duet.*\nStatus: (.*)", status.read(), re.MULTILINE)
         expect(wanted and set(wanted) == {"install ok installed"}, f"{recipe}: {wanted}")
+
+
+def test_uninstall_under_the_service(c):
+    """The steps of install.md remove Duet from both nodes, and no request fails."""
+    c.ready("server1")
+    c.pair()
+    started = c.unit_start("server1")
+    with Watch(c) as watch:
+        c.duet("server1", "property set maintenance-mode=true")
+        c.duet("server1", "cluster destroy --all --yes")
+        for name in c.nodes:
+            c.sh(name, "dpkg -P duet 2>&1", timeout=120)
+        seen = watch.stop(0.5)
+    seen.check_exclusive()
+    expect({word for _, _, word in seen.requests} == {"ok"}, "a request has failed")
+    expect(c.unit_start("server1") == started, "haproxy was restarted")
+    expect(c.sh("server1", "systemctl show -P Restart haproxy") == "always", "systemd would not restart haproxy")
+
+
+test_uninstall_under_the_service.fresh = True

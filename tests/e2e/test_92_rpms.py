@@ -258,6 +258,8 @@ def test_removal_moves_the_group_first(c):
     expect(not left, f"still there: {left}")
     c.sh(active, "test ! -L /etc/systemd/system/multi-user.target.wants/pcsd.service")
     c.sh(active, "test -e /var/lib/duet/store.db")
+    unit = set(c.sh(active, "systemctl show -p Restart,ActiveState haproxy").split())
+    expect(unit == {"Restart=always", "ActiveState=inactive"}, f"haproxy has {unit}")
 
 
 def _debian_files(path):
