@@ -45,11 +45,14 @@ examples, add *--help* to a command.
 duet-admind runs these commands on all nodes that they affect. Files are changed on both nodes or on neither.
 
 *duet init* _NAME_ _PEER_ [--token=_CODE_] [--fence-map=_MAP_ [--fence-host=_ADDRESS_]] [--vip=_ADDRESS_/_LENGTH_ [--nic=_INTERFACE_]] [--service=_UNIT_ [--check-url=_URL_] [--on-both]] [--group=_G_] [--no-start]
-	Create a cluster from this node and a peer, optionally with a service. This command only runs other commands, and
-	prints each one. It pairs the nodes and sets up and starts the cluster. With *--fence-map* it installs the fence key
-	on both nodes and creates the fence device. It puts the address and the unit in one group; with *--on-both*,
-	the unit runs on both nodes instead. If a step fails, the
-	completed steps are kept, and repeating the command resumes at the failed step.
+	Create a cluster from this node and a peer, optionally with a service. It pairs the nodes, sets up and starts the
+	cluster, and prints the equivalent commands. With *--fence-map* it installs the fence key on both nodes and creates
+	the fence device. It puts the address and the unit in one group; with *--on-both*, the unit runs on both nodes
+	instead. If a step fails, the completed steps are kept, and repeating the command resumes at the failed step.
+
+	In a running cluster it adds what is missing: a second service, an address or a check. It first prints what will
+	change, and then changes the resources in one commit. With *--on-both* it takes an existing unit out of its group
+	and clones it; this is refused if the group holds anything else but addresses.
 
 *duet token*
 	Print a one-time code, valid for 10 minutes, that another node uses to pair with this node.
@@ -78,6 +81,7 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *duet cluster start* [--all | _NODE_...] [--wait[=_N_]]
 	Start corosync and duetd (default: on this node). With *--wait*, wait until the nodes have joined the cluster.
+	A machine that is not in a cluster refuses this command and *cluster enable*; begin with *duet init*.
 
 *duet cluster stop* [--all | _NODE_...] [--yes]
 	Move the node's resources to the other node or stop them, then stop duetd and corosync. Shows the effects first.

@@ -10,6 +10,7 @@ import time
 from harness import checkers
 from harness.runner import expect, figure
 from harness.terminal import Terminal
+from harness.watch import Watch
 from lab import fencehost, stock
 from lab.build import ROOT
 from lab.settings import VIP
@@ -57,6 +58,9 @@ def test_the_readmes_way(c):
         for where, line in readme_commands():
             if where == "both machines" and "systemctl" in line:
                 c.sh(name, line.removeprefix("sudo "))
+    for words in ("status", "cluster start", "cluster start --all", "cluster enable", "cluster config"):
+        done = c.duet("server1", words, check=False)
+        expect(done.returncode != 0 and "Fix:  duet init " in done.stderr, f"{words} without a cluster: {done.stderr}")
     checkers.observe(c)
     commands = [(where, line) for where, line in readme_commands() if not re.search(r"apt install|systemctl", line)]
     expect(len(commands) <= 8, f"{len(commands)} commands")
@@ -77,6 +81,7 @@ def test_the_readmes_way(c):
             offered = shlex.split(done.stdout)
         if formed is None and c.is_online("server1") and c.is_online("server4"):
             formed = number
+    expect(commands[-1][1] == "sudo duet doctor", "the set-up does not end with doctor")
     expect(formed is not None and formed <= 3, f"a cluster after {formed} commands")
     c.wait_settled()
     c.wait(lambda: c.where("haproxy"), 20, "haproxy started")
@@ -102,6 +107,7 @@ def test_init_does_all_of_it(c):
     again = c.duet("server1", words)
     expect("server4: Already authorized" in again.stdout and "Error" not in again.stderr, again.stdout + again.stderr)
     expect(c.duet("server1", "history -n 1").stdout == last, "the second time made a commit")
+    c.server1.write("/etc/systemd/system/web@.service", "[Service]\nExecStart=/bin/sleep infinity\n")
     shown = c.duet("server1", "init TestCluster server4 --service=web@80 --dry-run").stdout
     expect("create web-80 " in shown and "systemd:web@80" in shown, shown)
 
@@ -207,3 +213,29 @@ def test_stop_and_start(c):
     c.duet(other, f"cluster start {active} --wait=30")
     c.wait_online()
     expect(c.fencings() == kills, "a node was fenced")
+
+
+def test_init_extends_a_serving_pair(c):
+    """`duet init` adds a check and a second service, and converts the group: one commit each, and no restart."""
+    def commits():
+        return c.duet("server1", "history").stdout.count("init TestCluster")
+
+    c.ready("server1")
+    for node in c.nodes.values():
+        node.write("/etc/systemd/system/second.service", "[Service]\nExecStart=/bin/sleep infinity\n")
+    started, before = c.unit_start("server1"), commits()
+    with Watch(c) as watch:
+        for made, options in enumerate((f"--vip={VIP}/24 --service=haproxy --check-url=tcp://127.0.0.1:80",
+                                        f"--vip={VIP.rpartition('.')[0]}.101/24 --service=second",
+                                        "--service=haproxy --on-both"), 1):
+            for name in c.nodes:
+                c.duet(name, f"init TestCluster {c.other(name)} {options} --wait=30")
+            expect(commits() == before + made, f"{options}: {commits() - before} commits so far")
+        seen = watch.stop(0.5)
+    expect({word for _, _, word in seen.requests} == {"ok"}, "a request has failed")
+    expect(len(seen.held("server1")) == 1 and c.unit_start("server1") == started, "the first service was restarted")
+    expect(c.where("second") and c.where("second") == c.where("VIP2"), "the second service is not with its address")
+    c.sh("server4", "systemctl is-active haproxy")
+
+
+test_init_extends_a_serving_pair.fresh = True

@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-// init: from two machines to a service that survives one of them. It only runs other commands and prints each before;
-// all of them can be given again, so what was interrupted or refused goes on where it was.
+// init: from two machines to a service that survives one of them. It does only what is missing, and first prints the
+// equivalent commands. So it can be repeated, to resume after a failure or to extend the cluster.
 #include <fmt/core.h>
 
 #include <algorithm>
 
 #include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/init_plan.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/commands/resources/resource_create.hpp"
 #include "cli/commands/tables/table.hpp"
+#include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/admin/admin.hpp"
 #include "core/model/fence_cover.hpp"
-#include "core/model/service_check.hpp"
-#include "core/model/tickle.hpp"
+#include "core/model/options.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "core/xvm/address.hpp"
 
@@ -21,8 +24,6 @@ namespace duet::cli {
 namespace {
 
 using Words = std::vector<std::string>;
-
-constexpr const char* tickle_setting = "tickle-clients=true";
 
 /// The host's name, without its domain if the peer is named without one. The full name stays where corosync.conf or
 /// the fence map has it already.
@@ -38,167 +39,237 @@ std::string own_node_name(Shell& shell, const Invocation& call) {
   return keeps_domain ? full : full.substr(0, full.find('.'));
 }
 
-void add_cluster(std::vector<Words>& steps, const Invocation& call, const std::string& self) {
-  const std::string& peer = call.args[1];
-  Words pairing{"cluster", "auth", peer};
-  if (const auto code = call.value("token")) pairing.push_back("--token=" + *code);
-  steps.push_back(std::move(pairing));
-  Words setup{"cluster", "setup", call.args[0], self, peer, "--enable"};
-  if (!call.has("no-start")) setup.insert(setup.end(), {"--start", "--wait=60"});
-  steps.push_back(std::move(setup));
-}
-
-Outcome<void> add_fencing(std::vector<Words>& steps, const Invocation& call) {
-  const auto map = call.value("fence-map");
-  const auto host = call.value("fence-host");
-  if (host && !map) return usage_failure("'--fence-host' needs '--fence-map'");
-  if (host && !xvm::parse_address(*host)) {
-    return usage_failure(fmt::format("{} is not an IP address", cited(*host)), "--fence-host=192.168.122.1");
+Outcome<void> check_init_options(Shell& shell, const Invocation& call) {
+  if (shell.format == Format::json) {
+    return usage_failure("'init' has no JSON output", "the commands that 'duet init --dry-run' prints support it");
   }
-  if (!map) return {};
-  steps.push_back({"stonith", "key", "distribute"});
-  Words device{"stonith", "create", "vmfence", host ? "fence_virt" : "fence_xvm"};
-  if (host) device.push_back("ipaddr=" + *host);
-  device.insert(device.end(), {"pcmk_host_map=" + *map, "notice=yes", "op", "monitor", "interval=30s"});
-  steps.push_back(std::move(device));
-  return {};
-}
-
-/// "haproxy" of "haproxy.service"
-std::string short_unit_name(const std::string& unit) {
-  constexpr std::string_view suffix = ".service";
-  return unit.ends_with(suffix) ? unit.substr(0, unit.size() - suffix.size()) : unit;
-}
-
-/// "web-80" of "web@80.service": a unit's name may have characters that a resource's id may not.
-std::string unit_id(const std::string& unit) {
-  std::string id = short_unit_name(unit);
-  for (char& letter : id) {
-    if (letter == '@' || letter == ':' || letter == '\\') letter = '-';
-  }
-  return id.find_first_of("0123456789.-") == 0 ? "unit-" + id : id;
-}
-
-Outcome<void> add_resources(std::vector<Words>& steps, const Invocation& call) {
-  const std::string group = call.value("group").value_or("hagroup");
-  if (const auto address = call.value("vip")) {
-    const auto slash = address->find('/');
-    if (slash == std::string::npos || slash == 0 || slash + 1 == address->size()) {
-      return usage_failure(fmt::format("{} has no prefix length", cited(*address)), "--vip=192.168.122.100/24");
-    }
-    Words vip{"resource",
-              "create",
-              "VIP",
-              call.has("on-both") ? "ocf:duet:IPaddr2" : "ocf:heartbeat:IPaddr2",
-              "ip=" + address->substr(0, slash),
-              "cidr_netmask=" + address->substr(slash + 1)};
-    if (const auto nic = call.value("nic")) vip.push_back("nic=" + *nic);
-    if (call.has("on-both")) vip.emplace_back("drain_ms=200");
-    vip.insert(vip.end(), {"op", "monitor", "interval=30s", "meta", tickle_setting, "--group=" + group});
-    steps.push_back(std::move(vip));
-  }
-  if (const auto unit = call.value("service")) {
-    const std::string id = unit_id(*unit);
-    Words service{"resource", "create", id, "systemd:" + short_unit_name(*unit), "op", "monitor", "interval=60s"};
-    if (const auto url = call.value("check-url")) {
-      const auto check = parse_check({{check_url_name, *url}});
-      if (!check) return usage_failure(check.error().what, check.error().fix);
-      service.insert(service.end(), {"meta", "check-url=" + *url});
-    }
-    service.push_back(call.has("on-both") ? "clone" : "--group=" + group);
-    if (call.has("on-both")) {
-      steps.insert(steps.end() - 1, std::move(service));  // before the address, which would refuse connections
-      steps.push_back({"constraint", "colocation", "add", group, "with", id + "-clone"});
-      steps.push_back({"constraint", "order", id + "-clone", "then", group});
-    } else {
-      steps.push_back(std::move(service));
-    }
-  }
-  return {};
-}
-
-Outcome<std::vector<Words>> steps_of(Shell& shell, const Invocation& call) {
-  const bool more = call.has("vip") || call.has("service") || call.has("fence-map");
-  if (more && call.has("no-start")) {
+  const bool has_resource = call.has("vip") || call.has("service");
+  if ((has_resource || call.has("fence-map")) && call.has("no-start")) {
     return usage_failure("fencing and resources need a running cluster", "leave out --no-start");
   }
-  if (call.has("nic") && !call.has("vip")) return usage_failure("'--nic' needs '--vip'");
-  if (call.has("check-url") && !call.has("service")) return usage_failure("'--check-url' needs '--service'");
-  if (call.has("on-both") && !(call.has("service") && call.has("vip")))
-    return usage_failure("'--on-both' needs '--service' and '--vip'");
+  for (const auto& [option, needed] :
+       {std::pair{"nic", "vip"}, {"check-url", "service"}, {"on-both", "service"}, {"fence-host", "fence-map"}}) {
+    if (call.has(option) && !call.has(needed)) return usage_failure(fmt::format("'--{}' needs '--{}'", option, needed));
+  }
+  if (const auto host = call.value("fence-host"); host && !xvm::parse_address(*host)) {
+    return usage_failure(fmt::format("{} is not an IP address", cited(*host)), "--fence-host=192.168.122.1");
+  }
+  if (call.has("group") && !has_resource) shell.warn("--group has no effect without --vip or --service");
+  return {};
+}
+
+/// The view of the named cluster if its set-up is complete; otherwise a view without nodes. A complete set-up is not
+/// repeated, because that would start a node that was stopped on purpose, and object to a corosync.conf edited since.
+Outcome<ClusterView> formed_cluster(Shell& shell, const Invocation& call) {
+  const auto found = shell.view();
+  if (!found && found.error().code != Exit::not_running && !call.has("dry-run")) return tl::unexpected(found.error());
+  if (!found) {
+    const auto conf = setup::read_conf(shell.machine().corosync_conf().value_or(""));
+    if (call.has("dry-run") && conf && !setup::cluster_of(*conf).empty()) {
+      shell.warn(found.error().what + ", so these are the commands for an empty cluster", found.error().fix);
+    }
+    return ClusterView{};
+  }
+  const ClusterView& view = **found;
+  const ClusterConfig& config = view.effective;
+  const auto peer = std::ranges::find_if(config.nodes, [&](const Node& node) { return node.id != view.self; });
+  if (peer == config.nodes.end()) return ClusterView{};
+  const bool is_started = view.state.joined().size() == 2 && shell.machine().unit_enabled("duetd.service");
+  if (!is_started && config.primitives.empty()) return ClusterView{};
+  if (config.name == call.args[0] && peer->name == call.args[1]) {
+    if (view.state.node(peer->id).membership != Membership::joined) {
+      shell.warn(peer->name + " is not online, so nothing is checked there", "duet cluster start " + peer->name);
+    }
+    return view;
+  }
+  if (shell.force) return ClusterView{};  // `cluster setup` then replaces the cluster
+  return failure(
+      {.code = Exit::dangerous,
+       .what = fmt::format("this node is in cluster {} with {}", config.name, peer->name),
+       .fix = fmt::format("to extend it, begin the command with: duet init {} {}", config.name, peer->name)});
+}
+
+void add_fencing(std::vector<Words>& steps, const Invocation& call, const ClusterConfig& config) {
+  const auto map = call.value("fence-map");
+  if (!map) return;
+  const auto host = call.value("fence-host");
+  const std::string agent = host ? "fence_virt" : "fence_xvm";
+  Attributes asked{{"pcmk_host_map", *map}};
+  if (host) asked["ipaddr"] = *host;
+  const auto is_asked = [&](const FenceDevice& known) {
+    return known.agent == agent && std::ranges::includes(known.parameters, asked);
+  };
+  if (std::ranges::any_of(config.devices, is_asked)) return;
+  if (config.device("vmfence") == nullptr) steps.push_back({"stonith", "key", "distribute"});
+  Words device{"stonith", "create", "vmfence", agent};
+  for (const auto& [name, value] : asked) device.push_back(fmt::format("{}={}", name, value));
+  device.insert(device.end(), {"notice=yes", "op", "monitor", "interval=30s"});
+  steps.push_back(std::move(device));
+}
+
+/// The commands that come before the resources. `config` has no nodes if the cluster is yet to be formed.
+std::vector<Words> forming_steps(Shell& shell, const Invocation& call, const ClusterConfig& config) {
   std::vector<Words> steps;
-  add_cluster(steps, call, own_node_name(shell, call));
-  if (auto good = add_fencing(steps, call); !good) return tl::unexpected(good.error());
-  if (auto good = add_resources(steps, call); !good) return tl::unexpected(good.error());
+  const std::string& peer = call.args[1];
+  if (config.nodes.empty()) {
+    Words setup{"cluster", "setup", call.args[0], own_node_name(shell, call), peer, "--enable"};
+    if (!call.has("no-start")) setup.insert(setup.end(), {"--start", "--wait=60"});
+    steps.push_back(std::move(setup));
+  }
+  add_fencing(steps, call, config);
+  Words pairing{"cluster", "auth", peer};
+  if (const auto code = call.value("token")) pairing.push_back("--token=" + *code);
+  if (!steps.empty() || call.has("token")) steps.insert(steps.begin(), std::move(pairing));
   return steps;
 }
 
 std::string command_line(const Words& words) {
   Words quoted;
   for (const auto& word : words) quoted.push_back(shell_word(word));
-  return "duet " + join(quoted, " ");
+  return "duet " + join(quoted, " ") + "\n";
 }
 
-/// Leaves tickle-clients out beside an older node, and for an address that an older version has created, so that the
-/// same command still works there.
-void fit_to_cluster(Shell& shell, Words& step) {
-  const auto setting = std::ranges::find(step, tickle_setting);
-  if (setting == step.end()) return;
+std::string command_lines(const std::vector<Words>& forming, const InitPlan& plan) {
+  std::string text;
+  for (const Words& step : forming) text += command_line(step);
+  for (const InitStep& step : plan.steps) text += command_line(step.words);
+  return text;
+}
+
+/// The errors of a step advise --skip-check, so the step inherits that option.
+Outcome<Invocation> parse_step(const Invocation& call, Words words) {
+  for (const auto& [name, value] : call.options) {
+    if (name == "skip-check") words.push_back("--skip-check=" + value);
+  }
+  return parse(command_table(), words);
+}
+
+tl::unexpected<Failure> resumable(Failure why) {
+  why.detail.emplace_back("Completed steps are kept; run the same command again to continue.");
+  return failure(std::move(why));
+}
+
+Outcome<Exit> run_forming(Shell& shell, const Invocation& call, const std::vector<Words>& steps) {
+  for (const Words& words : steps) {
+    shell.note(command_line(words));
+    const auto step = parse_step(call, words);
+    if (!step) return tl::unexpected(step.error());
+    auto done = step->command->run(shell, *step);
+    shell.forget_view();
+    if (!done && &words != &steps.front()) return resumable(done.error());
+    if (!done || *done != Exit::ok) return done;
+  }
+  return Exit::ok;
+}
+
+/// The plan as one commit that has passed the client's checks.
+Outcome<Change> checked_change(Shell& shell, const Invocation& call, const ClusterView& view, const InitPlan& plan) {
+  std::vector<ConfigEdit> edits;
+  for (const InitStep& step : plan.steps) {
+    if (step.edit) {
+      edits.push_back(*step.edit);
+      continue;
+    }
+    const auto create = parse_step(call, step.words);
+    if (!create) return tl::unexpected(create.error());
+    const auto more = creation_edits(shell, *create);
+    if (!more) return tl::unexpected(more.error());
+    edits.insert(edits.end(), more->begin(), more->end());
+  }
+  const auto after = apply_edits(view.effective, edits);
+  if (!after) return failure(to_failure(after.error()));
+  if (auto good = review_result(shell, call, view, *after); !good) return tl::unexpected(good.error());
+  if (cluster_options(*after).maintenance_mode) {
+    shell.warn("this takes effect when maintenance mode ends", "duet property set maintenance-mode=false");
+  }
+  return Change{.body = std::move(edits), .based_on = view.committed.position, .reviewed = true};
+}
+
+/// The call for submit(): without --wait, which init() handles, and without the pairing code, which may still be valid
+/// when someone reads the history.
+Invocation for_the_commit(Invocation call) {
+  std::erase_if(call.options, [](const auto& option) { return option.first == "wait" || option.first == "token"; });
+  call.typed = "init " + join(call.args, " ");
+  for (const auto& [name, value] : call.options) {
+    call.typed += " " + on_one_line(shell_word(fmt::format("--{}{}{}", name, value.empty() ? "" : "=", value)));
+  }
+  return call;
+}
+
+/// A service that binds to the floating address keeps running after the conversion, but could never start again. So the
+/// second instance is awaited even without --wait.
+Outcome<void> await_second_instance(Shell& shell, const ObjectId& id, ConfigPosition before, Duration limit) {
+  if (auto done = wait_for(shell, {.ids = {id}, .named = id}, limit); !done) return tl::unexpected(done.error());
   const auto view = shell.view();
-  if (!view) return;
-  const Primitive* address = (*view)->effective.primitive("VIP");
-  if (address != nullptr ? address->meta.contains(tickle_name) : (*view)->state.allows(Feature::tickled_clients))
-    return;
-  step.erase(setting - 1, setting + 1);
-  shell.note(fmt::format("Once both nodes have this version: duet resource meta VIP {}\n", tickle_setting));
+  if (!view) return tl::unexpected(view.error());
+  if (active_nodes(**view, {id}).size() == 2) return {};
+  return failure({.what = fmt::format("{} is a clone now, but has not started on the other node", id),
+                  .why = fmt::format("it must be able to start without the floating address; see: duet why {}", id),
+                  .fix = fmt::format("correct the cause, or undo the change with 'duet rollback {}'; then: duet "
+                                     "resource cleanup {}",
+                                     before.index, id),
+                  .subject = id});
 }
 
-Outcome<Exit> run_step(Shell& shell, const Words& words) {
-  auto call = parse(command_table(), words);
-  if (!call) return tl::unexpected(call.error());
-  return call->command->run(shell, *call);
+/// Says what the cluster lacks of the resources and what will follow, and commits that. Returns the plan.
+Outcome<InitPlan> commit_resources(Shell& shell, const Invocation& call, Duration limit) {
+  if (!call.has("vip") && !call.has("service")) return InitPlan{};
+  const auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  auto plan = plan_init(call, **view);
+  if (!plan || plan->steps.empty()) return plan;
+  shell.note("As one change:\n" + command_lines({}, *plan));
+  auto change = checked_change(shell, call, **view, *plan);
+  if (!change) return tl::unexpected(change.error());
+  if (!(*view)->effective.primitives.empty()) {
+    const auto foreseen = send_change(shell, call, change->body, true, {}, change->based_on);
+    if (!foreseen) return tl::unexpected(foreseen.error());
+    shell.note(foreseen->preview);
+  }
+  if (auto done = submit(shell, call, *change); !done) return tl::unexpected(done.error());
+  if (plan->converted.empty()) return plan;
+  if (auto good = await_second_instance(shell, plan->converted, *change->based_on, limit); !good) {
+    return tl::unexpected(good.error());
+  }
+  return plan;
+}
+
+bool lacks_fence_device(Shell& shell) {
+  const auto view = shell.view();
+  return !view || ((*view)->effective.devices.empty() && cluster_options((*view)->effective).stonith_enabled);
 }
 
 }  // namespace
 
 Outcome<Exit> init(Shell& shell, const Invocation& call) {
-  if (shell.format == Format::json) {
-    return usage_failure("'init' has no JSON output", "the commands that 'duet init --dry-run' prints support it");
-  }
-  auto steps = steps_of(shell, call);
-  if (!steps) return tl::unexpected(steps.error());
+  if (auto good = check_init_options(shell, call); !good) return tl::unexpected(good.error());
   const auto limit = wait_limit(call);
   if (!limit) return tl::unexpected(limit.error());
-  if (call.has("dry-run")) {
-    std::string preview;
-    for (const auto& step : *steps) preview += command_line(step) + "\n";
-    return only_shown(shell, preview);
-  }
-  for (auto& step : *steps) {
-    shell.forget_view();
-    fit_to_cluster(shell, step);
-    shell.note(command_line(step) + "\n");
-    auto done = run_step(shell, step);
-    if (done && *done == Exit::ok) continue;
-    if (done) return done;
-    Failure why = done.error();
-    if (&step != &steps->front()) {
-      why.detail.emplace_back("Completed steps are kept; run the same command again to continue.");
+  const auto formed = formed_cluster(shell, call);
+  if (!formed) return tl::unexpected(formed.error());
+  const auto forming = forming_steps(shell, call, formed->effective);
+  auto plan = plan_init(call, *formed);
+  if (!plan) return tl::unexpected(plan.error());
+  // Resources that the cluster would refuse are refused before the first step.
+  if (!formed->effective.nodes.empty() && !plan->steps.empty() && (call.has("dry-run") || !forming.empty())) {
+    auto change = checked_change(shell, call, *formed, *plan);
+    if (!change) return tl::unexpected(change.error());
+    if (call.has("dry-run")) {
+      shell.out(command_lines(forming, *plan));
+      return submit(shell, call, std::move(*change));
     }
-    return failure(std::move(why));
   }
-  if (const auto unit = call.value("service"); unit && !call.has("check-url")) {
-    shell.note(
-        fmt::format("To have {0} restarted when it hangs: duet resource meta {0} check-url=URL\n", unit_id(*unit)));
-  }
-  if (!call.has("fence-map")) {
+  if (call.has("dry-run")) return only_shown(shell, command_lines(forming, *plan));
+  if (auto done = run_forming(shell, call, forming); !done || *done != Exit::ok) return done;
+  plan = commit_resources(shell, for_the_commit(call), *limit);
+  if (!plan) return forming.empty() ? failure(plan.error()) : resumable(plan.error());
+  if (forming.empty() && plan->steps.empty()) shell.note("unchanged\n");
+  for (const std::string& note : plan->notes) shell.note(note + "\n");
+  if (lacks_fence_device(shell)) {
     shell.warn("without a fence device no resource starts", "duet help fencing; duet stonith create --help");
     return Exit::ok;
   }
-  Goal running;
-  if (call.has("vip")) running.ids.emplace_back("VIP");
-  if (const auto unit = call.value("service")) running.ids.push_back(unit_id(*unit));
-  return call.has("wait") ? wait_for(shell, running, *limit) : Exit::ok;
+  return call.has("wait") ? wait_for(shell, {.ids = plan->named}, *limit) : Exit::ok;
 }
 
 }  // namespace duet::cli

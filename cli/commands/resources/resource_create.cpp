@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // resource create, update, meta, op, defaults: everything that describes a resource.
+#include "cli/commands/resources/resource_create.hpp"
+
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -186,9 +188,14 @@ Goal goal_of(const ClusterConfig& config, const std::string& id) {
   return goal;
 }
 
-}  // namespace
+struct Creation {
+  const ClusterView& view;
+  Primitive primitive;
+  std::optional<GroupPlace> place;
+  std::optional<Clone> clone;
+};
 
-Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
+Outcome<Creation> read_creation(Shell& shell, const Invocation& call) {
   if (auto good = check_id(call.args[0], "resource"); !good) return tl::unexpected(good.error());
   auto words = parse_resource_words(call.args_from(2));
   if (!words) return tl::unexpected(words.error());
@@ -201,26 +208,46 @@ Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
   if (!clone) return tl::unexpected(clone.error());
   auto primitive = build_primitive(shell, call, **view, *words, *clone);
   if (!primitive) return tl::unexpected(primitive.error());
-  const ClusterConfig& config = (*view)->effective;
-  const bool known = config.primitive(primitive->id) != nullptr || config.group(primitive->id) != nullptr ||
-                     config.device(primitive->id) != nullptr;
-  const Primitive* now = config.primitive(primitive->id);
-  if (now != nullptr) keep_notes(now->meta, primitive->meta);
-  if (const Clone* same = *clone ? config.clone((*clone)->id) : nullptr) keep_notes(same->meta, (*clone)->meta);
-  if (*clone && now != nullptr && difference(*now, *primitive).empty()) {
-    return submit(shell, call, {.body = std::vector<ConfigEdit>{CreateClone{**clone}}});
-  }
-  if (known) return exists_already(shell, config, *primitive, *place);
-  if (auto good = check_on_machines(shell, call, **view, *primitive, nullptr); !good) {
+  return Creation{**view, std::move(*primitive), std::move(*place), std::move(*clone)};
+}
+
+Outcome<std::vector<ConfigEdit>> checked_creation(Shell& shell, const Invocation& call, const Creation& asked) {
+  if (auto good = check_on_machines(shell, call, asked.view, asked.primitive, nullptr); !good) {
     return tl::unexpected(good.error());
   }
-  warn_if_enabled(shell, primitive->agent, (*view)->node_name);
-  if (!*place && !*clone) warn_if_alone(shell, config, *primitive);
-  Goal goal = goal_of(config, primitive->id);
+  warn_if_enabled(shell, asked.primitive.agent, asked.view.node_name);
+  if (!asked.place && !asked.clone) warn_if_alone(shell, asked.view.effective, asked.primitive);
+  std::vector<ConfigEdit> edits{CreateResource{asked.primitive, asked.place}};
+  if (asked.clone) edits.emplace_back(CreateClone{*asked.clone});
+  return edits;
+}
+
+}  // namespace
+
+Outcome<std::vector<ConfigEdit>> creation_edits(Shell& shell, const Invocation& call) {
+  const auto asked = read_creation(shell, call);
+  if (!asked) return tl::unexpected(asked.error());
+  return checked_creation(shell, call, *asked);
+}
+
+Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
+  auto asked = read_creation(shell, call);
+  if (!asked) return tl::unexpected(asked.error());
+  auto& [view, primitive, place, clone] = *asked;
+  const ClusterConfig& config = view.effective;
+  const Primitive* now = config.primitive(primitive.id);
+  const bool known = now != nullptr || config.group(primitive.id) != nullptr || config.device(primitive.id) != nullptr;
+  if (now != nullptr) keep_notes(now->meta, primitive.meta);
+  if (const Clone* same = clone ? config.clone(clone->id) : nullptr) keep_notes(same->meta, clone->meta);
+  if (clone && now != nullptr && difference(*now, primitive).empty()) {
+    return submit(shell, call, {.body = std::vector<ConfigEdit>{CreateClone{*clone}}});
+  }
+  if (known) return exists_already(shell, config, primitive, place);
+  auto edits = checked_creation(shell, call, *asked);
+  if (!edits) return tl::unexpected(edits.error());
+  Goal goal = goal_of(config, primitive.id);
   goal.stopped = call.has("disabled");
-  std::vector<ConfigEdit> edits{CreateResource{std::move(*primitive), std::move(*place)}};
-  if (*clone) edits.emplace_back(CreateClone{**clone});
-  return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
+  return submit(shell, call, {.body = std::move(*edits), .goal = std::move(goal)});
 }
 
 Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {

@@ -17,6 +17,7 @@ constexpr std::array cluster_table{
             .summary = "Create a cluster from this node and a peer, optionally with a service.",
             .options = "token fence-map fence-host vip nic service check-url on-both group no-start",
             .examples = "init TestCluster server4 --token=CODE | get CODE from 'duet token' on server4\n"
+                        "init TestCluster server4 --vip=192.168.122.101/24 --service=nginx | add a service\n"
                         "init TestCluster server4 --token=CODE --dry-run | show the equivalent commands",
             .see = "duet token, duet cluster setup",
             .kind = Kind::change,

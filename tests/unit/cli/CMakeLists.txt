@@ -12,7 +12,7 @@ duet_test(cli_test LABEL unit
           agent_values_test.cpp change_review_test.cpp duplicates_test.cpp known_config_test.cpp
           json_input_test.cpp object_checks_test.cpp deleting_test.cpp watch_test.cpp alert_test.cpp
           sbd_test.cpp health_promise_test.cpp panic_device_test.cpp
-          node_reboot_test.cpp
+          node_reboot_test.cpp init_again_test.cpp
   DEPENDS cli admind_parts admin process xvm
   LINKS nlohmann_json::nlohmann_json)
 target_compile_definitions(cli_test PRIVATE

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+// See init_on_both.hpp.
+#include "cli/commands/cluster/init_on_both.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/wait.hpp"
+#include "cli/words/words.hpp"
+#include "core/model/members.hpp"
+#include "core/model/options.hpp"
+#include "status/status_model.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// The constraints that name the service, or that make it depend on another resource through its group.
+std::vector<ObjectId> ties_of_member(const ClusterConfig& config, const Group& group, const ObjectId& service) {
+  std::vector<ObjectId> ids;
+  for (const ColocationConstraint& tie : config.colocations) {
+    const bool binds_group = outermost(config, tie.resource) == group.id && tie.score.is_infinity();
+    if (binds_group || tie.resource == service || tie.with == service) ids.push_back(tie.id);
+  }
+  for (const OrderConstraint& tie : config.orders) {
+    if (outermost(config, tie.then) == group.id || tie.first == service) ids.push_back(tie.id);
+  }
+  return ids;
+}
+
+/// Only the start of the second instance shows that the service can start without its address. If that start were put
+/// off, the next failover would be the first test.
+Outcome<void> check_second_start(const ClusterView& view, const Group& group, const ObjectId& service) {
+  const ClusterConfig& config = view.effective;
+  const auto later = [&](const std::string& why, const std::string& first) {
+    return failure({.what = fmt::format("{} cannot be started on both nodes now", service),
+                    .why = why,
+                    .fix = first + "; then repeat this command",
+                    .subject = service});
+  };
+  if (cluster_options(config).maintenance_mode) {
+    return later("the cluster is in maintenance mode", "duet property set maintenance-mode=false");
+  }
+  for (const Node& node : config.nodes) {
+    if (view.state.node(node.id).membership != Membership::joined) {
+      return later(node.name + " is not online", "duet cluster start " + node.name + " --wait");
+    }
+    const NodeOptions options = node_options(node);
+    if (options.maintenance) return later(node.name + " is in maintenance", "duet node unmaintenance " + node.name);
+    if (options.standby) return later(node.name + " is in standby", "duet node unstandby " + node.name);
+  }
+  for (const ObjectId& id : group.members) {
+    const ResourceOptions options = resource_options(config, *config.primitive(id));
+    const auto owner_of = [&](const char* setting) { return group.meta.contains(setting) ? group.id : id; };
+    if (options.stopped) return later(id + " is disabled", "duet resource enable " + owner_of("target-role"));
+    if (options.maintenance) {
+      return later(id + " is in maintenance", "duet resource meta " + owner_of("maintenance") + " maintenance=false");
+    }
+    if (!options.managed) return later(id + " is unmanaged", "duet resource manage " + owner_of("is-managed"));
+  }
+  if (standing(view, plan_of(view), {.ids = group.members}).progress == Progress::working) {
+    return later(group.id + " is starting, stopping or moving", "duet status wait");
+  }
+  return {};
+}
+
+}  // namespace
+
+Outcome<void> check_only_addresses(const ClusterConfig& config, const Group& group, const ObjectId& service) {
+  std::vector<ObjectId> others = group.members;
+  std::erase_if(others, [&](const ObjectId& id) {
+    return id == service || config.primitive(id)->agent.address_parameter() != nullptr;
+  });
+  if (others.empty()) return {};
+  return failure({.what = fmt::format("{} cannot run on both nodes: group {} also holds {}", service, group.id,
+                                      join(others, ", ")),
+                  .why = "the service would start before these resources, and run without them on one node",
+                  .fix = "leave out --on-both; it is for a service that needs nothing but its addresses",
+                  .subject = group.id});
+}
+
+Outcome<void> check_conversion(const ClusterView& view, const Group& group, const ObjectId& service) {
+  if (auto good = check_only_addresses(view.effective, group, service); !good) return good;
+  if (const auto ties = ties_of_member(view.effective, group, service); !ties.empty()) {
+    return failure({.what = fmt::format("{} cannot run on both nodes: constraints tie it to other resources", service),
+                    .why = fmt::format("outside group {}, they would not hold for it as they do now", group.id),
+                    .fix = "leave out --on-both; or, if they are not needed: duet constraint delete " + join(ties, " "),
+                    .subject = group.id});
+  }
+  return check_second_start(view, group, service);
+}
+
+}  // namespace duet::cli

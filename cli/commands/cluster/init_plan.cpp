@@ -1,0 +1,303 @@
+// SPDX-License-Identifier: Apache-2.0
+// See init_plan.hpp.
+#include "cli/commands/cluster/init_plan.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/commands/cluster/init_on_both.hpp"
+#include "cli/words/lookup.hpp"
+#include "cli/words/words.hpp"
+#include "core/model/members.hpp"
+#include "core/model/service_check.hpp"
+#include "core/model/tickle.hpp"
+#include "core/xvm/address.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr const char* first_group_id = "hagroup";
+
+/// "haproxy" of "haproxy.service"
+std::string short_unit_name(const std::string& unit) {
+  constexpr std::string_view suffix = ".service";
+  return unit.ends_with(suffix) ? unit.substr(0, unit.size() - suffix.size()) : unit;
+}
+
+/// "web-80" of "web@80": a unit's name may have characters that a resource's id may not.
+std::string unit_id(std::string id) {
+  for (char& letter : id) {
+    if (letter == '@' || letter == ':' || letter == '\\') letter = '-';
+  }
+  return id.find_first_of("0123456789.-") == 0 ? "unit-" + id : id;
+}
+
+std::string setting_in(const Attributes& settings, const std::string& name) {
+  const auto found = settings.find(name);
+  return found == settings.end() ? "" : found->second;
+}
+
+class InitPlanner {
+ public:
+  InitPlanner(const Invocation& call, const ClusterView& view) : call_{call}, view_{view}, config_{view.effective} {}
+
+  Outcome<InitPlan> plan() {
+    if (auto good = find_address(); !good) return tl::unexpected(good.error());
+    if (auto good = find_service(); !good) return tl::unexpected(good.error());
+    const bool is_placed = service_ != nullptr && !call_.has("vip") && !call_.has("group") && !call_.has("on-both");
+    if (!is_placed && !plan_.named.empty()) {
+      if (auto good = arrange(); !good) return tl::unexpected(good.error());
+    }
+    if (call_.has("service")) set_check();
+    return std::move(plan_);
+  }
+
+ private:
+  /// `stem`, or `stem` with the lowest number from 2 on that no resource or device has.
+  [[nodiscard]] ObjectId unused_id(const std::string& stem) const {
+    ObjectId id = stem;
+    for (int number = 2; !primitives_of(config_, id).empty() || config_.device(id) != nullptr; ++number) {
+      id = stem + std::to_string(number);
+    }
+    return id;
+  }
+
+  [[nodiscard]] bool is_address(const ObjectId& id) const {
+    return config_.primitive(id)->agent.address_parameter() != nullptr;
+  }
+
+  [[nodiscard]] bool has_address(const ObjectId& id) const {
+    return std::ranges::any_of(primitives_of(config_, id), [&](const ObjectId& member) { return is_address(member); });
+  }
+
+  Outcome<void> find_address() {
+    const auto typed = call_.value("vip");
+    if (!typed) return {};
+    constexpr const char* sample = "--vip=192.168.122.100/24";
+    const auto slash = typed->find('/');
+    if (slash == std::string::npos || slash == 0 || slash + 1 == typed->size()) {
+      return usage_failure(fmt::format("{} has no prefix length", cited(*typed)), sample);
+    }
+    ip_ = typed->substr(0, slash);
+    const auto wanted = xvm::parse_address(ip_);
+    if (!wanted) return usage_failure(fmt::format("{} is not an IP address", cited(ip_)), sample);
+    network_["cidr_netmask"] = typed->substr(slash + 1);
+    if (const auto nic = call_.value("nic")) network_["nic"] = *nic;
+    for (const Primitive& known : config_.primitives) {
+      const char* const name = known.agent.address_parameter();
+      if (name != nullptr && xvm::parse_address(setting_in(known.parameters, name)) == wanted) address_ = &known;
+    }
+    address_id_ = address_ != nullptr ? address_->id : unused_id("VIP");
+    plan_.named.push_back(address_id_);
+    return address_ != nullptr ? compare_network() : Outcome<void>{};
+  }
+
+  [[nodiscard]] Outcome<void> compare_network() const {
+    for (const auto& [name, value] : network_) {
+      const std::string now = setting_in(address_->parameters, name);
+      if (now == value) continue;
+      return conflict(fmt::format("{} has {} with {} {}, not {}", address_id_, ip_, name,
+                                  now.empty() ? "unset" : cited(now), cited(value)),
+                      fmt::format("to change that, which restarts the address: duet resource update {} {}={}",
+                                  address_id_, name, shell_word(value)));
+    }
+    return {};
+  }
+
+  Outcome<void> find_service() {
+    const auto typed = call_.value("service");
+    if (!typed) return {};
+    if (const auto url = call_.value("check-url")) {
+      const auto check = parse_check({{check_url_name, *url}});
+      if (!check) return usage_failure(check.error().what, check.error().fix);
+    }
+    unit_ = short_unit_name(*typed);
+    for (const Primitive& known : config_.primitives) {
+      if (known.agent.may_be_unit() && short_unit_name(known.agent.type) == unit_) service_ = &known;
+    }
+    service_id_ = service_ != nullptr ? service_->id : unit_id(unit_);
+    if (service_ == nullptr && unused_id(service_id_) != service_id_) {
+      // It may run the same program through another agent, so another id would be no remedy.
+      return conflict(fmt::format("{} exists, and is not the unit {}", service_id_, unit_),
+                      "look at it with 'duet config'; 'duet resource create' takes any other id");
+    }
+    clone_ = config_.clone_around(service_id_);
+    plan_.named.push_back(service_id_);
+    return check_id(service_id_, "resource");
+  }
+
+  static tl::unexpected<Failure> conflict(const std::string& what, const std::string& fix) {
+    return failure({.code = Exit::exists, .id = "E07", .what = what, .fix = fix});
+  }
+
+  /// Whether the constraint keeps its resource with the service's clone.
+  [[nodiscard]] bool follows_clone(const ColocationConstraint& tie) const {
+    return clone_ != nullptr && outermost(config_, tie.with) == clone_->id && tie.score.is_infinity();
+  }
+
+  [[nodiscard]] ObjectId choose_group() const {
+    if (const auto typed = call_.value("group")) return *typed;
+    if (const Group* group = config_.group_of(address_id_)) return group->id;
+    if (const Group* group = config_.group_of(service_id_)) return group->id;
+    if (address_ != nullptr && clone_ != nullptr) return address_id_;
+    for (const ColocationConstraint& tie : config_.colocations) {
+      if (follows_clone(tie) && has_address(tie.resource)) return outermost(config_, tie.resource);
+    }
+    const bool is_second = call_.has("vip") && call_.has("service") && config_.group(first_group_id) != nullptr;
+    return is_second ? unused_id(service_id_ + "-group") : first_group_id;
+  }
+
+  /// init does not regroup a resource, because that could part it from what it needs.
+  [[nodiscard]] Outcome<void> check_membership(const Primitive* known) const {
+    if (known == nullptr || outermost(config_, known->id) == group_) return {};
+    if (const Group* group = config_.group_of(known->id)) {
+      return conflict(fmt::format("{} is in group {}, not in {}", known->id, group->id, group_),
+                      "a second group needs an address and a service of its own");
+    }
+    return conflict(fmt::format("{} exists, but is in no group", known->id),
+                    fmt::format("first: duet resource group add {} {}", group_, known->id));
+  }
+
+  [[nodiscard]] Outcome<void> check_arrangement() const {
+    if (auto good = check_id(group_, "group"); !good) return good;
+    for (const ObjectId& id : {group_, address_id_, service_id_}) {
+      const Clone* clone = config_.clone_around(id);
+      if (clone == nullptr || (id != group_ && clone->child == service_id_)) continue;
+      return conflict(fmt::format("{} belongs to the clone {}, which init cannot extend", id, clone->id),
+                      "use 'duet resource create' and 'duet constraint'");
+    }
+    if (auto good = check_membership(address_); !good) return good;
+    if (auto good = check_membership(clone_ == nullptr ? service_ : nullptr); !good) return good;
+    // The address may be a typing error, or be meant to replace the present one.
+    if (call_.has("vip") && address_ == nullptr && has_address(group_) && !call_.has("group")) {
+      return conflict(fmt::format("{} has another address than {}", group_, ip_),
+                      "to add this one, name an existing or a new group for it: --group=NAME");
+    }
+    if ((call_.has("on-both") || clone_ != nullptr) && !call_.has("vip") && !has_address(group_)) {
+      return usage_failure(fmt::format("a service on both nodes needs '--vip': {} has no address", group_));
+    }
+    return {};
+  }
+
+  Outcome<void> arrange() {
+    group_ = choose_group();
+    if (auto good = check_arrangement(); !good) return good;
+    const bool on_both = call_.has("on-both") || clone_ != nullptr;
+    if (call_.has("vip") && address_ == nullptr) create_address(on_both);
+    if (call_.has("service") && service_ == nullptr) create_service(on_both);
+    if (!on_both) return {};
+    if (service_ != nullptr && clone_ == nullptr) {
+      if (auto good = convert(); !good) return good;
+    }
+    if (!call_.has("on-both")) plan_.notes.push_back(service_id_ + " keeps running on both nodes.");
+    return tie_to_clone();
+  }
+
+  void create_address(bool on_both) {
+    std::vector<std::string> words{"resource", "create", address_id_,
+                                   on_both ? "ocf:duet:IPaddr2" : "ocf:heartbeat:IPaddr2", "ip=" + ip_};
+    for (const auto& [name, value] : network_) words.push_back(fmt::format("{}={}", name, value));
+    if (on_both) words.emplace_back("drain_ms=200");
+    words.insert(words.end(), {"op", "monitor", "interval=30s"});
+    const std::string tickle = fmt::format("{}=true", tickle_name);
+    if (config_.nodes.empty() || view_.state.allows(Feature::tickled_clients)) {
+      words.insert(words.end(), {"meta", tickle});
+    } else {
+      plan_.notes.push_back(
+          fmt::format("Once both nodes have this version: duet resource meta {} {}", address_id_, tickle));
+    }
+    words.push_back("--group=" + group_);
+    // A service may bind to the address, so that starts first.
+    const std::vector<ObjectId> members = primitives_of(config_, group_);
+    const auto user = std::ranges::find_if(members, [&](const ObjectId& id) { return !is_address(id); });
+    if (user != members.end()) words.push_back("--before=" + *user);
+    plan_.steps.push_back({std::move(words)});
+  }
+
+  void create_service(bool on_both) {
+    std::vector<std::string> words{"resource", "create", service_id_, "systemd:" + unit_};
+    words.insert(words.end(), {"op", "monitor", "interval=60s"});
+    if (const auto url = call_.value("check-url")) words.insert(words.end(), {"meta", "check-url=" + *url});
+    words.push_back(on_both ? "clone" : "--group=" + group_);
+    // For those who run the commands one by one: an address without its clone would refuse connections.
+    plan_.steps.insert(on_both ? plan_.steps.begin() : plan_.steps.end(), InitStep{std::move(words)});
+  }
+
+  Outcome<void> convert() {
+    const Group* group = config_.group_of(service_id_);
+    if (group == nullptr) return usage_failure(fmt::format("{} is not a group", group_));
+    if (auto good = check_conversion(view_, *group, service_id_); !good) return good;
+    plan_.steps.push_back({{"resource", "group", "remove", group_, service_id_}, GroupRemove{group_, {service_id_}}});
+    // The service has inherited the group's meta attributes so far.
+    std::vector<std::string> words{"resource", "clone", service_id_};
+    for (const auto& [name, value] : group->meta) words.push_back(fmt::format("{}={}", name, value));
+    plan_.steps.push_back({std::move(words), CreateClone{Clone{service_id_ + "-clone", service_id_, group->meta}}});
+    plan_.converted = service_id_;
+    for (const ObjectId& id : group->members) {
+      if (!is_address(id) || config_.primitive(id)->parameters.contains("drain_ms")) continue;
+      plan_.notes.push_back(
+          id + " has no drain_ms, so a switchover resets requests in progress: see /usr/share/doc/duet/clients.md");
+    }
+    return {};
+  }
+
+  Outcome<void> tie_to_clone() {
+    const ObjectId clone = clone_ != nullptr ? clone_->id : service_id_ + "-clone";
+    const bool colocated = std::ranges::any_of(config_.colocations, [&](const ColocationConstraint& tie) {
+      return follows_clone(tie) && outermost(config_, tie.resource) == group_;
+    });
+    const bool ordered = std::ranges::any_of(config_.orders, [&](const OrderConstraint& tie) {
+      return outermost(config_, tie.first) == clone && outermost(config_, tie.then) == group_;
+    });
+    if (!colocated) {
+      const ObjectId id = fmt::format("colocation-{}-{}-INFINITY", group_, clone);
+      plan_.steps.push_back({{"constraint", "colocation", "add", group_, "with", clone},
+                             AddColocation{ColocationConstraint{id, group_, clone, Score::infinity()}}});
+    }
+    if (!ordered) {
+      const ObjectId id = fmt::format("order-{}-{}-mandatory", clone, group_);
+      plan_.steps.push_back(
+          {{"constraint", "order", clone, "then", group_}, AddOrder{OrderConstraint{id, clone, group_}}});
+    }
+    const Group* group = config_.group(group_);
+    if (group == nullptr || (colocated && ordered)) return {};
+    return check_only_addresses(config_, *group, service_id_);
+  }
+
+  void set_check() {
+    const std::string now = service_ != nullptr ? setting_in(service_->meta, check_url_name) : "";
+    const auto url = call_.value("check-url");
+    if (!url && now.empty()) {
+      plan_.notes.push_back(
+          fmt::format("To have {0} restarted when it hangs: duet resource meta {0} check-url=URL", service_id_));
+    }
+    if (!url || service_ == nullptr || *url == now) return;
+    plan_.steps.push_back({{"resource", "meta", service_id_, "check-url=" + *url},
+                           UpdateResource{service_id_, {}, {{check_url_name, *url}}, {}}});
+  }
+
+  const Invocation& call_;
+  const ClusterView& view_;
+  const ClusterConfig& config_;
+  std::string ip_;
+  Attributes network_;  ///< the other parameters of the address that were asked for
+  std::string unit_;
+  ObjectId address_id_;
+  ObjectId service_id_;
+  ObjectId group_;  ///< beside a clone, this can be an address that is in no group
+  // What the cluster has already; otherwise null.
+  const Primitive* address_ = nullptr;
+  const Primitive* service_ = nullptr;
+  const Clone* clone_ = nullptr;  ///< around the service
+  InitPlan plan_;
+};
+
+}  // namespace
+
+Outcome<InitPlan> plan_init(const Invocation& call, const ClusterView& view) {
+  return InitPlanner{call, view}.plan();
+}
+
+}  // namespace duet::cli
