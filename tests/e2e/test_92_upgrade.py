@@ -139,13 +139,10 @@ def _fail_over(c, lost, promotable):
     expect(c.boots()[survivor] == boot, f"{survivor} was fenced")
 
 
-def _while_mixed(c, has_clones):
-    """Tests the pair while only server4 is upgraded. server1 serves before and after."""
-    expect(_version(c, "server1") != _version(c, "server4"), "the two releases report the same version")
+def _newer_features_are_refused(c, has_clones):
+    """Beside a release before 0.4.0, which has an older stream minor."""
     status = c.duet("server4", "status").stdout
     expect("server1 runs an older version of duet" in status, status)
-    doctor = c.duet("server4", "doctor", check=False).stdout
-    expect("install the newer version on both" in doctor, doctor)
     if not has_clones:
         refused = c.duet("server4", "resource clone extra", check=False)
         expect(refused.returncode != 0 and "upgrade" in refused.stderr, f"a clone beside the old node: {refused}")
@@ -157,6 +154,37 @@ def _while_mixed(c, has_clones):
                           ("report /root/mixed.tar.gz", "a report of both nodes")):
         said = c.duet("server4", command, check=False).stderr
         expect("cannot handle" in said and name in said, f"{command} beside the old node: {said}")
+
+
+def _planned_work_succeeds(c):
+    """Each version leads a roll-out and a report of both nodes, and the old one leads the reboot of the new one."""
+    config = "/etc/haproxy/haproxy.cfg"
+    c.duet("server1", "resource cleanup")
+    c.duet("server1", "cluster enable --all")
+    c.wait_settled()
+    for node in c.nodes:
+        c.sh(node, f"(cat {config}; echo '# from {node}') >/root/draft")
+        c.duet(node, "rollout haproxy.cfg /root/draft")
+        ends = {c.sh(name, f"tail -1 {config}") for name in c.nodes}
+        expect(ends == {f"# from {node}"}, f"the files end with {ends}")
+        c.duet(node, "report /root/mixed.tar.gz")
+        listed = c.sh(node, "tar -tf /root/mixed.tar.gz")
+        expect(all(f"{name}/" in listed for name in c.nodes), listed)
+    c.wait_settled()
+    boot, fencings = c.boots()["server4"], c.fencings()
+    c.duet("server1", "node reboot server4", timeout=180)
+    expect(c.boots()["server4"] != boot and c.fencings() == fencings, "server4 has not rebooted, or was fenced")
+
+
+def _while_mixed(c, release, has_clones):
+    """Tests the pair while only server4 is upgraded. server1 serves before and after."""
+    expect(_version(c, "server1") != _version(c, "server4"), "the two releases report the same version")
+    doctor = c.duet("server4", "doctor", check=False).stdout
+    expect("install the newer version on both" in doctor, doctor)
+    if release.at_least("0.4.0"):
+        _planned_work_succeeds(c)
+    else:
+        _newer_features_are_refused(c, has_clones)
     _fail_over(c, "server1", has_clones)
     _fail_over(c, "server4", has_clones)
     expect(_version(c, "server1") != _version(c, "server4"), "the pair did not stay mixed")
@@ -170,7 +198,7 @@ def _test_of(release):
         _furnish(c, has_clones)
         c.pair()
         _upgrade_unnoticed(c, "server4")
-        _while_mixed(c, has_clones)
+        _while_mixed(c, release, has_clones)
         _upgrade_unnoticed(c, "server1")
         c.duet("server1", "resource clone extra --wait=30")
         c.server1.crash()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The files of each earlier release open, and nothing in them is lost. What is expected comes from that release: its
 // bytes, and what it printed about them.
+#include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
@@ -10,11 +11,15 @@
 #include "cli/formats/config_text.hpp"
 #include "cli/render/history_json.hpp"
 #include "core/codec/event_codec.hpp"
+#include "core/codec/handover_codec.hpp"
 #include "daemon/alertd/saved_state.hpp"
+#include "daemon/duetd/run_record.hpp"
 #include "daemon/duetd/stored_view.hpp"
+#include "daemon/execd/rollout/file_steps.hpp"
 #include "platform/store/event_file.hpp"
 #include "platform/store/store_image.hpp"
 #include "status/event_json.hpp"
+#include "status/moves.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 #include "tests/unit/platform/store/store_samples.hpp"
@@ -36,10 +41,10 @@ std::set<fs::path> releases() {
   return folders;
 }
 
-/// 0.1.0 has no event file, no alerts and no attributes.
-std::set<fs::path> releases_after_the_first() {
+/// The release `first`, and the later ones.
+std::set<fs::path> releases_from(const char* first) {
   auto folders = releases();
-  folders.erase(fs::path{DUET_RELEASES} / "0.1.0");
+  std::erase_if(folders, [&](const fs::path& one) { return ::strverscmp(one.filename().c_str(), first) < 0; });
   REQUIRE_FALSE(folders.empty());
   return folders;
 }
@@ -127,6 +132,41 @@ std::string rebuilt_by(const Commands& commands, const fs::path& release) {
   return cli::config_json(daemon.view.effective);
 }
 
+std::vector<ClusterEvent> stored_events(const fs::path& release) {
+  const TemporaryDirectory state;
+  install(release / "events", state.path());
+  const auto loop = Loop::create().value();
+  const EventFile::Handlers handlers{[](std::uint64_t) { return std::vector<ClusterEvent>{}; },
+                                     [](const std::string& why) { FAIL_CHECK(why); }};
+  return EventFile{*loop, state.path(), handlers, {}}.load();
+}
+
+/// A node with the release's unfinished roll-out. The path in the record is changed to a file of the test.
+struct RolloutCopy : TemporaryDirectory, execd::FileUsers {
+  RolloutCopy(const fs::path& release, const std::string& stage) {
+    constexpr std::string_view on_the_node = "/etc/haproxy/hosts.map";
+    std::string record = content(release / "rollout-tried");
+    record.replace(record.find(on_the_node), on_the_node.size(), target);
+    fs::create_directory(file("duet-execd"));
+    fs::permissions(file("duet-execd"), fs::perms::owner_all);
+    std::ofstream{file("duet-execd/" + stage)} << record;
+    std::ofstream{target} << "new\n";
+  }
+
+  Result<std::string> test(const execd::ReadinessList& /*list*/, const std::string& /*name*/,
+                           std::string_view /*content*/) override {
+    return fail(Errc::refused, "the end of a roll-out needs no test");
+  }
+  Result<std::string> reload(const execd::ReadinessList& /*list*/, const std::string& name, bool /*checked*/) override {
+    reloaded += name;
+    return {};
+  }
+
+  std::string target = file("hosts.map");
+  std::string reloaded;
+  execd::FileSteps steps{file("readiness.conf"), path(), *this};
+};
+
 }  // namespace
 
 TEST_CASE("releases: every row of a store is read with all its fields", "[releases]") {
@@ -162,7 +202,7 @@ TEST_CASE("releases: a store has the configuration and history that its release 
 }
 
 TEST_CASE("releases: a store has its node attributes", "[releases]") {
-  for (const fs::path& release : releases_after_the_first()) {
+  for (const fs::path& release : releases_from("0.2.0")) {
     CAPTURE(release);
     const StoreImage image = StoreCopy{release}.open().take_image();
     Attributes values;
@@ -188,14 +228,9 @@ TEST_CASE("releases: a store takes new records and keeps the old ones", "[releas
 
 TEST_CASE("releases: an event file has the events that its release printed", "[releases]") {
   use_utc();
-  for (const fs::path& release : releases_after_the_first()) {
+  for (const fs::path& release : releases_from("0.2.0")) {
     CAPTURE(release);
-    const TemporaryDirectory state;
-    install(release / "events", state.path());
-    const auto loop = Loop::create().value();
-    const EventFile::Handlers handlers{[](std::uint64_t) { return std::vector<ClusterEvent>{}; },
-                                       [](const std::string& why) { FAIL_CHECK(why); }};
-    const auto events = EventFile{*loop, state.path(), handlers, {}}.load();
+    const auto events = stored_events(release);
     CHECK(events.size() > 30);
     CHECK(to_hex(encode_event_records(events)) == to_hex(as_bytes(content(release / "events"))));
     const ClusterConfig config = stored_config(release);
@@ -205,8 +240,70 @@ TEST_CASE("releases: an event file has the events that its release printed", "[r
   }
 }
 
+TEST_CASE("releases: an event file has the moves that its release printed", "[releases]") {
+  use_utc();
+  for (const fs::path& release : releases_from("0.4.0")) {
+    CAPTURE(release);
+    const auto moves = cli::moves_in(stored_events(release));
+    CHECK(std::ranges::count(moves, MoveCause::fencing, [](const MoveRecord& move) { return move.reason.cause; }) > 0);
+    CHECK(std::ranges::count(moves, "hagroup", &MoveRecord::service) >= 3);
+    check_keeps(json::parse(content(release / "events.json")).at("moves"), json::parse(cli::moves_json(moves).dump()));
+  }
+}
+
+TEST_CASE("releases: each line of a readiness.conf keeps its meaning", "[releases]") {
+  using Programs = std::map<std::string, std::vector<std::string>>;
+  for (const fs::path& release : releases_from("0.4.0")) {
+    CAPTURE(release);
+    const auto list = execd::parse_readiness_list(content(release / "readiness.conf"));
+    REQUIRE(list);
+    CHECK(list->files == std::map<std::string, std::string>{{"haproxy.cfg", "/etc/haproxy/haproxy.cfg"},
+                                                            {"hosts.map", "/etc/haproxy/hosts.map"},
+                                                            {"hosts", "/etc/hosts"}});
+    CHECK(list->replaceable == std::set<std::string>{"haproxy.cfg", "hosts.map"});
+    CHECK(list->reloads == Programs{{"hosts.map", {"/usr/bin/systemctl", "reload", "haproxy"}}});
+    CHECK(list->tests == Programs{{"words", {"/usr/bin/test", "two words", "!=", "three more words"}}});
+  }
+}
+
+TEST_CASE("releases: an unfinished roll-out can be kept or undone", "[releases]") {
+  const bool keeps = GENERATE(true, false);
+  for (const fs::path& release : releases_from("0.4.0")) {
+    CAPTURE(release, keeps);
+    RolloutCopy node{release, "rollout-tried"};
+    const std::string marker = content(release / "rollout-marker");
+    REQUIRE(node.steps.unfinished() == marker);
+    const std::string change = marker.substr(0, marker.find(' '));
+    REQUIRE(node.steps.take({keeps ? FileStep::keep : FileStep::restore, change, "hosts.map"}));
+    CHECK(content(node.target) == (keeps ? "new\n" : "old\n\nlines\n"));
+    CHECK(node.reloaded == (keeps ? "" : "hosts.map"));
+    CHECK(node.steps.unfinished().empty());
+  }
+}
+
+TEST_CASE("releases: a file that was still on trial is put back", "[releases]") {
+  for (const fs::path& release : releases_from("0.4.0")) {
+    CAPTURE(release);
+    RolloutCopy node{release, "rollout-trying"};  // the same record has this name during the trial
+    REQUIRE(node.steps.restore_untried());
+    CHECK(content(node.target) == "old\n\nlines\n");
+  }
+}
+
+TEST_CASE("releases: the handover of a duetd is read with all its fields", "[releases]") {
+  for (const fs::path& release : releases_from("0.4.0")) {
+    CAPTURE(release);
+    const TemporaryDirectory run;
+    install(release / "handover", run.path());
+    const Bytes bytes = RunRecord::open(run.path(), "handover").value().load();
+    const Handover handover = decode_handover(bytes).value_or(Handover{});
+    CHECK(handover.machine_lost);
+    CHECK(to_hex(encode(handover)) == to_hex(bytes));
+  }
+}
+
 TEST_CASE("releases: an alert queue is read whole, and its notifications are delivered in order", "[releases]") {
-  for (const fs::path& release : releases_after_the_first()) {
+  for (const fs::path& release : releases_from("0.2.0")) {
     CAPTURE(release);
     const std::string text = content(release / "alert-queue.json");
     const auto state = alertd::parse_state(text);
@@ -231,7 +328,7 @@ TEST_CASE("releases: an export and a backup each rebuild the configuration", "[r
     for (const auto& way : ways) {
       Commands commands;
       // The files hide secrets, so the administrator enters those first.
-      if (releases_after_the_first().contains(release)) {
+      if (releases_from("0.2.0").contains(release)) {
         commands = {cli::test::words_of("alert create id=log path=/usr/bin/false"),
                     cli::test::words_of("alert create id=ops type=webhook url=https://example.org secret=-")};
       }
