@@ -3,7 +3,6 @@
 
 from harness.runner import PAUSE, expect, figure
 from harness.watch import Watch
-from lab.lab import LabError
 
 
 def unit_times(c, node, since):
@@ -149,11 +148,7 @@ def _machine_ends(c, command):
         c.wait_served("server4", 15)
         c.wait(lambda: c.boots()["server1"] != boot, 30, "server1 has gone down")
         if command == "reboot":
-            try:
-                c.server1.wait_booted(15)
-            except LabError:  # now and then libvirt overlooks that a container asked to be started again
-                c.server1.start()
-                c.server1.wait_booted()
+            c.server1.wait_booted()
             c.wait_online()
         seen = watch.stop(4)  # longer than corosync's token time: nobody misses it
     seen.check_exclusive()
@@ -162,8 +157,7 @@ def _machine_ends(c, command):
 
 
 def test_reboot_of_the_active_machine(c):
-    """`reboot` on the active node is a clean leave; it joins again, and the group stays where it went. (Before the test
-    of `poweroff`: libvirt overlooks the reboot of a container that was switched on again.)"""
+    """`reboot` on the active node is a clean leave; it joins again, and the group stays where it went."""
     _machine_ends(c, "reboot")
     expect(c.where("haproxy", "server4") == "server4", "the group went back")
 

@@ -7,8 +7,6 @@ import time
 from harness.runner import expect, figure
 from harness.watch import Watch
 
-LEFT_OFF = 3  # seconds; libvirt sometimes leaves a container off that has asked for a reboot
-
 
 def _ready(c):
     c.ready("server1")
@@ -18,17 +16,10 @@ def _ready(c):
 
 def _wait_rebooted(c, before, names):
     """Waits for a new boot of these nodes. Both are never off at once."""
-    seen_on = time.time()
-
     def rebooted():
-        nonlocal seen_on
         boots = c.boots()
         off = [name for name, boot in boots.items() if boot is None]
         expect(len(off) < 2, "both nodes are off")
-        if not off:
-            seen_on = time.time()
-        elif time.time() - seen_on > LEFT_OFF:
-            c.nodes[off[0]].start()
         return not off and all(boots[name] != before[name] for name in names)
     c.wait(rebooted, 120, f"a new boot of {names}", 0.2)
 
@@ -44,7 +35,7 @@ def _rounds(c, count):
     for _ in range(count):  # the services change sides, so server1 is rebooted last and first in turn
         before, idle = c.boots(), c.other(c.where("haproxy"))
         with Watch(c) as watch:
-            c.sh("server1", "systemd-run duet node reboot --all")  # a child of nsenter would hold up the shutdown
+            c.sh("server1", "systemd-run duet node reboot --all")  # in the background, because its node reboots
             _wait_rebooted(c, before, list(c.nodes))
             told = c.duet(idle, "node reboot --status").stdout
             seen = watch.stop()

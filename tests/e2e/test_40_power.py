@@ -317,9 +317,7 @@ def test_pauses_fence_nobody(c):
         node.run(["systemd-run", "--unit=busy", "--property=RuntimeMaxSec=60", "sha256sum", "/dev/zero"])
     try:
         for node, seconds in zip([*c.nodes.values()] * 4, [2] * 6 + [2.5] * 2):
-            node.freeze()
-            time.sleep(seconds)
-            node.thaw()
+            node.stall(seconds)
             time.sleep(1.3)
     finally:
         for node in c.nodes.values():
@@ -329,4 +327,4 @@ def test_pauses_fence_nobody(c):
     expect("was overdue, but" in c.sh("server1", "journalctl -b -u duetd"), "no pause was long enough to be noticed")
 
 
-test_pauses_fence_nobody.alone = True  # beside other labs, a slow virsh extends a pause beyond corosync's token timeout
+test_pauses_fence_nobody.alone = True  # the longest pause ends only 0.5 s before corosync's token timeout

@@ -67,7 +67,6 @@ def _reboots(c):
         boot = c.boots()[name]
         c.sh(name, "systemctl start --no-block --job-mode=replace-irreversibly reboot.target")
         c.wait(lambda: c.boots()[name] != boot, 60, f"{name} has shut down")
-        c.nodes[name].start()  # libvirt sometimes leaves a container off that has asked for a reboot
         c.nodes[name].wait_booted()
         c.wait_settled(60)
 

@@ -9,12 +9,15 @@ namespace, and (3) on a hybrid cgroup set-up the empty cgroup2 mount is gone, wh
 import glob
 import os
 import shlex
+import shutil
 import signal
+import subprocess
+import time
 from xml.etree import ElementTree
 
 from . import overlay, procs, shared
 from .network import inside
-from .settings import BRIDGE, LabError
+from .settings import BRIDGE, LabError, Settings
 
 DOMAIN = """<domain type='lxc'>
   <name>{domain}</name>
@@ -27,6 +30,7 @@ DOMAIN = """<domain type='lxc'>
   <on_reboot>restart</on_reboot>
   <on_crash>destroy</on_crash>
   <devices>
+    <emulator>{emulator}</emulator>
     <filesystem type='mount' accessmode='passthrough'><source dir='{root}'/><target dir='/'/></filesystem>
     <interface type='bridge'><source bridge='{bridge}'/><mac address='{mac}'/></interface>
     <console type='pty'/>
@@ -229,12 +233,28 @@ def virsh(settings, *words, check=True, timeout=30):
     return procs.run(["virsh", "-q", "-c", settings.uri, *words], check=check, timeout=timeout)
 
 
+def suspend_for(settings: Settings, domain: str, seconds: float) -> None:
+    """Suspends a domain and resumes it. One virsh does both, because the start of a second would extend the pause."""
+    argv = ["timeout", str(seconds + 30), "virsh", "-q", "-c", settings.uri]
+    with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as shell:
+        def order(verb: str, outcome: str) -> None:
+            print(f"{verb} {domain}; domstate {domain}", file=shell.stdin, flush=True)
+            if not any(line.rstrip().endswith(outcome) for line in shell.stdout or ()):
+                raise LabError(f"{domain} is not {outcome} after virsh {verb}")
+        order("suspend", "paused")
+        time.sleep(seconds)
+        order("resume", "running")
+
+
 def define(settings):
     """Makes the host's domains known to libvirtd."""
+    emulator = os.path.join(settings.host_data, "libvirt/controller")  # a copy, because a lab can outlast its checkout
+    shutil.copyfile(os.path.join(os.path.dirname(__file__), "controller.py"), emulator)
+    os.chmod(emulator, 0o755)
     for spec in settings.specs:
         xml = DOMAIN.format(domain=spec.domain, partition=settings.cgroup, bridge=BRIDGE,
                             root=os.path.join(settings.node_dir(spec), "root"),
-                            mac=mac(spec))
+                            mac=mac(spec), emulator=emulator)
         define_domain(settings, spec, xml)
 
 

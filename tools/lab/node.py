@@ -9,6 +9,9 @@ from . import hypervisor, network, procs
 from .settings import LabError
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+# A shell forks into the node's pid namespace in place of nsenter, which stops itself whenever its child is stopped.
+# A shutdown stops all processes for a moment. nsenter would then never reap its child, and the node could never end.
+_FORK = ("--no-fork", "/bin/sh", "-c", '"$@"; exit', "sh")
 
 
 class Node:
@@ -46,7 +49,7 @@ class Node:
         """The command line that runs argv inside the node with a clean environment."""
         setting = [f"PATH={PATH}", "HOME=/root", "LANG=C.UTF-8", "TERM=" + os.environ.get("TERM", "dumb")]
         setting += [f"{key}={value}" for key, value in (env or {}).items()]
-        return ["nsenter", "-t", str(self.init()), "-m", "-u", "-i", "-n", "-p", "-r", "-W/", "env", "-i",
+        return ["nsenter", "-t", str(self.init()), "-m", "-u", "-i", "-n", "-p", "-r", "-W/", *_FORK, "env", "-i",
                 *setting, *argv]
 
     def run(self, argv, timeout=60, check=True, env=None, **kwargs):
@@ -151,6 +154,10 @@ class Node:
     def freeze(self):
         """Hangs the whole node (cgroup freezer) while its domain stays "running" for who does not look closely."""
         hypervisor.virsh(self.host, "suspend", self.spec.domain)
+
+    def stall(self, seconds: float) -> None:
+        """Freezes the node for this time, more exactly than freeze() and thaw() can on a busy machine."""
+        hypervisor.suspend_for(self.host, self.spec.domain, seconds)
 
     def thaw(self):
         """Lets a frozen node go on."""
