@@ -10,6 +10,8 @@ from .cluster import DEVICE
 from .scenario import FIRST, SECOND, Colocation, Group, Location, Move, Order, Resource
 
 TIMEOUT = "120s"  # of every operation: it includes the wait for the cue
+# Seconds for one of Pacemaker's commands or elections, which are slow beside other labs. It only ends a hang.
+PACEMAKER_PATIENCE = 300
 # A container reboots before its fencing is confirmed, and Pacemaker then sometimes fences it again.
 STAYS_OFF = {"pcmk_reboot_action": "off"}
 
@@ -132,11 +134,11 @@ class Pacemaker:
         lab.wait_corosync(40)
         for node in lab.nodes.values():
             node.run(["systemctl", "start", "pacemaker"])
-        procs.wait_until(self.is_idle, 90, "Pacemaker has elected its coordinator", 0.5)
+        procs.wait_until(self.is_idle, PACEMAKER_PATIENCE, "Pacemaker has elected its coordinator", 0.5)
         self.configure([])
 
-    def _ask(self, *argv, timeout=30):
-        return self.lab.node(SECOND).run(list(argv), check=False, timeout=timeout).stdout.strip()
+    def _ask(self, *argv):
+        return self.lab.node(SECOND).run(list(argv), check=False, timeout=PACEMAKER_PATIENCE).stdout.strip()
 
     def configure(self, statements):
         """Makes these statements the whole configuration."""
@@ -171,4 +173,4 @@ class Pacemaker:
 
     def clean_up(self):
         """Forgets all failures."""
-        self._ask("crm_resource", "--cleanup", timeout=180)  # crm_resource waits for a reply about each resource
+        self._ask("crm_resource", "--cleanup")

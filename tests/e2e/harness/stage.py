@@ -20,7 +20,7 @@ from .scenario import FIRST, SECOND, AgentBroken, Fault, StartedByHand
 AGENT = "/usr/lib/ocf/resource.d/labtest/Actor"
 MONITOR_INTERVAL = 1  # seconds
 QUIET = 1.5  # seconds without a new operation, after which the manager has begun all that it can
-PATIENCE = 100  # seconds for one round
+PATIENCE = 300  # seconds for one round; it only ends a hang, and Pacemaker is slow beside other labs
 MOST_STEPS = 30  # per round; more steps indicate a loop
 
 
