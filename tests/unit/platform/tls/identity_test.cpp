@@ -106,10 +106,16 @@ TEST_CASE("identity: a key that others could read or replace is refused", "[tls]
     CHECK_FALSE(Identity::open(place.path()));
     return;
   }
-  SECTION("of another user") {
-    duet::test::skip_unless_root();
-    REQUIRE(chown(path.c_str(), 1, 1) == 0);
-  }
+  const auto opened = Identity::open(place.path());
+  REQUIRE_FALSE(opened);
+  CHECK(opened.error().code == Errc::not_permitted);
+}
+
+TEST_CASE("identity: a key of another user is refused", "[tls]") {
+  duet::test::skip_unless_root();
+  const PrivateDirectory place;
+  REQUIRE(Identity::open(place.path()));
+  REQUIRE(chown((place.path() + "/identity.pem").c_str(), 1, 1) == 0);
   const auto opened = Identity::open(place.path());
   REQUIRE_FALSE(opened);
   CHECK(opened.error().code == Errc::not_permitted);
