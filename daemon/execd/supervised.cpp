@@ -26,9 +26,9 @@ constexpr int kill_wait_ms = 1000;
 constexpr Duration look_again{20ms};  ///< between fork and duet-run's pid file lies about a millisecond
 
 /// Takes the next word of a line; numbers must fill their word.
-class Words {
+class WordReader {
  public:
-  explicit Words(std::string_view line) : rest_{line} {}
+  explicit WordReader(std::string_view line) : rest_{line} {}
   std::string_view word() {
     const auto end = rest_.find(' ');
     const std::string_view found = rest_.substr(0, end);
@@ -88,7 +88,7 @@ std::vector<std::string> supervisor_arguments(const std::string& supervisor, con
 Result<RunResult> parse_run_result(std::string_view text) {
   const auto line_end = text.find('\n');
   if (line_end == std::string_view::npos) return fail(Errc::malformed, "result of duet-run has no header");
-  Words words{text.substr(0, line_end)};
+  WordReader words{text.substr(0, line_end)};
   const bool known = words.word() == run::result_magic && words.number() == run::result_version;
   const auto how = parse_how(words.word());
   RunResult result;
@@ -181,7 +181,7 @@ void Supervised::look_for_process() {
   if (!lock || flock(lock->get(), LOCK_EX | LOCK_NB) == 0) return finish();
   const auto text = read_file(directory_ + '/' + run::pid_file, 256);
   if (text) {
-    Words words{std::string_view{*text}.substr(0, text->find('\n'))};
+    WordReader words{std::string_view{*text}.substr(0, text->find('\n'))};
     const auto pid = static_cast<pid_t>(words.number());
     const auto start = static_cast<std::uint64_t>(words.number());
     words.number();  // the agent and its start time

@@ -22,7 +22,7 @@ std::set<std::string> requests_in(std::string_view words) {
   return all;
 }
 
-std::string position(const TraceEvent& event) {
+std::string position_text(const TraceEvent& event) {
   return fmt::format("{}.{}", event.get("epoch"), event.get("index"));
 }
 
@@ -77,7 +77,7 @@ class Promises final : public Checker {
     if (event.get("step") == "entry") {
       entries_[hash] = requests_in(event.get("command"));
       entries_to_[event.node] = number(event, "index");
-      for (const std::string& request : entries_[hash]) stored_.insert({request, position(event)});
+      for (const std::string& request : entries_[hash]) stored_.insert({request, position_text(event)});
     }
     if (event.get("step") != "committed") return;
     if (branches_ && met_ && model_.node(1).disk.committed == model_.node(2).disk.committed) {  // one chain again
@@ -124,9 +124,9 @@ class Promises final : public Checker {
     }
     if (event.get("result") != "ok" || event.text.contains("local")) return;  // an emergency change is no commit (S3b)
     if (event.get("code") == "unchanged") return unchanged(now, client, number(event, "index"));
-    if (!stored_.contains({client, position(event)})) {
+    if (!stored_.contains({client, position_text(event)})) {
       violated(now, fmt::format("request {} is answered with \"done\", and commit {} is not that request", client,
-                                position(event)));
+                                position_text(event)));
     }
     if (branches_) return;
     const std::uint64_t index = number(event, "index");

@@ -29,7 +29,7 @@ struct FailureRun {
 
 using Pairs = std::vector<std::pair<std::string, std::string>>;
 
-struct Rules {
+struct RulesAtRest {
   Pairs together;  ///< (dependent, base)
   Pairs apart;
   Pairs orders;           ///< (first, then)
@@ -60,8 +60,8 @@ Pairs pairs(std::string_view text, char between) {
   return all;
 }
 
-Rules parse(const TraceEvent& event) {
-  Rules rules;
+RulesAtRest parse(const TraceEvent& event) {
+  RulesAtRest rules;
   for (const std::string& group : split(event.get("groups"), ';')) {
     const std::vector<std::string> members = split(group, ',');
     for (std::size_t i = 1; i < members.size(); ++i) {
@@ -242,7 +242,7 @@ class AtRest final : public Checker {
   void begin(Duration now, const Place& here) {
     had_fenced_.erase(here);
     if (book_.newest() != nullptr && !book_.newest()->banned.empty()) evaluated();
-    if (book_.binds(now, here.second, [&](const Rules& rules) { return rules.banned.contains(here); })) {
+    if (book_.binds(now, here.second, [&](const RulesAtRest& rules) { return rules.banned.contains(here); })) {
       violated(now, fmt::format("n{} starts {}, which is banned from there", here.second, here.first));
     }
   }
@@ -256,7 +256,7 @@ class AtRest final : public Checker {
     if (works(1) && works(2)) {
       return (joined(one, 2) && joined(two, 2)) || (joined(one, 1) && joined(two, 1));
     }
-    const Rules& rules = *book_.newest();
+    const RulesAtRest& rules = *book_.newest();
     if (!rules.fencing) return false;  // nobody is sure who is in charge
     return (works(1) && knows_newest(1) && !two.on && model_.proved(1, 2, two.boot)) ||
            (works(2) && knows_newest(2) && !one.on && model_.proved(2, 1, one.boot));
@@ -292,13 +292,13 @@ class AtRest final : public Checker {
   }
   /// Blocked by its last failure: until it is cleaned up it holds what comes before it, even if it has died
   /// (cluster-semantics 5.3, 7.4).
-  [[nodiscard]] bool is_blocked(const Rules& rules, const std::string& resource) const {
+  [[nodiscard]] bool is_blocked(const RulesAtRest& rules, const std::string& resource) const {
     return std::any_of(failure_.begin(), failure_.end(), [&](const auto& entry) {
       return entry.first.first == resource && rules.blocks.contains(entry.second);
     });
   }
   /// Also what cannot stop because somebody out of hands comes after it and is up, also over others that are down.
-  [[nodiscard]] std::set<std::string> out_of_hands(const Rules& rules) const {
+  [[nodiscard]] std::set<std::string> out_of_hands(const RulesAtRest& rules) const {
     std::set<std::string> held = rules.hands_off;
     for (const std::string& resource : rules.tolerant) {
       if (failed_.contains(resource)) held.insert(resource);
@@ -332,7 +332,7 @@ class AtRest final : public Checker {
     return held;
   }
   /// What is down anywhere behind one that is up and cannot be restarted may have to wait for that. Its followers stay.
-  void add_waiting(const Rules& rules, std::set<std::string>& held) const {
+  void add_waiting(const RulesAtRest& rules, std::set<std::string>& held) const {
     const auto up = [this](const std::string& resource) { return is_up(resource, 1) || is_up(resource, 2); };
     std::set<std::string> behind;
     for (std::size_t round = 0; round < rules.orders.size() + rules.in_group.size(); ++round) {
@@ -347,7 +347,7 @@ class AtRest final : public Checker {
   }
 
   void look(Duration now) {
-    const Rules& rules = *book_.newest();
+    const RulesAtRest& rules = *book_.newest();
     if (rules.maintenance_mode) return;
     const std::set<std::string> held = out_of_hands(rules);
     const auto checked = [&](const std::pair<std::string, std::string>& pair, NodeNumber node) {
@@ -386,7 +386,7 @@ class AtRest final : public Checker {
   }
 
   const ClusterModel& model_;
-  RuleBook<Rules> book_;
+  RuleBook<RulesAtRest> book_;
   Duration changed_{0};
   bool looked_ = false;
   std::set<Place> up_;          ///< in the rest that is looked at
