@@ -3,6 +3,7 @@
 cmake_minimum_required(VERSION 3.25)
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
 include(DuetDefaults)
+include(DuetTools)
 include(DuetVersion)
 project(duet VERSION ${duet_version} LANGUAGES CXX)
 
@@ -11,6 +12,7 @@ include(DuetOptions)
 include(DuetDependencies)
 include(DuetPrecompiledHeaders)
 include(DuetLibrary)
+include(DuetOptimisedCopy)
 
 # Lower layers first: duet_library() refuses a dependency that is not below its user.
 add_subdirectory(core/base)

@@ -51,9 +51,12 @@ function(duet_program name)
   if(ARG_DESTINATION)
     install(TARGETS ${name} RUNTIME DESTINATION ${ARG_DESTINATION})
     add_dependencies(duet_product ${name})
-    if(ARG_DEPENDS)  # which bring the options of fmt
-      duet_use_precompiled_header(${name} libraries)
+    if(DUET_QUICK AND NOT DUET_SANITIZE)  # symbols would be half of what each lab copies and strips
+      target_link_options(${name} PRIVATE -s)
     endif()
+  endif()
+  if(ARG_DEPENDS)  # which bring the options of fmt
+    duet_use_precompiled_header(${name} libraries)
   endif()
 endfunction()
 

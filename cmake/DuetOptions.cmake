@@ -26,15 +26,14 @@ endif()
 # platform, daemon, agents, cli and the programs of duet_test(); one that sets CMAKE_UNITY_BUILD also for core, proto
 # and the simulator, where in `dev` one file is changed at a time. So what is local to a file has a name of its own
 # within its library or test program.
-# `release` is built from nothing more often than changed: there three dozen save another quarter.
+# `release` and `gate` are often built from nothing: there larger batches save another quarter.
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 12 CACHE STRING "Files that are compiled at once")
 # Such a batch includes its files by their full paths. In __FILE__ they would bind the compiler cache to one checkout.
 duet_accepted_flags(prefix_map "-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
 add_compile_options(${prefix_map})
 
-# GCC collects its garbage less often where memory allows: the same code in a tenth less time. The presets keep this
-# option out of the compiler cache's keys. They also give the compiler's heap huge pages (GLIBC_TUNABLES), because page
-# faults are expensive in a virtual machine.
+# GCC collects its garbage less often where memory allows: the same code in a tenth less time. DuetTools.cmake keeps
+# this option out of the compiler cache's keys.
 cmake_host_system_information(RESULT memory_mib QUERY TOTAL_PHYSICAL_MEMORY)
 cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
 math(EXPR mib_per_job "${memory_mib} / (${cores} + 2)")  # as many as Ninja starts
@@ -42,22 +41,34 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND mib_per_job GREATER_EQUAL 2048)
   add_compile_options(--param=ggc-min-heapsize=786432)  # KiB
 endif()
 
+if(DUET_QUICK)
+  add_link_options(-Wl,-z,relro,-z,now -Wl,--as-needed)  # so that the programs load the same libraries as a release
+  include(CheckLinkerFlag)
+  check_linker_flag(CXX -fuse-ld=lld DUET_HAS_LLD)
+  if(DUET_HAS_LLD)
+    add_link_options(-fuse-ld=lld)
+  endif()
+endif()
+
 add_library(duet_warnings INTERFACE)
 target_compile_options(duet_warnings INTERFACE -D_GLIBCXX_ASSERTIONS)
 if(DUET_WARNINGS_AS_ERRORS)  # other builds are spared the time that these analyses take
-  duet_accepted_flags(warnings
-    -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wold-style-cast -Wnon-virtual-dtor -Wswitch-enum)
-  target_compile_options(duet_warnings INTERFACE ${warnings} -Werror)
-endif()
-# In a batch, a file also shadows the names of other files. Which ones depends on the batch size and the compiler, so
-# only `gate` and `dev` keep the warning.
-option(DUET_WARN_SHADOW_IN_BATCHES "Keep -Wshadow although CMAKE_UNITY_BUILD is set" OFF)
-if(CMAKE_UNITY_BUILD AND NOT DUET_WARN_SHADOW_IN_BATCHES)
-  target_compile_options(duet_warnings INTERFACE -Wno-shadow)
+  target_compile_options(duet_warnings INTERFACE
+    -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wold-style-cast -Wnon-virtual-dtor -Wswitch-enum)
+  # In a large batch, -Wshadow also reports the names of other files. Only GCC can leave those out.
+  if(NOT CMAKE_UNITY_BUILD)
+    target_compile_options(duet_warnings INTERFACE -Wshadow)
+  elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    target_compile_options(duet_warnings INTERFACE -Wshadow=local)
+  endif()
+  # The demo must not fail because a newer compiler has a new warning.
+  if(NOT DUET_QUICK OR "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^Clang 14\\.")
+    target_compile_options(duet_warnings INTERFACE -Werror)
+  endif()
 endif()
 if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # At -O1, GCC 12 reports an overflow in the move of a std::string that cannot happen.
-  # The release build of `tools/test release` keeps the warnings.
+  # The release build of `tools/test full` keeps the warnings.
   target_compile_options(duet_warnings INTERFACE -Wno-array-bounds -Wno-stringop-overread -Wno-stringop-overflow)
 endif()
 

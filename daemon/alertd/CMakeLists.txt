@@ -5,8 +5,7 @@ duet_library(alertd LAYER 7
           saved_state.cpp service.cpp tracker.cpp webhook_body.cpp
   DEPENDS agentapi base clock codec follow ipc log loop message model process service status
   LINKS fmt::fmt nlohmann_json::nlohmann_json)
-set_source_files_properties(program.cpp webhook_main.cpp
-  PROPERTIES COMPILE_DEFINITIONS DUET_VERSION="${PROJECT_VERSION}")
+add_compile_definitions(DUET_VERSION="${PROJECT_VERSION}")
 
 duet_program(duet-alertd DESTINATION sbin SOURCES main.cpp DEPENDS alertd)
 duet_program(duet-alert-runner DESTINATION libexec/duet SOURCES runner_main.cpp DEPENDS alertd)

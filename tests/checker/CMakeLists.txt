@@ -3,12 +3,15 @@
 set(checker_sources activity.cpp bounded.cpp commit.cpp constraints.cpp fencing.cpp keys.cpp lab_trace.cpp ledger.cpp
     liveness.cpp loop.cpp model.cpp operations.cpp policy.cpp promises.cpp refusals.cpp rest.cpp standing.cpp suite.cpp
     timely.cpp causes.cpp winner.cpp)
-# A checker reads the few kinds of events that concern it: a new kind need not break it.
-set_source_files_properties(${checker_sources} PROPERTIES COMPILE_OPTIONS -Wno-switch-enum)
 duet_library(checker LAYER 8 SOURCES ${checker_sources} DEPENDS trace base LINKS nlohmann_json::nlohmann_json)
+set_property(TARGET duet_checker PROPERTY UNITY_BUILD "$CACHE{CMAKE_UNITY_BUILD}")
+# A checker reads the few kinds of events that concern it: a new kind need not break it. The option is a target,
+# because it must follow those of duet_warnings, and because an option of a single file ends its batch.
+add_library(duet_partial_switches INTERFACE)
+target_compile_options(duet_partial_switches INTERFACE -Wno-switch-enum)
+target_link_libraries(duet_checker PRIVATE duet_partial_switches)
 
-add_executable(duet-check duet_check.cpp)
-target_link_libraries(duet-check PRIVATE duet_warnings duet_checker)
+duet_program(duet-check SOURCES duet_check.cpp DEPENDS checker)
 
 set(test_sources activity_test.cpp commit_test.cpp fencing_test.cpp keys_test.cpp lab_trace_test.cpp liveness_test.cpp
     operations_test.cpp constraints_test.cpp ledger_test.cpp policy_test.cpp promises_test.cpp refusals_test.cpp

@@ -17,16 +17,20 @@ set_property(TARGET duet_sim PROPERTY UNITY_BUILD "$CACHE{CMAKE_UNITY_BUILD}")
 # A story tells the few kinds of events that people care about: a new kind need not break it.
 set_source_files_properties(story.cpp PROPERTIES COMPILE_OPTIONS -Wno-switch-enum)
 
-add_executable(duet-sim main.cpp)
-target_link_libraries(duet-sim PRIVATE duet_warnings duet_sim)
+duet_program(duet-sim SOURCES main.cpp DEPENDS sim)
 if(NOT DUET_SANITIZE)
-  target_sources(duet-sim PRIVATE allocator.cpp)
+  add_library(duet_sim_allocator OBJECT allocator.cpp)
+  target_link_libraries(duet_sim_allocator PRIVATE duet_warnings $<$<BOOL:${DUET_QUICK}>:duet_optimisation>)
+  target_link_libraries(duet-sim PRIVATE duet_sim_allocator)
 endif()
 
 duet_test(sim_test LABEL sim
   SOURCES enumerate_test.cpp fingerprint_test.cpp plan_test.cpp requests_test.cpp run_test.cpp shrink_test.cpp
   DEPENDS sim)
-# A fixed slice on every build; tools/test runs fresh seeds for minutes.
+duet_link_optimised(PROGRAMS duet-sim sim_test
+  LIBRARIES sim checker node state policy fencing executor replica codec model trace proto base)
+
+# A fixed slice on every build; `tools/test full` runs more.
 add_test(NAME sim.seeds COMMAND duet-sim --seeds 1..60 --self-check)
 set_tests_properties(sim.seeds PROPERTIES LABELS sim TIMEOUT 900)
 add_test(NAME sim.clones COMMAND duet-sim --clones --seeds 1..60 --self-check)

@@ -2,24 +2,50 @@
 """Compiles Duet."""
 
 import os
+from pathlib import Path
+from typing import Callable, Sequence
 
 from . import procs
 from .settings import LabError
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+_SECONDS = 3600  # only meant to end a hung build
 
 
-def compile_preset(preset="release", log_path=None, timeout=1500, tell=lambda text: None):
-    """Configures and builds build/<preset>; returns the build directory. The output goes to log_path; tell() hears
-    every few seconds how far it is."""
+def quick(targets: Sequence[str], tell: Callable[[str], None] = lambda text: None) -> str:
+    """Builds targets of build/gate, which the demo and the tests share, and returns that directory."""
+    return _compile("gate", targets, tell)
+
+
+def hardened(tell: Callable[[str], None] = lambda text: None) -> str:
+    """Builds the programs that are shipped in build/release, and returns that directory."""
+    return _compile("release", ["duet_product"], tell, ["-DBUILD_TESTING=OFF"])
+
+
+def is_quick(folder: str) -> bool:
+    """Whether a directory holds the quick build, whose programs are neither optimised nor hardened."""
+    try:
+        settings = Path(folder, "CMakeCache.txt").read_text(encoding="utf-8")
+    except OSError as failed:
+        raise LabError(f"{folder} is not a build directory: {failed.strerror}: CMakeCache.txt") from None
+    return "DUET_QUICK:BOOL=ON" in settings.splitlines()
+
+
+def package_folder(folder: str, name: str) -> str:
+    """Where the packages of a build directory go. Those that only a lab may install are kept out of sight."""
+    return os.path.join(folder, ".lab-only", name) if is_quick(folder) else os.path.join(folder, name)
+
+
+def _compile(preset: str, targets: Sequence[str], tell: Callable[[str], None], options: Sequence[str] = ()) -> str:
+    """The output goes to build.log in the build directory; tell() hears every few seconds how far the build is."""
     folder = os.path.join(ROOT, "build", preset)
     os.makedirs(folder, exist_ok=True)
-    log_path = log_path or os.path.join(folder, "build.log")
-    steps = [["cmake", "--preset", preset, "-DBUILD_TESTING=OFF"],
-             ["cmake", "--build", folder, "-j", str(os.cpu_count() or 2)]]
+    log_path = os.path.join(folder, "build.log")
+    steps = [["cmake", "--preset", preset, *options],
+             ["cmake", "--build", folder, "-j", str(os.cpu_count() or 2), "--target", *targets]]
     with open(log_path, "w", encoding="utf-8") as log:
         for step in steps:
-            status, tail = procs.follow(step, log, timeout, tell, r"^\[\d+/\d+\]", cwd=ROOT)
+            status, tail = procs.follow(step, log, _SECONDS, tell, r"^\[\d+/\d+\]", cwd=ROOT)
             if status != 0:
                 raise LabError(f"{' '.join(step)} failed; all of it in {log_path}:\n{tail}")
     return folder

@@ -10,7 +10,7 @@ import shutil
 from dataclasses import dataclass
 
 from . import procs
-from .build import ROOT
+from .build import ROOT, is_quick, package_folder
 from .settings import LabError
 
 
@@ -27,10 +27,10 @@ def current_version() -> str:
 
 
 def make(build_dir, version=None, tell=lambda text: None):
-    """The packages of what is compiled in build_dir, in build_dir/packages. `version` instead of that in
+    """The packages of what is compiled in build_dir, in its package_folder(). `version` instead of that in
     debian/changelog; tell() hears how far it is. debian/rules does the work, in a copy: the checkout stays clean."""
     build_dir = os.path.abspath(build_dir)
-    folder = os.path.join(build_dir, "packages" + (f"-{version}" if version else ""))
+    folder = package_folder(build_dir, "packages" + (f"-{version}" if version else ""))
     source, stamp = os.path.join(folder, "source"), os.path.join(folder, "digest")
     os.makedirs(folder, exist_ok=True)
     with open(os.path.join(folder, "lock"), "w", encoding="ascii") as lock:
@@ -89,6 +89,8 @@ def _build(build_dir, source, log_path, tell):
     """dpkg-buildpackage; the packages come to lie beside `source`. None for symbols: those are in build_dir."""
     env = dict(os.environ, DUET_BUILD=build_dir, DEB_BUILD_OPTIONS="noautodbgsym", LC_ALL="C.UTF-8",
                DPKG_DEB_COMPRESSOR_LEVEL="1")  # the default takes six times as long to save a quarter of 3 MB
+    if is_quick(build_dir):  # its programs are several times as large
+        env["DPKG_DEB_COMPRESSOR_TYPE"] = "gzip"
     with open(log_path, "w", encoding="utf-8") as log:
         status, tail = procs.follow(["dpkg-buildpackage", "-b", "-us", "-uc"], log, 600, tell, r"^ +(dh_\w+.*)",
                                     env=env, cwd=source)

@@ -13,7 +13,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from . import procs
-from .build import ROOT
+from .build import ROOT, package_folder
 from .settings import LabError
 
 SPEC = Path(ROOT, "rpm/duet.spec")
@@ -48,7 +48,7 @@ def check_dependencies() -> None:
 
 
 def compile_plain(tell: Callable[[str], None]) -> str:
-    """Builds build/rpm with CMake's defaults, because the presets need Ninja and ccache. Returns that directory."""
+    """Builds build/rpm with CMake's defaults, because the presets need Ninja. Returns that directory."""
     folder = Path(ROOT, "build/rpm")
     folder.mkdir(parents=True, exist_ok=True)
     with open(folder / "build.log", "w", encoding="utf-8") as log:
@@ -63,10 +63,10 @@ def compile_plain(tell: Callable[[str], None]) -> str:
 def make(build_dir: str, version: str | None = None) -> dict[str, str]:
     """Packages the build in `build_dir` and returns {name: path}. `version` overrides that of debian/changelog."""
     build = Path(build_dir).resolve()
-    folder = build / ("rpms" + (f"-{version}" if version else ""))
+    folder = Path(package_folder(str(build), "rpms" + (f"-{version}" if version else "")))
     version = version or _version()
     top = folder / "work"
-    folder.mkdir(exist_ok=True)
+    folder.mkdir(parents=True, exist_ok=True)
     with open(folder / "lock", "w", encoding="ascii") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         shutil.rmtree(top, ignore_errors=True)

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The linters and the type checker, on each file that the first release did not have (unlinted.txt)."""
 
+from __future__ import annotations
+
 import hashlib
 import json
 import os
@@ -64,8 +66,8 @@ def new_sources(root: Path) -> dict[str, str]:
 
 
 def compiler_options(build: Path) -> list[str]:
-    """The include paths and macros of all targets together. The build compiles batches with GCC's precompiled
-    headers, so it has no command for a single file that clang could use."""
+    """The include paths and macros of all targets together. The build compiles batches with precompiled
+    headers, so it has no command for a single file."""
     options: dict[str, list[str]] = {}
     for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8")):
         words = shlex.split(entry["command"])

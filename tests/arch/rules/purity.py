@@ -38,8 +38,28 @@ def _undefined(archive):
             yield member, match.group(1).split("@")[0]
 
 
-def judge(archive, name):
-    return [f"{name}({member}): needs {symbol}" for member, symbol in _undefined(archive)
+def _calls(archives):
+    """{function: the symbols that it uses}, for archives with a section for each function."""
+    calls, used = {}, set()
+    for archive in archives:
+        output = subprocess.run(["objdump", "-r", str(archive)], check=True, capture_output=True, text=True).stdout
+        for section, symbol in re.findall(r"^RELOCATION RECORDS FOR \[(.*)\]|^\w+ R_\w+ +([^-+\s]+)", output, re.M):
+            if section:
+                used = calls.setdefault(section.removeprefix(".text."), set())
+            else:
+                used.add(symbol.removeprefix(".text."))
+    return calls
+
+
+def judge(archive, name, shared):
+    """`shared` has the calls of the inline functions that the quick build compiles once, outside the archive."""
+    needed = list(_undefined(archive))
+    seen = set(needed)
+    for member, symbol in needed:
+        further = {(member, called) for called in shared.get(symbol, ())} - seen
+        seen |= further
+        needed += further
+    return [f"{name}({member}): needs {symbol}" for member, symbol in needed
             if symbol in DENIED or symbol.startswith(_CPP_PREFIXES)]
 
 
@@ -56,6 +76,9 @@ class Purity:
          "needs getenv"),
         ({"core/base/CMakeLists.txt": "duet_library(base LAYER 0 SOURCES x.cpp)",
           "core/base/x.cpp": "#include <unistd.h>\nlong f() { return write(1, \"\", 0); }\n"}, "needs write"),
+        ({"core/base/x.cpp": "long outer();\nlong now() { return outer(); }\n",
+          "cmake/shared.cpp": "#include <ctime>\nlong inner() { return std::time(nullptr); }\n"
+                              "long outer() { return inner(); }\n"}, "needs time"),
     ]
     GOOD = [
         {"core/base/CMakeLists.txt": "duet_library(base LAYER 0 SOURCES x.cpp)",
@@ -66,7 +89,7 @@ class Purity:
     def find(tree):
         if tree.build is None:
             return Purity._compile_and_judge(tree)
-        found = []
+        found, shared = [], _calls(tree.build.glob("libduet_pch_libraries*.a"))
         for path in tree.select("CMakeLists.txt", under=("core",)):
             folder = path.rpartition("/")[0]
             if not tree.select(".cpp", under=("core",)) or not any(
@@ -76,17 +99,19 @@ class Purity:
             if not archives:
                 found.append(f"{folder}: no archive below {tree.build}; build it first")
             for archive in archives:
-                found += judge(archive, folder)
+                found += judge(archive, folder, shared)
         return found
 
     @staticmethod
     def _compile_and_judge(tree):
         compiler = shutil.which("c++") or "c++"
-        found = []
         with tempfile.TemporaryDirectory() as out:
-            for path in tree.select(".cpp", under=("core",)):
+            def compiled(path):
                 target = pathlib.Path(out) / (path.replace("/", "_") + ".o")
-                source = str(tree.source / path)
-                subprocess.run([compiler, "-std=c++20", "-O1", "-c", source, "-o", str(target)], check=True)
-                found += judge(target, path)
-        return found
+                subprocess.run([compiler, "-std=c++20", "-ffunction-sections", "-c", str(tree.source / path),
+                                "-o", str(target)], check=True)
+                return target
+
+            shared = _calls(map(compiled, tree.select(".cpp", under=("cmake",))))
+            return [finding for path in tree.select(".cpp", under=("core",))
+                    for finding in judge(compiled(path), path, shared)]

@@ -1,0 +1,47 @@
+# SPDX-License-Identifier: Apache-2.0
+# Without optimisation the simulator is ten times slower. The quick build therefore compiles the libraries in which it
+# spends its time a second time, for the simulator alone, so that the demo does not wait for the optimiser.
+add_library(duet_optimisation INTERFACE)
+target_compile_options(duet_optimisation INTERFACE -O1)
+if(DUET_PRECOMPILED_HEADERS)
+  duet_make_precompiled_header(optimised OPTIONS duet_optimisation)
+endif()
+
+# Makes the library duet_NAME_optimised from the sources and options of duet_NAME.
+function(duet_optimised_copy name)
+  set(original duet_${name})
+  set(copy duet_${name}_optimised)
+  get_property(folder TARGET ${original} PROPERTY SOURCE_DIR)
+  get_property(sources TARGET ${original} PROPERTY SOURCES)
+  list(TRANSFORM sources PREPEND "${folder}/" REGEX "^[^/]")
+  add_library(${copy} STATIC EXCLUDE_FROM_ALL ${sources})
+  set_property(TARGET ${copy} PROPERTY UNITY_BUILD ON)
+  target_include_directories(${copy} PRIVATE "$<TARGET_PROPERTY:${original},INCLUDE_DIRECTORIES>")
+  target_compile_options(${copy} PRIVATE -w)  # the original shows the warnings
+  target_link_libraries(${copy} PRIVATE duet_warnings duet_optimisation fmt::fmt)
+  add_dependencies(${copy} duet_proto)  # for the generated files
+  if(DUET_PRECOMPILED_HEADERS)
+    target_precompile_headers(${copy} REUSE_FROM duet_pch_optimised)
+  endif()
+endfunction()
+
+# duet_link_optimised(PROGRAMS ... LIBRARIES ...): the programs get optimised copies of these libraries.
+function(duet_link_optimised)
+  cmake_parse_arguments(ARG "" "" "PROGRAMS;LIBRARIES" ${ARGN})
+  if(NOT DUET_QUICK OR DUET_SANITIZE)
+    return()
+  endif()
+  set(copies "")
+  foreach(name IN LISTS ARG_LIBRARIES)
+    duet_optimised_copy(${name})
+    list(APPEND copies "$<LINK_LIBRARY:WHOLE_ARCHIVE,duet_${name}_optimised>")
+  endforeach()
+  # The linker takes each symbol from the first library that has it. An original must not be the first with an inline
+  # function, because its other symbols would then be defined twice.
+  foreach(program IN LISTS ARG_PROGRAMS)
+    get_property(links TARGET ${program} PROPERTY LINK_LIBRARIES)
+    set(shared_code ${links})
+    list(FILTER shared_code INCLUDE REGEX "^duet_pch_")
+    set_property(TARGET ${program} PROPERTY LINK_LIBRARIES ${copies} ${shared_code} ${links})
+  endforeach()
+endfunction()

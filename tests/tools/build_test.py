@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The demo and the gate share the quick build, and nobody is handed its packages."""
+
+import glob
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+from unittest import mock
+
+from lab import build
+from suite import modes, parts
+
+
+class QuickBuild(unittest.TestCase):
+    def folder(self, quick):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        Path(folder, "CMakeCache.txt").write_text(f"DUET_QUICK:BOOL={quick}\n")
+        return folder
+
+    def package(self, folder):
+        return subprocess.run([sys.executable, Path(build.ROOT, "tools/package"), "--build", folder],
+                              capture_output=True, text=True, check=False, timeout=60)
+
+    def test_the_demo_and_the_gate_configure_one_folder_alike(self):
+        root = self.enterContext(tempfile.TemporaryDirectory())
+        with mock.patch.object(build, "ROOT", root), mock.patch("lab.procs.follow", return_value=(0, "")) as demo:
+            folder = build.quick(["duet_product"])
+        with mock.patch.object(parts, "ROOT", root), mock.patch("suite.command.run") as gate:
+            modes.MODES["gate"].stages(None)[0].parts[0].run()
+        self.assertEqual([*demo.call_args_list[0].args[0], "-B", folder], gate.call_args_list[0].args[1])
+
+    def test_a_pattern_finds_only_hardened_packages(self):
+        for quick, found in (("ON", []), ("OFF", ["packages/duet.deb"])):
+            folder = self.folder(quick)
+            packages = Path(build.package_folder(folder, "packages"))
+            packages.mkdir(parents=True)
+            (packages / "duet.deb").touch()
+            self.assertEqual(glob.glob("**/*.deb", root_dir=folder, recursive=True), found)
+
+    def test_the_quick_build_is_not_packed_for_users(self):
+        refused = self.package(self.folder("ON"))
+        self.assertEqual(refused.returncode, 1)
+        self.assertIn("not hardened. Leave out --build", refused.stderr)
+
+    def test_a_folder_without_a_build_is_named(self):
+        self.assertIn("/missing is not a build directory", self.package(self.folder("OFF") + "/missing").stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
