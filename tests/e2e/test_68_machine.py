@@ -3,7 +3,6 @@
 
 import base64
 import hashlib
-import random
 import re
 import subprocess
 import threading
@@ -129,7 +128,7 @@ def test_killed_at_any_moment(c):
         victim = c.sh("server4", pid)
         killer = node.popen(["sh", "-c", f"read now; kill -9 {victim}"], stdin=subprocess.PIPE)
         with Machine(node) as machine:
-            threading.Timer(random.uniform(0, 1.2 * took), killer.communicate, [b"now\n"]).start()
+            threading.Timer(1.2 * took * turn / 24, killer.communicate, [b"now\n"]).start()
             after = _install_both(machine, conf, 101 + turn)
         killer.wait()
         again = f"p=$({pid}); [ $p != {victim} ] && [ $p != 0 ] && systemctl is-active duet-execd"

@@ -30,22 +30,26 @@ def end_to_end_parts(mode):
 
 
 class Modes(unittest.TestCase):
-    def test_the_gate_takes_no_seeds_from_the_clock(self):
-        self.assertNotIn("fresh seeds", names("gate"))
-        self.assertIn("fresh seeds", names("full"))
+    def test_only_seeds_and_release_take_seeds_from_the_clock(self):
+        fresh = {name for name, mode in modes.MODES.items() if name != "changed"
+                 for stage in mode.stages(NO_PASSES) for part in (*stage.parts, *stage.beside)
+                 if getattr(part.run, "func", None) in (parts.fresh_seeds, parts.campaign)}
+        self.assertEqual(fresh, {"seeds", "release"})
+
+    def test_full_puts_the_hardened_build_on_the_nodes(self):
+        self.assertEqual({part.run.args[1] for part in end_to_end_parts("full")}, {"release"})
+        self.assertIn("-DDUET_WARNINGS_AS_ERRORS=ON", modes._RELEASE.run.args[3])
 
     def test_full_has_all_of_the_gate(self):
         self.assertEqual(set(names("gate")) - set(names("full")), {modes.PRODUCT})
 
     def test_release_has_all_of_the_other_modes(self):
         others = {name for mode in ("full", "vm", "debian13", "portability") for name in names(mode)}
-        # The release mode soaks the release build instead, and tests the RPMs among its end-to-end tests.
-        self.assertEqual(others - set(names("release")),
-                         {modes.PRODUCT, "soak of the gate build", "RPMs on real nodes"})
-        self.assertIn("soak of the release build", names("release"))
+        # The release mode tests the RPMs among its end-to-end tests.
+        self.assertEqual(others - set(names("release")), {modes.PRODUCT, "RPMs on real nodes"})
 
     def test_the_release_preset_keeps_the_warning_option_of_the_suite(self):
-        # The tutorial's test configures build/release again. A reset of the option would recompile the tested build.
+        # tools/package configures build/release again. A reset of the option would recompile the tested build.
         presets = json.loads((ROOT / "CMakePresets.json").read_text(encoding="utf-8"))["configurePresets"]
         release = next(preset for preset in presets if preset["name"] == "release")
         self.assertIsNone(release["cacheVariables"]["DUET_WARNINGS_AS_ERRORS"])
@@ -107,6 +111,37 @@ class Modes(unittest.TestCase):
         labs = {runner.GATE_PARTS[part.run.args[2]]: part.run.args[3] for part in end_to_end_parts("gate")}
         self.assertEqual({runner.part_of(file, function) for file, _, function in runner.of_the_gate()}, set(labs))
         self.assertEqual(labs["alone"], 1)
+
+
+class FailedSeeds(unittest.TestCase):
+    # Seed 7 violates an invariant and is shrunk. Seed 17 crashes, which leaves no plan.
+    SIMULATOR = """#!/bin/sh
+while [ $# -gt 0 ]; do
+  case $1 in --plans) echo shrunk >"$2/S1-7.plan";; --print-plan) echo whole >"$2"; exit 10;; esac
+  shift
+done
+echo 'replay:   duet-sim --seed 7 --trace out.jsonl   story: duet-sim --seed 7 --explain'
+echo 'replay:   duet-sim --clones --seed 17 --explain'
+echo '20 seeds, 2 failed'
+exit 11
+"""
+
+    def corpus_after(self, part):
+        corpus, logs = (self.enterContext(tempfile.TemporaryDirectory()) for _ in range(2))
+        simulator = Path(logs, "duet-sim")
+        simulator.write_text(self.SIMULATOR)
+        simulator.chmod(0o755)
+        with (mock.patch.multiple(parts, CORPUS=corpus, _simulator=lambda _: str(simulator)),
+              mock.patch.object(command, "LOGS", logs), contextlib.redirect_stdout(io.StringIO())):
+            self.assertEqual(part().failed, 2)
+        return {path.name: path.read_text() for path in Path(corpus).iterdir()}
+
+    def test_a_fresh_one_joins_the_corpus(self):
+        for part in (lambda: parts.fresh_seeds(1, 1), lambda: parts.campaign("campaign", [], 1)):
+            self.assertEqual(self.corpus_after(part), {"S1-7.plan": "shrunk\n", "seed-17.plan": "whole\n"})
+
+    def test_a_fixed_one_does_not(self):
+        self.assertEqual(self.corpus_after(lambda: parts.simulator("seeds", 20, [])), {})
 
 
 class RememberedPasses(unittest.TestCase):

@@ -21,8 +21,8 @@ SANITIZED_SEEDS = 5
 SANITIZED_STORMS = 25  # a storm has as many faults as a seed, at a fifth of the cost under sanitizers
 # Pacemaker's root has no sanitizer library. The other tests measure speed and memory, which a sanitizer distorts.
 NOT_SANITIZED = r"^(xvm\.pacemaker|virtd\.host\.flood|virtd\.host\.answered_and_not_closed)$"
-FRESH_SEEDS = 200  # a minimum, enough for two canaries
-FULL_SEEDS_SECONDS = 60
+FULL_SEEDS = 200  # enough for two canaries
+FRESH_SEEDS_SECONDS = 60  # in `release`, beside its campaigns
 SEEDS_ALONE_SECONDS = 300
 CAMPAIGNS: dict[str, list[str]] = {"seeds": [], "storms": ["--storm"], "clones": ["--clones"],
                                    "clone storms": ["--clones", "--storm"], "DLM": ["--dlm"]}
@@ -95,12 +95,12 @@ def _end_to_end(passes: Passes, name: str, needs: Sequence[str], preset: str, pa
                 uses=NODES, size=partial(real_nodes.number_of_tests, part))
 
 
-def _seeds(last: int) -> Part:
-    return Part("fixed seeds", (BUILD,), partial(parts.simulator, last))
+def _seeds(last: int, name: str = "fixed seeds", options: Sequence[str] = ("--canary",)) -> Part:
+    return Part(name, (BUILD,), partial(parts.simulator, name, last, options))
 
 
 def _fresh_seeds(seconds: int) -> Part:
-    return Part("fresh seeds", (BUILD,), partial(parts.fresh_seeds, seconds, FRESH_SEEDS))
+    return Part("fresh seeds", (BUILD,), partial(parts.fresh_seeds, seconds, FULL_SEEDS))
 
 
 def _campaign(name: str, family: list[str], seconds: int) -> Part:
@@ -109,7 +109,8 @@ def _campaign(name: str, family: list[str], seconds: int) -> Part:
 
 _ALL = _build(BUILD, "gate")
 _PRODUCT = _build(PRODUCT, "gate", ["duet_product", "duet-check"])
-_RELEASE = _build("release build", "release", options=("-DBUILD_TESTING=OFF", "-DDUET_WARNINGS_AS_ERRORS=ON"))
+_RELEASE = _build("release build", "release", ["duet_product", "duet-sim"], ["-DDUET_WARNINGS_AS_ERRORS=ON"])
+_BUILDS = (BUILD, _RELEASE.name)  # the nodes get the release build, and the quick one has the checker of their traces
 _NODE_ROOT = Part(NODE_ROOT, (), parts.node_root, uses=NODES)
 _UNIT, _SIMULATOR, _INTEGRATION = _remembered(_ctest("unit", (BUILD,), ["-L", "unit"]),
                                               _ctest("simulator", (BUILD,), ["-L", "sim"]),
@@ -147,12 +148,11 @@ def _gate(passes: Passes) -> list[Stage]:
                   [_ALL, *_LINT, _RULES, _SIMULATOR])]
 
 
-def _all_containers(passes: Passes, preset: str, builds: Sequence[str]) -> Stage:
-    """The stage of `full`, with the packages of a preset's build on the nodes."""
+def _full(passes: Passes) -> list[Stage]:
     sanitized, mutants = "sanitizer build", "mutants build"
-    waiting = [_end_to_end(passes, "end to end", builds, preset, "beside", LABS),
-               _end_to_end(passes, "end to end alone", builds, preset, "alone"),
-               *_remembered(Part(f"soak of the {preset} build", builds, partial(real_nodes.soak, preset), uses=NODES)),
+    waiting = [_end_to_end(passes, "end to end", _BUILDS, "release", "beside", LABS),
+               _end_to_end(passes, "end to end alone", _BUILDS, "release", "alone"),
+               *_remembered(Part("soak", _BUILDS, partial(real_nodes.soak, "release"), uses=NODES)),
                _UNIT,
                _INTEGRATION,
                # The corpus of the fuzz targets is replayed by tests of the label `unit`.
@@ -166,50 +166,47 @@ def _all_containers(passes: Passes, preset: str, builds: Sequence[str]) -> Stage
         *_remembered(Part("mutants", (mutants,), parts.mutants),
                      Part("each fault", (BUILD,), partial(parts.enumerated, "each fault", 1)),
                      Part("pairs of faults", (BUILD,), partial(parts.enumerated, "pairs of faults", 2, PAIRS)),
-                     Part("simulator with sanitizers", (BUILD, sanitized),
-                          partial(parts.sanitized_seeds, SANITIZED_SEEDS, SANITIZED_STORMS))),
-        _fresh_seeds(FULL_SEEDS_SECONDS),
-        _campaign("fresh clone seeds", ["--clones"], FULL_SEEDS_SECONDS),
+                     Part("simulator with sanitizers", (_RELEASE.name, sanitized),
+                          partial(parts.sanitized_seeds, SANITIZED_SEEDS, SANITIZED_STORMS)),
+                     _seeds(FULL_SEEDS),
+                     _seeds(FULL_SEEDS, "fixed clone seeds", ["--clones"])),
     ]
-    return Stage(waiting, computing)
-
-
-def _full(passes: Passes) -> list[Stage]:
-    return [Stage([_ALL], [_NODE_ROOT]), _all_containers(passes, "gate", (BUILD,))]
+    return [Stage([_ALL, _RELEASE], [_NODE_ROOT]), Stage(waiting, computing)]
 
 
 def _vm(passes: Passes) -> list[Stage]:
-    return [Stage([_PRODUCT, _NODE_ROOT, _end_to_end(passes, "emulated machines", (PRODUCT,), "gate", "vm")])]
+    # The time limits of emulated machines assume optimised programs.
+    return [Stage([_PRODUCT, _RELEASE, _NODE_ROOT,
+                   _end_to_end(passes, "emulated machines", (PRODUCT, _RELEASE.name), "release", "vm")])]
 
 
 def _release(passes: Passes) -> list[Stage]:
-    builds = (BUILD, _RELEASE.name)
     sanitized, threads = "sanitizer build of everything", "thread sanitizer build"
     computing = [  # first the builds that the other row needs
         *_RELEASES,
         _DEBIAN_13_BUILD,
-        _build(sanitized, "asan"),  # also covers the second compiler
+        _build(sanitized, "asan"),
         _build(threads, "tsan", parts.THREADED),
         _build("build file by file", "dev", ["duet-sim"]),  # a batch hides a missing #include
         *_OLD_TOOLS,
         *_ANALYSIS,
+        _fresh_seeds(FRESH_SEEDS_SECONDS),
         *_remembered(*(_campaign(f"campaign of {name}", family, CAMPAIGN_SECONDS)
                        for name, family in CAMPAIGNS.items())),
     ]
     waiting = [
-        _end_to_end(passes, "upgrades", (*builds, *(part.name for part in _RELEASES)), "release", "upgrade"),
-        _end_to_end(passes, "end to end on Debian 13", (*builds, DEBIAN_13_BUILD), "release", "debian13"),
+        _end_to_end(passes, "upgrades", (*_BUILDS, *(part.name for part in _RELEASES)), "release", "upgrade"),
+        _end_to_end(passes, "end to end on Debian 13", (*_BUILDS, DEBIAN_13_BUILD), "release", "debian13"),
         *_remembered(_DEBIAN_13_UNIT,
                      _ctest("integration with sanitizers", (sanitized, NODE_ROOT),
                             ["-L", "integration", "-E", NOT_SANITIZED], "asan"),
                      Part("threads with sanitizer", (threads, NODE_ROOT), parts.threads)),
     ]
     # Emulated machines miss their time limits beside a compiler.
-    return [Stage([_ALL, _RELEASE], [_NODE_ROOT]),
-            _all_containers(passes, "release", builds),
+    return [*_full(passes),
             Stage(waiting, computing),
-            Stage([_end_to_end(passes, "emulated machines", builds, "release", "vm"),
-                   _end_to_end(passes, "long tests", builds, "release", "long")])]
+            Stage([_end_to_end(passes, "emulated machines", _BUILDS, "release", "vm"),
+                   _end_to_end(passes, "long tests", _BUILDS, "release", "long")])]
 
 
 def _debian13(passes: Passes) -> list[Stage]:
@@ -218,7 +215,8 @@ def _debian13(passes: Passes) -> list[Stage]:
 
 
 def _portability(_: Passes) -> list[Stage]:
-    return [Stage([*_OLD_TOOLS, _PRODUCT, Part("RPMs on real nodes", (PRODUCT,), real_nodes.rpms_on_nodes)])]
+    return [Stage([*_OLD_TOOLS, _PRODUCT, _RELEASE,
+                   Part("RPMs on real nodes", (PRODUCT, _RELEASE.name), real_nodes.rpms_on_nodes)])]
 
 
 def _quick(_: Passes) -> list[Stage]:

@@ -38,6 +38,7 @@ class Count:
 # Programs that start threads: the store's worker, the loop's posted work, the session's connector, the fence host's
 # worker pool and its connections to libvirt.
 THREADED = ["store_test", "loop_test", "corosync_integration", "virtd_test", "libvirt_test"]
+CORPUS = os.path.join(ROOT, "tests/sim/corpus")
 
 
 def _cores():
@@ -214,9 +215,9 @@ def _simulator(preset):
     return os.path.join(ROOT, "build", preset, "tests/sim/duet-sim")
 
 
-def simulator(last_seed):
+def simulator(name, last_seed, options):
     """The seeds 1 to last_seed, the same ones in each run; each seed is a test."""
-    return _simulate("simulator", ["--seeds", f"1..{last_seed}", "--keep-going", "--canary", "--self-check"], 1800)
+    return _simulate(name, [*options, "--seeds", f"1..{last_seed}", "--keep-going", "--self-check"], 1800)
 
 
 def enumerated(name, faults, last=None):
@@ -228,19 +229,20 @@ def enumerated(name, faults, last=None):
 def fresh_seeds(seconds, min_seeds):
     """Seeds that no run has seen before, taken from the clock, as many as fit in the time given; each is a test."""
     what = [f"--for={seconds}", f"--min-seeds={min_seeds}", "--keep-going", "--canary", "--self-check"]
-    return _simulate("fresh seeds", what, seconds * 3 + 600)
+    return _simulate("fresh seeds", what, seconds * 3 + 600, CORPUS)
 
 
 def campaign(name: str, family: list[str], seconds: int) -> Count:
     """Fresh seeds of a family of plans, for so many seconds; each is a test."""
-    return _simulate(name, [*family, f"--for={seconds}", "--keep-going"], seconds * 3 + 600)
+    return _simulate(name, [*family, f"--for={seconds}", "--keep-going"], seconds * 3 + 600, CORPUS)
 
 
 def _sanitized_seed(seed, storm):
     """Its trace must be that of the other compiler, too: a seed is replayed on other machines."""
     name = f"{'storm' if storm else 'seed'} {seed}"
     how = [f"--seed={seed}", *(["--storm"] if storm else [])]
-    sanitized, plain = (command.run(f"{preset} {name}", [_simulator(preset), *how], 300) for preset in ("asan", "gate"))
+    sanitized, plain = (command.run(f"{preset} {name}", [_simulator(preset), *how], 300)
+                        for preset in ("asan", "release"))
     if not sanitized.ok:
         return Count(0, 1, [f"{name}: " + show_failure(name, sanitized, r"^SIM FAIL|^.*(?i:error): ")])
     if sanitized.output != plain.output:
@@ -257,19 +259,32 @@ def sanitized_seeds(seeds, storms):
     return count
 
 
-def _simulate(name, what, limit):
+def _keep_plan(replay: list[str], folder: str) -> str:
+    """The path of a failed seed's plan in `folder`. For a violation, the simulator has put a shrunk one there."""
+    seed = replay[replay.index("--seed") + 1]
+    path = next(Path(folder).glob(f"*-{seed}.plan"), Path(folder, f"seed-{seed}.plan"))
+    if not path.exists():
+        command.run(f"plan of seed {seed}", [*replay, "--print-plan", str(path)], 60)
+    return os.path.relpath(path, ROOT)
+
+
+def _simulate(name, what, limit, corpus=None):
+    """With `corpus`, the plan of each seed that fails joins that folder, because no later run draws the seed again."""
     commit = command.run("commit", ["git", "-C", ROOT, "rev-parse", "--short", "HEAD"], 10)
     words = commit.output.split()
     program = _simulator("gate")
     known = words[0] if commit.ok and words else "unknown"
-    ended = command.run(name, [program, *what, "--shrink=200", "--plans", command.LOGS, "--commit", known], limit)
+    plans = corpus or command.LOGS
+    ended = command.run(name, [program, *what, "--shrink=200", "--plans", plans, "--commit", known], limit)
     match = re.search(r"(\d+) seeds, (\d+) failed", ended.output)
     if not match:
         return Count(0, 1, [show_failure(name, ended)])
     seeds, failed = int(match.group(1)), int(match.group(2))
     say("  " + match.group(0) + ended.output[match.end():].partition("\n")[0])
-    causes = [f"replay: {os.path.relpath(program, ROOT)} {how}"
-              for how in re.findall(r"^replay: .*duet-sim (.* --explain)$", ended.output, re.MULTILINE)]
+    causes = []
+    for how, check in re.findall(r"^replay: .*duet-sim (.*) (--explain|--self-check)$", ended.output, re.MULTILINE):
+        kept = f"; commit {_keep_plan([program, *how.split()], corpus)} with the fix" if corpus else ""
+        causes.append(f"replay: {os.path.relpath(program, ROOT)} {how} {check}{kept}")
     if failed or not ended.ok:
         causes.append(show_failure(name, ended, r"^SIM FAIL"))
     return Count(seeds - failed, max(failed, 0 if ended.ok else 1), causes)
@@ -281,9 +296,7 @@ def mutants_build():
     targets = ["duet-sim", "node_test", "process_test", "store_test"]
     targets += ["fence_xvm_test", "fencehost_test", "fencing_test", "setup_test"]
     targets += ["virt_test", "virtd_test", "xvm_test"]
-    options = ["-DDUET_MUTANTS=ON", "-DDUET_HARDEN=OFF", "-DDUET_WARN_SHADOW_IN_BATCHES=OFF",
-               "-DCMAKE_UNITY_BUILD_BATCH_SIZE=36"]
-    return build("mutants build", "gate", targets, options, folder)
+    return build("mutants build", "gate", targets, ["-DDUET_MUTANTS=ON"], folder)
 
 
 def mutants():

@@ -34,8 +34,8 @@ def _runner(preset: str) -> list[str]:
 
 
 def rpms_on_nodes() -> Count:
-    """The end-to-end tests of the RPMs. They pack the gate's build, whose libraries the nodes have."""
-    return _run_file("RPMs on real nodes", [*_runner("gate"), "-k", "test_92_rpms."], 3600)
+    """The end-to-end tests of the RPMs. They pack the release build, whose libraries the nodes have."""
+    return _run_file("RPMs on real nodes", [*_runner("release"), "-k", "test_92_rpms."], 3600)
 
 
 def number_of_tests(part: str) -> int:
