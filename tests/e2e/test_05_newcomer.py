@@ -239,3 +239,23 @@ def test_init_extends_a_serving_pair(c):
 
 
 test_init_extends_a_serving_pair.fresh = True
+
+
+def test_init_tells_of_a_service_that_needs_its_address(c):
+    """The conversion of a service that ends without its address fails, and the printed way back restores failover."""
+    address = f"{VIP.rpartition('.')[0]}.102"
+    c.ready("server1")
+    for node in c.nodes.values():
+        node.write("/etc/systemd/system/bound.service", "[Service]\nExecStart=/bin/sh -c "
+                   f"'sleep 1; ip address show to {address} | grep -q . && exec sleep infinity'\n")
+    c.duet("server1", f"init TestCluster server4 --vip={address}/24 --service=bound --wait=30")
+    done = c.duet("server1", "init TestCluster server4 --service=bound --on-both", check=False)
+    way_back = done.stderr.partition("undo the change: ")[2]
+    expect(done.returncode == 1 and way_back, f"exit {done.returncode}: {done.stderr}")
+    c.sh("server1", f"set -e; {way_back.strip()}; duet status wait")
+    target = c.other(c.where("bound"))
+    c.duet("server1", f"resource move bound-group {target} --wait=30")
+    c.wait(lambda: c.sh(target, "pgrep -fx 'sleep infinity'", check=False), 10, "the service has found its address")
+
+
+test_init_tells_of_a_service_that_needs_its_address.fresh = True

@@ -7,6 +7,7 @@
 
 #include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/init_on_both.hpp"
 #include "cli/commands/cluster/init_plan.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/resources/resource_create.hpp"
@@ -196,21 +197,6 @@ Invocation for_the_commit(Invocation call) {
   return call;
 }
 
-/// A service that binds to the floating address keeps running after the conversion, but could never start again. So the
-/// second instance is awaited even without --wait.
-Outcome<void> await_second_instance(Shell& shell, const ObjectId& id, ConfigPosition before, Duration limit) {
-  if (auto done = wait_for(shell, {.ids = {id}, .named = id}, limit); !done) return tl::unexpected(done.error());
-  const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
-  if (active_nodes(**view, {id}).size() == 2) return {};
-  return failure({.what = fmt::format("{} is a clone now, but has not started on the other node", id),
-                  .why = fmt::format("it must be able to start without the floating address; see: duet why {}", id),
-                  .fix = fmt::format("correct the cause, or undo the change with 'duet rollback {}'; then: duet "
-                                     "resource cleanup {}",
-                                     before.index, id),
-                  .subject = id});
-}
-
 /// Says what the cluster lacks of the resources and what will follow, and commits that. Returns the plan.
 Outcome<InitPlan> commit_resources(Shell& shell, const Invocation& call, Duration limit) {
   if (!call.has("vip") && !call.has("service")) return InitPlan{};
@@ -226,9 +212,10 @@ Outcome<InitPlan> commit_resources(Shell& shell, const Invocation& call, Duratio
     if (!foreseen) return tl::unexpected(foreseen.error());
     shell.note(foreseen->preview);
   }
+  const ClusterView before = **view;
   if (auto done = submit(shell, call, *change); !done) return tl::unexpected(done.error());
   if (plan->converted.empty()) return plan;
-  if (auto good = await_second_instance(shell, plan->converted, *change->based_on, limit); !good) {
+  if (auto good = await_second_instance(shell, plan->converted, before, limit); !good) {
     return tl::unexpected(good.error());
   }
   return plan;
@@ -266,7 +253,8 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
   if (forming.empty() && plan->steps.empty()) shell.note("unchanged\n");
   for (const std::string& note : plan->notes) shell.note(note + "\n");
   if (lacks_fence_device(shell)) {
-    shell.warn("without a fence device no resource starts", "duet help fencing; duet stonith create --help");
+    shell.warn("without a fence device no resource starts",
+               "for virtual machines, run init again with --fence-map; see: duet help fencing");
     return Exit::ok;
   }
   return call.has("wait") ? wait_for(shell, {.ids = plan->named}, *limit) : Exit::ok;

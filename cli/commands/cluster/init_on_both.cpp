@@ -7,7 +7,10 @@
 #include <algorithm>
 
 #include "cli/change/wait.hpp"
+#include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/duration_text.hpp"
+#include "core/base/limits.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
 #include "status/status_model.hpp"
@@ -65,6 +68,26 @@ Outcome<void> check_second_start(const ClusterView& view, const Group& group, co
   return {};
 }
 
+std::int64_t failures_of_instances(const ClusterView& view, const ObjectId& service) {
+  std::int64_t sum = 0;
+  if (const auto found = view.state.resources.find(service); found != view.state.resources.end()) {
+    for (const auto& instance : found->second.on) sum += instance.second.fail_count();
+  }
+  return sum;
+}
+
+/// A rollback is refused while two instances run, and one that keeps failing runs now and then.
+std::string undoing_commands(const ClusterView& before, const ObjectId& service) {
+  std::string bans;
+  const auto serving = active_nodes(before, {service});
+  for (const Node& node : before.effective.nodes) {
+    if (std::ranges::count(serving, node.id) == 0) {
+      bans += fmt::format("duet resource ban {}-clone {} --wait; ", service, node.name);
+    }
+  }
+  return fmt::format("{}duet rollback {}; duet resource cleanup {}", bans, before.committed.position.index, service);
+}
+
 }  // namespace
 
 Outcome<void> check_only_addresses(const ClusterConfig& config, const Group& group, const ObjectId& service) {
@@ -89,6 +112,35 @@ Outcome<void> check_conversion(const ClusterView& view, const Group& group, cons
                     .subject = group.id});
   }
   return check_second_start(view, group, service);
+}
+
+Outcome<void> await_second_instance(Shell& shell, const ObjectId& service, const ClusterView& before, Duration limit) {
+  const auto not_on_both = [&](Exit code, std::string_view fact) {
+    return failure(
+        {.code = code,
+         .what = fmt::format("{} is a clone now, but {}, so it may not fail over", service, fact),
+         .why = fmt::format("it must be able to start without the floating address; see: duet why {}", service),
+         .fix = "correct the cause, or undo the change: " + undoing_commands(before, service),
+         .subject = service});
+  };
+  shell.note(
+      fmt::format("Waiting until {} has run on both nodes for {}.\n", service, format_duration(limits::stable_after)));
+  const Instant began = shell.machine().now();
+  Instant last_busy = began;
+  while (true) {
+    const auto view = shell.refresh(250ms);
+    if (!view) return tl::unexpected(view.error());
+    // systemd calls a simple unit started before its program has tried to bind.
+    if (failures_of_instances(**view, service) > failures_of_instances(before, service)) {
+      return not_on_both(Exit::failed, "an instance has failed");
+    }
+    const Instant now = shell.machine().now();
+    if (standing(**view, plan_of(**view), {.ids = {service}}).progress == Progress::working) last_busy = now;
+    if (last_busy - began > limit) return not_on_both(Exit::timeout, "is still starting");
+    if (now - last_busy < limits::stable_after) continue;
+    if (active_nodes(**view, {service}).size() == 2) return {};
+    return not_on_both(Exit::failed, "has not started on the other node");
+  }
 }
 
 }  // namespace duet::cli

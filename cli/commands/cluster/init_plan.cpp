@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <array>
 
 #include "cli/commands/cluster/init_on_both.hpp"
 #include "cli/words/lookup.hpp"
@@ -50,6 +51,9 @@ class InitPlanner {
     if (!is_placed && !plan_.named.empty()) {
       if (auto good = arrange(); !good) return tl::unexpected(good.error());
     }
+    if (call_.has("on-both") || clone_ != nullptr) {
+      if (auto good = check_url_of_instance(); !good) return tl::unexpected(good.error());
+    }
     if (call_.has("service")) set_check();
     return std::move(plan_);
   }
@@ -75,14 +79,14 @@ class InitPlanner {
   Outcome<void> find_address() {
     const auto typed = call_.value("vip");
     if (!typed) return {};
-    constexpr const char* sample = "--vip=192.168.122.100/24";
     const auto slash = typed->find('/');
     if (slash == std::string::npos || slash == 0 || slash + 1 == typed->size()) {
-      return usage_failure(fmt::format("{} has no prefix length", cited(*typed)), sample);
+      return usage_failure(fmt::format("{} has no prefix length", cited(*typed)),
+                           "add that of its network, as in ADDRESS/24");
     }
     ip_ = typed->substr(0, slash);
     const auto wanted = xvm::parse_address(ip_);
-    if (!wanted) return usage_failure(fmt::format("{} is not an IP address", cited(ip_)), sample);
+    if (!wanted) return usage_failure(fmt::format("{} is not an IP address", cited(ip_)), "write it as ADDRESS/PREFIX");
     network_["cidr_netmask"] = typed->substr(slash + 1);
     if (const auto nic = call_.value("nic")) network_["nic"] = *nic;
     for (const Primitive& known : config_.primitives) {
@@ -187,12 +191,39 @@ class InitPlanner {
     const bool on_both = call_.has("on-both") || clone_ != nullptr;
     if (call_.has("vip") && address_ == nullptr) create_address(on_both);
     if (call_.has("service") && service_ == nullptr) create_service(on_both);
+    if (!call_.has("vip") && !has_address(group_) && service_ == nullptr) {
+      plan_.notes.push_back(fmt::format("Group {} has no floating address; --vip adds one.", group_));
+    }
     if (!on_both) return {};
     if (service_ != nullptr && clone_ == nullptr) {
       if (auto good = convert(); !good) return good;
     }
     if (!call_.has("on-both")) plan_.notes.push_back(service_id_ + " keeps running on both nodes.");
     return tie_to_clone();
+  }
+
+  /// Through the floating address, the checks of both instances would ask the one that serves.
+  Outcome<void> check_url_of_instance() {
+    const std::string url = call_.value("check-url").value_or(configured_url());
+    std::vector<std::string> addresses{ip_};
+    for (const Primitive& known : config_.primitives) {
+      if (const char* name = known.agent.address_parameter()) addresses.push_back(setting_in(known.parameters, name));
+    }
+    const auto is_host = [&](const std::string& ip) {
+      return std::ranges::any_of(std::array{"://" + ip + ":", "://" + ip + "/", "://[" + ip + "]"},
+                                 [&](const std::string& host) { return (url + "/").find(host) != std::string::npos; });
+    };
+    if (std::ranges::none_of(addresses, is_host)) return {};
+    const std::string what =
+        fmt::format("{} is checked at a floating address, so one hang would fail both instances", service_id_);
+    constexpr const char* fix = "repeat the command with a --check-url whose host is 127.0.0.1";
+    if (!plan_.converted.empty()) return failure({.what = what, .fix = fix, .subject = service_id_});
+    plan_.notes.push_back(fmt::format("{}: {}.", what, fix));  // earlier versions accept it for a new clone
+    return {};
+  }
+
+  [[nodiscard]] std::string configured_url() const {
+    return service_ != nullptr ? setting_in(service_->meta, check_url_name) : "";
   }
 
   void create_address(bool on_both) {
@@ -267,7 +298,7 @@ class InitPlanner {
   }
 
   void set_check() {
-    const std::string now = service_ != nullptr ? setting_in(service_->meta, check_url_name) : "";
+    const std::string now = configured_url();
     const auto url = call_.value("check-url");
     if (!url && now.empty()) {
       plan_.notes.push_back(

@@ -250,8 +250,10 @@ Outcome<Exit> token(Shell& shell, const Invocation& /*call*/) {
     return Exit::ok;
   }
   shell.out(result->text + "\n");
-  shell.note(fmt::format("Valid for 10 minutes and one use. On the other node:\n  duet cluster auth {} --token={}\n",
-                         shell.machine().host_name, result->text));
+  shell.note(fmt::format(
+      "Valid for 10 minutes and one use. On the other node, give it to 'duet init' as --token, or only pair:\n"
+      "  duet cluster auth {} --token={}\n",
+      shell.machine().host_name, result->text));
   if (!fingerprint.empty()) shell.note(fmt::format("This node's key: {}\n", readable_fingerprint(fingerprint)));
   return Exit::ok;
 }

@@ -98,7 +98,37 @@ TEST_CASE("init again: a second instance that does not start is an error that na
   const std::string before = std::to_string(pair.daemon.view.committed.position.index);
   const Printed done = pair.init(pair.first + " --on-both", 1);
   CHECK(done.code == 1);
-  CHECK_THAT(done.err, Catch::Contains("'duet rollback " + before + "'"));
+  CHECK_THAT(done.err, Catch::Contains("ban haproxy-clone server4 --wait; duet rollback " + before + ";"));
+}
+
+TEST_CASE("init again: a second instance that fails just after its start is an error too", "[cli][init]") {
+  ServingPair pair;
+  int views = 0;
+  pair.daemon.later = [&views](ClusterView& view) {
+    if (view.effective.clones.empty()) return;
+    auto& on = view.state.resources.at("haproxy").on;
+    on[server4] = on.at(server1);
+    if (++views > 4) on[server4].failures = {{.count = 1, .last = {}}};
+  };
+  const Printed done = pair.init(pair.first + " --on-both", 1);
+  CHECK(done.code == 1);
+  CHECK_THAT(done.err, Catch::Contains("an instance has failed") && Catch::Contains("duet rollback"));
+}
+
+TEST_CASE("init again: the instances of a clone are not checked through the floating address", "[cli][init]") {
+  ServingPair pair;
+  const std::string url = "http://" + pair.config().primitive("VIP")->parameters.at("ip");
+  pair.refuses("--service=haproxy --on-both --check-url=" + url, "one hang would fail both");
+  pair.init("--service=haproxy --check-url=" + url + ":81/", 1);
+  pair.refuses("--service=haproxy --on-both", "one hang would fail both");
+  CHECK(pair.init("--service=haproxy --on-both --check-url=http://127.0.0.1:81/ --dry-run", 0).code == 0);
+  pair.prepare("resource create nginx systemd:nginx clone");
+  CHECK_THAT(pair.init("--service=nginx --check-url=" + url, 1).err, Catch::Contains("one hang would fail both"));
+}
+
+TEST_CASE("init again: a service in a group without an address is pointed out", "[cli][init]") {
+  CHECK_THAT(ServingPair{}.init("--service=nginx --group=hagrop", 1).err,
+             Catch::Contains("Group hagrop has no floating address"));
 }
 
 TEST_CASE("init again: the arrangement of clone.sh is recognized", "[cli][init]") {
