@@ -36,12 +36,10 @@ function(duet_link_optimised)
     duet_optimised_copy(${name})
     list(APPEND copies "$<LINK_LIBRARY:WHOLE_ARCHIVE,duet_${name}_optimised>")
   endforeach()
-  # The linker takes each symbol from the first library that has it. An original must not be the first with an inline
-  # function, because its other symbols would then be defined twice.
   foreach(program IN LISTS ARG_PROGRAMS)
     get_property(links TARGET ${program} PROPERTY LINK_LIBRARIES)
-    set(shared_code ${links})
-    list(FILTER shared_code INCLUDE REGEX "^duet_pch_")
-    set_property(TARGET ${program} PROPERTY LINK_LIBRARIES ${copies} ${shared_code} ${links})
+    set_property(TARGET ${program} PROPERTY LINK_LIBRARIES ${copies} ${links})
+    # An original can still be linked for the sake of an inline function. The copies come first, so their symbols win.
+    target_link_options(${program} PRIVATE -Wl,--allow-multiple-definition)
   endforeach()
 endfunction()
