@@ -80,6 +80,15 @@ class Linters(unittest.TestCase):
         found = self.verdicts({"core/new.cpp": '#include "core/base/error.hpp"\n', "core/base/error.hpp": "Unknown a;"})
         self.assertIn("unknown type name", found["clang-tidy", "core/new.cpp"])
 
+    def test_code_around_the_templates_and_macros_of_libraries_is_examined(self):
+        self.write({"build/library.hpp": "#pragma GCC system_header\n#define CASE int* generated()\n"})
+        found = self.verdicts({
+            "core/macro.cpp": '#include "build/library.hpp"\nCASE { return 0; }\n',
+            "core/moved.cpp": "#include <string>\ntemplate <class T> T twice(T a) {\n  T b = std::move(a);\n"
+                              "  return a + b;\n}\nauto text = twice(std::string{});\n"})
+        self.assertIn("modernize-use-nullptr", found["clang-tidy", "core/macro.cpp"])
+        self.assertIn("bugprone-use-after-move", found["clang-tidy", "core/moved.cpp"])
+
     def test_reserved_identifiers_are_found(self):
         found = self.verdicts({"core/name.cpp": "int _Count;\n", "core/macro.cpp": "#define __COUNT 1\n"})
         self.assertIn("reserved-identifier", found["clang-tidy", "core/name.cpp"])

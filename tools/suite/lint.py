@@ -26,6 +26,9 @@ _REPORT_EVERY = 15.0  # seconds
 # The two parts of .clang-tidy. Each only takes checks away, so no check can be missing from both.
 _WITHOUT_ANALYZER = "-clang-analyzer-*"
 _ANALYZER = "-bugprone-*,-cert-*,-misc-*,-modernize-*,-performance-*"
+_PLUGIN_SOURCE = HERE / "own_code_only.cpp"
+_PLUGIN = CONFIGURATION / "build/lint/own_code_only.so"
+_CLANG_HEADERS = ["-isystem", "/usr/lib/llvm-14/include"]  # for the plugin, which is linted too
 
 
 class Verdict(NamedTuple):
@@ -76,7 +79,7 @@ def compiler_options(build: Path) -> list[str]:
                 options[following] = [word, following]
             elif word.startswith(("-I", "-D")) and not word.startswith("-D_FORTIFY_SOURCE"):
                 options.setdefault(word.partition("=")[0], [word])
-    return ["-std=c++20", *(word for key in sorted(options) for word in options[key])]
+    return ["-std=c++20", *_CLANG_HEADERS, *(word for key in sorted(options) for word in options[key])]
 
 
 def _findings(root: Path, argv: list[str]) -> str:
@@ -85,6 +88,14 @@ def _findings(root: Path, argv: list[str]) -> str:
     except (OSError, subprocess.TimeoutExpired) as failed:
         return f"{argv[0]} did not run: {failed}"
     return "" if status == 0 else output.strip() or f"exit status {status}"
+
+
+def _build_plugin() -> str:
+    """Returns the compiler's complaints, if any."""
+    if _PLUGIN.exists() and _PLUGIN.stat().st_mtime > _PLUGIN_SOURCE.stat().st_mtime:
+        return ""
+    _PLUGIN.parent.mkdir(parents=True, exist_ok=True)
+    return _findings(HERE, ["clang++-14", "-shared", "-fPIC", *_CLANG_HEADERS, str(_PLUGIN_SOURCE), "-o", str(_PLUGIN)])
 
 
 def _clang_tidy(root: Path, paths: list[str], options: list[str], cache: Path, checks: str) -> list[Verdict]:
@@ -97,12 +108,13 @@ def _clang_tidy(root: Path, paths: list[str], options: list[str], cache: Path, c
         unit.write_text("".join(f'#include "{root / path}"  // NOLINT\n' for path in paths), encoding="utf-8")
         status, text = command.capture(["clang++-14", "-E", "-P", "-frewrite-includes", *options, str(unit)],
                                        str(root), _SECONDS)
-        read = (text + shlex.join([checks, *options])).encode() + rules.read_bytes()
+        read = (text + shlex.join([checks, *options])).encode() + rules.read_bytes() + _PLUGIN_SOURCE.read_bytes()
         passed = cache / hashlib.sha256(read.replace(bytes(root), b"")).hexdigest()
         if status == 0 and passed.exists():
             return [Verdict("clang-tidy", path, "") for path in paths]
         names = "|".join(re.escape(path) for path in paths)
-        output = _findings(root, ["clang-tidy-14", "--quiet", f"--config-file={rules}", f"--checks={checks}",
+        plugin = [] if checks == _ANALYZER else [f"--load={_PLUGIN}"]  # the analyzer follows calls into the libraries
+        output = _findings(root, ["clang-tidy-14", "--quiet", *plugin, f"--config-file={rules}", f"--checks={checks}",
                                   f"--header-filter=/({names})$", str(unit), "--", *options])
     if paths[1:] and (error := re.search(r"^.*\[clang-diagnostic-error\]", output, re.MULTILINE)):
         # Files that are fine on their own may define the same names.
@@ -152,6 +164,8 @@ def _run_all(name: str, jobs: Sequence[Callable[[], list[Verdict]]]) -> list[Ver
 
 def check(root: Path, options: list[str], cache: Path) -> list[Verdict]:
     """Runs each linter on the new files of its language. `options` are those of the C++ compiler."""
+    if complaints := _build_plugin():
+        return [Verdict("clang++", _PLUGIN_SOURCE.name, complaints)]
     settings = str(CONFIGURATION / "setup.cfg")
     # Absolute paths select Debian's programs, because another version on the PATH would have other findings.
     commands = {"flake8": ["/usr/bin/flake8", "--config", settings],
