@@ -41,7 +41,7 @@ class Modes(unittest.TestCase):
         self.assertIn("-DDUET_WARNINGS_AS_ERRORS=ON", modes._RELEASE.run.args[3])
 
     def test_full_has_all_of_the_gate(self):
-        self.assertEqual(set(names("gate")) - set(names("full")), {modes.PRODUCT})
+        self.assertEqual(set(names("gate")) - set(names("full")), {modes.PRODUCT, modes.TESTS})
 
     def test_release_has_all_of_the_other_modes(self):
         others = {name for mode in ("full", "vm", "debian13", "portability") for name in names(mode)}

@@ -31,6 +31,7 @@ LABS = 4  # parallel labs in `full`; together they keep two cores busy
 GATE_LABS = 2  # parallel labs in the gate, one per core; with more labs, end-to-end tests miss their time limits
 BUILD = "build"
 PRODUCT = "build of the programs"
+TESTS = "build of the tests"
 DEBIAN_13_BUILD = "build on Debian 13"
 NODE_ROOT = "nodes' file system"  # also supplies corosync for the integration tests
 # What a machine may be unable to run.
@@ -142,10 +143,13 @@ _OLD_TOOLS = [Part(_RHEL_9_BUILD, (), partial(parts.old_tools_build, _RHEL_9_BUI
 
 
 def _gate(passes: Passes) -> list[Stage]:
+    # The integration tests mostly wait, so they begin while the simulator is still being compiled.
+    tests = _build(TESTS, "gate", ["duet_integration_tests", "duet_unit_tests"])
     return [Stage([_PRODUCT], [_NODE_ROOT]),
             Stage([_end_to_end(passes, "end to end", (PRODUCT,), "gate", "gate", GATE_LABS),
-                   _end_to_end(passes, "end to end alone", (PRODUCT,), "gate", "gate-alone"), _INTEGRATION, _UNIT],
-                  [_ALL, *_LINT, _RULES, _SIMULATOR])]
+                   _end_to_end(passes, "end to end alone", (PRODUCT,), "gate", "gate-alone"),
+                   _INTEGRATION._replace(needs=(TESTS, NODE_ROOT)), _UNIT._replace(needs=(TESTS,))],
+                  [tests, _ALL, *_LINT, _RULES, _SIMULATOR])]
 
 
 def _full(passes: Passes) -> list[Stage]:
