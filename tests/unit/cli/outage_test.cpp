@@ -6,9 +6,9 @@
 #include "tests/unit/cli/fixture.hpp"
 
 using namespace duet;
+using Catch::Contains;
 using duet::cli::expected_outage;
 using duet::cli::OutageStep;
-using Catch::Contains;
 
 namespace {
 
