@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Every page, section, decision and id that the tree cites can be looked up in docs/.
 
-A page is a Markdown file of that name, or a name that a table of the glossary maps to a link. A section is a numbered
-heading of that page, or has a row of its own in the glossary. An id is defined by a table row in docs/ that begins with
+A page is a Markdown file of that name, or a name that a table of GLOSSARY maps to a link. A section is a numbered
+heading of that page, or has a row of its own in GLOSSARY. An id is defined by a table row in docs/ that begins with
 it, or by a heading that ends with it in parentheses. Mutants are defined by their list, which the docs link to.
 """
 import dataclasses
@@ -12,7 +12,7 @@ from collections.abc import Iterator
 
 from .tree import Tree
 
-GLOSSARY = "docs/glossary.md"
+GLOSSARY = "docs/developer-terms.md"
 MUTANTS = "tests/sim/mutants.txt"
 
 _SUFFIXES = (".cpp", ".hpp", ".proto", ".py", ".sh", ".cmake", ".md", ".scd", ".txt", ".story", ".case", ".service",
