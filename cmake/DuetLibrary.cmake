@@ -41,6 +41,14 @@ endfunction()
 # All that is installed, without the tests: enough to make the packages.
 add_custom_target(duet_product)
 
+function(duet_install_program name destination)
+  install(TARGETS ${name} RUNTIME DESTINATION ${destination})
+  add_dependencies(duet_product ${name})
+  if(DUET_QUICK AND NOT DUET_SANITIZE)  # symbols would be half of what each lab copies
+    target_link_options(${name} PRIVATE -s)
+  endif()
+endfunction()
+
 # duet_program(NAME DESTINATION dir SOURCES ... [DEPENDS ...] [LINKS ...]): an installed executable of layer 6.
 function(duet_program name)
   cmake_parse_arguments(ARG "" "DESTINATION" "SOURCES;DEPENDS;LINKS" ${ARGN})
@@ -49,11 +57,7 @@ function(duet_program name)
   list(TRANSFORM ARG_DEPENDS PREPEND duet_)
   target_link_libraries(${name} PRIVATE duet_warnings ${ARG_DEPENDS} ${ARG_LINKS})
   if(ARG_DESTINATION)
-    install(TARGETS ${name} RUNTIME DESTINATION ${ARG_DESTINATION})
-    add_dependencies(duet_product ${name})
-    if(DUET_QUICK AND NOT DUET_SANITIZE)  # symbols would be half of what each lab copies and strips
-      target_link_options(${name} PRIVATE -s)
-    endif()
+    duet_install_program(${name} ${ARG_DESTINATION})
   endif()
   if(ARG_DEPENDS)  # which bring the options of fmt
     duet_use_precompiled_header(${name} libraries)

@@ -43,6 +43,7 @@ endif()
 
 if(DUET_QUICK)
   add_link_options(-Wl,-z,relro,-z,now -Wl,--as-needed)  # so that the programs load the same libraries as a release
+  set(CMAKE_CXX_ARCHIVE_FINISH "")  # ar has written the index already
   include(CheckLinkerFlag)
   check_linker_flag(CXX -fuse-ld=lld DUET_HAS_LLD)
   if(DUET_HAS_LLD)

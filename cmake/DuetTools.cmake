@@ -13,15 +13,11 @@ if(DUET_COMPILER_CACHE)
   # Huge pages for the compiler's heap, because page faults are expensive in a virtual machine.
   set(CMAKE_CXX_COMPILER_LAUNCHER env GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864)
   find_program(ccache ccache NO_CACHE)
-  if(ccache)
-    if(DUET_QUICK)
-      # Its precompiled headers name files of one checkout, so checkouts cannot share results. In return, a miss need
-      # not run the preprocessor a second time.
-      list(APPEND CMAKE_CXX_COMPILER_LAUNCHER CCACHE_BASEDIR= CCACHE_DEPEND=1)
-    else()
-      list(APPEND CMAKE_CXX_COMPILER_LAUNCHER "CCACHE_BASEDIR=${CMAKE_SOURCE_DIR}" CCACHE_NOHASHDIR=1)
-    endif()
-    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER "CCACHE_IGNOREOPTIONS=--param=ggc-*"
+  # The quick build's precompiled headers are large and name files of one checkout. The cache would hash them for
+  # each batch, and no other checkout could use the results.
+  if(ccache AND NOT DUET_QUICK)
+    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER
+      "CCACHE_BASEDIR=${CMAKE_SOURCE_DIR}" CCACHE_NOHASHDIR=1 "CCACHE_IGNOREOPTIONS=--param=ggc-*"
       CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime "${ccache}")
   endif()
 endif()

@@ -29,8 +29,7 @@ target_compile_options(duet-run PRIVATE -fno-exceptions -fno-rtti)
 if(NOT DUET_SANITIZE)
   target_link_options(duet-run PRIVATE -static-pie)
 endif()
-install(TARGETS duet-run RUNTIME DESTINATION libexec/duet)
-add_dependencies(duet_product duet-run)
+duet_install_program(duet-run libexec/duet)
 
 # The only program that loads libpam; see its own words.
 duet_program(duet-checkpw DESTINATION libexec/duet SOURCES duet_checkpw.cpp LINKS ${DUET_PAM})

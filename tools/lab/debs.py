@@ -89,10 +89,11 @@ def _build(build_dir, source, log_path, tell):
     """dpkg-buildpackage; the packages come to lie beside `source`. None for symbols: those are in build_dir."""
     env = dict(os.environ, DUET_BUILD=build_dir, DEB_BUILD_OPTIONS="noautodbgsym", LC_ALL="C.UTF-8",
                DPKG_DEB_COMPRESSOR_LEVEL="1")  # the default takes six times as long to save a quarter of 3 MB
-    if is_quick(build_dir):  # its programs are several times as large
-        env["DPKG_DEB_COMPRESSOR_TYPE"] = "gzip"
+    command = ["dpkg-buildpackage", "-b", "-us", "-uc"]
+    if is_quick(build_dir):  # its programs are stripped already and several times as large, and nobody uploads them
+        env.update(DPKG_DEB_COMPRESSOR_TYPE="gzip", DEB_BUILD_OPTIONS=f"nostrip parallel={os.cpu_count() or 2}")
+        command = ["debian/rules", "binary"]
     with open(log_path, "w", encoding="utf-8") as log:
-        status, tail = procs.follow(["dpkg-buildpackage", "-b", "-us", "-uc"], log, 600, tell, r"^ +(dh_\w+.*)",
-                                    env=env, cwd=source)
+        status, tail = procs.follow(command, log, 600, tell, r"^ +(dh_\w+.*)", env=env, cwd=source)
     if status != 0:
-        raise LabError(f"dpkg-buildpackage failed; all of it in {log_path}:\n{tail}")
+        raise LabError(f"{command[0]} failed; all of it in {log_path}:\n{tail}")
