@@ -13,8 +13,6 @@ target_include_directories(duet_cli PRIVATE "${PROJECT_BINARY_DIR}/generated")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS completion/duet.bash completion/_duet)
 install(FILES completion/duet.bash DESTINATION share/bash-completion/completions RENAME duet)
 
-# The digest of the fence key from the archive, as in agents/fence_xvm: loading libcrypto for each command takes longer
-# than most commands.
-duet_program(duet DESTINATION bin SOURCES main.cpp DEPENDS cli nodename xvm LINKS ${DUET_CRYPTO_ARCHIVE})
+duet_program(duet DESTINATION bin SOURCES main.cpp DEPENDS cli nodename xvm)
 target_link_options(duet PRIVATE -Wl,--as-needed,--gc-sections)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs/schema/" DESTINATION share/duet/schema)

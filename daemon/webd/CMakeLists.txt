@@ -12,11 +12,6 @@ duet_library(webd_parts LAYER 7
   DEPENDS base clock http log message model net process setup status
   LINKS fmt::fmt)
 target_include_directories(duet_webd_parts PUBLIC "${PROJECT_BINARY_DIR}/generated")
-# SHA-256 from the archive, as in cli: loading libcrypto for one function would take a large part of the memory budget.
-find_library(DUET_CRYPTO_ARCHIVE NAMES libcrypto.a)
-if(NOT DUET_CRYPTO_ARCHIVE)
-  set(DUET_CRYPTO_ARCHIVE "")
-endif()
-duet_program(duet-webd DESTINATION sbin SOURCES main.cpp DEPENDS webd_parts follow service LINKS ${DUET_CRYPTO_ARCHIVE})
+duet_program(duet-webd DESTINATION sbin SOURCES main.cpp DEPENDS webd_parts follow service)
 target_link_options(duet-webd PRIVATE -Wl,--as-needed,--gc-sections)
 install(DIRECTORY monitoring DESTINATION share/duet)
