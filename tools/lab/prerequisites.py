@@ -22,7 +22,7 @@ from .settings import CACHE, DATA, LabError
 
 BUILD_PACKAGES = ("build", "presets")  # sections of tools/packages.txt
 # The space that is needed, in MB: about twice the measured sizes, for downloads and temporary files.
-PROGRAMS_MB, TESTS_MB = 600, 2000
+PROGRAMS_MB, TESTS_MB = 1200, 3000
 _NODE_ROOT_MB, _LAB_MB = 600, 200
 # CMake's is that of CMakeLists.txt. The others are the oldest with which tools/test builds.
 _OLDEST = {"cmake": (3, 25), "ninja": (1, 10), "protoc": (3, 14), "clang++": (14, 0), "c++": (11, 0)}
