@@ -112,7 +112,7 @@ std::string_view export_schema(const ClusterConfig& config) {
 }
 
 std::string_view release_of_minor(std::uint16_t minor) {
-  constexpr std::array<std::string_view, stream_minor> releases{"", "0.1.0", "0.2.0", "0.3.0"};
+  constexpr std::array<std::string_view, stream_minor> releases{"", "0.1.0", "0.2.0", "0.3.0", "0.4.0"};
   return minor < releases.size() ? releases.at(minor) : "";
 }
 

@@ -11,7 +11,7 @@
 namespace duet {
 
 /// The minor version of the stream in this build. A released minor version is frozen (proto/frozen.txt).
-inline constexpr std::uint16_t stream_minor = 4;
+inline constexpr std::uint16_t stream_minor = 5;
 
 enum class Feature : std::uint8_t {
   // Messages, and rules that both nodes must apply alike (S16).
