@@ -91,9 +91,11 @@ void take(Check& /*check*/, const StoreClearOverrides& /*wire*/, duet::StoreClea
 
 void put(StoreFenceEvent& wire, const duet::StoreFenceEvent& value) {
   put(*wire.mutable_event(), value.event);
+  wire.set_listing(static_cast<std::uint32_t>(value.listing));
 }
 void take(Check& check, const StoreFenceEvent& wire, duet::StoreFenceEvent& value) {
   take_part(check, "event", wire.event(), value.event);
+  check.number("listing", wire.listing(), 0, static_cast<std::int64_t>(FenceListing::cleared), value.listing);
 }
 
 void put(StoreDevice& wire, const duet::StoreDevice& value) {

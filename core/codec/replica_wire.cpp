@@ -105,6 +105,7 @@ void put(Tick& wire, const duet::Tick& value) {
   wire.set_awaits_unfencing(value.awaits_unfencing);
   if (value.fitness != duet::Fitness{}) put(*wire.mutable_fitness(), value.fitness);
   put_list(*wire.mutable_moves(), value.moves);
+  wire.set_joined_for_ms(value.joined_for_ms);
 }
 
 void take(Check& check, const Tick& wire, duet::Tick& value) {
@@ -119,6 +120,7 @@ void take(Check& check, const Tick& wire, duet::Tick& value) {
   value.awaits_unfencing = wire.awaits_unfencing();
   take_part(check, "fitness", wire.fitness(), value.fitness);
   take_list(check, "moves", wire.moves(), duet::MoveRecord::per_tick, value.moves);
+  check.number("joined_for_ms", wire.joined_for_ms(), 0, INT64_MAX, value.joined_for_ms);
 }
 
 void put(ReportedOp& wire, const duet::ReportedOp& value) {
@@ -275,10 +277,12 @@ void take(Check& check, const JoinRefused& wire, duet::JoinRefused& value) {
 
 void put(FenceReport& wire, const duet::FenceReport& value) {
   put(*wire.mutable_event(), value.event);
+  wire.set_earlier(value.earlier);
 }
 
 void take(Check& check, const FenceReport& wire, duet::FenceReport& value) {
   take_part(check, "event", wire.event(), value.event);
+  value.earlier = wire.earlier();
 }
 
 void put(FailureExpired& wire, const duet::FailureExpired& value) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <variant>
@@ -54,8 +55,17 @@ struct StoreOverride {
   AdminRequest request;
 };
 struct StoreClearOverrides {};
+
+/// The place of a stored fencing in the cluster's history. The numbers are on disk.
+enum class FenceListing : std::uint8_t {
+  shared,
+  own,      ///< the other node may not know of it
+  cleared,  ///< no longer listed; it still records what a device has claimed
+};
+/// Replaces the earlier record of that event.
 struct StoreFenceEvent {
   FenceEvent event;
+  FenceListing listing = FenceListing::shared;
 };
 
 /// S18: the fence device has been verified at least once; `verified` false: it was deleted.
@@ -110,6 +120,12 @@ struct StoreImage {
   std::vector<AttributeWrite> attributes = {};
   /// Commits before `entries`, ascending: those of a long history that exceed limits::history_page.
   std::vector<PackedEntry> older = {};
+  std::map<std::string, FenceListing> fence_listings = {};  ///< by the id of the event; absent: shared
+
+  [[nodiscard]] FenceListing listing_of(const FenceEvent& event) const {
+    const auto found = fence_listings.find(event.id);
+    return found == fence_listings.end() ? FenceListing::shared : found->second;
+  }
 };
 
 }  // namespace duet

@@ -65,6 +65,7 @@ struct Tick {
   bool awaits_unfencing = false;                 ///< the sender refuses starts until it has opened its ports
   Fitness fitness = {};
   std::vector<MoveRecord> moves = {};  ///< for display; the receiver may have them already
+  std::int64_t joined_for_ms = 0;      ///< for display: the time since the sender has joined; 0: not known
 };
 
 /// What the executor of a node says it did with an operation.
@@ -157,6 +158,7 @@ struct JoinRefused {
 
 struct FenceReport {
   FenceEvent event;
+  bool earlier = false;  ///< it ended before this join, so it answers no request
 };
 
 /// failure-timeout has passed since the last failure; the coordinator's clock decides, both apply.

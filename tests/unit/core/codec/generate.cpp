@@ -506,6 +506,7 @@ StreamMessage Generator::stream(std::size_t index) {
     case 2:
       out.body = Tick{u64(),  node(),    u64(),          next(), u32(), list<std::string>(2, [this] { return name(); }),
                       flip(), fitness(), {move_record()}};
+      std::get<Tick>(out.body).joined_for_ms = u32();
       break;
     case 3:
       out.body = JoinReport{list<ReportedOp>(3, reported), ids(), flip(), list<ReportedFailures>(2, failures), ids()};
@@ -534,7 +535,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = flip() ? Prepared{position(), digest(), text()} : Prepared{position(), digest(), "", true};
       break;
     case 9:
-      out.body = FenceReport{fence_event()};
+      out.body = FenceReport{fence_event(), flip()};
       break;
     case 10:
       out.body = FailureExpired{id(), node(), static_cast<FailureExpired::Cause>(below(3))};
@@ -605,7 +606,7 @@ StoreRecord Generator::record(std::size_t index) {
     case 8:
       return StoreClearOverrides{};
     case 9:
-      return StoreFenceEvent{fence_event()};
+      return StoreFenceEvent{fence_event(), static_cast<FenceListing>(below(3))};
     case 10:
       return StoreDevice{id(), flip()};
     case 11:
@@ -723,6 +724,7 @@ ClusterView Generator::view() {
   out.version = "0.1.0";
   out.own_minor = static_cast<std::uint16_t>(below(5));
   out.peer_minor = static_cast<std::uint16_t>(below(5));
+  out.peer_joined_unix_ms = u32();
   out.corosync_connected = flip();
   out.executor_connected = flip();
   out.quorate = flip();
