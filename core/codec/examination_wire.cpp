@@ -110,6 +110,7 @@ void put(Examination& wire, const duet::Examination& value) {
   wire.set_watchdog(value.watchdog);
   put_list(*wire.mutable_agents(), value.agents);
   if (value.ring) put(*wire.mutable_ring(), *value.ring);
+  put_texts(*wire.mutable_interfaces(), value.interfaces, limits::reason_length);
 }
 
 void take(Check& check, const Examination& wire, duet::Examination& value) {
@@ -119,6 +120,8 @@ void take(Check& check, const Examination& wire, duet::Examination& value) {
   value.watchdog = wire.watchdog();
   take_list(check, "agents", wire.agents(), agents_max, value.agents);
   if (wire.has_ring()) take_part(check, "ring", wire.ring(), value.ring.emplace());
+  take_texts(check, "interfaces", wire.interfaces(), duet::Examination::interfaces_max, limits::reason_length,
+             value.interfaces);
 }
 
 }  // namespace duet::v1

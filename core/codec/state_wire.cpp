@@ -47,6 +47,7 @@ void put(ResourceOnNode& wire, const duet::ResourceOnNode& value) {
   wire.set_reload_refused(value.reload_refused);
   wire.set_unanswered_starts(value.unanswered_starts);
   wire.set_inconclusive_probes(value.inconclusive_probes);
+  wire.set_outdated_parameters(value.outdated_parameters);
 }
 
 void take(Check& check, const ResourceOnNode& wire, duet::ResourceOnNode& value) {
@@ -77,6 +78,7 @@ void take(Check& check, const ResourceOnNode& wire, duet::ResourceOnNode& value)
   value.reload_refused = wire.reload_refused();
   value.unanswered_starts = wire.unanswered_starts();
   value.inconclusive_probes = wire.inconclusive_probes();
+  value.outdated_parameters = wire.outdated_parameters();
 }
 
 void put(ResourceState& wire, const duet::ResourceState& value) {

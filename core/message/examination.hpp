@@ -63,6 +63,9 @@ struct Examination {
   bool watchdog = false;         ///< the machine has one
   std::vector<AgentFact> agents = {};
   std::optional<RingFact> ring = {};  ///< absent: corosync does not answer, or the node has 0.3.0 or older
+  /// The names of all network interfaces. Empty: not known, as from 0.4.0 or with more than `interfaces_max`.
+  std::vector<std::string> interfaces = {};
+  static constexpr std::size_t interfaces_max = 1024;
 };
 
 }  // namespace duet

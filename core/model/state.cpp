@@ -111,6 +111,7 @@ void add_later_fields(QuickDigest& digest, const ResourceState& resource) {
     if (place.reload_refused) add_enum(digest, Action::reload);
     if (place.unanswered_starts != 0) digest.add(place.unanswered_starts);
     if (place.inconclusive_probes != 0) digest.add(place.inconclusive_probes);
+    if (place.outdated_parameters != 0) digest.add(place.outdated_parameters);
   }
   digest.add(std::uint64_t{resource.unproven});
   if (resource.cloned) add_roles(digest, resource);
@@ -251,6 +252,7 @@ void ClusterState::set_level(std::uint16_t wanted) {
     for (auto& [node, place] : resource.on) {
       if (!allows(Feature::service_reports)) place.unanswered_starts = 0;
       if (!allows(Feature::inconclusive_probes)) place.inconclusive_probes = 0;
+      if (!allows(Feature::undone_changes)) place.outdated_parameters = 0;
     }
   }
 }

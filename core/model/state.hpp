@@ -150,6 +150,8 @@ struct ResourceOnNode {
   std::uint32_t unanswered_starts = 0;
   /// Probes in a row that failed on a node where the resource was not known to run. They have found no second copy.
   std::uint32_t inconclusive_probes = 0;
+  /// The digest of the parameters that it runs with, while only a change of them makes it need a stop; else 0.
+  std::uint64_t outdated_parameters = 0;
   friend bool operator==(const ResourceOnNode&, const ResourceOnNode&) = default;
   [[nodiscard]] std::int32_t fail_count() const;  ///< sum, capped at Score::infinite
   void forget_failed_starts() { quick_failures = unanswered_starts = 0; }

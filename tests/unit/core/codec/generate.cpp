@@ -200,6 +200,7 @@ ResourceOnNode Generator::on_node() {
   out.reload_refused = flip();
   out.unanswered_starts = u32();
   out.inconclusive_probes = u32();
+  out.outdated_parameters = u32();
   return out;
 }
 

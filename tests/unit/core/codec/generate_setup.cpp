@@ -34,6 +34,7 @@ NodeFacts Generator::node_facts() {
                          return AgentFact{name(), flip(), text()};
                        })};
   });
+  if (out.examined) out.examined->interfaces = names();
   if (out.examined && flip()) out.examined->ring = RingFact{name(), names(), names(), digest(), flip()};
   return out;
 }
