@@ -440,6 +440,8 @@ void put(Fitness& wire, const duet::Fitness& value) {
   if (value.checks) put_list(*wire.mutable_checks(), *value.checks);
   if (value.readiness) put(*wire.mutable_readiness(), *value.readiness);
   if (value.sbd) put(*wire.mutable_sbd(), *value.sbd);
+  for (const std::uint64_t address : value.addresses.hardware) wire.add_hardware(address);
+  put_list(*wire.mutable_address_conflicts(), value.addresses.conflicts);
   if (value.dlm) {
     wire.mutable_dlm()->set_boot(value.dlm->boot.get());
     wire.mutable_dlm()->set_preferred(value.dlm->preferred);
@@ -456,6 +458,10 @@ void take(Check& check, const Fitness& wire, duet::Fitness& value) {
   if (wire.lists_checks()) take_list(check, "checks", wire.checks(), duet::Fitness::checks_max, value.checks.emplace());
   if (wire.has_readiness()) take_part(check, "readiness", wire.readiness(), value.readiness.emplace());
   if (wire.has_sbd()) take_part(check, "sbd", wire.sbd(), value.sbd.emplace());
+  if (check.within("hardware", static_cast<std::size_t>(wire.hardware_size()), AddressReport::hardware_max))
+    value.addresses.hardware.assign(wire.hardware().begin(), wire.hardware().end());
+  take_list(check, "address_conflicts", wire.address_conflicts(), AddressReport::conflicts_max,
+            value.addresses.conflicts);
   if (wire.has_dlm()) {
     value.dlm = {{}, wire.dlm().preferred()};
     check.boot("dlm.boot", wire.dlm().boot(), value.dlm->boot);

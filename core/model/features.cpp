@@ -61,6 +61,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::inconclusive_probes, "the newer rules for a failed probe", 4},
     {Feature::service_reports, "the readiness of nodes", 4},
     {Feature::move_records, "the records of moves", 4},
+    {Feature::address_reports, "the reports on floating addresses", 5},
     {Feature::undone_changes, "the rule for a parameter that is changed back", 5},
     {Feature::join_history, "the times of joins and earlier fencings", 5},
     {Feature::alerts, "alerts", 2, [](const ClusterConfig& config) { return !config.alerts.empty(); },

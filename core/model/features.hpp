@@ -30,6 +30,7 @@ enum class Feature : std::uint8_t {
   inconclusive_probes,
   service_reports,  ///< readiness, the verdicts of checks, and `unanswered_starts`
   move_records,
+  address_reports,
   undone_changes,  ///< `outdated_parameters`
   join_history,
   // Parts of a configuration.

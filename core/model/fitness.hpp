@@ -73,6 +73,16 @@ struct DlmRequest {
   friend bool operator==(const DlmRequest&, const DlmRequest&) = default;
 };
 
+/// What a node knows about the machines that answer for floating addresses.
+struct AddressReport {
+  static constexpr std::size_t hardware_max = 16;
+  static constexpr std::size_t conflicts_max = 4;
+
+  std::vector<std::uint64_t> hardware = {};  ///< the Ethernet addresses of the node, as numbers of 48 bits
+  std::vector<ServiceNote> conflicts = {};   ///< running addresses for which another machine answers too
+  friend bool operator==(const AddressReport&, const AddressReport&) = default;
+};
+
 struct Fitness {
   /// The fitness is sent with each heartbeat, which must stay small.
   static constexpr std::size_t why_length = 160;
@@ -86,6 +96,7 @@ struct Fitness {
   std::optional<std::vector<ServiceNote>> checks = {};
   std::optional<Readiness> readiness = {};  ///< absent: the node does not examine its readiness
   std::optional<DlmRequest> dlm = {};
+  AddressReport addresses = {};
 
   /// The first reason for an ability is kept, unless it is only a warning and this one is not.
   void add(Impairment impairment);
@@ -97,6 +108,8 @@ struct Fitness {
   [[nodiscard]] const ServiceNote* check_of(std::string_view resource) const;
   /// A copy without the fields that Feature::service_reports added.
   [[nodiscard]] Fitness without_services() const { return {impairments, sbd}; }
+  /// A copy without the fields that a node of that stream minor does not know.
+  [[nodiscard]] Fitness for_level(std::uint16_t level) const;
   friend bool operator==(const Fitness&, const Fitness&) = default;
 };
 

@@ -240,10 +240,8 @@ void ClusterState::set_level(std::uint16_t wanted) {
     if (event.cause == CauseKind::dlm && !allows(Feature::dlm)) event.cause = CauseKind::resource_rule;
   }
   for (auto& [id, node] : nodes) {
-    if (!allows(Feature::service_reports)) node.fitness = node.fitness.without_services();
-    if (allows(Feature::fitness)) continue;
-    node.fitness = {};
-    node.provisional_standby.reset();
+    node.fitness = node.fitness.for_level(level);
+    if (!allows(Feature::fitness)) node.provisional_standby.reset();
   }
   for (auto& [id, resource] : resources) {
     if (!allows(Feature::refined_results)) forget_refined_results(resource);

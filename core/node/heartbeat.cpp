@@ -37,8 +37,7 @@ void Heartbeat::send_tick() {
   tick.number = ++last_number_;
   tick.alert_problems = alert_problems_.own();
   tick.awaits_unfencing = awaits_unfencing_;
-  if (state_.allows(Feature::fitness))
-    tick.fitness = state_.allows(Feature::service_reports) ? fitness_ : fitness_.without_services();
+  tick.fitness = fitness_.for_level(state_.level);
   const auto newest = unsent_moves_.end() - std::min<std::ptrdiff_t>(std::ssize(unsent_moves_), MoveRecord::per_tick);
   tick.moves.assign(newest, unsent_moves_.end());
   unsent_moves_.erase(newest, unsent_moves_.end());

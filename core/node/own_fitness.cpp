@@ -71,6 +71,7 @@ Fitness OwnFitness::judge() const {
   fitness.add_all(of_disks_);
   fitness.checks = of_executor_.checks;
   fitness.readiness = readiness_.report();
+  fitness.addresses = of_executor_.addresses;
   fitness.dlm = dlm_.report();
   if (const std::string fault = writes_.fault(); !fault.empty()) {
     fitness.add({Ability::store, fault});

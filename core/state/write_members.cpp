@@ -139,7 +139,7 @@ void StateWriter::set_awaits_unfencing(NodeId node, bool awaits) {
 }
 
 bool StateWriter::set_fitness(NodeId node, const Fitness& reported) {
-  const Fitness fitness = read().allows(Feature::service_reports) ? reported : reported.without_services();
+  const Fitness fitness = reported.for_level(read().level);
   if (!read().allows(Feature::fitness) || read().node(node).fitness == fitness) return false;
   edit().nodes[node].fitness = fitness;
   return true;

@@ -249,6 +249,7 @@ Fitness Generator::fitness() {
   const auto file = [this] { return FileDigest{id(), id(), digest()}; };
   out.checks = maybe<std::vector<ServiceNote>>(notes);
   out.readiness = maybe<Readiness>([&] { return Readiness{u32(), notes(), notes(), list<FileDigest>(3, file)}; });
+  out.addresses = {list<std::uint64_t>(3, [this] { return u64(); }), notes()};
   out.dlm = maybe<DlmRequest>([this] { return DlmRequest{boot(), flip()}; });
   return out;
 }
