@@ -14,11 +14,10 @@
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
 #include "cli/words/words.hpp"
+#include "core/model/meta_options.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
 #include "core/model/readiness.hpp"
-#include "core/model/service_check.hpp"
-#include "core/model/tickle.hpp"
 #include "core/setup/corosync_conf.hpp"
 
 namespace duet::cli {
@@ -247,9 +246,9 @@ class Completer {
     if (view && (*view)->effective.clone(line_.args[0]) != nullptr) return offer_clone_meta();
     offer_attributes(known_meta_attributes());
     if (is_about_fencing() || (view && (*view)->effective.group(line_.args[0]) != nullptr)) return;
-    offer_attributes(readiness_options());
-    offer_attributes({&tickle_option, 1});
-    for (const CheckOption& option : check_options()) offer_setting(option.name);
+    for (const MetaOption& option : meta_options()) {
+      if (option.is_of_primitive()) offer_attribute(option.info);
+    }
   }
 
   void offer_parameters(const std::optional<AgentRef>& agent) {

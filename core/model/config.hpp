@@ -28,11 +28,7 @@ struct AgentRef {
   /// `service` is a unit unless there is an init script of that name.
   [[nodiscard]] bool may_be_unit() const { return standard == "systemd" || standard == "service"; }
   /// Of an agent that adds an address to its node, the parameter that names it; otherwise null.
-  [[nodiscard]] const char* address_parameter() const {
-    if (standard != "ocf") return nullptr;
-    if (type == "IPv6addr") return "ipv6addr";
-    return type == "IPaddr" || type == "IPaddr2" ? "ip" : nullptr;
-  }
+  [[nodiscard]] const char* address_parameter() const;
   /// Accepts the old spelling ocf::heartbeat:X. A bare type is an error here: the caller finds the agent first.
   static Result<AgentRef> parse(std::string_view text);
   friend auto operator<=>(const AgentRef&, const AgentRef&) = default;

@@ -8,6 +8,7 @@
 
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/model/members.hpp"
 #include "core/model/ties.hpp"
 #include "core/model/validate_parts.hpp"
@@ -15,11 +16,11 @@
 namespace duet {
 
 bool is_dlm_agent(const AgentRef& agent) {
-  return agent.type == "controld" && (agent.provider == "pacemaker" || agent.provider == "duet");
+  return agent_kind(agent) == AgentKind::dlm;
 }
 
 bool has_lockspace(const AgentRef& agent, const Attributes& parameters) {
-  return agent.type == "lvmlockd" || std::ranges::any_of(parameters, [](const auto& item) {
+  return agent_kind(agent) == AgentKind::lvm_locks || std::ranges::any_of(parameters, [](const auto& item) {
            const auto& [name, value] = item;
            return (name == "fstype" && value == "gfs2") || (name == "vg_access_mode" && value == "lvmlockd");
          });
@@ -32,7 +33,8 @@ const Primitive* dlm_resource(const ClusterConfig& config) {
 
 bool needs_lock_daemon(const Primitive& user, const Primitive& daemon) {
   if (!has_lockspace(user.agent, user.parameters)) return false;
-  return is_dlm_agent(daemon.agent) || (daemon.agent.type == "lvmlockd" && user.agent.type == "LVM-activate");
+  return is_dlm_agent(daemon.agent) ||
+         (agent_kind(daemon.agent) == AgentKind::lvm_locks && agent_kind(user.agent) == AgentKind::volume_group);
 }
 
 bool can_fence_for_dlm(const ClusterConfig& config) {

@@ -7,8 +7,8 @@
 
 #include "core/model/dlm.hpp"
 #include "core/model/lone_start.hpp"
+#include "core/model/meta_options.hpp"
 #include "core/model/node_health.hpp"
-#include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/tickle.hpp"
 #include "core/model/without_effect.hpp"
@@ -82,8 +82,9 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
      [](const ClusterConfig& config) { return config.properties.contains(lone_start_property); }, OlderNode::keeps},
     {Feature::webhook_formats, "the formats of webhooks", 3, has_webhook_formats, OlderNode::keeps},
     {Feature::node_health, "a node-health-strategy", 3, has_health_strategy, OlderNode::keeps},
-    {Feature::readiness_settings, "ready-test and ready-files", 4, has_readiness_settings, OlderNode::keeps},
-    {Feature::tickled_clients, tickle_name, 4, has_tickle_settings, OlderNode::keeps},
+    {Feature::readiness_settings, "ready-test and ready-files", 4, has_meta_of<Feature::readiness_settings>,
+     OlderNode::keeps},
+    {Feature::tickled_clients, tickle_name, 4, has_meta_of<Feature::tickled_clients>, OlderNode::keeps},
     {Feature::dlm, "DLM", 4, [](const ClusterConfig& config) { return dlm_resource(config) != nullptr; },
      OlderNode::keeps},
 });

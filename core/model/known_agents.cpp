@@ -4,31 +4,78 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
+
+#include "core/base/split.hpp"
 
 namespace duet {
 
 namespace {
 
-constexpr std::array known_agents{
-    KnownAgent{"apache", "apache2 httpd", "configfile", "/etc/apache2/apache2.conf /etc/httpd/conf/httpd.conf",
-               "apache2ctl httpd apache2"},
-    KnownAgent{"nginx", "nginx", "configfile", "/etc/nginx/nginx.conf", "nginx"},
-    KnownAgent{"haproxy", "haproxy", "conffile", "/etc/haproxy/haproxy.cfg", "haproxy"},
-    KnownAgent{"mysql mariadb galera", "mariadb mysql mysqld", "config", "/etc/mysql/my.cnf /etc/my.cnf"},
-    KnownAgent{"redis", "redis-server redis", "config", "/etc/redis/redis.conf /etc/redis.conf"},
-    KnownAgent{"rabbitmq-cluster", "rabbitmq-server", "", ""},
-    KnownAgent{"pgsql pgsqlms", "postgresql", "pgdata", "/var/lib/pgsql/data"},
-    KnownAgent{"named", "named", "named_config", "/etc/bind/named.conf /etc/named.conf"},
-    KnownAgent{"postfix", "postfix", "config_dir", "/etc/postfix"},
-    KnownAgent{"nfsserver", "nfs-server", "", ""},
-    KnownAgent{"controld", "dlm", "", ""},
-    KnownAgent{
-        .types = "lvmlockd", .units = "lvmlockd lvmlocks", .parameter = "", .packaged = "", .shares_pid_file = true},
-    KnownAgent{"dhcpd", "isc-dhcp-server dhcpd", "config", "/etc/dhcp/dhcpd.conf"},
-    KnownAgent{"slapd", "slapd", "config", "/etc/ldap/slapd.d /etc/openldap/slapd.d"},
-    KnownAgent{"dnsmasq", "dnsmasq", "config", "/etc/dnsmasq.conf"},
-    KnownAgent{"unbound", "unbound", "configfile", "/etc/unbound/unbound.conf"},
-};
+constexpr AgentTraits mysql_traits{"mysql mariadb galera", AgentKind::server, "mariadb mysql mysqld", "config",
+                                   "/etc/mysql/my.cnf /etc/my.cnf"};
+
+/// The first row that fits applies.
+constexpr auto known_agents = std::to_array<AgentTraits>({
+    {.types = "IPaddr2",
+     .kind = AgentKind::address,
+     .parameter = "ip",
+     .providers = "heartbeat",
+     .overlooks_carrier = true},
+    {.types = "IPaddr",
+     .kind = AgentKind::address,
+     .parameter = "ip",
+     .providers = "heartbeat",
+     .overlooks_carrier = true,
+     .takes_host_name = true},
+    {"IPaddr2 IPaddr", AgentKind::address, "", "ip"},
+    {"IPv6addr", AgentKind::address, "", "ipv6addr"},
+    {"Route", AgentKind::route},
+    {"Filesystem", AgentKind::file_system},
+    {"LVM-activate", AgentKind::volume_group},
+    {"symlink", AgentKind::symlink},
+    {"apache", AgentKind::web_server, "apache2 httpd", "configfile",
+     "/etc/apache2/apache2.conf /etc/httpd/conf/httpd.conf", "apache2ctl httpd apache2"},
+    {"nginx", AgentKind::web_server, "nginx", "configfile", "/etc/nginx/nginx.conf", "nginx"},
+    {"haproxy", AgentKind::web_server, "haproxy", "conffile", "/etc/haproxy/haproxy.cfg", "haproxy"},
+    {.types = "mariadb",
+     .kind = AgentKind::server,
+     .units = mysql_traits.units,
+     .parameter = mysql_traits.parameter,
+     .packaged = mysql_traits.packaged,
+     .providers = "heartbeat",
+     .elects_late = true},
+    mysql_traits,
+    {"redis", AgentKind::server, "redis-server redis", "config", "/etc/redis/redis.conf /etc/redis.conf"},
+    {"rabbitmq-cluster", AgentKind::server, "rabbitmq-server"},
+    {"pgsql pgsqlms", AgentKind::server, "postgresql", "pgdata", "/var/lib/pgsql/data"},
+    {"named", AgentKind::server, "named", "named_config", "/etc/bind/named.conf /etc/named.conf"},
+    {"postfix", AgentKind::server, "postfix", "config_dir", "/etc/postfix"},
+    {"nfsserver", AgentKind::server, "nfs-server"},
+    {"exportfs", AgentKind::server},
+    {"", AgentKind::server, "smb smbd"},
+    {"dhcpd", AgentKind::server, "isc-dhcp-server dhcpd", "config", "/etc/dhcp/dhcpd.conf"},
+    {"slapd", AgentKind::server, "slapd", "config", "/etc/ldap/slapd.d /etc/openldap/slapd.d"},
+    {"dnsmasq", AgentKind::server, "dnsmasq", "config", "/etc/dnsmasq.conf"},
+    {"unbound", AgentKind::server, "unbound", "configfile", "/etc/unbound/unbound.conf"},
+    {.types = "controld", .kind = AgentKind::dlm, .units = "dlm", .providers = "pacemaker duet"},
+    {.types = "lvmlockd", .kind = AgentKind::lvm_locks, .units = "lvmlockd lvmlocks", .shares_pid_file = true},
+    {"", AgentKind::lvm_locks, "lvmlockd"},
+    {"ping pingd", AgentKind::ping},
+    {.types = "attribute", .kind = AgentKind::marker, .providers = "pacemaker"},
+    {.types = "remote", .kind = AgentKind::remote_node, .providers = "pacemaker"},
+});
+constexpr AgentTraits no_traits;
+
+/// The rows by each word of a column, because every plan asks for the traits of every resource.
+using AgentIndex = std::multimap<std::string, const AgentTraits*, std::less<>>;
+AgentIndex agents_by(std::string_view AgentTraits::*column) {
+  AgentIndex index;
+  for (const AgentTraits& row : known_agents) {
+    for (const std::string& word : split_at_blanks(row.*column)) index.emplace(word, &row);
+  }
+  return index;
+}
 
 bool lists_word(std::string_view list, const std::string& word) {
   return (' ' + std::string{list} + ' ').find(' ' + word + ' ') != std::string::npos;
@@ -48,28 +95,41 @@ std::string debian_postgresql_unit(const std::string& path) {
 
 }  // namespace
 
-const KnownAgent* known_agent(const AgentRef& agent) {
-  if (agent.standard != "ocf") return nullptr;
-  const auto* const found =
-      std::ranges::find_if(known_agents, [&](const KnownAgent& one) { return lists_word(one.types, agent.type); });
-  return found == known_agents.end() ? nullptr : found;
+const AgentTraits& traits_of(const AgentRef& agent) {
+  static const AgentIndex by_type = agents_by(&AgentTraits::types);
+  static const AgentIndex by_unit = agents_by(&AgentTraits::units);
+  const bool is_ocf = agent.standard == "ocf";
+  const std::string_view type = agent.type;
+  const auto rows = is_ocf ? by_type.equal_range(type) : by_unit.equal_range(type.substr(0, type.find_first_of(".@")));
+  for (auto entry = rows.first; entry != rows.second; ++entry) {
+    const AgentTraits& row = *entry->second;
+    if (!is_ocf && row.shares_pid_file) continue;
+    if (row.providers.empty() || lists_word(row.providers, agent.provider)) return row;
+  }
+  return no_traits;
+}
+
+const AgentTraits& traits_of_text(std::string_view agent) {
+  const auto parsed = AgentRef::parse(agent);
+  return parsed ? traits_of(*parsed) : no_traits;
+}
+
+const char* AgentRef::address_parameter() const {
+  const AgentTraits& traits = traits_of(*this);
+  return traits.kind == AgentKind::address ? traits.parameter : nullptr;
 }
 
 std::vector<std::string> packaged_units(const AgentRef& agent, const Attributes& parameters) {
-  const KnownAgent* known = known_agent(agent);
-  if (known == nullptr) return {};
-  if (const auto chosen = parameters.find(std::string{known->parameter}); chosen != parameters.end()) {
+  if (agent.standard != "ocf") return {};
+  const AgentTraits& traits = traits_of(agent);
+  if (const auto chosen = parameters.find(traits.parameter); chosen != parameters.end()) {
     const std::string path = chosen->second.substr(0, chosen->second.find_last_not_of('/') + 1);
-    const std::string instance = known->parameter == "pgdata" ? debian_postgresql_unit(path) : "";
+    const std::string instance = chosen->first == "pgdata" ? debian_postgresql_unit(path) : "";
     if (!instance.empty()) return {instance};
-    if (!lists_word(known->packaged, path)) return {};
+    if (!lists_word(traits.packaged, path)) return {};
   }
-  std::vector<std::string> units;
-  for (std::string_view rest = known->units; !rest.empty();) {
-    const std::string_view name = rest.substr(0, rest.find(' '));
-    units.push_back(std::string{name} + ".service");
-    rest.remove_prefix(std::min(rest.size(), name.size() + 1));
-  }
+  std::vector<std::string> units = split_at_blanks(traits.units);
+  for (std::string& unit : units) unit += ".service";
   return units;
 }
 

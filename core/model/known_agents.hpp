@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// OCF agents that manage a service whose package also has a unit for it.
+// The table of agents' traits: all that Duet knows of particular resource agents. No other file compares their names.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,22 +11,55 @@
 
 namespace duet {
 
-/// Describes an OCF agent and the systemd units of the same service. Each string is a space-separated list.
-struct KnownAgent {
-  std::string_view types;
-  std::string_view units;
-  std::string_view parameter;      ///< the parameter that selects the instance
-  std::string_view packaged;       ///< its values for the instance that the units start
-  std::string_view programs = {};  ///< programs that can test the configuration, the best first
+/// What an agent manages.
+enum class AgentKind : std::uint8_t {
+  other,
+  address,
+  route,
+  file_system,
+  volume_group,
+  symlink,
+  web_server,  ///< or a proxy; it keeps no data of its own
+  server,      ///< any other common server
+  dlm,
+  lvm_locks,
+  ping,
+  marker,  ///< a node attribute that says where the resource runs
+  remote_node,
+};
+
+/// Each string_view is a list of words, separated by blanks.
+struct AgentTraits {
+  std::string_view types = {};
+  AgentKind kind = AgentKind::other;
+  std::string_view units = {};      ///< the packaged units of the same service
+  const char* parameter = "";       ///< selects the instance: the address, or a server's configuration
+  std::string_view packaged = {};   ///< its values for the instance that the units start
+  std::string_view programs = {};   ///< programs that can test the configuration, the best first
+  std::string_view providers = {};  ///< empty: any provider that has no row of its own
   /// Whether the systemd units and the resource agent use the same pid file. systemd deletes that file when a unit
   /// fails to start beside the cluster's daemon, and the agent then reports that daemon as stopped.
   bool shares_pid_file = false;
+  bool overlooks_carrier = false;  ///< its monitor passes on an interface without a carrier
+  bool takes_host_name = false;    ///< in place of a numeric address
+  bool elects_late = false;        ///< it gives no promotion score until the primary is gone
 };
 
-/// Returns the agent's entry in the table of known agents, or null if it has none.
-[[nodiscard]] const KnownAgent* known_agent(const AgentRef& agent);
+/// The agent's row, or an empty one. A unit or init script has the row of the server that it is named after.
+[[nodiscard]] const AgentTraits& traits_of(const AgentRef& agent);
+/// The same for an AgentRef::text().
+[[nodiscard]] const AgentTraits& traits_of_text(std::string_view agent);
+[[nodiscard]] inline AgentKind agent_kind(const AgentRef& agent) {
+  return traits_of(agent).kind;
+}
+[[nodiscard]] inline bool is_storage(AgentKind kind) {
+  return kind == AgentKind::file_system || kind == AgentKind::volume_group;
+}
+[[nodiscard]] inline bool is_server(AgentKind kind) {
+  return kind == AgentKind::web_server || kind == AgentKind::server;
+}
 
-/// The packaged units that start the same instance as the agent does with these parameters.
+/// The packaged units that start the same instance as the OCF agent does with these parameters.
 [[nodiscard]] std::vector<std::string> packaged_units(const AgentRef& agent, const Attributes& parameters);
 
 }  // namespace duet

@@ -10,13 +10,12 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/meta_options.hpp"
 #include "core/model/option_tables.hpp"
-#include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/similar.hpp"
 #include "core/model/temporary_stop.hpp"
 #include "core/model/text.hpp"
-#include "core/model/tickle.hpp"
 #include "core/model/without_effect.hpp"
 
 namespace duet {
@@ -159,51 +158,34 @@ class OptionReview {
            (primitive != nullptr && primitive->agent.standard != "ocf");
   }
 
-  void check_setting(std::string_view owner, const CheckOption& option, std::string_view value) {
-    if (!option.allows(value)) return unreadable(owner, option.name, value, option.allowed);
-    const std::string_view why = why_check_is_idle(config_, owner, option.name);
-    if (!why.empty()) no_effect(owner, option.name, why);
-  }
-
-  void readiness_setting(std::string_view owner, const AttributeInfo& option, std::string_view value) {
-    check_value(owner, option, value);
-    const std::vector<std::string> names = listed_names(value);
-    if (option.kind == ValueKind::text && (names.empty() || !std::ranges::all_of(names, is_list_name))) {
-      unreadable(owner, option.name, value,
-                 fmt::format("names from {} on each node, separated by commas; not a path", readiness_list_path));
-    } else if (config_.primitive(owner) == nullptr) {
-      no_effect(owner, option.name, "it is not inherited; set it on the resource itself");
-    }
-  }
-
-  void tickle_setting(std::string_view owner, std::string_view value) {
-    check_value(owner, tickle_option, value);
+  void primitive_option(std::string_view owner, const MetaOption& option, std::string_view value) {
+    const std::string_view name = option.info.name;
+    if (!option.allows(value)) return unreadable(owner, name, value, option.allowed());
     const Primitive* primitive = config_.primitive(owner);
-    if (primitive == nullptr || primitive->agent.address_parameter() == nullptr)
-      no_effect(owner, tickle_name, "set it on the floating address itself: IPaddr2, IPaddr or IPv6addr");
+    std::string_view why = primitive == nullptr ? "it is not inherited; set it on the resource itself" : "";
+    if (option.scope == MetaScope::check) why = why_check_is_idle(config_, owner, name);
+    if (option.scope == MetaScope::address && (primitive == nullptr || primitive->agent.address_parameter() == nullptr))
+      why = "set it on the floating address itself: IPaddr2, IPaddr or IPv6addr";
+    if (!why.empty()) no_effect(owner, name, why);
   }
 
   void resource_meta(std::string_view owner, const Attributes& meta) {
     for (const auto& [name, value] : meta) {
-      const AttributeInfo* option = option_named(known_meta_attributes(), name);
-      if (option_named(known_clone_attributes(), name) != nullptr) {
-        clone_option(owner, name);
-      } else if (const CheckOption* of_check = check_option(name)) {
-        check_setting(owner, *of_check, value);
-      } else if (const AttributeInfo* of_readiness = option_named(readiness_options(), name)) {
-        readiness_setting(owner, *of_readiness, value);
-      } else if (name == tickle_name) {
-        tickle_setting(owner, value);
-      } else if (option == nullptr) {
+      const MetaOption* option = meta_option(name);
+      if (option == nullptr) {
         if (name != temporary_stop_name) unknown_meta(owner, name);
+      } else if (option->scope == MetaScope::clone) {
+        clone_option(owner, name);
+      } else if (option->is_of_primitive()) {
+        primitive_option(owner, *option, value);
       } else if (name == "target-role" && parse_role(value) > ResourceRole::started && !is_promotable(config_, owner)) {
         unreadable(owner, name, value, "Started or Stopped");
       } else if (name == "allow-migrate" && parse_bool(value) == true && cannot_migrate(owner)) {
         no_effect(owner, name, "only resources with an OCF agent migrate, and none of a clone");
       } else if (name == "migration-threshold" && value.starts_with('-')) {
         unreadable(owner, name, value, "0, a positive whole number or INFINITY");
-      } else {
-        check_value(owner, *option, value);
+      } else if (!option->allows(value)) {
+        unreadable(owner, name, value, option->allowed());
       }
     }
   }

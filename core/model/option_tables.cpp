@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// See option_tables.hpp. The defaults are those of ResourceOptions, Operation and core/fencing/device.cpp; tests
-// compare.
+// See option_tables.hpp. The defaults are those of Operation and core/fencing/device.cpp; tests compare.
 #include "core/model/option_tables.hpp"
 
 #include <algorithm>
@@ -14,55 +13,6 @@
 namespace duet {
 
 namespace {
-
-constexpr std::array meta_attributes{
-    AttributeInfo{"allow-migrate", ValueKind::boolean, "false",
-                  "true: the resource moves by its agent's migrate_to and migrate_from, without a stop, if it is "
-                  "healthy and all that it needs runs on both nodes"},
-    AttributeInfo{
-        "allow-unhealthy-nodes", ValueKind::boolean, "false",
-        "true: node-health-strategy keeps the resource off no node. A health agent needs it to report a recovery"},
-    AttributeInfo{"critical", ValueKind::boolean, "true",
-                  "If this resource cannot run on a node, the resources it is colocated with move too; false: they "
-                  "stay and only this resource is stopped"},
-    AttributeInfo{"failure-timeout", ValueKind::duration, "0s",
-                  "Failures expire after this time without a new failure; 0s: never"},
-    AttributeInfo{"is-managed", ValueKind::boolean, "true",
-                  "false: the cluster neither starts nor stops the resource, and only reports its failures"},
-    AttributeInfo{"maintenance", ValueKind::boolean, "false",
-                  "true: the cluster does not start, stop or monitor the resource"},
-    AttributeInfo{"migration-threshold", ValueKind::number, "INFINITY",
-                  "Number of failures on a node after which the resource is banned from that node; 0: never"},
-    AttributeInfo{"multiple-active", ValueKind::multiple, "stop_start",
-                  "What to do when the resource is found running on both nodes"},
-    AttributeInfo{"priority", ValueKind::number, "0",
-                  "Decides which resource is placed first, and which node is the preferred survivor when the nodes "
-                  "fence each other"},
-    AttributeInfo{"requires", ValueKind::needs, "fencing",
-                  "Condition for starting the resource: an unreachable node must be known to be off. Weaker conditions "
-                  "are refused"},
-    AttributeInfo{"resource-stickiness", ValueKind::number, "0",
-                  "How strongly the resource prefers to stay on its current node"},
-    AttributeInfo{"target-role", ValueKind::role, "Started",
-                  "Stopped: the resource does not run on any node. Unpromoted: no instance of the clone is promoted"},
-};
-
-constexpr std::array clone_attributes{
-    AttributeInfo{"promotable", ValueKind::boolean, "false", "true: instances are promoted according to their scores"},
-    AttributeInfo{"clone-max", ValueKind::count, "2", "Number of instances in the cluster"},
-    AttributeInfo{"promoted-max", ValueKind::count, "1", "Number of promoted instances in the cluster"},
-    AttributeInfo{"notify", ValueKind::boolean, "false",
-                  "true: the agent is notified before and after any instance is demoted, stopped, started or promoted"},
-    AttributeInfo{"interleave", ValueKind::boolean, "false",
-                  "true: an instance that is ordered after another clone waits only for the instance on its own node"},
-    AttributeInfo{"ordered", ValueKind::boolean, "false", "true: instances start one after the other"},
-    AttributeInfo{"master-max", ValueKind::count, "1", "Old name of promoted-max"},
-    AttributeInfo{"clone-node-max", ValueKind::count, "1", "Only 1 is supported"},
-    AttributeInfo{"promoted-node-max", ValueKind::count, "1", "A node has one instance, so more than 1 means 1"},
-    AttributeInfo{"master-node-max", ValueKind::count, "1", "Old name of promoted-node-max"},
-    AttributeInfo{"clone-min", ValueKind::count, "0", "Only 0 and 1 are supported, and mean the same"},
-    AttributeInfo{"globally-unique", ValueKind::boolean, "false", "Only false is supported"},
-};
 
 constexpr std::array operation_options{
     AttributeInfo{
@@ -155,12 +105,6 @@ bool is_valid_value(ValueKind kind, std::string_view value) {
   return true;
 }
 
-std::span<const AttributeInfo> known_meta_attributes() {
-  return meta_attributes;
-}
-std::span<const AttributeInfo> known_clone_attributes() {
-  return clone_attributes;
-}
 std::span<const AttributeInfo> known_operation_options() {
   return operation_options;
 }

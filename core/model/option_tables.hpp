@@ -24,7 +24,7 @@ struct AttributeInfo {
   std::string_view help;           ///< one line
 };
 
-/// Of a resource, a group, or in the resource defaults.
+/// Of a resource, a group, or in the resource defaults. These and the next are rows of meta_options().
 [[nodiscard]] std::span<const AttributeInfo> known_meta_attributes();
 /// Of a clone, besides those.
 [[nodiscard]] std::span<const AttributeInfo> known_clone_attributes();

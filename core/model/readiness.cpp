@@ -9,6 +9,7 @@
 #include <set>
 
 #include "core/model/clone.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/tickle.hpp"
 #include "core/model/ties.hpp"
@@ -16,16 +17,6 @@
 namespace duet {
 
 namespace {
-
-constexpr std::array all_readiness_options{
-    AttributeInfo{readiness_name, ValueKind::boolean, "true",
-                  "false: the built-in examinations leave this resource out; its own tests and files still count"},
-    AttributeInfo{ready_test_name, ValueKind::text, "",
-                  "Names of tests in /etc/duet/readiness.conf, separated by commas. Each must exit with 0 on a node "
-                  "that does not run the resource"},
-    AttributeInfo{ready_files_name, ValueKind::text, "",
-                  "Names of files in /etc/duet/readiness.conf, separated by commas. Each must be equal on both nodes"},
-};
 
 /// Other parameters can hold secrets, or be too long for one request.
 constexpr auto examined_parameters = std::to_array<std::string_view>(
@@ -37,13 +28,8 @@ constexpr std::size_t examined_value_length = 255;
 /// Whether the resource may provide a device or a network interface. Addresses, file systems and the common servers do
 /// not; any other resource might.
 bool may_provide(const Primitive& primitive) {
-  constexpr auto servers = std::to_array<std::string_view>(
-      {"Filesystem", "apache", "apache2",   "exportfs", "galera",  "haproxy",  "httpd",   "mariadb",
-       "mysql",      "named",  "nfsserver", "nginx",    "pgsql",   "pgsqlms",  "ping",    "postfix",
-       "postgresql", "redis",  "smb",       "smbd",     "symlink", "controld", "lvmlockd"});
-  const std::string_view type = primitive.agent.type;
-  return primitive.agent.address_parameter() == nullptr &&
-         std::ranges::count(servers, type.substr(0, type.find_first_of(".@"))) == 0;
+  const AgentKind kind = agent_kind(primitive.agent);
+  return kind == AgentKind::other || kind == AgentKind::route || kind == AgentKind::volume_group;
 }
 
 /// The primitives that start, by any chain of groups and orders, after one that may provide a device or an interface.
@@ -76,10 +62,6 @@ std::string ReadinessSubject::parameter(const char* name) const {
   return found == parameters.end() ? "" : found->second;
 }
 
-std::span<const AttributeInfo> readiness_options() {
-  return all_readiness_options;
-}
-
 std::vector<std::string> listed_names(std::string_view value) {
   std::vector<std::string> names;
   while (!value.empty()) {
@@ -99,12 +81,6 @@ bool is_list_name(std::string_view name) {
   constexpr std::string_view allowed = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
   return !name.empty() && name.size() <= Readiness::name_length &&
          name.find_first_not_of(allowed) == std::string_view::npos;
-}
-
-bool has_readiness_settings(const ClusterConfig& config) {
-  return std::ranges::any_of(config.primitives, [](const Primitive& primitive) {
-    return primitive.meta.contains(ready_test_name) || primitive.meta.contains(ready_files_name);
-  });
 }
 
 std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, const ClusterState& state, NodeId node) {

@@ -19,22 +19,19 @@ inline constexpr const char* ready_files_name = "ready-files";
 /// This file on each node defines the names used in ready-test and ready-files. Only root writes it.
 inline constexpr const char* readiness_list_path = "/etc/duet/readiness.conf";
 
-/// The meta attributes that configure readiness.
-[[nodiscard]] std::span<const AttributeInfo> readiness_options();
 /// The names in a value of ready-test or ready-files.
 [[nodiscard]] std::vector<std::string> listed_names(std::string_view value);
 /// Whether these meta attributes have the name in their ready-files.
 [[nodiscard]] bool names_file(const Attributes& meta, std::string_view name);
 /// Whether the text can name an entry of readiness.conf. A path cannot.
 [[nodiscard]] bool is_list_name(std::string_view name);
-[[nodiscard]] bool has_readiness_settings(const ClusterConfig& config);
 
 /// The data that duet-execd needs to examine a resource on one node.
 struct ReadinessSubject {
   ObjectId resource;
   AgentRef agent;
   Attributes parameters = {};               ///< only those that name files, devices and addresses
-  Attributes settings = {};                 ///< readiness_options(), check-carrier and tickle-clients
+  Attributes settings = {};                 ///< those of readiness, check-carrier and tickle-clients
   bool active = false;                      ///< the resource may be running on this node
   bool on_both = false;                     ///< the resource may run on both nodes, so a start at boot is harmless
   bool follows = false;                     ///< an earlier resource may provide this one's device or interface

@@ -12,6 +12,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/model/options.hpp"
 
 namespace duet {
@@ -113,10 +114,6 @@ constexpr auto all_check_options = std::to_array<CheckOption>({
      [](std::string_view value, ServiceCheck& /*into*/) { return parse_bool(value).has_value(); }},
 });
 
-bool overlooks_carrier(const AgentRef& agent) {
-  return agent.provider == "heartbeat" && (agent.type == "IPaddr2" || agent.type == "IPaddr");
-}
-
 bool is_monitored_as(const Primitive& primitive, bool promoted) {
   return std::ranges::any_of(primitive.operations, [&](const Operation& one) {
     const auto role = one.extra.find("role");
@@ -183,7 +180,7 @@ Result<ServiceCheck> parse_check(const Attributes& settings) {
 }
 
 bool checks_carrier(const Primitive& primitive) {
-  if (!overlooks_carrier(primitive.agent)) return false;
+  if (!traits_of(primitive.agent).overlooks_carrier) return false;
   const auto given = primitive.meta.find(check_carrier_name);
   return given == primitive.meta.end() || parse_bool(given->second).value_or(true);
 }
@@ -191,7 +188,8 @@ bool checks_carrier(const Primitive& primitive) {
 std::string_view why_check_is_idle(const ClusterConfig& config, std::string_view owner, std::string_view name) {
   const Primitive* primitive = config.primitive(owner);
   if (primitive == nullptr) return "checks are not inherited; set it on the resource itself";
-  if (name == check_carrier_name) return overlooks_carrier(primitive->agent) ? "" : "it is for ocf:heartbeat:IPaddr2";
+  if (name == check_carrier_name)
+    return traits_of(primitive->agent).overlooks_carrier ? "" : "it is for ocf:heartbeat:IPaddr2";
   if (!primitive->meta.contains(check_url_name)) return "the resource has no check-url";
   const auto check = parse_check(primitive->meta);
   if (!check) return "";

@@ -8,11 +8,9 @@
 #include <string>
 #include <string_view>
 
+#include "core/model/meta_options.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
-#include "core/model/readiness.hpp"
-#include "core/model/service_check.hpp"
-#include "core/model/tickle.hpp"
 
 namespace {
 
@@ -37,6 +35,13 @@ void item(std::string_view name, std::string_view also, std::string_view allowed
 void table(std::string_view title, std::string_view text, std::span<const duet::AttributeInfo> rows) {
   fmt::print("# {}\n\n{}\n\n", title, text);
   for (const auto& row : rows) item(row.name, "", duet::allowed_form(row.kind), row.default_value, row.help);
+}
+
+void table(std::string_view title, std::string_view text, duet::MetaScope scope) {
+  fmt::print("# {}\n\n{}\n\n", title, text);
+  for (const auto& row : duet::meta_options()) {
+    if (row.scope == scope) item(row.info.name, "", row.allowed(), row.info.default_value, row.info.help);
+  }
 }
 
 std::string agent_actions() {
@@ -65,20 +70,20 @@ int main() {
       "Set with *duet resource meta* _ID_ _name_=_value_, or after *meta* in *duet resource create*. A group member "
       "inherits the group's values unless it has its own. *duet resource defaults* sets defaults for all resources.\n\n"
       "An attribute that is not listed here is stored and passed to the agent.",
-      duet::known_meta_attributes());
-  fmt::print(
-      "# SERVICE CHECKS\n\nMeta attributes of a single resource; they are not inherited. A check that keeps failing "
-      "fails the resource's recurring monitor. One that cannot run is a warning of the health.\n\n");
-  for (const auto& row : duet::check_options()) item(row.name, "", row.allowed, row.default_value, row.help);
+      duet::MetaScope::inherited);
+  table("SERVICE CHECKS",
+        "Meta attributes of a single resource; they are not inherited. A check that keeps failing "
+        "fails the resource's recurring monitor. One that cannot run is a warning of the health.",
+        duet::MetaScope::check);
   table("READINESS",
         "Meta attributes of a single resource; they are not inherited. A node that is not ready for a resource is a "
         "warning of the health, and a failover goes there all the same.",
-        duet::readiness_options());
-  table("FLOATING ADDRESSES", "A meta attribute of a single resource; it is not inherited.", {&duet::tickle_option, 1});
+        duet::MetaScope::readiness);
+  table("FLOATING ADDRESSES", "A meta attribute of a single resource; it is not inherited.", duet::MetaScope::address);
   table("META ATTRIBUTES OF CLONES",
         "Set in *duet resource clone* and *duet resource promotable*, or with *duet resource meta* _CLONE-ID_. A clone "
         "also takes the meta attributes of resources, and passes them on to what it contains.",
-        duet::known_clone_attributes());
+        duet::MetaScope::clone);
   table("OPTIONS OF OPERATIONS",
         "Set after *op* _ACTION_ in *duet resource create* and *duet resource update*. *duet resource op defaults* "
         "sets defaults of *timeout* and *on-fail* for all operations.",

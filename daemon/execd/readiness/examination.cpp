@@ -144,7 +144,8 @@ class Examiner {
   }
 
   std::optional<Mount> mount_of(const ReadinessSubject& subject) {
-    if (subject.agent.type == "Filesystem") return Mount{subject.parameter("device"), subject.parameter("directory")};
+    if (agent_kind(subject.agent) == AgentKind::file_system)
+      return Mount{subject.parameter("device"), subject.parameter("directory")};
     const units::UnitDescription* unit = unit_of(subject);
     if (unit == nullptr || unit->mount_point.empty()) return std::nullopt;
     return Mount{unit->mounted_device, unit->mount_point};
@@ -157,7 +158,7 @@ class Examiner {
     if (mount) managed_mounts_.push_back(*mount);
     if (!subject.active) {
       if (mount) later_.add(mount->directory);
-      if (subject.agent.type == "symlink") later_.add(subject.parameter("link"));
+      if (agent_kind(subject.agent) == AgentKind::symlink) later_.add(subject.parameter("link"));
       has_storage_elsewhere_ = has_storage_elsewhere_ || mount.has_value();
     }
     for (const std::string& directory : unit != nullptr ? unit->own_directories : std::vector<std::string>{}) {
@@ -199,7 +200,8 @@ class Examiner {
                                 : fmt::format("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state));
     }
     if (!subject.on_both || uses_dlm(subject)) examine_boot(subject);
-    if (subject.agent.type == "LVM-activate") fault(subject, volume_group_fault(subject, managed_mounts_, machine_));
+    if (agent_kind(subject.agent) == AgentKind::volume_group)
+      fault(subject, volume_group_fault(subject, managed_mounts_, machine_));
     if (is_dlm_agent(subject.agent)) fault(subject, dlm_fault(subject, machine_));
     if (uses_dlm(subject) && std::ranges::none_of(subjects_, is_dlm_agent, &ReadinessSubject::agent))
       fault(subject, outside_dlm_fault(machine_));
@@ -216,21 +218,23 @@ class Examiner {
       fault(subject, unmet_need(unit_name_of(subject), *unit, around));
     }
     if (subject.follows) return;
-    if (subject.agent.type == "Filesystem") fault(subject, device_fault(subject.parameter("device"), later_));
+    if (agent_kind(subject.agent) == AgentKind::file_system)
+      fault(subject, device_fault(subject.parameter("device"), later_));
     if (unit != nullptr) fault(subject, device_fault(unit->mounted_device, later_));
   }
 
   /// Finds a start at boot. That matters on the active node too, which may next boot while its peer runs the resource.
   void examine_boot(const ReadinessSubject& subject) {
-    if (subject.agent.type == "Filesystem") fault(subject, fstab_fault(subject, machine_.etc_directory + "/fstab"));
+    if (agent_kind(subject.agent) == AgentKind::file_system)
+      fault(subject, fstab_fault(subject, machine_.etc_directory + "/fstab"));
     std::vector<std::string> names = twin_units(subject);
     if (!unit_name_of(subject).empty()) names.push_back(unit_name_of(subject));
     for (const std::string& name : names) {
       const auto& unit = describe(name);
       if (!unit || unit->load_state != "loaded") continue;
-      if (const KnownAgent* known = known_agent(subject.agent); known != nullptr && known->shares_pid_file) {
+      if (const AgentTraits& traits = traits_of(subject.agent); traits.shares_pid_file) {
         return fault(subject, fmt::format("a restart of {} would break the cluster's {}; systemctl mask {}", name,
-                                          subject.agent.type, known->units));
+                                          subject.agent.type, traits.units));
       }
       const auto cause = units::boot_cause(*unit, [this](const std::string& other) { return describe(other); });
       if (!cause) continue;

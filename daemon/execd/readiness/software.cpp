@@ -121,9 +121,9 @@ std::optional<ConfigTest> config_test_of(const units::UnitDescription& unit) {
 }
 
 std::optional<ConfigTest> config_test_of(const ReadinessSubject& subject, const std::string& program_directory) {
-  const KnownAgent* agent = known_agent(subject.agent);
+  const AgentTraits* agent = &traits_of(subject.agent);
   const auto is_given = [&](const char* name) { return subject.parameters.contains(name); };
-  if (agent == nullptr || is_given("options") || is_given("envfiles")) return std::nullopt;
+  if (subject.agent.standard != "ocf" || is_given("options") || is_given("envfiles")) return std::nullopt;
   const auto file = subject.parameters.find(std::string{agent->parameter});
   for (const std::string& name : split_at_blanks(agent->programs)) {
     std::error_code error;
