@@ -25,7 +25,7 @@ constexpr Duration takeover_counts = 30s;
 /// such a packet only once in 0.5 s, and the later rounds reach clients whose router learns the address late.
 constexpr std::array<Duration, 4> round_pauses{150ms, 550ms, 1300ms, 5s};
 /// The kernel queues only about 250 packets for a neighbour whose hardware address it is still asking for.
-constexpr std::size_t packets_per_burst = 100;
+constexpr std::size_t clients_per_burst = 50;  // each gets two packets
 
 WorkerPool& tickle_worker() {
   static auto* const worker = new WorkerPool{1, ShareClients::lists_max};
@@ -53,7 +53,7 @@ void tickle_in_background(Loop& loop, const ClientList& clients) {
     }
     std::size_t sent = 0;
     for (const net::Client& client : net::parse_clients(clients.connections, address.family())) {
-      if (socket->send(client) && ++sent % packets_per_burst == 0) std::this_thread::sleep_for(2ms);
+      if (socket->send(client) && ++sent % clients_per_burst == 0) std::this_thread::sleep_for(2ms);
     }
   }));
 }

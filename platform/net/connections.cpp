@@ -108,10 +108,14 @@ Result<TickleSocket> TickleSocket::open(const IpAddress& local) {
 
 bool TickleSocket::send(const Client& client) const {
   if (client.address.is_multicast() || client.address.is_unspecified()) return false;
-  const Bytes packet = encode_tickle(local_, client.local_port, client.address, client.port);
-  return with_socket_address(client.address, link_, [&](const sockaddr* address, socklen_t size) {
-    return sendto(fd_.get(), packet.data(), packet.size(), 0, address, size) > 0;
-  });
+  const auto send_one = [&](bool syn) {
+    const Bytes packet = encode_tickle(local_, client.local_port, client.address, client.port, syn);
+    return with_socket_address(client.address, link_, [&](const sockaddr* address, socklen_t size) {
+      return sendto(fd_.get(), packet.data(), packet.size(), 0, address, size) > 0;
+    });
+  };
+  const bool sent = send_one(false);
+  return send_one(true) || sent;
 }
 
 }  // namespace duet::net

@@ -155,6 +155,16 @@ Bytes encode_probe_solicitation(const IpAddress& address) {
   return encode_ipv6(unspecified(16), solicited_node_group(address), std::move(message));
 }
 
+Bytes encode_solicitation(const IpAddress& source, const MacAddress& mac, const IpAddress& address) {
+  constexpr std::uint8_t option_source_mac = 1;
+  Bytes message{solicitation_type, 0, 0, 0, 0, 0, 0, 0};
+  put(message, address.bytes());
+  message.push_back(option_source_mac);
+  message.push_back(1);  // length in units of 8 bytes
+  put(message, mac);
+  return encode_ipv6(source, solicited_node_group(address), std::move(message));
+}
+
 std::optional<NeighbourMessage> decode_neighbour(ByteView packet) {
   if (packet.size() < ipv6_header + neighbour_size) return std::nullopt;
   const std::size_t length = get_be16(packet, 4);
@@ -170,16 +180,16 @@ std::optional<NeighbourMessage> decode_neighbour(ByteView packet) {
 }
 
 Bytes encode_tickle(const IpAddress& source, std::uint16_t source_port, const IpAddress& destination,
-                    std::uint16_t destination_port) {
+                    std::uint16_t destination_port, bool syn) {
   constexpr std::uint8_t protocol_tcp = 6;
   constexpr std::uint8_t hops = 64;
   constexpr std::uint8_t segment_size = 20;
   Bytes segment;
   put_be16(segment, source_port);
   put_be16(segment, destination_port);
-  segment.resize(12);         // both sequence numbers are 0
-  put_be16(segment, 0x5010);  // a header without options; ACK
-  put_be16(segment, 1024);    // the window
+  segment.resize(12);                        // both sequence numbers are 0
+  put_be16(segment, syn ? 0x5012 : 0x5010);  // a header without options, and the flags
+  put_be16(segment, 1024);                   // the window
   segment.resize(segment_size);
   const std::uint16_t checksum = transport_checksum(protocol_tcp, source.bytes(), destination.bytes(), segment);
   segment[16] = static_cast<std::uint8_t>(checksum >> 8);

@@ -55,6 +55,9 @@ struct Advertisement {
 /// IPv6 packet that asks who has `address`, from the unspecified address (RFC 4862 5.4.2). 64 bytes.
 [[nodiscard]] Bytes encode_probe_solicitation(const IpAddress& address);
 
+/// IPv6 packet that asks who has `address`. Unlike the answer to a probe, the answer goes only to `source` at `mac`.
+[[nodiscard]] Bytes encode_solicitation(const IpAddress& source, const MacAddress& mac, const IpAddress& address);
+
 /// What of a neighbour solicitation or advertisement tells whether its sender has or wants the target.
 struct NeighbourMessage {
   bool advertisement = false;  ///< otherwise a solicitation
@@ -66,7 +69,9 @@ struct NeighbourMessage {
 
 /// An IP packet with a TCP acknowledgement outside the connection's window. The client answers with its true sequence
 /// numbers, and a machine that does not know the connection answers that with a valid reset.
+/// A firewall that tracks connections drops it as invalid. With `syn`, Linux's tracking lets it pass as a repeated
+/// SYN-ACK, and the client answers in the same way (RFC 5961 4.2).
 [[nodiscard]] Bytes encode_tickle(const IpAddress& source, std::uint16_t source_port, const IpAddress& destination,
-                                  std::uint16_t destination_port);
+                                  std::uint16_t destination_port, bool syn);
 
 }  // namespace duet::net
