@@ -10,10 +10,12 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 
 #include "agents/ipaddr2/announcer.hpp"
 #include "agents/ipaddr2/place.hpp"
+#include "core/base/split.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "platform/net/announce.hpp"
@@ -113,10 +115,21 @@ OcfResult<void> set_up_dedicated(net::NetlinkSocket& netlink, const net::Network
   return {};
 }
 
-OcfResult<void> refuse_duplicate(const net::Network& network, const net::Link& link, const net::IpAddress& ip) {
+/// The links whose answers are no conflict. A switch that answers ARP from its table still names the last holder.
+std::vector<net::Link> harmless_links(const OcfEnvironment& environment, const net::Network& network) {
+  std::vector<net::Link> links = network.links;
+  const auto peer = environment.parameter(std::string{"CRM_meta_"} + peer_hardware_name);
+  for (const std::string& word : split_at_blanks(peer.value_or(""))) {
+    links.push_back(
+        {.name = {}, .ethernet = true, .mac = net::mac_of_number(std::strtoull(word.c_str(), nullptr, 16))});
+  }
+  return links;
+}
+
+OcfResult<void> refuse_duplicate(std::span<const net::Link> harmless, const net::Link& link, const net::IpAddress& ip) {
   const Instant begin = boot_now();
   while (true) {
-    const auto holder = net::probe_duplicate(link, ip, network.links);
+    const auto holder = net::probe_duplicate(link, ip, harmless);
     if (!holder) return failed(holder.error());
     if (!*holder) return {};
     if (boot_now() - begin >= duplicate_patience) {
@@ -177,7 +190,8 @@ OcfResult<void> bring_up(const OcfEnvironment& environment, const Parameters& pa
   if (auto link = check_link(*place->link); !link) return link;
   const bool checks = parameters.duplicate_check && net::can_announce(*place->link);
   if (checks) {
-    if (auto free = refuse_duplicate(*network, *place->link, target.ip); !free) return free;
+    if (auto free = refuse_duplicate(harmless_links(environment, *network), *place->link, target.ip); !free)
+      return free;
   }
   const auto added = net::add_address(netlink, {.link_index = place->link->index,
                                                 .address = target.ip,

@@ -62,6 +62,10 @@ class OcfEnvironment {
   std::vector<std::string_view> entries_;
 };
 
+/// A meta attribute of the start of Duet's own address agent: the hardware addresses of a peer that is known not to
+/// have the address, as hexadecimal numbers between blanks.
+inline constexpr const char* peer_hardware_name = "peer_hardware";
+
 /// The spellings of resource-agents and Pacemaker: yes true on 1 ja y / no false off 0 n, in any case. Nothing for
 /// other texts: a misspelt switch must not silently mean "off".
 [[nodiscard]] std::optional<bool> parse_ocf_boolean(std::string_view text);

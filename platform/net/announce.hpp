@@ -27,7 +27,7 @@ inline constexpr Duration probe_limit = 60ms;
 /// Asks the link whether another host has `address` (RFC 5227 probe, or a solicitation as in RFC 4862 5.4), without
 /// disturbing its neighbours' tables. Returns the MAC of the first host that says so, or that asks in the same way,
 /// as soon as it does; nothing if nobody has after probe_limit. `own` are MACs whose answers do not count: those of
-/// this host's links. Needs CAP_NET_RAW. Errors: not_permitted, backend.
+/// this host's links, and of a peer that has given the address up. Needs CAP_NET_RAW. Errors: not_permitted, backend.
 [[nodiscard]] Result<std::optional<MacAddress>> probe_duplicate(const Link& link, const IpAddress& address,
                                                                 std::span<const Link> own);
 

@@ -74,6 +74,18 @@ std::string to_string(const MacAddress& mac) {
   return text;
 }
 
+std::uint64_t to_number(const MacAddress& mac) {
+  std::uint64_t number = 0;
+  for (const std::uint8_t byte : mac) number = number << 8 | byte;
+  return number;
+}
+
+MacAddress mac_of_number(std::uint64_t number) {
+  MacAddress mac{};
+  for (auto byte = mac.rbegin(); byte != mac.rend(); ++byte, number >>= 8) *byte = static_cast<std::uint8_t>(number);
+  return mac;
+}
+
 const Link* Network::find_link(int index) const {
   const auto at = std::find_if(links.begin(), links.end(), [index](const Link& link) { return link.index == index; });
   return at == links.end() ? nullptr : &*at;
@@ -226,6 +238,33 @@ Result<int> find_route(NetlinkSocket& netlink, const IpAddress& address) {
   if (!done) return tl::unexpected{done.error()};
   if (!index) return fail(Errc::backend, what, "it leads to no interface");
   return static_cast<int>(*index);
+}
+
+Result<std::vector<Route>> read_routes(const std::function<bool(const Route&)>& wanted) {
+  auto netlink = NetlinkSocket::open();
+  if (!netlink) return tl::unexpected{netlink.error()};
+  std::vector<Route> routes;
+  bool whole = true;
+  const auto take = [&](const NetlinkView& view) {
+    if (view.type != RTM_NEWROUTE) return;
+    const auto body = read_body<rtmsg>(view.payload);
+    const auto attributes = split_attributes(behind<rtmsg>(view.payload));
+    whole = whole && body && attributes;
+    if (!whole || (body->rtm_family != AF_INET && body->rtm_family != AF_INET6)) return;
+    Route route{.prefix = body->rtm_dst_len};
+    for (const NetlinkAttribute& attribute : *attributes) {
+      if (attribute.type == RTA_DST) route.destination = IpAddress::from_bytes(attribute.value);
+      if (attribute.type == RTA_GATEWAY) route.gateway = IpAddress::from_bytes(attribute.value);
+    }
+    if (wanted(route)) routes.push_back(route);
+  };
+  const rtmsg all{};
+  NetlinkMessage request{RTM_GETROUTE, NLM_F_REQUEST | NLM_F_DUMP, view_of(all)};
+  const auto done = netlink->dump(
+      request, "list routes", [&] { routes.clear(); }, take);
+  if (!done) return tl::unexpected{done.error()};
+  if (!whole) return fail(Errc::malformed, "list routes", "an entry cannot be read");
+  return routes;
 }
 
 std::optional<Connection> find_connection(const Network& network, const IpAddress& address, const Link* only) {

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -19,6 +20,9 @@ using MacAddress = std::array<std::uint8_t, 6>;
 
 /// "52:54:00:ab:cd:ef".
 [[nodiscard]] std::string to_string(const MacAddress& mac);
+/// The 48 bits as a number, for messages, and back.
+[[nodiscard]] std::uint64_t to_number(const MacAddress& mac);
+[[nodiscard]] MacAddress mac_of_number(std::uint64_t number);
 
 struct Link {
   int index = 0;  ///< > 0, unique in the namespace until the link is deleted
@@ -82,6 +86,15 @@ struct NewAddress {
 
 /// Index of the interface out of which the routes lead to `address`. Errors: backend (there is no route), as above.
 [[nodiscard]] Result<int> find_route(NetlinkSocket& netlink, const IpAddress& address);
+
+struct Route {
+  std::optional<IpAddress> destination = std::nullopt;  ///< nothing: the default route
+  unsigned prefix = 0;
+  std::optional<IpAddress> gateway = std::nullopt;  ///< nothing: it has none, or several
+};
+
+/// The IPv4 and IPv6 routes of all tables for which `wanted` is true.
+[[nodiscard]] Result<std::vector<Route>> read_routes(const std::function<bool(const Route&)>& wanted);
 
 struct Connection {
   const Link* link = nullptr;  ///< into the Network that was given
