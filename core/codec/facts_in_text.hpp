@@ -13,6 +13,13 @@ namespace duet::v1 {
 /// The `error` of a Prepared that means Prepared::removed.
 inline constexpr const char* removed_entry_text = "it is struck off";
 
+/// The `detail` of a healthy DeviceSeen that means DeviceSeen::refuted.
+inline constexpr const char* refuted_device_text = "it has reported a running node as off";
+
+/// The `detail` of a FenceEvent that means FenceEvent::verified.
+inline constexpr const char* power_off_text = "verified off";
+inline constexpr const char* fabric_off_text = "verified off at the fabric; the machine may still run";
+
 /// An evidence id begins with 'E', whereas the id of a fencing operation begins with a node id.
 [[nodiscard]] inline bool is_evidence_id(std::string_view id) {
   return id.starts_with('E');

@@ -339,12 +339,16 @@ void put(DeviceReport& wire, const duet::DeviceReport& value) {
   wire.set_device(value.device);
   put(*wire.mutable_seen(), value.seen);
   wire.set_age_ms(value.age_ms);
+  wire.set_awaits_status(value.awaits_status);
+  wire.set_fault(display_text(value.fault, limits::reason_length));
 }
 
 void take(Check& check, const DeviceReport& wire, duet::DeviceReport& value) {
   check.id("device", wire.device(), value.device);
   take_part(check, "seen", wire.seen(), value.seen);
   check.milliseconds("age_ms", wire.age_ms(), value.age_ms);
+  value.awaits_status = wire.awaits_status();
+  check.text("fault", wire.fault(), limits::reason_length, value.fault);
 }
 
 void put(TrialWanted& wire, const duet::TrialWanted& value) {

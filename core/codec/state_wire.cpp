@@ -330,6 +330,8 @@ void put(FenceEvent& wire, const duet::FenceEvent& value) {
   wire.set_detail(display_text(value.detail, limits::text_length));
   wire.set_attempts(value.attempts);
   wire.set_unix_ms(value.unix_ms);
+  if (value.verified == Verified::power_off) wire.set_detail(power_off_text);
+  if (value.verified == Verified::fabric_off) wire.set_detail(fabric_off_text);
 }
 
 void take(Check& check, const FenceEvent& wire, duet::FenceEvent& value) {
@@ -345,12 +347,14 @@ void take(Check& check, const FenceEvent& wire, duet::FenceEvent& value) {
   value.attempts = wire.attempts();
   check.wall_time("unix_ms", wire.unix_ms(), value.unix_ms);
   value.manual = is_evidence_id(value.id);
+  if (value.detail == power_off_text) value.verified = Verified::power_off;
+  if (value.detail == fabric_off_text) value.verified = Verified::fabric_off;
 }
 
 void put(DeviceSeen& wire, const duet::DeviceSeen& value) {
   wire.set_healthy(value.healthy);
   wire.set_fingerprint(value.fingerprint);
-  wire.set_detail(display_text(value.detail, limits::reason_length));
+  wire.set_detail(value.refuted ? refuted_device_text : display_text(value.detail, limits::reason_length));
   if (!value.listed) return;
   wire.set_asked(true);
   for (const NodeId node : *value.listed) wire.add_listed(node.get());
@@ -360,6 +364,8 @@ void take(Check& check, const DeviceSeen& wire, duet::DeviceSeen& value) {
   value.healthy = wire.healthy();
   value.fingerprint = wire.fingerprint();
   check.text("detail", wire.detail(), limits::reason_length, value.detail);
+  value.refuted = value.healthy && value.detail == refuted_device_text;
+  if (value.refuted) value.detail.clear();
   if (wire.asked()) take_nodes(check, "listed", wire.listed(), limits::nodes, value.listed.emplace());
 }
 

@@ -199,6 +199,9 @@ struct DeviceReport {
   ObjectId device;
   DeviceSeen seen;
   std::int64_t age_ms = 0;  ///< of the check when this was sent; display only
+  /// For display: the device has yet to tell the power state of the receiver's boot.
+  bool awaits_status = false;
+  std::string fault = {};  ///< for display: why the device cannot fence the receiver, whatever its monitor says
 };
 
 /// The sender's administrator wants to know what the other nodes find about this device (TryDevice).

@@ -260,6 +260,9 @@ enum class CauseKind : std::uint8_t {
 
 enum class FenceOutcome : std::uint8_t { pending, succeeded, failed, cancelled };
 
+/// What status queries have confirmed after a fencing.
+enum class Verified : std::uint8_t { nothing, power_off, fabric_off };
+
 struct FenceEvent {
   std::string id;
   NodeId target;
@@ -273,6 +276,7 @@ struct FenceEvent {
   std::uint32_t attempts = 0;
   std::int64_t unix_ms = 0;
   bool manual = false;  ///< an administrator confirmed that it is off; `id` is then that of the evidence
+  Verified verified = Verified::nothing;
   friend bool operator==(const FenceEvent&, const FenceEvent&) = default;
 };
 
@@ -287,6 +291,7 @@ struct DeviceSeen {
   /// Of a device that is asked for its machines: the nodes whose plugs its list has had, ascending. Absent: no list
   /// yet.
   std::optional<std::vector<NodeId>> listed;
+  bool refuted = false;  ///< only with `healthy`: the device has reported a running node as off
   friend bool operator==(const DeviceSeen&, const DeviceSeen&) = default;
 };
 

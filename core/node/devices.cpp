@@ -201,7 +201,7 @@ void DeviceMonitor::send_reports() {
     if (config_.committed().device(id) == nullptr) continue;  // an emergency override does not concern the peer yet
     DeviceReport report{
         id, {device.health.healthy, device.fingerprint, device.health.detail, {}}, age_ms(now(), device.checked)};
-    if (device.refuted && device.health.healthy) report.seen.detail = RefutedDevices::report_detail;
+    report.seen.refuted = device.refuted && device.health.healthy;
     if (device.listed) report.seen.listed.emplace(device.listed->begin(), device.listed->end());
     device.reported = channel_.send(std::move(report));
   }
@@ -211,7 +211,7 @@ void DeviceMonitor::apply(StateWriter& writer, NodeId sender, const DeviceReport
   if (config_.committed().device(report.device) == nullptr) return;
   const auto own = devices_.find(report.device);
   const bool same = own != devices_.end() && own->second.fingerprint == report.seen.fingerprint;
-  if (same && report.seen.detail == RefutedDevices::report_detail) refuted_.refute(report.device);
+  if (same && report.seen.refuted) refuted_.refute(report.device);
   writer.note_device_seen(report.device, sender, report.seen);
   checked_on_[{report.device, sender}] = now() - report.age_ms * 1ms;
   if (!report.seen.healthy || !writer.verify_device(report.device)) return;

@@ -284,7 +284,9 @@ FenceEvent Generator::fence_event() {
   out.action = pick<FenceAction>();
   out.outcome = pick<FenceOutcome>();
   out.device = text();
-  out.detail = text();
+  out.verified = static_cast<Verified>(below(3));
+  out.detail = out.verified == Verified::nothing ? text() : "verified off";
+  if (out.verified == Verified::fabric_off) out.detail += " at the fabric; the machine may still run";
   out.attempts = u32();
   out.unix_ms = wall_time();
   return out;
@@ -296,6 +298,7 @@ TrialFinding Generator::trial_finding() {
 }
 
 DeviceSeen Generator::device_seen() {
+  if (below(4) == 0) return {true, u64(), "", {}, true};
   return {flip(), u64(), text(),
           maybe<std::vector<NodeId>>([this] { return list<NodeId>(2, [this] { return node(); }); })};
 }
@@ -558,7 +561,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = JoinRefused{node(), text(), flip()};
       break;
     case 16:
-      out.body = DeviceReport{id(), device_seen(), milliseconds()};
+      out.body = DeviceReport{id(), device_seen(), milliseconds(), flip(), text()};
       break;
     case 17:
       out.body = TrialWanted{u64(), listed<FenceDevice>()};

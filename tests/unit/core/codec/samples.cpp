@@ -41,7 +41,8 @@ FenceEvent fence_event() {
           .device = "vmfence",
           .detail = "verified off",
           .attempts = 3,
-          .unix_ms = 1'700'000'000'456};
+          .unix_ms = 1'700'000'000'456,
+          .verified = Verified::power_off};
 }
 
 Operation monitor() {
