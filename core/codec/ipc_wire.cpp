@@ -58,6 +58,18 @@ void take(Check& check, const Finding& wire, duet::Finding& value) {
   check.text("fix", wire.fix(), limits::text_length, value.fix);
 }
 
+void put(RetryTime& wire, const duet::RetryTime& value) {
+  wire.set_resource(value.resource);
+  wire.set_node(value.node.get());
+  wire.set_in_ms(value.in_ms);
+}
+
+void take(Check& check, const RetryTime& wire, duet::RetryTime& value) {
+  check.id("resource", wire.resource(), value.resource);
+  check.node("node", wire.node(), value.node);
+  check.milliseconds("in_ms", wire.in_ms(), value.in_ms);
+}
+
 void put(StopProgress& wire, const duet::StopProgress& value) {
   wire.set_resource(value.resource);
   wire.set_node(value.node.get());
@@ -200,6 +212,7 @@ void put(ClusterView& wire, const duet::ClusterView& value) {
   put_list(*wire.mutable_unsafe(), value.unsafe);
   put_list(*wire.mutable_links_down(), value.links_down);
   put_list(*wire.mutable_stops(), value.stops);
+  put_list(*wire.mutable_retries(), value.retries);
 }
 
 void take(Check& check, const ClusterView& wire, duet::ClusterView& value) {
@@ -229,6 +242,7 @@ void take(Check& check, const ClusterView& wire, duet::ClusterView& value) {
   take_list(check, "unsafe", wire.unsafe(), limits::nodes, value.unsafe);
   take_list(check, "links_down", wire.links_down(), limits::links * limits::nodes, value.links_down);
   take_list(check, "stops", wire.stops(), limits::resources * limits::nodes, value.stops);
+  take_list(check, "retries", wire.retries(), limits::resources * limits::nodes, value.retries);
 }
 
 void take(Check& check, const GetCluster& wire, duet::GetCluster& value) {

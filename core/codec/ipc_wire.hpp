@@ -31,6 +31,8 @@ void put(DeviceHealth& wire, const duet::DeviceHealth& value);
 void take(Check& check, const DeviceHealth& wire, duet::DeviceHealth& value);
 void put(ClusterEvent& wire, const duet::ClusterEvent& value);
 void take(Check& check, const ClusterEvent& wire, duet::ClusterEvent& value);
+void put(RetryTime& wire, const duet::RetryTime& value);
+void take(Check& check, const RetryTime& wire, duet::RetryTime& value);
 void put(StopProgress& wire, const duet::StopProgress& value);
 void take(Check& check, const StopProgress& wire, duet::StopProgress& value);
 void put(LinkFault& wire, const duet::LinkFault& value);

@@ -295,7 +295,7 @@ void take(Check& check, const FailureExpired& wire, duet::FailureExpired& value)
   using Cause = duet::FailureExpired::Cause;
   check.id("resource", wire.resource(), value.resource);
   check.node("node", wire.node(), value.node);
-  if (wire.cause() > static_cast<std::uint32_t>(Cause::stable)) {
+  if (wire.cause() > static_cast<std::uint32_t>(Cause::failback)) {
     check.refuse("cause", std::to_string(wire.cause()), "a known cause");
     return;
   }

@@ -47,6 +47,8 @@ void put(ResourceOnNode& wire, const duet::ResourceOnNode& value) {
   wire.set_reload_refused(value.reload_refused);
   wire.set_unanswered_starts(value.unanswered_starts);
   wire.set_inconclusive_probes(value.inconclusive_probes);
+  wire.set_retries(value.retries);
+  wire.set_failback_due(value.failback_due);
   wire.set_outdated_parameters(value.outdated_parameters);
 }
 
@@ -78,6 +80,8 @@ void take(Check& check, const ResourceOnNode& wire, duet::ResourceOnNode& value)
   value.reload_refused = wire.reload_refused();
   value.unanswered_starts = wire.unanswered_starts();
   value.inconclusive_probes = wire.inconclusive_probes();
+  value.retries = wire.retries();
+  value.failback_due = wire.failback_due();
   value.outdated_parameters = wire.outdated_parameters();
 }
 
@@ -444,6 +448,8 @@ void take(Check& check, const Readiness& wire, duet::Readiness& value) {
 void put(Fitness& wire, const duet::Fitness& value) {
   wire.set_lists_checks(value.checks.has_value());
   if (value.checks) put_list(*wire.mutable_checks(), *value.checks);
+  put_ids(*wire.mutable_mute(), value.mute);
+  put_ids(*wire.mutable_uncheckable(), value.uncheckable);
   if (value.readiness) put(*wire.mutable_readiness(), *value.readiness);
   if (value.sbd) put(*wire.mutable_sbd(), *value.sbd);
   for (const std::uint64_t address : value.addresses.hardware) wire.add_hardware(address);
@@ -462,6 +468,8 @@ void put(Fitness& wire, const duet::Fitness& value) {
 
 void take(Check& check, const Fitness& wire, duet::Fitness& value) {
   if (wire.lists_checks()) take_list(check, "checks", wire.checks(), duet::Fitness::checks_max, value.checks.emplace());
+  take_ids(check, "mute", wire.mute(), duet::Fitness::checks_max, value.mute);
+  take_ids(check, "uncheckable", wire.uncheckable(), duet::Fitness::checks_max, value.uncheckable);
   if (wire.has_readiness()) take_part(check, "readiness", wire.readiness(), value.readiness.emplace());
   if (wire.has_sbd()) take_part(check, "sbd", wire.sbd(), value.sbd.emplace());
   if (check.within("hardware", static_cast<std::size_t>(wire.hardware_size()), AddressReport::hardware_max))

@@ -162,12 +162,14 @@ struct FenceReport {
 };
 
 /// failure-timeout has passed since the last failure; the coordinator's clock decides, both apply.
-/// The resource's own node sends it for the other causes.
+/// The resource's own node sends it for the causes `network_back` and `stable`.
 struct FailureExpired {
   enum class Cause : std::uint8_t {
     timeout,
     network_back,  ///< the network that an address needs was missing when it failed, and is there again
     stable,        ///< it has run for limits::stable_after, and answers: only its failed starts are forgotten
+    retry,         ///< its failed start is to be tried again
+    failback,      ///< failback-delay has passed for a move to that node; nothing is forgotten
   };
   ObjectId resource;
   NodeId node;

@@ -45,6 +45,12 @@ bool has_webhook_formats(const ClusterConfig& config) {
   });
 }
 
+bool sets_anywhere(const ClusterConfig& config, const char* meta) {
+  const auto has_it = [&](const auto& object) { return object.meta.contains(meta); };
+  return config.resource_defaults.contains(meta) || std::ranges::any_of(config.primitives, has_it) ||
+         std::ranges::any_of(config.groups, has_it) || std::ranges::any_of(config.clones, has_it);
+}
+
 constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::device_tests, "tests of fence devices", 1},
     {Feature::refined_results, "the newer rules for results of agents", 2},
@@ -61,6 +67,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::inconclusive_probes, "the newer rules for a failed probe", 4},
     {Feature::service_reports, "the readiness of nodes", 4},
     {Feature::move_records, "the records of moves", 4},
+    {Feature::healing, "retries of failed starts", 5},
     {Feature::address_reports, "the reports on floating addresses", 5},
     {Feature::undone_changes, "the rule for a parameter that is changed back", 5},
     {Feature::join_history, "the times of joins and earlier fencings", 5},
@@ -85,6 +92,15 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::readiness_settings, "ready-test and ready-files", 4, has_meta_of<Feature::readiness_settings>,
      OlderNode::keeps},
     {Feature::tickled_clients, tickle_name, 4, has_meta_of<Feature::tickled_clients>, OlderNode::keeps},
+    {Feature::retry_settings, retry_name, 5,
+     [](const ClusterConfig& config) {
+       return config.properties.contains(retry_name) || sets_anywhere(config, retry_name);
+     },
+     OlderNode::keeps},
+    {Feature::failback_delay, failback_delay_name, 5,
+     [](const ClusterConfig& config) { return sets_anywhere(config, failback_delay_name); }, OlderNode::keeps},
+    {Feature::check_scripts, "check-script", 5,
+     [](const ClusterConfig& config) { return sets_anywhere(config, "check-script"); }, OlderNode::keeps},
     {Feature::dlm, "DLM", 4, [](const ClusterConfig& config) { return dlm_resource(config) != nullptr; },
      OlderNode::keeps},
 });

@@ -30,6 +30,7 @@ enum class Feature : std::uint8_t {
   inconclusive_probes,
   service_reports,  ///< readiness, the verdicts of checks, and `unanswered_starts`
   move_records,
+  healing,  ///< retries of failed starts, and placement beside an instance that answers
   address_reports,
   undone_changes,  ///< `outdated_parameters`
   join_history,
@@ -50,6 +51,9 @@ enum class Feature : std::uint8_t {
   node_health,
   readiness_settings,
   tickled_clients,
+  retry_settings,
+  failback_delay,
+  check_scripts,
   dlm,
 };
 

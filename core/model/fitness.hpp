@@ -97,6 +97,9 @@ struct Fitness {
   std::optional<Readiness> readiness = {};  ///< absent: the node does not examine its readiness
   std::optional<DlmRequest> dlm = {};
   AddressReport addresses = {};
+  /// Resources whose check has failed check-failures times in a row, even within its start period. Only with `checks`.
+  std::vector<ObjectId> mute = {};
+  std::vector<ObjectId> uncheckable = {};  ///< resources whose check cannot run; only with `checks`
 
   /// The first reason for an ability is kept, unless it is only a warning and this one is not.
   void add(Impairment impairment);

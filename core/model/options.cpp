@@ -141,6 +141,8 @@ ClusterOptions cluster_options(const ClusterConfig& config) {
   options.no_quorum_policy = read_enum(property(config, "no-quorum-policy"), options.no_quorum_policy);
   options.startup_fence_wait = read_duration(property(config, "startup-fence-wait"), limits::startup_fence_wait);
   options.power_state_check = read_bool(property(config, "power-state-check"), options.power_state_check);
+  options.retries_starts =
+      read_bool(property(config, retry_name), true) && property(config, "start-failure-is-fatal") == nullptr;
   return options;
 }
 
@@ -167,6 +169,8 @@ ResourceOptions resource_options(const ClusterConfig& config, const ClusterOptio
   options.needs = read_enum(meta("requires"), default_requires(cluster));
   options.critical = read_bool(meta("critical"), options.critical);
   options.allows_unhealthy_nodes = read_bool(meta("allow-unhealthy-nodes"), false);
+  if (const std::string* retries = meta(retry_name)) options.retries_starts = parse_bool(*retries);
+  options.failback_delay = read_duration(meta(failback_delay_name), options.failback_delay);
   if (primitive.agent.standard == "ocf") {
     options.migrates = clone == nullptr && read_bool(meta("allow-migrate"), false);
     options.reloads = find_operation(primitive.operations, "reload", Duration{0}) != nullptr;

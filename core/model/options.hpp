@@ -18,6 +18,9 @@ enum class FenceAction : std::uint8_t { reboot, off };
 enum class MultipleActive : std::uint8_t { stop_start, stop_only, block, stop_unexpected };
 enum class Requires : std::uint8_t { nothing, quorum, fencing };
 
+inline constexpr const char* retry_name = "retry-failed-starts";  ///< a property and a meta attribute
+inline constexpr const char* failback_delay_name = "failback-delay";
+
 struct ClusterOptions {
   bool stonith_enabled = true;
   FenceAction stonith_action = FenceAction::reboot;
@@ -31,6 +34,7 @@ struct ClusterOptions {
   NoQuorumPolicy no_quorum_policy = NoQuorumPolicy::freeze;  ///< two nodes: what runs stays (S6(ii) "keep")
   Duration startup_fence_wait{120s};
   bool power_state_check = true;
+  bool retries_starts = true;  ///< false also if start-failure-is-fatal is set, to either value
 };
 [[nodiscard]] ClusterOptions cluster_options(const ClusterConfig& config);
 
@@ -49,8 +53,10 @@ struct ResourceOptions {
   Requires needs = Requires::fencing;
   bool critical = true;
   bool allows_unhealthy_nodes = false;
-  bool migrates = false;  ///< allow-migrate, of an OCF agent outside a clone
-  bool reloads = false;   ///< an OCF agent with the operation reload or reload-agent
+  bool migrates = false;                    ///< allow-migrate, of an OCF agent outside a clone
+  bool reloads = false;                     ///< an OCF agent with the operation reload or reload-agent
+  std::optional<bool> retries_starts = {};  ///< absent: the kind of its agent decides
+  Duration failback_delay{0};
 };
 [[nodiscard]] ResourceOptions resource_options(const ClusterConfig& config, const Primitive& primitive);
 /// The same for callers that ask for many: cluster_options(config) and the group of the primitive (nullptr: none) are

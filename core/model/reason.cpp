@@ -47,6 +47,9 @@ std::string_view to_string(Reason reason) {
     case Reason::balance: return "balance";
     case Reason::lowest_id: return "lowest_id";
     case Reason::stays_for_now: return "stays_for_now";
+    case Reason::awaits_instance: return "awaits_instance";
+    case Reason::failback_delay: return "failback_delay";
+    case Reason::mute_instance: return "mute_instance";
     case Reason::held: return "held";
     case Reason::priority: return "priority";
     case Reason::probe: return "probe";

@@ -52,7 +52,10 @@ enum class Reason : std::uint8_t {
   company,  ///< no colocated resource has to move
   balance,
   lowest_id,
-  stays_for_now,  ///< the resource would move, but could not start immediately
+  stays_for_now,    ///< the resource would move, but could not start immediately
+  awaits_instance,  ///< the resource would move, but the instance that it follows does not answer there yet
+  failback_delay,
+  mute_instance,  ///< the instance that it follows does not answer on the other node
   held,           ///< the resource is on a node that is joining
   priority,       ///< in the choice of the preferred survivor
   // Why an operation is needed, or waits.

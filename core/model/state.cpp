@@ -111,6 +111,8 @@ void add_later_fields(QuickDigest& digest, const ResourceState& resource) {
     if (place.reload_refused) add_enum(digest, Action::reload);
     if (place.unanswered_starts != 0) digest.add(place.unanswered_starts);
     if (place.inconclusive_probes != 0) digest.add(place.inconclusive_probes);
+    if (place.retries != 0) digest.add(place.retries);
+    if (place.failback_due) add_enum(digest, Action::start);
     if (place.outdated_parameters != 0) digest.add(place.outdated_parameters);
   }
   digest.add(std::uint64_t{resource.unproven});
@@ -250,6 +252,8 @@ void ClusterState::set_level(std::uint16_t wanted) {
     for (auto& [node, place] : resource.on) {
       if (!allows(Feature::service_reports)) place.unanswered_starts = 0;
       if (!allows(Feature::inconclusive_probes)) place.inconclusive_probes = 0;
+      if (!allows(Feature::healing)) place.retries = 0;
+      if (!allows(Feature::healing)) place.failback_due = false;
       if (!allows(Feature::undone_changes)) place.outdated_parameters = 0;
     }
   }

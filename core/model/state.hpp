@@ -152,9 +152,11 @@ struct ResourceOnNode {
   std::uint32_t inconclusive_probes = 0;
   /// The digest of the parameters that it runs with, while only a change of them makes it need a stop; else 0.
   std::uint64_t outdated_parameters = 0;
+  std::uint32_t retries = 0;  ///< how often in a row its failed start was forgotten, to be tried again
+  bool failback_due = false;  ///< failback-delay has passed for a move to this node; until the resource's next start
   friend bool operator==(const ResourceOnNode&, const ResourceOnNode&) = default;
   [[nodiscard]] std::int32_t fail_count() const;  ///< sum, capped at Score::infinite
-  void forget_failed_starts() { quick_failures = unanswered_starts = 0; }
+  void forget_failed_starts() { quick_failures = unanswered_starts = retries = 0; }
 };
 
 struct ResourceState {

@@ -200,6 +200,8 @@ ResourceOnNode Generator::on_node() {
   out.reload_refused = flip();
   out.unanswered_starts = u32();
   out.inconclusive_probes = u32();
+  out.retries = u32();
+  out.failback_due = flip();
   out.outdated_parameters = u32();
   return out;
 }
@@ -247,6 +249,8 @@ Fitness Generator::fitness() {
   out.sbd = maybe<SbdReport>([&] { return SbdReport{flip(), id(), id(), u32(), list<SbdDisk>(3, disk)}; });
   const auto notes = [this] { return list<ServiceNote>(3, [this] { return ServiceNote{id(), id()}; }); };
   const auto file = [this] { return FileDigest{id(), id(), digest()}; };
+  if (flip()) out.mute = {id()};
+  if (flip()) out.uncheckable = {id()};
   out.checks = maybe<std::vector<ServiceNote>>(notes);
   out.readiness = maybe<Readiness>([&] { return Readiness{u32(), notes(), notes(), list<FileDigest>(3, file)}; });
   out.addresses = {list<std::uint64_t>(3, [this] { return u64(); }), notes()};
@@ -543,7 +547,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = FenceReport{fence_event(), flip()};
       break;
     case 10:
-      out.body = FailureExpired{id(), node(), static_cast<FailureExpired::Cause>(below(3))};
+      out.body = FailureExpired{id(), node(), static_cast<FailureExpired::Cause>(below(5))};
       break;
     case 11:
       out.body = LeaveWanted{};
@@ -744,6 +748,7 @@ ClusterView Generator::view() {
   out.devices =
       list<DeviceHealth>(2, [this] { return DeviceHealth{id(), node(), flip(), flip(), text(), milliseconds()}; });
   out.unsafe = list<Finding>(2, [this] { return Finding{flip(), text(), text(), text()}; });
+  out.retries = list<RetryTime>(2, [this] { return RetryTime{id(), node(), milliseconds()}; });
   out.stops = list<StopProgress>(2, [this] { return StopProgress{id(), node(), milliseconds(), milliseconds()}; });
   out.links_down = list<LinkFault>(2, [this] {
     return LinkFault{node(), static_cast<std::uint32_t>(below(8)), "10.0.0.1", "10.0.0.4"};
