@@ -2,9 +2,7 @@
 // Connects a tool to this node's duetd, and prints its answer.
 #include <fcntl.h>
 #include <fmt/core.h>
-#include <spawn.h>
 #include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
@@ -19,6 +17,7 @@
 #include "core/codec/ipc_codec.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/ipc/client.hpp"
+#include "platform/process/run.hpp"
 
 namespace {
 
@@ -28,6 +27,9 @@ using namespace duet;
 constexpr Duration restart_patience = 30s;
 constexpr useconds_t retry_pause_us = 50'000;
 constexpr useconds_t attempt_pause_us = 250'000;
+/// Longer than the usual time limit of an operation, which ends the tool too.
+constexpr Duration program_patience = 1h;
+constexpr std::size_t program_output_max = 16UL * 1024 * 1024;
 
 std::string read_to_end(int descriptor) {
   std::string text;
@@ -58,24 +60,18 @@ class LocalCluster : public tools::Cluster {
   }
 
   tools::Reply execute(const char* path, std::vector<std::string> words) override {
-    std::vector<char*> argv;
-    argv.reserve(words.size() + 1);
-    for (std::string& word : words) argv.push_back(word.data());
-    argv.push_back(nullptr);
-    std::array<int, 2> ends{};
-    if (pipe2(ends.data(), O_CLOEXEC) != 0) return {tools::exit_error, {}, std::strerror(errno)};
-    posix_spawn_file_actions_t actions;
-    posix_spawn_file_actions_init(&actions);
-    posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO);
-    pid_t child = 0;
-    const int error = posix_spawn(&child, path, &actions, nullptr, argv.data(), environ);
-    posix_spawn_file_actions_destroy(&actions);
-    close(ends[1]);
-    tools::Reply reply{tools::exit_error, read_to_end(ends[0])};
-    close(ends[0]);
-    if (error != 0) return {tools::exit_error, {}, fmt::format("cannot run {}: {}", path, std::strerror(error))};
-    if (int status = 0; waitpid(child, &status, 0) == child && WIFEXITED(status)) reply.exit_code = WEXITSTATUS(status);
-    return reply;
+    std::vector<std::string> environment;
+    for (char** entry = environ; *entry != nullptr; ++entry) environment.emplace_back(*entry);
+    auto ran = run_to_end({.program = path,
+                           .command = std::move(words),
+                           .environment = std::move(environment),
+                           .limit = program_patience,
+                           .errors = StandardError::inherited,
+                           .output_max = program_output_max,
+                           .children_survive = true});
+    if (!ran) return {tools::exit_error, {}, "cannot " + ran.error().what};
+    if (ran->end.how == Ending::exited) return {ran->end.number, std::move(ran->output)};
+    return {tools::exit_error, {}, fmt::format("{} {}", path, ending_text(ran->end))};
   }
 
   Instant now() override { return boot_now(); }

@@ -9,13 +9,12 @@
 
 #include <array>
 #include <cerrno>
-#include <cstdio>
-#include <cstdlib>
 #include <cstring>
 #include <filesystem>
 
 #include "core/base/escape.hpp"
 #include "platform/loop/unique_fd.hpp"
+#include "platform/process/write_file.hpp"
 
 namespace duet::cli {
 
@@ -25,16 +24,6 @@ constexpr std::size_t largest_small_file = 64UL * 1024;
 
 tl::unexpected<Failure> cannot_read(const std::string& path, std::string_view why) {
   return failure({.code = Exit::failed, .what = fmt::format("cannot read '{}': {}", escape_line(path, 200), why)});
-}
-
-/// False: errno has the reason.
-bool write_all(int fd, std::string_view content) {
-  while (!content.empty()) {
-    const auto size = ::write(fd, content.data(), content.size());
-    if (size < 0 && errno != EINTR) return false;
-    if (size > 0) content.remove_prefix(static_cast<std::size_t>(size));
-  }
-  return true;
 }
 
 }  // namespace
@@ -72,26 +61,15 @@ Result<void> write_named_file(const std::string& path, std::string_view content)
   const bool exists = ::stat(path.c_str(), &there) == 0;
   if (exists && !S_ISREG(there.st_mode)) {
     const UniqueFd device{::open(path.c_str(), O_WRONLY | O_CLOEXEC | O_NOCTTY)};
-    if (!device || !write_all(device.get(), content)) return failed(errno);
+    if (!device || !write_fully(device.get(), content)) return failed(errno);
     return {};
   }
   std::error_code unresolved;
   const std::string target = exists ? std::filesystem::canonical(path, unresolved).string() : path;  // links stay
   if (unresolved) return failed(unresolved.value());
-  std::string fresh = target + ".XXXXXX";  // a name that nobody has: whoever made "FILE.new" wants to keep it
-  const UniqueFd file{::mkostemp(fresh.data(), O_CLOEXEC)};
-  if (!file) return failed(errno);
-  const bool done =
-      write_all(file.get(), content) && ::fsync(file.get()) == 0 && std::rename(fresh.c_str(), target.c_str()) == 0;
-  if (!done) {
-    const int error = errno;
-    ::unlink(fresh.c_str());
-    return failed(error);
-  }
-  // Makes the new name durable. The file is in place either way, and a directory need not be readable.
-  const std::filesystem::path parent = std::filesystem::path{target}.parent_path();
-  const UniqueFd directory{::open(parent.empty() ? "." : parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
-  if (directory) static_cast<void>(::fsync(directory.get()));
+  // A name that nobody has: whoever made "FILE.new" wants to keep it.
+  const FileWrite how{.mode = std::nullopt, .draft = fmt::format("{}.new-{}", target, ::getpid())};
+  if (const auto error = write_whole_file(AT_FDCWD, target, content, how)) return failed(error.value());
   return {};
 }
 

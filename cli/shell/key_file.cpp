@@ -16,7 +16,7 @@
 #include "core/xvm/secret.hpp"
 #include "platform/clock/random.hpp"
 #include "platform/keyfile/key_file.hpp"
-#include "platform/loop/unique_fd.hpp"
+#include "platform/process/write_file.hpp"
 
 namespace duet::cli {
 
@@ -51,22 +51,6 @@ std::string directory_of(const std::string& path) {
   const auto slash = path.rfind('/');
   if (slash == std::string::npos) return ".";
   return slash == 0 ? "/" : path.substr(0, slash);
-}
-
-bool write_all(int fd, const KeyBytes& key) {
-  for (std::size_t written = 0; written < key.bytes.size();) {
-    const auto done = ::write(fd, key.bytes.data() + written, key.bytes.size() - written);
-    if (done < 0 && errno == EINTR) continue;
-    if (done <= 0) return false;
-    written += static_cast<std::size_t>(done);
-  }
-  return ::fsync(fd) == 0;
-}
-
-/// Gives the complete new file its name. Without `replace` a file that is there, or comes meanwhile, stays.
-bool install(const std::string& temporary, const std::string& path, bool replace) {
-  const unsigned flags = replace ? 0U : static_cast<unsigned>(RENAME_NOREPLACE);
-  return ::renameat2(AT_FDCWD, temporary.c_str(), AT_FDCWD, path.c_str(), flags) == 0;
 }
 
 Outcome<void> make_directory(const std::string& path) {
@@ -114,20 +98,13 @@ Outcome<KeyFacts> make_key_file(const std::string& path, bool replace) {
   }
   const std::string directory = directory_of(path);
   if (auto made = make_directory(directory); !made) return tl::unexpected(made.error());
-  const std::string temporary = fmt::format("{}.new-{}", path, ::getpid());
-  const UniqueFd file{::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600)};
-  if (!file) return trouble("cannot create", temporary, errno);
   KeyBytes key;
   fill_random(key.bytes);
-  const bool good = ::fchmod(file.get(), 0600) == 0 && write_all(file.get(), key) && install(temporary, path, replace);
-  if (!good) {
-    const int error = errno;
-    ::unlink(temporary.c_str());
-    if (error == EEXIST) return is_there(path);
-    return trouble("cannot write", path, error);
-  }
-  const UniqueFd folder{::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
-  if (!folder || ::fsync(folder.get()) != 0) return trouble("cannot sync", directory, errno);
+  const auto error =
+      write_whole_file(AT_FDCWD, path, {reinterpret_cast<const char*>(key.bytes.data()), key.bytes.size()},
+                       {.overwrite = replace, .draft = fmt::format("{}.new-{}", path, ::getpid())});
+  if (error == std::errc::file_exists) return is_there(path);
+  if (error) return trouble("cannot write", path, error.value());
   return facts_of(path, key, key.bytes.size());
 }
 

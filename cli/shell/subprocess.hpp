@@ -19,11 +19,11 @@ struct ProgramCall {
   bool with_errors = false;  ///< standard error into the same text
 };
 struct ProgramOutput {
-  int exit_code = 0;  ///< 128 + signal if a signal ended it
-  std::string text;   ///< standard output, with with_errors also standard error
+  int exit_code = 0;
+  std::string text;  ///< standard output, with with_errors also standard error
 };
 
-/// Runs as the caller. Errors: it cannot be started, its time is up (it is killed), too much output.
+/// Runs as the caller. Errors: it cannot be started, a signal ends it, its time is up (it is killed), too much output.
 [[nodiscard]] Outcome<ProgramOutput> run_program(const ProgramCall& call);
 
 }  // namespace duet::cli

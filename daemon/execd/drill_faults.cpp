@@ -4,7 +4,6 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <poll.h>
 #include <sys/reboot.h>
 #include <unistd.h>
 
@@ -22,13 +21,13 @@
 #include "platform/process/child.hpp"
 #include "platform/process/own_kernel.hpp"
 #include "platform/process/read_file.hpp"
+#include "platform/process/run.hpp"
 
 namespace duet::execd {
 
 namespace {
 
 constexpr Duration undo_again{100ms};
-constexpr int nft_limit_ms = 10'000;
 
 /// For what blocks: disks that are synced, programs. Never taken down.
 WorkerPool& drill_worker() {
@@ -61,18 +60,10 @@ Result<AgentFile> find_nft(const std::string& directory) {
 
 void run_nft(const std::string& directory, const std::string& rules) {
   const auto program = find_nft(directory);
-  const auto input = memory_file(rules);
-  const auto child = program && input ? spawn({program->path,
-                                               {program->path, "-f", "-"},
-                                               {"PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C"},
-                                               {{0, input->get()}}})
-                                      : Result<Child>{fail(Errc::backend, "nft cannot be run")};
-  if (!child) return log::write(log::Level::error, "drill: " + child.error().what);
-  pollfd ended{child->pidfd.get(), POLLIN, 0};
-  if (poll(&ended, 1, nft_limit_ms) <= 0) static_cast<void>(send_signal(child->pidfd, SIGKILL));
-  poll(&ended, 1, nft_limit_ms);
-  const auto code = reap(child->pidfd);
-  if (!code || *code != 0) log::write(log::Level::error, "crash test: nft rejected the rules");
+  const auto ran =
+      program ? run_to_end({.command = {program->path, "-f", "-"}, .input = rules}) : tl::unexpected{program.error()};
+  if (!ran) return log::write(log::Level::error, "drill: " + ran.error().what);
+  if (!ran->end.succeeded()) log::write(log::Level::error, "crash test: nft " + ending_text(ran->end));
 }
 
 void log_failure(const Result<void>& result) {

@@ -83,12 +83,12 @@ void PasswordCheck::ask(const CheckPassword& question, Done done) {
 void PasswordCheck::take_end(const std::shared_ptr<Question>& question, const std::string& user, const Done& done) {
   // Before it is reaped its number is nobody else's.
   ::kill(-question->child.pid, SIGKILL);
-  const auto code = reap(question->child.pidfd);
-  if (!code) return;
+  const auto end = reap(question->child.pidfd);
+  if (!end) return;
   const Done tell = done;
   std::erase(questions_, question);
   question->end.reset();
-  const std::string reason = reason_of(*code);
+  const std::string reason = end->how == Ending::exited ? reason_of(end->number) : "duet-checkpw " + ending_text(*end);
   log::write(reason.empty() ? log::Level::info : log::Level::warning,
              "password of " + escape_line(user, 64) + (reason.empty() ? " accepted" : " refused: " + reason));
   if (reason.empty()) return tell({});

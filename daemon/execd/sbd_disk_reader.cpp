@@ -45,7 +45,7 @@ Result<void> SbdDiskReader::begin() {
 
 void SbdDiskReader::finish() {
   watch_.reset();
-  const bool succeeded = reap(child_.pidfd) == 0;
+  const bool succeeded = reap(child_.pidfd) == ProcessEnd{Ending::exited, 0};
   std::string bytes(sbd::disk_front, '\0');
   const ssize_t size = pread(output_.get(), bytes.data(), bytes.size(), 0);
   bytes.resize(size > 0 ? static_cast<std::size_t>(size) : 0);

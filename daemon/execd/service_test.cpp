@@ -2,27 +2,20 @@
 // Opened like an agent: only what belongs to root and nobody else can write is executed.
 #include "daemon/execd/service_test.hpp"
 
-#include <fcntl.h>
 #include <fmt/core.h>
-#include <poll.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <array>
-#include <csignal>
 #include <filesystem>
 #include <map>
 #include <mutex>
 
-#include "platform/clock/clock.hpp"
 #include "platform/process/agent_file.hpp"
-#include "platform/process/child.hpp"
+#include "platform/process/run.hpp"
 
 namespace duet::execd {
 
 namespace {
 
-constexpr int test_end_wait_ms = 1000;
 constexpr std::size_t output_max = 16 * 1024;
 
 bool has_text(std::string_view line, std::string_view text) {
@@ -80,22 +73,6 @@ std::string shortened(Software software, std::string_view line) {
   return std::string{line.substr(colon == std::string_view::npos ? 0 : colon + 3)};
 }
 
-/// Reads until the process ends; false if it has not by the limit. The beginning of the output is kept.
-bool collect_output(const Child& child, const UniqueFd& pipe, Duration limit, std::string& output) {
-  const Instant deadline = boot_now() + limit;
-  std::array<pollfd, 2> watched{{{pipe.get(), POLLIN, 0}, {child.pidfd.get(), POLLIN, 0}}};
-  while (boot_now() < deadline) {
-    poll(watched.data(), watched.size(), static_cast<int>((deadline - boot_now()) / 1ms) + 1);
-    std::array<char, 4096> buffer{};
-    const ssize_t size = watched[0].revents != 0 ? read(pipe.get(), buffer.data(), buffer.size()) : 0;
-    if (size > 0) output.append(buffer.data(), static_cast<std::size_t>(size));
-    if ((size <= 0 || output.size() >= output_max) && watched[1].revents != 0) return true;
-    output.resize(std::min(output.size(), output_max));
-    if (size <= 0 && watched[0].revents != 0) watched[0].fd = -1;
-  }
-  return false;
-}
-
 /// Tests that have outlived SIGKILL, as on a hung file system. No second one is started beside each.
 class UndeadTests {
  public:
@@ -135,24 +112,19 @@ Result<ProgramEnd> run_test_program(const ServiceTest& test) {
   if (undead->has(test.command)) return timed_out();
   const auto program = open_agent(path.parent_path(), path.filename());
   if (!program) return tl::unexpected{program.error()};
-  std::array<int, 2> ends{};
-  if (pipe2(ends.data(), O_CLOEXEC) != 0) return fail(Errc::backend, "no pipe for the output of " + path.string());
-  const UniqueFd pipe{ends[0]};
-  UniqueFd input{ends[1]};
   std::vector<std::string> environment{"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C"};
   for (const auto& [name, value] : test.variables) environment.push_back(fmt::format("{}={}", name, value));
-  auto child = spawn({program->path, test.command, environment, {{1, input.get()}, {2, input.get()}}, true});
-  if (!child) return tl::unexpected{child.error()};
-  input.reset();
-  std::string output;
-  const bool in_time = collect_output(*child, pipe, test.limit, output);
-  kill(-child->pid, SIGKILL);  // before the reaping, while the id is still its own
-  pollfd ended{child->pidfd.get(), POLLIN, 0};
-  poll(&ended, 1, test_end_wait_ms);
-  const auto code = reap(child->pidfd);
-  if (!code) undead->add(test.command, std::move(child->pidfd));
-  if (!in_time || !code) return timed_out();
-  return ProgramEnd{*code, std::move(output)};
+  auto ran = run_to_end({.program = program->path,
+                         .command = test.command,
+                         .environment = environment,
+                         .limit = test.limit,
+                         .errors = StandardError::with_output,
+                         .output_max = output_max});
+  if (!ran) return tl::unexpected{ran.error()};
+  if (ran->undead) undead->add(test.command, std::move(ran->undead));
+  if (ran->end.how == Ending::timed_out) return timed_out();
+  if (ran->end.how != Ending::exited) return fail(Errc::backend, path.string() + ' ' + ending_text(ran->end));
+  return ProgramEnd{ran->end.number, std::move(ran->output)};
 }
 
 Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse) {

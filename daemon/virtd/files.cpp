@@ -8,11 +8,11 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstdio>
 #include <cstring>
 
 #include "platform/keyfile/key_file.hpp"
 #include "platform/process/read_file.hpp"
+#include "platform/process/write_file.hpp"
 
 namespace duet::virtd {
 
@@ -20,24 +20,6 @@ namespace {
 
 Error last_error(const std::string& what) {
   return Error{errno == ENOENT ? Errc::not_found : Errc::storage, what, std::strerror(errno)};
-}
-
-std::string folder_of(const std::string& path) {
-  const std::size_t slash = path.rfind('/');
-  return slash == std::string::npos ? "." : path.substr(0, slash + 1);
-}
-
-bool sync_folder(const std::string& path) {
-  const UniqueFd folder{open(folder_of(path).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
-  return folder && fsync(folder.get()) == 0;
-}
-
-Result<void> write_new_file(const std::string& path, const std::string& content) {
-  const UniqueFd fd{open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600)};
-  if (!fd) return tl::unexpected{last_error(path)};
-  const ssize_t wrote = write(fd.get(), content.data(), content.size());
-  if (wrote != static_cast<ssize_t>(content.size()) || fsync(fd.get()) != 0) return tl::unexpected{last_error(path)};
-  return {};
 }
 
 }  // namespace
@@ -93,17 +75,21 @@ Result<void> make_directory(const std::string& path, unsigned mode) {
 Result<void> replace_with_backup(const std::string& path, const std::string& content) {
   const std::string fresh = path + ".new";
   const std::string backup = path + ".bak";
-  if (unlink(fresh.c_str()) != 0 && errno != ENOENT) return tl::unexpected{last_error(fresh)};
-  if (auto written = write_new_file(fresh, content); !written) return written;
-  const auto again = read_file(fresh, fencehost::conf_size_max);
-  if (!again || *again != content) return fail(Errc::storage, fresh, "it does not read back as it was written");
-  if (access(path.c_str(), F_OK) == 0) {
-    if (unlink(backup.c_str()) != 0 && errno != ENOENT) return tl::unexpected{last_error(backup)};
-    if (link(path.c_str(), backup.c_str()) != 0) return tl::unexpected{last_error(backup)};
-  }
-  if (rename(fresh.c_str(), path.c_str()) != 0) return tl::unexpected{last_error(path)};
-  if (!sync_folder(path)) return tl::unexpected{last_error(folder_of(path))};
-  return {};
+  std::optional<Error> refusal;
+  const auto verify_and_back_up = [&](int /*draft*/) {
+    if (read_file(fresh, fencehost::conf_size_max) != content) {
+      refusal = Error{Errc::storage, fresh, "it does not read back as it was written"};
+      errno = EIO;
+    } else if (access(path.c_str(), F_OK) == 0 &&
+               ((unlink(backup.c_str()) != 0 && errno != ENOENT) || link(path.c_str(), backup.c_str()) != 0)) {
+      refusal = last_error(backup);
+    }
+    return !refusal;
+  };
+  const auto error = write_whole_file(AT_FDCWD, path, content, {.draft = fresh, .finish = verify_and_back_up});
+  if (!error) return {};
+  errno = error.value();
+  return tl::unexpected{refusal.value_or(last_error(path))};
 }
 
 Result<UniqueFd> write_pid_file(const std::string& path) {

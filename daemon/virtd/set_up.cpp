@@ -2,8 +2,6 @@
 // Everything is found out and checked first; then the file is written, then the key.
 #include "daemon/virtd/set_up.hpp"
 
-#include <poll.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -20,7 +18,7 @@
 #include "daemon/virtd/name_lookup.hpp"
 #include "platform/clock/random.hpp"
 #include "platform/net/network.hpp"
-#include "platform/process/child.hpp"
+#include "platform/process/run.hpp"
 
 namespace duet::virtd {
 
@@ -168,16 +166,15 @@ Result<void> make_key(const std::string& path, const Print& print) {
 Result<void> restart_daemon(const Options& options, const Print& print) {
   constexpr const char* systemctl = "/usr/bin/systemctl";
   if (!options.set_up.restart || access("/run/systemd/system", F_OK) != 0) return {};
-  const auto child = spawn({systemctl, {systemctl, "try-restart", "duet-virtd.service"}, {"PATH=/usr/bin:/bin"}, {}});
-  if (!child) return tl::unexpected{child.error()};
-  pollfd ended{child->pidfd.get(), POLLIN, 0};
-  while (poll(&ended, 1, -1) < 0 && errno == EINTR) continue;
-  const auto status = reap(child->pidfd);
-  if (status && WIFEXITED(*status) && WEXITSTATUS(*status) == 0) {
+  // systemd allows 90 s each for the stop and the start.
+  const auto ran = run_to_end({.command = {systemctl, "try-restart", "duet-virtd.service"}, .limit = 200s});
+  if (!ran) return tl::unexpected{ran.error()};
+  if (ran->end.succeeded()) {
     print("duet-virtd restarted if it was running");
     return {};
   }
-  return fail(Errc::backend, "duet-virtd could not be restarted", "", "systemctl status duet-virtd");
+  return fail(Errc::backend, "duet-virtd could not be restarted", "systemctl " + ending_text(ran->end),
+              "systemctl status duet-virtd");
 }
 
 /// At each moment the daemon accepts the key that the nodes have: the old one and the new one, until they have changed.

@@ -124,13 +124,21 @@ void raise_file_limit() {
   if (setrlimit(RLIMIT_NOFILE, &most) == 0) files_of_children = given;
 }
 
-std::optional<int> reap(const UniqueFd& pidfd) {
+std::string ending_text(const ProcessEnd& end) {
+  if (end.how == Ending::exited) return "exited with code " + std::to_string(end.number);
+  if (end.how != Ending::signalled) return end.how == Ending::timed_out ? "did not end in time" : "was ended early";
+  const char* const name = sigabbrev_np(end.number);
+  return "was killed by signal " + std::to_string(end.number) +
+         (name != nullptr ? std::string{" (SIG"} + name + ')' : "");
+}
+
+std::optional<ProcessEnd> reap(const UniqueFd& pidfd) {
   siginfo_t info{};
   constexpr auto by_pidfd = static_cast<idtype_t>(3);  // P_PIDFD, which glibc has only from 2.36 on
   if (waitid(by_pidfd, static_cast<id_t>(pidfd.get()), &info, WEXITED | WNOHANG) != 0 || info.si_pid == 0) {
     return std::nullopt;
   }
-  return info.si_status;
+  return ProcessEnd{info.si_code == CLD_EXITED ? Ending::exited : Ending::signalled, info.si_status};
 }
 
 Result<UniqueFd> open_process(pid_t pid, std::uint64_t start_time) {

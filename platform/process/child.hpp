@@ -36,8 +36,26 @@ struct Child {
 /// that fail with more, and some go through all numbers. Call once, before spawn().
 void raise_file_limit();
 
+enum class Ending : std::uint8_t {
+  exited,
+  signalled,
+  timed_out,  ///< run_to_end() has killed it at its time limit
+  dismissed,  ///< run_to_end() has killed it because the caller had read enough
+};
+
+struct ProcessEnd {
+  Ending how = Ending::exited;
+  int number = 0;  ///< the exit code or the signal
+
+  [[nodiscard]] bool succeeded() const { return how == Ending::exited && number == 0; }
+  friend bool operator==(const ProcessEnd&, const ProcessEnd&) = default;
+};
+
+/// Follows the name of the program: "was killed by signal 7 (SIGBUS)".
+[[nodiscard]] std::string ending_text(const ProcessEnd& end);
+
 /// Collects a child that has ended. Nothing if it has not, or is not a child of this process.
-std::optional<int> reap(const UniqueFd& pidfd);
+std::optional<ProcessEnd> reap(const UniqueFd& pidfd);
 
 /// Process `pid` if it started at `start_time` (start_time_of()). Error: not_found.
 [[nodiscard]] Result<UniqueFd> open_process(pid_t pid, std::uint64_t start_time);

@@ -13,6 +13,7 @@
 #include <memory>
 
 #include "platform/process/read_file.hpp"
+#include "platform/process/write_file.hpp"
 
 namespace duet {
 
@@ -71,31 +72,12 @@ Result<void> DurableDirectory::sync() const {
   return {};
 }
 
-Result<void> DurableDirectory::write_new(const std::string& name, std::string_view content, mode_t mode) const {
-  const UniqueFd file{openat(fd_.get(), name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600)};
-  if (!file) return failed("make", name);
-  while (!content.empty()) {
-    const ssize_t written = ::write(file.get(), content.data(), content.size());
-    if (written < 0 && errno == EINTR) continue;
-    if (written <= 0) return failed("write", name);
-    content.remove_prefix(static_cast<std::size_t>(written));
-  }
-  // A directory may give its own group to what is made in it. Most do not, and a service without rights may not even
-  // ask.
-  struct stat made {};
-  const bool owned =
-      fstat(file.get(), &made) == 0 && (made.st_gid == getegid() || fchown(file.get(), geteuid(), getegid()) == 0);
-  if (!owned || fchmod(file.get(), mode) != 0 || fsync(file.get()) != 0) return failed("write", name);
-  return {};
-}
-
 Result<void> DurableDirectory::write(const std::string& name, std::string_view content, mode_t mode) const {
-  const std::string fresh = name + ".new";
-  unlinkat(fd_.get(), fresh.c_str(), 0);  // of a process that was killed
-  Result<void> done = write_new(fresh, content, mode);
-  if (done) done = rename(fresh, name);
-  if (!done) unlinkat(fd_.get(), fresh.c_str(), 0);
-  return done;
+  // A directory may give its own group to what is made in it.
+  const auto error = write_whole_file(fd_.get(), name, content, {.mode = mode, .owner = {{geteuid(), getegid()}}});
+  if (!error) return {};
+  errno = error.value();
+  return failed("write", name);
 }
 
 Result<std::string> DurableDirectory::read(const std::string& name, std::size_t limit) const {

@@ -42,7 +42,6 @@ class DurableDirectory {
  private:
   DurableDirectory(UniqueFd fd, std::string path) : fd_{std::move(fd)}, path_{std::move(path)} {}
   [[nodiscard]] Result<void> sync() const;
-  [[nodiscard]] Result<void> write_new(const std::string& name, std::string_view content, mode_t mode) const;
   [[nodiscard]] Result<std::vector<std::string>> entries() const;
   [[nodiscard]] Result<void> copy_away(const DurableDirectory& target, const std::string& name) const;
   [[nodiscard]] tl::unexpected<Error> failed(const char* what, const std::string& name) const;

@@ -3,18 +3,16 @@
 #include "platform/process/own_kernel.hpp"
 
 #include <fcntl.h>
-#include <poll.h>
 #include <unistd.h>
 
 #include <array>
 #include <cerrno>
-#include <csignal>
 #include <cstring>
 
 #include "core/base/escape.hpp"
 #include "platform/process/agent_file.hpp"
-#include "platform/process/child.hpp"
 #include "platform/process/read_file.hpp"
+#include "platform/process/run.hpp"
 
 namespace duet {
 
@@ -24,7 +22,6 @@ namespace {
 constexpr const char* first_process_namespace = "pid:[4026531836]";
 constexpr std::array container_marks{"/run/systemd/container", "/run/host/container-manager", "/run/.containerenv",
                                      "/.dockerenv"};
-constexpr int detection_limit_ms = 5'000;
 
 std::string link_text(const char* path) {
   std::array<char, 128> text{};
@@ -35,22 +32,9 @@ std::string link_text(const char* path) {
 /// Empty: it could not be asked.
 std::string ask_systemd() {
   const auto program = open_agent("/usr/bin", "systemd-detect-virt");
-  const auto output = memory_file("");
-  if (!program || !output) return {};
-  const auto child = spawn({program->path,
-                            {program->path, "--container"},
-                            {"PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C"},
-                            {{1, output->get()}}});
-  if (!child) return {};
-  pollfd ended{child->pidfd.get(), POLLIN, 0};
-  const bool in_time = poll(&ended, 1, detection_limit_ms) > 0;
-  if (!in_time) static_cast<void>(send_signal(child->pidfd, SIGKILL));
-  if (!in_time) poll(&ended, 1, detection_limit_ms);
-  static_cast<void>(reap(child->pidfd));
-  std::array<char, 64> text{};
-  const ssize_t size = pread(output->get(), text.data(), text.size(), 0);
-  std::string word{text.data(), in_time && size > 0 ? static_cast<std::size_t>(size) : 0};
-  return word.substr(0, word.find('\n'));
+  if (!program) return {};
+  const auto ran = run_to_end({.command = {program->path, "--container"}, .limit = 5s, .output_max = 64});
+  return ran && ran->end.how == Ending::exited ? ran->output.substr(0, ran->output.find('\n')) : "";
 }
 
 /// systemd puts itself into /init.scope; every line says "number:controllers:path".

@@ -3,14 +3,13 @@
 #include "platform/process/read_file.hpp"
 
 #include <fcntl.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstdio>
 #include <cstring>
 
 #include "platform/loop/unique_fd.hpp"
+#include "platform/process/write_file.hpp"
 
 namespace duet {
 
@@ -34,22 +33,8 @@ Result<std::string> read_file(const std::string& path, std::size_t limit) {
 }
 
 Result<void> replace_file(int directory, const std::string& path, std::string_view content, unsigned mode) {
-  const std::string fresh = path + ".new";
-  const auto failed = [&](const char* call) {
-    const int error = errno;
-    unlinkat(directory, fresh.c_str(), 0);
-    return fail(Errc::storage, std::string{call} + ' ' + path + ": " + std::strerror(error));
-  };
-  UniqueFd fd{openat(directory, fresh.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600)};
-  if (!fd || fchmod(fd.get(), mode) != 0) return failed("open");
-  while (!content.empty()) {
-    const ssize_t written = write(fd.get(), content.data(), content.size());
-    if (written < 0 && errno == EINTR) continue;
-    if (written <= 0) return failed("write");
-    content.remove_prefix(static_cast<std::size_t>(written));
-  }
-  fd.reset();
-  if (renameat(directory, fresh.c_str(), directory, path.c_str()) != 0) return failed("rename");
+  if (const auto error = write_whole_file(directory, path, content, {.mode = mode, .durable = false}))
+    return fail(Errc::storage, "write " + path + ": " + error.message());
   return {};
 }
 

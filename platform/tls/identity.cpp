@@ -18,6 +18,7 @@
 #include "core/base/digest.hpp"
 #include "platform/clock/random.hpp"
 #include "platform/loop/unique_fd.hpp"
+#include "platform/process/write_file.hpp"
 #include "platform/tls/free.hpp"
 
 namespace duet::tls {
@@ -48,19 +49,13 @@ Result<void> make_directory(const std::string& path) {
   return check_owner(path, found);
 }
 
-Result<void> write_durable(const std::string& directory, const std::string& path, ByteView content) {
-  const std::string fresh = path + ".new";
-  if (unlink(fresh.c_str()) != 0 && errno != ENOENT) return system_failure(fresh);
-  const UniqueFd file{open(fresh.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600)};
-  if (!file) return system_failure(fresh);
-  const ssize_t written = write(file.get(), content.data(), content.size());
-  if (written >= 0 && written != static_cast<ssize_t>(content.size())) errno = ENOSPC;
-  if (written != static_cast<ssize_t>(content.size()) || fsync(file.get()) != 0) return system_failure(fresh);
+Result<void> write_durable(const std::string& path, ByteView content) {
   // A file that came meanwhile is somebody else's identity: it stays.
-  if (renameat2(AT_FDCWD, fresh.c_str(), AT_FDCWD, path.c_str(), RENAME_NOREPLACE) != 0) return system_failure(path);
-  const UniqueFd folder{open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
-  if (!folder || fsync(folder.get()) != 0) return system_failure(directory);
-  return {};
+  const auto error = write_whole_file(AT_FDCWD, path, {reinterpret_cast<const char*>(content.data()), content.size()},
+                                      {.overwrite = false});
+  if (!error) return {};
+  errno = error.value();
+  return system_failure(path);
 }
 
 /// Self-signed. The dates say "always", because a clock that is wrong by years must not part two nodes (F56).
@@ -167,7 +162,7 @@ Result<Identity> Identity::open(const std::string& directory) {
   }
   const std::uint8_t* content = nullptr;
   const long size = BIO_get_mem_data(text.get(), &content);
-  if (auto written = write_durable(directory, path, {content, static_cast<std::size_t>(size)}); !written) {
+  if (auto written = write_durable(path, {content, static_cast<std::size_t>(size)}); !written) {
     return tl::unexpected{written.error()};
   }
   return load(path);  // what the next start will see

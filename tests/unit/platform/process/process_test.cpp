@@ -50,7 +50,7 @@ std::string output_of(SpawnRequest request) {
   for (ssize_t got = 0; (got = read(out.get(), buffer, sizeof buffer)) > 0;)
     text.append(buffer, static_cast<std::size_t>(got));
   REQUIRE(has_ended(*child));
-  CHECK(reap(child->pidfd) == 0);
+  CHECK(reap(child->pidfd) == ProcessEnd{Ending::exited, 0});
   return text;
 }
 
@@ -85,7 +85,7 @@ TEST_CASE("child: ignored signals are not inherited", "[process]") {
   auto child = spawn(shell("kill -PIPE $$; sleep 1000"));
   REQUIRE(child);
   REQUIRE(has_ended(*child));
-  CHECK(reap(child->pidfd) == SIGPIPE);
+  CHECK(reap(child->pidfd) == ProcessEnd{Ending::signalled, SIGPIPE});
   std::signal(SIGPIPE, SIG_DFL);
 }
 
@@ -100,7 +100,7 @@ TEST_CASE("child: a process is held by number and start time", "[process]") {
   CHECK_FALSE(reap(child->pidfd));
   REQUIRE(send_signal(*held, SIGKILL));
   REQUIRE(has_ended(*child));
-  CHECK(reap(child->pidfd) == SIGKILL);
+  CHECK(reap(child->pidfd) == ProcessEnd{Ending::signalled, SIGKILL});
   CHECK_FALSE(send_signal(*held, SIGKILL));
 }
 
