@@ -24,6 +24,7 @@ void put(UnitFact& wire, const duet::UnitFact& value) {
   wire.set_enabled(value.enabled);
   wire.set_complaint(display_text(value.complaint, limits::reason_length));
   wire.set_masked(value.masked);
+  wire.set_only_warns(value.only_warns);
   wire.set_boot_cause(display_text(value.boot_cause, limits::reason_length));
   wire.set_wrapper(value.wrapper);
   put_names(*wire.mutable_members(), value.members);
@@ -40,6 +41,7 @@ void take(Check& check, const UnitFact& wire, duet::UnitFact& value) {
   value.enabled = wire.enabled();
   check.text("complaint", wire.complaint(), limits::reason_length, value.complaint);
   value.masked = wire.masked();
+  value.only_warns = wire.only_warns();
   check.text("boot_cause", wire.boot_cause(), limits::reason_length, value.boot_cause);
   value.wrapper = wire.wrapper();
   take_names(check, "members", wire.members(), related_units_max, value.members);

@@ -55,7 +55,7 @@ struct PutOrder {
     put_secret(*wire.mutable_check_password()->mutable_password(), value.password);
   }
   void operator()(const duet::ReadKey& value) const { wire.mutable_read_key()->set_kind(to_wire(value.kind)); }
-  void operator()(const duet::TestHaproxy&) const { wire.mutable_test_haproxy(); }
+  void operator()(const duet::TestHaproxy& value) const { wire.mutable_test_haproxy()->set_unit(value.unit); }
   void operator()(const duet::AddSecrets& value) const { put(*wire.mutable_add_secrets(), value); }
   void operator()(const duet::CauseFault& value) const { put(*wire.mutable_cause_fault(), value); }
   void operator()(const duet::ControlSbd& value) const { put(*wire.mutable_control_sbd(), value); }
@@ -250,7 +250,8 @@ void take(Check& check, const MachineOrder& wire, duet::MachineOrder& value) {
       return take_as<duet::ReadKey>(check, "read_key", wire.read_key(), value.body);
     case MachineOrder::kTestHaproxy:
       value.body = duet::TestHaproxy{};
-      return;
+      if (wire.test_haproxy().unit().empty()) return;
+      return take_unit_name(check, "unit", wire.test_haproxy().unit(), std::get<duet::TestHaproxy>(value.body).unit);
     case MachineOrder::kAddSecrets:
       return take_as<duet::AddSecrets>(check, "add_secrets", wire.add_secrets(), value.body);
     case MachineOrder::kCauseFault:

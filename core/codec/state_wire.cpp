@@ -412,11 +412,13 @@ void take(Check& check, const SbdReport& wire, duet::SbdReport& value) {
 void put(ServiceNote& wire, const duet::ServiceNote& value) {
   wire.set_resource(value.resource);
   wire.set_text(display_text(value.text, duet::ServiceNote::text_length));
+  wire.set_quote(display_text(value.quote, duet::ServiceNote::text_length));
 }
 
 void take(Check& check, const ServiceNote& wire, duet::ServiceNote& value) {
   check.id("resource", wire.resource(), value.resource);
   check.text("text", wire.text(), duet::ServiceNote::text_length, value.text);
+  check.text("quote", wire.quote(), duet::ServiceNote::text_length, value.quote);
 }
 
 void put(FileDigest& wire, const duet::FileDigest& value) {
@@ -436,6 +438,7 @@ void put(Readiness& wire, const duet::Readiness& value) {
   put_list(*wire.mutable_faults(), value.faults);
   put_list(*wire.mutable_listeners(), value.listeners);
   put_list(*wire.mutable_files(), value.files);
+  put_list(*wire.mutable_tests(), value.tests);
 }
 
 void take(Check& check, const Readiness& wire, duet::Readiness& value) {
@@ -443,6 +446,7 @@ void take(Check& check, const Readiness& wire, duet::Readiness& value) {
   take_list(check, "faults", wire.faults(), duet::Readiness::faults_max, value.faults);
   take_list(check, "listeners", wire.listeners(), duet::Readiness::listeners_max, value.listeners);
   take_list(check, "files", wire.files(), duet::Readiness::files_max, value.files);
+  take_list(check, "tests", wire.tests(), duet::Readiness::tests_max, value.tests);
 }
 
 void put(Fitness& wire, const duet::Fitness& value) {

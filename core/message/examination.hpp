@@ -40,6 +40,7 @@ struct UnitFact {
   std::vector<std::string> activates = {};   ///< of a socket: services that it starts and does not stop
   std::vector<std::string> activators = {};  ///< sockets, timers and paths that can start it while it is stopped
   std::int64_t stop_timeout_ms = 0;          ///< systemd's, or the longest of its members'; 0: unknown
+  bool only_warns = false;  ///< `resource create` accepts the unit despite the complaint, as versions up to 0.4.0 did
 };
 /// Somebody answered for an address that should be vacant.
 struct OccupiedAddress {

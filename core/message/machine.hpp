@@ -94,8 +94,11 @@ struct CheckPassword {
   SecretText password;  ///< at most 512 bytes, as PAM takes them
 };
 
-/// `haproxy -c`: would it start? Error invalid_config: no, with its first complaint; not_found: it is not installed.
-struct TestHaproxy {};
+/// Tests a server's configuration. Error invalid_config: it fails, with the first complaint; any other: not tested.
+struct TestHaproxy {
+  std::string unit =
+      {};  ///< empty: /etc/haproxy/haproxy.cfg alone, which is all that versions up to 0.4.0 ask and test
+};
 
 /// What a drill (`duet crash-test`) does to a machine.
 enum class DrillFault : std::uint8_t {

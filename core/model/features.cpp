@@ -69,6 +69,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::move_records, "the records of moves", 4},
     {Feature::healing, "retries of failed starts", 5},
     {Feature::address_reports, "the reports on floating addresses", 5},
+    {Feature::test_verdicts, "the verdicts of configuration tests", 5},
     {Feature::undone_changes, "the rule for a parameter that is changed back", 5},
     {Feature::join_history, "the times of joins and earlier fencings", 5},
     {Feature::alerts, "alerts", 2, [](const ClusterConfig& config) { return !config.alerts.empty(); },

@@ -32,6 +32,7 @@ enum class Feature : std::uint8_t {
   move_records,
   healing,  ///< retries of failed starts, and placement beside an instance that answers
   address_reports,
+  test_verdicts,   ///< `Readiness::tests`, and the quotes of its faults
   undone_changes,  ///< `outdated_parameters`
   join_history,
   // Parts of a configuration.

@@ -69,6 +69,10 @@ Fitness Fitness::for_level(std::uint16_t level) const {
   if (!minor_knows(level, Feature::service_reports)) return without_services();
   Fitness known = *this;
   if (!minor_knows(level, Feature::address_reports)) known.addresses = {};
+  if (!minor_knows(level, Feature::test_verdicts) && known.readiness) {
+    known.readiness->tests.clear();
+    for (ServiceNote& fault : known.readiness->faults) fault.quote.clear();
+  }
   return known;
 }
 

@@ -41,6 +41,11 @@ struct ServiceNote {
 
   ObjectId resource;
   std::string text = {};
+  /// A server's own words in place of `text`. They can repeat a secret of its configuration, so readers, alerts and the
+  /// log do not get them.
+  std::string quote = {};
+
+  [[nodiscard]] const std::string& fullest_text() const { return quote.empty() ? text : quote; }
   friend bool operator==(const ServiceNote&, const ServiceNote&) = default;
 };
 
@@ -56,6 +61,7 @@ struct Readiness {
   static constexpr std::size_t faults_max = 16;
   static constexpr std::size_t listeners_max = 64;
   static constexpr std::size_t files_max = 64;
+  static constexpr std::size_t tests_max = 32;
   static constexpr std::size_t name_length = 64;
 
   std::uint32_t round = 0;  ///< changes when a command requests a new report; 0: nothing has been examined yet
@@ -63,6 +69,9 @@ struct Readiness {
   /// Where the node's running resources listen: "0.0.0.0:80", "[::1]:80", or "*:80" for both address families.
   std::vector<ServiceNote> listeners = {};
   std::vector<FileDigest> files = {};
+  /// The services whose configuration has no fault. An empty text means that it has passed its test; any other says why
+  /// it was not tested.
+  std::vector<ServiceNote> tests = {};
   friend bool operator==(const Readiness&, const Readiness&) = default;
 };
 

@@ -247,12 +247,14 @@ Fitness Generator::fitness() {
   while (flip()) out.add({static_cast<Ability>(below(Fitness::abilities)), id(), flip()});
   const auto disk = [this] { return SbdDisk{id(), id(), id(), id(), u32(), u32()}; };
   out.sbd = maybe<SbdReport>([&] { return SbdReport{flip(), id(), id(), u32(), list<SbdDisk>(3, disk)}; });
-  const auto notes = [this] { return list<ServiceNote>(3, [this] { return ServiceNote{id(), id()}; }); };
+  const auto notes = [this] { return list<ServiceNote>(3, [this] { return ServiceNote{id(), id(), id()}; }); };
   const auto file = [this] { return FileDigest{id(), id(), digest()}; };
   if (flip()) out.mute = {id()};
   if (flip()) out.uncheckable = {id()};
   out.checks = maybe<std::vector<ServiceNote>>(notes);
-  out.readiness = maybe<Readiness>([&] { return Readiness{u32(), notes(), notes(), list<FileDigest>(3, file)}; });
+  out.readiness = maybe<Readiness>([&] {
+    return Readiness{u32(), notes(), notes(), list<FileDigest>(3, file), notes()};
+  });
   out.addresses = {list<std::uint64_t>(3, [this] { return u64(); }), notes()};
   out.dlm = maybe<DlmRequest>([this] { return DlmRequest{boot(), flip()}; });
   return out;

@@ -79,7 +79,7 @@ MachineOrder Generator::machine_order(std::size_t index) {
     case 6:
       return {u64(), ReadKey{static_cast<FileKind>(1 + below(2))}};
     case 7:
-      return {u64(), TestHaproxy{}};
+      return {u64(), TestHaproxy{flip() ? "a@1.service" : ""}};
     case 8:
       return {u64(), AddSecrets{text()}};
     case 9:
