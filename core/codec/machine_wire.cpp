@@ -216,6 +216,8 @@ void put(FileState& wire, const duet::FileState& value) {
   wire.set_exists(value.exists);
   put_secret(*wire.mutable_content(), value.content);
   wire.set_sha256(value.sha256);
+  for (const std::string& digest : value.digests) wire.add_digests(digest);
+  put_list(*wire.mutable_doubts(), value.doubts);
 }
 
 void take(Check& check, const FileState& wire, duet::FileState& value) {
@@ -224,6 +226,10 @@ void take(Check& check, const FileState& wire, duet::FileState& value) {
     value.content = wire.content();
   }
   check.digest_or_empty("sha256", wire.sha256(), value.sha256);
+  take_list(check, "doubts", wire.doubts(), duet::RolloutDoubt::doubts_max, value.doubts);
+  if (!check.within("digests", static_cast<std::size_t>(wire.digests_size()), duet::ListedContent::files_max)) return;
+  for (const std::string& digest : wire.digests())
+    check.digest_or_empty("digests", digest, value.digests.emplace_back());
 }
 
 void put(MachineOrder& wire, const duet::MachineOrder& value) {
@@ -273,7 +279,7 @@ void take(Check& check, const MachineOrder& wire, duet::MachineOrder& value) {
 
 void wipe(MachineOrder& wire) {
   if (wire.has_check_password()) duet::wipe(*wire.mutable_check_password()->mutable_password());
-  if (wire.has_change_file()) duet::wipe(*wire.mutable_change_file()->mutable_content());
+  if (wire.has_change_file()) wipe_contents(*wire.mutable_change_file());
   if (wire.has_add_secrets()) duet::wipe(*wire.mutable_add_secrets()->mutable_lines());
   if (!wire.has_stage_files()) return;
   for (NodeFile& file : *wire.mutable_stage_files()->mutable_files()) duet::wipe(*file.mutable_content());

@@ -290,7 +290,7 @@ void take(Check& check, const NodeRequest& wire, duet::NodeRequest& value) {
 
 void wipe(NodeRequest& wire) {
   if (wire.has_pair_by_password()) duet::wipe(*wire.mutable_pair_by_password()->mutable_password());
-  if (wire.has_change_file()) duet::wipe(*wire.mutable_change_file()->mutable_content());
+  if (wire.has_change_file()) wipe_contents(*wire.mutable_change_file());
   if (wire.has_add_secrets()) duet::wipe(*wire.mutable_add_secrets()->mutable_lines());
   if (!wire.has_stage_change()) return;
   for (NodeFile& file : *wire.mutable_stage_change()->mutable_files()) duet::wipe(*file.mutable_content());

@@ -18,6 +18,15 @@ void take_listed_file(Check& check, const std::string& name, const std::string& 
   if (check.within("content", content.size(), transfer_size_max)) content_out = content;
 }
 
+template <class Wire, class Request>
+void take_listed_files(Check& check, const Wire& wire, Request& value) {
+  take_listed_file(check, wire.name(), wire.content(), value.name, value.content);
+  take_list(check, "more", wire.more(), duet::ListedContent::files_max - 1, value.more);
+  std::size_t size = wire.content().size();
+  for (const ListedContent& file : wire.more()) size += file.content().size();
+  check.within("more", size, transfer_size_max);
+}
+
 }  // namespace
 
 void put(ClientList& wire, const duet::ClientList& value) {
@@ -88,17 +97,37 @@ void take(Check& check, const ControlReboot& wire, duet::ControlReboot& value) {
   take_part(check, "job", wire.job(), value.job);
 }
 
+void put(ListedContent& wire, const duet::ListedContent& value) {
+  wire.set_name(value.name);
+  put_secret(*wire.mutable_content(), value.content);
+}
+
+void take(Check& check, const ListedContent& wire, duet::ListedContent& value) {
+  take_listed_file(check, wire.name(), wire.content(), value.name, value.content);
+}
+
+void put(RolloutDoubt& wire, const duet::RolloutDoubt& value) {
+  wire.set_text(value.text.substr(0, limits::text_length));
+  wire.set_untested(value.untested);
+}
+
+void take(Check& check, const RolloutDoubt& wire, duet::RolloutDoubt& value) {
+  check.text("text", wire.text(), limits::text_length, value.text);
+  if (!wire.untested().empty()) check.id("untested", wire.untested(), value.untested);
+}
+
 void put(ChangeFile& wire, const duet::ChangeFile& value) {
   wire.set_step(static_cast<std::uint32_t>(value.step));
   wire.set_change(value.change);
   wire.set_name(value.name);
   put_secret(*wire.mutable_content(), value.content);
+  put_list(*wire.mutable_more(), value.more);
 }
 
 void take(Check& check, const ChangeFile& wire, duet::ChangeFile& value) {
   take_choice(check, "step", wire.step(), FileStep::restore, value.step);
   take_change(check, wire.change(), value.change);
-  take_listed_file(check, wire.name(), wire.content(), value.name, value.content);
+  take_listed_files(check, wire, value);
 }
 
 void put(RollOutFile& wire, const duet::RollOutFile& value) {
@@ -107,13 +136,16 @@ void put(RollOutFile& wire, const duet::RollOutFile& value) {
   wire.set_first(value.first);
   wire.set_last(value.last);
   wire.set_dry_run(value.dry_run);
+  put_list(*wire.mutable_more(), value.more);
+  wire.set_needs_evidence(value.needs_evidence);
 }
 
 void take(Check& check, const RollOutFile& wire, duet::RollOutFile& value) {
-  take_listed_file(check, wire.name(), wire.content(), value.name, value.content);
+  take_listed_files(check, wire, value);
   check.name("first", wire.first(), value.first);
   check.name("last", wire.last(), value.last);
   value.dry_run = wire.dry_run();
+  value.needs_evidence = wire.needs_evidence();
 }
 
 void put(ReadReport& wire, const duet::ReadReport& value) {

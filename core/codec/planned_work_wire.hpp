@@ -18,11 +18,22 @@ void put(RebootJob& wire, const duet::RebootJob& value);
 void take(Check& check, const RebootJob& wire, duet::RebootJob& value);
 void put(ControlReboot& wire, const duet::ControlReboot& value);
 void take(Check& check, const ControlReboot& wire, duet::ControlReboot& value);
+void put(ListedContent& wire, const duet::ListedContent& value);
+void take(Check& check, const ListedContent& wire, duet::ListedContent& value);
+void put(RolloutDoubt& wire, const duet::RolloutDoubt& value);
+void take(Check& check, const RolloutDoubt& wire, duet::RolloutDoubt& value);
 void put(ChangeFile& wire, const duet::ChangeFile& value);
 void take(Check& check, const ChangeFile& wire, duet::ChangeFile& value);
 void put(RollOutFile& wire, const duet::RollOutFile& value);
 void take(Check& check, const RollOutFile& wire, duet::RollOutFile& value);
 void put(ReadReport& wire, const duet::ReadReport& value);
 void take(Check& check, const ReadReport& wire, duet::ReadReport& value);
+
+/// For a ChangeFile or RollOutFile.
+template <class Wire>
+void wipe_contents(Wire& wire) {
+  duet::wipe(*wire.mutable_content());
+  for (ListedContent& file : *wire.mutable_more()) duet::wipe(*file.mutable_content());
+}
 
 }  // namespace duet::v1

@@ -333,7 +333,7 @@ void take(Check& check, const SetupRequest& wire, duet::SetupRequest& value) {
 }
 
 void wipe(SetupRequest& wire) {
-  if (wire.has_roll_out_file()) duet::wipe(*wire.mutable_roll_out_file()->mutable_content());
+  if (wire.has_roll_out_file()) wipe_contents(*wire.mutable_roll_out_file());
   if (wire.has_keep_secret()) duet::wipe(*wire.mutable_keep_secret()->mutable_value());
   if (!wire.has_pair_hosts()) return;
   duet::wipe(*wire.mutable_pair_hosts()->mutable_code());

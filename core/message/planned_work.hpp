@@ -18,9 +18,9 @@ namespace duet {
 
 /// Files in /run/duet that duet-execd writes for duet-admind, which would start duet-execd by asking.
 inline constexpr const char* tickled_addresses_file = "tickled-addresses";    ///< one address per line
-inline constexpr const char* unfinished_rollout_file = "unfinished-rollout";  ///< "CHANGE SHA256 NAME"
+inline constexpr const char* unfinished_rollout_file = "unfinished-rollout";  ///< "CHANGE SHA256 NAME..."
 
-/// The largest file of a roll-out, and the largest part of a report. A frame between the nodes has 1 MiB.
+/// The size of all files of a roll-out, and the largest part of a report. A frame between the nodes has 1 MiB.
 inline constexpr std::size_t transfer_size_max = 512UL * 1024;
 
 // ---- the clients of floating addresses
@@ -87,12 +87,25 @@ enum class FileStep : std::uint8_t {
   keep,
   restore,
 };
-/// The reply has the digest of the file in force, and a line for people as its content.
+/// One of the files that are rolled out together, such as a certificate and its key.
+struct ListedContent {
+  static constexpr std::size_t files_max = 4;
+  std::string name;
+  SecretText content = {};
+};
+/// Why a node lacks evidence that a service works with the new files.
+struct RolloutDoubt {
+  static constexpr std::size_t doubts_max = 32;
+  std::string text;
+  ObjectId untested = {};  ///< if set, the other node's test or trial of this resource removes the doubt
+};
+/// The reply has the digest of the files in force, and a line for people as its content.
 struct ChangeFile {
   FileStep step{};
-  std::string change;       ///< id: 32 hexadecimal digits
-  std::string name;         ///< in the node's readiness.conf
-  SecretText content = {};  ///< only for `test`
+  std::string change;                    ///< id: 32 hexadecimal digits
+  std::string name;                      ///< in the node's readiness.conf
+  SecretText content = {};               ///< only for `test`
+  std::vector<ListedContent> more = {};  ///< ignored by 0.4.0, whose reply has no `digests`
 };
 /// `duet rollout`
 struct RollOutFile {
@@ -101,7 +114,24 @@ struct RollOutFile {
   std::string first;  ///< the node on which the service tries the file first
   std::string last;
   bool dry_run = false;
+  std::vector<ListedContent> more = {};
+  bool needs_evidence = false;  ///< a doubt ends the roll-out with the old files, and with Errc::dangerous
 };
+
+/// All files of a ChangeFile or RollOutFile.
+template <class Request>
+[[nodiscard]] std::vector<ListedContent> listed_contents(const Request& request) {
+  std::vector<ListedContent> files{{request.name, request.content}};
+  files.insert(files.end(), request.more.begin(), request.more.end());
+  return files;
+}
+/// "site.crt and site.key"
+template <class Request>
+[[nodiscard]] std::string file_names_text(const Request& request) {
+  std::string text = request.name;
+  for (const ListedContent& file : request.more) text += " and " + file.name;
+  return text;
+}
 
 // ---- reports
 

@@ -18,7 +18,11 @@ std::vector<NodeFile> Generator::node_files() {
 }
 
 FileState Generator::file_state() {
-  return {flip(), flip() ? text() : std::string{}, flip() ? digest() : std::string{}};
+  return {flip(),
+          flip() ? text() : std::string{},
+          flip() ? digest() : std::string{},
+          {digest()},
+          {RolloutDoubt{text(), id()}}};
 }
 
 CauseFault Generator::cause_fault() {
@@ -60,7 +64,7 @@ ControlReboot Generator::control_reboot() {
 }
 
 ChangeFile Generator::change_file() {
-  return {static_cast<FileStep>(below(6)), digest().substr(0, 32), id(), text()};
+  return {static_cast<FileStep>(below(6)), digest().substr(0, 32), id(), text(), {ListedContent{id(), text()}}};
 }
 
 MachineOrder Generator::machine_order(std::size_t index) {

@@ -207,7 +207,7 @@ SetupRequest Generator::setup_request(std::size_t index) {
     case 15:
       return {u64(), ControlRebootOn{name(), control_reboot()}};
     case 16:
-      return {u64(), RollOutFile{id(), text(), name(), name(), flip()}};
+      return {u64(), RollOutFile{id(), text(), name(), name(), flip(), {ListedContent{id(), text()}}, flip()}};
     case 17:
       return {u64(), ReadReportOn{name(), ReadReport{u32(), u32(), u32()}}};
     default:
