@@ -9,6 +9,7 @@
 #include "core/base/ascii.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/agent_calls.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/node_health.hpp"
 #include "core/model/rule.hpp"
@@ -37,8 +38,8 @@ bool follows_marker(const ClusterConfig& config, const Why& ban) {
   });
 }
 
-std::vector<HealthReason> agent_reports(const ClusterView& view) {
-  std::vector<HealthReason> reasons;
+std::vector<Finding> agent_reports(const ClusterView& view) {
+  std::vector<Finding> reasons;
   const std::string after_red =
       has_health_strategy(view.effective)
           ? "repair it; its agent reports that only with: duet resource meta ID allow-unhealthy-nodes=true"
@@ -49,17 +50,18 @@ std::vector<HealthReason> agent_reports(const ClusterView& view) {
       const std::string* call = attribute_in_force(view.state, refused_call_key(primitive.id, node.id));
       if (call == nullptr) continue;
       reasons.push_back(
-          {Health::warning,
+          {Code::agent_call_refused, Severity::warning, primitive.id, node.name,
            fmt::format("the agent of {} on {} made a call that duet refused: {}", primitive.id, node.name, *call),
            "check the service, then: duet resource cleanup " + primitive.id});
     }
     for (const auto& [name, value] : node_attributes(view.state, node)) {
       if (name.starts_with(health_prefix) && ascii_lower(value) == "red")
-        reasons.push_back({Health::warning, fmt::format("{} is red on {}", name, node.name), after_red});
+        reasons.push_back({Code::node_red, Severity::warning, name, node.name,
+                           fmt::format("{} is red on {}", name, node.name), after_red});
     }
   }
   if (view.state.attributes.size() >= limits::attributes) {
-    reasons.push_back({Health::warning,
+    reasons.push_back({Code::attributes_full, Severity::warning, "", "",
                        fmt::format("agents have written {} attributes, and can add no more", limits::attributes),
                        "duet status --full"});
   }

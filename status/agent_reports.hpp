@@ -9,7 +9,7 @@
 namespace duet::cli {
 
 /// Refused calls, red nodes, and a full table of attributes.
-[[nodiscard]] std::vector<HealthReason> agent_reports(const ClusterView& view);
+[[nodiscard]] std::vector<Finding> agent_reports(const ClusterView& view);
 
 /// The ban comes from a rule on an attribute that ocf:pacemaker:attribute sets wherever it runs, so it moves with
 /// that resource, like a colocation.

@@ -8,6 +8,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/members.hpp"
 #include "core/model/node_attributes.hpp"
 #include "status/join.hpp"
@@ -54,7 +55,7 @@ std::string why_not_promoted(const ClusterView& view, const Plan& plan, const Ob
 }
 
 /// Warns of an instance that cannot be promoted: the pair looks healthy, but the next failure would lose the role.
-std::optional<HealthReason> missing_successor(const ClusterView& view, const Plan& plan, const GroupStatus& instance) {
+std::optional<Finding> missing_successor(const ClusterView& view, const Plan& plan, const GroupStatus& instance) {
   const ItemStatus& item = instance.items.front();
   if (!item.active() || item.promoted) return std::nullopt;
   const NodeVerdict& verdict = plan.promotion.at(item.id).verdicts.at(view.effective.node(item.nodes.front())->id);
@@ -63,10 +64,13 @@ std::optional<HealthReason> missing_successor(const ClusterView& view, const Pla
       !node_attribute(view.effective, view.state, *view.effective.node(item.nodes.front()),
                       promotion_score_name(item.id)))
     return std::nullopt;
-  return HealthReason{Health::warning,
-                      fmt::format("{} cannot be promoted on {}: {}", instance.clone, item.nodes.front(),
-                                  escape_line(verdict.why.front().text, clone_reason_length)),
-                      "duet why " + instance.clone};
+  return Finding{Code::no_successor,
+                 Severity::warning,
+                 instance.clone,
+                 item.nodes.front(),
+                 fmt::format("{} cannot be promoted on {}: {}", instance.clone, item.nodes.front(),
+                             escape_line(verdict.why.front().text, clone_reason_length)),
+                 "duet why " + instance.clone};
 }
 
 }  // namespace
@@ -139,8 +143,7 @@ std::vector<NodeId> promoted_nodes(const ClusterView& view, const ObjectId& prim
   return nodes;
 }
 
-std::vector<HealthReason> clone_health(const ClusterView& view, const Plan& plan,
-                                       std::span<const GroupStatus> instances) {
+std::vector<Finding> clone_health(const ClusterView& view, const Plan& plan, std::span<const GroupStatus> instances) {
   const GroupStatus& first = instances.front();
   const ObjectId& id = first.items.front().id;
   const std::string why = "duet why " + first.clone;
@@ -151,8 +154,8 @@ std::vector<HealthReason> clone_health(const ClusterView& view, const Plan& plan
   // An instance on a lost node may be serving, and may be the promoted one.
   const bool any_unknown =
       std::ranges::any_of(instances, [](const GroupStatus& one) { return one.items.front().role == "UNKNOWN"; });
-  const Health unserved = any_unknown ? Health::unknown : Health::down;
-  std::vector<HealthReason> reasons;
+  const Severity unserved = any_unknown ? Severity::unknown : Severity::error;
+  std::vector<Finding> reasons;
   for (const GroupStatus& instance : instances) {
     const auto item =
         std::ranges::find_if(instance.items, [](const ItemStatus& one) { return one.should_run && !one.active(); });
@@ -161,7 +164,7 @@ std::vector<HealthReason> clone_health(const ClusterView& view, const Plan& plan
     const char* state = item->failed ? "failed" : item->role == "Starting" ? "is starting" : "is not running";
     if (item->role == "UNKNOWN") state = "is in an unknown state";
     const bool has_reason = !item->reason.empty() && item->role != "Starting";
-    reasons.push_back({any_up ? Health::warning : unserved,
+    reasons.push_back({inactive_code(*item), any_up ? Severity::warning : unserved, item->id, instance.instance_node,
                        fmt::format("{} {}{}{}", item->id, state, where,
                                    has_reason ? ": " + escape_line(item->reason, clone_reason_length) : ""),
                        why});
@@ -172,11 +175,12 @@ std::vector<HealthReason> clone_health(const ClusterView& view, const Plan& plan
   const std::vector<NodeId> promoted = promoted_nodes(view, id);
   if (promoted.empty()) {
     const std::string reason = escape_line(why_not_promoted(view, plan, id), clone_reason_length);
-    reasons.push_back({unserved,
+    reasons.push_back({Code::not_promoted, unserved, first.clone, "",
                        fmt::format("{} is not {}promoted: {}", first.clone, any_unknown ? "known to be " : "", reason),
                        why});
   } else if (promoted.size() > 1 && role->second.instances.empty()) {
-    reasons.push_back({Health::down, fmt::format("{} is promoted on both nodes", first.clone), why});
+    reasons.push_back({Code::promoted_twice, Severity::error, first.clone, "",
+                       fmt::format("{} is promoted on both nodes", first.clone), why});
   }
   for (const GroupStatus& instance : instances) {
     auto reason = promoted.empty() ? std::nullopt : missing_successor(view, plan, instance);

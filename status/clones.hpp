@@ -22,8 +22,8 @@ namespace duet::cli {
 
 /// DOWN if no instance runs, or none is promoted (UNKNOWN if a lost node may have one); WARNING if one that could run
 /// does not.
-[[nodiscard]] std::vector<HealthReason> clone_health(const ClusterView& view, const Plan& plan,
-                                                     std::span<const GroupStatus> instances);
+[[nodiscard]] std::vector<Finding> clone_health(const ClusterView& view, const Plan& plan,
+                                                std::span<const GroupStatus> instances);
 
 [[nodiscard]] std::vector<NodeId> promoted_nodes(const ClusterView& view, const ObjectId& primitive);
 

@@ -166,7 +166,7 @@ std::string health_lines(const StatusModel& model, const OverviewOptions& option
   if (model.reasons.size() > 1) text += within_lines("  also: " + model.reasons[1].text, 1, options.columns);
   if (model.reasons.size() > overview_reasons)
     return text + fmt::format("  next: duet why   ({} reasons in all)\n", model.reasons.size());
-  return model.reasons.front().next.empty() ? text : fmt::format("{}  next: {}\n", text, model.reasons.front().next);
+  return model.reasons.front().fix.empty() ? text : fmt::format("{}  next: {}\n", text, model.reasons.front().fix);
 }
 
 std::string failure_lines(const StatusModel& model, const std::string& above, std::size_t columns) {

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/model/finding_codes.hpp"
 #include "core/model/members.hpp"
 #include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
@@ -39,7 +40,7 @@ std::string_view silence_of(const ClusterView& view, const Primitive& primitive,
 }
 
 /// The first checks after a start may fail harmlessly. After a resource failure, they show that it is still down.
-Health level_of_silence(const ClusterView& view, const ObjectId& id, NodeId node) {
+Severity level_of_silence(const ClusterView& view, const ObjectId& id, NodeId node) {
   const ResourceState& resource = view.state.resources.at(id);
   const bool has_failed =
       !resource.on.at(node).failures.empty() ||
@@ -50,11 +51,11 @@ Health level_of_silence(const ClusterView& view, const ObjectId& id, NodeId node
   const bool has_verdict = view.state.node(node).fitness.check_of(id) != nullptr;
   const bool is_promoted = resource.on.at(node).promotion != Promotion::none;
   return has_failed && has_verdict && (is_promoted || std::ranges::none_of(view.state.joined(), answers_on))
-             ? Health::down
-             : Health::warning;
+             ? Severity::error
+             : Severity::warning;
 }
 
-void add_silent_services(const ClusterView& view, std::vector<HealthReason>& reasons) {
+void add_silent_services(const ClusterView& view, std::vector<Finding>& reasons) {
   if (!has_service_checks(view.effective)) return;
   for (const NodeId node : view.state.joined()) {
     // Without a recurring monitor, as in maintenance, no check runs.
@@ -63,7 +64,8 @@ void add_silent_services(const ClusterView& view, std::vector<HealthReason>& rea
       const std::string_view why = silence_of(view, *view.effective.primitive(monitor.resource), node);
       if (why.empty()) continue;
       reasons.push_back(
-          {level_of_silence(view, monitor.resource, node),
+          {Code::resource_not_answering, level_of_silence(view, monitor.resource, node), monitor.resource,
+           view.effective.node_name(node),
            fmt::format("{} does not answer on {}: {}", monitor.resource, view.effective.node_name(node), why),
            fmt::format("on {}: journalctl -e", view.effective.node_name(node))});
     }
@@ -72,29 +74,32 @@ void add_silent_services(const ClusterView& view, std::vector<HealthReason>& rea
 
 /// Adds the reasons for a resource that is unmanaged, in maintenance, or disabled and failed.
 void add_left_alone(const ClusterView& view, const GroupStatus& group, const ItemStatus& item,
-                    std::vector<HealthReason>& reasons) {
+                    std::vector<Finding>& reasons) {
   const Primitive* primitive = view.effective.primitive(item.id);
   if (primitive == nullptr || item.should_run) return;
   const ResourceOptions options = resource_options(view.effective, *primitive);
   const std::string where = item.nodes.empty() ? "" : " on " + item.nodes.front();
   const std::string name = group.unmanaged ? outermost(view.effective, item.id) : item.id;
   if (options.maintenance) {
-    reasons.push_back({Health::warning, fmt::format("{} is in maintenance: it is neither monitored nor moved", name),
+    reasons.push_back({Code::resource_maintenance, Severity::warning, name, "",
+                       fmt::format("{} is in maintenance: it is neither monitored nor moved", name),
                        fmt::format("duet resource meta {} maintenance=", name)});
   } else if (!options.managed) {
     const auto resource = view.state.resources.find(item.id);
     const bool has_run = resource != view.state.resources.end() && resource->second.last_node && group.clone.empty();
     if (!item.disabled && (item.failed || (has_run && item.role == "Stopped"))) {
-      reasons.push_back({Health::down,
+      reasons.push_back({Code::resource_not_recovered, Severity::error, item.id, item.first_node(),
                          fmt::format("{} {}, and is not recovered because it is unmanaged", item.id,
                                      item.failed ? "failed" + where : "has stopped"),
                          "duet resource manage " + name});
     }
-    reasons.push_back({Health::warning, fmt::format("{} is unmanaged: it is neither restarted nor moved", name),
+    reasons.push_back({Code::resource_unmanaged, Severity::warning, name, "",
+                       fmt::format("{} is unmanaged: it is neither restarted nor moved", name),
                        "duet resource manage " + name});
   }
   if (item.failed && (options.managed || item.disabled)) {
-    reasons.push_back({Health::warning, fmt::format("{} failed{}", item.id, where), "duet why " + item.id});
+    reasons.push_back({Code::resource_failed, Severity::warning, item.id, item.first_node(),
+                       fmt::format("{} failed{}", item.id, where), "duet why " + item.id});
   }
 }
 
@@ -154,14 +159,14 @@ std::optional<ServiceRisk> risk_of(const ClusterView& view, const ClusterConfig&
 
 }  // namespace
 
-std::vector<HealthReason> unserved_reasons(const ClusterView& view, const StatusModel& model) {
-  std::vector<HealthReason> reasons;
+std::vector<Finding> unserved_reasons(const ClusterView& view, const StatusModel& model) {
+  std::vector<Finding> reasons;
   add_silent_services(view, reasons);
   for (const GroupStatus& group : model.resources) {
     for (const ItemStatus& item : group.items) add_left_alone(view, group, item, reasons);
   }
   for (const auto& [id, owner] : temporary_stops(view.effective)) {
-    reasons.push_back({Health::warning,
+    reasons.push_back({Code::resource_held, Severity::warning, id, "",
                        fmt::format("{} is stopped for a command on {} (process {}), until that ends", id,
                                    view.effective.node_name(owner.node), owner.pid),
                        "duet history"});
@@ -169,29 +174,31 @@ std::vector<HealthReason> unserved_reasons(const ClusterView& view, const Status
   return reasons;
 }
 
-std::vector<HealthReason> unready_reasons(const ClusterView& view) {
-  std::vector<HealthReason> reasons;
+std::vector<Finding> unready_reasons(const ClusterView& view) {
+  std::vector<Finding> reasons;
   for (const NodeId node : view.state.joined()) {
     const auto& readiness = view.state.node(node).fitness.readiness;
     const std::string name = view.effective.node_name(node);
     for (const auto& [id, resource] : view.state.resources) {
       if (const auto on = resource.on.find(node); on != resource.on.end() && on->second.inconclusive_probes > 0)
-        reasons.push_back({Health::warning, unanswered_probe_text(id, name), "duet events"});
+        reasons.push_back(
+            {Code::probe_inconclusive, Severity::warning, id, name, unanswered_probe_text(id, name), "duet events"});
     }
     if (!readiness) continue;
     if (readiness->round == 0 && !view.effective.primitives.empty())
-      reasons.push_back({Health::warning, fmt::format("{} has not examined its readiness yet", name), ""});
+      reasons.push_back({Code::readiness_pending, Severity::warning, "", name,
+                         fmt::format("{} has not examined its readiness yet", name)});
     for (const ServiceNote& fault : readiness->faults) {
       if (view.effective.primitive(fault.resource) == nullptr) continue;  // deleted since the node's report
-      reasons.push_back(
-          {Health::warning, unready_text(name, fault), fmt::format("repair it on {}; duet doctor shows more", name)});
+      reasons.push_back({Code::resource_not_ready, Severity::warning, fault.resource, name, unready_text(name, fault),
+                         fmt::format("repair it on {}; duet doctor shows more", name)});
     }
   }
   return reasons;
 }
 
-std::vector<HealthReason> uncovered_reasons(const ClusterView& view) {
-  std::vector<HealthReason> reasons;
+std::vector<Finding> uncovered_reasons(const ClusterView& view) {
+  std::vector<Finding> reasons;
   if (view.effective.colocations.empty() && view.effective.orders.empty()) return reasons;
   for (const NodeId node : view.state.joined()) {
     ClusterState without = view.state;
@@ -199,8 +206,8 @@ std::vector<HealthReason> uncovered_reasons(const ClusterView& view) {
     const Plan plan = make_plan({view.effective, without, view.quorate, {}, false});
     for (const ServiceRisk& risk : service_risks(view, view.effective, plan)) {
       const std::string name = view.effective.node_name(node);
-      reasons.push_back(
-          {Health::warning, fmt::format("if {} failed, {}", name, risk.text), "duet simulate --down " + name});
+      reasons.push_back({Code::resource_uncovered, Severity::warning, risk.service, name,
+                         fmt::format("if {} failed, {}", name, risk.text), "duet simulate --down " + name});
     }
   }
   return reasons;

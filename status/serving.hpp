@@ -11,11 +11,11 @@
 namespace duet::cli {
 
 /// Reports services that run without answering, and services that the cluster does not manage.
-[[nodiscard]] std::vector<HealthReason> unserved_reasons(const ClusterView& view, const StatusModel& model);
+[[nodiscard]] std::vector<Finding> unserved_reasons(const ClusterView& view, const StatusModel& model);
 /// Reports the faults that the members' readiness checks have found, and probes that have no result yet.
-[[nodiscard]] std::vector<HealthReason> unready_reasons(const ClusterView& view);
+[[nodiscard]] std::vector<Finding> unready_reasons(const ClusterView& view);
 /// Reports services that would stop if one node failed although no node bans them, as two anti-colocated ones would.
-[[nodiscard]] std::vector<HealthReason> uncovered_reasons(const ClusterView& view);
+[[nodiscard]] std::vector<Finding> uncovered_reasons(const ClusterView& view);
 
 struct ServiceRisk {
   ObjectId service;    ///< a clone, a group or a single resource

@@ -4,11 +4,12 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <set>
 
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
-#include "core/message/ipc_compat.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/options.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "status/agent_reports.hpp"
@@ -65,7 +66,7 @@ class Judge {
     doubles();
     services();
     add_all(unserved_reasons(view_, model_));
-    if (view_.state.fork) add(Health::down, *view_.state.fork, end_of_fork());
+    if (view_.state.fork) add({Code::config_forked, Severity::error, "", "", *view_.state.fork, end_of_fork()});
     last_resorts();
     nodes();
     locks();
@@ -77,13 +78,13 @@ class Judge {
     add_all(agent_reports(view_));
     barred();
     add_all(unready_reasons(view_));
-    for (const auto& override_request : view_.overrides) {
-      add(Health::warning, fmt::format("emergency override on {}: {}", view_.node_name, override_request.command), "");
+    for (const AdminRequest& request : view_.overrides) {
+      add({Code::emergency_override, Severity::warning, "", view_.node_name,
+           fmt::format("emergency override on {}: {}", view_.node_name, request.command), "", request.command});
     }
-    for (const auto& warning : view_.warnings) {
+    for (const Finding& warning : view_.warnings) {
       // The overrides are told one by one above; their number adds nothing.
-      const bool counted = !view_.overrides.empty() && warning == overrides_warning(view_);
-      if (!counted) add(Health::warning, warning, "");
+      if (warning.code != Code::emergency_override) add(warning);
     }
     if (view_.committed.unconfirmed) unconfirmed(*view_.committed.unconfirmed);
     // Any other reason would be told again by this one, which also costs two more plans.
@@ -92,16 +93,15 @@ class Judge {
   }
 
  private:
-  /// What an earlier reason has said already is not said again.
-  void add(Health level, std::string text, std::string next) {
-    const bool said = std::any_of(model_.reasons.begin(), model_.reasons.end(), [&](const HealthReason& reason) {
-      return reason.text.find(text) != std::string::npos;
-    });
-    if (!said) model_.reasons.push_back({level, escape_line(text, 400), std::move(next)});
+  void add(Finding reason) {
+    const auto is_same = [&](const Finding& earlier) { return reason.repeats(earlier); };
+    if (std::ranges::any_of(model_.reasons, is_same)) return;
+    reason.text = escape_line(reason.text, 400);
+    model_.reasons.push_back(std::move(reason));
   }
 
-  void add_all(const std::vector<HealthReason>& reasons) {
-    for (const HealthReason& reason : reasons) add(reason.level, reason.text, reason.next);
+  void add_all(const std::vector<Finding>& reasons) {
+    for (const Finding& reason : reasons) add(reason);
   }
 
   /// Warns of each resource that runs on a node that was fenced because of that resource. The warning precedes the
@@ -110,9 +110,9 @@ class Judge {
     for (const auto& [id, resource] : view_.state.resources) {
       for (const auto& [node, on] : resource.on) {
         if (!on.caused_fencing || on.activity != Activity::running) continue;
-        add(Health::warning,
-            fmt::format("{} runs on {} although it has had that node fenced", id, view_.effective.node_name(node)),
-            "fix the cause, then: duet resource cleanup " + id);
+        add({Code::resource_last_resort, Severity::warning, id, view_.effective.node_name(node),
+             fmt::format("{} runs on {} although it has had that node fenced", id, view_.effective.node_name(node)),
+             "fix the cause, then: duet resource cleanup " + id});
       }
     }
   }
@@ -123,19 +123,19 @@ class Judge {
       if (std::ranges::count(plan_.fences, id, &FenceDemand::target) > 0) continue;
       for (const Node& lost : view_.effective.nodes) {
         if (lost.id == id) continue;
-        add(Health::down,
-            fmt::format("DLM on {} grants no lock until {} is fenced", view_.effective.node_name(id), lost.name),
-            "duet stonith history; if no fencing is pending: duet stonith fence " + lost.name);
+        add({Code::dlm_blocked, Severity::error, "", view_.effective.node_name(id),
+             fmt::format("DLM on {} grants no lock until {} is fenced", view_.effective.node_name(id), lost.name),
+             "duet stonith history; if no fencing is pending: duet stonith fence " + lost.name});
         return;  // if both nodes ask, one fencing is enough
       }
     }
   }
 
   void unconfirmed(const Unconfirmed& waits) {
-    add(Health::warning,
-        fmt::format("commit {} will be rolled back {} after it was made unless it is confirmed", waits.since.index,
-                    format_duration(waits.within)),
-        "duet confirm");
+    add({Code::commit_unconfirmed, Severity::warning, "", "",
+         fmt::format("commit {} will be rolled back {} after it was made unless it is confirmed", waits.since.index,
+                     format_duration(waits.within)),
+         "duet confirm"});
   }
 
   void fitness(Ability first, Ability last) {
@@ -148,8 +148,9 @@ class Judge {
                                   const ResourceOnNode* on = view_.state.find(resource.first, node.id);
                                   return on != nullptr && on->may_run;
                                 });
-        add(unobserved ? Health::unknown : Health::warning, impairment_text(node.name, one),
-            fmt::format("on {}: {}", node.name, diagnosis_of(one)));
+        add({Code::node_impaired, unobserved ? Severity::unknown : Severity::warning,
+             std::string{to_string(one.ability)}, node.name, impairment_text(node.name, one),
+             fmt::format("on {}: {}", node.name, diagnosis_of(one))});
       }
     }
   }
@@ -157,19 +158,20 @@ class Judge {
   /// Without corosync, executor or membership this node knows nothing about what runs.
   void knowledge() {
     if (!view_.corosync_connected) {
-      add(Health::unknown, fmt::format("{} has no connection to corosync", view_.node_name),
-          "systemctl status corosync");
+      add({Code::corosync_disconnected, Severity::unknown, "", view_.node_name,
+           fmt::format("{} has no connection to corosync", view_.node_name), "systemctl status corosync"});
     }
     if (!view_.executor_connected) {
-      add(Health::unknown, fmt::format("duet-execd does not answer on {}", view_.node_name),
-          "systemctl status duet-execd");
+      add({Code::executor_disconnected, Severity::unknown, "", view_.node_name,
+           fmt::format("duet-execd does not answer on {}", view_.node_name), "systemctl status duet-execd"});
     }
     if (view_.state.joined().empty()) {
       std::string text = fmt::format("{} is joining the cluster", view_.node_name);
       if (!view_.quorate && view_.waiting_for_all) {
         text = fmt::format("{} waits until both nodes have been seen once (wait_for_all)", view_.node_name);
       }
-      add(Health::unknown, std::move(text), fmt::format("duet why {}", view_.node_name));
+      add({Code::node_joining, Severity::unknown, "", view_.node_name, std::move(text),
+           fmt::format("duet why {}", view_.node_name)});
     }
   }
 
@@ -180,8 +182,9 @@ class Judge {
         if (item.agent.starts_with("stonith:")) continue;  // its nodes are those on which its check fails
         if (item.nodes.size() < 2 || item.role == "Starting" || item.role == "Stopping") continue;
         if (item.role == "UNKNOWN") continue;  // no copy has been found, and services() says so
-        add(Health::down, fmt::format("{} is active on {} and {}", item.id, item.nodes[0], item.nodes[1]),
-            fmt::format("duet why {}", item.id));
+        add({Code::resource_active_twice, Severity::error, item.id, "",
+             fmt::format("{} is active on {} and {}", item.id, item.nodes[0], item.nodes[1]),
+             fmt::format("duet why {}", item.id)});
       }
     }
   }
@@ -202,10 +205,10 @@ class Judge {
       const std::string name = whole ? group.id : item->id;
       const bool unsure = item->role == "UNKNOWN" && view_.state.joined().empty();
       if (unsure) continue;  // said once for the whole node
-      add(item->role == "UNKNOWN" ? Health::unknown : Health::down, sentence(name, *item),
-          fmt::format("duet why {}", name));
+      add({inactive_code(*item), item->role == "UNKNOWN" ? Severity::unknown : Severity::error, name,
+           item->first_node(), sentence(name, *item), fmt::format("duet why {}", name)});
       const bool with_reason = !item->blocked && item->role != "Starting";
-      if (with_reason && stopped_why(view_, plan_, item->id).reason == Reason::no_fencing) no_fencing_reported_ = true;
+      if (with_reason && !item->reason.empty()) quoted_.insert(stopped_why(view_, plan_, item->id).reason);
     }
   }
 
@@ -230,51 +233,61 @@ class Judge {
   void nodes() {
     for (const auto& node : model_.nodes) {
       if (node.unclean) {
-        add(Health::warning, fmt::format("{} {}", node.name, fencing_clause(view_, node.id)),
-            fmt::format("duet why {}", node.name));
+        if (quoted_.contains(Reason::node_unclean)) continue;
+        add({Code::node_unclean, Severity::warning, "", node.name,
+             fmt::format("{} {}", node.name, fencing_clause(view_, node.id)), fmt::format("duet why {}", node.name)});
       } else if (node.pending) {
         if (view_.state.joined().empty()) continue;  // said of the whole cluster
         for (const auto& other : model_.nodes) {
           if (other.id == node.id || !other.fitness.lacks(Ability::store)) continue;
-          add(Health::warning, fmt::format("{} is joining, which {} must store first", node.name, other.name),
-              fmt::format("repair the disk of {0}, or give that node up: duet stonith fence {0}", other.name));
+          add({Code::node_joining, Severity::warning, "", node.name,
+               fmt::format("{} is joining, which {} must store first", node.name, other.name),
+               fmt::format("repair the disk of {0}, or give that node up: duet stonith fence {0}", other.name)});
         }
-        add(Health::warning, fmt::format("{} is joining", node.name), fmt::format("duet why {}", node.name));
+        add({Code::node_joining, Severity::warning, "", node.name, fmt::format("{} is joining", node.name),
+             fmt::format("duet why {}", node.name)});
       } else if (!node.online) {
-        add(Health::warning, fmt::format("{} is offline: no failover", node.name),
-            fmt::format("duet why {}", node.name));
+        add({Code::node_offline, Severity::warning, "", node.name, fmt::format("{} is offline: no failover", node.name),
+             fmt::format("duet why {}", node.name)});
       } else if (node.standby) {
-        add(Health::warning, fmt::format("{} is in standby: no failover", node.name),
-            fmt::format("duet node unstandby {}", node.name));
+        add({Code::node_standby, Severity::warning, "", node.name,
+             fmt::format("{} is in standby: no failover", node.name),
+             fmt::format("duet node unstandby {}", node.name)});
       } else if (node.maintenance) {
-        add(Health::warning, fmt::format("{} is in maintenance: nothing is started or stopped there", node.name),
-            fmt::format("duet node unmaintenance {}", node.name));
+        add({Code::node_maintenance, Severity::warning, "", node.name,
+             fmt::format("{} is in maintenance: nothing is started or stopped there", node.name),
+             fmt::format("duet node unmaintenance {}", node.name)});
       } else if (node.leaving) {
-        add(Health::warning, fmt::format("{} is leaving the cluster", node.name), "");
+        add({Code::node_leaving, Severity::warning, "", node.name,
+             fmt::format("{} is leaving the cluster", node.name)});
       }
     }
     if (!view_.quorate && !view_.state.joined().empty()) {
       const auto missing = std::ranges::find(model_.nodes, false, &NodeStatus::online);
       const bool waits = view_.waiting_for_all && missing != model_.nodes.end();
-      add(Health::warning, "no quorum: nothing new is started",
-          waits ? "duet why " + missing->name : "duet quorum status");
+      add({Code::no_quorum, Severity::warning, "", "", "no quorum: nothing new is started",
+           waits ? "duet why " + missing->name : "duet quorum status"});
     }
   }
 
   void switches() {
     const ClusterOptions options = cluster_options(view_.effective);
     if (options.maintenance_mode) {
-      add(Health::warning, "maintenance-mode=true: nothing is started or stopped",
-          "duet property set maintenance-mode=false");
+      add({Code::maintenance_mode, Severity::warning, "", "", "maintenance-mode=true: nothing is started or stopped",
+           "duet property set maintenance-mode=false"});
     }
     if (options.stop_all_resources) {
-      add(Health::warning, "stop-all-resources=true: everything is kept stopped",
-          "duet property unset stop-all-resources");
+      add({Code::stop_all_resources, Severity::warning, "", "", "stop-all-resources=true: everything is kept stopped",
+           "duet property unset stop-all-resources"});
     }
   }
 
   void corosync() {
-    for (const auto& finding : view_.unsafe) add(Health::warning, finding.text, finding.fix);
+    for (std::size_t at = quoted_.contains(Reason::unsafe) ? 1 : 0; at < view_.unsafe.size(); ++at) {
+      Finding reason = view_.unsafe[at];
+      reason.severity = Severity::warning;  // what runs keeps running
+      add(std::move(reason));
+    }
   }
 
   void fencing() {
@@ -286,37 +299,40 @@ class Judge {
         unit = group.id.empty() ? group.items.front().id : group.id;
         break;
       }
-      add(Health::warning, fmt::format("fencing is disabled: if the nodes lose contact, both may run {}", unit),
-          "duet property set stonith-enabled=true");
+      add({Code::fencing_disabled, Severity::warning, "stonith-enabled", "",
+           fmt::format("fencing is disabled: if the nodes lose contact, both may run {}", unit),
+           "duet property set stonith-enabled=true"});
       return;
     }
     for (const auto node : unverified_nodes(view_.effective, view_.state)) {
-      add(Health::warning,
-          fmt::format("no fence device of {} has ever answered: nothing can be started",
-                      view_.effective.node_name(node)),
-          "duet stonith status");
+      add({Code::fence_node_unverified, Severity::warning, view_.effective.node_name(node), "",
+           fmt::format("no fence device of {} has ever answered: nothing can be started",
+                       view_.effective.node_name(node)),
+           "duet stonith status"});
     }
     for (const auto node : unlisted_nodes(view_.effective, view_.state)) {
-      add(Health::warning,
-          fmt::format("no fence device has {} in its list: nothing can be started", view_.effective.node_name(node)),
-          "duet verify");
+      add({Code::fence_node_unlisted, Severity::warning, view_.effective.node_name(node), "",
+           fmt::format("no fence device has {} in its list: nothing can be started", view_.effective.node_name(node)),
+           "duet verify"});
     }
     for (const auto node : uncovered_nodes(view_.effective)) {
       if (view_.effective.devices.empty()) {
-        if (no_fencing_reported_) return;
-        add(Health::warning, "no fence device: nothing can be started", "duet stonith create --help");
+        if (quoted_.contains(Reason::no_fencing)) return;
+        add({Code::no_fence_device, Severity::warning, "", "", "no fence device: nothing can be started",
+             "duet stonith create --help"});
         return;
       }
-      add(Health::warning,
-          fmt::format("no fence device covers {}: nothing can be started", view_.effective.node_name(node)),
-          "duet stonith config");
+      add({Code::fence_node_uncovered, Severity::warning, view_.effective.node_name(node), "",
+           fmt::format("no fence device covers {}: nothing can be started", view_.effective.node_name(node)),
+           "duet stonith config"});
     }
     for (const auto& group : model_.resources) {
       for (const auto& item : group.items) {
         if (!item.agent.starts_with("stonith:") || item.disabled || item.role == "Started") continue;
         std::string text = fmt::format("fence device {}: {}", item.id, item.note);
         if (!item.reason.empty()) text += fmt::format(": {}", escape_line(item.reason, clause_length));
-        add(Health::warning, std::move(text), item.failed ? "duet stonith status" : "");
+        add({item.failed ? Code::fence_device_failing : Code::fence_device_unchecked, Severity::warning, item.id, "",
+             std::move(text), item.failed ? "duet stonith status" : ""});
       }
     }
   }
@@ -326,10 +342,10 @@ class Judge {
     for (const auto& [id, resource] : view_.state.resources) {
       for (const auto& [node, on] : resource.on) {
         if (!is_crash_looping(on) || (resource.last_node != node && !resource.cloned)) continue;
-        add(Health::warning,
-            fmt::format("{} keeps failing on {} right after its start ({} times in a row); restarts are delayed by {}",
-                        id, view_.effective.node_name(node), on.quick_failures, format_duration(restart_delay(on))),
-            fmt::format("duet why {}", id));
+        add({Code::resource_crash_loop, Severity::warning, id, view_.effective.node_name(node),
+             fmt::format("{} keeps failing on {} right after its start ({} times in a row); restarts are delayed by {}",
+                         id, view_.effective.node_name(node), on.quick_failures, format_duration(restart_delay(on))),
+             fmt::format("duet why {}", id)});
       }
     }
   }
@@ -364,40 +380,32 @@ class Judge {
       return false;
     const bool is_last_resort =
         std::ranges::all_of(verdict.why, [](const Why& ban) { return ban.reason == Reason::caused_fencing; });
-    add(Health::warning,
-        fmt::format("{} {} on {}: {}", group.id.empty() ? item.id : group.id,
-                    is_last_resort ? "would run only as the last resort" : "cannot run", node->name,
-                    escape_line(verdict.why.front().text, quoting_clause_length)),
-        fmt::format("duet why-not {} {}", item.id, node->name));
+    add({Code::resource_barred, Severity::warning, group.id.empty() ? item.id : group.id, node->name,
+         fmt::format("{} {} on {}: {}", group.id.empty() ? item.id : group.id,
+                     is_last_resort ? "would run only as the last resort" : "cannot run", node->name,
+                     escape_line(verdict.why.front().text, quoting_clause_length)),
+         fmt::format("duet why-not {} {}", item.id, node->name)});
     return true;
   }
 
   void finish() {
-    const auto rank = [](Health level) {
-      switch (level) {
-        case Health::ok:
-          return 0;
-        case Health::warning:
-          return 1;
-        case Health::unknown:
-          return 2;
-        case Health::down:
-          return 3;
-      }
-      return 0;
-    };
-    std::stable_sort(model_.reasons.begin(), model_.reasons.end(),
-                     [&](const HealthReason& a, const HealthReason& b) { return rank(a.level) > rank(b.level); });
-    model_.health = model_.reasons.empty() ? Health::ok : model_.reasons.front().level;
+    std::ranges::stable_sort(model_.reasons, std::greater{}, &Finding::severity);
+    model_.health = model_.reasons.empty() ? Health::ok : health_of(model_.reasons.front().severity);
   }
 
   const ClusterView& view_;
   const Plan& plan_;
   StatusModel& model_;
-  bool no_fencing_reported_ = false;  ///< a resource has given the lack of fencing as its reason
+  std::set<Reason> quoted_;  ///< causes that the reason of a service has told already
 };
 
 }  // namespace
+
+Code inactive_code(const ItemStatus& item) {
+  if (item.failed) return Code::resource_failed;
+  if (item.role == "Starting") return Code::resource_starting;
+  return item.role == "UNKNOWN" ? Code::resource_unknown : Code::resource_stopped;
+}
 
 std::string fencing_clause(const ClusterView& view, NodeId target) {
   const auto progress = std::find_if(view.fencing.begin(), view.fencing.end(),

@@ -229,7 +229,7 @@ std::string status_json(const StatusModel& model, const StatusOptions& options) 
   json["health"] = {{"state", ascii_lower(to_string(model.health))}, {"reasons", Json::array()}};
   for (const auto& reason : model.reasons) {
     json["health"]["reasons"].push_back(
-        {{"state", ascii_lower(to_string(reason.level))}, {"text", reason.text}, {"next", reason.next}});
+        {{"state", ascii_lower(to_string(health_of(reason.severity)))}, {"text", reason.text}, {"next", reason.fix}});
   }
   json["dc"] = model.dc.value_or("");
   json["quorate"] = model.quorate;

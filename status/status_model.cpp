@@ -110,6 +110,12 @@ std::string_view to_string(Health health) {
   invariant_failed("Health out of range", __FILE__, __LINE__);
 }
 
+Health health_of(Severity severity) {
+  if (severity == Severity::error) return Health::down;
+  if (severity == Severity::unknown) return Health::unknown;
+  return severity == Severity::warning ? Health::warning : Health::ok;
+}
+
 Plan plan_of(const ClusterView& view) {
   return make_plan(PolicyInput{view.effective, view.state, view.quorate,
                                view.unsafe.empty() ? std::string{} : view.unsafe.front().text});

@@ -17,12 +17,7 @@ namespace duet::cli {
 enum class Health : std::uint8_t { ok, warning, down, unknown };
 std::string_view to_string(Health);  ///< OK, WARNING, DOWN, UNKNOWN
 
-/// Why the health is not OK, with the command that helps.
-struct HealthReason {
-  Health level = Health::warning;
-  std::string text;
-  std::string next;  ///< a command, may be empty
-};
+[[nodiscard]] Health health_of(Severity severity);
 
 struct NodeStatus {
   NodeId id;
@@ -64,6 +59,7 @@ struct ItemStatus {
   bool promoted = false;
   std::optional<Action> changing_role;              ///< promote or demote, while it is in progress
   std::map<std::string, std::int32_t> fail_counts;  ///< by node, only those above 0
+  [[nodiscard]] std::string first_node() const { return nodes.empty() ? "" : nodes.front(); }
   [[nodiscard]] bool active() const { return role == "Started"; }
 };
 
@@ -109,7 +105,7 @@ struct StatusModel {
   std::string dc_version;
   bool mixed_versions = false;
   Health health = Health::ok;
-  std::vector<HealthReason> reasons;  ///< worst first
+  std::vector<Finding> reasons;  ///< worst first
   std::optional<std::string> dc;
   bool quorate = false;
   bool waiting_for_all = false;

@@ -29,6 +29,8 @@ struct DeviceProof {
 void add_fencing(const ClusterView& view, StatusModel& model);
 /// Fills health and reasons of an otherwise complete model.
 void judge_health(const ClusterView& view, const Plan& plan, StatusModel& model);
+/// The code for a resource that should run and is not active.
+[[nodiscard]] Code inactive_code(const ItemStatus& item);
 /// Why a resource that should run does not, in one clause; empty if nothing is known.
 [[nodiscard]] std::string stopped_reason(const ClusterView& view, const Plan& plan, std::string_view id);
 /// How the fencing of a lost node goes: "could not be fenced (3 tries, last 8s ago: ...)".

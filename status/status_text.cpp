@@ -120,9 +120,9 @@ std::string health_text(const StatusModel& model, bool color) {
   for (std::size_t i = 0; i < std::min(model.reasons.size(), reasons_shown); ++i) {
     const auto& reason = model.reasons[i];
     text += i == 0 ? fmt::format(" - {}", reason.text) : fmt::format("\n        also: {}", reason.text);
-    if (reason.next.empty() || std::find(next.begin(), next.end(), reason.next) != next.end()) continue;
-    text += fmt::format("\n        next: {}", reason.next);
-    next.push_back(reason.next);
+    if (reason.fix.empty() || std::find(next.begin(), next.end(), reason.fix) != next.end()) continue;
+    text += fmt::format("\n        next: {}", reason.fix);
+    next.push_back(reason.fix);
   }
   return text + "\n";
 }

@@ -10,6 +10,7 @@
 #include "core/base/escape.hpp"
 #include "core/message/ipc_compat.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/members.hpp"
 #include "core/model/move.hpp"
 #include "core/model/options.hpp"
@@ -443,7 +444,9 @@ Explanation why_node(const ClusterView& view, NodeId node) {
     out.text += fmt::format("  {}\n", doubt.empty() ? "No action is needed." : doubt);
   }
   if (view.fencing.empty() && !view.state.node(node).evidence &&
-      std::ranges::count(view.warnings, cancelled_fencing_warning(status.name)) > 0) {
+      std::ranges::any_of(view.warnings, [&](const Finding& one) {
+        return one.code == Code::fencing_cancelled && one.node == status.name;
+      })) {
     out.text += "  An administrator has cancelled its fencing (stonith cancel), so no further attempt is made.\n";
   }
   for (const std::string& line : missing_node_advice(view, node)) out.text += fmt::format("  {}\n", line);
@@ -483,8 +486,8 @@ Explanation why_health_text(const StatusModel& model) {
   out.as_wanted = model.reasons.empty();
   out.text = fmt::format("Health: {}\n", to_string(model.health));
   for (const auto& reason : model.reasons) {
-    out.text += fmt::format("  {}: {}\n", to_string(reason.level), reason.text);
-    if (!reason.next.empty()) out.text += fmt::format("    next: {}\n", reason.next);
+    out.text += fmt::format("  {}: {}\n", to_string(health_of(reason.severity)), reason.text);
+    if (!reason.fix.empty()) out.text += fmt::format("    next: {}\n", reason.fix);
   }
   out.text = without_repeated_quotes(out.text, model.failed_actions);
   return out;

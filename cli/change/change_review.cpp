@@ -52,7 +52,7 @@ bool skips_check(const Shell& shell, const Invocation& call, std::string_view ch
 Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterConfig& before,
                             const ClusterConfig& after) {
   std::vector<Finding> found = added_findings(review_options(before), review_options(after));
-  const auto unreadable = std::ranges::find_if(found, &Finding::error);
+  const auto unreadable = std::ranges::find_if(found, &Finding::is_error);
   if (unreadable != found.end() && !skips_check(shell, call, "values")) {
     return failure({.code = Exit::usage,
                     .what = escape_line(unreadable->text, 300),
@@ -66,8 +66,8 @@ Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterC
   if (auto good = check_foundations(shell, call, before, after); !good) return good;
   if (auto good = check_dlm_change(shell, before, after); !good) return good;
   for (const Finding& finding : added_findings(validate(before), validate(after))) {
-    if (finding.error) continue;
-    std::erase_if(found, [&](const Finding& same) { return finding.text.starts_with(same.text); });
+    if (finding.is_error()) continue;
+    std::erase_if(found, [&](const Finding& same) { return finding.repeats(same); });
     shell.warn(escape_line(finding.text, 300), escape_line(finding.fix, 300));
   }
   for (const Finding& finding : found) shell.warn(escape_line(finding.text, 300), escape_line(finding.fix, 300));

@@ -317,7 +317,7 @@ Outcome<void> check_device_use(Shell& shell, const ClusterConfig& config, const 
     const std::string text = fmt::format("{}: {}", device.id, finding.text);
     const bool is_new =
         std::none_of(known.begin(), known.end(), [&](const Finding& old) { return old.text == finding.text; });
-    if (finding.error && is_new && !shell.force)
+    if (finding.is_error() && is_new && !shell.force)
       return failure({.what = text, .fix = finding.fix, .subject = device.id});
     shell.warn(text, finding.fix);
   }

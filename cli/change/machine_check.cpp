@@ -99,7 +99,7 @@ void warn_of_unit(Shell& shell, const ClusterConfig& config, const std::vector<d
     }
   }
   for (const doctor::Check& check : report.checks(names)) {
-    if (check.grade == doctor::Grade::passed || check.safe || check.area != doctor::Area::services) continue;
+    if (check.has_passed() || check.safe || check.area != doctor::Area::services) continue;
     shell.warn(fmt::format("on {}: {}", check.node == "both" ? "both nodes" : check.node, escape_line(check.text, 400)),
                escape_line(check.fix, 400));
   }

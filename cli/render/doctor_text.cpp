@@ -15,14 +15,13 @@ namespace duet::cli {
 namespace {
 
 using doctor::Check;
-using doctor::Grade;
 
 constexpr std::size_t longest_text = 400;  // parts of it may come from another machine
 constexpr std::size_t short_text = 80;
 
-std::size_t count(const std::vector<Check>& checks, Grade grade) {
+std::size_t count(const std::vector<Check>& checks, Severity grade) {
   return static_cast<std::size_t>(
-      std::count_if(checks.begin(), checks.end(), [&](const Check& check) { return check.grade == grade; }));
+      std::count_if(checks.begin(), checks.end(), [&](const Check& check) { return check.severity == grade; }));
 }
 
 std::string counted(std::size_t number, std::string_view word) {
@@ -30,17 +29,18 @@ std::string counted(std::size_t number, std::string_view word) {
 }
 
 std::string summary(const std::vector<Check>& checks) {
-  const std::size_t errors = count(checks, Grade::error);
-  const std::size_t warnings = count(checks, Grade::warning);
+  const std::size_t errors = count(checks, Severity::error);
+  const std::size_t warnings = count(checks, Severity::warning);
   std::string bad = errors == 0 ? "" : counted(errors, "error");
   if (warnings != 0) bad += (bad.empty() ? "" : ", ") + counted(warnings, "warning");
-  const std::string sum = fmt::format("{} of {} checks passed", count(checks, Grade::passed), checks.size());
+  const std::string sum =
+      fmt::format("{} of {} checks passed", std::ranges::count_if(checks, &Check::has_passed), checks.size());
   return bad.empty() ? sum + "\n" : fmt::format("{} ({})\n", sum, bad);
 }
 
-std::string colored(std::string_view word, Grade grade, bool color) {
+std::string colored(std::string_view word, Severity grade, bool color) {
   if (!color) return std::string{word};
-  const char* code = grade == Grade::error ? "31" : grade == Grade::warning ? "33" : "32";
+  const char* code = grade == Severity::error ? "31" : grade == Severity::warning ? "33" : "32";
   return fmt::format("\033[{}m{}\033[0m", code, word);
 }
 
@@ -49,7 +49,7 @@ std::string colored(std::string_view word, Grade grade, bool color) {
 std::string doctor_text(const std::vector<Check>& checks, bool all, bool color) {
   std::size_t node_width = 0;
   std::size_t area_width = 0;
-  const auto shown = [&](const Check& check) { return all || check.hint || check.grade != Grade::passed; };
+  const auto shown = [&](const Check& check) { return all || check.severity != Severity::ok; };
   for (const Check& check : checks) {
     if (!shown(check)) continue;
     node_width = std::max(node_width, check.node.size());
@@ -58,10 +58,10 @@ std::string doctor_text(const std::vector<Check>& checks, bool all, bool color) 
   std::string out;
   for (const Check& check : checks) {
     if (!shown(check)) continue;
-    const std::string grade = fmt::format("{:<7}", check.hint ? "hint" : to_string(check.grade));
+    const std::string grade = fmt::format("{:<7}", grade_of(check));
     const std::string text = escape_line(check.text, longest_text);
     out += fmt::format("{:<{}} {:<{}} {} {}", check.node, node_width, to_string(check.area), area_width,
-                       colored(grade, check.grade, color), text);
+                       colored(grade, check.severity, color), text);
     if (!check.fix.empty()) {
       const std::string below = "\n" + std::string(node_width + area_width + 10, ' ');
       out += (text.size() <= short_text ? "     " : below) + "fix: " + escape_line(check.fix, longest_text);
@@ -73,12 +73,14 @@ std::string doctor_text(const std::vector<Check>& checks, bool all, bool color) 
 
 std::string doctor_json(const std::vector<Check>& checks) {
   nlohmann::ordered_json json{{"schema", "duet.doctor/1"},
-                              {"passed", count(checks, Grade::passed)},
-                              {"warnings", count(checks, Grade::warning)},
-                              {"errors", count(checks, Grade::error)},
+                              {"passed", std::ranges::count_if(checks, &Check::has_passed)},
+                              {"warnings", count(checks, Severity::warning)},
+                              {"errors", count(checks, Severity::error)},
                               {"checks", nlohmann::ordered_json::array()}};
   for (const Check& check : checks) {
-    const char* grade = check.grade == Grade::error ? "error" : check.grade == Grade::warning ? "warning" : "ok";
+    const char* grade = check.severity == Severity::error     ? "error"
+                        : check.severity == Severity::warning ? "warning"
+                                                              : "ok";
     json["checks"].push_back({{"node", check.node},
                               {"area", to_string(check.area)},
                               {"grade", grade},

@@ -87,7 +87,7 @@ std::string answer_json(bool yes) {
 std::string findings_json(const std::vector<Finding>& findings, bool valid) {
   Json json{{"schema", "duet.verify/1"}, {"valid", valid}, {"findings", Json::array()}};
   for (const auto& finding : findings) {
-    json["findings"].push_back({{"severity", finding.error ? "error" : "warning"},
+    json["findings"].push_back({{"severity", finding.is_error() ? "error" : "warning"},
                                 {"subject", finding.subject},
                                 {"text", finding.text},
                                 {"fix", finding.fix}});

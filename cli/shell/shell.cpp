@@ -129,7 +129,7 @@ Outcome<const ClusterView*> Shell::view() {
   // A cluster's configuration always has nodes.
   if (is_file_ || !view_->effective.nodes.empty()) return &*view_;
   std::string why = "duetd has no stored configuration";
-  for (const std::string& warning : view_->warnings) why += "; " + warning;
+  for (const Finding& warning : view_->warnings) why += "; " + warning.text_with_fix();
   return failure({.code = Exit::not_running,
                   .what = fmt::format("the configuration is not available on {}", escape_line(view_->node_name, 80)),
                   .why = escape_line(why, 400),

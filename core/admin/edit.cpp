@@ -29,12 +29,12 @@ admin::Outcome check_danger(const ClusterConfig& before, const ClusterConfig& af
 
 admin::Outcome check_validity(const ClusterConfig& before, const ClusterConfig& after) {
   std::vector<Finding> fresh = validate(after);
-  std::erase_if(fresh, [](const Finding& finding) { return !finding.error; });
+  std::erase_if(fresh, [](const Finding& finding) { return !finding.is_error(); });
   if (fresh.empty()) return std::nullopt;
   const std::vector<Finding> old = validate(before);
   std::erase_if(fresh, [&](const Finding& finding) {
     return std::any_of(old.begin(), old.end(), [&](const Finding& known) {
-      return known.error && known.subject == finding.subject && known.text == finding.text;
+      return known.is_error() && known.subject == finding.subject && known.text == finding.text;
     });
   });
   if (fresh.empty()) return std::nullopt;

@@ -20,6 +20,13 @@ inline constexpr const char* refuted_device_text = "it has reported a running no
 inline constexpr const char* power_off_text = "verified off";
 inline constexpr const char* fabric_off_text = "verified off at the fabric; the machine may still run";
 
+/// What a file system lacks, from the `why` of an Impairment. The sentences are those of DiskWatch and of the store.
+[[nodiscard]] inline Shortage shortage_in(std::string_view why) {
+  if (why.ends_with(" free inodes")) return Shortage::inodes;
+  const bool is_full = why.ends_with(" is almost full") || why.find(" is full") != std::string_view::npos;
+  return is_full ? Shortage::space : Shortage::none;
+}
+
 /// An evidence id begins with 'E', whereas the id of a fencing operation begins with a node id.
 [[nodiscard]] inline bool is_evidence_id(std::string_view id) {
   return id.starts_with('E');

@@ -2,9 +2,13 @@
 // Requests of the command line and replies to it, one by one.
 #include "core/codec/ipc_wire.hpp"
 
+#include <algorithm>
+
 #include "core/base/limits.hpp"
 #include "core/codec/admin_wire.hpp"
 #include "core/codec/enums.hpp"
+#include "core/message/ipc_compat.hpp"
+#include "core/model/finding_codes.hpp"
 
 namespace duet::v1 {
 
@@ -45,14 +49,20 @@ void take(Check& check, const DeviceHealth& wire, duet::DeviceHealth& value) {
 }
 
 void put(Finding& wire, const duet::Finding& value) {
-  wire.set_error(value.error);
+  wire.set_error(value.is_error());
+  if (value.code != Code::other) wire.set_code(std::string{to_string(value.code)});
+  wire.set_node(display_text(value.node, limits::text_length));
+  wire.set_part(display_text(value.part, limits::text_length));
   wire.set_subject(display_text(value.subject, limits::name_length));
   wire.set_text(display_text(value.text, limits::text_length));
   wire.set_fix(display_text(value.fix, limits::text_length));
 }
 
 void take(Check& check, const Finding& wire, duet::Finding& value) {
-  value.error = wire.error();
+  value.severity = wire.error() ? Severity::error : Severity::warning;
+  value.code = code_named(wire.code());
+  check.text("node", wire.node(), limits::text_length, value.node);
+  check.text("part", wire.part(), limits::text_length, value.part);
   check.text("subject", wire.subject(), limits::name_length, value.subject);
   check.text("text", wire.text(), limits::text_length, value.text);
   check.text("fix", wire.fix(), limits::text_length, value.fix);
@@ -189,6 +199,31 @@ constexpr std::size_t history_max = 1000;   // ten times what a store keeps (Sto
 constexpr std::size_t warnings_max = 1000;  // one for each resource
 constexpr std::size_t overrides_max = 1000;
 
+void put_warnings(ClusterView& wire, const std::vector<duet::Finding>& warnings) {
+  for (const duet::Finding& one : warnings) wire.add_warnings(display_text(one.text_with_fix(), limits::text_length));
+  const auto has_code = [](const duet::Finding& one) { return one.code != Code::other; };
+  if (std::ranges::any_of(warnings, has_code)) put_list(*wire.mutable_coded_warnings(), warnings);
+}
+
+/// An older duetd sends only sentences. Those on which a command depends get their codes here.
+duet::Finding warning_in_text(const duet::ClusterView& view, const std::string& text) {
+  if (text == view.state.fork) return {.code = Code::config_forked, .text = text};
+  if (text == overrides_warning(view)) return {.code = Code::emergency_override, .node = view.node_name, .text = text};
+  for (const duet::Node& node : view.effective.nodes) {
+    if (text == cancelled_fencing_warning(node.name))
+      return {.code = Code::fencing_cancelled, .node = node.name, .text = text};
+  }
+  return {.text = text};
+}
+
+void take_warnings(Check& check, const ClusterView& wire, duet::ClusterView& value) {
+  std::vector<std::string> texts;
+  take_texts(check, "warnings", wire.warnings(), warnings_max, limits::text_length, texts);
+  take_list(check, "coded_warnings", wire.coded_warnings(), warnings_max, value.warnings);
+  if (!value.warnings.empty()) return;
+  for (const std::string& text : texts) value.warnings.push_back(warning_in_text(value, text));
+}
+
 void put(ClusterView& wire, const duet::ClusterView& value) {
   wire.set_generation(value.generation);
   wire.set_self(value.self.get());
@@ -208,7 +243,7 @@ void put(ClusterView& wire, const duet::ClusterView& value) {
   put_list(*wire.mutable_overrides(), value.overrides);
   put_list(*wire.mutable_fencing(), value.fencing);
   put_list(*wire.mutable_devices(), value.devices);
-  put_texts(*wire.mutable_warnings(), value.warnings, limits::text_length);
+  put_warnings(wire, value.warnings);
   put_list(*wire.mutable_unsafe(), value.unsafe);
   put_list(*wire.mutable_links_down(), value.links_down);
   put_list(*wire.mutable_stops(), value.stops);
@@ -238,7 +273,7 @@ void take(Check& check, const ClusterView& wire, duet::ClusterView& value) {
   take_list(check, "overrides", wire.overrides(), overrides_max, value.overrides);
   take_list(check, "fencing", wire.fencing(), limits::nodes, value.fencing);
   take_list(check, "devices", wire.devices(), limits::resources, value.devices);
-  take_texts(check, "warnings", wire.warnings(), warnings_max, limits::text_length, value.warnings);
+  take_warnings(check, wire, value);
   take_list(check, "unsafe", wire.unsafe(), limits::nodes, value.unsafe);
   take_list(check, "links_down", wire.links_down(), limits::links * limits::nodes, value.links_down);
   take_list(check, "stops", wire.stops(), limits::resources * limits::nodes, value.stops);

@@ -489,6 +489,7 @@ void take(Check& check, const Fitness& wire, duet::Fitness& value) {
     take_enum(check, "ability", in.ability(), one.ability);
     check.text("why", in.why(), duet::Fitness::why_length, one.why);
     one.imminent = in.imminent();
+    one.shortage = shortage_in(one.why);
     value.add(std::move(one));
   }
 }

@@ -7,6 +7,7 @@
 #include "core/doctor/doctor.hpp"
 #include "core/doctor/membership.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/power_state.hpp"
 #include "core/model/virt_agent.hpp"
 #include "core/setup/corosync_conf.hpp"
@@ -20,9 +21,9 @@ namespace {
 
 void add(const std::vector<Finding>& findings, Area area, const std::string& good, Report& report) {
   if (findings.empty()) report.passed(area, "", good);
-  for (const Finding& finding : findings) {
-    if (finding.error) report.error(area, "", finding.text, finding.fix);
-    if (!finding.error) report.warning(area, "", finding.text, finding.fix);
+  for (Finding finding : findings) {
+    if (finding.code == Code::no_fence_device) finding.fix = "duet stonith create --help";
+    if (!report.has(finding)) report.add(area, std::move(finding));
   }
 }
 
@@ -48,8 +49,8 @@ void check_fitness(const ClusterView& view, Report& report) {
           one.ability == Ability::fence || one.ability == Ability::unfence || one.ability == Ability::use_sbd;
       const Area area = fencing ? Area::fence : Area::system;
       const std::string fix = fmt::format("on {}: {}", name, diagnosis_of(one));
-      if (one.imminent) report.warning(area, name, impairment_text(name, one), fix);
-      if (!one.imminent) report.error(area, name, impairment_text(name, one), fix);
+      report.add(area, {Code::node_impaired, one.imminent ? Severity::warning : Severity::error,
+                        std::string{to_string(one.ability)}, name, impairment_text(name, one), fix});
     }
   }
 }
@@ -60,7 +61,7 @@ void check_names_in_conf(const setup::ConfEntry& conf, Report& report) {
     const std::string_view section = path.substr(0, path.size() - std::min(path.size(), entry.name.size() + 1));
     if (entry.kind != setup::ConfEntry::Kind::option || setup::is_known_option(section, entry.name)) return;
     good = false;
-    report.warning(Area::corosync, "",
+    report.warning({Code::corosync_unknown_option, std::string{path}}, Area::corosync, "",
                    fmt::format("corosync.conf line {}: corosync has no option '{}' and ignores it", entry.line, path),
                    setup::similar_option(section, entry.name));
   });
@@ -74,14 +75,15 @@ void suggest_consensus(const setup::ConfEntry& conf, Report& report) {
   if (const std::uint32_t shortest = setup::shortest_consensus(conf);
       setup::link_mode_is_pending(conf) && shortest < enough) {
     report.hint(
-        Area::corosync, "link_mode=active allows a shorter consensus, but only after a restart of corosync",
+        {Code::corosync_slow_consensus}, Area::corosync,
+        "link_mode=active allows a shorter consensus, but only after a restart of corosync",
         fmt::format("restart the cluster on each node, then: duet cluster config update totem consensus={}", shortest));
     return;
   }
   // A quorum device has timeouts of its own that count on the default.
   if (now <= 2 * enough || setup::find_option(conf, "quorum.device.model") != nullptr) return;
   report.hint(
-      Area::corosync,
+      {Code::corosync_slow_consensus}, Area::corosync,
       fmt::format("corosync's consensus timeout of {} ms delays a failover; two nodes need only {} ms", now, enough),
       fmt::format("duet cluster config update totem consensus={}", enough));
 }
@@ -90,26 +92,32 @@ void check_corosync_conf(const Facts& facts, bool absence_explained, Report& rep
   if (!differs(facts, [](const NodeFacts& node) { return node.corosync_conf_sha256; })) {
     report.passed(Area::corosync, "", "corosync.conf is the same on all nodes that answer");
   } else if (!absence_explained) {
-    report.error(Area::corosync, "", "corosync.conf differs between the nodes", "duet cluster sync");
+    report.error({Code::corosync_conf_differs}, Area::corosync, "", "corosync.conf differs between the nodes",
+                 "duet cluster sync");
   }
   const auto conf = setup::read_conf(facts.corosync_conf);
-  if (!conf) return report.error(Area::corosync, "", conf.error().what + ": " + conf.error().why);
+  if (!conf)
+    return report.error({Code::corosync_conf_invalid}, Area::corosync, "", conf.error().what + ": " + conf.error().why);
   if (const auto usable = setup::check_conf_format(*conf); !usable && facts.has_corosync_conf) {
-    return report.error(Area::corosync, "", usable.error().what + ": " + usable.error().why, usable.error().fix);
+    return report.error({Code::corosync_conf_invalid}, Area::corosync, "",
+                        usable.error().what + ": " + usable.error().why, usable.error().fix);
   }
   if (setup::cluster_of(*conf).empty()) {
-    return report.warning(Area::corosync, "", "this machine is not in a cluster", setup::init_advice);
+    return report.warning({Code::not_in_cluster}, Area::corosync, "", "this machine is not in a cluster",
+                          setup::init_advice);
   }
   check_names_in_conf(*conf, report);
   suggest_consensus(*conf, report);
-  for (const auto& misfit : setup::timeout_misfits(*conf)) report.warning(Area::corosync, "", misfit.text, misfit.fix);
+  for (const auto& misfit : setup::timeout_misfits(*conf))
+    report.warning({Code::corosync_timeouts}, Area::corosync, "", misfit.text, misfit.fix);
   const std::string* two_node = setup::find_option(*conf, "quorum.two_node");
   if (const std::string* model = setup::find_option(*conf, "quorum.device.model");
       model != nullptr && !model->empty()) {
     // duetd warns while the device does not vote.
     report.passed(Area::corosync, "", "a quorum device is configured in place of two_node");
   } else if (two_node == nullptr || *two_node != "1") {
-    report.error(Area::corosync, "", "two_node is not set: a single remaining node has no quorum and runs no resources",
+    report.error({Code::corosync_no_two_node}, Area::corosync, "",
+                 "two_node is not set: a single remaining node has no quorum and runs no resources",
                  "set two_node: 1 in the quorum section of corosync.conf, then: duet cluster sync");
   } else {
     report.passed(Area::corosync, "", "a single remaining node keeps quorum");
@@ -125,20 +133,24 @@ void check_power_states(const ClusterConfig& config, Report& report) {
     if (const std::string source = source_of_false_off(device); !source.empty()) {
       const std::string text = fmt::format("{}: {} can report a running or paused machine as off", device.id, source);
       if (vouched) {
-        report.warning(Area::fence, "",
+        report.warning({Code::fence_off_inexact, device.id}, Area::fence, "",
                        text + ", so with power-state-check=true a short pause can run a service on both nodes",
                        "duet property unset power-state-check");
       } else {
-        report.hint(Area::fence, text + ", and its fencing then succeeds without effect",
+        report.hint({Code::fence_off_inexact, device.id}, Area::fence,
+                    text + ", and its fencing then succeeds without effect",
                     "keep corosync's token above the longest pause, or use maintenance-mode during a migration");
       }
     } else if (trust == OffTrust::from_duet_virtd) {
       const std::string text =
           device.id + ": 'off' is exact from duet-virtd, but not from fence_virtd after a migration";
-      if (vouched) report.hint(Area::fence, text, "with fence_virtd: duet property unset power-state-check");
+      if (vouched)
+        report.hint({Code::fence_off_inexact, device.id}, Area::fence, text,
+                    "with fence_virtd: duet property unset power-state-check");
       if (!vouched) report.passed(Area::fence, "", text);
     } else if (trust == OffTrust::after_notice) {
-      report.hint(Area::fence, device.id + " asks one host, which reports a machine that has migrated away as off",
+      report.hint({Code::fence_off_inexact, device.id}, Area::fence,
+                  device.id + " asks one host, which reports a machine that has migrated away as off",
                   "migrate with --undefinesource and update the device, or use fence_xvm");
     } else if (trust == OffTrust::none && !vouched) {
       report.passed(Area::fence, "",
@@ -160,14 +172,15 @@ void check_fence_key(const Facts& facts, Report& report) {
     if (!machine.facts || !machine.facts->examined) continue;
     const std::string& digest = machine.facts->examined->fence_key_sha256;
     if (digest.empty()) {
-      report.error(Area::fence, machine.name, "there is no usable /etc/cluster/fence_xvm.key",
-                   "on the other node: duet stonith key distribute");
+      report.error({Code::fence_key_missing}, Area::fence, machine.name,
+                   "there is no usable /etc/cluster/fence_xvm.key", "on the other node: duet stonith key distribute");
     } else {
       digests += fmt::format("{}{} {:.8}…", digests.empty() ? "" : ", ", machine.name, digest);
     }
   }
   if (differs(facts, [](const NodeFacts& node) { return node.examined ? node.examined->fence_key_sha256 : ""; })) {
-    report.error(Area::fence, "", fmt::format("key differs: {} (SHA-256 of /etc/cluster/fence_xvm.key)", digests),
+    report.error({Code::fence_key_differs}, Area::fence, "",
+                 fmt::format("key differs: {} (SHA-256 of /etc/cluster/fence_xvm.key)", digests),
                  "on the node with the correct key: duet stonith key distribute");
   } else if (!digests.empty()) {
     report.passed(Area::fence, "", "the nodes have the same fence key");
@@ -182,7 +195,7 @@ void check_cluster(const Facts& facts, Report& report) {
   if (!facts.view) {
     const auto conf = setup::read_conf(facts.corosync_conf);
     if (conf && setup::cluster_of(*conf).empty()) return;  // said already, and nothing here could be started
-    report.warning(Area::corosync, "",
+    report.warning({Code::duetd_not_running}, Area::corosync, "",
                    "duetd is not running here or has no configuration: resources, fencing and quorum are not checked",
                    "duet cluster start");
     return;
@@ -190,7 +203,10 @@ void check_cluster(const Facts& facts, Report& report) {
   const ClusterView& view = *facts.view;
   check_fitness(view, report);
   add(view.unsafe, Area::corosync, "corosync traffic is encrypted", report);
-  for (const std::string& warning : view.warnings) report.warning(Area::system, view.node_name, warning);
+  for (Finding warning : view.warnings) {
+    if (warning.node.empty()) warning.node = view.node_name;
+    report.add(Area::system, std::move(warning));
+  }
   add(fencing_findings(view.effective, view.state), Area::fence, "every node is covered by a fence device", report);
   check_fence_key(facts, report);
   check_power_states(view.effective, report);

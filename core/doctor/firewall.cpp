@@ -12,6 +12,7 @@
 #include "core/base/number_text.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/network.hpp"
 #include "core/xvm/request.hpp"
@@ -121,7 +122,7 @@ void check_firewall(const Facts& facts, const Machine& here, const Firewall& fir
       report.passed(Area::firewall, here.name, "firewalld opens " + port);
       continue;
     }
-    report.warning(Area::firewall, here.name,
+    report.warning({Code::port_closed, fmt::format("{}/{}", needed.port, needed.protocol)}, Area::firewall, here.name,
                    is_open ? fmt::format("firewalld opens {} only until its next reload or a reboot", port)
                            : fmt::format("firewalld's zone {} does not open {}", zone, port),
                    firewall::open_command(needed.service, needed.protocol, needed.port, zone));

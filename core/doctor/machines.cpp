@@ -6,6 +6,7 @@
 
 #include "core/doctor/doctor.hpp"
 #include "core/model/features.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "core/setup/network.hpp"
 #include "core/setup/setup_check.hpp"
@@ -39,8 +40,8 @@ bool has_numeric_links(const Facts& facts) {
 /// What `name`, the name of the machine `meant`, stands for on the machine `at`.
 void check_name(const Machine& at, const Machine& meant, const NameFact& name, const Facts& facts, Report& report) {
   if (name.addresses.empty()) {
-    report.warning(Area::names, at.name, fmt::format("'{}' cannot be resolved", name.name),
-                   "add it to /etc/hosts or DNS");
+    report.warning({Code::name_unresolved, name.name}, Area::names, at.name,
+                   fmt::format("'{}' cannot be resolved", name.name), "add it to /etc/hosts or DNS");
     return;
   }
   const std::string& first = name.addresses.front();
@@ -52,13 +53,15 @@ void check_name(const Machine& at, const Machine& meant, const NameFact& name, c
     if (in_cluster && at.name == meant.name && has_numeric_links(facts)) {
       return report.passed(Area::names, at.name, says + ", but corosync.conf has numeric addresses");
     }
-    if (in_cluster) report.warning(Area::names, at.name, says, "remove the line");
-    if (!in_cluster) report.error(Area::names, at.name, says, "remove the line or set addr= in cluster setup");
+    if (in_cluster) report.warning({Code::name_loopback, name.name}, Area::names, at.name, says, "remove the line");
+    if (!in_cluster)
+      report.error({Code::name_loopback, name.name}, Area::names, at.name, says,
+                   "remove the line or set addr= in cluster setup");
     return;
   }
   if (meant.facts && !has_address(*meant.facts, first)) {
-    report.error(Area::names, at.name, fmt::format("{}, which {} does not have", says, meant.name),
-                 "correct /etc/hosts or DNS");
+    report.error({Code::name_wrong_address, name.name}, Area::names, at.name,
+                 fmt::format("{}, which {} does not have", says, meant.name), "correct /etc/hosts or DNS");
     return;
   }
   report.passed(Area::names, at.name, says);
@@ -88,12 +91,12 @@ void check_machine(const Machine& machine, const Facts& facts, Report& report) {
   if (!machine.facts) {
     const Error& error = machine.facts.error();
     if (const LinkFault* link = link_that_explains(machine, facts)) {
-      return report.error(Area::network, machine.name,
+      return report.error({Code::link_down}, Area::network, machine.name,
                           fmt::format("{}: corosync's link {} is down too", error.what, link->link),
                           fmt::format("repair the network between {} and {}", link->from, link->to));
     }
-    report.error(Area::firewall, machine.name, error.why.empty() ? error.what : error.what + ": " + error.why,
-                 error.fix);
+    report.error({Code::node_unreachable}, Area::firewall, machine.name,
+                 error.why.empty() ? error.what : error.what + ": " + error.why, error.fix);
     return;
   }
   report.passed(Area::firewall, machine.name, "duet-admind answers");
@@ -105,9 +108,10 @@ void check_machine(const Machine& machine, const Facts& facts, Report& report) {
   const std::uint64_t free = machine.facts->free_bytes;
   const std::string space = fmt::format("{} MiB free for configuration and state", free >> 20U);
   if (free < setup::free_bytes_min) {
-    report.error(Area::system, machine.name, space + ": changes will be refused", "df -h /var/lib /etc");
+    report.error({Code::space_low}, Area::system, machine.name, space + ": changes will be refused",
+                 "df -h /var/lib /etc");
   } else if (free < space_low) {
-    report.warning(Area::system, machine.name, space, "df -h /var/lib /etc");
+    report.warning({Code::space_low}, Area::system, machine.name, space, "df -h /var/lib /etc");
   } else {
     report.passed(Area::system, machine.name, "enough space for configuration and state");
   }
@@ -125,8 +129,7 @@ void compare(const Machine& one, const Machine& two, const Facts& facts, Report&
     const std::string text =
         fmt::format("the clocks are {} s apart: the nodes' log timestamps are not comparable", apart);
     const std::string fix = "on both: timedatectl set-ntp true";
-    if (bad) report.error(Area::clock, "", text, fix);
-    if (!bad) report.warning(Area::clock, "", text, fix);
+    report.add(Area::clock, {Code::clocks_differ, bad ? Severity::error : Severity::warning, "", "", text, fix});
   } else {
     report.passed(Area::clock, "", "the clocks agree");
   }
@@ -134,7 +137,7 @@ void compare(const Machine& one, const Machine& two, const Facts& facts, Report&
     report.passed(Area::system, "", fmt::format("both have duet {}", one.facts->version));
   } else {
     report.warning(
-        Area::system, "",
+        {Code::versions_differ}, Area::system, "",
         fmt::format("{} has duet {}, {} has {}", one.name, version_of(one, facts), two.name, version_of(two, facts)),
         "install the newer version on both, one node at a time");
   }

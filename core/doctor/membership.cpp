@@ -9,6 +9,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/doctor/firewall.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/setup/replacement.hpp"
 
 namespace duet::doctor {
@@ -45,7 +46,7 @@ bool report_foreign_ring(const Machine& machine, const Machine& other, const set
   } else if (!packaged) {
     fix = fmt::format("if that cluster is no longer needed, on {}: duet cluster destroy; then {}", machine.name, fix);
   }
-  report.error(Area::corosync, "",
+  report.error({Code::corosync_foreign_ring, machine.name}, Area::corosync, "",
                fmt::format("{} runs a foreign ring: {}cluster '{}'", machine.name,
                            packaged ? "the one-node ring of corosync's package, " : "", escape_line(ring->cluster, 64)),
                fix);
@@ -82,7 +83,7 @@ std::string ring_difference(const Machine& outsider, const Machine& member) {
 
 void report_closed_port(const Machine& peer, bool compared, const setup::ConfEntry& conf, Report& report) {
   const unsigned port = corosync_ports(conf).front();
-  report.error(Area::corosync, "",
+  report.error({Code::corosync_blocked}, Area::corosync, "",
                fmt::format("{} runs corosync but is unreachable: udp {} is blocked{}", peer.name, port,
                            compared ? " between the nodes" : ", or the corosync keys differ"),
                "on both: " + firewall::open_command(firewall::node_service, "udp", port));
@@ -105,7 +106,7 @@ bool explain_absence(const Facts& facts, const std::string& name, const setup::C
       report_closed_port(peer, ring_of(peer) != nullptr && ring_of(here) != nullptr, conf, report);
       return false;
     }
-    report.error(Area::corosync, "", difference, resync_command(outsider, member));
+    report.error({Code::corosync_ring_differs}, Area::corosync, "", difference, resync_command(outsider, member));
     return true;
   }
   const bool is_blank = peer.facts && peer.facts->cluster.empty();
@@ -114,7 +115,7 @@ bool explain_absence(const Facts& facts, const std::string& name, const setup::C
     fix += fmt::format("; if it is a new machine: duet cluster node replace {} --token=CODE", name);
   }
   report.warning(
-      Area::corosync, "",
+      {Code::node_offline}, Area::corosync, "",
       fmt::format("the cluster is not running on {}{}", name, is_blank ? ": it has no corosync.conf of a cluster" : ""),
       fix);
   return is_blank;
@@ -132,7 +133,8 @@ bool check_membership(const Facts& facts, Report& report) {
   if (!facts.view) return false;
   const ClusterView& view = *facts.view;
   if (!view.corosync_connected) {
-    report.error(Area::corosync, view.node_name, "duetd has no connection to corosync", "journalctl -u corosync");
+    report.error({Code::corosync_disconnected}, Area::corosync, view.node_name, "duetd has no connection to corosync",
+                 "journalctl -u corosync");
     return false;
   }
   bool explained = false;

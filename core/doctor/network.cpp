@@ -8,6 +8,7 @@
 #include <set>
 
 #include "core/doctor/doctor.hpp"
+#include "core/model/finding_codes.hpp"
 
 namespace duet::doctor {
 
@@ -40,7 +41,7 @@ void check_mtu(const Machine& one, const Machine& two, Report& report) {
       if (!network || !other || !setup::in_network(other->address, *network)) continue;
       together = true;
       if (near.mtu == far.mtu) continue;
-      report.error(Area::network, "",
+      report.error({Code::mtu_differs}, Area::network, "",
                    fmt::format("MTU {} on {} of {}, {} on {} of {}: large packets between them are lost", near.mtu,
                                near.interface, one.name, far.mtu, far.interface, two.name),
                    "set the same MTU on both: ip link set dev INTERFACE mtu N, and in the network configuration");
@@ -49,7 +50,7 @@ void check_mtu(const Machine& one, const Machine& two, Report& report) {
   }
   if (together) report.passed(Area::network, "", "the nodes share a network with the same MTU");
   if (!together) {
-    report.warning(Area::network, "",
+    report.warning({Code::no_shared_network}, Area::network, "",
                    "the nodes share no network: a resource's address may be reachable on only one of them",
                    "connect both nodes to the same network");
   }
@@ -60,7 +61,7 @@ void check_fits(const Machine& machine, const Primitive& primitive, const xvm::A
   if (fit.misfit.empty()) {
     return report.passed(Area::network, machine.name, fmt::format("{} fits {}", primitive.id, fit.interface));
   }
-  report.error(Area::network, machine.name, fit.misfit,
+  report.error({Code::address_fits_nowhere, primitive.id}, Area::network, machine.name, fit.misfit,
                fmt::format("duet resource update {} ip=ANOTHER, or nic=INTERFACE", primitive.id));
 }
 
@@ -109,7 +110,7 @@ void check_network(const Facts& facts, Report& report) {
     if (!machine.facts) continue;
     if (machine.facts->examined) {
       for (const OccupiedAddress& taken : machine.facts->examined->occupied) {
-        report.error(Area::network, "",
+        report.error({Code::address_in_use, taken.address}, Area::network, "",
                      fmt::format("{} is in use by {} (answered on {})", taken.address, taken.hardware, machine.name),
                      "choose another address, or stop that host");
       }

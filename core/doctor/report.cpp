@@ -5,13 +5,14 @@
 #include <algorithm>
 
 #include "core/base/invariant.hpp"
+#include "core/model/finding_codes.hpp"
 
 namespace duet::doctor {
 
 namespace {
 
 bool same_but_node(const Check& a, const Check& b) {
-  return a.area == b.area && a.grade == b.grade && a.text == b.text && a.fix == b.fix;
+  return a.area == b.area && a.severity == b.severity && a.text == b.text && a.fix == b.fix;
 }
 
 }  // namespace
@@ -52,36 +53,41 @@ std::optional<Area> parse_area(std::string_view text) {
   return *found;
 }
 
-std::string_view to_string(Grade grade) {
-  switch (grade) {
-    case Grade::passed:
-      return "ok";
-    case Grade::warning:
-      return "WARNING";
-    case Grade::error:
-      return "ERROR";
-  }
-  invariant_failed("Grade out of range", __FILE__, __LINE__);
+std::string_view grade_of(const Check& check) {
+  if (check.has_passed()) return check.severity == Severity::hint ? "hint" : "ok";
+  return check.is_error() ? "ERROR" : "WARNING";
+}
+
+void Report::add(Area area, Finding finding) {
+  checks_.push_back({std::move(finding), area});
 }
 
 void Report::passed(Area area, std::string node, std::string text) {
-  checks_.push_back({area, std::move(node), Grade::passed, std::move(text), {}});
+  add(area, {Code::passed, Severity::ok, "", std::move(node), std::move(text)});
 }
 
-void Report::hint(Area area, std::string text, std::string fix) {
-  checks_.push_back({area, "", Grade::passed, std::move(text), std::move(fix), false, true});
+void Report::hint(Topic topic, Area area, std::string text, std::string fix) {
+  add(area, {topic.code, Severity::hint, std::move(topic.subject), "", std::move(text), std::move(fix)});
 }
 
-void Report::warning(Area area, std::string node, std::string text, std::string fix) {
-  checks_.push_back({area, std::move(node), Grade::warning, std::move(text), std::move(fix)});
+void Report::warning(Topic topic, Area area, std::string node, std::string text, std::string fix) {
+  add(area,
+      {topic.code, Severity::warning, std::move(topic.subject), std::move(node), std::move(text), std::move(fix)});
 }
 
-void Report::error(Area area, std::string node, std::string text, std::string fix) {
-  checks_.push_back({area, std::move(node), Grade::error, std::move(text), std::move(fix)});
+void Report::error(Topic topic, Area area, std::string node, std::string text, std::string fix) {
+  add(area, {topic.code, Severity::error, std::move(topic.subject), std::move(node), std::move(text), std::move(fix)});
 }
 
-void Report::mendable(Grade grade, Area area, std::string node, std::string text, std::string command) {
-  checks_.push_back({area, std::move(node), grade, std::move(text), std::move(command), true});
+void Report::mendable(Area area, Finding finding) {
+  checks_.push_back({std::move(finding), area, true});
+}
+
+bool Report::has(const Finding& finding) const {
+  return std::ranges::any_of(checks_, [&](Finding check) {
+    if (check.node.empty() || finding.node.empty()) check.node = finding.node;
+    return check.repeats(finding);
+  });
 }
 
 std::vector<Check> Report::checks(const std::vector<std::string>& nodes) const {

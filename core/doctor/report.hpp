@@ -9,6 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/model/finding.hpp"
+
 namespace duet::doctor {
 
 enum class Area : std::uint8_t {
@@ -31,28 +33,32 @@ inline constexpr std::array areas{Area::names,  Area::network, Area::firewall, A
 /// "services" and "service" are the same.
 [[nodiscard]] std::optional<Area> parse_area(std::string_view text);
 
-enum class Grade : std::uint8_t { passed, warning, error };
-[[nodiscard]] std::string_view to_string(Grade grade);
-
-struct Check {
+/// Its node is "both" if it is the same on all nodes.
+struct Check : Finding {
   Area area{};
-  std::string node;  ///< "both" if it is the same on all nodes; empty: about the cluster as a whole
-  Grade grade{};
-  std::string text;   ///< what it is and, if it is bad, why that matters
-  std::string fix;    ///< the command that mends it; may be empty
-  bool safe = false;  ///< it can be carried out at once, by systemctl: nothing that serves is stopped
-  bool hint = false;  ///< it has passed, and is shown all the same because `fix` would improve it
+  bool safe = false;  ///< the fix can be carried out at once, by systemctl: nothing that serves is stopped
+  [[nodiscard]] bool has_passed() const { return severity <= Severity::hint; }
+};
+/// ok, hint, WARNING or ERROR.
+[[nodiscard]] std::string_view grade_of(const Check& check);
+
+struct Topic {
+  Code code;
+  std::string subject = {};
 };
 
 class Report {
  public:
+  void add(Area area, Finding finding);
   void passed(Area area, std::string node, std::string text);
-  void hint(Area area, std::string text, std::string fix);
-  void warning(Area area, std::string node, std::string text, std::string fix = {});
-  void error(Area area, std::string node, std::string text, std::string fix = {});
-  /// `command` is one for systemctl, on `node`.
-  void mendable(Grade grade, Area area, std::string node, std::string text, std::string command);
+  void hint(Topic topic, Area area, std::string text, std::string fix);
+  void warning(Topic topic, Area area, std::string node, std::string text, std::string fix = {});
+  void error(Topic topic, Area area, std::string node, std::string text, std::string fix = {});
+  /// The fix is one command for systemctl, on the finding's node.
+  void mendable(Area area, Finding finding);
 
+  /// Whether a check has the code and subject of `finding`, and does not name another node.
+  [[nodiscard]] bool has(const Finding& finding) const;
   /// By area; what is the same on all `nodes` is one entry.
   [[nodiscard]] std::vector<Check> checks(const std::vector<std::string>& nodes) const;
 

@@ -6,6 +6,7 @@
 
 #include "core/doctor/doctor.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/sbd/margin.hpp"
 
 namespace duet::doctor {
@@ -15,14 +16,15 @@ namespace {
 void check_sbd_unit(const Machine& machine, const UnitFact& unit, const FenceDevice* device, Report& report) {
   if (device == nullptr) {
     if (!unit.active && !unit.enabled) return;
-    report.warning(Area::fence, machine.name, "sbd can reset this node, but no fence device uses it",
+    report.warning({Code::sbd_unused}, Area::fence, machine.name,
+                   "sbd can reset this node, but no fence device uses it",
                    "duet stonith create sbd fence_sbd; or: duet stonith sbd disable");
   } else if (!unit.installed) {
-    report.error(Area::fence, machine.name,
+    report.error({Code::sbd_missing, device->id}, Area::fence, machine.name,
                  fmt::format("{} fences nothing without sbd, which is not installed", device->id),
                  "install the package sbd, then: duet stonith sbd enable device=DISK");
   } else if (!unit.enabled) {
-    report.error(Area::fence, machine.name,
+    report.error({Code::sbd_missing, device->id}, Area::fence, machine.name,
                  fmt::format("{} fences nothing without sbd, which does not start with corosync", device->id),
                  "duet stonith sbd enable device=DISK");
   } else {
@@ -34,7 +36,7 @@ void check_sbd_disks(const ClusterView& view, const FenceDevice& device, Report&
   for (const auto& [id, node] : view.state.nodes) {
     if (!node.fitness.sbd || (id != view.self && node.membership == Membership::absent)) continue;
     if (const auto warning = sbd::margin_warning(*node.fitness.sbd); !warning.empty()) {
-      report.warning(Area::fence, view.effective.node_name(id), warning, sbd::margin_fix);
+      report.warning({Code::sbd_margin}, Area::fence, view.effective.node_name(id), warning, sbd::margin_fix);
     }
     for (const SbdDisk& disk : node.fitness.sbd->disks) {
       if (!disk.fault.empty()) continue;  // reported as an impairment
@@ -43,7 +45,7 @@ void check_sbd_disks(const ClusterView& view, const FenceDevice& device, Report&
   }
   const auto& own = view.state.node(view.self).fitness.sbd;
   if (!own || own->disks.empty() || own->disks.size() == SbdReport::disks_max) return;
-  report.hint(Area::fence,
+  report.hint({Code::sbd_few_disks, device.id}, Area::fence,
               own->disks.size() == 1 ? "sbd has one disk: if it fails, both nodes reset"
                                      : fmt::format("sbd has two disks: if either fails, {} cannot fence", device.id),
               "use three disks that fail independently");

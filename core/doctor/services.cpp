@@ -8,6 +8,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/limits.hpp"
 #include "core/doctor/doctor.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::doctor {
@@ -27,16 +28,17 @@ void check_boot(const Machine& machine, const UnitFact& unit, Report& report) {
     return report.passed(Area::services, machine.name, fmt::format("{} is started only by the cluster", unit.name));
   }
   if (!unit.boot_cause.empty()) {
-    return report.warning(Area::services, machine.name,
+    return report.warning({Code::unit_started_at_boot, unit.name}, Area::services, machine.name,
                           fmt::format("{} is started at boot by {}: systemd will start it outside the cluster",
                                       unit.name, unit.boot_cause),
                           unit.boot_cause == "/etc/fstab"
                               ? "add the option noauto to its line, then: systemctl daemon-reload"
                               : fmt::format("keep {} from starting it", unit.boot_cause));
   }
-  report.mendable(Grade::warning, Area::services, machine.name,
-                  fmt::format("{} is enabled at boot: systemd will start it outside the cluster", unit.name),
-                  fmt::format("systemctl disable {}", unit.name));
+  report.mendable(Area::services,
+                  {Code::unit_enabled, Severity::warning, unit.name, machine.name,
+                   fmt::format("{} is enabled at boot: systemd will start it outside the cluster", unit.name),
+                   fmt::format("systemctl disable {}", unit.name)});
 }
 
 bool is_resource(const ClusterConfig& config, const std::string& unit) {
@@ -47,7 +49,7 @@ bool is_resource(const ClusterConfig& config, const std::string& unit) {
 void check_wrapper(const Machine& machine, const UnitFact& unit, Report& report) {
   if (!unit.wrapper) return;
   report.warning(
-      Area::services, machine.name,
+      {Code::unit_wrapper, unit.name}, Area::services, machine.name,
       fmt::format(
           "{} is only a wrapper: it stays active when the service behind it dies, so that failure is not detected",
           unit.name),
@@ -62,7 +64,7 @@ void check_related(const ClusterConfig& config, const Machine& machine, const Un
     for (const std::string& service : *started) {
       if (is_resource(config, service)) continue;
       report.warning(
-          Area::services, machine.name,
+          {Code::unit_leaves_service, unit.name}, Area::services, machine.name,
           fmt::format("{0} starts {1}, but stopping it does not stop {1}: after a move it runs on both nodes",
                       unit.name, service),
           fmt::format("make {0} a resource too, or add PartOf={1} to {0}", service, unit.name));
@@ -71,7 +73,8 @@ void check_related(const ClusterConfig& config, const Machine& machine, const Un
   for (const std::string& activator : unit.activators) {
     if (is_resource(config, activator)) continue;
     report.warning(
-        Area::services, machine.name, fmt::format("{} can start {} outside the cluster", activator, unit.name),
+        {Code::unit_activated, unit.name}, Area::services, machine.name,
+        fmt::format("{} can start {} outside the cluster", activator, unit.name),
         fmt::format("systemctl disable --now {0}; if the service needs it, make {0} a resource in the same group",
                     activator));
   }
@@ -84,7 +87,7 @@ void check_stop_timeout(const ClusterConfig& config, const Primitive& primitive,
   const Duration systemds = std::chrono::milliseconds{unit.stop_timeout_ms};
   if (ours > systemds) return;
   const bool endless = systemds >= limits::duration_max;
-  report.warning(Area::services, machine.name,
+  report.warning({Code::unit_stop_timeout, unit.name}, Area::services, machine.name,
                  fmt::format("the stop timeout of {} is {}, but systemd {}: a slow stop has the node fenced",
                              primitive.id, format_duration(ours),
                              endless ? "waits for " + unit.name + " without limit"
@@ -106,8 +109,8 @@ void check_foreign(const Machine& machine, const UnitFact& unit, const ForeignMa
   }
   const std::string text = fmt::format("{} {}: {}", unit.name, unit.active ? "runs" : "is enabled at boot", known.harm);
   const std::string fix = fmt::format("systemctl disable --now {}", unit.name);
-  if (known.fatal && unit.active) report.error(Area::foreign, machine.name, text, fix);
-  if (!known.fatal || !unit.active) report.warning(Area::foreign, machine.name, text, fix);
+  const Severity severity = known.fatal && unit.active ? Severity::error : Severity::warning;
+  report.add(Area::foreign, {Code::foreign_manager, severity, unit.name, machine.name, text, fix});
 }
 
 }  // namespace
@@ -121,20 +124,20 @@ void check_unit(const ClusterConfig& config, const Primitive& primitive, const M
                 Report& report) {
   if (runs_as_script(machine, primitive)) return check_boot(machine, unit, report);
   if (!unit.installed) {
-    return report.error(Area::services, machine.name,
+    return report.error({Code::unit_missing, unit.name}, Area::services, machine.name,
                         fmt::format("{} is not installed: it cannot start here", unit.name), "install it");
   }
   if (unit.masked) {
-    return report.error(Area::services, machine.name, fmt::format("{} is masked: it cannot start here", unit.name),
-                        "systemctl unmask " + unit.name);
+    return report.error({Code::unit_masked, unit.name}, Area::services, machine.name,
+                        fmt::format("{} is masked: it cannot start here", unit.name), "systemctl unmask " + unit.name);
   }
   check_boot(machine, unit, report);
   check_wrapper(machine, unit, report);
   check_related(config, machine, unit, report);
   check_stop_timeout(config, primitive, machine, unit, report);
   if (!unit.complaint.empty()) {
-    report.error(Area::config, machine.name, fmt::format("{} would not start: {}", unit.name, unit.complaint),
-                 "correct its configuration");
+    report.error({Code::service_config_invalid, unit.name}, Area::config, machine.name,
+                 fmt::format("{} would not start: {}", unit.name, unit.complaint), "correct its configuration");
   }
 }
 
@@ -143,11 +146,11 @@ void check_agent_files(const Facts& facts, Report& report) {
     if (!machine.facts || !machine.facts->examined) continue;
     for (const AgentFact& file : machine.facts->examined->agents) {
       if (!file.installed) {
-        report.error(Area::agents, machine.name, fmt::format("agent {} is not installed", file.agent),
-                     "install its package");
+        report.error({Code::agent_missing, file.agent}, Area::agents, machine.name,
+                     fmt::format("agent {} is not installed", file.agent), "install its package");
       } else if (!file.refusal.empty()) {
-        report.error(Area::agents, machine.name, fmt::format("agent {} cannot be run: {}", file.agent, file.refusal),
-                     std::string{agent_rule});
+        report.error({Code::agent_refused, file.agent}, Area::agents, machine.name,
+                     fmt::format("agent {} cannot be run: {}", file.agent, file.refusal), std::string{agent_rule});
       } else {
         report.passed(Area::agents, machine.name, fmt::format("{} is installed", file.agent));
       }

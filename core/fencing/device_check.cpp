@@ -16,6 +16,7 @@
 #include "core/fencing/device_parameters.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/virt_agent.hpp"
 
 namespace duet {
@@ -42,10 +43,10 @@ class DeviceChecker {
 
  private:
   void refuse(std::string text, std::string fix) {
-    findings_.push_back({true, device_.id, std::move(text), std::move(fix)});
+    findings_.push_back({Code::config_invalid, Severity::error, device_.id, "", std::move(text), std::move(fix)});
   }
   void warn(std::string text, std::string fix = {}) {
-    findings_.push_back({false, device_.id, std::move(text), std::move(fix)});
+    findings_.push_back({Code::config_doubtful, Severity::warning, device_.id, "", std::move(text), std::move(fix)});
   }
   [[nodiscard]] std::string_view value(std::string_view name) const { return device_parameter(device_, name); }
   /// "NAME=VALUE", safe to print.

@@ -9,6 +9,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/same_word.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/sbd_report.hpp"
 
 namespace duet {
@@ -65,12 +66,19 @@ bool usable_for(const ClusterConfig& config, const FenceDevice& device, const Fe
 
 std::optional<Finding> device_flaw(const ClusterConfig& config, const FenceDevice& device, const FenceAgent* agent) {
   const auto flaw = [&](const std::string& text) {
-    return Finding{true, device.id, text,
+    return Finding{Code::config_invalid,
+                   Severity::error,
+                   device.id,
+                   "",
+                   text,
                    "create one device for each node, with pcmk_host_list=NODE, or give each node its own plug in "
                    "pcmk_host_map"};
   };
   if (controls_one_machine(device, agent) && (!has_host_names(device) || named_node_count(config, device) > 1)) {
-    return Finding{true, device.id,
+    return Finding{Code::config_invalid,
+                   Severity::error,
+                   device.id,
+                   "",
                    fmt::format("{} controls one machine, but the device is configured for both nodes", device.agent),
                    "create one device for each node, and name that node in pcmk_host_list"};
   }

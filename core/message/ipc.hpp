@@ -105,9 +105,9 @@ struct ClusterView {
   /// starts then.
   std::vector<Finding> unsafe;
   std::vector<LinkFault> links_down;
-  std::vector<std::string> warnings;  ///< damaged store, lying device, disk full, ...
-  std::uint16_t own_minor = 0;        ///< of the stream; 0 from a duetd before 0.3.0
-  std::uint16_t peer_minor = 0;       ///< likewise, and 0 while the peer is not a member
+  std::vector<Finding> warnings;  ///< damaged store, lying device, disk full, ...
+  std::uint16_t own_minor = 0;    ///< of the stream; 0 from a duetd before 0.3.0
+  std::uint16_t peer_minor = 0;   ///< likewise, and 0 while the peer is not a member
   std::vector<RetryTime> retries = {};
   std::vector<StopProgress> stops;       ///< without those ordered before this duetd joined; empty from an older duetd
   std::int64_t peer_joined_unix_ms = 0;  ///< by this node's clock; 0: the peer is not a member, or has not said it

@@ -9,6 +9,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/same_word.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/options.hpp"
 
 namespace duet {
@@ -258,26 +259,30 @@ bool fencing_missing(const ClusterConfig& config, const ClusterState& state) {
 std::vector<Finding> fencing_findings(const ClusterConfig& config, const ClusterState& state) {
   std::vector<Finding> findings;
   if (!cluster_options(config).stonith_enabled) {
-    findings.push_back({false, "stonith-enabled",
+    findings.push_back({Code::fencing_disabled, Severity::warning, "stonith-enabled", "",
                         "fencing is disabled: if the nodes lose contact, both may run every resource",
                         "duet property set stonith-enabled=true"});
     return findings;
   }
   const bool any = std::any_of(config.devices.begin(), config.devices.end(), device_enabled);
   if (!any) {
-    findings.push_back({true, {}, "Resource start-up disabled since no STONITH resources have been defined", {}});
-    findings.push_back({true, {}, "Either configure some or disable STONITH with the stonith-enabled option", {}});
-    findings.push_back({true, {}, "NOTE: Clusters with shared data need STONITH to ensure data integrity", {}});
+    // The three lines of crm_verify.
+    for (const char* line : {"Resource start-up disabled since no STONITH resources have been defined",
+                             "Either configure some or disable STONITH with the stonith-enabled option",
+                             "NOTE: Clusters with shared data need STONITH to ensure data integrity"}) {
+      findings.push_back({Code::no_fence_device, Severity::error, "", "", line});
+    }
     return findings;
   }
   for (const NodeId id : uncovered_nodes(config)) {
     const std::string name = config.node_name(id);
-    findings.push_back({true, name, fmt::format("Resource start-up disabled since no fence device covers {}", name),
+    findings.push_back({Code::fence_node_uncovered, Severity::error, name, "",
+                        fmt::format("Resource start-up disabled since no fence device covers {}", name),
                         cover_fix(config, id)});
   }
   for (const NodeId id : unlisted_nodes(config, state)) {
     const std::string name = config.node_name(id);
-    findings.push_back({true, name,
+    findings.push_back({Code::fence_node_unlisted, Severity::error, name, "",
                         fmt::format("Resource start-up disabled since no fence device has {} in its list", name),
                         fmt::format("map the node to the name that the device uses for it: duet stonith update ID "
                                     "pcmk_host_map=\"{}:PLUG;...\"",
@@ -285,7 +290,7 @@ std::vector<Finding> fencing_findings(const ClusterConfig& config, const Cluster
   }
   for (const NodeId id : unverified_nodes(config, state)) {
     const std::string name = config.node_name(id);
-    findings.push_back({true, name,
+    findings.push_back({Code::fence_node_unverified, Severity::error, name, "",
                         fmt::format("Resource start-up disabled since no fence device of {} has ever answered", name),
                         "duet stonith status"});
   }

@@ -18,14 +18,15 @@ struct AbilityWords {
   std::string_view name;
   std::string_view verb;
   std::string_view diagnosis;
+  std::string_view directories = {};  ///< instead of `diagnosis`, if the ability depends on file systems
 };
 
 constexpr std::array<AbilityWords, Fitness::abilities> ability_words{{
     {"execute", "monitor, start or stop resources", "systemctl status duet-execd"},
-    {"start", "start resources", "df -h /run"},
+    {"start", "start resources", "", "/run"},
     {"reach_systemd", "reach systemd", "systemctl is-system-running"},
-    {"store", "store changes", "df -h /var/lib/duet"},
-    {"join", "join the cluster", "df -h /var/lib/duet /var/lib/corosync /dev/shm"},
+    {"store", "store changes", "", "/var/lib/duet"},
+    {"join", "join the cluster", "", "/var/lib/duet /var/lib/corosync /dev/shm"},
     {"fence", "fence the other node", "duet stonith status"},
     {"unfence", "unfence itself", "duet stonith status"},
     {"check", "check a service", "duet resource config"},
@@ -86,10 +87,11 @@ std::string impairment_text(std::string_view node, const Impairment& impairment)
 }
 
 std::string diagnosis_of(const Impairment& impairment) {
-  std::string command{words_for(impairment.ability).diagnosis};
-  if (!command.starts_with("df -h") || impairment.why.find("full") != std::string::npos) return command;
-  if (impairment.why.ends_with("inodes")) return command.replace(0, 5, "df -i");
-  return command.replace(0, 5, "ls -ld") + "; journalctl -e -p warning";
+  const AbilityWords& words = words_for(impairment.ability);
+  if (words.directories.empty()) return std::string{words.diagnosis};
+  if (impairment.shortage == Shortage::none)
+    return fmt::format("ls -ld {}; journalctl -e -p warning", words.directories);
+  return fmt::format("df {} {}", impairment.shortage == Shortage::space ? "-h" : "-i", words.directories);
 }
 
 }  // namespace duet

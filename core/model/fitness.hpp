@@ -29,10 +29,13 @@ enum class Ability : std::uint8_t {
   keep_stopped,  ///< lacking if another program has added the address of a resource
 };
 
+enum class Shortage : std::uint8_t { none, space, inodes };
+
 struct Impairment {
   Ability ability{};
   std::string why;
-  bool imminent = false;  ///< only a warning: the node still has the ability
+  bool imminent = false;               ///< only a warning: the node still has the ability
+  Shortage shortage = Shortage::none;  ///< set by the codec: on the wire it is part of `why`
   friend bool operator==(const Impairment&, const Impairment&) = default;
 };
 

@@ -10,6 +10,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/meta_options.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/service_check.hpp"
@@ -60,16 +61,16 @@ class OptionReview {
   }
 
  private:
-  /// `owner` is empty for cluster-wide options. The message begins like validate()'s message for the same value.
+  /// `owner` is empty for cluster-wide options.
   void unreadable(std::string_view owner, std::string_view name, std::string_view value, std::string_view allowed) {
     found_.push_back(
-        {true, std::string{owner.empty() ? name : owner},
+        {Code::value_invalid, Severity::error, std::string{owner.empty() ? name : owner}, "",
          fmt::format("{}{}'{}' is not a value of {}", owner, owner.empty() ? "" : ": ", escape_line(value, 80), name),
-         std::string{allowed}});
+         std::string{allowed}, std::string{name}});
   }
 
   void no_effect(std::string_view owner, std::string_view what, std::string_view why, std::string fix = {}) {
-    found_.push_back({false, std::string{owner},
+    found_.push_back({Code::config_doubtful, Severity::warning, std::string{owner}, "",
                       fmt::format("{}: {} has no effect: {}", owner, escape_line(what, 120), why), std::move(fix)});
   }
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/model/config.hpp"
+#include "core/model/finding.hpp"
 
 namespace duet {
 
@@ -85,14 +86,6 @@ struct NodeOptions {
 
 /// true, on, yes, y, 1 / false, off, no, n, 0 in any case; nullopt for anything else.
 [[nodiscard]] std::optional<bool> parse_bool(std::string_view text);
-
-/// One line for each thing that is wrong; `severity` error makes the configuration invalid, warning does not.
-struct Finding {
-  bool error = false;
-  std::string subject;  ///< id of the object, empty for the whole
-  std::string text;
-  std::string fix;
-};
 
 /// Checks a whole configuration: ids, references, values, node count (a third node is refused), one group per member,
 /// order and colocation cycles, intervals. Complete: returns everything that it finds, errors first.

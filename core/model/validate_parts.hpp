@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/model/finding_codes.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::validation {
@@ -13,10 +14,10 @@ namespace duet::validation {
 using Findings = std::vector<Finding>;
 
 inline void error(Findings& out, std::string_view subject, std::string text, std::string fix = {}) {
-  out.push_back({true, std::string{subject}, std::move(text), std::move(fix)});
+  out.push_back({Code::config_invalid, Severity::error, std::string{subject}, "", std::move(text), std::move(fix)});
 }
 inline void warning(Findings& out, std::string_view subject, std::string text, std::string fix = {}) {
-  out.push_back({false, std::string{subject}, std::move(text), std::move(fix)});
+  out.push_back({Code::config_doubtful, Severity::warning, std::string{subject}, "", std::move(text), std::move(fix)});
 }
 
 // validate_objects.cpp: nodes, ids, references, groups, constraints, levels, counts.

@@ -101,10 +101,10 @@ void check_property(std::string_view name, const std::string& value, Findings& o
                       info->name == "no-quorum-policy" || info->name == "maintenance-mode" ||
                       info->name == "symmetric-cluster" || info->name == "stop-all-resources" ||
                       info->name == "require-encryption" || info->name == "node-health-strategy";
-  out.push_back({safety, std::string{info->name},
+  out.push_back({Code::value_invalid, safety ? Severity::error : Severity::warning, std::string{info->name}, "",
                  fmt::format("{} is not a value of {}{}", shown(value), info->name,
                              safety ? "" : fmt::format("; the default {} applies", info->default_value)),
-                 allowed});
+                 allowed, std::string{info->name}});
 }
 
 void check_meta(std::string_view subject, const Attributes& meta, Findings& out) {
@@ -120,8 +120,9 @@ void check_meta(std::string_view subject, const Attributes& meta, Findings& out)
     }
     const std::string allowed = wrong(option->kind, value);
     if (allowed.empty()) continue;
-    warning(out, subject, fmt::format("{}: {} is not a value of {}; the default applies", subject, shown(value), name),
-            allowed);
+    out.push_back({Code::value_invalid, Severity::warning, std::string{subject}, "",
+                   fmt::format("{}: {} is not a value of {}; the default applies", subject, shown(value), name),
+                   allowed, name});
   }
 }
 
@@ -169,8 +170,8 @@ void check_operation_defaults(const Attributes& defaults, Findings& out) {
     }
     const std::string allowed = wrong(option->kind, value);
     if (allowed.empty()) continue;
-    out.push_back({option->kind == ValueKind::on_fail, "op defaults",
-                   fmt::format("{} is not a value of {}", shown(value), name), allowed});
+    out.push_back({Code::value_invalid, option->kind == ValueKind::on_fail ? Severity::error : Severity::warning,
+                   "op defaults", "", fmt::format("{} is not a value of {}", shown(value), name), allowed, name});
   }
 }
 

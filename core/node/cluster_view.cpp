@@ -3,37 +3,46 @@
 #include "core/node/cluster_view.hpp"
 
 #include "core/message/ipc_compat.hpp"
+#include "core/model/finding_codes.hpp"
 
 namespace duet::node {
 
 namespace {
 
-std::vector<std::string> warnings_of(const Parts& parts, const ClusterView& view) {
+std::vector<Finding> warnings_of(const Parts& parts, const ClusterView& view) {
   const LocalConfig& config = parts.services.config;
-  std::vector<std::string> all;
+  const std::string& here = view.node_name;
+  std::vector<Finding> all;
+  const auto add = [&](Code code, const std::string& node, const std::string& text) {
+    if (!text.empty()) all.push_back({.code = code, .node = node, .text = text});
+  };
+  const auto add_all = [&](const std::vector<Finding>& more) { all.insert(all.end(), more.begin(), more.end()); };
   if (!parts.services.view.transport().encrypted && view.unsafe.empty()) {
-    all.emplace_back(
+    add(Code::corosync_unencrypted, "",
         "corosync's messages are neither encrypted nor authenticated (require-encryption=false): anyone on its network "
         "can control this cluster");
   }
-  for (const auto& [node, block] : parts.base.filter.blocked()) all.push_back(block.text);
-  if (const std::string& stall = parts.base.heartbeat.stall_warning(); !stall.empty()) all.push_back(stall);
-  if (!config.is_usable()) all.push_back("the configuration of this node is not usable: " + config.damage());
-  if (auto warning = parts.config.commits.warning()) all.push_back(std::move(*warning));
-  for (std::string& orphan : parts.config.resources.warnings()) all.push_back(std::move(orphan));
-  for (std::string& role : parts.resources.flaps.warnings()) all.push_back(std::move(role));
-  for (std::string& device : parts.fencing.refuted.warnings()) all.push_back(std::move(device));
-  for (std::string& risk : parts.fencing.dlm.warnings()) all.push_back(std::move(risk));
-  if (const std::string& lone = parts.members.lone_start.warning(); !lone.empty()) all.push_back(lone);
-  if (view.state.fork) all.push_back(*view.state.fork);
+  for (const auto& [node, block] : parts.base.filter.blocked())
+    add(Code::node_blocked, view.effective.node_name(node), block.text);
+  add(Code::messages_stalled, here, parts.base.heartbeat.stall_warning());
+  if (!config.is_usable())
+    add(Code::store_corrupt, here, "the configuration of this node is not usable: " + config.damage());
+  add(Code::commit_not_stored, here, parts.config.commits.warning().value_or(""));
+  add_all(parts.config.resources.warnings());
+  add_all(parts.resources.flaps.warnings());
+  add_all(parts.fencing.refuted.warnings());
+  for (const std::string& risk : parts.fencing.dlm.warnings()) add(Code::dlm_at_risk, "", risk);
+  add(Code::lone_start_blocked, here, parts.members.lone_start.warning());
+  add(Code::config_forked, "", view.state.fork.value_or(""));
   if (const auto other = config.peer(); other && config.fencing_is_cancelled(*other)) {
-    all.push_back(cancelled_fencing_warning(view.effective.node_name(*other)));
+    const std::string name = view.effective.node_name(*other);
+    add(Code::fencing_cancelled, name, cancelled_fencing_warning(name));
   }
-  if (!view.overrides.empty() && !config.gave_up_branch()) all.push_back(overrides_warning(view));
+  if (!view.overrides.empty() && !config.gave_up_branch()) add(Code::emergency_override, here, overrides_warning(view));
   if (!parts.services.step.knows_boot()) {
-    all.emplace_back("duet-execd has not connected yet: no resource can be managed");
+    add(Code::executor_disconnected, here, "duet-execd has not connected yet: no resource can be managed");
   }
-  for (std::string& problem : parts.base.heartbeat.alert_problems()) all.push_back(std::move(problem));
+  for (const std::string& problem : parts.base.heartbeat.alert_problems()) add(Code::alert_failing, "", problem);
   return all;
 }
 

@@ -4,6 +4,8 @@
 
 #include <fmt/core.h>
 
+#include "core/model/finding_codes.hpp"
+
 namespace duet::node {
 
 void LocalResources::find_orphans(const ClusterState& adopted) {
@@ -24,12 +26,13 @@ std::string LocalResources::orphan_text() const {
   return fmt::format("was deleted while {} was offline and still runs there: stop it manually", step_.identity().name);
 }
 
-std::vector<std::string> LocalResources::warnings() const {
-  std::vector<std::string> texts;
+std::vector<Finding> LocalResources::warnings() const {
+  std::vector<Finding> all;
   for (const ObjectId& id : orphans_) {
-    texts.push_back(fmt::format("{} {}, then: duet resource refresh", id, orphan_text()));
+    all.push_back({Code::resource_orphaned, Severity::warning, id, "",
+                   fmt::format("{} {}, then: duet resource refresh", id, orphan_text())});
   }
-  return texts;
+  return all;
 }
 
 void LocalResources::on_config_changed() {

@@ -21,7 +21,7 @@ class LocalResources : public Component {
   void find_orphans(const ClusterState& adopted);
   [[nodiscard]] const std::set<ObjectId>& orphans() const { return orphans_; }
   void forget_orphans() { orphans_.clear(); }
-  [[nodiscard]] std::vector<std::string> warnings() const;
+  [[nodiscard]] std::vector<Finding> warnings() const;
 
   /// Tells duet-execd to forget what was deleted.
   void on_config_changed() override;

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/fencing/answer.hpp"
+#include "core/model/finding_codes.hpp"
 
 namespace duet::node {
 
@@ -91,15 +92,16 @@ void RefutedDevices::on_config_changed() {
   states_.distrust(devices_);
 }
 
-std::vector<std::string> RefutedDevices::warnings() const {
-  std::vector<std::string> all;
+std::vector<Finding> RefutedDevices::warnings() const {
+  std::vector<Finding> all;
   all.reserve(devices_.size());
   for (const ObjectId& device : devices_) {
     all.push_back(
-        fmt::format("fence device {0} has reported a running node as off: a service can run on both nodes, and the "
-                    "device is no longer asked early. Correct its parameters, or after a repair: duet stonith disable "
-                    "{0} --yes; duet stonith enable {0}",
-                    device));
+        {Code::fence_device_refuted, Severity::warning, device, "",
+         fmt::format("fence device {0} has reported a running node as off: a service can run on both nodes, and the "
+                     "device is no longer asked early. Correct its parameters, or after a repair: duet stonith disable "
+                     "{0} --yes; duet stonith enable {0}",
+                     device)});
   }
   return all;
 }

@@ -33,7 +33,7 @@ class RefutedDevices : public Component {
   void refute(const ObjectId& device);
 
   [[nodiscard]] bool contains(const ObjectId& device) const { return devices_.contains(device); }
-  [[nodiscard]] std::vector<std::string> warnings() const;
+  [[nodiscard]] std::vector<Finding> warnings() const;
 
   void on_config_changed() override;
 

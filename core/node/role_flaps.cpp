@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/model/finding_codes.hpp"
+
 namespace duet::node {
 
 namespace {
@@ -42,13 +44,14 @@ void RoleFlaps::poll() {
   }
 }
 
-std::vector<std::string> RoleFlaps::warnings() const {
-  std::vector<std::string> all;
+std::vector<Finding> RoleFlaps::warnings() const {
+  std::vector<Finding> all;
   for (const auto& [id, role] : roles_) {
     if (role.changes.size() < role_changes_to_warn) continue;
     all.push_back(
-        fmt::format("the promoted role of {} keeps changing sides: {} times within {} minutes; see duet events", id,
-                    role_changes_to_warn, role_change_window / 1min));
+        {Code::role_flapping, Severity::warning, id, "",
+         fmt::format("the promoted role of {} keeps changing sides: {} times within {} minutes; see duet events", id,
+                     role_changes_to_warn, role_change_window / 1min)});
   }
   return all;
 }

@@ -15,7 +15,7 @@ class RoleFlaps : public Component {
   explicit RoleFlaps(Services& services) : Component{services} {}
 
   void poll();
-  [[nodiscard]] std::vector<std::string> warnings() const;
+  [[nodiscard]] std::vector<Finding> warnings() const;
 
   // A commit, or a node that joins or leaves, explains a role change, so counting restarts.
   void on_config_changed() override { roles_.clear(); }

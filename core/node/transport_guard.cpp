@@ -6,12 +6,14 @@
 
 #include <algorithm>
 
+#include "core/model/finding_codes.hpp"
+
 namespace duet::node {
 
 void TransportGuard::poll() {
   std::vector<Finding> found;
   if (!view_.transport().encrypted && config_.options().require_encryption) {
-    found.push_back({true, "corosync",
+    found.push_back({Code::corosync_unencrypted, Severity::error, "corosync", "",
                      "Resource start-up disabled since corosync's messages are neither encrypted nor authenticated",
                      "set crypto_cipher: aes256 and crypto_hash: sha256 in corosync.conf of both nodes, or accept it: "
                      "duet property set require-encryption=false"});
@@ -22,7 +24,7 @@ void TransportGuard::poll() {
   if (!view_.transport().waits_for_all && alone) {
     const std::string name = name_of(*other);
     found.push_back(
-        {true, "corosync",
+        {Code::corosync_no_wait_for_all, Severity::error, "corosync", "",
          fmt::format("Resource start-up disabled until {} has joined, since corosync has wait_for_all: 0", name),
          fmt::format("remove wait_for_all: 0 from corosync.conf of both nodes; if {0} is really off: duet stonith "
                      "confirm {0}",

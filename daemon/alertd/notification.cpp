@@ -181,7 +181,7 @@ std::optional<Notification> notification_of(const ClusterEvent& event, const Clu
 }
 
 Notification health_notification(const Origin& origin, std::int64_t unix_ms, std::string_view previous,
-                                 cli::Health health, const std::vector<cli::HealthReason>& reasons) {
+                                 cli::Health health, const std::vector<Finding>& reasons) {
   const std::string_view state = cli::to_string(health);
   Notification made{.kind = AlertKind::health,
                     .unix_ms = unix_ms,
@@ -189,10 +189,10 @@ Notification health_notification(const Origin& origin, std::int64_t unix_ms, std
                     .variables = attribute_variables(origin.node, origin.node_id, "cluster-health", state)};
   made.variables["desc"] = made.text;
   Body listed = Body::array();
-  for (const cli::HealthReason& reason : reasons) {
+  for (const Finding& reason : reasons) {
     if (listed.size() == health_reasons_max) break;
-    listed.push_back({{"text", reason.text}, {"next", reason.next}});
-    add_detail(made.details, reason.next.empty() ? reason.text : fmt::format("{} ({})", reason.text, reason.next));
+    listed.push_back({{"text", reason.text}, {"next", reason.fix}});
+    add_detail(made.details, reason.fix.empty() ? reason.text : fmt::format("{} ({})", reason.text, reason.fix));
   }
   return completed(
       std::move(made), origin, "health", "health",

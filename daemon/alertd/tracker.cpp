@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/limits.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/members.hpp"
 #include "status/events.hpp"
 
@@ -76,7 +77,8 @@ News Tracker::miss(Instant now, WallTime wall, const Origin& origin) {
   now_ = now;
   burst_.origin = origin;
   compare_health(wall, cli::Health::unknown,
-                 {{cli::Health::unknown, "duetd does not answer on " + origin.node, "systemctl status duetd"}});
+                 {{Code::duetd_not_running, Severity::unknown, "", origin.node,
+                   "duetd does not answer on " + origin.node, "systemctl status duetd"}});
   return finish(true);
 }
 
@@ -141,7 +143,7 @@ void Tracker::compare_attributes(const ClusterView& view) {
   }
 }
 
-void Tracker::compare_health(WallTime wall, cli::Health health, const std::vector<cli::HealthReason>& reasons) {
+void Tracker::compare_health(WallTime wall, cli::Health health, const std::vector<Finding>& reasons) {
   const std::string state{cli::to_string(health)};
   const bool unknown = health == cli::Health::unknown;
   if (progress_.health.empty()) progress_.health = state;

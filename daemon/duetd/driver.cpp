@@ -18,6 +18,7 @@
 #include "core/codec/stream_codec.hpp"
 #include "core/fencing/race.hpp"
 #include "core/message/alert.hpp"
+#include "core/model/finding_codes.hpp"
 #include "daemon/duetd/cluster_check.hpp"
 #include "daemon/duetd/stored_view.hpp"
 #include "daemon/duetd/version.hpp"
@@ -141,7 +142,8 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
                {[this](const DeriveNoticeKey& order) { static_cast<void>(exec_->send(encode(ExecRequest{order}))); },
                 [this](const xvm::Notice& notice) { feed(HostNoticed{notice}); },
                 [this](const std::string& why) {
-                  warn("notices", why.empty() ? why : "cannot receive notices from the fence host: " + why);
+                  warn(Code::fence_notices_lost,
+                       why.empty() ? why : "cannot receive notices from the fence host: " + why);
                 },
                 [](const std::string& text) { log::write(log::Level::info, text); }}},
       alerts_{loop, alertd_socket_path,
@@ -250,9 +252,10 @@ void Driver::opened(const corosync::ClusterInfo& listed, const corosync::VoteSet
   log::write(log::Level::notice,
              fmt::format("connected to corosync: cluster {}, node {} {}, token {} ms, consensus {} ms", info.name,
                          info.self.get(), node_name_, info.token / 1ms, info.consensus / 1ms));
-  warn("quorum", votes.two_node || info.quorum_device
-                     ? ""
-                     : "two_node: 1 is not set in corosync.conf: if one node fails, the other loses quorum");
+  warn(Code::corosync_no_two_node,
+       votes.two_node || info.quorum_device
+           ? ""
+           : "two_node: 1 is not set in corosync.conf: if one node fails, the other loses quorum");
   std::vector<NodeId> others;
   for (const auto& node : info.nodes) {
     if (node.id != info.self) others.push_back(node.id);
@@ -294,7 +297,7 @@ void Driver::follow_names() {
     if (!before.empty() && before != name && before == node.name) node.name = name;
   }
   if (const Node* own = config.node(info_.self)) node_name_ = own->name;
-  warn("names", names_differ(info_, config.nodes));
+  warn(Code::corosync_node_names, names_differ(info_, config.nodes));
 }
 
 void Driver::view_changed(const corosync::View& view) {
@@ -319,8 +322,8 @@ void Driver::message(NodeId sender, const Bytes& bytes) {
   const std::string why = decoded ? "it names another sender" : decoded.error().why;
   log::write(log::Level::warning, fmt::format("message from node {} refused: {}", sender.get(), why));
   if (sender == info_.self) return;
-  warn("message", fmt::format("{} cluster messages were refused, the last one from node {}: {}", refused_messages_,
-                              sender.get(), why));
+  warn(Code::messages_refused, fmt::format("{} cluster messages were refused, the last one from node {}: {}",
+                                           refused_messages_, sender.get(), why));
   feed(MessageRefused{sender, why});
 }
 
@@ -332,25 +335,26 @@ void Driver::health_changed(const corosync::Health& health) {
     if (health.node_names.contains(node.id)) node.name = health.node_names.at(node.id);
   }
   if (core_) follow_names();
-  warn("node list",
+  warn(Code::corosync_node_list,
        health.lists_other_nodes
            ? fmt::format("corosync on {} has read another node list, so a new duetd could not join; restore "
                          "corosync.conf, then: duet cluster reload corosync",
                          node_name_)
            : "");
   tell_links(health.links_down);
-  warn("unstable links", unstable_links_text(health.unstable_links, info_));
+  warn(Code::link_unstable, unstable_links_text(health.unstable_links, info_));
   const std::string stall = fmt::format(
       "corosync on {} was not scheduled for {:.1f}s within the last {}, its token is {}: a node that stalls for longer "
       "is fenced; check the load of this machine and of its host",
       node_name_, std::chrono::duration<double>{health.stalled}.count(), format_duration(corosync::stall_told_for),
       format_duration(info_.token));
-  warn("quorum device", health.quorum_device_silent
-                            ? fmt::format("the quorum device does not vote for {}: without the other node it has no "
-                                          "quorum; check: corosync-qdevice-tool -s",
-                                          node_name_)
-                            : "");
-  warn("stall", health.stalled == Duration{0} ? "" : stall);
+  warn(Code::quorum_device_silent,
+       health.quorum_device_silent
+           ? fmt::format("the quorum device does not vote for {}: without the other node it has no "
+                         "quorum; check: corosync-qdevice-tool -s",
+                         node_name_)
+           : "");
+  warn(Code::corosync_not_scheduled, health.stalled == Duration{0} ? "" : stall);
   handlers_.changed();
 }
 
@@ -364,8 +368,8 @@ void Driver::tell_links(const std::vector<corosync::LinkDown>& down) {
     text += fmt::format("{}link {} to {} is down ({} to {})", text.empty() ? "" : ", ", link.link,
                         node == nullptr ? std::to_string(link.node.get()) : node->name, link.from, link.to);
   }
-  const bool mended = text.empty() && warnings_.contains("links");
-  warn("links", text.empty() ? text : "corosync's " + text);
+  const bool mended = text.empty() && warnings_.contains(Code::link_down);
+  warn(Code::link_down, text.empty() ? text : "corosync's " + text);
   if (mended) log::write(log::Level::notice, "all corosync links are up again");
 }
 
@@ -439,7 +443,7 @@ bool Driver::alone() const {
 }
 
 std::string Driver::obstacle_to_successor() const {
-  if (const auto found = warnings_.find("node list"); found != warnings_.end()) return found->second;
+  if (const auto found = warnings_.find(Code::corosync_node_list); found != warnings_.end()) return found->second;
   const ClusterView known = view();
   const Impairment* lack = known.state.node(known.self).fitness.lack_of(Ability::store);
   return lack == nullptr ? "" : lack->why;
@@ -450,12 +454,12 @@ bool Driver::is_entering() const {
   return session_.connected() && core_->state().node(info_.self).membership == Membership::absent;
 }
 
-void Driver::warn(std::string key, std::string text) {
+void Driver::warn(Code code, std::string text) {
   if (text.empty()) {
-    warnings_.erase(key);
+    warnings_.erase(code);
     return;
   }
-  std::string& kept = warnings_[std::move(key)];
+  std::string& kept = warnings_[code];
   if (kept == text) return;
   kept = std::move(text);
   log::write(log::Level::warning, kept);
@@ -471,9 +475,10 @@ ClusterView Driver::view() const {
     view.version = version_text;
     view.now_unix_ms = wall_now().unix_ms;
     view.executor_connected = exec_welcomed_;
-    view.warnings.insert(view.warnings.begin(), waits_for());
+    view.warnings.insert(view.warnings.begin(),
+                         Finding{.code = Code::duetd_waiting, .node = node_name_, .text = waits_for()});
   }
-  for (const auto& [key, text] : warnings_) view.warnings.push_back(text);
+  for (const auto& [code, text] : warnings_) view.warnings.push_back({.code = code, .node = node_name_, .text = text});
   view.links_down = links_down_;
   view.generation = generation();
   return view;

@@ -88,7 +88,7 @@ class Driver {
   void exec_lost(const std::string& why);
   void feed_of_exec(Event event);
   [[nodiscard]] std::string waits_for() const;
-  void warn(std::string key, std::string text);
+  void warn(Code code, std::string text);
 
   Loop& loop_;
   DuetdOptions options_;
@@ -124,7 +124,7 @@ class Driver {
   std::map<NodeId, std::string> configured_names_;  ///< as follow_names() saw them last
   std::string refused_;                             ///< why corosync cannot be reached
   std::vector<LinkFault> links_down_;
-  std::map<std::string, std::string> warnings_;
+  std::map<Code, std::string> warnings_;
   std::uint64_t reported_ = 0;  ///< generation that `changed` was called for
   std::uint64_t refused_messages_ = 0;
 };

@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "core/admin/admin.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/replica/chain.hpp"
 #include "core/replica/history.hpp"
 #include "core/replica/membership.hpp"
@@ -46,7 +47,10 @@ HistoryReply stored_history(const StoreImage& image, const GetHistory& wanted) {
 ClusterView stored_view(const StoreImage& image, std::string_view host_name) {
   ClusterView view;
   view.node_name = host_name;
-  if (!image.damaged.empty()) view.warnings.push_back("the store of this node is corrupt: " + image.damaged);
+  if (!image.damaged.empty())
+    view.warnings.push_back({.code = Code::store_corrupt,
+                             .node = view.node_name,
+                             .text = "the store of this node is corrupt: " + image.damaged});
   const auto entries = usable_entries(image);
   if (entries.empty()) return view;
   view.committed = *entries.back();

@@ -131,9 +131,9 @@ Html figures(const Snapshot& snapshot) {
 Html health_section(const Snapshot& snapshot) {
   const cli::StatusModel& model = snapshot.model;
   Html reasons;
-  for (const cli::HealthReason& reason : model.reasons) {
-    reasons += Html{R"(<li class="{}"><span>{}</span>{}</li>)", ascii_lower(to_string(reason.level)), reason.text,
-                    reason.next.empty() ? Html{} : Html{"<code>{}</code>", reason.next}};
+  for (const Finding& reason : model.reasons) {
+    reasons += Html{R"(<li class="{}"><span>{}</span>{}</li>)", ascii_lower(to_string(cli::health_of(reason.severity))),
+                    reason.text, reason.fix.empty() ? Html{} : Html{"<code>{}</code>", reason.fix}};
   }
   const char* meaning = "Everything that should run is running, and failover is ready.";
   if (model.health == cli::Health::warning) meaning = "No resource is down, but the cluster needs attention.";

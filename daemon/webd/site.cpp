@@ -78,7 +78,7 @@ void Site::update(const ClusterView& view, const std::vector<ClusterEvent>& even
   if (view.effective.nodes.empty()) {  // the configuration of a cluster always has nodes
     view_ = nullptr;
     outage_ = "duetd has no configuration yet";
-    outage_cause_ = view.warnings.empty() ? "" : view.warnings.front();
+    outage_cause_ = view.warnings.empty() ? "" : view.warnings.front().text;
     return;
   }
   view_ = &view;

@@ -21,7 +21,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     return read_cib(root, {}).map([](const Cib& cib) { return cib.config; });
   };
   const auto config = looks_like_xml(text) ? parse_xml(text).and_then(from_cib) : parse_config_json(text);
-  if (!config || std::ranges::any_of(validate(*config), &Finding::error)) return 0;
+  if (!config || std::ranges::any_of(validate(*config), &Finding::is_error)) return 0;
   const auto again = parse_config_json(config_json(*config, Secrets::shown));
   DUET_INVARIANT(again && same_objects(*again, *config));
   return 0;

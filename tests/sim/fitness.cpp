@@ -19,8 +19,8 @@ Fitness fitness_of_disks(SimNode& node) {
   const Duration now = node.world().scheduler.now();
   Fitness fitness;
   if (now < node.disk_broken_until) fitness.add({Ability::store, "/var/lib/duet is read-only"});
-  if (now < node.disk_full_until) fitness.add({Ability::store, "/var/lib/duet is full"});
-  if (now < node.run_full_until) fitness.add({Ability::start, "/run is full"});
+  if (now < node.disk_full_until) fitness.add({Ability::store, "/var/lib/duet is full", false, Shortage::space});
+  if (now < node.run_full_until) fitness.add({Ability::start, "/run is full", false, Shortage::space});
   return fitness;
 }
 

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/model/finding_codes.hpp"
 #include "core/policy/leaving.hpp"
 #include "core/policy/plan.hpp"
 #include "tests/sim/requests.hpp"
@@ -32,9 +33,7 @@ bool fences_through_sbd(World& world) {
   if (world.plan.option("sbd") == 0) return false;
   return std::ranges::any_of(std::array{0, 1}, [&](int index) {
     SimNode& node = world.node(index);
-    const auto refutes = [](const std::string& text) {
-      return text.find("a running node as off") != std::string::npos;
-    };
+    const auto refutes = [](const Finding& one) { return one.code == Code::fence_device_refuted; };
     return node.duetd() != nullptr &&
            std::ranges::any_of(node.duetd()->core().view(node.clock(), {}).warnings, refutes);
   });
@@ -209,8 +208,7 @@ bool Scenario::end_fork() {
     Driver* duetd = world_.node(i).duetd();
     if (duetd == nullptr || !duetd->core().state().fork) continue;
     expect_shown(i, "the fork", [](const ClusterView& view) {
-      return view.state.fork &&
-             std::find(view.warnings.begin(), view.warnings.end(), *view.state.fork) != view.warnings.end();
+      return view.state.fork && std::ranges::count(view.warnings, *view.state.fork, &Finding::text) > 0;
     });
     world_.admin.adopt(i, further_);
     run_for(1s);

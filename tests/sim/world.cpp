@@ -83,9 +83,10 @@ void World::end_blocking() {
   for (int reader = 0; reader < 2; ++reader) {
     SimNode& one = node(reader);
     if (one.duetd() == nullptr) continue;
-    for (const std::string& warning : one.duetd()->core().view(one.clock(), WallTime{}).warnings) {
+    for (const Finding& warning : one.duetd()->core().view(one.clock(), WallTime{}).warnings) {
       for (int blocked = 0; blocked < 2; ++blocked) {
-        if (warning.find(fmt::format("on n{}: systemctl restart duetd", blocked + 1)) == std::string::npos) continue;
+        if (warning.text.find(fmt::format("on n{}: systemctl restart duetd", blocked + 1)) == std::string::npos)
+          continue;
         node(blocked).stop_duetd();
         return node(blocked).start_duetd();
       }

@@ -19,6 +19,7 @@
 #include "cli/render/doctor_text.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/similar.hpp"
 
 namespace duet::cli {
@@ -27,7 +28,6 @@ namespace {
 
 using doctor::Area;
 using doctor::Check;
-using doctor::Grade;
 
 struct Wish {
   std::set<Area> areas;
@@ -71,9 +71,9 @@ std::vector<doctor::Machine> ask_machines(Shell& shell, const doctor::Facts& fac
     const Failure why = result ? to_failure(*result->error) : result.error();
     const std::string& here = shell.machine().host_name;
     if (!result && why.code == Exit::not_running) {
-      report.mendable(Grade::error, Area::firewall, here, why.what, why.fix);
+      report.mendable(Area::firewall, {Code::node_unreachable, Severity::error, "", here, why.what, why.fix});
     } else {
-      report.error(Area::firewall, here, why.what, why.fix);
+      report.error({Code::node_unreachable}, Area::firewall, here, why.what, why.fix);
     }
     return machines;
   }
@@ -100,7 +100,8 @@ void try_devices(Shell& shell, const Invocation& call, const ClusterView& view, 
       continue;
     }
     const Failure& failure = tried.error();
-    report.error(Area::fence, "", failure.why.empty() ? failure.what : failure.what + ": " + failure.why, failure.fix);
+    report.error({Code::fence_device_failing, device.id}, Area::fence, "",
+                 failure.why.empty() ? failure.what : failure.what + ": " + failure.why, failure.fix);
   }
   check_hosts(shell, view, hosts, report);
 }
@@ -121,8 +122,8 @@ void check_agents(Shell& shell, const doctor::Facts& facts, doctor::Report& repo
     if (shell.agents().installed(agent)) {
       report.passed(Area::agents, view.node_name, fmt::format("{} is installed", agent.text()));
     } else {
-      report.error(Area::agents, view.node_name, fmt::format("agent {} is not installed", agent.text()),
-                   "install its package");
+      report.error({Code::agent_missing, agent.text()}, Area::agents, view.node_name,
+                   fmt::format("agent {} is not installed", agent.text()), "install its package");
     }
   }
 }
@@ -140,7 +141,8 @@ std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wis
   doctor::Facts facts;
   const bool wants_readiness = wish.looks_at(Area::services) || wish.looks_at(Area::config);
   if (wants_readiness && !renew_readiness(shell, call)) {
-    report.warning(Area::services, "", "a node has not finished examining its readiness; its last report is used");
+    report.warning({Code::readiness_pending}, Area::services, "",
+                   "a node has not finished examining its readiness; its last report is used");
   }
   if (auto view = shell.view()) facts.view = **view;
   const auto conf = shell.machine().corosync_conf();
@@ -196,7 +198,7 @@ Outcome<void> mend(Shell& shell, std::vector<Check>& checks) {
   const auto view = shell.view();
   const std::string here = view ? (*view)->node_name : shell.machine().host_name;
   for (Check& check : checks) {
-    if (!check.safe || check.grade == Grade::passed) continue;
+    if (!check.safe || check.has_passed()) continue;
     if (check.node != here && check.node != "both" && check.node != shell.machine().host_name) {
       shell.note(fmt::format("on {}: duet doctor --fix\n", check.node));
       continue;
@@ -212,7 +214,7 @@ Outcome<void> mend(Shell& shell, std::vector<Check>& checks) {
     if (check.node == "both") {
       shell.note("on the other node: duet doctor --fix\n");
     } else {
-      check.grade = Grade::passed;
+      check.severity = Severity::ok;
     }
   }
   return {};
@@ -228,11 +230,8 @@ Outcome<Exit> doctor_command(Shell& shell, const Invocation& call) {
   if (call.has("fix")) {
     if (auto mended = mend(shell, checks); !mended) return tl::unexpected(mended.error());
   }
-  const auto any = [&](Grade grade) {
-    return std::any_of(checks.begin(), checks.end(), [&](const Check& check) { return check.grade == grade; });
-  };
-  if (any(Grade::error)) return Exit{2};
-  return any(Grade::warning) && wish->warnings_fail ? Exit{1} : Exit::ok;
+  if (std::ranges::any_of(checks, &Check::is_error)) return Exit{2};
+  return !std::ranges::all_of(checks, &Check::has_passed) && wish->warnings_fail ? Exit{1} : Exit::ok;
 }
 
 }  // namespace duet::cli

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/model/finding_codes.hpp"
 #include "core/model/readiness.hpp"
 #include "status/status_model.hpp"
 
@@ -31,7 +32,7 @@ void compare_node_files(const ClusterView& view, const Readiness& one, const Rea
       return !listed.name.empty() && listed.resource == file.resource && listed.digest == file.digest;
     };
     if (primitive == nullptr || (file.name.empty() && std::ranges::any_of(one.files, is_named))) continue;
-    report.warning(Area::config, "",
+    report.warning({Code::file_differs, file.resource}, Area::config, "",
                    fmt::format("{} of {} differs between the nodes: after a failover it may serve something else",
                                file.name.empty() ? "the configuration" : "the file " + file.name, file.resource),
                    file.name.empty()
@@ -46,7 +47,6 @@ void compare_node_files(const ClusterView& view, const Readiness& one, const Rea
 void check_health(const doctor::Facts& facts, doctor::Report& report) {
   const ClusterView& view = *facts.view;
   std::vector<const Readiness*> reports;
-  std::vector<std::string> told;
   for (const NodeId id : view.state.joined()) {
     const auto& readiness = view.state.node(id).fitness.readiness;
     if (!readiness) continue;
@@ -55,19 +55,17 @@ void check_health(const doctor::Facts& facts, doctor::Report& report) {
     if (readiness->faults.empty()) report.passed(Area::services, node, "it is ready for all resources");
     for (const ServiceNote& fault : readiness->faults) {
       const Primitive* primitive = view.effective.primitive(fault.resource);
-      told.push_back(unready_text(node, {fault.resource}));
       if (primitive != nullptr && !has_unit_finding(facts, node, *primitive))
-        report.warning(Area::services, node, fmt::format("not ready for {}: {}", fault.resource, fault.text));
+        report.warning({Code::resource_not_ready, fault.resource}, Area::services, node,
+                       fmt::format("not ready for {}: {}", fault.resource, fault.text));
     }
   }
   if (reports.size() == 2) compare_node_files(view, *reports[0], *reports[1], report);
-  const std::vector<doctor::Check> checks = report.checks({});
-  for (const HealthReason& reason : status_model(view, plan_of(view)).reasons) {
-    const auto begins_it = [&](const std::string& text) { return reason.text.starts_with(text); };
-    if (std::ranges::any_of(told, begins_it) || std::ranges::count(checks, reason.text, &doctor::Check::text) > 0)
-      continue;
-    return report.warning(Area::services, "", fmt::format("the health is {}: {}", to_string(reason.level), reason.text),
-                          reason.next.empty() ? "duet status" : reason.next);
+  for (const Finding& reason : status_model(view, plan_of(view)).reasons) {
+    if (reason.code == Code::resource_not_ready || report.has(reason)) continue;
+    return report.warning({reason.code, reason.subject}, Area::services, "",
+                          fmt::format("the health is {}: {}", to_string(health_of(reason.severity)), reason.text),
+                          reason.fix.empty() ? "duet status" : reason.fix);
   }
 }
 

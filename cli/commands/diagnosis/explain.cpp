@@ -84,14 +84,14 @@ Outcome<Exit> verify(Shell& shell, const Invocation& call) {
   findings.insert(findings.begin(), (*view)->unsafe.begin(), (*view)->unsafe.end());
   for (auto& finding : validate((*view)->effective)) findings.push_back(std::move(finding));
   const bool wrong =
-      std::any_of(findings.begin(), findings.end(), [](const Finding& finding) { return finding.error; });
+      std::any_of(findings.begin(), findings.end(), [](const Finding& finding) { return finding.is_error(); });
   if (shell.format == Format::json) {
     shell.out(findings_json(findings, !wrong));
     return wrong ? Exit::invalid_config : Exit::ok;
   }
   for (const auto& finding : findings) {
-    if (!finding.error && !shell.verbose && !call.has("full")) continue;
-    shell.out(fmt::format("{}: {}\n", finding.error ? "error" : "warning", escape_line(finding.text, 400)));
+    if (!finding.is_error() && !shell.verbose && !call.has("full")) continue;
+    shell.out(fmt::format("{}: {}\n", finding.is_error() ? "error" : "warning", escape_line(finding.text, 400)));
     if (!finding.fix.empty() && (shell.verbose || call.has("full"))) {
       shell.out(fmt::format("  fix: {}\n", escape_line(finding.fix, 400)));
     }

@@ -16,6 +16,7 @@
 #include "core/fencing/race.hpp"
 #include "core/fencing/trial.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/virt_agent.hpp"
 #include "core/sbd/judgement.hpp"
 
@@ -53,7 +54,7 @@ void check_host_of(const ClusterView& view, const FenceAgents& agents, const Nod
   unusable.insert(lost.all.begin(), lost.all.end());
   const auto survives = first_without(unusable);
   if (const auto left = first_without(lost.all); left != levels.end() && survives == levels.end()) {
-    return report.warning(doctor::Area::fence, "",
+    return report.warning({Code::host_loss_uncovered, node.name}, doctor::Area::fence, "",
                           fmt::format("if the host of {} dies, nothing is taken over, because {} fails", node.name,
                                       device_names_of(*left)),
                           "duet stonith status");
@@ -67,7 +68,7 @@ void check_host_of(const ClusterView& view, const FenceAgents& agents, const Nod
   const std::string unless =
       controllers.empty() ? "" : fmt::format(", unless {} keeps its power", join(controllers, ","));
   // This is only a hint: the cluster is as safe as before, so its monitoring must not start to raise warnings.
-  report.hint(doctor::Area::fence,
+  report.hint({Code::host_loss_uncovered, node.name}, doctor::Area::fence,
               fmt::format("if the host of {0} loses power, its fence devices die with it, and nothing is taken over "
                           "until 'duet stonith confirm {0}'{1}",
                           node.name, unless),
@@ -83,7 +84,7 @@ void check_off_times(Shell& shell, const ClusterView& view, const FenceAgents& a
     return report.passed(doctor::Area::fence, "",
                          fmt::format("{}; the fencing delay of {} is enough", slowest->text(), format_duration(delay)));
   }
-  report.warning(doctor::Area::fence, "",
+  report.warning({Code::fence_delay_short}, doctor::Area::fence, "",
                  fmt::format("{}; with a fencing delay of {}, a network split can power both nodes off",
                              slowest->text(), format_duration(delay)),
                  fmt::format("duet property set priority-fencing-delay={}s", safe / 1s));
@@ -201,7 +202,8 @@ void check_hosts(Shell& shell, const ClusterView& view, const NodeHosts& hosts, 
   if (!cluster_options(config).stonith_enabled || config.devices.empty()) return;
   const FenceAgents agents = installed_fence_agents(shell, config);
   if (const auto address = hosts.common()) {
-    report.hint(doctor::Area::fence, common_host_text(config, *address), "move one node to another host");
+    report.hint({Code::host_shared}, doctor::Area::fence, common_host_text(config, *address),
+                "move one node to another host");
   } else {
     if (hosts.are_separate()) report.passed(doctor::Area::fence, "", "the nodes run on different hosts");
     for (const Node& node : config.nodes) check_host_of(view, agents, node, report);

@@ -10,6 +10,7 @@
 
 #include "cli/words/words.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/xvm/panic_advice.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -37,8 +38,8 @@ void check_panic_device(const QemuGuest& guest, doctor::Report& report) {
   // On these architectures, the firmware or the processor reports a panic.
   if (guest.architecture.starts_with("ppc") || guest.architecture.starts_with("s390")) return;
   const auto hint = [&](const std::string& finding, const std::string& fix) {
-    report.hint(doctor::Area::fence, fmt::format("{}: {}", finding, xvm::unreported_crash_text),
-                fix + "; run doctor on the other node too");
+    report.hint({Code::panic_unreported, guest.node}, doctor::Area::fence,
+                fmt::format("{}: {}", finding, xvm::unreported_crash_text), fix + "; run doctor on the other node too");
   };
   const std::filesystem::path driver = panic_driver_directory(guest.sysfs);
   if (std::error_code error; driver.empty()) {

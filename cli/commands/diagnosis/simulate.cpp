@@ -58,7 +58,7 @@ Outcome<bool> enter_cib(Shell& shell, const std::string& path, Simulation& simul
   assume_working_devices(cib->config, simulation);
   review_cib(*cib);
   simulation.unsupported = cib->texts(Fate::unsupported);
-  if (std::ranges::any_of(validate(cib->config), &Finding::error)) {
+  if (std::ranges::any_of(validate(cib->config), &Finding::is_error)) {
     simulation.notes.emplace_back("there is no prediction, because duet would refuse this configuration");
     return false;
   }

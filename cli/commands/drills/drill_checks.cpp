@@ -28,8 +28,8 @@ Outcome<void> check_health(const ClusterView& view) {
   const StatusModel status = status_model(view, plan_of(view));
   if (status.health == Health::ok) return {};
   Failure unwell{.code = Exit::dangerous, .what = "cannot run a crash test while the cluster is unhealthy"};
-  for (const HealthReason& reason : status.reasons) unwell.detail.push_back("  " + reason.text);
-  unwell.fix = status.reasons.empty() ? "duet status" : status.reasons.front().next;
+  for (const Finding& reason : status.reasons) unwell.detail.push_back("  " + reason.text);
+  unwell.fix = status.reasons.empty() ? "duet status" : status.reasons.front().fix;
   return failure(std::move(unwell));
 }
 

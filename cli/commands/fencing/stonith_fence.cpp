@@ -22,6 +22,7 @@
 #include "core/fencing/answer.hpp"
 #include "core/fencing/device.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/text.hpp"
 #include "status/status_json.hpp"
 #include "status/time_text.hpp"
@@ -340,7 +341,8 @@ Outcome<Exit> level_verify(Shell& shell, const Invocation& /*call*/) {
       const FenceDevice* device = config.device(id);
       if (node != nullptr && device != nullptr && device_covers(*device, *node)) continue;
       const std::string target = config.node_name(level.target);
-      findings.push_back({true, id, fmt::format("level {} of {}: {}", level.level, target, id),
+      findings.push_back({Code::config_invalid, Severity::error, id, "",
+                          fmt::format("level {} of {}: {}", level.level, target, id),
                           fmt::format("duet stonith level delete {} {} {}", level.level, target, id)});
     }
   }

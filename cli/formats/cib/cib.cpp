@@ -213,7 +213,8 @@ void review_cib(Cib& cib) {
   for (const auto& findings : {validate(cib.config), review_options(cib.config)}) {
     for (const Finding& finding : findings) {
       const std::string fix = finding.fix.empty() ? "" : " (" + finding.fix + ")";
-      cib.notes.push_back({finding.error ? Fate::unsupported : Fate::no_effect, escape_line(finding.text + fix, 500)});
+      cib.notes.push_back(
+          {finding.is_error() ? Fate::unsupported : Fate::no_effect, escape_line(finding.text + fix, 500)});
     }
   }
 }

@@ -183,7 +183,7 @@ bool is_joined(const ClusterView& view) {
 
 std::function<bool(const ClusterView&)> waits_for(const std::string& what) {
   return [text = "waiting for " + what](const ClusterView& view) {
-    return !view.warnings.empty() && view.warnings.front().starts_with(text);
+    return !view.warnings.empty() && view.warnings.front().text.starts_with(text);
   };
 }
 

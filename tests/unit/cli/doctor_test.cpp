@@ -4,6 +4,7 @@
 
 #include "cli/render/doctor_text.hpp"
 #include "core/codec/ipc_codec.hpp"
+#include "core/model/finding_codes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
@@ -58,16 +59,19 @@ struct Patients {
 
 TEST_CASE("doctor: findings in columns, as the reference shows them", "[cli][doctor]") {
   using doctor::Area;
-  using doctor::Grade;
-  std::vector<doctor::Check> checks(38, {Area::names, "server1", Grade::passed, "fine", ""});
-  checks.push_back({Area::fence, "server1", Grade::error,
-                    "key differs: node 3f2a51c0…, host 91c0d2e4… (SHA-256 of /etc/cluster/fence_xvm.key)",
-                    "duet stonith key distribute hv1"});
-  checks.push_back({Area::names, "server4", Grade::error, "'server4' resolves to 127.0.1.1 (/etc/hosts line 2)",
-                    "remove the line or set addr= in cluster setup"});
-  checks.push_back({Area::services, "both", Grade::warning,
-                    "haproxy.service is enabled at boot: systemd will start it outside the cluster",
-                    "duet doctor services --fix"});
+  std::vector<doctor::Check> checks(38, {{Code::passed, Severity::ok, "", "server1", "fine", ""}, Area::names});
+  checks.push_back({{Code::fence_key_differs, Severity::error, "", "server1",
+                     "key differs: node 3f2a51c0…, host 91c0d2e4… (SHA-256 of /etc/cluster/fence_xvm.key)",
+                     "duet stonith key distribute hv1"},
+                    Area::fence});
+  checks.push_back(
+      {{Code::name_loopback, Severity::error, "", "server4", "'server4' resolves to 127.0.1.1 (/etc/hosts line 2)",
+        "remove the line or set addr= in cluster setup"},
+       Area::names});
+  checks.push_back(
+      {{Code::unit_enabled, Severity::warning, "", "both",
+        "haproxy.service is enabled at boot: systemd will start it outside the cluster", "duet doctor services --fix"},
+       Area::services});
   CHECK(
       doctor_text(checks, false, false) ==
       "server1 fence   ERROR   key differs: node 3f2a51c0…, host 91c0d2e4… (SHA-256 of /etc/cluster/fence_xvm.key)\n"

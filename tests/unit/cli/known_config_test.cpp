@@ -9,7 +9,7 @@ namespace duet::cli::test {
 TEST_CASE("configuration: without one every command that reads it refuses, and a backup stays", "[cli][config]") {
   FakeDaemon daemon;
   daemon.view.node_name = "server4";
-  daemon.view.warnings = {"waiting for corosync: it is not running"};
+  daemon.view.warnings = {{.text = "waiting for corosync: it is not running"}};
   const PlanFile backup{"yesterday"};
   for (const std::string& line : std::vector<std::string>{
            "config backup " + backup.path(), "cluster cib " + backup.path(), "export", "export cmd", "config", "status",

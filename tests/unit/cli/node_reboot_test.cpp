@@ -69,7 +69,7 @@ TEST_CASE("node reboot: the reboot needs Health OK, a recorded leave and a servi
     expected = "leave reboot done";
   }
   SECTION("a warning") {
-    stage.view.warnings = {"a link is down"};
+    stage.view.warnings = {{.text = "a link is down"}};
     expected = "| server4 is not rebooted: the health is not OK: a link is down";
   }
   SECTION("no record") {
@@ -111,7 +111,7 @@ TEST_CASE("node reboot: the job fails without a new boot and Health OK, or at a 
     after_reboot = [&] { stage.target().membership = Membership::absent; };
   }
   SECTION("a warning") {
-    after_reboot = [&] { stage.view.warnings = {"a link is down"}; };
+    after_reboot = [&] { stage.view.warnings = {{.text = "a link is down"}}; };
   }
   SECTION("the same boot") {
     after_reboot = [&] { stage.target().incarnation.boot = old; };

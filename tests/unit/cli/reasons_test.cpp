@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The reasons in `status`, `why` and `--wait`: what they quote, announce and advise.
 #include "core/message/ipc_compat.hpp"
+#include "core/model/finding_codes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
@@ -141,7 +142,8 @@ TEST_CASE("reasons: why names a cancelled fencing", "[cli][why]") {
   FakeDaemon daemon;
   daemon.view = states().at("down-unfenced")();
   daemon.view.fencing.clear();
-  daemon.view.warnings = {cancelled_fencing_warning("server1")};
+  daemon.view.warnings = {
+      {.code = Code::fencing_cancelled, .node = "server1", .text = cancelled_fencing_warning("server1")}};
   CHECK_THAT(duet(daemon, "why server1").out, Contains("has cancelled its fencing"));
   CHECK_THAT(duet(daemon, "why server4").out, !Contains("cancelled"));
 }

@@ -231,7 +231,7 @@ ClusterView override_and_warning() {
   AdminRequest request;
   request.command = "stonith update vmfence ipport=1230";
   view.overrides = {request};
-  view.warnings = {"the disk of /var/lib/duet is full"};
+  view.warnings = {{.text = "the disk of /var/lib/duet is full"}};
   return view;
 }
 ClusterView fork() {

@@ -37,7 +37,7 @@ TEST_CASE("why: a node that an earlier member cannot use is not possible for a l
   daemon.view = tutorial_view();
   stop_everywhere(daemon.view, "haproxy");
   daemon.view.effective.locations.push_back({"away", "haproxy", server1, Score::minus_infinity()});
-  daemon.view.state.nodes[server4].fitness.add({Ability::start, "/run is full"});
+  daemon.view.state.nodes[server4].fitness.add({Ability::start, "/run is full", false, Shortage::space});
   for (const char* command : {"why haproxy", "why-not haproxy server4"}) {
     CHECK_THAT(duet(daemon, command).out,
                Contains("server4: no - VIP, which starts before it, cannot: ") && Contains("/run is full"));

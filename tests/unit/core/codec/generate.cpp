@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/model/config_fields.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::test {
@@ -244,7 +245,11 @@ Evidence Generator::evidence() {
 
 Fitness Generator::fitness() {
   Fitness out;
-  while (flip()) out.add({static_cast<Ability>(below(Fitness::abilities)), id(), flip()});
+  while (flip()) {
+    const bool is_full = flip();
+    out.add({static_cast<Ability>(below(Fitness::abilities)), is_full ? "/run is full" : id(), flip(),
+             is_full ? Shortage::space : Shortage::none});
+  }
   const auto disk = [this] { return SbdDisk{id(), id(), id(), id(), u32(), u32()}; };
   out.sbd = maybe<SbdReport>([&] { return SbdReport{flip(), id(), id(), u32(), list<SbdDisk>(3, disk)}; });
   const auto notes = [this] { return list<ServiceNote>(3, [this] { return ServiceNote{id(), id(), id()}; }); };
@@ -749,13 +754,17 @@ ClusterView Generator::view() {
       2, [this] { return FencingProgress{node(), pick<CauseKind>(), text(), u32(), text(), milliseconds()}; });
   out.devices =
       list<DeviceHealth>(2, [this] { return DeviceHealth{id(), node(), flip(), flip(), text(), milliseconds()}; });
-  out.unsafe = list<Finding>(2, [this] { return Finding{flip(), text(), text(), text()}; });
+  const auto finding = [this] {
+    const Code code = finding_codes()[1 + below(finding_codes().size() - 1)].code;
+    return Finding{code, flip() ? Severity::error : Severity::warning, text(), text(), text(), text(), text()};
+  };
+  out.unsafe = list<Finding>(2, finding);
   out.retries = list<RetryTime>(2, [this] { return RetryTime{id(), node(), milliseconds()}; });
   out.stops = list<StopProgress>(2, [this] { return StopProgress{id(), node(), milliseconds(), milliseconds()}; });
   out.links_down = list<LinkFault>(2, [this] {
     return LinkFault{node(), static_cast<std::uint32_t>(below(8)), "10.0.0.1", "10.0.0.4"};
   });
-  out.warnings = list<std::string>(2, [this] { return text(); });
+  out.warnings = list<Finding>(2, finding);
   return out;
 }
 

@@ -275,8 +275,8 @@ Named<IpcReply> sample_ipc_replies() {
   view.overrides = {request()};
   view.fencing = {{NodeId{4}, CauseKind::startup, "off by vmfence", 2, "timed out", 1500}};
   view.devices = {{"vmfence", NodeId{4}, true, false, "no answer", 60'000}};
-  view.unsafe = {{true, "corosync", "not encrypted", "encrypt it"}};
-  view.warnings = {"disk full"};
+  view.unsafe = {{Code{}, Severity::error, "corosync", "", "not encrypted", "encrypt it"}};
+  view.warnings = {{.text = "disk full"}};
   return {
       {"view", {1, view}},
       {"events", {4, EventsReply{{{18, 17, 1'700'000'000'000, 63, EventKind::resource, NodeId{4}, "VIP", "started"}}}}},

@@ -16,7 +16,7 @@ TEST_CASE("cluster: a shorter consensus is suggested, without a warning", "[doct
     check_cluster(facts, report);
     Lines fixes;
     for (const Check& check : report.checks({})) {
-      if (check.hint && check.grade == Grade::passed) fixes.push_back(check.fix);
+      if (check.severity == Severity::hint) fixes.push_back(check.fix);
     }
     return fixes;
   };
@@ -48,7 +48,7 @@ TEST_CASE("cluster: an agent whose off is not exact is named, with a warning if 
   Report report;
   check_cluster(facts, report);
   CHECK(std::ranges::any_of(report.checks({}), [](const Check& check) {
-    return check.hint && check.text.starts_with("vmfence: fence_lpar can report a running");
+    return check.severity == Severity::hint && check.text.starts_with("vmfence: fence_lpar can report a running");
   }));
   CHECK(findings(facts, check_cluster).empty());
   facts.view->effective.properties["power-state-check"] = "true";
@@ -114,7 +114,8 @@ TEST_CASE("cluster: what corosync.conf lacks, and a machine without duetd", "[do
 TEST_CASE("cluster: what a member cannot do is an error, and what it soon cannot a warning", "[doctor]") {
   Facts facts = healthy_pair();
   NodeState& peer = facts.view->state.nodes[NodeId{2}];
-  peer.fitness.impairments = {{Ability::start, "/run is nearly full", true}, {Ability::store, "/var/lib/duet is full"}};
+  peer.fitness.impairments = {{Ability::start, "/run is nearly full", true, Shortage::space},
+                              {Ability::store, "/var/lib/duet is full", false, Shortage::space}};
   CHECK(findings(facts, check_cluster).empty());
   peer.membership = Membership::joined;
   const Lines found = findings(facts, check_cluster);

@@ -75,9 +75,9 @@ std::vector<std::string> findings(const Facts& facts, CheckAll check) {
   check(facts, report);
   std::vector<std::string> lines;
   for (const Check& entry : report.checks({"server1", "server4"})) {
-    if (entry.grade == Grade::passed) continue;
-    lines.push_back(std::string{to_string(entry.area)} + " " + entry.node + " " + std::string{to_string(entry.grade)} +
-                    " " + entry.text + " / " + entry.fix);
+    if (entry.has_passed()) continue;
+    lines.push_back(std::string{to_string(entry.area)} + " " + entry.node + " " + std::string{grade_of(entry)} + " " +
+                    entry.text + " / " + entry.fix);
   }
   return lines;
 }

@@ -2,20 +2,21 @@
 // How findings are told: by area, once for both nodes.
 #include "core/doctor/report.hpp"
 
+#include "core/model/finding_codes.hpp"
 #include "tests/catch.hpp"
 
 namespace duet::doctor {
 
 TEST_CASE("report: what is the same on both nodes is one entry", "[doctor]") {
   Report report;
-  report.warning(Area::services, "server1", "enabled", "disable");
+  report.warning({Code::unit_enabled}, Area::services, "server1", "enabled", "disable");
   report.passed(Area::names, "server1", "fine");
-  report.warning(Area::services, "server4", "enabled", "disable");
-  report.error(Area::names, "server4", "127.0.1.1");
+  report.warning({Code::unit_enabled}, Area::services, "server4", "enabled", "disable");
+  report.error({Code::name_loopback}, Area::names, "server4", "127.0.1.1");
   const auto checks = report.checks({"server1", "server4"});
   REQUIRE(checks.size() == 3);
   CHECK(checks[0].node == "server1");
-  CHECK(checks[1].grade == Grade::error);
+  CHECK(checks[1].severity == Severity::error);
   CHECK(checks[2].node == "both");
   CHECK(report.checks({"server1"}).size() == 4);
 }

@@ -15,7 +15,7 @@ std::string findings_of(const ClusterConfig& config) {
   const FenceDevice& device = config.devices.back();
   std::string lines;
   for (const Finding& finding : check_fence_device(config, device, find_agent(agent_kinds(), device.agent))) {
-    lines += (finding.error ? "error: " : "warning: ") + finding.text + "\n";
+    lines += (finding.is_error() ? "error: " : "warning: ") + finding.text + "\n";
   }
   return lines;
 }

@@ -13,7 +13,7 @@ std::string first_alert_error(const std::vector<Alert>& alerts) {
   ClusterConfig config;
   config.alerts = alerts;
   const auto findings = validate(config);
-  return findings.empty() || !findings.front().error ? "" : findings.front().text;
+  return findings.empty() || !findings.front().is_error() ? "" : findings.front().text;
 }
 
 }  // namespace

@@ -98,7 +98,7 @@ TEST_CASE("fencing: without a device the three lines that administrators know", 
   CHECK(findings[0].text == "Resource start-up disabled since no STONITH resources have been defined");
   CHECK(findings[1].text == "Either configure some or disable STONITH with the stonith-enabled option");
   CHECK(findings[2].text == "NOTE: Clusters with shared data need STONITH to ensure data integrity");
-  for (const Finding& finding : findings) CHECK(finding.error);
+  for (const Finding& finding : findings) CHECK(finding.is_error());
 }
 
 TEST_CASE("fencing: a node that no device covers is named, switched off is a warning", "[model][S18]") {
@@ -117,7 +117,7 @@ TEST_CASE("fencing: a node that no device covers is named, switched off is a war
   config.properties["stonith-enabled"] = "false";
   CHECK_FALSE(fencing_missing(config, state));
   REQUIRE(fencing_findings(config, state).size() == 1);
-  CHECK_FALSE(fencing_findings(config, state)[0].error);
+  CHECK_FALSE(fencing_findings(config, state)[0].is_error());
 }
 
 TEST_CASE("fencing: a node with levels is covered only by a whole level", "[model][S18]") {

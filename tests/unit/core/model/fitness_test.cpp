@@ -17,8 +17,8 @@ TEST_CASE("fitness: a lack replaces a warning, and nothing replaces a lack", "[m
 }
 
 TEST_CASE("fitness: the advice fits what is wrong with the disk", "[model]") {
-  CHECK(diagnosis_of({Ability::start, "/run is full"}) == "df -h /run");
-  CHECK(diagnosis_of({Ability::start, "/run has no free inodes"}) == "df -i /run");
+  CHECK(diagnosis_of({Ability::start, "/run is full", false, Shortage::space}) == "df -h /run");
+  CHECK(diagnosis_of({Ability::start, "/run has no free inodes", false, Shortage::inodes}) == "df -i /run");
   CHECK(diagnosis_of({Ability::store, "Permission denied"}).starts_with("ls -ld /var/lib/duet;"));
 }
 

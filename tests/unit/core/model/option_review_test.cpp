@@ -16,10 +16,10 @@ TEST_CASE("option review: an unreadable value is an error, an option without eff
   config.primitives[0].meta = {{"container-attribute-target", "host"}, {"description", "x"}, {"is-managed", "flase"}};
   const auto found = review_options(config);
   REQUIRE(found.size() == 2);
-  CHECK_FALSE(found[0].error);
-  CHECK(found[1].error);
+  CHECK_FALSE(found[0].is_error());
+  CHECK(found[1].is_error());
   CHECK(found[1].fix == "true or false");
-  CHECK(std::ranges::none_of(validate(config), &Finding::error));
+  CHECK(std::ranges::none_of(validate(config), &Finding::is_error));
 }
 
 }  // namespace duet

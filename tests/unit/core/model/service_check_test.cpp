@@ -36,7 +36,7 @@ TEST_CASE("service check: a bad value is refused, and a setting without effect i
   const auto review = [&](const std::string& name, const std::string& value) {
     resource.meta = {{name, value}, {"check-url", "tcp://a:1"}};
     std::string said;
-    for (const Finding& one : review_options(config)) said += (one.error ? "error " : "") + one.text;
+    for (const Finding& one : review_options(config)) said += (one.is_error() ? "error " : "") + one.text;
     return said;
   };
   CHECK_FALSE(feature_info(Feature::service_checks).used_by(config));

@@ -24,7 +24,7 @@ inline ClusterConfig valid_config() {
 inline bool finds(const ClusterConfig& config, std::string_view text, bool error) {
   const auto findings = validate(config);
   return std::any_of(findings.begin(), findings.end(), [&](const Finding& finding) {
-    return finding.error == error && finding.text.find(text) != std::string::npos;
+    return finding.is_error() == error && finding.text.find(text) != std::string::npos;
   });
 }
 

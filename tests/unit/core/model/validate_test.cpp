@@ -18,8 +18,8 @@ TEST_CASE("validate: everything is found at once, errors first", "[model]") {
   config.orders.push_back({"o", "A", "X", {}, {}, {}, true});
   const auto findings = validate(config);
   REQUIRE(findings.size() == 4);
-  CHECK(findings[0].error);
-  CHECK(findings[1].error);
-  CHECK(findings[2].error);
-  CHECK_FALSE(findings[3].error);
+  CHECK(findings[0].is_error());
+  CHECK(findings[1].is_error());
+  CHECK(findings[2].is_error());
+  CHECK_FALSE(findings[3].is_error());
 }

@@ -23,7 +23,7 @@ ClusterConfig group_and_device() {
 }
 
 bool is_committable(const ClusterConfig& config) {
-  return std::ranges::none_of(validate(config), &Finding::error);
+  return std::ranges::none_of(validate(config), &Finding::is_error);
 }
 
 }  // namespace

@@ -336,7 +336,7 @@ TEST_CASE("commits: what may have been acknowledged waits for a disk that refuse
   pair.node(n4).disk_fails = true;
   pair.flush_disk(n4);
   pair.advance(5s);
-  const auto warnings = [&] { return pair.node(n4).core->view(pair.now, {}).warnings; };
+  const auto warnings = [&] { return warning_texts(pair.node(n4).core->view(pair.now, {})); };
   REQUIRE(pair.state(n1).prepared);
   REQUIRE(warnings().size() == 1);
   CHECK_THAT(warnings()[0], Catch::StartsWith("server4 cannot store commit 2 (disk full)"));

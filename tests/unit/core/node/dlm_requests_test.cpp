@@ -194,9 +194,9 @@ TEST_CASE_METHOD(Locking, "DLM: the health warns of a monitor that cannot outwai
   mount.operations.at(0).timeout = 40s;
   REQUIRE_FALSE(edit(n1, {CreateResource{mount, GroupPlace{"locking", {}, {}}}}).error);
   step(n1, DetectionChanged{30s});
-  CHECK(node(n1).core->view(now, {}).warnings.empty());
+  CHECK(warning_texts(node(n1).core->view(now, {})).empty());
   step(n1, DetectionChanged{30100ms});
-  const auto warnings = node(n1).core->view(now, {}).warnings;
+  const auto warnings = warning_texts(node(n1).core->view(now, {}));
   REQUIRE(warnings.size() == 1);
   CHECK_THAT(warnings.front(), Catch::Contains("can stop mount") && Catch::Contains("timeout to 41s"));
 }
@@ -214,7 +214,7 @@ TEST_CASE_METHOD(Locking, "DLM: the health warns of a missing order and of an ol
     reboot_n4();
     expected = "cannot fence for DLM";
   }
-  CHECK(std::ranges::any_of(node(n1).core->view(now, {}).warnings,
+  CHECK(std::ranges::any_of(warning_texts(node(n1).core->view(now, {})),
                             [&](const std::string& text) { return text.find(expected) != std::string::npos; }));
 }
 

@@ -87,7 +87,7 @@ TEST_CASE("emergency: a fencing that cannot succeed is given up by an administra
   CHECK(tries(pair.node(other)) == before);
   CHECK_FALSE(pair.node(other).running["VIP"]);
   const auto said = [&] {
-    const auto warnings = pair.node(other).core->view(pair.now, {}).warnings;
+    const auto warnings = warning_texts(pair.node(other).core->view(pair.now, {}));
     return std::any_of(warnings.begin(), warnings.end(),
                        [](const std::string& text) { return text.find("duet stonith fence") != std::string::npos; });
   };

@@ -424,7 +424,7 @@ TEST_CASE("join: what runs here and was deleted meanwhile is shown until somebod
   Serving pair;
   make_orphan(pair);
   const std::string text = "haproxy was deleted while server4 was offline and still runs there: stop it manually";
-  const auto warnings = [&] { return pair.node(n4).core->view(pair.now, {}).warnings; };
+  const auto warnings = [&] { return warning_texts(pair.node(n4).core->view(pair.now, {})); };
   CHECK(std::ranges::count(pair.node(n4).log, text) == 1);
   CHECK(warnings() == std::vector{text + ", then: duet resource refresh"});
   SECTION("stopped by hand") {

@@ -33,7 +33,7 @@ struct LoneBoot : Serving {
   }
   [[nodiscard]] std::string warnings() {
     std::string all;
-    for (const std::string& warning : node(n1).core->view(now, {}).warnings) all += warning;
+    for (const std::string& warning : warning_texts(node(n1).core->view(now, {}))) all += warning;
     return all;
   }
   int boots = 0;

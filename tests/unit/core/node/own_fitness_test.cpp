@@ -26,7 +26,7 @@ struct SickPair : Serving {
 
 TEST_CASE("fitness: nothing moves to an unfit node until it is fit, and nothing leaves one", "[node][PM29]") {
   SickPair pair;
-  const DisksChecked full{{{{Ability::start, "/run is full"}}}};
+  const DisksChecked full{{{{Ability::start, "/run is full", false, Shortage::space}}}};
   pair.step(pair.other, full);
   pair.advance(1s);
   CHECK(pair.both_know(pair.other, Ability::start));
@@ -43,7 +43,7 @@ TEST_CASE("fitness: nothing moves to an unfit node until it is fit, and nothing 
 
 TEST_CASE("fitness: an unfit survivor still tries to start", "[node]") {
   SickPair pair;
-  pair.step(pair.other, DisksChecked{{{{Ability::start, "/run is full"}}}});
+  pair.step(pair.other, DisksChecked{{{{Ability::start, "/run is full", false, Shortage::space}}}});
   pair.lose(pair.active);
   pair.advance(10s);
   CHECK(pair.node(pair.other).running["haproxy"]);
@@ -157,10 +157,11 @@ TEST_CASE("fitness: a hung duet-execd or duetd shows on the peer within 5 s", "[
   CHECK_FALSE(pair.both_know(n1, Ability::execute));
   pair.advance(1500ms);
   CHECK(pair.both_know(n1, Ability::execute));
-  REQUIRE(pair.node(n4).core->view({}, {}).warnings.empty());
+  REQUIRE(warning_texts(pair.node(n4).core->view({}, {})).empty());
   pair.node(n1).up = false;
   pair.advance(4500ms);
-  CHECK_THAT(pair.node(n4).core->view({}, {}).warnings.at(0), Catch::StartsWith("duetd on server1 does not answer"));
+  CHECK_THAT(warning_texts(pair.node(n4).core->view({}, {})).at(0),
+             Catch::StartsWith("duetd on server1 does not answer"));
 }
 
 TEST_CASE("fitness: beside an older version only the node itself shows it", "[node][S17]") {

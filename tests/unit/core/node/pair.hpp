@@ -146,4 +146,11 @@ inline std::vector<ConfigEdit> timeout_edit(const std::string& value) {
   return {SetAttributes{AttributeScope::properties, {{"stonith-timeout", value}}}};
 }
 
+inline std::vector<std::string> warning_texts(const ClusterView& view) {
+  std::vector<std::string> texts;
+  texts.reserve(view.warnings.size());
+  for (const Finding& warning : view.warnings) texts.push_back(warning.text_with_fix());
+  return texts;
+}
+
 }  // namespace duet::test

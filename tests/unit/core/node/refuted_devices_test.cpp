@@ -37,7 +37,7 @@ struct FalseOff : Serving {
     wire_cut = false;
   }
   bool warns(NodeId id) {
-    return std::ranges::any_of(node(id).core->view(now, {}).warnings, [](const std::string& text) {
+    return std::ranges::any_of(warning_texts(node(id).core->view(now, {})), [](const std::string& text) {
       return text.starts_with("fence device console has reported a running node as off");
     });
   }

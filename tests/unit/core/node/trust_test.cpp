@@ -27,7 +27,7 @@ TEST_CASE("trust: without encryption nothing starts until it is allowed, and sta
   CHECK_FALSE(pair.runs_on("VIP"));
   ClusterView view = pair.node(n4).core->view(pair.now, {});
   REQUIRE(view.unsafe.size() == 1);
-  CHECK(view.unsafe[0].error);
+  CHECK(view.unsafe[0].is_error());
   CHECK(view.unsafe[0].text.find("neither encrypted nor authenticated") != std::string::npos);
   CHECK(view.unsafe[0].fix.find("require-encryption=false") != std::string::npos);
   REQUIRE_FALSE(pair.edit(n1, {SetAttributes{AttributeScope::properties, {{"require-encryption", "false"}}}}).error);
@@ -36,7 +36,7 @@ TEST_CASE("trust: without encryption nothing starts until it is allowed, and sta
   view = pair.node(n4).core->view(pair.now, {});
   CHECK(view.unsafe.empty());
   REQUIRE(view.warnings.size() == 1);
-  CHECK(view.warnings[0].find("require-encryption=false") != std::string::npos);
+  CHECK(view.warnings[0].text.find("require-encryption=false") != std::string::npos);
 }
 
 TEST_CASE("trust: without encryption a lost peer is not fenced, its services would be gone for nothing", "[node][A9]") {
@@ -94,12 +94,12 @@ TEST_CASE("trust: three messages in 10 s that cannot be understood block the pee
   CHECK(pair.state(n1).nodes.at(n4).membership == Membership::absent);
   const ClusterView view = pair.node(n1).core->view(pair.now, {});
   REQUIRE_FALSE(view.warnings.empty());
-  CHECK(view.warnings.back().find("server4 is blocked") != std::string::npos);
-  CHECK(view.warnings.back().find("systemctl restart duetd") != std::string::npos);
+  CHECK(view.warnings.back().text.find("server4 is blocked") != std::string::npos);
+  CHECK(view.warnings.back().text.find("systemctl restart duetd") != std::string::npos);
   CHECK(pair.edit(n1, {CreateResource{primitive("more"), std::nullopt}}).error);
   const ClusterView told = pair.node(n4).core->view(pair.now, {});
   REQUIRE_FALSE(told.warnings.empty());
-  CHECK(told.warnings.back().find("server1 has blocked this node") != std::string::npos);
+  CHECK(told.warnings.back().text.find("server1 has blocked this node") != std::string::npos);
   CHECK(pair.edit(n4, {CreateResource{primitive("more"), std::nullopt}}).error);
   pair.advance(120s, 500ms);
   CHECK(pair.powered_off.empty());

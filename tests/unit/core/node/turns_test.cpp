@@ -53,7 +53,7 @@ struct Race : Pair {
     wire_cut = false;
   }
   bool reports_stall(NodeId id) {
-    return std::ranges::any_of(node(id).core->view(now, {}).warnings, [](const std::string& text) {
+    return std::ranges::any_of(warning_texts(node(id).core->view(now, {})), [](const std::string& text) {
       return text.starts_with("corosync's ring is stalled: no message reaches server4");
     });
   }

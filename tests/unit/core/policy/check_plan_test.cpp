@@ -117,7 +117,7 @@ TEST_CASE("check_plan: the plans of random clusters pass, and leave no operation
     const RandomCluster cluster{seed};
     INFO("seed " << seed << "\n" << cluster.text());
     const PolicyCase input = Scene::parse(cluster.text());
-    if (std::ranges::any_of(validate(input.config), [](const auto& finding) { return finding.error; })) continue;
+    if (std::ranges::any_of(validate(input.config), [](const auto& finding) { return finding.is_error(); })) continue;
     ++valid;
     CHECK(plan_faults(input) == std::vector<std::string>{});
     if (cluster.has_trouble()) continue;

@@ -126,7 +126,7 @@ TEST_CASE("forecast: wishes keep nothing down, neither at the start nor after th
     const test::PolicyCase input = test::read_case(text, error);
     REQUIRE(error.empty());
     const std::vector<Finding> findings = validate(input.config);
-    if (!findings.empty() && findings.front().error) continue;
+    if (!findings.empty() && findings.front().is_error()) continue;
     ++valid;
     CAPTURE(text);
     const Forecast started = forecast({input.config, input.state, true, {}});

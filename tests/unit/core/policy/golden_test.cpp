@@ -53,7 +53,7 @@ TEST_CASE("policy: every golden case gives the plan that is written in it", "[po
       REQUIRE(error.empty());
       for (const auto& finding : duet::validate(input.config)) {
         INFO(finding.text);
-        CHECK_FALSE(finding.error);
+        CHECK_FALSE(finding.is_error());
       }
       CHECK(duet::test::plan_faults(input) == std::vector<std::string>{});
       const std::string actual = duet::test::print_plan(input);

@@ -180,7 +180,7 @@ TEST_CASE("plan: invariants of every plan over random configurations and states"
     const PolicyCase input = test::read_case(text, error);
     REQUIRE(error.empty());
     const Plan plan = make_plan({input.config, input.state, input.quorate, {}});
-    if (std::ranges::none_of(validate(input.config), [](const auto& finding) { return finding.error; })) {
+    if (std::ranges::none_of(validate(input.config), [](const auto& finding) { return finding.is_error(); })) {
       CHECK(test::plan_faults(input) == std::vector<std::string>{});
     }
     std::set<NodeId> fenced;

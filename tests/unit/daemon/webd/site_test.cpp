@@ -219,7 +219,7 @@ TEST_CASE("webd page: no text of the cluster becomes markup", "[webd][V14]") {
   ClusterView& view = visited.view;
   view.effective.name = view.node_name = view.effective.nodes[1].name = view.committed.command = hostile;
   view.committed.author = view.effective.primitives[0].agent.type = view.effective.groups[0].id = hostile;
-  view.warnings = {hostile};
+  view.warnings = {{.text = hostile}};
   view.links_down = {{server4, 7, hostile, hostile}};
   view.state.resources["VIP"].on[server1].failures = {cli::test::failure(Action::monitor, 30s, 1, 1, hostile)};
   for (DeviceHealth& health : view.devices) health.detail = hostile;
