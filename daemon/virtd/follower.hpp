@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The follower: tells the parser at once that a domain has ended. Apart from the helper, whose connections must not
-// have libvirt's event loop (docs/adr/0023-libvirt-client.md); what happens to it disturbs no fencing.
+// have libvirt's event loop (docs/adr/0023-libvirt-client.md); only a transient domain's fencing depends on it.
 #pragma once
 
 #include "daemon/virtd/helper.hpp"
@@ -10,6 +10,7 @@ namespace duet::virtd {
 
 /// Serves until the other end of `socket` (SOCK_SEQPACKET) is closed, with a process for each hypervisor. Whichever of
 /// its processes dies is replaced within seconds. Call it in a process of its own, before threads; it does not return.
-[[noreturn]] void run_follower(UniqueFd socket, const HelperSettings& settings);
+/// `helper` gets the DomainReports.
+[[noreturn]] void run_follower(UniqueFd socket, UniqueFd helper, const HelperSettings& settings);
 
 }  // namespace duet::virtd

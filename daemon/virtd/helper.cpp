@@ -40,6 +40,7 @@ constexpr std::size_t power_threads = 64;  ///< lanes at work at once; 50 are de
 constexpr std::size_t lookup_threads = 32;
 constexpr std::size_t question_threads = 16;
 constexpr std::size_t queue_length = 256;  ///< more orders than the parser ever has open
+constexpr int doubt_milliseconds = 500;    ///< between two looks at a domain that starts or migrates
 
 class Helper {
  public:
@@ -54,7 +55,8 @@ class Helper {
     tell_backend();
   }
 
-  int serve() {
+  int serve(int follower) {
+    std::thread{[this, follower] { watch_ends(follower); }}.detach();
     std::thread{[this] { watch_pauses(); }}.detach();
     // Each pool gets its first thread now, so that a host that runs out of processes can still fence.
     for (WorkerPool* pool : {&workers_, &lookups_, &questions_}) static_cast<void>(pool->run([] {}));
@@ -81,6 +83,21 @@ class Helper {
     for (;;) {
       power_.watch_pauses();
       std::this_thread::sleep_for(pause_watch_interval);
+    }
+  }
+
+  void watch_ends(int follower) {
+    for (;;) {
+      DomainReport report;
+      const ssize_t size = recv(follower, &report, sizeof report, MSG_DONTWAIT);
+      if (size < 0 && errno == EAGAIN) {
+        pollfd next{follower, POLLIN, 0};
+        static_cast<void>(poll(&next, 1, power_.ends().look() ? doubt_milliseconds : -1));
+      } else if (size == static_cast<ssize_t>(sizeof report)) {
+        power_.ends().note(report);
+      } else {
+        return power_.ends().note({.kind = DomainReport::Kind::gap});
+      }
     }
   }
 
@@ -186,7 +203,7 @@ bool settle_down(const HelperSettings& settings, const char* name,
   return true;
 }
 
-int run_helper(UniqueFd socket, const HelperSettings& settings) {
+int run_helper(UniqueFd socket, UniqueFd follower, const HelperSettings& settings) {
   const auto tell = [&socket](const std::string& text) {
     static_cast<void>(
         send_packet(socket.get(), fencehost::encode(PowerReply{Note{NoteLevel::warning, text}}), -1, true));
@@ -194,7 +211,7 @@ int run_helper(UniqueFd socket, const HelperSettings& settings) {
   if (!settle_down(settings, "duet-virtd-pwr", tell)) return 1;
   // Never destroyed: threads of it may hang in a hypervisor that does not answer.
   auto* helper = new Helper{std::move(socket), settings};
-  const int code = helper->serve();
+  const int code = helper->serve(follower.get());
   // If the parser is gone they may be those of the next daemon already, which takes over what it finds.
   if (helper->parser_waits()) {
     for (const std::string& file : settings.remove_at_end) static_cast<void>(unlink(file.c_str()));

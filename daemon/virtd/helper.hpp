@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The helper: the half of duet-virtd that may power domains on and off. It hears nobody but the parser, by typed orders
+// The helper: the half of duet-virtd that may power domains on and off. It takes typed orders only from the parser,
 // over their socket pair; looks at the groups itself; and answers.
 #pragma once
 
@@ -29,7 +29,8 @@ struct HelperSettings {
 
 /// Serves until the other end of `socket` (SOCK_SEQPACKET) is closed, ends what is under way (at most 20 s), and
 /// returns the exit code of the process. Call it in a process of its own, before threads.
-[[nodiscard]] int run_helper(UniqueFd socket, const HelperSettings& settings);
+/// `follower` delivers the DomainReports.
+[[nodiscard]] int run_helper(UniqueFd socket, UniqueFd follower, const HelperSettings& settings);
 
 /// True if no URI needs a network: then the helper gives up having one.
 [[nodiscard]] bool all_local(const std::vector<std::string>& uris);

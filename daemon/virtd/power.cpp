@@ -48,8 +48,9 @@ struct Power::Task {
   const std::function<bool()>& requester_there;
   Instant began{};
   Domain domain{};
-  std::string definition{};  ///< of a transient domain that is to be started again
-  bool told = false;         ///< the hypervisor was told to change something: what was begun is ended
+  std::string definition{};   ///< of a transient domain that is to be started again
+  bool told = false;          ///< the hypervisor was told to change something: what was begun is ended
+  bool ended_itself = false;  ///< the domain is known only from the report of its end
 
   [[nodiscard]] Outcome end(OutcomeCode code, std::string text = {}) const {
     Outcome outcome;
@@ -93,11 +94,12 @@ Outcome Power::carry_out(const Order& order, const std::function<bool()>& reques
     return answered ? task.end(OutcomeCode::done) : task.end(OutcomeCode::unreachable, reason(answered.error()));
   }
   Outcome found = find(task);
-  if (order.verb == Verb::status && task.domain.unexplained) {
+  if ((order.verb == Verb::status && task.domain.unexplained) || (task.ended_itself && order.verb != Verb::lookup)) {
     clock_.sleep(others_first);
     found = find(task);
   }
   if (found.code != OutcomeCode::done || !fencehost::changes_power(order.verb)) return found;
+  if (task.ended_itself) return task.still_wanted(clock_.now()) ? found : task.dropped();
   if (order.verb == Verb::on) return switch_on(task);
   Outcome off = switch_off(task);
   if (off.code != OutcomeCode::done) return off;
@@ -120,6 +122,7 @@ Outcome Power::carry_out(const Order& order, const std::function<bool()>& reques
 Outcome Power::find(Task& task) {
   const Order& order = task.order;
   const bool to_be_off = order.verb == Verb::off || order.verb == Verb::reboot;
+  task.ended_itself = false;
   auto domain = hypervisor_.find(order.domain, to_be_off ? virt::Detail::migration : virt::Detail::state);
   if (!domain) return domain.error().code == Errc::not_found ? unknown(task) : task.failed(domain.error());
   task.domain = std::move(*domain);
@@ -185,11 +188,13 @@ void Power::watch_pauses() {
   }
 }
 
-/// A name that no hypervisor knows. What we switched off ourselves and what vanished by that is off; of anything else
-/// nothing can be said, least of all that it is off.
+/// A name that no hypervisor knows. What we switched off ourselves, or saw ending, is off; of anything else nothing can
+/// be said, least of all that it is off.
 Outcome Power::unknown(Task& task) {
   const Order& order = task.order;
-  const std::optional<Gone> gone = known_gone(order.domain);
+  std::optional<Gone> gone = known_gone(order.domain);
+  const std::optional<Domain> ended = gone ? std::nullopt : ends_.find(order.domain, clock_.now());
+  if (ended) gone = Gone{*ended, {}};
   const fencehost::DomainId id = gone ? fencehost::DomainId{gone->domain.name, gone->domain.uuid}
                                       : fencehost::DomainId{order.domain, order.domain};
   // Who may not act on that name does not learn whether it exists.
@@ -201,10 +206,11 @@ Outcome Power::unknown(Task& task) {
   task.definition = gone->definition;
   task.domain.state = State::shut_off;
   if (task.renamed()) return task.end(OutcomeCode::unknown_domain);
-  if (order.verb == Verb::reboot || (order.verb == Verb::on && task.definition.empty())) {
-    return task.end(OutcomeCode::unknown_domain, "the transient domain was powered off and no longer exists");
+  task.ended_itself = ended.has_value();
+  if ((order.verb == Verb::reboot && !ended) || (order.verb == Verb::on && task.definition.empty())) {
+    return task.end(OutcomeCode::unknown_domain, "the transient domain is off and no longer exists");
   }
-  Outcome outcome = task.end(OutcomeCode::done, "off; the transient domain no longer exists");
+  Outcome outcome = task.end(OutcomeCode::done, "was off already; the transient domain no longer exists");
   outcome.lane = permissions_.lane_of(id);
   outcome.uuid = id.uuid;
   return outcome;

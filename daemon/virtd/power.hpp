@@ -14,6 +14,7 @@
 #include "core/fencehost/holds.hpp"
 #include "core/fencehost/permissions.hpp"
 #include "core/fencehost/power_wire.hpp"
+#include "daemon/virtd/domain_ends.hpp"
 #include "platform/virt/hypervisor.hpp"
 
 namespace duet::virtd {
@@ -28,10 +29,6 @@ inline constexpr Duration look_interval = 20ms;
 /// may be busy. The agent hears each out that has called it by then; after a start it has left.
 inline constexpr Duration others_first = 500ms;
 inline constexpr Duration start_again_after = 500ms;  ///< a container's start may fail right after its end
-/// How long a transient domain that was switched off here is known to be off: for the retries and the status of one
-/// fencing. Later it may run on another host.
-inline constexpr Duration gone_for = 60s;
-inline constexpr std::size_t gone_max = 1024;  ///< of them; the oldest go first
 
 /// Time, so that tests need none.
 struct Clock {
@@ -54,6 +51,7 @@ class Power {
   [[nodiscard]] Result<std::vector<xvm::HostRecord>> list(const fencehost::Order& order);
   /// Call it every pause_watch_interval: a request may come just after the pause that caused it has ended.
   void watch_pauses();
+  [[nodiscard]] DomainEnds& ends() { return ends_; }
 
  private:
   struct Task;
@@ -83,6 +81,7 @@ class Power {
   fencehost::Holds holds_;
   /// Transient domains that were verified off here and are not known to the hypervisor any more; oldest first.
   std::deque<Gone> gone_;
+  DomainEnds ends_{hypervisor_, permissions_};
 };
 
 }  // namespace duet::virtd

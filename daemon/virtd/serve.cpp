@@ -208,6 +208,8 @@ int run_host(const Options& options, Prepared& prepared, HostParts parts, Backgr
 int serve_here(const Options& options, Prepared& prepared, Background& background) {
   auto channel = make_channel();
   if (!channel) return refuse(channel.error(), Tell::stderr_only);
+  auto reports = make_channel();  // the follower takes the parser's end
+  if (!reports) return refuse(reports.error(), Tell::stderr_only);
   HelperSettings helper{prepared.config.uris,
                         fencehost::Permissions{prepared.config.groups},
                         !options.foreground,
@@ -227,17 +229,20 @@ int serve_here(const Options& options, Prepared& prepared, Background& backgroun
   if (child < 0) return refuse({Errc::backend, "the helper cannot be started", "fork failed"}, Tell::stderr_only);
   if (child == 0) {
     channel->parser.reset();
+    reports->parser.reset();
     prepared.pid_file.reset();  // the lock goes with the daemon
-    return run_helper(std::move(channel->helper), helper);
+    return run_helper(std::move(channel->helper), std::move(reports->helper), helper);
   }
   channel->helper.reset();
+  reports->helper.reset();
   auto events = make_channel();
   if (!events) return refuse(events.error(), Tell::stderr_only);
   const pid_t follower = fork();
   if (follower < 0) {
     return refuse({Errc::backend, "the libvirt event listener cannot be started", "fork failed"}, Tell::stderr_only);
   }
-  if (follower == 0) run_follower(std::move(events->helper), helper);
+  if (follower == 0) run_follower(std::move(events->helper), std::move(reports->parser), helper);
+  reports->parser.reset();
   events->helper.reset();
   log::Options log_options;
   log_options.program = "duet-virtd";

@@ -17,7 +17,7 @@ constexpr unsigned keep_alive_count = 3;
 constexpr int look_milliseconds = 1000;  ///< libvirt does not tell of every connection that it has given up
 
 struct Following {
-  const std::function<void(const DomainEnd&)>& ended;
+  const DomainListener& listener;
   virConnectPtr connection = nullptr;
   bool lost = false;
 };
@@ -26,8 +26,15 @@ void lifecycle(virConnectPtr /*connection*/, virDomainPtr domain, int event, int
   const auto how = end_of(event, detail);
   const char* name = virDomainGetName(domain);
   char uuid[VIR_UUID_STRING_BUFLEN] = {};
-  if (!how || name == nullptr || virDomainGetUUIDString(domain, uuid) != 0) return;
-  static_cast<Following*>(opaque)->ended({name, uuid, *how});
+  if (name == nullptr || virDomainGetUUIDString(domain, uuid) != 0) return;
+  const DomainListener& listener = static_cast<Following*>(opaque)->listener;
+  if (may_move(event, detail)) listener.may_move(uuid);
+  if (how) listener.ended({name, uuid, *how, event == VIR_DOMAIN_EVENT_STOPPED});
+}
+
+void migration_pass(virConnectPtr /*connection*/, virDomainPtr domain, int /*number*/, void* opaque) {
+  char uuid[VIR_UUID_STRING_BUFLEN] = {};
+  if (virDomainGetUUIDString(domain, uuid) == 0) static_cast<Following*>(opaque)->listener.may_move(uuid);
 }
 
 void look(int /*timer*/, void* opaque) {
@@ -54,18 +61,34 @@ std::optional<End> end_of(int event, int detail) {
   }
 }
 
-void follow_domains(const std::string& uri, const std::function<void(const DomainEnd&)>& ended) {
+bool may_move(int event, int detail) {
+  if (event == VIR_DOMAIN_EVENT_STOPPED) return !end_of(event, detail);
+  if (event == VIR_DOMAIN_EVENT_RESUMED) return detail != VIR_DOMAIN_EVENT_RESUMED_UNPAUSED;
+  if (event == VIR_DOMAIN_EVENT_SUSPENDED) {
+    return detail != VIR_DOMAIN_EVENT_SUSPENDED_PAUSED && detail != VIR_DOMAIN_EVENT_SUSPENDED_IOERROR &&
+           detail != VIR_DOMAIN_EVENT_SUSPENDED_WATCHDOG;
+  }
+  return event == VIR_DOMAIN_EVENT_STARTED;
+}
+
+void follow_domains(const std::string& uri, const DomainListener& listener) {
   virSetErrorFunc(nullptr, [](void*, virErrorPtr) noexcept {});  // else libvirt prints on stderr
   if (virEventRegisterDefaultImpl() != 0) return;
   const std::unique_ptr<virConnect, void (*)(virConnectPtr)> connection{
       virConnectOpen(uri.c_str()), [](virConnectPtr p) { static_cast<void>(virConnectClose(p)); }};
   if (!connection) return;
-  Following following{ended, connection.get()};
+  Following following{listener, connection.get()};
   // A driver without a wire has no keep-alive, and needs none.
   static_cast<void>(virConnectSetKeepAlive(connection.get(), keep_alive_seconds, keep_alive_count));
   const int registered = virConnectDomainEventRegisterAny(connection.get(), nullptr, VIR_DOMAIN_EVENT_ID_LIFECYCLE,
                                                           VIR_DOMAIN_EVENT_CALLBACK(lifecycle), &following, nullptr);
   if (registered < 0 || virEventAddTimeout(look_milliseconds, look, &following, nullptr) < 0) return;
+  // Only this event shows the migration of a domain that was paused before.
+  if (virConnectDomainEventRegisterAny(connection.get(), nullptr, VIR_DOMAIN_EVENT_ID_MIGRATION_ITERATION,
+                                       VIR_DOMAIN_EVENT_CALLBACK(migration_pass), &following, nullptr) < 0) {
+    return;
+  }
+  listener.connected();
   while (!following.lost && virEventRunDefaultImpl() == 0) {
   }
 }

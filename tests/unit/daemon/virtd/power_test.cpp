@@ -154,6 +154,23 @@ struct Bench {
   }
 };
 
+/// A transient domain that was running when the follower connected.
+struct FollowedBench : Bench {
+  using Kind = DomainReport::Kind;
+  FollowedBench() {
+    hypervisor.domain.persistent = false;
+    report(Kind::gap);
+  }
+  void report(Kind kind, std::size_t host = 0) {
+    power.ends().note(DomainReport::of(kind, host, uuid1, now));
+    power.ends().look();
+  }
+  void vanish(Kind kind = Kind::end, std::size_t host = 0) {
+    hypervisor.exists = false;
+    report(kind, host);
+  }
+};
+
 }  // namespace
 
 TEST_CASE("power: off is done when a second look says shut off", "[virtd][V40][R37]") {
@@ -606,6 +623,74 @@ TEST_CASE("power: an unclear migration is aborted once it is seen to be outgoing
   };
   CHECK(bench.run(Verb::off).code == OutcomeCode::done);
   CHECK(std::ranges::count(hypervisor.calls, "abort") == 1);
+}
+
+TEST_CASE_METHOD(FollowedBench, "power: a transient domain that ended by itself is off for a minute", "[virtd][S7]") {
+  SECTION("where it was started") {}
+  SECTION("after its migration to this host") {
+    hypervisor.domain.migration = Migration::incoming;
+    report(Kind::doubt);
+    hypervisor.domain.migration = Migration::none;
+    CHECK_FALSE(power.ends().look());
+  }
+  vanish();
+  const Instant ended = now;
+  for (const Verb verb : {Verb::off, Verb::status, Verb::reboot}) {
+    const Instant asked = now;
+    const Outcome outcome = run(verb);
+    CHECK(outcome.code == OutcomeCode::done);
+    CHECK(outcome.state == static_cast<std::uint8_t>(State::shut_off));
+    CHECK(now - asked == others_first);
+  }
+  CHECK(run(Verb::on).code == OutcomeCode::unknown_domain);
+  now = ended + gone_for - others_first;
+  CHECK(run(Verb::off, uuid1).code == OutcomeCode::done);
+  CHECK(run(Verb::status).code == OutcomeCode::unknown_domain);
+}
+
+TEST_CASE_METHOD(FollowedBench, "power: a vanished domain that may run elsewhere is not off", "[virtd][S7]") {
+  SECTION("no report") {
+    hypervisor.exists = false;
+  }
+  SECTION("saved or migrated") {
+    vanish(Kind::doubt);
+  }
+  SECTION("another host's copy has ended") {
+    vanish(Kind::end, 1);
+  }
+  SECTION("ended during a migration") {
+    hypervisor.domain.migration = GENERATE(Migration::incoming, Migration::outgoing, Migration::unclear);
+    report(Kind::doubt);
+    vanish();
+  }
+  SECTION("events were missed before the end") {
+    vanish(Kind::gap);
+    report(Kind::end);
+  }
+  SECTION("started again, or events were missed, after the end") {
+    vanish();
+    report(GENERATE(Kind::doubt, Kind::gap));
+  }
+  SECTION("undefined after its end") {
+    hypervisor.domain.persistent = true;
+    hypervisor.domain.state = State::shut_off;
+    report(Kind::end);
+    hypervisor.exists = false;
+  }
+  for (const Verb verb : {Verb::status, Verb::off, Verb::reboot}) CHECK(run(verb).code == OutcomeCode::unknown_domain);
+}
+
+TEST_CASE_METHOD(FollowedBench, "power: a domain that is created again during the wait is powered off", "[virtd]") {
+  vanish();
+  hypervisor.before_find = [this, asked = now] { hypervisor.exists = now > asked && !hypervisor.called("destroy"); };
+  CHECK(run(Verb::off).code == OutcomeCode::done);
+  CHECK(hypervisor.called("destroy"));
+}
+
+TEST_CASE_METHOD(FollowedBench, "power: the report of an own power-off does not prevent the start", "[virtd]") {
+  REQUIRE(run(Verb::off).code == OutcomeCode::done);
+  report(Kind::end);
+  CHECK(run(Verb::on).code == OutcomeCode::done);
 }
 
 }  // namespace duet::virtd
