@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/model/maintenance.hpp"
+#include "core/model/network_need.hpp"
 #include "core/model/service_check.hpp"
 #include "core/node/operations.hpp"
 
@@ -107,7 +108,7 @@ void MonitorScheduler::watch_idle(Watches& watches, std::vector<MonitorDue>& mon
   for (const Primitive& primitive : config_.effective().primitives) {
     const bool unit = primitive.agent.may_be_unit();
     const bool may_stray = unit || primitive.agent.address_parameter() != nullptr;
-    const bool needs_network = !unit && primitive.parameters.contains("ip");
+    const bool needs_network = !unit && network_need(primitive.agent, primitive.parameters);
     if (!may_stray && !needs_network) continue;
     const ResourceOnNode* on = state_.find(primitive.id, self());
     if (on == nullptr || !is_idle(*on) || !on->probed || on->pending) continue;

@@ -8,27 +8,29 @@
 
 namespace duet::execd {
 
-bool can_carry(const net::Network& network, const net::IpAddress& address, const std::string& nic) {
-  if (!nic.empty()) {
-    const net::Link* link = network.find_link(std::string_view{nic});
+namespace {
+
+/// Whether the interface is up and has a carrier. An interface that is not named must have an address in the network.
+bool can_carry(const net::Network& network, const NetworkNeed& needed) {
+  if (!needed.interface.empty()) {
+    const net::Link* link = network.find_link(std::string_view{needed.interface});
     return link != nullptr && link->usable();
   }
-  const auto connection = net::find_connection(network, address);
+  const auto address = net::IpAddress::parse(needed.address);
+  if (!address) return true;  // there is nothing to wait for
+  const auto connection = net::find_connection(network, *address);
   return connection && connection->link->usable();
 }
 
-std::optional<NetworkReturns::Needed> NetworkReturns::needed_by(const RunAgent& order) {
-  const auto ip = order.parameters.find("ip");
-  if (ip == order.parameters.end() || order.action == Action::stop) return std::nullopt;
-  const auto address = net::IpAddress::parse(ip->second);
-  if (!address) return std::nullopt;
-  const auto nic = order.parameters.find("nic");
-  return Needed{*address, nic == order.parameters.end() ? "" : nic->second};
+std::optional<NetworkNeed> needed_by(const RunAgent& order) {
+  return order.action == Action::stop ? std::nullopt : network_need(order.agent, order.parameters);
 }
 
-bool NetworkReturns::is_missing(const Needed& needed) const {
+}  // namespace
+
+bool NetworkReturns::is_missing(const NetworkNeed& needed) const {
   const auto network = read_();
-  return network && !can_carry(*network, needed.address, needed.nic);
+  return network && !can_carry(*network, needed);
 }
 
 void NetworkReturns::operation_began(const RunAgent& order) {
@@ -46,7 +48,7 @@ void NetworkReturns::operation_ended(const RunAgent& order, const OpOutcome& out
   } else if (code != OcfExit::not_running || order.action == Action::start) {
     // Without the netmask, an interface that `nic` names is of no use until it has an address again.
     const bool not_found = code == OcfExit::installed || code == OcfExit::configured;
-    const Needed connected{needed->address, ""};
+    const NetworkNeed connected{needed->address, ""};
     if (was_missing || is_missing(*needed)) {
       awaited_.insert_or_assign(order.resource, *needed);
     } else if (not_found && is_missing(connected)) {
@@ -56,14 +58,11 @@ void NetworkReturns::operation_ended(const RunAgent& order, const OpOutcome& out
 }
 
 void NetworkReturns::await(const ObjectId& resource, const net::IpAddress& address, const std::string& nic) {
-  awaited_.insert_or_assign(resource, Needed{address, nic});
+  awaited_.insert_or_assign(resource, NetworkNeed{address.to_string(), nic});
 }
 
 void NetworkReturns::await_if_missing(const WatchResource& failed) {
-  RunAgent start;
-  start.action = Action::start;
-  start.parameters = failed.parameters;
-  const auto needed = needed_by(start);
+  const auto needed = network_need(failed.agent, failed.parameters);
   if (needed && is_missing(*needed)) awaited_.try_emplace(failed.resource, *needed);
 }
 
@@ -72,8 +71,9 @@ void NetworkReturns::look() {
   const auto network = read_();
   std::erase_if(awaited_, [&](const auto& item) {
     const auto& [resource, needed] = item;
-    if (!network || !can_carry(*network, needed.address, needed.nic)) return false;
-    hint_(ResourceHint{resource, "the network of " + needed.address.to_string() + " is back", true});
+    if (!network || !can_carry(*network, needed)) return false;
+    hint_(ResourceHint{
+        resource, "the network of " + (needed.address.empty() ? needed.interface : needed.address) + " is back", true});
     return true;
   });
 }

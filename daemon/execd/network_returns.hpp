@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// NetworkReturns: tells when the network is back for an address resource that has failed while it was missing.
+// NetworkReturns: tells when the network is back for an address or route that has failed while it was missing.
 #pragma once
 
 #include <functional>
@@ -9,12 +9,10 @@
 #include <string>
 
 #include "core/message/exec.hpp"
+#include "core/model/network_need.hpp"
 #include "platform/net/network.hpp"
 
 namespace duet::execd {
-
-/// An interface that could carry `address` is up, has a carrier and, unless `nic` names it, an address in its network.
-[[nodiscard]] bool can_carry(const net::Network& network, const net::IpAddress& address, const std::string& nic);
 
 class NetworkReturns {
  public:
@@ -34,17 +32,12 @@ class NetworkReturns {
   [[nodiscard]] bool is_waiting() const { return !awaited_.empty(); }
 
  private:
-  struct Needed {
-    net::IpAddress address;
-    std::string nic;
-  };
-  [[nodiscard]] static std::optional<Needed> needed_by(const RunAgent& order);
-  [[nodiscard]] bool is_missing(const Needed& needed) const;
+  [[nodiscard]] bool is_missing(const NetworkNeed& needed) const;
 
   Hint hint_;
   Reader read_;
   std::set<ObjectId> missing_at_begin_;  ///< recorded because the network may return before the agent ends
-  std::map<ObjectId, Needed> awaited_;
+  std::map<ObjectId, NetworkNeed> awaited_;
 };
 
 }  // namespace duet::execd

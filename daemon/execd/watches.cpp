@@ -7,6 +7,7 @@
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/ocf_agent.hpp"
+#include "core/model/known_agents.hpp"
 #include "daemon/execd/agent_command.hpp"
 #include "daemon/execd/paused_triggers.hpp"
 #include "platform/clock/clock.hpp"
@@ -27,11 +28,10 @@ bool may_replace_processes(Action action) {
   return activates(action) || action == Action::stop || action == Action::demote || action == Action::reload;
 }
 
-/// Agents that put one address on this node, like IPaddr2, call it `ip`.
-std::optional<net::IpAddress> address_of(const Attributes& parameters) {
-  const auto ip = parameters.find("ip");
-  if (ip == parameters.end()) return std::nullopt;
-  auto address = net::IpAddress::parse(ip->second);
+std::optional<net::IpAddress> address_of(const AgentRef& agent, const Attributes& parameters) {
+  const auto needed = network_need(agent, parameters);
+  if (!needed || agent_kind(agent) == AgentKind::route) return std::nullopt;
+  auto address = net::IpAddress::parse(needed->address);
   return address ? std::optional{*address} : std::nullopt;
 }
 
@@ -71,7 +71,8 @@ void Watches::watch(const WatchResource& request) {
   strays_.unwatch(request.resource);
   stray_addresses_.unwatch(request.resource);
   checks_.set(request.resource, check_settings(request.check), request.unanswered_starts);
-  const auto carried = request.check.contains(check_carrier_name) ? address_of(request.parameters) : std::nullopt;
+  const auto carried =
+      request.check.contains(check_carrier_name) ? address_of(request.agent, request.parameters) : std::nullopt;
   if (carried) ensure_address_watch();
   carriers_.set(request.resource, carried);
   if (const auto known = entries_.find(request.resource); known != entries_.end()) {
@@ -153,7 +154,8 @@ bool Watches::aim(Entry& entry) {
     const auto name = unit_name(agent.type);
     if (!name || units_ == nullptr) return false;
     entry.target = UnitWatch{*name, {}, {}, {}};
-  } else if (const auto address = address_of(start == nullptr ? entry.request.parameters : start->order.parameters)) {
+  } else if (const auto address =
+                 address_of(agent, start == nullptr ? entry.request.parameters : start->order.parameters)) {
     ensure_address_watch();
     entry.target = AddressOfResource{*address, 0};
   } else {

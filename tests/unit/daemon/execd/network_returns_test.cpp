@@ -73,3 +73,23 @@ TEST_CASE_METHOD(ServiceNetwork, "network returns: a failure on a working networ
   CHECK(hints.empty());
   CHECK_FALSE(returns.is_waiting());
 }
+
+TEST_CASE_METHOD(ServiceNetwork, "network returns: each kind of address, and a route", "[execd]") {
+  const auto [agent, parameters] = GENERATE(table<const char*, Attributes>({
+      {"ocf:heartbeat:IPaddr2", {{"ip", "10.78.0.100"}, {"nic", "pub0:1"}}},
+      {"ocf:heartbeat:IPaddr", {{"ip", "www.example.org"}, {"nic", "pub0"}}},
+      {"ocf:heartbeat:IPv6addr", {{"ipv6addr", "fd78::100/64"}}},
+      {"ocf:heartbeat:Route", {{"destination", "10.90.0.0/16"}, {"device", "pub0"}}},
+      {"ocf:heartbeat:Route", {{"destination", "default"}, {"gateway", "fd78::9"}}},
+  }));
+  start.agent = *AgentRef::parse(agent);
+  start.parameters = parameters;
+  network.addresses.push_back({2, *net::IpAddress::parse("fd78::1"), 64});
+  network.links[0].up = false;
+  returns.operation_began(start);
+  end_with(1);
+  CHECK(hints.empty());
+  network.links[0].up = true;
+  returns.look();
+  CHECK(hints.size() == 1);
+}
