@@ -14,10 +14,12 @@
 #include "core/codec/exec_codec.hpp"
 #include "core/model/outcome_text.hpp"
 #include "daemon/execd/agent_limits.hpp"
+#include "daemon/execd/kernel_probe.hpp"
 #include "daemon/execd/run_protocol.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
 #include "platform/loop/worker_pool.hpp"
+#include "platform/process/cgroup.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/units/journal.hpp"
 
@@ -299,7 +301,22 @@ void Operations::take_result(std::uint64_t run, std::optional<RunResult> result)
   const bool failed = has_failed(order.action, outcome);
   agent_log_.write({order.resource, std::string{to_string(order.action)}, order.interval > Duration{0}, failed},
                    failed ? result->out + '\n' + result->err : result->err, boot_now());
+  if (failed && order.action == Action::stop && !result->survivors && has_left_nothing(operation)) {
+    log_end(order, outcome);
+    outcome.status = OpStatus::done;
+    outcome.exit_code = 0;
+    outcome.reason = "the agent has failed, but a query of the kernel finds nothing left (E2)";
+  }
   conclude(operation, std::move(outcome));
+}
+
+/// The processes come first: one that still ran could add the address after the query.
+bool Operations::has_left_nothing(const Operation& stop) const {
+  if (stop.place.cgroup.empty() || !CgroupTree::is_empty(stop.place.cgroup)) return false;
+  const LastStarts::Start* const start = starts_.find(stop.order.resource);
+  if (start != nullptr && !start->cgroup.empty() && !CgroupTree::is_empty(start->cgroup)) return false;
+  const RunAgent order = starts_.in_force(stop.order);
+  return is_gone_from_kernel(order.agent, order.parameters);
 }
 
 void Operations::clear_up_lost(std::uint64_t run) {

@@ -82,6 +82,8 @@ class Operations {
   void begin_unit(Operation& operation);
   void begin_unit_again(Operation& operation);
   void take_result(std::uint64_t run, std::optional<RunResult> result);
+  /// Whether an address or route is gone although its stop has failed.
+  [[nodiscard]] bool has_left_nothing(const Operation& stop) const;
   void clear_up_lost(std::uint64_t run);
   void after_loss(std::uint64_t run, bool died);
   /// Why the resource may run here all the same, though this outcome would let it start elsewhere.
