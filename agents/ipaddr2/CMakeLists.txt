@@ -7,3 +7,5 @@ duet_program(IPaddr2 DESTINATION lib/ocf/resource.d/duet SOURCES main.cpp DEPEND
 # It starts for every monitor: no library is loaded that it does not use, and the C++ library is inside, whose
 # relocations are the larger part of the start of a small program.
 target_link_options(IPaddr2 PRIVATE -Wl,--as-needed -static-libstdc++ -static-libgcc)
+
+duet_program(duet-address-check DESTINATION libexec/duet SOURCES address_check.cpp DEPENDS net LINKS fmt::fmt)

@@ -10,6 +10,7 @@ duet_library(node LAYER 6
           story.cpp stream.cpp timeline.cpp transport_guard.cpp trials.cpp trust.cpp turns.cpp unconfirmed.cpp
           unfencing.cpp writes.cpp attributes.cpp dampening.cpp dlm_requests.cpp refuted_devices.cpp
           own_fitness.cpp provisional_standby.cpp lone_start.cpp large_proposals.cpp
+          peer_hardware.cpp
           role_flaps.cpp sbd_guard.cpp abandoned_stops.cpp own_readiness.cpp succession.cpp
           move_log.cpp move_reason.cpp
   DEPENDS sbd state admin policy fencing executor replica codec message model trace xvm base)

@@ -47,6 +47,10 @@ void OperationRunner::run(const Order& order) {
                          order.step ? &*order.step : nullptr);
   const bool start = activates(order.action);
   if (start) job.not_after = now() + limits::order_fresh;
+  if (const auto other = config_.peer(); start && other && primitive->agent.provider == "duet") {
+    job.meta[peer_hardware_name] =
+        peer_hardware_.harmless_for(order.resource, *other, config_.effective(), state_, fencer_.agents());
+  }
   executor_.accept(order, std::move(job), now());
   if (is_overridden(*primitive, order.action) || (start && unfencing_.is_pending()) ||
       (acquires(order.action) && sbd_.bars_starts())) {
@@ -114,6 +118,7 @@ void OperationRunner::hinted(const ResourceHint& hint) {
 }
 
 void OperationRunner::poll() {
+  if (const auto other = config_.peer()) peer_hardware_.remember(state_.node(*other));
   executor_.hold_monitors(plan_status_.is_postponed());  // they follow the plan, and their resource may have stopped
   for (ExecRequest& request : executor_.advance(now())) step_.execute(std::move(request));
   for (const ExecutorNote& note : executor_.take_notes()) trace(note);

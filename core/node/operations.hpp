@@ -6,6 +6,7 @@
 
 #include "core/message/ipc.hpp"
 #include "core/node/failed_stops.hpp"
+#include "core/node/peer_hardware.hpp"
 #include "core/node/retries.hpp"
 #include "core/node/sbd_guard.hpp"
 #include "core/node/unfencing.hpp"
@@ -22,6 +23,7 @@ class OperationRunner : public Component {
                   const SbdGuard& sbd, RetryTimers& retries)
       : Component{services},
         executor_{services.executor},
+        fencer_{services.fencer},
         heartbeat_{heartbeat},
         failed_stops_{stops},
         unfencing_{unfencing},
@@ -58,11 +60,13 @@ class OperationRunner : public Component {
   [[nodiscard]] std::string evidence_ids() const;
 
   Executor& executor_;
+  const Fencer& fencer_;
   Heartbeat& heartbeat_;
   FailedStopLedger& failed_stops_;
   const UnfenceController& unfencing_;
   const SbdGuard& sbd_;
   RetryTimers& retries_;
+  PeerHardware peer_hardware_;
   std::map<std::pair<ObjectId, NodeId>, OrderedStop> ordered_stops_;  ///< the latest of each copy; display only
 };
 

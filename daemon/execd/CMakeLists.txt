@@ -9,7 +9,7 @@ duet_library(execd LAYER 7
           process_watch.cpp run_trace.cpp service.cpp service_test.cpp supervised.cpp transient.cpp unit_operation.cpp
           unit_family.cpp watches.cpp checker.cpp lost_carriers.cpp service_checks.cpp stray_units.cpp
           network_returns.cpp reloads.cpp stray_addresses.cpp
-          kernel_probe.cpp
+          address_survey.cpp kernel_probe.cpp
           sbd_calls.cpp sbd_disk_reader.cpp sbd_process.cpp sbd_reliance.cpp sbd_setup.cpp sbd_watch.cpp
           readiness/examination.cpp readiness/list.cpp readiness/software.cpp readiness/storage.cpp readiness/watch.cpp
           paused_triggers.cpp unit_stop.cpp

@@ -103,6 +103,10 @@ void FitnessWatch::set_readiness(const std::optional<Readiness>& readiness) {
   if (std::exchange(fitness_.readiness, readiness) != readiness) changed_(fitness_);
 }
 
+void FitnessWatch::set_addresses(const AddressReport& report) {
+  if (std::exchange(fitness_.addresses, report) != report) changed_(fitness_);
+}
+
 void FitnessWatch::set_sbd(const std::optional<SbdReport>& report) {
   if (std::exchange(fitness_.sbd, report) != report) changed_(fitness_);
 }

@@ -25,6 +25,7 @@ class FitnessWatch {
   /// Replaces the verdicts and impairments that come from the service checks.
   void set_checks(const Fitness& checks);
   void set_readiness(const std::optional<Readiness>& readiness);
+  void set_addresses(const AddressReport& report);
   void set_sbd(const std::optional<SbdReport>& report);
   /// Call when an agent could not be launched. Retries a trivial program until it runs, to see if all launches fail.
   void test_execution();

@@ -89,6 +89,7 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
                                         OpOutcome& outcome) { return watches_->overrule(order, outcome); }});
   sbd_ = std::make_unique<SbdWatch>(loop_, settings_, [this](const auto& report) { fitness_->set_sbd(report); });
   if (settings.is_service) {
+    survey_ = std::make_unique<AddressSurvey>(loop_, [this](const auto& report) { fitness_->set_addresses(report); });
     sbd_->look();
     const auto reset = [this] {
       take(RebootNow{"sbd has ended while resources run, and the other node relies on it"});
@@ -181,6 +182,7 @@ void Service::disconnected(const std::string& why) {
   greeted_ = false;
   waiting_.clear();
   watches_->clear();
+  if (survey_) survey_->clear();
   readiness_->clear();
   sbd_calls_->end_all();
   transient_->end_all();
@@ -250,14 +252,17 @@ void Service::take(const RunFenceAgent& order) {
 
 void Service::take(const WatchResource& order) {
   watches_->watch(order);
+  if (survey_) survey_->watch(order);
 }
 
 void Service::take(const UnwatchResource& order) {
   watches_->unwatch(order.resource);
+  if (survey_) survey_->unwatch(order.resource);
 }
 
 void Service::take(const ForgetResource& order) {
   watches_->unwatch(order.resource);
+  if (survey_) survey_->unwatch(order.resource);
   last_starts_.forget(order.resource);
   const auto carrier = carrier_of(order.agent, settings_);
   const auto unit = unit_name(order.agent.type);

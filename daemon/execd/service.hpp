@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "core/message/exec.hpp"
+#include "daemon/execd/address_survey.hpp"
 #include "daemon/execd/boot.hpp"
 #include "daemon/execd/descriptor_wait.hpp"
 #include "daemon/execd/fitness_watch.hpp"
@@ -78,6 +79,7 @@ class Service {
   std::unique_ptr<units::UnitManager> units_;
   std::unique_ptr<FitnessWatch> fitness_;
   std::unique_ptr<Watches> watches_;
+  std::unique_ptr<AddressSurvey> survey_;  ///< null unless this process is the service
   std::unique_ptr<ReadinessWatch> readiness_;
   std::unique_ptr<Operations> operations_;
   std::unique_ptr<SbdWatch> sbd_;

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// duet-address-check ADDRESS...: prints a line for each other machine that answers for one of these addresses of this
+// node. It is a separate program, so that no root daemon reads from the network.
+#include <fmt/core.h>
+#include <grp.h>
+#include <linux/capability.h>
+#include <pwd.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#include <sysexits.h>
+#include <unistd.h>
+
+#include <array>
+#include <span>
+
+#include "platform/net/rivals.hpp"
+
+namespace {
+
+bool keep_only_raw_sockets() {
+  const passwd* user = getpwnam("duet-check");
+  if (user == nullptr) user = getpwnam("nobody");  // where no package has created the user
+  if (user == nullptr || user->pw_uid == 0 || prctl(PR_SET_KEEPCAPS, 1, 0, 0, 0) != 0) return false;
+  if (setgroups(0, nullptr) != 0 || setgid(user->pw_gid) != 0 || setuid(user->pw_uid) != 0) return false;
+  __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};
+  std::array<__user_cap_data_struct, 2> sets{};
+  sets[0].effective = sets[0].permitted = 1U << CAP_NET_RAW;
+  return syscall(SYS_capset, &header, sets.data()) == 0 && prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0;
+}
+
+int give_up(const std::string& why, int code) {
+  fmt::print(stderr, "duet-address-check: {}\n", why);
+  return code;
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  using namespace duet::net;
+  if (argc < 2) return give_up("usage: duet-address-check ADDRESS...", EX_USAGE);
+  std::set<IpAddress> addresses;
+  for (const char* word : std::span{argv + 1, argv + argc}) {
+    const auto address = IpAddress::parse(word);
+    if (!address) return give_up(address.error().what, EX_USAGE);
+    addresses.insert(*address);
+  }
+  if (!keep_only_raw_sockets()) return give_up("it must be started as root", EX_NOPERM);
+  const auto network = read_network();
+  if (!network) return give_up(network.error().what, EX_OSERR);
+  for (const Rival& rival : find_rivals(*network, addresses))
+    fmt::print("{} is also in use by {} on {}\n", rival.address.to_string(), to_string(rival.mac), rival.link);
+  return 0;
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// AddressSurvey: reports this node's hardware addresses, and other machines that answer for its floating addresses.
+// No recovery follows, because the other node would meet the same machine.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "core/message/exec.hpp"
+#include "platform/loop/loop.hpp"
+
+namespace duet::execd {
+
+class AddressSurvey {
+ public:
+  using Report = std::function<void(const AddressReport&)>;
+  AddressSurvey(Loop& loop, Report report);
+
+  /// Ignores resources that are not IP addresses.
+  void watch(const WatchResource& request);
+  void unwatch(const ObjectId& resource);
+  void clear();
+
+ private:
+  void ask();
+  void publish();
+
+  Loop& loop_;
+  Report report_;
+  std::map<ObjectId, std::string> running_;  ///< the address of each
+  std::string rivals_;                       ///< the last output of duet-address-check
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>();
+  Timer next_question_;
+  Timer next_report_;
+};
+
+}  // namespace duet::execd
