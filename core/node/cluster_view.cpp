@@ -64,6 +64,8 @@ ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
   view.quorate = services.view.is_quorate();
   view.waiting_for_all = services.view.waits_for_all();
   view.now_unix_ms = wall.unix_ms;
+  if (const auto joined = parts.base.heartbeat.peer_joined_at())
+    view.peer_joined_unix_ms = std::max<std::int64_t>(wall.unix_ms - (now - *joined) / 1ms, 0);
   view.committed = services.config.entry();
   view.state = services.state;
   parts.config.attributes.add_unpublished(view.state);

@@ -21,21 +21,31 @@ constexpr Duration tick_soon = 50ms;      ///< so that many results at once caus
 constexpr Duration peer_stall = 1500ms;   ///< longer than a slow network can spread ticks that were sent together
 constexpr Duration lasting_silence = 3s;  ///< the peer's silence while this node's heartbeats are delivered
 constexpr Duration lasting_stall = 4s;    ///< longer than a change of links, or the usual detection of a loss
+/// Bounds the peer's claim, which could overflow a Duration.
+constexpr Duration longest_membership = std::chrono::years{50};
 
 }  // namespace
 
 void Heartbeat::poll() {
   report_stall();
+  note_joins();
   if (channel_.is_solo()) fresh_ = true;
   if (!channel_.can_send() || channel_.is_solo()) return;
   if (now() >= due_) send_tick();
   step_.wake_at(due_);
 }
 
+void Heartbeat::note_joins() {
+  const auto has_joined = [this](NodeId node) { return state_.node(node).membership == Membership::joined; };
+  joined_at_ = has_joined(self()) ? std::optional{joined_at_.value_or(now())} : std::nullopt;
+  if (const auto other = config_.peer(); !other || !has_joined(*other)) peer_joined_at_.reset();
+}
+
 void Heartbeat::send_tick() {
   Tick tick;
   tick.number = ++last_number_;
   tick.alert_problems = alert_problems_.own();
+  if (joined_at_ && state_.allows(Feature::join_history)) tick.joined_for_ms = (now() - *joined_at_) / 1ms;
   tick.awaits_unfencing = awaits_unfencing_;
   tick.fitness = fitness_.for_level(state_.level);
   const auto newest = unsent_moves_.end() - std::min<std::ptrdiff_t>(std::ssize(unsent_moves_), MoveRecord::per_tick);
@@ -84,6 +94,10 @@ void Heartbeat::apply(NodeId sender, const Tick& tick) {
     }
   } else {
     if (alert_problems_.set_peer(sender, tick.alert_problems)) step_.status_changed();
+    if (tick.joined_for_ms > 0 && !peer_joined_at_) {
+      peer_joined_at_ = now() - std::min<std::int64_t>(tick.joined_for_ms, longest_membership / 1ms) * 1ms;
+      step_.status_changed();
+    }
     compare_digests(sender, tick);
     note_peer_position(tick);
     for (AppliedTick& named : ticks_) {

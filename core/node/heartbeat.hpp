@@ -61,6 +61,8 @@ class Heartbeat : public Component {
   [[nodiscard]] const Fitness& fitness() const { return fitness_; }
   void report_alert_problems(const std::vector<std::string>& problems);
   [[nodiscard]] std::vector<std::string> alert_problems() const { return alert_problems_.current(state_); }
+  /// For display: when the peer has joined, which may be before this process began.
+  [[nodiscard]] std::optional<Instant> peer_joined_at() const { return peer_joined_at_; }
 
   void on_boot_known() override { send_now(); }
   void on_pause() override;
@@ -86,6 +88,7 @@ class Heartbeat : public Component {
     Instant last;
   };
   void send_tick();
+  void note_joins();
   void note_peer_position(const Tick& tick);
   void drop_oldest_tick();
   [[nodiscard]] std::string describe_stall() const;
@@ -103,6 +106,8 @@ class Heartbeat : public Component {
   std::vector<AppliedTick> ticks_;  ///< the newest heartbeats of both nodes, in stream order
   NodeId agreed_before_;            ///< the node for which is_agreed() held before the oldest of `ticks_`
   PeerPosition peer_position_;
+  std::optional<Instant> joined_at_;
+  std::optional<Instant> peer_joined_at_;
   std::string stall_warning_;
   AlertProblems alert_problems_;
   Fitness fitness_;

@@ -59,7 +59,7 @@ NodeCore::Impl::Impl(NodeIdentity identity, const StoreImage& stored, std::vecto
     : Parts{std::move(identity), stored, std::move(events), [this](const auto& message) { apply(message); }} {
   writer.begin_common_state(services.step.identity().minor);
   services.writes.load(stored);
-  writer.load_fencing_history(stored.fencing);
+  fencing.history.load(stored);
   base.fork.load(writer, stored);
   writer.sync_with_config(services.config.effective());
   fencing.refuted.load(stored);
@@ -167,7 +167,7 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
                      if (const auto proposal = config.assembler.add(sender, chunk)) apply_proposal(sender, *proposal);
                    },
                    [&](const Prepared& prepared) { config.commits.apply(writer, sender, prepared); },
-                   [&](const FenceReport& report) { fencing.history.apply(report.event); },
+                   [&](const FenceReport& report) { fencing.history.apply(report); },
                    [&](const DeviceReport& report) { fencing.devices.apply(writer, sender, report); },
                    [&](const TrialWanted& wanted) { fencing.trials.apply(sender, wanted); },
                    [&](const TrialReport& report) { fencing.trials.apply(sender, report); }},
@@ -305,6 +305,7 @@ void NodeCore::Impl::poll_fencing() {
   members.succession.poll();
   const auto peer = services.config.peer();
   if (!peer || !services.executor.is_connected()) return;
+  fencing.history.poll();
   fencing.agents.poll();
   // A node that finds itself cut off reboots, and must not fence back (S5).
   fencing.unfencing.poll(*peer);

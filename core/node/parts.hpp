@@ -142,8 +142,8 @@ struct Parts {
   MemberParts members{services, base, config, fencing};
   StreamReceiver receiver{services,      base.filter,       base.heartbeat, base.solo,       config.commits,
                           fencing.power, members.snapshots, members.join,   members.changes, route};
-  RequestHandler handler{services,         config.requests, config.overrides, config.commits,
-                         config.resources, fencing.manual,  fencing.trials,   members.emergency};
+  RequestHandler handler{services,       config.requests, config.overrides, config.commits,   config.resources,
+                         fencing.manual, fencing.trials,  fencing.history,  members.emergency};
 };
 
 }  // namespace duet::node

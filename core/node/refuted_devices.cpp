@@ -21,7 +21,7 @@ void RefutedDevices::load(const StoreImage& stored) {
   }
   // duetd exits on a message from a node that it has fenced, so its successor must restore the devices' claims.
   for (const FenceEvent& event : stored.fencing) {
-    if (event.detail == verified_off_text) claims_[event.device] = {event.boot, Instant{}, 1};
+    if (event.target != self() && event.detail == verified_off_text) claims_[event.device] = {event.boot, Instant{}, 1};
   }
   for (const FenceDevice& device : config_.effective().devices) {
     if (records_.contains(record_of(device))) devices_.insert(device.id);

@@ -130,7 +130,7 @@ void RequestHandler::apply(StateWriter& writer, NodeId origin, const Propose& pr
   } else if (const auto* cleanup = std::get_if<CleanupResource>(&action)) {
     reply.error = clean_up(writer, *cleanup);
   } else if (const auto* clear = std::get_if<ClearFenceHistory>(&action)) {
-    writer.clear_fencing_history(clear->target);
+    history_.clear(clear->target);
   }
   if (origin == self()) requests_.finish(proposal.request, std::move(reply));
 }

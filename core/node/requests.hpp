@@ -15,7 +15,7 @@ class RequestHandler : public Component {
  public:
   RequestHandler(Services& services, RequestTable& requests, OverrideCommitter& overrides,
                  const ConfigReplicator& commits, LocalResources& resources, ManualFencing& manual,
-                 DeviceTester& trials, EmergencyCommands& emergency)
+                 DeviceTester& trials, FenceHistory& history, EmergencyCommands& emergency)
       : Component{services},
         fencer_{services.fencer},
         requests_{requests},
@@ -24,6 +24,7 @@ class RequestHandler : public Component {
         resources_{resources},
         manual_{manual},
         trials_{trials},
+        history_{history},
         emergency_{emergency} {}
 
   void ask(ClientId client, const AdminRequest& request);
@@ -47,6 +48,7 @@ class RequestHandler : public Component {
   LocalResources& resources_;
   ManualFencing& manual_;
   DeviceTester& trials_;
+  FenceHistory& history_;
   EmergencyCommands& emergency_;
 };
 

@@ -67,6 +67,8 @@ ClusterView stored_view(const StoreImage& image, std::string_view host_name) {
   }
   sync_with_config(view.state, view.effective);
   view.state.fencing = image.fencing;
+  std::erase_if(view.state.fencing,
+                [&](const auto& event) { return image.listing_of(event) == FenceListing::cleared; });
   view.state.fork = image.fork;
   for (const ObjectId& device : image.verified_devices) {
     if (view.effective.device(device) != nullptr) view.state.devices[device].verified = true;

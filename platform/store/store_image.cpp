@@ -154,7 +154,10 @@ Result<LoadedImage> read_image(Rows& rows) {
   for (StoreOverride& one : *overrides) image.overrides.push_back(std::move(one.request));
   auto events = reader.all<StoreFenceEvent>(Table::fence_events, Rows::Order::by_age, RecordType::fence_event);
   if (!events) return tl::unexpected{events.error()};
-  for (StoreFenceEvent& one : *events) image.fencing.push_back(std::move(one.event));
+  for (StoreFenceEvent& one : *events) {
+    image.fence_listings[one.event.id] = one.listing;
+    image.fencing.push_back(std::move(one.event));
+  }
   const auto content = rows.count_content();
   if (!content) return tl::unexpected{content.error()};
   if (*content != rows.state().content) image.damaged += "rows are missing or deleted rows have reappeared; ";
@@ -173,7 +176,7 @@ std::vector<StoreRecord> records_of(const StoreImage& image) {
   for (const Evidence& evidence : image.evidence) records.emplace_back(StoreEvidence{evidence});
   for (const StoreStopFailed& stop : image.stop_failed) records.emplace_back(stop);
   for (const AdminRequest& request : image.overrides) records.emplace_back(StoreOverride{request});
-  for (const FenceEvent& event : image.fencing) records.emplace_back(StoreFenceEvent{event});
+  for (const FenceEvent& event : image.fencing) records.emplace_back(StoreFenceEvent{event, image.listing_of(event)});
   for (const ObjectId& device : image.verified_devices) records.emplace_back(StoreDevice{device, true});
   for (const StoreCausedFencing& one : image.caused_fencing) records.emplace_back(one);
   for (const AttributeWrite& write : image.attributes) records.emplace_back(StoreAttribute{write});

@@ -77,14 +77,9 @@ void StoreReducer::apply_one(const StoreClearOverrides&) {
 }
 
 void StoreReducer::apply_one(const StoreFenceEvent& record) {
-  auto& fencing = image_.fencing;
-  const auto same = std::find_if(fencing.begin(), fencing.end(),
-                                 [&](const FenceEvent& event) { return event.id == record.event.id; });
-  if (same != fencing.end()) {
-    *same = record.event;
-  } else {
-    fencing.push_back(record.event);
-  }
+  std::erase_if(image_.fencing, [&](const FenceEvent& event) { return event.id == record.event.id; });
+  image_.fencing.push_back(record.event);
+  image_.fence_listings[record.event.id] = record.listing;
 }
 
 void StoreReducer::apply_one(const StoreDevice& record) {

@@ -196,6 +196,7 @@ void Pair::reduce(PairNode& node, const StoreRecord& record) {
   } else if (const auto* fencing = std::get_if<StoreFenceEvent>(&record)) {
     std::erase_if(disk.fencing, [&](const FenceEvent& event) { return event.id == fencing->event.id; });
     disk.fencing.push_back(fencing->event);
+    disk.fence_listings[fencing->event.id] = fencing->listing;
   } else if (const auto* fork = std::get_if<StoreFork>(&record)) {
     disk.fork = fork->text;
   } else if (const auto* cause = std::get_if<StoreCausedFencing>(&record)) {

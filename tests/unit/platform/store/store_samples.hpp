@@ -98,7 +98,7 @@ inline Bytes bytes_of(const StoreImage& image) {
   for (const auto& one : image.evidence) add(StoreEvidence{one});
   for (const auto& one : image.stop_failed) add(one);
   for (const auto& one : image.overrides) add(StoreOverride{one});
-  for (const auto& one : image.fencing) add(StoreFenceEvent{one});
+  for (const auto& one : image.fencing) add(StoreFenceEvent{one, image.listing_of(one)});
   for (const auto& one : image.verified_devices) add(StoreDevice{one, true});
   for (const auto& one : image.caused_fencing) add(one);
   for (const auto& one : image.attributes) add(StoreAttribute{one});
