@@ -92,7 +92,7 @@ std::string event_text(const EventFacts& facts) {
     case EventAction::check:
       return facts.detail + ": checking";
     case EventAction::expire:
-      return "failures expired (failure-timeout)";
+      return facts.detail.empty() ? "failures expired (failure-timeout)" : facts.detail;
     case EventAction::clear:
       return "failures cleared: its network is back";
     case EventAction::join:

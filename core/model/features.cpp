@@ -45,12 +45,6 @@ bool has_webhook_formats(const ClusterConfig& config) {
   });
 }
 
-bool sets_anywhere(const ClusterConfig& config, const char* meta) {
-  const auto has_it = [&](const auto& object) { return object.meta.contains(meta); };
-  return config.resource_defaults.contains(meta) || std::ranges::any_of(config.primitives, has_it) ||
-         std::ranges::any_of(config.groups, has_it) || std::ranges::any_of(config.clones, has_it);
-}
-
 constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::device_tests, "tests of fence devices", 1},
     {Feature::refined_results, "the newer rules for results of agents", 2},
@@ -95,13 +89,11 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
     {Feature::tickled_clients, tickle_name, 4, has_meta_of<Feature::tickled_clients>, OlderNode::keeps},
     {Feature::retry_settings, retry_name, 5,
      [](const ClusterConfig& config) {
-       return config.properties.contains(retry_name) || sets_anywhere(config, retry_name);
+       return config.properties.contains(retry_name) || has_meta_of<Feature::retry_settings>(config);
      },
      OlderNode::keeps},
-    {Feature::failback_delay, failback_delay_name, 5,
-     [](const ClusterConfig& config) { return sets_anywhere(config, failback_delay_name); }, OlderNode::keeps},
-    {Feature::check_scripts, "check-script", 5,
-     [](const ClusterConfig& config) { return sets_anywhere(config, "check-script"); }, OlderNode::keeps},
+    {Feature::failback_delay, failback_delay_name, 5, has_meta_of<Feature::failback_delay>, OlderNode::keeps},
+    {Feature::check_scripts, "check-script", 5, has_meta_of<Feature::check_scripts>, OlderNode::keeps},
     {Feature::dlm, "DLM", 4, [](const ClusterConfig& config) { return dlm_resource(config) != nullptr; },
      OlderNode::keeps},
 });

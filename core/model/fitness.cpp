@@ -74,6 +74,7 @@ Fitness Fitness::for_level(std::uint16_t level) const {
     known.readiness->tests.clear();
     for (ServiceNote& fault : known.readiness->faults) fault.quote.clear();
   }
+  if (!minor_knows(level, Feature::healing)) known.mute = known.uncheckable = {};
   return known;
 }
 

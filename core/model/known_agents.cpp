@@ -33,6 +33,9 @@ constexpr auto known_agents = std::to_array<AgentTraits>({
     {"Route", AgentKind::route},
     {"Filesystem", AgentKind::file_system},
     {"LVM-activate", AgentKind::volume_group},
+    {.types = "LVM Raid1 ZFS crypt drbd iSCSILogicalUnit iSCSITarget iscsi mdraid mpathpersist nvmet-namespace sfex "
+              "sg_persist",
+     .handles_disks = true},
     {"symlink", AgentKind::symlink},
     {"apache", AgentKind::web_server, "apache2 httpd", "configfile",
      "/etc/apache2/apache2.conf /etc/httpd/conf/httpd.conf", "apache2ctl httpd apache2"},
@@ -112,6 +115,13 @@ const AgentTraits& traits_of(const AgentRef& agent) {
 const AgentTraits& traits_of_text(std::string_view agent) {
   const auto parsed = AgentRef::parse(agent);
   return parsed ? traits_of(*parsed) : no_traits;
+}
+
+bool handles_storage(const AgentRef& agent) {
+  const AgentTraits& traits = traits_of(agent);
+  return is_storage(traits.kind) || traits.handles_disks || traits.kind == AgentKind::dlm ||
+         traits.kind == AgentKind::lvm_locks || agent.type.ends_with(".mount") || agent.type.ends_with(".automount") ||
+         agent.type.ends_with(".swap");
 }
 
 const char* AgentRef::address_parameter() const {

@@ -43,6 +43,7 @@ struct AgentTraits {
   bool overlooks_carrier = false;  ///< its monitor passes on an interface without a carrier
   bool takes_host_name = false;    ///< in place of a numeric address
   bool elects_late = false;        ///< it gives no promotion score until the primary is gone
+  bool handles_disks = false;      ///< it assembles, attaches, reserves or exports block devices
 };
 
 /// The agent's row, or an empty one. A unit or init script has the row of the server that it is named after.
@@ -54,6 +55,11 @@ struct AgentTraits {
 }
 [[nodiscard]] inline bool is_storage(AgentKind kind) {
   return kind == AgentKind::file_system || kind == AgentKind::volume_group;
+}
+/// Wider than is_storage(): also block devices, lock managers, and units that mount.
+[[nodiscard]] bool handles_storage(const AgentRef& agent);
+[[nodiscard]] inline bool is_address_or_route(AgentKind kind) {
+  return kind == AgentKind::address || kind == AgentKind::route;
 }
 [[nodiscard]] inline bool is_server(AgentKind kind) {
   return kind == AgentKind::web_server || kind == AgentKind::server;

@@ -39,6 +39,11 @@ constexpr auto meta_rows = std::to_array<MetaOption>({
       "If this resource cannot run on a node, the resources it is colocated with move too; false: they "
       "stay and only this resource is stopped"}},
     {MetaScope::inherited,
+     {failback_delay_name, ValueKind::duration, "0s",
+      "The resource returns to the node that a location constraint prefers only after that has been possible for this "
+      "long"},
+     Feature::failback_delay},
+    {MetaScope::inherited,
      {"failure-timeout", ValueKind::duration, "0s",
       "Failures expire after this time without a new failure; 0s: never"}},
     {MetaScope::inherited,
@@ -62,6 +67,11 @@ constexpr auto meta_rows = std::to_array<MetaOption>({
       "are refused"}},
     {MetaScope::inherited,
      {"resource-stickiness", ValueKind::number, "0", "How strongly the resource prefers to stay on its current node"}},
+    {MetaScope::inherited,
+     {retry_name, ValueKind::boolean, "",
+      "true: a failed start is tried again while the service runs nowhere. That is the default for addresses, routes, "
+      "haproxy, nginx and Apache"},
+     Feature::retry_settings},
     {MetaScope::inherited,
      {"target-role", ValueKind::role, "Started",
       "Stopped: the resource does not run on any node. Unpromoted: no instance of the clone is promoted"}},

@@ -13,6 +13,7 @@
 #include "core/model/finding_codes.hpp"
 #include "core/model/meta_options.hpp"
 #include "core/model/option_tables.hpp"
+#include "core/model/retry_options.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/similar.hpp"
 #include "core/model/temporary_stop.hpp"
@@ -187,6 +188,11 @@ class OptionReview {
         unreadable(owner, name, value, "0, a positive whole number or INFINITY");
       } else if (!option->allows(value)) {
         unreadable(owner, name, value, option->allowed());
+      } else if (name == retry_name && parse_bool(value) == true && config_.primitive(owner) != nullptr) {
+        if (const auto why = why_never_retried(config_, *config_.primitive(owner)); !why.empty())
+          no_effect(owner, name, why);
+      } else if (name == failback_delay_name && clone_options(config_, owner)) {
+        no_effect(owner, name, "clones and their roles do not wait; set it on the address or its group");
       }
     }
   }

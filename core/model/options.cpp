@@ -141,8 +141,7 @@ ClusterOptions cluster_options(const ClusterConfig& config) {
   options.no_quorum_policy = read_enum(property(config, "no-quorum-policy"), options.no_quorum_policy);
   options.startup_fence_wait = read_duration(property(config, "startup-fence-wait"), limits::startup_fence_wait);
   options.power_state_check = read_bool(property(config, "power-state-check"), options.power_state_check);
-  options.retries_starts =
-      read_bool(property(config, retry_name), true) && property(config, "start-failure-is-fatal") == nullptr;
+  options.retries_starts = read_bool(property(config, retry_name), options.retries_starts);
   return options;
 }
 

@@ -35,7 +35,7 @@ struct ClusterOptions {
   NoQuorumPolicy no_quorum_policy = NoQuorumPolicy::freeze;  ///< two nodes: what runs stays (S6(ii) "keep")
   Duration startup_fence_wait{120s};
   bool power_state_check = true;
-  bool retries_starts = true;  ///< false also if start-failure-is-fatal is set, to either value
+  bool retries_starts = true;
 };
 [[nodiscard]] ClusterOptions cluster_options(const ClusterConfig& config);
 

@@ -26,6 +26,8 @@ const std::vector<PropertyInfo>& known_properties() {
        "How long the node that is not the preferred survivor waits before it fences its peer"},
       {"require-encryption", "", "boolean", "true",
        "Start nothing while corosync's messages are not encrypted and authenticated"},
+      {retry_name, "", "boolean", "true",
+       "false: no failed start is retried, whatever the resource's own retry-failed-starts says"},
       {"start-failure-is-fatal", "", "boolean", "true", "A failed start immediately bans the resource from that node"},
       {"startup-fence-wait", "", "duration", "2min",
        "How long a quorate node waits after startup for its peer to appear before fencing it"},

@@ -114,14 +114,6 @@ constexpr auto all_check_options = std::to_array<CheckOption>({
      [](std::string_view value, ServiceCheck& /*into*/) { return parse_bool(value).has_value(); }},
 });
 
-bool is_monitored_as(const Primitive& primitive, bool promoted) {
-  return std::ranges::any_of(primitive.operations, [&](const Operation& one) {
-    const auto role = one.extra.find("role");
-    if (role != one.extra.end() && ascii_lower(role->second) == "stopped") return false;
-    return one.is_recurring_monitor() && one.enabled && (role_of(one) == ResourceRole::promoted) == promoted;
-  });
-}
-
 }  // namespace
 
 bool ServiceCheck::accepts(long status) const {
@@ -144,8 +136,20 @@ const CheckOption* check_option(std::string_view name) {
   return found == all_check_options.end() ? nullptr : found;
 }
 
+bool is_monitored_as(const Primitive& primitive, bool promoted) {
+  return std::ranges::any_of(primitive.operations, [&](const Operation& one) {
+    const auto role = one.extra.find("role");
+    if (role != one.extra.end() && ascii_lower(role->second) == "stopped") return false;
+    return one.is_recurring_monitor() && one.enabled && (role_of(one) == ResourceRole::promoted) == promoted;
+  });
+}
+
+bool has_check(const Attributes& meta) {
+  return meta.contains(check_url_name);
+}
+
 Attributes check_settings(const Attributes& meta) {
-  if (!meta.contains(check_url_name)) return {};
+  if (!has_check(meta)) return {};
   Attributes settings = meta;
   std::erase_if(settings, [](const auto& item) {
     return item.first == check_carrier_name || check_option(item.first) == nullptr;

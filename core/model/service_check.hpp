@@ -50,6 +50,9 @@ struct CheckOption {
 /// Null if no option has that name.
 [[nodiscard]] const CheckOption* check_option(std::string_view name);
 
+/// Whether the resource has a recurring monitor in that role. Without one, no check runs.
+[[nodiscard]] bool is_monitored_as(const Primitive& primitive, bool promoted);
+[[nodiscard]] bool has_check(const Attributes& meta);
 /// Those of a resource's meta attributes that configure its TCP or HTTP check; none without a URL.
 [[nodiscard]] Attributes check_settings(const Attributes& meta);
 /// check_settings() for the resource in one role; empty if only the other role of a promotable clone is checked.

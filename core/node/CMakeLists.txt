@@ -12,5 +12,5 @@ duet_library(node LAYER 6
           own_fitness.cpp provisional_standby.cpp lone_start.cpp large_proposals.cpp
           peer_hardware.cpp
           role_flaps.cpp sbd_guard.cpp abandoned_stops.cpp own_readiness.cpp succession.cpp
-          move_log.cpp move_reason.cpp
+          move_log.cpp move_reason.cpp start_retries.cpp failback_timers.cpp
   DEPENDS sbd state admin policy fencing executor replica codec message model trace xvm base)

@@ -76,6 +76,7 @@ ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
   if (auto progress = services.fencer.progress(now); progress) view.fencing.push_back(std::move(*progress));
   view.devices = parts.fencing.devices.health(now);
   view.stops = parts.resources.operations.stops_under_way(now);
+  view.retries = parts.resources.start_retries.times(now);
   view.unsafe = parts.base.transport.findings();
   view.warnings = warnings_of(parts, view);
   return view;

@@ -49,11 +49,12 @@ void FailureExpiry::advance(const ObjectId& resource, NodeId node, const Resourc
 }
 
 void FailureExpiry::apply(StateWriter& writer, const FailureExpired& expired) {
-  if (!writer.expire_failures(expired)) return;
+  if (!writer.expire_failures(config_.committed(), expired)) return;
   if (expired.node == self()) executor_.tell_again(expired.resource);  // the resource may still be failing
   const bool network = expired.cause == FailureExpired::Cause::network_back;
+  const char* detail = expired.cause == FailureExpired::Cause::retry ? "its failed start is tried again" : "";
   events_.record_trigger({.kind = EventKind::resource, .node = expired.node, .subject = expired.resource},
-                         {network ? EventAction::clear : EventAction::expire, EventResult::ok},
+                         {network ? EventAction::clear : EventAction::expire, EventResult::ok, detail},
                          related_primitives(config_.committed(), {expired.resource}));
 }
 

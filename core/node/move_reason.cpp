@@ -69,7 +69,7 @@ MoveCause cause_of_reason(Reason reason, const NodeState& from) {
   if (is_among(reason, {node_down, node_unclean, to_be_fenced}))
     return from.evidence && from.evidence->kind == EvidenceKind::clean_leave ? MoveCause::reboot : MoveCause::fencing;
   const bool failed = is_among(reason, {standby_on_fail, unfit, hard_failure, start_failed, migration_threshold,
-                                        on_fail_ban, unavailable, caused_fencing, crash_loop, recover});
+                                        on_fail_ban, unavailable, caused_fencing, crash_loop, recover, mute_instance});
   return failed ? MoveCause::failure : MoveCause::rule;
 }
 

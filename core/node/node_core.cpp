@@ -276,6 +276,8 @@ void NodeCore::Impl::poll() {
   // 4. Timers that only send a message or write a record. Their order does not matter.
   resources.expiry.poll();
   resources.retries.poll();
+  resources.start_retries.poll();
+  resources.failbacks.poll();
   resources.flaps.poll();
   fencing.causes.poll();
   config.standby.poll();

@@ -70,6 +70,8 @@ Fitness OwnFitness::judge() const {
   fitness.add_all(of_executor_);
   fitness.add_all(of_disks_);
   fitness.checks = of_executor_.checks;
+  fitness.mute = of_executor_.mute;
+  fitness.uncheckable = of_executor_.uncheckable;
   fitness.readiness = readiness_.report();
   fitness.addresses = of_executor_.addresses;
   fitness.dlm = dlm_.report();

@@ -5,6 +5,7 @@
 #include "core/node/abandoned_stops.hpp"
 #include "core/node/attributes.hpp"
 #include "core/node/dampening.hpp"
+#include "core/node/failback_timers.hpp"
 #include "core/node/failure_expiry.hpp"
 #include "core/node/fencing.hpp"
 #include "core/node/large_proposals.hpp"
@@ -18,6 +19,7 @@
 #include "core/node/provisional_standby.hpp"
 #include "core/node/requests.hpp"
 #include "core/node/role_flaps.hpp"
+#include "core/node/start_retries.hpp"
 #include "core/node/stream.hpp"
 #include "core/node/succession.hpp"
 #include "core/node/unconfirmed.hpp"
@@ -85,6 +87,8 @@ struct ResourceParts {
   FencingParts& fencing;
   RetryTimers retries{services};
   FailureExpiry expiry{services};
+  StartRetries start_retries{services, base.planner, base.heartbeat};
+  FailbackTimers failbacks{services, base.planner};
   RoleFlaps flaps{services};
   MoveLog moves{services, base.heartbeat};
   OrderDispatcher orders{services, base.filter, base.planner, base.heartbeat, retries, moves};

@@ -76,7 +76,8 @@ void RetryTimers::follow_state() {
   std::map<ObjectId, Instant> stable_at;
   for (const auto& [id, resource] : state_.resources) {
     const auto on = resource.on.find(self());
-    if (on == resource.on.end() || on->second.quick_failures + on->second.unanswered_starts == 0) continue;
+    if (on == resource.on.end() || on->second.quick_failures + on->second.unanswered_starts + on->second.retries == 0)
+      continue;
     if (on->second.activity != Activity::running || on->second.pending) continue;
     const Primitive* primitive = config_.effective().primitive(id);
     if (primitive != nullptr && has_failed_in_role(*primitive, on->second) && is_promotable(config_.effective(), id))

@@ -6,7 +6,7 @@ duet_library(policy LAYER 4
           action_graph.cpp assessment.cpp colocation_filter.cpp edges.cpp group_placer.cpp node_chooser.cpp progress.cpp
           instances.cpp links.cpp phases.cpp promotion.cpp role_results.cpp migrations.cpp score_feedback.cpp
           deadlock.cpp
-          unfit_nodes.cpp
+          unfit_nodes.cpp check_state.cpp failback.cpp followed_instances.cpp start_retry.cpp
           score_cause.cpp rule_ban.cpp dlm_demand.cpp
   DEPENDS agentapi model base)
 

@@ -2,6 +2,7 @@
 // Assesses the observed state first, then the failures (trouble.cpp), then the consequences of both.
 #include "core/policy/assessment.hpp"
 
+#include "core/agentapi/ocf_agent.hpp"
 #include "core/base/mutant.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/starting.hpp"
@@ -92,6 +93,12 @@ void conclude(Assessment& facts, std::size_t i) {
 
 }  // namespace
 
+bool Copy::is_recovering() const {
+  return check == CheckState::awaited && std::ranges::any_of(state->failures, [](const FailureRecord& failure) {
+           return failure.action == Action::monitor && failure.last.exit_code != static_cast<int>(OcfExit::not_running);
+         });
+}
+
 bool Assessment::is_in_progress(std::size_t resource, Action action) const {
   for (std::size_t n = 0; n < nodes.size(); ++n) {
     if (at(resource, n).in_progress == action) return true;
@@ -109,6 +116,10 @@ Assessment assess(const Picture& picture) {
     const Resource& resource = picture.resources[i];
     for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
       observe(resource, picture.nodes[n], *resource.on[n], facts.at(i, n));
+    }
+    if (resource.home && !resource.clone->promotable && picture.input.state.allows(Feature::healing)) {
+      facts.at(i, *resource.home).check =
+          check_state(picture.input.config, picture.input.state, *resource.primitive, picture.nodes[*resource.home].id);
     }
     locate(facts, i);
   }

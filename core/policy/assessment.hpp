@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "core/policy/check_state.hpp"
 #include "core/policy/picture.hpp"
 
 namespace duet::policy {
@@ -70,13 +71,17 @@ struct Copy {
   bool serves = false;
   /// The resource is active or starting here, or ran here last and is nowhere else. Used for stickiness and ties.
   bool is_current = false;
-  bool is_suspected = false;  ///< is_suspected_copy(): the copy is stopped without effect on the other node
+  bool is_suspected = false;            ///< is_suspected_copy(): the copy is stopped without effect on the other node
+  CheckState check = CheckState::none;  ///< only of an instance for one node, of a clone without roles
   Claim claim = Claim::none;
   std::bitset<start_blocker_count> start_blockers;
 
   [[nodiscard]] bool is_active() const { return presence >= Presence::running; }
   /// A stop must run here before the resource can start anywhere.
   [[nodiscard]] bool occupies() const { return presence >= Presence::leftover; }
+  [[nodiscard]] bool answers() const { return serves && check == CheckState::passed; }
+  /// Its monitor has failed while it ran, as it does for a failed check, and the check has not passed since.
+  [[nodiscard]] bool is_recovering() const;
   [[nodiscard]] bool is_unmanaged() const { return control == Control::unmanaged; }
   /// Whether only an administrator can stop the copy.
   [[nodiscard]] bool is_manual() const { return control <= Control::blocked; }

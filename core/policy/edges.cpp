@@ -124,11 +124,20 @@ class EdgeFinder {
     return progress.under_way && (order.kind == OrderKind::mandatory || !progress.held_up);
   }
 
+  /// Beside an instance that answers, a start does not wait for the other instance, whose restart can take minutes.
+  [[nodiscard]] bool is_met_locally(const OrderEdge& order, std::size_t node) const {
+    const Resource& first = picture_.resources[order.first];
+    if (!first.home || first.home == node || !order.between_starts() || picture_.resources[order.then].clone)
+      return false;
+    const Unit& local = picture_.units[picture_.resources[picture_.sibling(order.first, node)].unit];
+    return std::ranges::any_of(local.members, [&](std::size_t i) { return facts_.at(i, node).answers(); });
+  }
+
   void add_orders(Vertex& vertex) const {
     for (const std::size_t index : picture_.resources[vertex.step.resource].before) {
       const OrderEdge& order = picture_.orders[index];
       if (order.kind == OrderKind::serialize || action_of(order.then_action) != vertex.step.action) continue;
-      if (!order.binds(vertex.node)) continue;
+      if (!order.binds(vertex.node) || is_met_locally(order, vertex.node)) continue;
       auto wait = order.holds_back() ? unmet_prerequisite(vertex, order) : unfinished_sequence(order);
       if (wait) vertex.edges.push_back({EdgeKind::order, wait->step, {reason_of(order), std::move(wait->text)}});
     }

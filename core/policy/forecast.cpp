@@ -7,6 +7,8 @@
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/migration.hpp"
+#include "core/model/service_check.hpp"
+#include "core/policy/check_state.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/plan.hpp"
 
@@ -57,6 +59,25 @@ void finish_pending(const ClusterConfig& config, ClusterState& state) {
   }
 }
 
+/// Checks pass unless they keep failing, and the delays of fail-backs end.
+void finish_waits(const ClusterConfig& config, ClusterState& state) {
+  if (!state.allows(Feature::healing)) return;
+  const bool has_delays = feature_info(Feature::failback_delay).used_by(config);
+  if (!has_delays && !has_service_checks(config)) return;
+  for (const Primitive& primitive : config.primitives) {
+    const auto resource = state.resources.find(primitive.id);
+    if (resource == state.resources.end()) continue;
+    for (auto& [node, place] : resource->second.on) {
+      if (has_delays) place.failback_due = true;
+      if (place.activity != Activity::running || check_state(config, state, primitive, node) != CheckState::awaited)
+        continue;
+      std::vector<ServiceNote>& checks = *state.nodes[node].fitness.checks;
+      std::erase_if(checks, [&](const ServiceNote& check) { return check.resource == primitive.id; });
+      checks.push_back({primitive.id});
+    }
+  }
+}
+
 void fence(ClusterState& state, NodeId target, const BootId& boot) {
   NodeState& node = state.nodes[target];
   node.membership = Membership::absent;
@@ -74,6 +95,7 @@ Forecast forecast(const PolicyInput& input, std::size_t max_rounds, const std::s
   finish_pending(input.config, result.end);
   for (auto& [id, node] : result.end.nodes) node.awaits_unfencing = false;  // that succeeds too
   for (std::size_t round = 0; round < max_rounds; ++round) {
+    finish_waits(input.config, result.end);
     const Plan plan = make_plan({input.config, result.end, input.quorate, input.unsafe, false});
     std::vector<PlannedOp> ready;
     for (const PlannedOp& step : plan.operations) {

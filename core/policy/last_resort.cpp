@@ -39,7 +39,9 @@ class LastResorts {
       const Resource& other = picture_.resources[k];
       if (other.primitive != instance.primitive) continue;
       if (other.is_role && !other.home && !placed_[k].node && !facts_.resources[k].nowhere) return false;
-      has_sibling = has_sibling || (!other.is_role && placed_[k].node);
+      if (other.is_role || !placed_[k].node) continue;
+      const Copy& sibling = facts_.at(k, *placed_[k].node);
+      has_sibling = has_sibling || (sibling.check != CheckState::mute && !sibling.is_recovering());
     }
     return has_sibling;
   }

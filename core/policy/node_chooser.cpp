@@ -9,6 +9,8 @@
 #include <map>
 #include <set>
 
+#include "core/policy/failback.hpp"
+#include "core/policy/followed_instances.hpp"
 #include "core/policy/score_cause.hpp"
 #include "core/policy/starting.hpp"
 
@@ -379,7 +381,11 @@ std::optional<Choice> choose_node(const Board& board, const Chain& chain, const 
   if (!has_node(fit.nodes)) return std::nullopt;
   const auto current = current_node(board, chain);
   Choice choice = decide({board, chain, fit, current, best_scored(board, chain, fit.nodes)});
-  if (!current || *current == choice.node || !fit.nodes[*current]) return choice;
+  if (std::count(fit.nodes.begin(), fit.nodes.end(), true) != 2) return choice;
+  const FollowedInstances instances{board, chain};
+  const std::size_t from = current.value_or(choice.node);
+  if (auto why = instances.reason_to_leave(from, 1 - from)) choice = {1 - from, std::move(*why)};
+  if (!current || *current == choice.node) return choice;
   // A move that nothing forces happens only if the start could begin at once. Otherwise the service would wait,
   // stopped.
   for (const std::size_t i : chain) {
@@ -395,7 +401,9 @@ std::optional<Choice> choose_node(const Board& board, const Chain& chain, const 
                   {Reason::stays_for_now,
                    fmt::format("it would move to {}, but {}", board.node_name(choice.node), obstacles.front().text)}};
   }
-  return choice;
+  auto wait = instances.reason_to_wait(from, choice.node);
+  if (!wait && choice.why.reason == Reason::score) wait = failback_wait(board, chain, from, choice.node);
+  return wait ? Choice{from, std::move(*wait)} : choice;
 }
 
 }  // namespace duet::policy

@@ -120,6 +120,8 @@ class Picture {
   std::optional<Why> fencing_missing;    ///< S18: why nothing may be started
 
   [[nodiscard]] std::optional<std::size_t> node_index(NodeId id) const;
+  /// For a resource with a home: the instance or role of the same primitive whose home is `node`.
+  [[nodiscard]] std::size_t sibling(std::size_t i, std::size_t node) const { return i - *resources[i].home + node; }
   /// Without quorum, and the policy for that is not to go on: no start, no voluntary move.
   [[nodiscard]] bool held_by_quorum() const;
 

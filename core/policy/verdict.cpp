@@ -11,6 +11,7 @@
 #include "core/policy/failure.hpp"
 #include "core/policy/promotion.hpp"
 #include "core/policy/rule_ban.hpp"
+#include "core/policy/start_retry.hpp"
 #include "core/policy/trouble.hpp"
 #include "core/policy/unfit_nodes.hpp"
 
@@ -37,9 +38,11 @@ void failures(const Picture& picture, const Resource& resource, std::size_t node
   if (has_reached_threshold(resource.options, place)) {
     const FailureRecord* start = failure_with(place, Action::start);
     if (start != nullptr && start->count >= Score::infinite) {
+      const bool lasts =
+          !is_retriable(picture.input.config, picture.input.state, resource.id(), picture.nodes[node].id);
       forbid(verdict,
              {Reason::start_failed,
-              describe(*start, name) + " (start-failure-is-fatal: no retry until a cleanup or expiry)"},
+              describe(*start, name) + (lasts ? " (start-failure-is-fatal: no retry until a cleanup or expiry)" : "")},
              cleanup);
     } else {
       forbid(verdict,

@@ -8,6 +8,8 @@
 #include "core/model/members.hpp"
 #include "core/model/migration.hpp"
 #include "core/model/move.hpp"
+#include "core/policy/monitors.hpp"
+#include "core/policy/start_retry.hpp"
 #include "core/replica/membership.hpp"
 #include "core/state/writer.hpp"
 
@@ -80,6 +82,7 @@ void StateWriter::apply_order(const Order& order) {
   if (local_effect(order.action) == Action::start) {
     on.needs_stop = false;  // from now on the flag refers to the instance that this start creates
     on.may_run = MayRun{state.node(order.node).incarnation.boot, order.id};
+    for (auto& [node, place] : resource.on) place.failback_due = false;
   }
   on.pending = PendingOp{order.id, order.action, order.why};
 }
@@ -93,7 +96,7 @@ void StateWriter::end_role_change(const RoleChangeEnd& end) {
   if (read().resources.contains(end.resource)) edit().resources.at(end.resource).end_change(end);
 }
 
-bool StateWriter::expire_failures(const FailureExpired& expired) {
+bool StateWriter::expire_failures(const ClusterConfig& config, const FailureExpired& expired) {
   if (read().find(expired.resource, expired.node) == nullptr) return false;
   ResourceState& resource = edit().resources.at(expired.resource);
   ResourceOnNode& on = resource.on.at(expired.node);
@@ -101,8 +104,16 @@ bool StateWriter::expire_failures(const FailureExpired& expired) {
     on.forget_failed_starts();
     return false;
   }
+  if (expired.cause == FailureExpired::Cause::failback) {
+    on.failback_due = read().allows(Feature::healing);
+    return false;
+  }
   if (on.stop_failed) return false;  // S2
+  const bool is_retry = expired.cause == FailureExpired::Cause::retry;
+  if (is_retry && (!is_idle(on) || !is_retriable(config, read(), expired.resource, expired.node))) return false;
+  const std::uint32_t retries = is_retry ? on.retries + 1 : 0;
   resource.forget_failures(expired.node);
+  on.retries = retries;
   if (on.unavailable) on.probed = false;
   return true;
 }

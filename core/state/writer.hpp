@@ -81,7 +81,7 @@ class StateWriter {
                                                           const OpResult& result);
   void end_role_change(const RoleChangeEnd& end);
   /// True: the failures were forgotten.
-  [[nodiscard]] bool expire_failures(const FailureExpired& expired);
+  [[nodiscard]] bool expire_failures(const ClusterConfig& config, const FailureExpired& expired);
   /// No effect if the resource or the node is unknown.
   void mark_caused_fencing(const ObjectId& resource, NodeId node);
   /// The one-time preference of `resource move`.

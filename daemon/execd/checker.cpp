@@ -30,11 +30,12 @@ void CheckTally::take(const CheckReport& report) {
   }
   has_passed_ = has_passed_ || report.verdict == CheckVerdict::passed;
   if (report.verdict != CheckVerdict::failed && report.verdict != CheckVerdict::refused) {
-    in_a_row_ = 0;
+    in_a_row_ = unanswered_ = 0;
     failure_.clear();
     not_ready_.clear();
     return;
   }
+  if (unanswered_ < limit_) ++unanswered_;
   if (!has_passed_ && not_ready_.empty()) not_ready_ = report.why;
   if ((has_passed_ || report.began >= counts_from_) && failure_.empty() && ++in_a_row_ >= limit_) {
     failure_ = fmt::format("check of {} failed{}: {}", escape_line(url_, 120),
@@ -96,7 +97,8 @@ void Checker::take(const CheckReport& report) {
   tally_.take(report);
   // Report the warning before the verdict, so that duetd knows whether the check ever passed when the monitor fails.
   if (tally_.obstacle() != before.obstacle() || tally_.not_ready() != before.not_ready() ||
-      tally_.has_passed() != before.has_passed() || tally_.failure() != before.failure())
+      tally_.has_passed() != before.has_passed() || tally_.is_mute() != before.is_mute() ||
+      tally_.failure() != before.failure())
     hooks_.warning_changed();
   if (tally_.failure() != before.failure()) hooks_.verdict_changed();
 }

@@ -20,6 +20,8 @@ class CheckTally {
   void take(const CheckReport& report);
   /// Whether any attempt has passed, even if later ones have failed.
   [[nodiscard]] bool has_passed() const { return has_passed_; }
+  /// Whether check-failures attempts in a row have failed. Unlike failure(), this counts those of the start period.
+  [[nodiscard]] bool is_mute() const { return unanswered_ > 0 && unanswered_ == limit_; }
   /// Why the service counts as failed; empty if it does not.
   [[nodiscard]] const std::string& failure() const { return failure_; }
   /// Why the check cannot run; empty if it can.
@@ -32,6 +34,7 @@ class CheckTally {
   unsigned limit_;
   Instant counts_from_;
   unsigned in_a_row_ = 0;
+  unsigned unanswered_ = 0;
   bool has_passed_ = false;
   std::string failure_;
   std::string obstacle_;

@@ -96,6 +96,8 @@ void FitnessWatch::set_checks(const Fitness& checks) {
                 [](const Impairment& one) { return one.ability == Ability::check || one.ability == Ability::serve; });
   next.add_all(checks);
   next.checks = checks.checks;
+  next.mute = checks.mute;
+  next.uncheckable = checks.uncheckable;
   replace(next);
 }
 

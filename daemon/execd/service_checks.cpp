@@ -4,6 +4,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <csignal>
 
 #include "core/base/duration_text.hpp"
@@ -90,8 +91,11 @@ void ServiceChecks::report_warnings() {
         !tally.not_ready().empty() ? "its check has not passed yet: " + tally.not_ready() : tally.failure();
     if (!why.empty() || tally.has_passed())
       fitness.checks->push_back({resource, why.substr(0, ServiceNote::text_length)});
+    if (tally.is_mute()) fitness.mute.push_back(resource);
+    if (!tally.obstacle().empty()) fitness.uncheckable.push_back(resource);
   }
-  if (fitness.checks->size() > Fitness::checks_max) fitness.checks.reset();
+  if (std::max(fitness.checks->size(), fitness.uncheckable.size()) > Fitness::checks_max)
+    fitness = fitness.without_services();
   if (std::exchange(reported_, fitness) != fitness && hooks_.fitness) hooks_.fitness(fitness);
 }
 

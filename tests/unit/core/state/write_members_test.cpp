@@ -20,7 +20,7 @@ TEST_CASE("writer: a message about an unknown node or resource adds nothing", "[
   Joined pair;
   const ClusterState before = pair.state;
   CHECK_FALSE(pair.writer.acknowledge_join(n1, {NodeId{9}, {}}));
-  CHECK_FALSE(pair.writer.expire_failures({"R", NodeId{9}}));
+  CHECK_FALSE(pair.writer.expire_failures({}, {"R", NodeId{9}}));
   pair.writer.mark_caused_fencing("gone", n1);
   CHECK(pair.state == before);
 }

@@ -17,7 +17,7 @@ TEST_CASE("writer: neither an expiry nor a cleanup clears a failed stop", "[stat
   Joined pair;
   pair.on(n1).stop_failed = true;
   pair.on(n1).failures.push_back({Action::stop, Duration{0}, 1, {}});
-  CHECK_FALSE(pair.writer.expire_failures({"R", n1}));
+  CHECK_FALSE(pair.writer.expire_failures({}, {"R", n1}));
   pair.writer.clean_up(pair.config, {});
   CHECK(pair.on(n1).failures.empty());
   CHECK(pair.on(n1).stop_failed);

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// See check_state.hpp.
+#include "core/policy/check_state.hpp"
+
+#include <algorithm>
+
+#include "core/model/service_check.hpp"
+
+namespace duet {
+
+CheckState check_state(const ClusterConfig& config, const ClusterState& state, const Primitive& primitive,
+                       NodeId node) {
+  if (!has_check(primitive.meta)) return CheckState::none;
+  const ResourceOnNode* on = state.find(primitive.id, node);
+  const bool promoted = on != nullptr && on->promotion != Promotion::none;
+  if (check_settings_in_role(config, primitive, promoted).empty() || !is_monitored_as(primitive, promoted) ||
+      resource_options(config, primitive).maintenance) {
+    return CheckState::none;
+  }
+  const Fitness& fitness = state.node(node).fitness;
+  if (!fitness.checks) return CheckState::unreported;
+  if (std::ranges::count(fitness.uncheckable, primitive.id) > 0) return CheckState::impossible;
+  if (std::ranges::count(fitness.mute, primitive.id) > 0) return CheckState::mute;
+  const ServiceNote* verdict = fitness.check_of(primitive.id);
+  return verdict != nullptr && verdict->text.empty() ? CheckState::passed : CheckState::awaited;
+}
+
+}  // namespace duet
