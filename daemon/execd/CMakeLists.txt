@@ -13,7 +13,8 @@ duet_library(execd LAYER 7
           sbd_calls.cpp sbd_disk_reader.cpp sbd_process.cpp sbd_reliance.cpp sbd_setup.cpp sbd_watch.cpp
           readiness/examination.cpp readiness/list.cpp readiness/software.cpp readiness/storage.cpp readiness/watch.cpp
           paused_triggers.cpp unit_stop.cpp
-          readiness/dlm.cpp readiness/volume_group.cpp
+          readiness/dlm.cpp readiness/volume_group.cpp readiness/confinement.cpp readiness/unit_process.cpp
+          readiness/verdict.cpp
           descriptor_wait.cpp late_exit.cpp readiness/unit_needs.cpp machine_reboot.cpp own_report.cpp tickler.cpp
           rollout/file_steps.cpp rollout/file_swap.cpp rollout/managed_users.cpp rollout/rollouts.cpp
           rollout/haproxy_binds.cpp

@@ -9,6 +9,7 @@
 #include <map>
 #include <mutex>
 
+#include "daemon/execd/readiness/confinement.hpp"
 #include "platform/process/agent_file.hpp"
 #include "platform/process/run.hpp"
 
@@ -16,7 +17,7 @@ namespace duet::execd {
 
 namespace {
 
-constexpr std::size_t output_max = 16 * 1024;
+constexpr std::size_t output_max = 256UL * 1024;  // the complaint can follow a warning for each virtual host
 
 bool has_text(std::string_view line, std::string_view text) {
   return line.find(text) != std::string_view::npos;
@@ -45,8 +46,10 @@ bool is_complaint(Software software, std::string_view line) {
     case Software::nginx:
       return has_text(line, "[emerg]");
     case Software::apache:
-      return has_text(line, "Syntax error") || has_text(line, "Could not open") || has_text(line, "Cannot access");
+      return has_text(line, "Syntax error") || has_text(line, "Could not open") || has_text(line, "Cannot access") ||
+             has_text(line, "Configuration error");
     case Software::samba:
+      if (line.starts_with('\t')) return false;  // a setting in the dump, such as "invalid users"
       return has_text(line, "ERROR") || has_text(line, "not a") || has_text(line, "not boolean") ||
              has_text(line, "Can't") || has_text(line, "nvalid");
     case Software::other:
@@ -103,6 +106,26 @@ std::optional<std::string> first_complaint(Software software, std::string_view o
   return found == complaints.end() ? std::nullopt : std::optional{shortened(software, *found)};
 }
 
+std::string place_of_complaint(Software software, std::string_view complaint) {
+  const auto from = [&](std::size_t at, std::size_t skipped) {
+    return at == std::string_view::npos ? std::string_view{} : complaint.substr(at + skipped);
+  };
+  std::string_view file;
+  std::string_view line;
+  if (software == Software::apache) {  // "Syntax error on line 3 of /a.conf:", once for each level of inclusion
+    line = from(complaint.rfind("Syntax error on line "), 21);
+    file = line.substr(std::min(line.size(), line.find('/')));
+  } else {
+    if (software == Software::nginx) file = from(complaint.rfind(" in /"), 4);
+    if (software == Software::haproxy)
+      file = complaint.find(':') < complaint.find(' ') ? complaint : from(complaint.find("[/"), 1);
+    if (has_text(file, ":")) line = file.substr(file.find(':') + 1);
+  }
+  file = file.substr(0, file.find(':'));
+  line = line.substr(0, line.find_first_not_of("0123456789"));
+  return file.empty() || line.empty() ? "" : fmt::format("{}:{}", file, line);
+}
+
 Result<ProgramEnd> run_test_program(const ServiceTest& test) {
   static auto* const undead = new UndeadTests;  // never taken down, as the threads that use it
   const std::filesystem::path path = test.command.front();
@@ -119,7 +142,8 @@ Result<ProgramEnd> run_test_program(const ServiceTest& test) {
                          .environment = environment,
                          .limit = test.limit,
                          .errors = StandardError::with_output,
-                         .output_max = output_max});
+                         .output_max = output_max,
+                         .account = test.account});
   if (!ran) return tl::unexpected{ran.error()};
   if (ran->undead) undead->add(test.command, std::move(ran->undead));
   if (ran->end.how == Ending::timed_out) return timed_out();
@@ -128,7 +152,7 @@ Result<ProgramEnd> run_test_program(const ServiceTest& test) {
 }
 
 Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse) {
-  const auto end = run_test_program(test);
+  const auto end = test.software == Software::other ? run_test_program(test) : run_confined(test);
   if (!end) return tl::unexpected{end.error()};
   const auto complaint = end->exit_code == 0 ? std::nullopt : first_complaint(test.software, end->output, excuse);
   if (!complaint) return {};

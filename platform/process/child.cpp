@@ -3,6 +3,7 @@
 #include "platform/process/child.hpp"
 
 #include <fcntl.h>
+#include <grp.h>
 #include <linux/close_range.h>
 #include <poll.h>
 #include <sys/mman.h>
@@ -70,6 +71,11 @@ void reset_signals() {
   sigprocmask(SIG_SETMASK, &none, nullptr);
 }
 
+bool switch_to(const Account& account) {
+  return setgroups(account.further_groups.size(), account.further_groups.data()) == 0 && setgid(account.group) == 0 &&
+         setuid(account.user) == 0;
+}
+
 /// In the child, only system calls. Returns errno.
 int execute(const char* program, char** arguments, char** environment, const Parked& parked) {
   for (const auto& [number, ours] : parked.descriptors) {
@@ -100,7 +106,9 @@ Result<Child> spawn(const SpawnRequest& request) {
   if (child.pid < 0) return tl::unexpected{system_error("fork")};
   if (child.pid == 0) {
     if (request.own_session) setsid();
-    const int error = execute(request.program.c_str(), arguments.data(), environment.data(), *parked);
+    const int error = request.account && !switch_to(*request.account)
+                          ? errno
+                          : execute(request.program.c_str(), arguments.data(), environment.data(), *parked);
     [[maybe_unused]] const ssize_t written = write(error_in.get(), &error, sizeof error);
     _exit(126);
   }

@@ -15,12 +15,19 @@
 
 namespace duet {
 
+struct Account {
+  uid_t user = 0;
+  gid_t group = 0;
+  std::vector<gid_t> further_groups = {};
+};
+
 struct SpawnRequest {
   std::string program;                           ///< path
   std::vector<std::string> arguments;            ///< argv, with argv[0]
   std::vector<std::string> environment;          ///< complete
   std::vector<std::pair<int, int>> descriptors;  ///< {number in the child, ours}; every other one is closed there
   bool own_session = false;                      ///< so that kill(-pid) reaches what it starts, too
+  std::optional<Account> account = {};           ///< absent: the caller's
 };
 
 struct Child {

@@ -53,11 +53,9 @@ Result<FinishedRun> run_to_end(const ProgramRun& run) {
   if (pipe2(ends.data(), O_CLOEXEC) != 0) return fail(Errc::backend, std::string{"pipe: "} + std::strerror(errno));
   const UniqueFd reading{ends[0]};
   UniqueFd writing{ends[1]};
-  SpawnRequest request{run.program.empty() ? run.command.front() : run.program,
-                       run.command,
-                       run.environment,
-                       {{STDIN_FILENO, input->get()}, {STDOUT_FILENO, writing.get()}},
-                       !run.children_survive};
+  SpawnRequest request{
+      run.program.empty() ? run.command.front() : run.program,        run.command,           run.environment,
+      {{STDIN_FILENO, input->get()}, {STDOUT_FILENO, writing.get()}}, !run.children_survive, run.account};
   if (run.errors != StandardError::discarded)
     request.descriptors.emplace_back(STDERR_FILENO,
                                      run.errors == StandardError::inherited ? STDERR_FILENO : writing.get());

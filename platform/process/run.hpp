@@ -27,6 +27,7 @@ struct ProgramRun {
   bool children_survive = false;
   /// Called whenever output has arrived, and may consume it. True dismisses the program.
   std::function<bool(std::string& output)> has_enough = {};
+  std::optional<Account> account = {};  ///< absent: the caller's
 };
 
 struct FinishedRun {

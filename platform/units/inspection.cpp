@@ -73,6 +73,25 @@ int read_programs(sd_bus_message* message, std::vector<std::string>& out, std::v
   return rc < 0 ? rc : sd_bus_message_exit_container(message);
 }
 
+int read_binds(sd_bus_message* message, std::vector<std::pair<std::string, std::string>>& out) {
+  int rc = sd_bus_message_enter_container(message, 'v', "a(ssbt)");
+  if (rc >= 0) rc = sd_bus_message_enter_container(message, 'a', "(ssbt)");
+  const char* from = nullptr;
+  const char* to = nullptr;
+  while (rc >= 0 && (rc = sd_bus_message_read(message, "(ssbt)", &from, &to, nullptr, nullptr)) > 0)
+    out.emplace_back(from, to);
+  if (rc >= 0) rc = sd_bus_message_exit_container(message);
+  return rc < 0 ? rc : sd_bus_message_exit_container(message);
+}
+
+int read_credentials(sd_bus_message* message, bool& has_any) {
+  int rc = sd_bus_message_enter_container(message, 'v', "a(ss)");
+  if (rc >= 0) rc = sd_bus_message_enter_container(message, 'a', "(ss)");
+  while (rc >= 0 && (rc = sd_bus_message_read(message, "(ss)", nullptr, nullptr)) > 0) has_any = true;
+  if (rc >= 0) rc = sd_bus_message_exit_container(message);
+  return rc < 0 ? rc : sd_bus_message_exit_container(message);
+}
+
 int read_description(sd_bus_message* message, std::string_view name, UnitDescription& into) {
   if (name == "LoadState") return read_text(message, into.load_state);
   if (name == "ActiveState") return read_text(message, into.active_state);
@@ -91,6 +110,14 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   if (name == "CacheDirectory") return read_directories(message, "/var/cache/", into.own_directories);
   if (name == "LogsDirectory") return read_directories(message, "/var/log/", into.own_directories);
   if (name == "StateDirectory") return read_directories(message, "/var/lib/", into.own_directories);
+  if (name == "RuntimeDirectory") return read_directories(message, "/run/", into.own_directories);
+  if (std::vector<std::string> unused; name == "ExecStartPre") return read_programs(message, into.preparations, unused);
+  if (name == "BindPaths" || name == "BindReadOnlyPaths") return read_binds(message, into.binds);
+  if (name == "LoadCredential" || name == "LoadCredentialEncrypted")
+    return read_credentials(message, into.has_credentials);
+  if (name == "NetworkNamespacePath") return read_text(message, into.network_namespace);
+  if (name == "AmbientCapabilities") return sd_bus_message_read(message, "v", "t", &into.ambient_capabilities);
+  if (name == "SupplementaryGroups") return read_names(message, into.further_groups);
   if (name == "User") return read_text(message, into.user);
   if (name == "Group") return read_text(message, into.group);
   if (name == "WorkingDirectory") return read_text(message, into.working_directory);

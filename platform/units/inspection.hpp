@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 struct sd_bus;
@@ -48,6 +49,12 @@ struct UnitDescription {
   std::string root_image = {};
   std::uint64_t start_timeout_us = 0;  ///< services only; UINT64_MAX: infinity
   bool can_reload = false;
+  std::vector<std::string> preparations = {};  ///< the executables in ExecStartPre=
+  std::vector<std::string> further_groups = {};
+  std::uint64_t ambient_capabilities = 0;
+  std::string network_namespace = {};
+  std::vector<std::pair<std::string, std::string>> binds = {};  ///< source and destination of Bind[ReadOnly]Paths=
+  bool has_credentials = false;
 };
 
 class UnitInspector {

@@ -23,6 +23,7 @@
 #include "daemon/execd/readiness/storage.hpp"
 #include "daemon/execd/readiness/unit_needs.hpp"
 #include "daemon/execd/readiness/volume_group.hpp"
+#include "daemon/execd/rollout/haproxy_binds.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -97,6 +98,8 @@ std::string address_fault(const ReadinessSubject& subject, const net::Network& n
   return fmt::format("the interface {} {}", link->name, link->up ? "has no carrier" : "is down");
 }
 
+enum class Occasion : std::uint8_t { routine, request, draft };
+
 class Examiner {
  public:
   Examiner(const std::vector<ReadinessSubject>& subjects, const ReadinessMachine& machine)
@@ -109,21 +112,28 @@ class Examiner {
     for (const ReadinessSubject& subject : subjects_) {
       machine_.turns_to(subject.resource);
       if (is_switched_on(subject, readiness_name)) examine(subject);
-      run_listed_tests(subject);
+      for (const TestVerdict& one : run_listed_tests(subject)) {
+        if (one.verdict == Verdict::failed) fault(subject, one.text);
+      }
       digest_listed_files(subject);
     }
     return std::move(found_);
   }
 
-  std::vector<ServiceNote> test_users_of(const std::string& file) {
-    for (ReadinessSubject subject : subjects_) {
+  std::vector<TestVerdict> test_users_of(const std::string& file) {
+    std::vector<TestVerdict> verdicts;
+    for (const ReadinessSubject& subject : subjects_) {
       if (!names_file(subject.settings, file)) continue;
-      subject.active = subject.active && !subject.on_both;  // a listed test may need the service to be stopped
-      run_listed_tests(subject);
-      subject.active = false;
-      if (is_switched_on(subject, readiness_name)) examine_configuration(subject);
+      std::ranges::move(run_listed_tests(subject), std::back_inserter(verdicts));
+      verdicts.push_back(test_configuration(subject, Occasion::draft));
     }
-    return std::move(found_.faults);
+    return verdicts;
+  }
+
+  TestVerdict test_named_unit(const std::string& unit) {
+    const auto known = std::ranges::find(subjects_, unit, unit_name_of);
+    return test_configuration(known != subjects_.end() ? *known : ReadinessSubject{"", {"systemd", "", unit}},
+                              Occasion::request);
   }
 
  private:
@@ -155,6 +165,7 @@ class Examiner {
   void survey(const ReadinessSubject& subject) {
     const units::UnitDescription* unit = unit_of(subject);
     const auto mount = mount_of(subject);
+    if (const char* name = subject.agent.address_parameter()) floating_addresses_.push_back(subject.parameter(name));
     if (mount) managed_mounts_.push_back(*mount);
     if (!subject.active) {
       if (mount) later_.add(mount->directory);
@@ -178,9 +189,13 @@ class Examiner {
     }
   }
 
-  void fault(const ReadinessSubject& subject, std::string_view text) {
+  static std::string note_text(std::string_view text) {
+    return escape_line(text, ServiceNote::text_length - 3);  // "..." may follow
+  }
+
+  void fault(const ReadinessSubject& subject, std::string_view text, std::string_view quote = {}) {
     if (text.empty() || found_.faults.size() >= Readiness::faults_max) return;
-    found_.faults.push_back({subject.resource, escape_line(text, ServiceNote::text_length - 3)});  // "..." may follow
+    found_.faults.push_back({.resource = subject.resource, .text = note_text(text), .quote = note_text(quote)});
   }
 
   void add_digest(const ReadinessSubject& subject, const std::string& name, const std::string& content) {
@@ -205,11 +220,11 @@ class Examiner {
     if (is_dlm_agent(subject.agent)) fault(subject, dlm_fault(subject, machine_));
     if (uses_dlm(subject) && std::ranges::none_of(subjects_, is_dlm_agent, &ReadinessSubject::agent))
       fault(subject, outside_dlm_fault(machine_));
+    if (!subject.active) examine_ports(subject);
     examine_configuration(subject);
     if (const auto mount = mount_of(subject); mount && subject.active)
       fault(subject, renamed_device_fault(*mount, machine_.root_directory));
     if (subject.active) return;
-    examine_ports(subject);
     if (subject.agent.address_parameter() != nullptr && machine_.network)
       fault(subject, address_fault(subject, *machine_.network));
     if (unit != nullptr && subject.agent.standard == "systemd") {
@@ -227,7 +242,7 @@ class Examiner {
   void examine_boot(const ReadinessSubject& subject) {
     if (agent_kind(subject.agent) == AgentKind::file_system)
       fault(subject, fstab_fault(subject, machine_.etc_directory + "/fstab"));
-    std::vector<std::string> names = twin_units(subject);
+    std::vector<std::string> names = packaged_units(subject.agent, subject.parameters);
     if (!unit_name_of(subject).empty()) names.push_back(unit_name_of(subject));
     for (const std::string& name : names) {
       const auto& unit = describe(name);
@@ -244,31 +259,74 @@ class Examiner {
     }
   }
 
-  void examine_configuration(const ReadinessSubject& subject) {
+  Result<ConfigTest> config_test(const ReadinessSubject& subject, const LaterPaths& later) {
     const units::UnitDescription* unit = unit_of(subject);
-    const auto config = unit != nullptr ? config_test_of(*unit) : config_test_of(subject, machine_.program_directory);
-    if (!config || std::ranges::any_of(config->files, [this](const auto& file) { return later_.contain(file); }))
-      return;
-    if (config->test.software == Software::haproxy) add_digest(subject, "", content_of_configuration(config->files));
-    if (subject.active) return;
-    const auto tested = machine_.test(config->test, excuse());
-    // A missing test says nothing of the configuration.
-    if (!tested && tested.error().code != Errc::not_found) fault(subject, tested.error().what);
+    if (!is_switched_on(subject, readiness_name)) return fail(Errc::not_found, "it has readiness=false");
+    if (unit == nullptr && subject.agent.may_be_unit()) return fail(Errc::not_found, "systemd does not answer");
+    const auto is_later = [&](const std::string& file) {
+      return later.contain(file.substr(file.starts_with('-') ? 1 : 0));
+    };
+    const auto elsewhere = fail(Errc::not_found, "its files are below /run or on the cluster's storage");
+    if (unit != nullptr &&
+        (std::ranges::any_of(unit->environment_files, is_later) || std::ranges::any_of(unit->programs, is_later)))
+      return elsewhere;
+    auto config = unit != nullptr ? config_test_of(*unit) : config_test_of(subject, machine_.program_directory);
+    if (!config) return config;
+    if (std::ranges::any_of(config->files, is_later)) return elsewhere;
+    for (const auto& bind : config->test.surroundings.binds) config->is_prepared |= is_later(bind.first);
+    return config;
   }
 
-  /// Excuses missing floating addresses (nginx binds them even in a test) and paths that a later start provides.
-  [[nodiscard]] Excuse excuse() const {
-    return [this](std::string_view complaint) {
-      const auto is_bound = [&](const ReadinessSubject& one) {
-        if (one.agent.address_parameter() == nullptr) return false;
-        const auto address = net::IpAddress::parse(one.parameter(one.agent.address_parameter()));
-        return !address || complaint.find(" " + address->to_string() + ":") != std::string_view::npos ||
-               complaint.find("[" + address->to_string() + "]") != std::string_view::npos;
-      };
-      return (complaint.find("Cannot assign requested address") != std::string_view::npos &&
-              std::ranges::any_of(subjects_, is_bound)) ||
-             later_.are_named_in(complaint);
-    };
+  /// The paths that a test cannot rely on. A routine test can coincide with a stop, so it must not keep the cluster's
+  /// file systems busy.
+  [[nodiscard]] LaterPaths out_of_reach(Occasion occasion) const {
+    LaterPaths paths = later_;
+    if (occasion != Occasion::routine) return paths;
+    for (const Mount& mount : managed_mounts_) paths.add(mount.directory);
+    return paths;
+  }
+
+  TestVerdict test_configuration(const ReadinessSubject& subject, Occasion occasion) {
+    const units::UnitDescription* unit = unit_of(subject);
+    const TestCircumstances now{out_of_reach(occasion), floating_addresses_,
+                                unit != nullptr && unit->ambient_capabilities != 0, occasion == Occasion::draft};
+    auto config = config_test(subject, now.later);
+    if (config && occasion == Occasion::routine && subject.active && subject.follows && !subject.on_both)
+      config = fail(Errc::busy, "it runs here after a resource that a test could keep from stopping");
+    if (!config) return {subject.resource, Verdict::untested, config.error().what, software_of(subject, unit)};
+    TestSurroundings& around = config->test.surroundings;
+    for (const Mount& mount : managed_mounts_) around.storage.push_back(mount.directory);
+    around.sees_storage = occasion != Occasion::routine;
+    return judge_configuration(subject.resource, *config, now, machine_.test);
+  }
+
+  void examine_configuration(const ReadinessSubject& subject) {
+    if (!unit_name_of(subject).ends_with(".service") && !is_server(agent_kind(subject.agent))) return;
+    const TestVerdict tested = test_configuration(subject, Occasion::routine);
+    if (tested.verdict == Verdict::failed) {
+      const std::string place = place_of_complaint(tested.software, tested.text);
+      fault(subject, "its configuration fails the test" + (place.empty() ? "" : " at " + place), tested.text);
+    } else if (found_.tests.size() < Readiness::tests_max) {
+      found_.tests.push_back({subject.resource, tested.verdict == Verdict::passed ? "" : note_text(tested.text)});
+    }
+    if (tested.software != Software::haproxy) return;
+    const auto config = config_test(subject, out_of_reach(Occasion::routine));
+    if (!config) return;
+    const std::string content = content_of_configuration(config->files);
+    add_digest(subject, "", content);
+    if (!subject.follows && !config->is_prepared && config->test.surroundings.binds.empty())
+      examine_binds(subject, content);
+  }
+
+  /// haproxy's test opens no socket.
+  void examine_binds(const ReadinessSubject& subject, const std::string& configuration) {
+    if (!machine_.network || std::ranges::count(found_.faults, subject.resource, &ServiceNote::resource) > 0) return;
+    std::vector<net::Listener> foreign = machine_.listeners;
+    std::erase_if(foreign, [&](const auto& one) { return subject.active || managed_cgroups_.contains(one.cgroup); });
+    const std::string wrong = new_bind_fault("", configuration, foreign, [this](const net::IpAddress& address) {
+      return can_bind_address(address, *machine_.network, subjects_);
+    });
+    if (!wrong.empty()) fault(subject, "it cannot bind an address of its configuration", wrong);
   }
 
   void examine_ports(const ReadinessSubject& subject) {
@@ -282,35 +340,46 @@ class Examiner {
     }
   }
 
-  /// The entry of that name in readiness.conf. If there is none, it records a fault and returns null.
+  /// The entry of that name in readiness.conf.
   template <class Entry>
-  const Entry* listed(const ReadinessSubject& subject, std::map<std::string, Entry> ReadinessList::*kind,
-                      std::string_view word, const std::string& name) {
+  Result<Entry> listed(std::map<std::string, Entry> ReadinessList::*kind, std::string_view word,
+                       const std::string& name) {
     if (!list_) list_ = read_readiness_list(machine_.etc_directory + "/duet/readiness.conf");
-    const bool is_unreadable = !*list_ && list_->error().code != Errc::not_found;
-    if (*list_ && ((**list_).*kind).contains(name)) return &((**list_).*kind).at(name);
-    fault(subject, is_unreadable ? list_->error().what
-                                 : fmt::format("{} has no line '{} {} {}'", readiness_list_path, word, name,
-                                               word == "test" ? "PROGRAM" : "PATH"));
-    return nullptr;
+    if (!*list_ && list_->error().code != Errc::not_found) return tl::unexpected{list_->error()};
+    if (*list_ && ((**list_).*kind).contains(name)) return ((**list_).*kind).at(name);
+    return fail(Errc::not_found, fmt::format("{} has no line '{} {} {}'", readiness_list_path, word, name,
+                                             word == "test" ? "PROGRAM" : "PATH"));
   }
 
-  void run_listed_tests(const ReadinessSubject& subject) {
-    for (const std::string& name : listed_names(value_in(subject.settings, ready_test_name))) {
-      const auto* command = listed(subject, &ReadinessList::tests, "test", name);
-      if (command == nullptr || subject.active || later_.contain(command->front())) continue;
-      const auto tested = machine_.test({Software::other, *command}, [](std::string_view) { return false; });
-      if (!tested) fault(subject, fmt::format("the test {} fails: {}", name, tested.error().what));
-    }
+  TestVerdict run_listed_test(const ReadinessSubject& subject, const std::string& name) {
+    const ObjectId& id = subject.resource;
+    const auto command = listed(&ReadinessList::tests, "test", name);
+    if (!command) return {id, Verdict::failed, command.error().what};
+    // The test may need the service to be stopped, but a clone has no idle node.
+    if (subject.active && !subject.on_both)
+      return {id, Verdict::untested, fmt::format("the test {} runs only on the idle node", name)};
+    if (later_.contain(command->front()))
+      return {id, Verdict::untested, fmt::format("the test {} is below /run or on the cluster's storage", name)};
+    const auto tested = machine_.test({Software::other, *command}, [](std::string_view) { return false; });
+    if (tested) return {id, Verdict::passed, command->front()};
+    return {id, Verdict::failed, fmt::format("the test {} fails: {}", name, tested.error().what)};
+  }
+
+  std::vector<TestVerdict> run_listed_tests(const ReadinessSubject& subject) {
+    std::vector<TestVerdict> verdicts;
+    for (const std::string& name : listed_names(value_in(subject.settings, ready_test_name)))
+      verdicts.push_back(run_listed_test(subject, name));
+    return verdicts;
   }
 
   void digest_listed_files(const ReadinessSubject& subject) {
     for (const std::string& name : listed_names(value_in(subject.settings, ready_files_name))) {
       if (name == machine_.unfinished_rollout)
         fault(subject, fmt::format("the roll-out of {} is unfinished; it ends by itself once both nodes answer", name));
-      const std::string* path = listed(subject, &ReadinessList::files, "file", name);
-      if (path == nullptr || (later_.contain(*path) && !subject.active)) continue;
-      const auto content = read_without_links(*path);
+      const auto path = listed(&ReadinessList::files, "file", name);
+      if (!path) fault(subject, path.error().what);
+      if (!path || (later_.contain(*path) && !subject.active)) continue;
+      const auto content = read_listed(*path);
       content ? add_digest(subject, name, *content) : fault(subject, content.error().what);
     }
   }
@@ -319,6 +388,7 @@ class Examiner {
   const ReadinessMachine& machine_;
   std::map<std::string, std::optional<units::UnitDescription>> units_;
   LaterPaths later_;
+  std::vector<std::string> floating_addresses_;
   std::vector<Mount> managed_mounts_;
   bool has_storage_elsewhere_ = false;
   std::set<std::uint64_t> managed_cgroups_;
@@ -332,7 +402,26 @@ Readiness examine_readiness(const std::vector<ReadinessSubject>& subjects, const
   return Examiner{subjects, machine}.run();
 }
 
-std::vector<ServiceNote> test_users_of_file(const std::vector<ReadinessSubject>& subjects, const std::string& name,
+bool can_bind_address(const net::IpAddress& address, const net::Network& network,
+                      const std::vector<ReadinessSubject>& subjects) {
+  const auto is_floating = [&](const ReadinessSubject& one) {
+    const char* const name = one.agent.address_parameter();
+    if (name == nullptr) return false;
+    const auto floating = net::IpAddress::parse(one.parameter(name));
+    return !floating || *floating == address;  // a host name may stand for any
+  };
+  const char* const family = address.family() == net::Family::ipv4 ? "ipv4" : "ipv6";
+  return std::ranges::any_of(network.addresses, [&](const auto& own) { return own.address == address; }) ||
+         std::ranges::any_of(subjects, is_floating) || address.to_string().starts_with("127.") ||
+         read_file(fmt::format("/proc/sys/net/{}/ip_nonlocal_bind", family)) != "0\n";
+}
+
+TestVerdict test_unit(const std::vector<ReadinessSubject>& subjects, const std::string& unit,
+                      const ReadinessMachine& machine) {
+  return Examiner{subjects, machine}.test_named_unit(unit);
+}
+
+std::vector<TestVerdict> test_users_of_file(const std::vector<ReadinessSubject>& subjects, const std::string& name,
                                             const ReadinessMachine& machine) {
   return Examiner{subjects, machine}.test_users_of(name);
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// One examination of a node's readiness. It can block on any file, so it is not for a main loop's thread.
+// The examiner of services, for the health, doctor, `resource create` and roll-outs. It can block on any file, so it is
+// not for a main loop's thread.
 #pragma once
 
 #include <functional>
@@ -8,7 +9,7 @@
 #include <vector>
 
 #include "core/model/readiness.hpp"
-#include "daemon/execd/service_test.hpp"
+#include "daemon/execd/readiness/verdict.hpp"
 #include "platform/net/connections.hpp"
 #include "platform/net/listeners.hpp"
 #include "platform/net/network.hpp"
@@ -19,7 +20,7 @@ namespace duet::execd {
 /// What the examination asks of the machine; tests give their own.
 struct ReadinessMachine {
   units::UnitLookup unit;
-  std::function<Result<void>(const ServiceTest&, const Excuse&)> test;
+  TestRunner test = run_service_test;
   std::function<Result<ProgramEnd>(const ServiceTest&)> run = run_test_program;
   std::function<decltype(net::read_connections)> connections = net::read_connections;
   Result<net::Network> network = net::Network{};
@@ -37,8 +38,16 @@ struct ReadinessMachine {
 [[nodiscard]] Readiness examine_readiness(const std::vector<ReadinessSubject>& subjects,
                                           const ReadinessMachine& machine);
 
-/// Runs the tests of the resources that name this file, also where they are active. Returns their faults.
-[[nodiscard]] std::vector<ServiceNote> test_users_of_file(const std::vector<ReadinessSubject>& subjects,
+/// Whether a server could bind the address on this node once the floating addresses are here.
+[[nodiscard]] bool can_bind_address(const net::IpAddress& address, const net::Network& network,
+                                    const std::vector<ReadinessSubject>& subjects);
+
+/// Tests the configuration of a unit, which need not be a resource yet.
+[[nodiscard]] TestVerdict test_unit(const std::vector<ReadinessSubject>& subjects, const std::string& unit,
+                                    const ReadinessMachine& machine);
+
+/// Runs the built-in and the listed tests of the resources that name this file. Returns a verdict for each test.
+[[nodiscard]] std::vector<TestVerdict> test_users_of_file(const std::vector<ReadinessSubject>& subjects,
                                                           const std::string& name, const ReadinessMachine& machine);
 
 }  // namespace duet::execd

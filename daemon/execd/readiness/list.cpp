@@ -7,10 +7,12 @@
 #include <sys/stat.h>
 
 #include <algorithm>
+#include <cctype>
 #include <cerrno>
 #include <filesystem>
 #include <system_error>
 
+#include "core/base/digest.hpp"
 #include "core/model/readiness.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "platform/process/read_file.hpp"
@@ -19,12 +21,34 @@ namespace duet::execd {
 
 namespace {
 
+struct EntryWords {
+  std::vector<std::string> words;
+  bool needs_shell = false;
+};
+
+/// Whether a shell would act on the beginning of `rest`, which lies within `quote`.
+bool is_shell_syntax(std::string_view rest, char quote, const std::vector<std::string>& words) {
+  const char next = rest.size() > 1 ? rest[1] : ' ';
+  const bool substitutes =
+      rest[0] == '`' ||
+      (rest[0] == '$' && (next == '(' || next == '{' || std::isalpha(static_cast<unsigned char>(next)) != 0));
+  const auto takes_script = [](const std::string& word) {
+    return word.starts_with('-') && (word.ends_with('c') || word.ends_with('e'));
+  };
+  if (quote != '\0') return quote == '"' && substitutes && words.size() > 1 && !takes_script(words[words.size() - 2]);
+  // A single & within a word is common in a URL.
+  return substitutes || rest.find_first_of(";|<>") == 0 ||
+         (rest[0] == '&' && (next == '&' || next == ' ' || words.back().empty()));
+}
+
 /// Splits a line into words at blanks outside quotes, up to a comment. Absent if a quote is not closed.
-std::optional<std::vector<std::string>> words_of_entry(std::string_view line) {
+std::optional<EntryWords> words_of_entry(std::string_view line) {
   std::vector<std::string> words;
   char quote = '\0';
   bool in_word = false;
-  for (const char c : line) {
+  bool needs_shell = false;
+  for (; !line.empty(); line.remove_prefix(1)) {
+    const char c = line.front();
     if (quote == '\0' && (c == ' ' || c == '\t')) {
       in_word = false;
       continue;
@@ -36,14 +60,16 @@ std::optional<std::vector<std::string>> words_of_entry(std::string_view line) {
     } else if (c == quote) {
       quote = '\0';
     } else {
+      needs_shell = needs_shell || is_shell_syntax(line, quote, words);
       words.back() += c;
     }
   }
-  return quote == '\0' ? std::optional{words} : std::nullopt;
+  return quote == '\0' ? std::optional{EntryWords{words, needs_shell}} : std::nullopt;
 }
 
 /// What is wrong with the entry; empty if it was added.
-std::string_view add_entry(const std::vector<std::string>& words, ReadinessList& list) {
+std::string_view add_entry(const EntryWords& entry, ReadinessList& list) {
+  const std::vector<std::string>& words = entry.words;
   if (words.size() < 3 || (words[0] != "test" && words[0] != "file" && words[0] != "reload"))
     return "it is neither 'test|reload NAME PROGRAM [ARGUMENT...]' nor 'file NAME PATH [replaceable]'";
   if (!is_list_name(words[1])) return "a name has up to 64 letters, digits, dots, dashes and underscores";
@@ -55,10 +81,8 @@ std::string_view add_entry(const std::vector<std::string>& words, ReadinessList&
   }
   if (words[0] == "reload" && !list.replaceable.contains(words[1]))
     return "a reload needs an earlier line 'file NAME PATH replaceable' with its name";
-  const auto needs_shell = [](const std::string& word) {
-    return word == "|" || word == "||" || word == "&&" || word == ">";
-  };
-  if (std::ranges::any_of(words, needs_shell)) return "a test runs without a shell; put these commands into a script";
+  if (entry.needs_shell && words[0] != "file")
+    return "a test runs without a shell; put these commands into a script, or a mere argument into single quotes";
   auto& programs = words[0] == "test" ? list.tests : list.reloads;
   const bool is_new = words[0] == "file" ? list.files.emplace(words[1], words[2]).second
                                          : programs.try_emplace(words[1], words.begin() + 2, words.end()).second;
@@ -70,7 +94,84 @@ bool is_roots_alone(const std::filesystem::path& path) {
   return lstat(path.c_str(), &found) == 0 && found.st_uid == 0 && (found.st_mode & (S_IWGRP | S_IWOTH)) == 0;
 }
 
+/// Resolves the links of a path, provided that only root can have chosen where they lead.
+Result<std::filesystem::path> follow_roots_links(const std::filesystem::path& path) {
+  constexpr int links_max = 40;  // the kernel's limit
+  std::vector<std::filesystem::path> rest{path.begin(), path.end()};
+  std::filesystem::path walked = "/";
+  std::string shared;
+  int links = 0;
+  while (!rest.empty()) {
+    const std::filesystem::path part = std::move(rest.front());
+    rest.erase(rest.begin());
+    if (part.empty() || part == ".") continue;
+    if (shared.empty() && !is_roots_alone(walked)) shared = walked;
+    const std::filesystem::path next = part == ".." ? walked.parent_path() : walked / part;
+    std::error_code error;
+    const std::filesystem::path target = std::filesystem::read_symlink(next, error);
+    if (!error && ++links > links_max) return fail(Errc::limit, path.string() + " has a loop of symbolic links");
+    if (links > 0 && !shared.empty()) {
+      return fail(Errc::not_permitted,
+                  fmt::format("{} has a symbolic link, so {} must belong to root, and be writable by nobody else",
+                              path.string(), shared));
+    }
+    if (error && error != std::errc::invalid_argument)
+      return fail(Errc::not_found, path.string() + ": " + error.message());
+    if (error) walked = next;
+    rest.insert(rest.begin(), target.begin(), target.end());
+  }
+  return walked;
+}
+
+/// Reads a listed file or tree within the limits of one entry.
+class ListedTree {
+ public:
+  Result<std::string> read(const std::filesystem::path& path, int depth) {
+    const auto real = follow_roots_links(path);
+    const auto opened = real ? open_without_links(*real) : tl::unexpected{real.error()};
+    if (!opened) return tl::unexpected{opened.error()};
+    std::error_code error;
+    const std::string descriptor = fmt::format("/proc/self/fd/{}", opened->get());
+    if (depth > 0 && std::filesystem::is_other(descriptor, error)) return "";  // a socket has only its name
+    if (!std::filesystem::is_directory(descriptor, error)) {
+      auto content = read_without_links(*real);
+      bytes_ += content ? content->size() : 0;
+      return bytes_ > listed_file_max ? too_large(path) : content;
+    }
+    std::set<std::string> names;
+    for (std::filesystem::directory_iterator entry{descriptor, error}, end; !error && entry != end;
+         entry.increment(error)) {
+      if (++entries_ > entries_max || depth >= depth_max) return too_large(path);
+      names.insert(entry->path().filename());
+    }
+    if (error) return fail(Errc::backend, path.string() + ": " + error.message());
+    std::string listing;
+    for (const std::string& name : names) {
+      if (name.starts_with('.') || name.ends_with('~')) continue;  // left by editors and by roll-outs under way
+      auto content = read(path / name, depth + 1);
+      if (!content) return content;
+      listing += name + '/' + to_hex(sha256(as_bytes(*content)));
+    }
+    return listing;
+  }
+
+ private:
+  static constexpr std::size_t entries_max = 1000;
+  static constexpr int depth_max = 8;
+
+  static tl::unexpected<Error> too_large(const std::filesystem::path& path) {
+    return fail(Errc::limit, "a listed directory exceeds 1,000 entries, 8 levels or 16 MiB at " + path.string());
+  }
+
+  std::size_t entries_ = 0;
+  std::size_t bytes_ = 0;
+};
+
 }  // namespace
+
+Result<std::string> read_listed(const std::string& path) {
+  return ListedTree{}.read(path, 0);
+}
 
 Result<ReadinessList> parse_readiness_list(std::string_view text) {
   if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
@@ -79,10 +180,10 @@ Result<ReadinessList> parse_readiness_list(std::string_view text) {
     const std::string_view line = text.substr(0, text.find_first_of("\r\n"));
     text.remove_prefix(line.size());
     text.remove_prefix(text.starts_with("\r\n") ? 2 : std::min<std::size_t>(text.size(), 1));
-    const auto words = words_of_entry(line);
-    std::string_view fault = !words ? "a quote is not closed" : "";
+    const auto entry = words_of_entry(line);
+    std::string_view fault = !entry ? "a quote is not closed" : "";
     if (line.find('\0') != std::string_view::npos) fault = "it has a zero byte; save the file as UTF-8";
-    if (fault.empty() && !words->empty()) fault = add_entry(*words, list);
+    if (fault.empty() && !entry->words.empty()) fault = add_entry(*entry, list);
     if (!fault.empty()) return fail(Errc::invalid_config, fmt::format("line {}: {}", number, fault));
   }
   return list;

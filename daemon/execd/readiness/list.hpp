@@ -29,6 +29,9 @@ struct ReadinessList {
 /// Errors: as parse_readiness_list() and read_without_links(); not_permitted if a user other than root can change the
 /// file or its directory.
 [[nodiscard]] Result<ReadinessList> read_readiness_list(const std::string& path);
+/// What the nodes compare of a listed path: a file's content, or the names and digests of a directory's entries. Links
+/// are followed if every directory on the way to link and target is root's alone. Errors: as read_without_links().
+[[nodiscard]] Result<std::string> read_listed(const std::string& path);
 /// Reads a regular file of at most 16 MiB. No part of the path may be a symbolic link, or a user who can write to a
 /// directory on the path could choose what root reads. Errors: not_found, not_permitted, limit, backend.
 [[nodiscard]] Result<std::string> read_without_links(const std::string& path);

@@ -7,11 +7,11 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
-#include <sstream>
+#include <fstream>
 
 #include "core/base/split.hpp"
 #include "core/model/known_agents.hpp"
-#include "platform/process/read_file.hpp"
+#include "daemon/execd/readiness/unit_process.hpp"
 
 namespace duet::execd {
 
@@ -19,57 +19,20 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-void assign_variable(std::string_view assignment, Attributes& variables) {
-  const std::size_t equals = assignment.find('=');
-  if (equals == std::string_view::npos || equals == 0 || assignment.find_first_of("#; \t") < equals) return;
-  std::string_view value = assignment.substr(equals + 1);
-  value = value.substr(0, value.find_last_not_of(" \t\r") + 1);
-  if (value.size() > 1 && (value.front() == '"' || value.front() == '\'') && value.back() == value.front())
-    value = value.substr(1, value.size() - 2);
-  variables.insert_or_assign(std::string{assignment.substr(0, equals)}, std::string{value});
-}
-
-Attributes variables_of(const units::UnitDescription& unit) {
-  Attributes variables;
-  for (const std::string& assignment : unit.environment) assign_variable(assignment, variables);
-  for (const std::string& file : unit.environment_files) {
-    std::istringstream lines{read_file(file.substr(file.starts_with('-') ? 1 : 0)).value_or("")};
-    for (std::string line; std::getline(lines >> std::ws, line);) assign_variable(line, variables);
-  }
-  return variables;
-}
-
-/// Expands variables in a unit's arguments as systemd does: $NAME is split into words, and ${NAME} is not.
-Words expanded(const Words& words, Attributes variables) {
-  Words result;
-  for (std::string word : words) {
-    if (word.starts_with('$') && !word.starts_with("${")) {
-      std::ranges::move(split_at_blanks(variables[word.substr(1)]), std::back_inserter(result));
-      continue;
-    }
-    for (std::size_t at = word.find("${"); at != std::string::npos && word.find('}', at) != std::string::npos;) {
-      const std::size_t end = word.find('}', at);
-      const std::string& value = variables[word.substr(at + 2, end - at - 2)];
-      word.replace(at, end + 1 - at, value);
-      at = word.find("${", at + value.size());
-    }
-    result.push_back(std::move(word));
-  }
-  return result;
-}
-
+/// Only the listed options reach the test. Others could act on the running server, as haproxy's -sf and nginx's -s do.
 struct KnownProgram {
   std::string_view names;
   Software software;
   std::string_view test_options;
   std::string_view file_option;
-  std::string_view kept_options;  ///< passed to the test with their values, because they change what is read
+  std::string_view kept_options;  ///< with a value
+  std::string_view kept_flags = {};
 };
 
 constexpr std::array known_programs{
-    KnownProgram{"haproxy", Software::haproxy, "-c", "-f", "-C -L"},
-    KnownProgram{"nginx", Software::nginx, "-t -q", "-c", "-p -g"},
-    KnownProgram{"apachectl apache2ctl apache2 httpd", Software::apache, "-t", "-f", "-d -D"},
+    KnownProgram{"haproxy", Software::haproxy, "-c", "-f", "-C -L -m -n -N", "-W -Ws -dr -dG -dV -dW -4"},
+    KnownProgram{"nginx nginx-debug", Software::nginx, "-t -q", "-c", "-p -g -e"},
+    KnownProgram{"apachectl apache2ctl apache2 httpd", Software::apache, "-t", "-f", "-d -D -C -c", "-T"},
     KnownProgram{"smbd nmbd winbindd samba", Software::samba, "--suppress-prompt", "-s", ""},
 };
 
@@ -77,72 +40,128 @@ bool has_word(std::string_view list, std::string_view word) {
   return std::ranges::count(split_at_blanks(list), word) > 0;
 }
 
-std::optional<ConfigTest> test_of_command(const std::string& program, const Words& arguments) {
-  const auto* const known = std::ranges::find_if(known_programs, [&](const KnownProgram& one) {
-    return has_word(one.names, std::filesystem::path{program}.filename().string());
-  });
-  if (known == known_programs.end()) return std::nullopt;
-  const bool is_samba = known->software == Software::samba;
-  ConfigTest found{{known->software, {is_samba ? "/usr/bin/testparm" : program}}, {}};
+const KnownProgram* known_program(const std::filesystem::path& program) {
+  const auto* const found = std::ranges::find_if(
+      known_programs, [&](const KnownProgram& one) { return has_word(one.names, program.filename().string()); });
+  return found == known_programs.end() ? nullptr : found;
+}
+
+/// A script or another program under a server's name might ignore the option for a test, and start the service.
+/// Apache's packaged control script is the only way to its variables.
+bool only_has_servers_name(const std::filesystem::path& program) {
+  std::error_code error;
+  const std::filesystem::path real = std::filesystem::canonical(program, error);
+  if (error || real == "/usr/sbin/apache2ctl" || real == "/usr/sbin/apachectl") return false;
+  std::string magic(4, '\0');
+  std::ifstream{real}.read(magic.data(), std::ssize(magic));
+  return magic != "\177ELF" || !real.filename().string().starts_with(program.filename().string());
+}
+
+tl::unexpected<Error> no_test(std::string why) {
+  return fail(Errc::not_found, std::move(why));
+}
+
+Result<ConfigTest> test_of_command(const KnownProgram& known, const std::string& program, const Words& arguments,
+                                   std::filesystem::path directory) {
+  if (only_has_servers_name(program)) return no_test(program + " is a wrapper");
+  const bool is_samba = known.software == Software::samba;
+  const bool is_haproxy = known.software == Software::haproxy;
+  ConfigTest found{{known.software, {is_samba ? "/usr/bin/testparm" : program}}, {}};
+  found.test.surroundings.working_directory = directory;
   Words& command = found.test.command;
-  std::ranges::move(split_at_blanks(known->test_options), std::back_inserter(command));
-  for (std::size_t i = 0; i < arguments.size(); ++i) {
-    const std::string& word = arguments[i];
-    const bool has_value = i + 1 < arguments.size();
-    if (is_samba && word.starts_with("--configfile=")) {
-      found.files.push_back(word.substr(word.find('=') + 1));
-    } else if (has_value && word == known->file_option) {
-      found.files.push_back(arguments[++i]);
-    } else if (has_value && has_word(known->kept_options, word)) {
-      command.insert(command.end(), {word, arguments[++i]});
-    } else if (word.size() > 2 && has_word(known->kept_options, word.substr(0, 2))) {
-      command.push_back(word);
+  std::ranges::move(split_at_blanks(known.test_options), std::back_inserter(command));
+  for (auto word = arguments.begin(); word != arguments.end(); ++word) {
+    if (is_haproxy && *word == "--") {
+      found.files.insert(found.files.end(), word + 1, arguments.end());
+      break;
     }
+    if (is_samba && word->starts_with("--configfile=")) found.files.push_back(word->substr(word->find('=') + 1));
+    if (has_word(known.kept_flags, *word)) command.push_back(*word);
+    const std::string option = word->substr(0, 2);
+    if (option != known.file_option && !has_word(known.kept_options, option)) continue;
+    if (*word == option && word + 1 == arguments.end()) break;
+    const std::string value = *word == option ? *++word : word->substr(2);
+    if (option == known.file_option) {
+      found.files.push_back(value);
+    } else {
+      command.insert(command.end(), {option, value});
+    }
+    if (is_haproxy && option == "-C") directory /= value;
   }
-  for (const std::string& file : found.files) {
-    if (!file.starts_with('/')) return std::nullopt;  // relative to a directory that the test would not have
-    if (!is_samba) command.emplace_back(known->file_option);
+  for (std::string& file : found.files) {
+    if (!is_samba) command.emplace_back(known.file_option);
     command.push_back(file);
+    file = directory / file;
   }
-  if (known->software == Software::haproxy && found.files.empty()) return std::nullopt;
+  if (is_haproxy && found.files.empty()) return no_test("its command names no configuration");
   return found;
+}
+
+std::string working_directory_of(const units::UnitDescription& unit) {
+  const std::string& given = unit.working_directory;
+  std::error_code error;
+  if (given.starts_with('!')) return std::filesystem::exists(given.substr(1), error) ? given.substr(1) : "/";
+  return given.empty() ? "/" : given;
 }
 
 }  // namespace
 
-std::optional<ConfigTest> config_test_of(const units::UnitDescription& unit) {
-  if (unit.programs.empty() || unit.arguments.empty() || (!unit.user.empty() && unit.user != "root"))
-    return std::nullopt;
-  if (!test_of_command(unit.programs.front(), {"-f", "/"})) return std::nullopt;  // read no files for unknown programs
+Result<ConfigTest> config_test_of(const units::UnitDescription& unit) {
+  if (unit.programs.empty()) return no_test("its unit starts no program");
+  const std::string program = std::filesystem::path{"/usr/sbin"} / unit.programs.front();
+  const KnownProgram* known = known_program(program);
+  if (known == nullptr) return no_test("Duet knows no test for " + unit.programs.front());
+  if (!unit.root_directory.empty() || !unit.root_image.empty() || !unit.network_namespace.empty())
+    return no_test("its unit has a root directory or network of its own");
   const Attributes variables = variables_of(unit);
-  auto found = test_of_command(unit.programs.front(), expanded(unit.arguments, variables));
-  if (found) found->test.variables = variables;
+  auto found = test_of_command(*known, program, expanded_arguments(unit, variables), working_directory_of(unit));
+  if (!found) return found;
+  ServiceTest& test = found->test;
+  if (!unit.user.empty() || !unit.group.empty() || unit.has_dynamic_user) {
+    test.account = account_of(unit);
+    if (!test.account || unit.has_dynamic_user) return no_test("its unit has no permanent account on this node");
+  }
+  test.variables = variables;
+  test.surroundings.own_directories = unit.own_directories;
+  test.surroundings.binds = unit.binds;
+  std::erase_if(test.surroundings.binds, [](const auto& bind) { return bind.first.starts_with("/dev/"); });
+  found->is_prepared = unit.has_credentials || std::ranges::any_of(unit.preparations, [](const std::string& one) {
+                         return known_program(one) == nullptr && !one.ends_with("/rm");
+                       });
   return found;
 }
 
-std::optional<ConfigTest> config_test_of(const ReadinessSubject& subject, const std::string& program_directory) {
-  const AgentTraits* agent = &traits_of(subject.agent);
-  const auto is_given = [&](const char* name) { return subject.parameters.contains(name); };
-  if (subject.agent.standard != "ocf" || is_given("options") || is_given("envfiles")) return std::nullopt;
-  const auto file = subject.parameters.find(std::string{agent->parameter});
-  for (const std::string& name : split_at_blanks(agent->programs)) {
-    std::error_code error;
-    const std::string program = fmt::format("{}/{}", program_directory, name);
-    const auto is_other = [&](const char* parameter) {
-      if (!is_given(parameter)) return false;
-      const std::filesystem::path chosen = subject.parameters.at(parameter);
-      return chosen.parent_path() != program_directory || !has_word(agent->programs, chosen.filename().string());
-    };
-    if (!std::filesystem::exists(program, error) || is_other("httpd") || is_other("binary")) continue;
-    if (file == subject.parameters.end() && name != "haproxy") return test_of_command(program, {});
-    const std::string path = file == subject.parameters.end() ? std::string{agent->packaged} : file->second;
-    return test_of_command(program, {name == "nginx" ? "-c" : "-f", path});
+Result<ConfigTest> config_test_of(const ReadinessSubject& subject, const std::string& program_directory) {
+  const AgentTraits& agent = traits_of(subject.agent);
+  if (subject.agent.standard != "ocf" || agent.programs.empty())
+    return no_test("Duet knows no test for " + subject.agent.text());
+  if (subject.parameters.contains("envfiles")) return no_test("its envfiles are shell scripts");
+  for (const char* parameter : {"httpd", "binary", "binpath"}) {
+    const std::filesystem::path chosen = subject.parameter(parameter);
+    if (!chosen.empty() &&
+        (chosen.parent_path() != program_directory || !has_word(agent.programs, chosen.filename().string())))
+      return no_test(fmt::format("its parameter {} names another program than the packaged one", parameter));
   }
-  return std::nullopt;
+  for (const std::string& name : split_at_blanks(agent.programs)) {
+    const std::string program = fmt::format("{}/{}", program_directory, name);
+    const KnownProgram* known = known_program(name);
+    if (std::error_code error; known == nullptr || !std::filesystem::exists(program, error)) continue;
+    std::string file = subject.parameter(agent.parameter);
+    if (file.empty() && known->software == Software::haproxy) file = agent.packaged;
+    Words arguments = split_at_blanks(subject.parameter("options") + ' ' + subject.parameter("extraconf"));
+    if (!file.empty()) arguments.insert(arguments.begin(), {std::string{known->file_option}, file});
+    if (known->software == Software::apache) arguments.emplace_back("-DSTATUS");  // as the agent does
+    return test_of_command(*known, program, arguments, "/");
+  }
+  return no_test("its program is not installed in " + program_directory);
 }
 
-Words twin_units(const ReadinessSubject& subject) {
-  return packaged_units(subject.agent, subject.parameters);
+Software software_of(const ReadinessSubject& subject, const units::UnitDescription* unit) {
+  const KnownProgram* known =
+      unit == nullptr || unit->programs.empty() ? nullptr : known_program(unit->programs.front());
+  const std::string_view programs = traits_of(subject.agent).programs;
+  if (known == nullptr) known = known_program(programs.substr(0, programs.find(' ')));
+  return known == nullptr ? Software::other : known->software;
 }
 
 }  // namespace duet::execd

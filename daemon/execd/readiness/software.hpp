@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// What readiness knows of particular services: how each tests its configuration, and which unit does an agent's job.
+// The servers that can test their configuration, and the command that does so for a unit or an agent.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,16 +14,16 @@ namespace duet::execd {
 struct ConfigTest {
   ServiceTest test;
   std::vector<std::string> files;  ///< the files and directories that the test's arguments name
+  bool is_prepared = false;  ///< a start first does something that the test leaves out, and that may provide files
 };
 
-/// The configuration test for the unit's program, with the unit's files and variables. Absent for an unknown program,
-/// and for a unit that does not run as root: a test by root could leave files that the unit's user cannot write.
-[[nodiscard]] std::optional<ConfigTest> config_test_of(const units::UnitDescription& unit);
-/// The configuration test for an agent. Absent if it is unknown, or its parameters choose another program or options.
-[[nodiscard]] std::optional<ConfigTest> config_test_of(const ReadinessSubject& subject,
-                                                       const std::string& program_directory);
+/// The test for the unit's program, with the unit's options, variables, account and directories. An error's `what` says
+/// why there is none, and fits "not tested, because ...".
+[[nodiscard]] Result<ConfigTest> config_test_of(const units::UnitDescription& unit);
+/// The same for an agent.
+[[nodiscard]] Result<ConfigTest> config_test_of(const ReadinessSubject& subject, const std::string& program_directory);
 
-/// The packaged units that start the same instance as this OCF agent.
-[[nodiscard]] std::vector<std::string> twin_units(const ReadinessSubject& subject);
+/// The server that a resource runs, even if it cannot be tested. `unit` is null for an agent.
+[[nodiscard]] Software software_of(const ReadinessSubject& subject, const units::UnitDescription* unit);
 
 }  // namespace duet::execd

@@ -97,13 +97,18 @@ bool LaterPaths::contain(const fs::path& path) const {
 }
 
 bool LaterPaths::are_named_in(std::string_view text) const {
+  return std::ranges::any_of(paths_named_in(text), [this](const std::string& path) { return contain(path); });
+}
+
+std::vector<std::string> paths_named_in(std::string_view text) {
   constexpr std::string_view around = " \t\n'\"`<>()[]:,;=";
+  std::vector<std::string> paths;
   for (std::size_t at = 0; at < text.size();) {
     const std::string_view word = text.substr(at, text.find_first_of(around, at) - at);
-    if (word.starts_with('/') && contain(word.substr(0, word.find_last_not_of('.') + 1))) return true;
+    if (word.starts_with('/')) paths.emplace_back(word.substr(0, word.find_last_not_of('.') + 1));
     at += word.size() + 1;
   }
-  return false;
+  return paths;
 }
 
 std::string mapper_path(std::string_view group, std::string_view volume) {

@@ -23,6 +23,9 @@ class LaterPaths {
   std::vector<std::filesystem::path> paths_;
 };
 
+/// The absolute paths in a message.
+[[nodiscard]] std::vector<std::string> paths_named_in(std::string_view text);
+
 struct Mount {
   std::string device;
   std::string directory;

@@ -146,6 +146,11 @@ class VolumeGroup {
     if (lvm_value(*settings, "read_only_volume_list=") && lists_group("read_only_volume_list="))
       return fmt::format("read_only_volume_list in /etc/lvm/lvm.conf does not let this node write to {}", name_);
     if (field("AUTOACTIVATION") == "0" || !lists_group("auto_activation_volume_list=")) return {};
+    const std::string volumes = vgs("lv_autoactivation").value_or("");
+    const auto has_volume_with = [&](char flag) {
+      return volumes.find(fmt::format("LV_AUTOACTIVATION='{}'", flag)) != std::string::npos;
+    };
+    if (has_volume_with('0') && !has_volume_with('1')) return {};
     return fmt::format(
         "the volume group {0} activates itself at boot; leave it out of auto_activation_volume_list, or "
         "run on its owner: vgchange --setautoactivation n {0}",

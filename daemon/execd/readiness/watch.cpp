@@ -79,10 +79,8 @@ void ReadinessWatch::operation_began(const RunAgent& order) {
 
 void ReadinessWatch::begin() {
   if (!order_ || progress_) return;
-  ReadinessMachine machine{.unit = {},
-                           .test = run_service_test,
-                           .etc_directory = settings_.etc_directory,
-                           .program_directory = settings_.fence_directory};
+  ReadinessMachine machine{
+      .unit = {}, .etc_directory = settings_.etc_directory, .program_directory = settings_.fence_directory};
   const std::string rollout = read_file(settings_.run_directory + '/' + unfinished_rollout_file).value_or("");
   machine.unfinished_rollout = rollout.substr(rollout.rfind(' ') + 1);
   const ExamineReadiness order{order_->round, subjects()};
@@ -94,7 +92,7 @@ void ReadinessWatch::begin() {
   auto progress = std::make_shared<Progress>();
   const bool taken =
       readiness_worker().run([this, &loop = loop_, machine, order, life = std::weak_ptr{progress}, progress]() mutable {
-        // A test may create the service's logs, which must get the modes that its own start would give them.
+        // A listed test may create the service's logs, which must get the modes that its own start would give them.
         if (unshare(CLONE_FS) == 0) umask(S_IWGRP | S_IWOTH);
         units::UnitInspector systemd;
         machine.unit = [&systemd](const std::string& unit) { return systemd.describe(unit); };

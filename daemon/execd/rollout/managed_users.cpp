@@ -77,7 +77,8 @@ bool can_bind(const net::IpAddress& address, const ManagedServices& services) {
 /// would fail.
 std::set<pid_t> workers_of(const ReadinessSubject& user) {
   const auto unit = unit_of_user(user);
-  const auto config = unit && !unit->cgroup.empty() ? config_test_of(*unit) : std::nullopt;
+  if (!unit || unit->cgroup.empty()) return {};
+  const auto config = config_test_of(*unit);
   if (!config || (config->test.software != Software::haproxy && config->test.software != Software::nginx)) return {};
   for (const char* hierarchy : {"", "/unified", "/systemd"}) {
     const auto text = read_file(fmt::format("/sys/fs/cgroup{}{}/cgroup.procs", hierarchy, unit->cgroup));
@@ -190,11 +191,14 @@ Result<std::string> ManagedUsers::test(const ReadinessList& list, const std::str
       is_haproxy = is_haproxy || one.software == Software::haproxy;
       return tested;
     };
-    faults = test_users_of_file(services.subjects, name,
-                                {.unit = [&](const std::string& unit) { return systemd.describe(unit); },
-                                 .test = run,
-                                 .etc_directory = settings_.etc_directory,
-                                 .program_directory = settings_.fence_directory});
+    const auto verdicts = test_users_of_file(services.subjects, name,
+                                             {.unit = [&](const std::string& unit) { return systemd.describe(unit); },
+                                              .test = run,
+                                              .etc_directory = settings_.etc_directory,
+                                              .program_directory = settings_.fence_directory});
+    for (const TestVerdict& one : verdicts) {
+      if (one.verdict == Verdict::failed) faults.push_back({one.resource, one.text});
+    }
   });
   if (!swapped) return tl::unexpected{swapped.error()};
   if (is_haproxy) {
