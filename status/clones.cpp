@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <array>
 
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
@@ -22,14 +23,28 @@ namespace {
 
 constexpr std::size_t clone_reason_length = 300;
 
-/// The word under which the instance is listed with others; empty if it needs lines of its own.
-std::string plain_state(const GroupStatus& instance) {
-  const std::string role = shown_role(instance.items.front());
-  const auto is_plain = [&](const ItemStatus& item) {
-    return shown_role(item) == role && (item.active() ? item.flags.empty() : item.role == "Stopped");
-  };
-  return std::ranges::all_of(instance.items, is_plain) ? role : "";
-}
+/// A line on which instances in the same state are listed together.
+struct InstanceList {
+  RunState state;
+  bool promotable;
+  bool promoted;
+  const char* name;
+  const char* classic_name;
+
+  [[nodiscard]] bool has(const GroupStatus& instance) const {
+    return std::ranges::all_of(instance.items, [&](const ItemStatus& item) {
+      if (item.role != state || !item.active()) return item.role == state;
+      return item.flags.empty() && item.promotable == promotable &&
+             (!promotable || (item.promoted == promoted && !item.changing_role));
+    });
+  }
+};
+constexpr std::array<InstanceList, 4> instance_lists{{
+    {RunState::started, true, true, "Promoted", "Masters"},
+    {RunState::started, true, false, "Unpromoted", "Slaves"},
+    {RunState::started, false, false, "Started", "Started"},
+    {RunState::stopped, false, false, "Stopped", "Stopped"},
+}};
 
 std::string own_lines(const GroupStatus& instance, std::string_view indent, bool color) {
   std::string text;
@@ -37,12 +52,6 @@ std::string own_lines(const GroupStatus& instance, std::string_view indent, bool
     text += fmt::format("{}{}\t({}):\t {}\n", indent, item.id, item.agent, item_state_text(item, color));
   }
   return text;
-}
-
-const char* list_name(std::string_view role, bool classic) {
-  if (role == "Promoted") return classic ? "Masters" : "Promoted";
-  if (role == "Unpromoted") return classic ? "Slaves" : "Unpromoted";
-  return role == "Started" ? "Started" : "Stopped";
 }
 
 std::string why_not_promoted(const ClusterView& view, const Plan& plan, const ObjectId& id) {
@@ -116,18 +125,19 @@ std::string clone_text(std::span<const GroupStatus> instances, bool color, bool 
     for (ItemStatus& item : instance.items) {
       if (classic) item.note.clear();
     }
-    if (plain_state(instance).empty()) text += own_lines(instance, indent, color);
+    const auto lists_it = [&](const InstanceList& list) { return list.has(instance); };
+    if (std::ranges::none_of(instance_lists, lists_it)) text += own_lines(instance, indent, color);
   }
-  for (const std::string_view role : {"Promoted", "Unpromoted", "Started", "Stopped"}) {
+  for (const InstanceList& list : instance_lists) {
     std::vector<std::string> nodes;
     for (const GroupStatus& instance : instances) {
-      if (plain_state(instance) != role) continue;
+      if (!list.has(instance)) continue;
       const std::vector<std::string>& active = instance.items.front().nodes;
       nodes.push_back(active.empty() ? instance.instance_node : active.front());
     }
     if (nodes.empty()) continue;
     const std::string names = join(nodes, " ");
-    text += fmt::format("{}{}{}\n", indent, styled(list_name(role, classic), color),
+    text += fmt::format("{}{}{}\n", indent, styled(classic ? list.classic_name : list.name, color),
                         names.empty() ? "" : fmt::format(": [ {} ]", names));
   }
   return text;
@@ -152,18 +162,19 @@ std::vector<Finding> clone_health(const ClusterView& view, const Plan& plan, std
   };
   const bool any_up = std::ranges::any_of(instances, is_up);
   // An instance on a lost node may be serving, and may be the promoted one.
-  const bool any_unknown =
-      std::ranges::any_of(instances, [](const GroupStatus& one) { return one.items.front().role == "UNKNOWN"; });
+  const bool any_unknown = std::ranges::any_of(
+      instances, [](const GroupStatus& one) { return one.items.front().role == RunState::unknown; });
   const Severity unserved = any_unknown ? Severity::unknown : Severity::error;
   std::vector<Finding> reasons;
   for (const GroupStatus& instance : instances) {
     const auto item =
         std::ranges::find_if(instance.items, [](const ItemStatus& one) { return one.should_run && !one.active(); });
-    if (item == instance.items.end() || (item->role == "UNKNOWN" && (any_up || view.state.joined().empty()))) continue;
+    if (item == instance.items.end() || (item->role == RunState::unknown && (any_up || view.state.joined().empty())))
+      continue;
     const std::string where = instance.instance_node.empty() ? "" : " on " + instance.instance_node;
-    const char* state = item->failed ? "failed" : item->role == "Starting" ? "is starting" : "is not running";
-    if (item->role == "UNKNOWN") state = "is in an unknown state";
-    const bool has_reason = !item->reason.empty() && item->role != "Starting";
+    const char* state = item->failed ? "failed" : item->role == RunState::starting ? "is starting" : "is not running";
+    if (item->role == RunState::unknown) state = "is in an unknown state";
+    const bool has_reason = !item->reason.empty() && item->role != RunState::starting;
     reasons.push_back({inactive_code(*item), any_up ? Severity::warning : unserved, item->id, instance.instance_node,
                        fmt::format("{} {}{}{}", item->id, state, where,
                                    has_reason ? ": " + escape_line(item->reason, clone_reason_length) : ""),

@@ -95,7 +95,7 @@ std::string state_cell(const GroupStatus& service, const StatusModel& model) {
   const auto faulty = std::ranges::find_if(
       service.items, [](const ItemStatus& item) { return item.failed || (item.should_run && !item.active()); });
   const ItemStatus& item = faulty != service.items.end() ? *faulty : service.items.front();
-  if (std::ranges::count(item.flags, "UNCLEAN") > 0) return "UNKNOWN";
+  if (item.has(ItemFlag::unclean)) return "UNKNOWN";
   for (const NodeStatus& node : model.nodes) {
     const auto is_silent = [&](const ItemStatus& member) {
       const ServiceNote* check = node.fitness.check_of(member.id);
@@ -103,7 +103,8 @@ std::string state_cell(const GroupStatus& service, const StatusModel& model) {
     };
     if (item.active() && std::ranges::any_of(service.items, is_silent)) return "No answer";
   }
-  return fmt::format("{}{}", shown_role(item), item.flags.empty() ? "" : " (" + item.flags.front() + ")");
+  return item.flags.empty() ? shown_role(item)
+                            : fmt::format("{} ({})", shown_role(item), to_string(item.flags.front()));
 }
 
 std::vector<std::string> service_row(const ClusterView& view, const Risks& risks, const StatusModel& model,
@@ -195,7 +196,8 @@ std::array<OverviewTable, 2> overview_tables(const ClusterView& view, const Stat
   const Risks risks = risks_by_node(view, model);
   OverviewTable nodes{{"Node", "State", "Ready", "Since"}};
   for (const NodeStatus& node : model.nodes)
-    nodes.push_back({node.name, node.state, readiness_word(node), changes.age(changes.of(node.id))});
+    nodes.push_back(
+        {node.name, std::string{to_string(node.state)}, readiness_word(node), changes.age(changes.of(node.id))});
   OverviewTable services{{"Service", "State", "Node", "Address", "Failover", "Since"}};
   for (const GroupStatus& service : model.resources) {
     if (service.items.empty() || is_device(service.items.front())) continue;

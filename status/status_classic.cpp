@@ -28,12 +28,12 @@ std::string nodes_text(const StatusModel& model) {
   std::vector<std::string> online;
   std::vector<std::string> offline;
   for (const auto& node : model.nodes) {
-    if (node.state == "online") {
+    if (node.state == NodeCondition::online) {
       online.push_back(node.name);
-    } else if (node.state == "OFFLINE") {
+    } else if (node.state == NodeCondition::offline) {
       offline.push_back(node.name);
     } else {
-      text += fmt::format("Node {}: {}\n", node.name, node.state);
+      text += fmt::format("Node {}: {}\n", node.name, to_string(node.state));
     }
   }
   if (!online.empty()) text += fmt::format("Online: [ {} ]\n", join(online, " "));
@@ -51,7 +51,7 @@ std::string items_text(const StatusModel& model, const StatusOptions& options) {
     }
     std::string lines;
     for (const auto& item : group.items) {
-      if (options.hide_inactive && item.role == "Stopped") continue;
+      if (options.hide_inactive && item.role == RunState::stopped) continue;
       ItemStatus plain = item;
       plain.note.clear();
       lines += fmt::format("{}{}\t({}):\t{}\n", group.id.empty() ? " " : "     ", item.id, classic_agent(item.agent),

@@ -180,8 +180,8 @@ class Judge {
     for (const auto& group : model_.resources) {
       for (const auto& item : group.items) {
         if (item.agent.starts_with("stonith:")) continue;  // its nodes are those on which its check fails
-        if (item.nodes.size() < 2 || item.role == "Starting" || item.role == "Stopping") continue;
-        if (item.role == "UNKNOWN") continue;  // no copy has been found, and services() says so
+        if (item.nodes.size() < 2 || item.role == RunState::starting || item.role == RunState::stopping) continue;
+        if (item.role == RunState::unknown) continue;  // no copy has been found, and services() says so
         add({Code::resource_active_twice, Severity::error, item.id, "",
              fmt::format("{} is active on {} and {}", item.id, item.nodes[0], item.nodes[1]),
              fmt::format("duet why {}", item.id)});
@@ -203,21 +203,21 @@ class Judge {
       if (item == group.items.end()) continue;
       const bool whole = !group.id.empty() && item == group.items.begin();
       const std::string name = whole ? group.id : item->id;
-      const bool unsure = item->role == "UNKNOWN" && view_.state.joined().empty();
+      const bool unsure = item->role == RunState::unknown && view_.state.joined().empty();
       if (unsure) continue;  // said once for the whole node
-      add({inactive_code(*item), item->role == "UNKNOWN" ? Severity::unknown : Severity::error, name,
+      add({inactive_code(*item), item->role == RunState::unknown ? Severity::unknown : Severity::error, name,
            item->first_node(), sentence(name, *item), fmt::format("duet why {}", name)});
-      const bool with_reason = !item->blocked && item->role != "Starting";
+      const bool with_reason = !item->blocked && item->role != RunState::starting;
       if (with_reason && !item->reason.empty()) quoted_.insert(stopped_why(view_, plan_, item->id).reason);
     }
   }
 
   [[nodiscard]] static std::string sentence(const std::string& name, const ItemStatus& item) {
     const std::string where = item.nodes.empty() ? "" : " on " + item.nodes.front();
-    if (item.role == "Starting") return fmt::format("{} is starting{}", name, where);
-    const std::string what = item.role == "FAILED"    ? fmt::format("{} failed{}", name, where)
-                             : item.role == "UNKNOWN" ? fmt::format("{} is in an unknown state{}", name, where)
-                                                      : fmt::format("{} is not running", name);
+    if (item.role == RunState::starting) return fmt::format("{} is starting{}", name, where);
+    const std::string what = item.role == RunState::failed    ? fmt::format("{} failed{}", name, where)
+                             : item.role == RunState::unknown ? fmt::format("{} is in an unknown state{}", name, where)
+                                                              : fmt::format("{} is not running", name);
     return item.reason.empty() ? what : fmt::format("{}: {}", what, escape_line(item.reason, quoting_clause_length));
   }
 
@@ -328,7 +328,7 @@ class Judge {
     }
     for (const auto& group : model_.resources) {
       for (const auto& item : group.items) {
-        if (!item.agent.starts_with("stonith:") || item.disabled || item.role == "Started") continue;
+        if (!item.agent.starts_with("stonith:") || item.disabled || item.role == RunState::started) continue;
         std::string text = fmt::format("fence device {}: {}", item.id, item.note);
         if (!item.reason.empty()) text += fmt::format(": {}", escape_line(item.reason, clause_length));
         add({item.failed ? Code::fence_device_failing : Code::fence_device_unchecked, Severity::warning, item.id, "",
@@ -403,8 +403,8 @@ class Judge {
 
 Code inactive_code(const ItemStatus& item) {
   if (item.failed) return Code::resource_failed;
-  if (item.role == "Starting") return Code::resource_starting;
-  return item.role == "UNKNOWN" ? Code::resource_unknown : Code::resource_stopped;
+  if (item.role == RunState::starting) return Code::resource_starting;
+  return item.role == RunState::unknown ? Code::resource_unknown : Code::resource_stopped;
 }
 
 std::string fencing_clause(const ClusterView& view, NodeId target) {

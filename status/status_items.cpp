@@ -30,35 +30,35 @@ bool in_question(const NodeState* node) {
 }
 
 struct Place {
-  std::string role;
+  RunState role = RunState::stopped;
   std::string node;
   bool unclean = false;
 };
 
-/// How the resource is on one node; role empty if it is not there.
+/// How the resource is on one node.
 Place place_on(const ClusterView& view, const ResourceOnNode& on, const Node& node) {
-  Place place{"", node.name, false};
+  Place place{RunState::stopped, node.name, false};
   const NodeState* state = state_of(view, node.id);
   const bool active = on.activity == Activity::running || on.activity == Activity::failed;
   const bool gone = state == nullptr || state->membership == Membership::absent;
   if (gone || state->unclean) {
     place.unclean = state != nullptr && state->unclean;
-    if (in_question(state) && (active || on.may_run)) place.role = "UNKNOWN";
+    if (in_question(state) && (active || on.may_run)) place.role = RunState::unknown;
     return place;
   }
   const bool starting =
       (on.pending && local_effect(on.pending->action) == Action::start) || on.transit == Transit::arrived;
   const bool stopping = on.pending && local_effect(on.pending->action) == Action::stop;
   if (on.stop_failed || ((on.activity == Activity::failed || on.promotion == Promotion::failed) && !stopping)) {
-    place.role = "FAILED";
+    place.role = RunState::failed;
   } else if (starting) {
-    place.role = "Starting";
+    place.role = RunState::starting;
   } else if (stopping) {
-    place.role = "Stopping";
+    place.role = RunState::stopping;
   } else if (on.activity == Activity::running) {
-    place.role = "Started";
+    place.role = RunState::started;
   } else if (on.activity == Activity::unknown && on.may_run) {
-    place.role = "UNKNOWN";
+    place.role = RunState::unknown;
   }
   return place;
 }
@@ -89,13 +89,14 @@ void set_places(const ClusterView& view, ItemStatus& item, const Node* only) {
     if (on == found->second.on.end() || (only != nullptr && only->id != node.id)) continue;
     if (const auto count = on->second.fail_count(); count > 0) item.fail_counts[node.name] = count;
     auto place = place_on(view, on->second, node);
-    if (place.role.empty() || (only == nullptr && is_being_settled(view, item.id, node.id))) continue;
-    item.promoted = item.promoted || (on->second.promotion != Promotion::none && place.role != "UNKNOWN");
+    if (place.role == RunState::stopped || (only == nullptr && is_being_settled(view, item.id, node.id))) continue;
+    item.promoted = item.promoted || (on->second.promotion != Promotion::none && place.role != RunState::unknown);
     const Action pending = on->second.pending ? on->second.pending->action : Action::probe;
     if (pending == Action::promote || pending == Action::demote) item.changing_role = pending;
     places.push_back(std::move(place));
   }
-  for (const std::string_view role : {"FAILED", "Stopping", "Starting", "Started", "UNKNOWN"}) {
+  for (const RunState role :
+       {RunState::failed, RunState::stopping, RunState::starting, RunState::started, RunState::unknown}) {
     if (std::none_of(places.begin(), places.end(), [&](const Place& p) { return p.role == role; })) continue;
     item.role = role;
     bool unclean = false;
@@ -104,10 +105,10 @@ void set_places(const ClusterView& view, ItemStatus& item, const Node* only) {
       item.nodes.push_back(place.node);
       unclean = unclean || place.unclean;
     }
-    if (unclean) item.flags.emplace_back("UNCLEAN");
+    if (unclean) item.flags.push_back(ItemFlag::unclean);
     return;
   }
-  item.role = view.state.joined().empty() ? "UNKNOWN" : "Stopped";
+  item.role = view.state.joined().empty() ? RunState::unknown : RunState::stopped;
 }
 
 bool failure_ignored(const ClusterView& view, const Primitive& primitive) {
@@ -149,11 +150,11 @@ std::string only_device(const ClusterView& view, NodeId target) {
   return found;
 }
 
-std::string offline_state(const NodeState* state, const NodeOptions& options) {
-  if (state != nullptr && state->unclean) return "UNCLEAN (offline)";
-  if (options.standby) return "OFFLINE (standby)";
-  if (options.maintenance) return "OFFLINE (maintenance)";
-  return "OFFLINE";
+NodeCondition offline_state(const NodeState* state, const NodeOptions& options) {
+  if (state != nullptr && state->unclean) return NodeCondition::unclean_offline;
+  if (options.standby) return NodeCondition::offline_standby;
+  if (options.maintenance) return NodeCondition::offline_maintenance;
+  return NodeCondition::offline;
 }
 
 }  // namespace
@@ -186,20 +187,20 @@ NodeStatus node_status(const ClusterView& view, const Node& node) {
   status.pending = state->membership == Membership::present;
   status.online = state->membership == Membership::joined && !state->unclean;
   if (state->unclean) {
-    status.state = status.pending ? "UNCLEAN (pending)" : "UNCLEAN (online)";
+    status.state = status.pending ? NodeCondition::unclean_pending : NodeCondition::unclean_online;
   } else if (status.pending) {
-    status.state = "pending";
+    status.state = NodeCondition::pending;
   } else if (options.standby) {
     const bool runs = std::any_of(view.state.resources.begin(), view.state.resources.end(), [&](const auto& entry) {
       const auto on = entry.second.on.find(node.id);
       return on != entry.second.on.end() && on->second.activity == Activity::running;
     });
     status.standby_active = runs;
-    status.state = runs ? "standby (with active resources)" : "standby";
+    status.state = runs ? NodeCondition::standby_active : NodeCondition::standby;
   } else if (options.maintenance) {
-    status.state = "maintenance";
+    status.state = NodeCondition::maintenance;
   } else {
-    status.state = "online";
+    status.state = NodeCondition::online;
   }
   return status;
 }
@@ -216,22 +217,22 @@ ItemStatus primitive_status(const ClusterView& view, const Plan& plan, const Pri
   item.disabled = options.stopped;
   item.blocked = plan.blocked.contains(primitive.id);
   item.managed = options.managed && !maintenance;
-  item.failed = item.role == "FAILED";
+  item.failed = item.role == RunState::failed;
   item.should_run = !options.stopped && item.managed && !cluster.stop_all_resources;
-  if (item.disabled) item.flags.emplace_back("disabled");
+  if (item.disabled) item.flags.push_back(ItemFlag::disabled);
   if (item.blocked) {
-    item.flags.emplace_back("blocked");
+    item.flags.push_back(ItemFlag::blocked);
   } else if (options.maintenance) {
-    item.flags.emplace_back("maintenance");
+    item.flags.push_back(ItemFlag::maintenance);
   } else if (!item.managed) {
-    item.flags.emplace_back("unmanaged");
+    item.flags.push_back(ItemFlag::unmanaged);
   }
-  if (failure_ignored(view, primitive)) item.flags.emplace_back("failure ignored");
+  if (failure_ignored(view, primitive)) item.flags.push_back(ItemFlag::failure_ignored);
   if (const auto block = plan.blocked.find(primitive.id); block != plan.blocked.end()) {
     item.reason = block->second.text;
   } else if (only != nullptr) {
     explain_instance(plan, only->id, item);
-  } else if (item.role != "Started" && item.should_run) {
+  } else if (item.role != RunState::started && item.should_run) {
     item.reason = stopped_reason(view, plan, primitive.id);
   } else if (const auto placed = plan.placement.find(primitive.id); placed != plan.placement.end()) {
     item.reason = placed->second.why.text;
@@ -245,30 +246,30 @@ ItemStatus device_status(const ClusterView& view, const FenceDevice& device) {
   item.agent = "stonith:" + device.agent;
   item.disabled = !device_enabled(device);
   item.should_run = !item.disabled;
-  item.role = "Stopped";
+  item.role = RunState::stopped;
   if (item.disabled) {
-    item.flags.emplace_back("disabled");
+    item.flags.push_back(ItemFlag::disabled);
     return item;
   }
   const DeviceProof proof = device_proof(view, device.id);
   item.nodes = {view.node_name};
   if (!proof.failing.empty()) {
-    item.role = "FAILED";
+    item.role = RunState::failed;
     item.failed = true;
     item.nodes = proof.failing;
     item.note = fmt::format("failing, last checked {} ago", age_text(proof.failing_ms));
     item.reason = proof.detail;
   } else if (!proof.proven.empty() && proof.waiting.empty()) {
-    item.role = "Started";
+    item.role = RunState::started;
     item.proven_ms = proof.age_ms;
     item.note = fmt::format("checked {} ago: {}", age_text(proof.age_ms), join(proof.proven, ", "));
   } else if (!proof.proven.empty()) {
-    item.role = "Started";
+    item.role = RunState::started;
     item.proven_ms = proof.age_ms;
     item.note = fmt::format("checked {} ago: {}; not yet: {}", age_text(proof.age_ms), join(proof.proven, ", "),
                             join(proof.waiting, ", "));
   } else {
-    item.role = "Starting";
+    item.role = RunState::starting;
     item.note = "not checked yet";
   }
   return item;

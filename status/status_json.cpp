@@ -34,7 +34,7 @@ Json sbd_json(const SbdReport& report) {
 }
 
 Json node_json(const NodeStatus& node) {
-  std::string word = ascii_lower(node.state);
+  std::string word = ascii_lower(to_string(node.state));
   word = word.substr(0, word.find(' '));
   Json impairments = Json::array();
   for (const Impairment& one : node.fitness.impairments) {
@@ -67,7 +67,7 @@ Json node_json(const NodeStatus& node) {
 Json item_json(const ItemStatus& item) {
   Json counts = Json::object();
   for (const auto& [node, count] : item.fail_counts) counts[node] = count;
-  const bool unclean = std::find(item.flags.begin(), item.flags.end(), "UNCLEAN") != item.flags.end();
+  const bool unclean = item.has(ItemFlag::unclean);
   return {{"id", item.id},
           {"type", "primitive"},
           {"agent", item.agent},
@@ -152,11 +152,11 @@ Json devices_json(const StatusModel& model) {
       if (!is_device(item)) continue;
       json.push_back({{"id", item.id},
                       {"agent", item.agent},
-                      {"state", item.disabled            ? "disabled"
-                                : item.role == "Started" ? "healthy"
-                                : item.role == "FAILED"  ? "failed"
-                                                         : "unproven"},
-                      {"healthy", item.role == "Started"},
+                      {"state", item.disabled                    ? "disabled"
+                                : item.role == RunState::started ? "healthy"
+                                : item.role == RunState::failed  ? "failed"
+                                                                 : "unproven"},
+                      {"healthy", item.role == RunState::started},
                       {"node", item.nodes.empty() ? "" : item.nodes.front()},
                       {"note", item.note},
                       {"reason", item.reason}});

@@ -80,26 +80,28 @@ bool is_device(const ItemStatus& item) {
 }
 
 std::string shown_role(const ItemStatus& item) {
-  if (!item.promotable || !item.active()) return item.role;
+  if (!item.promotable || !item.active()) return std::string{to_string(item.role)};
   if (item.changing_role) return *item.changing_role == Action::promote ? "Promoting" : "Demoting";
   return item.promoted ? "Promoted" : "Unpromoted";
 }
 
 std::string pacemaker_role(const ItemStatus& item) {
-  if (item.role == "Starting" || item.role == "Stopped") return "Stopped";
-  if (item.role == "UNKNOWN") return "Unknown";
+  if (item.role == RunState::starting || item.role == RunState::stopped) return "Stopped";
+  if (item.role == RunState::unknown) return "Unknown";
   return !item.promotable ? "Started" : item.promoted ? "Promoted" : "Unpromoted";
 }
 
 bool is_active_for_pacemaker(const ItemStatus& item) {
-  return item.active() || item.role == "Stopping" || item.role == "FAILED";
+  return item.active() || item.role == RunState::stopping || item.role == RunState::failed;
 }
 
 std::string item_state_text(const ItemStatus& item, bool color) {
   std::string text = styled(shown_role(item), color);
   if (item.nodes.size() == 1) text += " " + item.nodes.front();
   if (item.nodes.size() > 1) text += " [ " + join(item.nodes, " ") + " ]";
-  if (!item.flags.empty()) text += " (" + join(item.flags, ", ") + ")";
+  for (const ItemFlag flag : item.flags)
+    text += fmt::format("{}{}", flag == item.flags.front() ? " (" : ", ", to_string(flag));
+  if (!item.flags.empty()) text += ")";
   if (!item.note.empty()) text += " (" + escape_line(item.note, 200) + ")";
   return text;
 }

@@ -110,6 +110,70 @@ std::string_view to_string(Health health) {
   invariant_failed("Health out of range", __FILE__, __LINE__);
 }
 
+std::string_view to_string(NodeCondition state) {
+  switch (state) {
+    case NodeCondition::online:
+      return "online";
+    case NodeCondition::standby:
+      return "standby";
+    case NodeCondition::standby_active:
+      return "standby (with active resources)";
+    case NodeCondition::maintenance:
+      return "maintenance";
+    case NodeCondition::pending:
+      return "pending";
+    case NodeCondition::offline:
+      return "OFFLINE";
+    case NodeCondition::offline_standby:
+      return "OFFLINE (standby)";
+    case NodeCondition::offline_maintenance:
+      return "OFFLINE (maintenance)";
+    case NodeCondition::unclean_online:
+      return "UNCLEAN (online)";
+    case NodeCondition::unclean_pending:
+      return "UNCLEAN (pending)";
+    case NodeCondition::unclean_offline:
+      return "UNCLEAN (offline)";
+  }
+  invariant_failed("NodeCondition out of range", __FILE__, __LINE__);
+}
+
+std::string_view to_string(RunState state) {
+  switch (state) {
+    case RunState::stopped:
+      return "Stopped";
+    case RunState::starting:
+      return "Starting";
+    case RunState::started:
+      return "Started";
+    case RunState::stopping:
+      return "Stopping";
+    case RunState::failed:
+      return "FAILED";
+    case RunState::unknown:
+      return "UNKNOWN";
+  }
+  invariant_failed("RunState out of range", __FILE__, __LINE__);
+}
+
+std::string_view to_string(ItemFlag flag) {
+  switch (flag) {
+    case ItemFlag::unclean:
+      return "UNCLEAN";
+    case ItemFlag::disabled:
+      return "disabled";
+    case ItemFlag::blocked:
+      return "blocked";
+    case ItemFlag::maintenance:
+      return "maintenance";
+    case ItemFlag::unmanaged:
+      return "unmanaged";
+    case ItemFlag::failure_ignored:
+      return "failure ignored";
+  }
+  invariant_failed("ItemFlag out of range", __FILE__, __LINE__);
+}
+
 Health health_of(Severity severity) {
   if (severity == Severity::error) return Health::down;
   if (severity == Severity::unknown) return Health::unknown;

@@ -2,6 +2,7 @@
 // The status of the cluster as people see it, taken from a ClusterView. Pure; text and JSON are made from it.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -19,10 +20,32 @@ std::string_view to_string(Health);  ///< OK, WARNING, DOWN, UNKNOWN
 
 [[nodiscard]] Health health_of(Severity severity);
 
+enum class NodeCondition : std::uint8_t {
+  online,
+  standby,
+  standby_active,
+  maintenance,
+  pending,
+  offline,
+  offline_standby,
+  offline_maintenance,
+  unclean_online,
+  unclean_pending,
+  unclean_offline
+};
+enum class RunState : std::uint8_t { stopped, starting, started, stopping, failed, unknown };
+/// In the order in which Pacemaker prints them.
+enum class ItemFlag : std::uint8_t { unclean, disabled, blocked, maintenance, unmanaged, failure_ignored };
+
+// Pacemaker's words, for output only.
+[[nodiscard]] std::string_view to_string(NodeCondition);
+[[nodiscard]] std::string_view to_string(RunState);
+[[nodiscard]] std::string_view to_string(ItemFlag);
+
 struct NodeStatus {
   NodeId id;
   std::string name;
-  std::string state;  ///< as in `Node X: STATE`: online, OFFLINE, standby, UNCLEAN (offline), pending, ...
+  NodeCondition state = NodeCondition::offline;
   bool online = false;
   bool dc = false;
   bool standby = false;
@@ -43,10 +66,10 @@ struct NodeStatus {
 /// A primitive, an instance of a cloned one, or a fence device.
 struct ItemStatus {
   std::string id;
-  std::string agent;                      ///< ocf:heartbeat:IPaddr2, stonith:fence_xvm
-  std::string role;                       ///< Started, Stopped, Starting, Stopping, FAILED, UNKNOWN
-  std::vector<std::string> nodes;         ///< where; several if it is active twice
-  std::vector<std::string> flags;         ///< in the order of the originals: UNCLEAN, disabled, blocked, unmanaged, ...
+  std::string agent;  ///< ocf:heartbeat:IPaddr2, stonith:fence_xvm
+  RunState role = RunState::stopped;
+  std::vector<std::string> nodes;  ///< where; several if it is active twice
+  std::vector<ItemFlag> flags;
   std::string note;                       ///< of a fence device: "checked 12s ago: server1"; or SlowStop::outlook
   std::optional<std::int64_t> proven_ms;  ///< of a fence device that works: age of its last proof
   std::string reason;                     ///< why it is there, or why it does not run
@@ -60,7 +83,8 @@ struct ItemStatus {
   std::optional<Action> changing_role;              ///< promote or demote, while it is in progress
   std::map<std::string, std::int32_t> fail_counts;  ///< by node, only those above 0
   [[nodiscard]] std::string first_node() const { return nodes.empty() ? "" : nodes.front(); }
-  [[nodiscard]] bool active() const { return role == "Started"; }
+  [[nodiscard]] bool has(ItemFlag flag) const { return std::ranges::count(flags, flag) > 0; }
+  [[nodiscard]] bool active() const { return role == RunState::started; }
 };
 
 struct GroupStatus {

@@ -149,17 +149,18 @@ std::string node_list_text(const StatusModel& model, const StatusOptions& option
   std::vector<std::string> offline;
   for (const auto& node : model.nodes) {
     if (options.by_node) {
-      text += fmt::format("  * Node {}: {}:\n    * Resources:\n{}", node.name, styled(node.state, options.color),
-                          items_on_node(model, node.name, options.color));
+      text += fmt::format("  * Node {}: {}:\n    * Resources:\n{}", node.name,
+                          styled(to_string(node.state), options.color), items_on_node(model, node.name, options.color));
     } else if (options.full) {
-      text += fmt::format("  * Node {} ({}): {}{}\n", node.name, node.id.get(), styled(node.state, options.color),
+      text += fmt::format("  * Node {} ({}): {}{}\n", node.name, node.id.get(),
+                          styled(to_string(node.state), options.color),
                           node.why.empty() ? "" : " - " + escape_line(node.why, 200));
-    } else if (node.state == "online") {
+    } else if (node.state == NodeCondition::online) {
       online.push_back(node.name);
-    } else if (node.state == "OFFLINE") {
+    } else if (node.state == NodeCondition::offline) {
       offline.push_back(node.name);
     } else {
-      text += fmt::format("  * Node {}: {}\n", node.name, styled(node.state, options.color));
+      text += fmt::format("  * Node {}: {}\n", node.name, styled(to_string(node.state), options.color));
     }
   }
   if (!online.empty()) text += fmt::format("  * {}: [ {} ]\n", styled("Online", options.color), join(online, " "));
@@ -177,7 +178,7 @@ std::string item_list_text(const StatusModel& model, const StatusOptions& option
     }
     std::string lines;
     for (const auto& item : group.items) {
-      const bool inactive = item.role == "Stopped";
+      const bool inactive = item.role == RunState::stopped;
       if (is_device(item) != devices || (options.hide_inactive && inactive)) continue;
       lines += fmt::format("{}  * {}\t({}):\t {}\n", group.id.empty() ? "" : "  ", item.id, item.agent,
                            item_state_text(item, options.color));

@@ -57,11 +57,11 @@ std::string place_in_group(const ClusterConfig& config, const std::string& id) {
 }
 
 std::string lower_role(const ItemStatus& item) {
-  if (item.role == "Started") return "running";
-  if (item.role == "Stopped") return "stopped";
-  if (item.role == "Starting") return "starting";
-  if (item.role == "Stopping") return "stopping";
-  if (item.role == "FAILED") return "failed";
+  if (item.role == RunState::started) return "running";
+  if (item.role == RunState::stopped) return "stopped";
+  if (item.role == RunState::starting) return "starting";
+  if (item.role == RunState::stopping) return "stopping";
+  if (item.role == RunState::failed) return "failed";
   return "in an unknown state";
 }
 
@@ -239,7 +239,7 @@ Explanation why_cloned(const ClusterView& view, const Plan& plan, const Primitiv
   out.as_wanted = placed.node.has_value() || resource_options(view.effective, primitive).stopped;
   for (const Node& node : view.effective.nodes) {
     const ItemStatus item = primitive_status(view, plan, primitive, &node);
-    const bool is_right = placed.includes(node.id) ? item.active() : item.role == "Stopped";
+    const bool is_right = placed.includes(node.id) ? item.active() : item.role == RunState::stopped;
     const char* verdict = is_right ? "" : placed.includes(node.id) ? ", it should run" : ", but should not stay there";
     out.as_wanted = out.as_wanted && is_right;
     out.text += fmt::format("{} is {} on {}{}.\n", item.id, lower_role(item), node.name, verdict);
@@ -270,7 +270,7 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
   const auto placed = plan.placement.find(item.id);
   Explanation out;
   if (!item.should_run) {
-    const bool stopped = item.role == "Stopped";
+    const bool stopped = item.role == RunState::stopped;
     out.as_wanted = stopped && item.disabled;
     const std::string why = item.disabled   ? "it is disabled"
                             : !item.managed ? "it is not managed"
@@ -418,8 +418,8 @@ Explanation why_node(const ClusterView& view, NodeId node) {
   const Node* config = view.effective.node(node);
   if (config == nullptr) return out;
   const NodeStatus status = node_status(view, *config);
-  out.as_wanted = status.state == "online" && !status.leaving && status.is_fit();
-  out.text = fmt::format("Node {} is {}.\n", status.name, status.state);
+  out.as_wanted = status.state == NodeCondition::online && !status.leaving && status.is_fit();
+  out.text = fmt::format("Node {} is {}.\n", status.name, to_string(status.state));
   // A clean leave is told below, with what it left running.
   if (!status.why.empty() && status.why != left_cleanly_text)
     out.text += fmt::format("  {}\n", escape_line(status.why, 400));
@@ -471,7 +471,7 @@ Explanation why_device(const ClusterView& view, const std::string& id) {
   const FenceDevice* device = view.effective.device(id);
   if (device == nullptr) return out;
   const ItemStatus item = device_status(view, *device);
-  out.as_wanted = item.role == "Started" || item.disabled;
+  out.as_wanted = item.role == RunState::started || item.disabled;
   out.text = fmt::format("Fence device {}: {}\n", id, item_state_text(item, false));
   if (!item.reason.empty()) out.text += fmt::format("  {}\n", escape_line(item.reason, 400));
   for (const auto& node : view.effective.nodes) {

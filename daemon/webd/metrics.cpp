@@ -107,7 +107,7 @@ void node_metrics(const Snapshot& snapshot, Exposition& out) {
 void item_samples(const cli::ItemStatus& item, const cli::GroupStatus& group, const std::string& node,
                   Exposition& out) {
   const std::string role = ascii_lower(cli::pacemaker_role(item));
-  const bool ignored = std::find(item.flags.begin(), item.flags.end(), "failure ignored") != item.flags.end();
+  const bool ignored = item.has(cli::ItemFlag::failure_ignored);
   for (const auto& [status, set] :
        {Flag{"active", cli::is_active_for_pacemaker(item)}, Flag{"blocked", item.blocked}, Flag{"failed", item.failed},
         Flag{"failure_ignored", ignored}, Flag{"orphaned", false}}) {

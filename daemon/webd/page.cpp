@@ -32,14 +32,14 @@ Html tag(std::string_view word) {
 
 std::string_view tone_of(const ItemStatus& item) {
   if (item.active()) return "ok";
-  if (item.role == "UNKNOWN") return "unknown";
-  if (item.role == "Stopped" && !item.should_run) return "neutral";
-  return item.failed || item.role == "Stopped" ? "down" : "warning";
+  if (item.role == cli::RunState::unknown) return "unknown";
+  if (item.role == cli::RunState::stopped && !item.should_run) return "neutral";
+  return item.failed || item.role == cli::RunState::stopped ? "down" : "warning";
 }
 
 std::string_view tone_of(const cli::NodeStatus& node) {
   if (node.unclean || (!node.online && !node.pending)) return "down";
-  return node.state == "online" && !node.leaving && node.is_fit() ? "ok" : "warning";
+  return node.state == cli::NodeCondition::online && !node.leaving && node.is_fit() ? "ok" : "warning";
 }
 
 /// A row that opens to the text of `duet why`.
@@ -54,7 +54,7 @@ Html resource_row(const Snapshot& snapshot, const cli::GroupStatus& group, const
   Html state;
   if (!group.clone.empty())
     state += tag(node.empty() && !group.instance_node.empty() ? "clone on " + group.instance_node : "clone");
-  for (const std::string& flag : item.flags) state += tag(flag);
+  for (const cli::ItemFlag flag : item.flags) state += tag(to_string(flag));
   if (const auto count = item.fail_counts.find(node); count != item.fail_counts.end()) {
     state += tag("fail count " + cli::count_text(count->second));
   }
@@ -91,8 +91,8 @@ Html node_card(const Snapshot& snapshot, const cli::NodeStatus& node) {
   Html resources = resources_on(snapshot, node.name);
   if (resources.empty()) resources = Html{R"(<p class="empty">No resources on this node.</p>)"};
   return Html{R"(<section class="card node {}" id="node-{}">{}{}</section>)", tone_of(node), node.name,
-              explained("why-" + node.name, Html{"<h2>{}</h2>{}", node.name, tags}, pill(tone_of(node), node.state),
-                        cli::why_node(snapshot.view, node.id)),
+              explained("why-" + node.name, Html{"<h2>{}</h2>{}", node.name, tags},
+                        pill(tone_of(node), to_string(node.state)), cli::why_node(snapshot.view, node.id)),
               resources};
 }
 

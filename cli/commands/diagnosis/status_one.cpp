@@ -35,7 +35,7 @@ Outcome<std::vector<ClusterEvent>> events_of(Shell& shell, const ClusterConfig& 
 }
 
 std::string node_text(const NodeStatus& node, bool color) {
-  std::string text = fmt::format("  * Node {}: {}\n", node.name, styled(node.state, color));
+  std::string text = fmt::format("  * Node {}: {}\n", node.name, styled(to_string(node.state), color));
   if (!node.why.empty()) text += fmt::format("    {}\n", escape_line(node.why));
   return text;
 }

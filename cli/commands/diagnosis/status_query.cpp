@@ -23,10 +23,6 @@ namespace {
 
 using QueryWords = std::span<const std::string>;
 
-bool has_flag(const ItemStatus& item, std::string_view flag) {
-  return std::ranges::count(item.flags, flag) > 0;
-}
-
 struct QueriedState {
   std::string_view name;
   bool (*holds)(const ItemStatus&);
@@ -34,7 +30,7 @@ struct QueriedState {
 
 constexpr auto queried_states = std::to_array<QueriedState>({
     {"started", [](const ItemStatus& item) { return item.active(); }},
-    {"stopped", [](const ItemStatus& item) { return item.role == "Stopped"; }},
+    {"stopped", [](const ItemStatus& item) { return item.role == RunState::stopped; }},
     {"failed", [](const ItemStatus& item) { return item.failed; }},
     {"blocked", [](const ItemStatus& item) { return item.blocked; }},
     {"disabled", [](const ItemStatus& item) { return item.disabled; }},
@@ -42,15 +38,16 @@ constexpr auto queried_states = std::to_array<QueriedState>({
     {"managed", [](const ItemStatus& item) { return item.managed; }},
     {"unmanaged", [](const ItemStatus& item) { return !item.managed; }},
     {"active", [](const ItemStatus& item) { return item.active() || item.failed; }},
-    {"pending", [](const ItemStatus& item) { return item.role == "Starting" || item.role == "Stopping"; }},
-    {"maintenance", [](const ItemStatus& item) { return has_flag(item, "maintenance"); }},
+    {"pending",
+     [](const ItemStatus& item) { return item.role == RunState::starting || item.role == RunState::stopping; }},
+    {"maintenance", [](const ItemStatus& item) { return item.has(ItemFlag::maintenance); }},
     {"promoted", [](const ItemStatus& item) { return item.active() && item.promoted; }},
     {"unpromoted", [](const ItemStatus& item) { return item.active() && item.promotable && !item.promoted; }},
-    {"starting", [](const ItemStatus& item) { return item.role == "Starting"; }},
-    {"stopping", [](const ItemStatus& item) { return item.role == "Stopping"; }},
+    {"starting", [](const ItemStatus& item) { return item.role == RunState::starting; }},
+    {"stopping", [](const ItemStatus& item) { return item.role == RunState::stopping; }},
     {"promoting", [](const ItemStatus& item) { return item.changing_role == Action::promote; }},
     {"demoting", [](const ItemStatus& item) { return item.changing_role == Action::demote; }},
-    {"failure_ignored", [](const ItemStatus& item) { return has_flag(item, "failure ignored"); }},
+    {"failure_ignored", [](const ItemStatus& item) { return item.has(ItemFlag::failure_ignored); }},
 });
 
 Outcome<const QueriedState*> find_state(const std::string& name) {

@@ -108,8 +108,8 @@ void add_nodes(const StatusModel& model, XmlWriter& out) {
 }
 
 void add_item(const StatusModel& model, const ItemStatus& item, XmlWriter& out) {
-  const bool under_way = item.role == "Starting" || item.role == "Stopping";
-  const bool maintenance = std::find(item.flags.begin(), item.flags.end(), "maintenance") != item.flags.end();
+  const bool under_way = item.role == RunState::starting || item.role == RunState::stopping;
+  const bool maintenance = item.has(ItemFlag::maintenance);
   XmlAttributes attributes{{"id", item.id}, {"resource_agent", item.agent}, {"role", pacemaker_role(item)}};
   if (item.disabled) attributes.emplace_back("target_role", "Stopped");
   const XmlAttributes rest{{"active", yes(is_active_for_pacemaker(item))},
@@ -121,7 +121,7 @@ void add_item(const StatusModel& model, const ItemStatus& item, XmlWriter& out) 
                            {"failure_ignored", "false"},
                            {"nodes_running_on", std::to_string(item.nodes.size())}};
   attributes.insert(attributes.end(), rest.begin(), rest.end());
-  if (under_way) attributes.emplace_back("pending", item.role);
+  if (under_way) attributes.emplace_back("pending", to_string(item.role));
   if (item.nodes.empty()) {
     out.leaf("resource", attributes);
     return;
