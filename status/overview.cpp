@@ -9,12 +9,12 @@
 #include <set>
 
 #include "core/base/escape.hpp"
+#include "core/health/clones.hpp"
+#include "core/health/serving.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
-#include "status/clones.hpp"
 #include "status/moves.hpp"
 #include "status/quotes.hpp"
-#include "status/serving.hpp"
 #include "status/status_lines.hpp"
 #include "status/style.hpp"
 #include "status/time_text.hpp"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "status/status_model.hpp"
+#include "core/health/status_model.hpp"
 
 namespace duet::cli {
 

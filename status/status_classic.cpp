@@ -5,10 +5,11 @@
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/join.hpp"
+#include "core/health/clones.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/text.hpp"
-#include "status/clones.hpp"
-#include "status/join.hpp"
+#include "status/clone_text.hpp"
 #include "status/quotes.hpp"
 #include "status/status_lines.hpp"
 #include "status/time_text.hpp"

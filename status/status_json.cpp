@@ -7,8 +7,8 @@
 
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/health/clones.hpp"
 #include "core/model/text.hpp"
-#include "status/clones.hpp"
 #include "status/event_json.hpp"
 #include "status/json_text.hpp"
 #include "status/status_lines.hpp"

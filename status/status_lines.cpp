@@ -6,9 +6,9 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
+#include "core/base/join.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/text.hpp"
-#include "status/join.hpp"
 #include "status/style.hpp"
 #include "status/time_text.hpp"
 

@@ -7,9 +7,10 @@
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/join.hpp"
+#include "core/health/clones.hpp"
 #include "core/model/text.hpp"
-#include "status/clones.hpp"
-#include "status/join.hpp"
+#include "status/clone_text.hpp"
 #include "status/quotes.hpp"
 #include "status/status_lines.hpp"
 #include "status/style.hpp"

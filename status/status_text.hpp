@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "status/status_model.hpp"
+#include "core/health/status_model.hpp"
 
 namespace duet::cli {
 

@@ -62,14 +62,6 @@ std::string utc_time(std::int64_t unix_ms) {
   return date_and_time(parts, ' ') + "Z";
 }
 
-std::string age_text(std::int64_t ms) {
-  const std::int64_t seconds = ms < 0 ? 0 : ms / 1000;
-  if (seconds < 120) return fmt::format("{}s", seconds);
-  if (seconds < 7200) return fmt::format("{}min", seconds / 60);
-  if (seconds < 172'800) return fmt::format("{}h", seconds / 3600);
-  return fmt::format("{}d", seconds / 86'400);
-}
-
 std::string seconds_text(std::int64_t ms) {
   const std::int64_t value = ms < 0 ? 0 : ms;
   return fmt::format("{}.{:03}s", value / 1000, value % 1000);

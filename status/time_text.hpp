@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "core/base/time.hpp"
+#include "core/base/duration_text.hpp"
 
 namespace duet::cli {
 
@@ -17,8 +17,6 @@ namespace duet::cli {
 [[nodiscard]] std::string classic_time(std::int64_t unix_ms);
 /// "2026-11-22 14:38:45Z"
 [[nodiscard]] std::string utc_time(std::int64_t unix_ms);
-/// "0s", "12s", "3min", "2h", "5d": the largest whole unit, negative ages as 0.
-[[nodiscard]] std::string age_text(std::int64_t ms);
 /// Seconds with milliseconds: "1.001s".
 [[nodiscard]] std::string seconds_text(std::int64_t ms);
 /// "60s", "500ms": as administrators write intervals and time-outs, never "1min".

@@ -8,6 +8,10 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/join.hpp"
+#include "core/health/clones.hpp"
+#include "core/health/slow_stops.hpp"
+#include "core/health/status_parts.hpp"
 #include "core/message/ipc_compat.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
@@ -19,12 +23,8 @@
 #include "core/model/text.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "status/advice.hpp"
-#include "status/clones.hpp"
-#include "status/join.hpp"
 #include "status/quotes.hpp"
-#include "status/slow_stops.hpp"
 #include "status/status_lines.hpp"
-#include "status/status_parts.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::cli {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "status/status_model.hpp"
+#include "core/health/status_model.hpp"
 
 namespace duet::cli {
 

@@ -7,10 +7,10 @@
 
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/health/serving.hpp"
+#include "core/health/status_parts.hpp"
 #include "core/model/readiness.hpp"
 #include "core/policy/plan.hpp"
-#include "status/serving.hpp"
-#include "status/status_parts.hpp"
 
 namespace duet::cli {
 

@@ -13,11 +13,11 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/health/clones.hpp"
+#include "core/health/status_parts.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/options.hpp"
 #include "core/model/text.hpp"
-#include "status/clones.hpp"
-#include "status/status_parts.hpp"
 
 namespace duet::cli {
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "cli/change/change.hpp"
+#include "core/health/slow_stops.hpp"
 #include "core/model/plan.hpp"
-#include "status/slow_stops.hpp"
 
 namespace duet::cli {
 

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "status/join.hpp"
+#include "core/base/join.hpp"
 
 namespace duet::cli {
 

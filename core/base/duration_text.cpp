@@ -98,4 +98,12 @@ std::string format_duration(Duration duration) {
   return fmt::format("{}us", duration / 1us);
 }
 
+std::string age_text(std::int64_t ms) {
+  const std::int64_t seconds = ms < 0 ? 0 : ms / 1000;
+  if (seconds < 120) return std::to_string(seconds) + "s";
+  if (seconds < 7200) return std::to_string(seconds / 60) + "min";
+  if (seconds < 172'800) return std::to_string(seconds / 3600) + "h";
+  return std::to_string(seconds / 86'400) + "d";
+}
+
 }  // namespace duet

@@ -18,4 +18,7 @@ namespace duet {
 /// The shortest exact form: "30s", "2min", "500ms", "0s".
 [[nodiscard]] std::string format_duration(Duration duration);
 
+/// "0s", "12s", "3min", "2h", "5d": the largest whole unit, negative ages as 0.
+[[nodiscard]] std::string age_text(std::int64_t ms);
+
 }  // namespace duet

@@ -10,7 +10,7 @@ duet_library(admind_parts LAYER 7
           peer_service.cpp peer_supply.cpp set_up_cluster.cpp tls_introducer.cpp unit_facts.cpp corosync_transition.cpp
           newcomer.cpp ring_facts.cpp client_lists.cpp errand.cpp reboot_desk.cpp reboot_run.cpp roll_out.cpp
   DEPENDS agentapi base clock codec corosync follow ipc log loop message model net nodename process service setup tls
-          status units
+          health units
   LINKS fmt::fmt Threads::Threads)
 target_include_directories(duet_admind_parts PUBLIC "${PROJECT_BINARY_DIR}/generated")
 duet_program(duet-admind DESTINATION sbin SOURCES main.cpp DEPENDS admind_parts log)

@@ -7,8 +7,8 @@
 #include <algorithm>
 
 #include "core/codec/ipc_codec.hpp"
+#include "core/health/serving.hpp"
 #include "daemon/admind/time_limits.hpp"
-#include "status/serving.hpp"
 
 namespace duet::admind {
 
@@ -26,8 +26,8 @@ const NodeState& target_in(const ClusterView& view) {
 }
 
 std::string health_fault(const ClusterView& view) {
-  const Plan plan = cli::plan_of(view);
-  const cli::StatusModel status = cli::status_model(view, plan);
+  const Plan plan = plan_of(view);
+  const StatusModel status = status_model(view, plan);
   if (!status.reasons.empty()) return status.reasons.front().text;
   return plan.operations.empty() ? "" : plan.operations.front().resource + " is being started or stopped";
 }
@@ -137,16 +137,16 @@ Result<std::string> RebootRun::takeover(const ClusterView& view) {
     return fmt::format("{} has not recorded that {} has left", self_, target_);
   if (!evidence->left_running.empty())
     return fail(Errc::refused, fmt::format("{} still runs on {}", evidence->left_running.front(), target_));
-  const Plan plan = cli::plan_of(view);
-  const cli::StatusModel status = cli::status_model(view, plan);
-  const bool is_down = status.health == cli::Health::down || status.health == cli::Health::unknown;
+  const Plan plan = plan_of(view);
+  const StatusModel status = status_model(view, plan);
+  const bool is_down = status.health == Health::down || status.health == Health::unknown;
   if (is_down && !is_working(view, plan)) {
     if (hooks_.now() - last_progress_ > stall_limit) return fail(Errc::refused, status.reasons.front().text);
     return status.reasons.front().text;
   }
   last_progress_ = hooks_.now();
   if (is_working(view, plan)) return "the services are still starting";
-  const auto unserved = cli::unserved_reasons(view, status);
+  const auto unserved = unserved_reasons(view, status);
   return unserved.empty() ? "" : unserved.front().text;
 }
 

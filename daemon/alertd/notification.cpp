@@ -180,9 +180,9 @@ std::optional<Notification> notification_of(const ClusterEvent& event, const Clu
                    cli::event_json(event, view.effective));
 }
 
-Notification health_notification(const Origin& origin, std::int64_t unix_ms, std::string_view previous,
-                                 cli::Health health, const std::vector<Finding>& reasons) {
-  const std::string_view state = cli::to_string(health);
+Notification health_notification(const Origin& origin, std::int64_t unix_ms, std::string_view previous, Health health,
+                                 const std::vector<Finding>& reasons) {
+  const std::string_view state = to_string(health);
   Notification made{.kind = AlertKind::health,
                     .unix_ms = unix_ms,
                     .text = fmt::format("health is {}{}", state, reasons.empty() ? "" : ": " + reasons.front().text),

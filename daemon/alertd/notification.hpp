@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "core/health/status_model.hpp"
 #include "core/message/ipc.hpp"
 #include "core/model/alerts.hpp"
-#include "status/status_model.hpp"
 
 namespace duet::alertd {
 
@@ -38,7 +38,7 @@ struct Notification {
 /// or the result of a fencing.
 [[nodiscard]] std::optional<Notification> notification_of(const ClusterEvent& event, const ClusterView& view);
 [[nodiscard]] Notification health_notification(const Origin& origin, std::int64_t unix_ms, std::string_view previous,
-                                               cli::Health health, const std::vector<Finding>& reasons);
+                                               Health health, const std::vector<Finding>& reasons);
 /// An empty `value` means that the attribute was removed.
 [[nodiscard]] Notification attribute_notification(const ClusterView& view, const Node& node, const std::string& name,
                                                   const std::string& value);

@@ -67,7 +67,7 @@ News Tracker::see(Instant now, const ClusterView& view, const std::vector<Cluste
     last_event_ = now;
   }
   compare_attributes(view);
-  const cli::StatusModel status = cli::status_model(view, cli::plan_of(view));
+  const StatusModel status = status_model(view, plan_of(view));
   compare_health({view.now_unix_ms}, status.health, status.reasons);
   if (reconnected || progress_.event != before) describe_failover(view, history);
   return finish(is_at_rest(view));
@@ -76,7 +76,7 @@ News Tracker::see(Instant now, const ClusterView& view, const std::vector<Cluste
 News Tracker::miss(Instant now, WallTime wall, const Origin& origin) {
   now_ = now;
   burst_.origin = origin;
-  compare_health(wall, cli::Health::unknown,
+  compare_health(wall, Health::unknown,
                  {{Code::duetd_not_running, Severity::unknown, "", origin.node,
                    "duetd does not answer on " + origin.node, "systemctl status duetd"}});
   return finish(true);
@@ -143,9 +143,9 @@ void Tracker::compare_attributes(const ClusterView& view) {
   }
 }
 
-void Tracker::compare_health(WallTime wall, cli::Health health, const std::vector<Finding>& reasons) {
-  const std::string state{cli::to_string(health)};
-  const bool unknown = health == cli::Health::unknown;
+void Tracker::compare_health(WallTime wall, Health health, const std::vector<Finding>& reasons) {
+  const std::string state{to_string(health)};
+  const bool unknown = health == Health::unknown;
   if (progress_.health.empty()) progress_.health = state;
   if (state == progress_.health) return health_differs_since_.reset();
   if (std::exchange(differs_as_unknown_, unknown) != unknown || !health_differs_since_) health_differs_since_ = now_;

@@ -7,8 +7,8 @@
 #include <algorithm>
 
 #include "core/base/limits.hpp"
+#include "core/health/status_model.hpp"
 #include "status/fail_overs.hpp"
-#include "status/status_model.hpp"
 
 namespace duet::web {
 namespace {
@@ -21,7 +21,7 @@ bool is_at_rest(const ClusterView& view) {
       if (on.pending && on.pending->action != Action::monitor) return false;
     }
   }
-  const Plan plan = cli::plan_of(view);
+  const Plan plan = plan_of(view);
   return plan.fences.empty() && std::none_of(plan.operations.begin(), plan.operations.end(), [](const PlannedOp& op) {
            return op.ready && op.action != Action::monitor;
          });

@@ -88,7 +88,7 @@ double with_infinity(std::int32_t score) {
 
 void node_metrics(const Snapshot& snapshot, Exposition& out) {
   out.family("ha_cluster_pacemaker_nodes", "1 if the node is in this status.");
-  for (const cli::NodeStatus& node : snapshot.model.nodes) {
+  for (const NodeStatus& node : snapshot.model.nodes) {
     for (const auto& [status, set] :
          {Flag{"dc", node.dc}, Flag{"expected_up", node.online || node.unclean}, Flag{"maintenance", node.maintenance},
           Flag{"online", node.online}, Flag{"pending", node.pending}, Flag{"shutdown", node.leaving},
@@ -97,17 +97,16 @@ void node_metrics(const Snapshot& snapshot, Exposition& out) {
     }
   }
   out.family("ha_cluster_pacemaker_node_attributes", "The attributes of each node; always 1.");
-  for (const cli::NodeStatus& node : snapshot.model.nodes) {
+  for (const NodeStatus& node : snapshot.model.nodes) {
     for (const auto& [name, value] : node.attributes) {
       out.sample({{"name", name}, {"node", node.name}, {"value", value}}, 1);
     }
   }
 }
 
-void item_samples(const cli::ItemStatus& item, const cli::GroupStatus& group, const std::string& node,
-                  Exposition& out) {
+void item_samples(const ItemStatus& item, const GroupStatus& group, const std::string& node, Exposition& out) {
   const std::string role = ascii_lower(cli::pacemaker_role(item));
-  const bool ignored = item.has(cli::ItemFlag::failure_ignored);
+  const bool ignored = item.has(ItemFlag::failure_ignored);
   for (const auto& [status, set] :
        {Flag{"active", cli::is_active_for_pacemaker(item)}, Flag{"blocked", item.blocked}, Flag{"failed", item.failed},
         Flag{"failure_ignored", ignored}, Flag{"orphaned", false}}) {
@@ -125,8 +124,8 @@ void item_samples(const cli::ItemStatus& item, const cli::GroupStatus& group, co
 
 void resource_metrics(const Snapshot& snapshot, Exposition& out) {
   out.family("ha_cluster_pacemaker_resources", "1 if the resource is in this status.");
-  for (const cli::GroupStatus& group : snapshot.model.resources) {
-    for (const cli::ItemStatus& item : group.items) {
+  for (const GroupStatus& group : snapshot.model.resources) {
+    for (const ItemStatus& item : group.items) {
       if (item.nodes.empty()) item_samples(item, group, group.instance_node, out);
       for (const std::string& node : item.nodes) item_samples(item, group, node, out);
     }
@@ -148,7 +147,7 @@ void resource_metrics(const Snapshot& snapshot, Exposition& out) {
 }
 
 void pacemaker_metrics(const Snapshot& snapshot, Exposition& out) {
-  const cli::StatusModel& model = snapshot.model;
+  const StatusModel& model = snapshot.model;
   node_metrics(snapshot, out);
   resource_metrics(snapshot, out);
   out.gauge("ha_cluster_pacemaker_stonith_enabled", "1 if fencing is enabled.", model.stonith_enabled);
@@ -211,9 +210,9 @@ void exporter_metrics(const Snapshot* snapshot, Exposition& out) {
   for (const char* collector : {"corosync", "pacemaker"}) out.sample({{"collector", collector}}, known);
 }
 
-void for_each_item(const Snapshot& snapshot, bool devices, const std::function<void(const cli::ItemStatus&)>& visit) {
-  for (const cli::GroupStatus& group : snapshot.model.resources) {
-    for (const cli::ItemStatus& item : group.items) {
+void for_each_item(const Snapshot& snapshot, bool devices, const std::function<void(const ItemStatus&)>& visit) {
+  for (const GroupStatus& group : snapshot.model.resources) {
+    for (const ItemStatus& item : group.items) {
       if (cli::is_device(item) == devices) visit(item);
     }
   }
@@ -221,11 +220,11 @@ void for_each_item(const Snapshot& snapshot, bool devices, const std::function<v
 
 void fencing_metrics(const Snapshot& snapshot, const Counts& counts, Exposition& out) {
   out.family("duet_fence_device_healthy", "1 if the enabled fence device has passed its last check on each node.");
-  for_each_item(snapshot, true, [&](const cli::ItemStatus& item) {
+  for_each_item(snapshot, true, [&](const ItemStatus& item) {
     if (!item.disabled) out.sample({{"device", item.id}}, item.active());
   });
   out.family("duet_fence_check_age_seconds", "Age of the oldest of the nodes' proofs that the fence device works.");
-  for_each_item(snapshot, true, [&](const cli::ItemStatus& item) {
+  for_each_item(snapshot, true, [&](const ItemStatus& item) {
     if (item.proven_ms) out.sample({{"device", item.id}}, in_seconds(*item.proven_ms));
   });
   out.family("duet_fence_actions_total", "Fencings by their result, since duet-webd started.", "counter");
@@ -240,19 +239,19 @@ void fencing_metrics(const Snapshot& snapshot, const Counts& counts, Exposition&
 
 void readiness_metrics(const Snapshot& snapshot, Exposition& out) {
   const auto& nodes = snapshot.model.nodes;
-  const auto examines = [](const cli::NodeStatus& node) { return node.fitness.readiness.has_value(); };
+  const auto examines = [](const NodeStatus& node) { return node.fitness.readiness.has_value(); };
   if (std::ranges::none_of(nodes, examines)) return;
   out.family("duet_node_readiness_faults", "What the node has found that would keep it from running a resource.");
-  for (const cli::NodeStatus& node : nodes) {
+  for (const NodeStatus& node : nodes) {
     if (examines(node)) out.sample({{"node", node.name}}, node.fitness.readiness->faults.size());
   }
 }
 
 void sbd_metrics(const Snapshot& snapshot, Exposition& out) {
   const auto& nodes = snapshot.model.nodes;
-  if (std::ranges::none_of(nodes, [](const cli::NodeStatus& node) { return node.fitness.sbd.has_value(); })) return;
+  if (std::ranges::none_of(nodes, [](const NodeStatus& node) { return node.fitness.sbd.has_value(); })) return;
   out.family("duet_sbd_disk_healthy", "1 if sbd on the node reads the disk.");
-  for (const cli::NodeStatus& node : nodes) {
+  for (const NodeStatus& node : nodes) {
     if (!node.fitness.sbd) continue;
     for (const SbdDisk& disk : node.fitness.sbd->disks)
       out.sample({{"device", disk.path}, {"node", node.name}}, disk.fault.empty());
@@ -277,7 +276,7 @@ void state_metrics(const Snapshot& snapshot, Exposition& out) {
   if (!snapshot.view.state.joined().empty()) {
     out.family("duet_resource_down", "1 if the resource should run and does not.");
     std::map<std::string_view, std::pair<bool, bool>> resources;  // {any instance should run, any instance runs}
-    for_each_item(snapshot, false, [&](const cli::ItemStatus& item) {
+    for_each_item(snapshot, false, [&](const ItemStatus& item) {
       resources[item.id].first |= item.should_run;
       resources[item.id].second |= item.active();
     });
@@ -321,8 +320,8 @@ std::string metrics_text(const Snapshot* snapshot, const Counts& counts) {
   out.sample({{"version", program_version}}, 1);
   out.gauge("duet_up", "1 if duetd answers on this node and has a configuration.", snapshot != nullptr);
   out.family("duet_health", "1 for the state that 'duet status' shows as Health.");
-  const cli::Health health = snapshot != nullptr ? snapshot->model.health : cli::Health::unknown;
-  for (const cli::Health state : {cli::Health::ok, cli::Health::warning, cli::Health::down, cli::Health::unknown}) {
+  const Health health = snapshot != nullptr ? snapshot->model.health : Health::unknown;
+  for (const Health state : {Health::ok, Health::warning, Health::down, Health::unknown}) {
     out.sample({{"state", ascii_lower(to_string(state))}}, state == health);
   }
   if (snapshot != nullptr) {

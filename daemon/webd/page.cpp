@@ -17,8 +17,6 @@
 namespace duet::web {
 namespace {
 
-using cli::ItemStatus;
-
 constexpr std::size_t failures_shown = 20;
 constexpr std::size_t moves_shown = 5;
 
@@ -32,14 +30,14 @@ Html tag(std::string_view word) {
 
 std::string_view tone_of(const ItemStatus& item) {
   if (item.active()) return "ok";
-  if (item.role == cli::RunState::unknown) return "unknown";
-  if (item.role == cli::RunState::stopped && !item.should_run) return "neutral";
-  return item.failed || item.role == cli::RunState::stopped ? "down" : "warning";
+  if (item.role == RunState::unknown) return "unknown";
+  if (item.role == RunState::stopped && !item.should_run) return "neutral";
+  return item.failed || item.role == RunState::stopped ? "down" : "warning";
 }
 
-std::string_view tone_of(const cli::NodeStatus& node) {
+std::string_view tone_of(const NodeStatus& node) {
   if (node.unclean || (!node.online && !node.pending)) return "down";
-  return node.state == cli::NodeCondition::online && !node.leaving && node.is_fit() ? "ok" : "warning";
+  return node.state == NodeCondition::online && !node.leaving && node.is_fit() ? "ok" : "warning";
 }
 
 /// A row that opens to the text of `duet why`.
@@ -49,12 +47,11 @@ Html explained(const std::string& id, const Html& name, const Html& state, const
               id, name, state, why.text};
 }
 
-Html resource_row(const Snapshot& snapshot, const cli::GroupStatus& group, const ItemStatus& item,
-                  const std::string& node) {
+Html resource_row(const Snapshot& snapshot, const GroupStatus& group, const ItemStatus& item, const std::string& node) {
   Html state;
   if (!group.clone.empty())
     state += tag(node.empty() && !group.instance_node.empty() ? "clone on " + group.instance_node : "clone");
-  for (const cli::ItemFlag flag : item.flags) state += tag(to_string(flag));
+  for (const ItemFlag flag : item.flags) state += tag(to_string(flag));
   if (const auto count = item.fail_counts.find(node); count != item.fail_counts.end()) {
     state += tag("fail count " + cli::count_text(count->second));
   }
@@ -70,7 +67,7 @@ Html resource_row(const Snapshot& snapshot, const cli::GroupStatus& group, const
 /// The resources on `node` by their groups; with an empty name, those that are on no node.
 Html resources_on(const Snapshot& snapshot, const std::string& node) {
   Html list;
-  for (const cli::GroupStatus& group : snapshot.model.resources) {
+  for (const GroupStatus& group : snapshot.model.resources) {
     Html rows;
     for (const ItemStatus& item : group.items) {
       const bool there =
@@ -83,7 +80,7 @@ Html resources_on(const Snapshot& snapshot, const std::string& node) {
   return list;
 }
 
-Html node_card(const Snapshot& snapshot, const cli::NodeStatus& node) {
+Html node_card(const Snapshot& snapshot, const NodeStatus& node) {
   Html tags;
   if (node.name == snapshot.model.from) tags += tag("this node");
   if (node.dc) tags += tag("coordinator");
@@ -98,7 +95,7 @@ Html node_card(const Snapshot& snapshot, const cli::NodeStatus& node) {
 
 Html nodes_section(const Snapshot& snapshot) {
   Html cards;
-  for (const cli::NodeStatus& node : snapshot.model.nodes) cards += node_card(snapshot, node);
+  for (const NodeStatus& node : snapshot.model.nodes) cards += node_card(snapshot, node);
   Html section{R"(<div class="pair" id="nodes">{}</div>)", cards};
   if (const Html stopped = resources_on(snapshot, ""); !stopped.empty()) {
     section += Html{R"(<section class="card" id="stopped"><h2>Not running</h2>{}</section>)", stopped};
@@ -107,10 +104,10 @@ Html nodes_section(const Snapshot& snapshot) {
 }
 
 Html figures(const Snapshot& snapshot) {
-  const cli::StatusModel& model = snapshot.model;
+  const StatusModel& model = snapshot.model;
   std::size_t wanted = 0;
   std::size_t running = 0;
-  for (const cli::GroupStatus& group : model.resources) {
+  for (const GroupStatus& group : model.resources) {
     for (const ItemStatus& item : group.items) {
       if (cli::is_device(item) || !(item.should_run || item.active())) continue;
       ++wanted;
@@ -129,16 +126,16 @@ Html figures(const Snapshot& snapshot) {
 }
 
 Html health_section(const Snapshot& snapshot) {
-  const cli::StatusModel& model = snapshot.model;
+  const StatusModel& model = snapshot.model;
   Html reasons;
   for (const Finding& reason : model.reasons) {
-    reasons += Html{R"(<li class="{}"><span>{}</span>{}</li>)", ascii_lower(to_string(cli::health_of(reason.severity))),
+    reasons += Html{R"(<li class="{}"><span>{}</span>{}</li>)", ascii_lower(to_string(health_of(reason.severity))),
                     reason.text, reason.fix.empty() ? Html{} : Html{"<code>{}</code>", reason.fix}};
   }
   const char* meaning = "Everything that should run is running, and failover is ready.";
-  if (model.health == cli::Health::warning) meaning = "No resource is down, but the cluster needs attention.";
-  if (model.health == cli::Health::down) meaning = "Something is not running as it should.";
-  if (model.health == cli::Health::unknown) meaning = "This node cannot tell what is running.";
+  if (model.health == Health::warning) meaning = "No resource is down, but the cluster needs attention.";
+  if (model.health == Health::down) meaning = "Something is not running as it should.";
+  if (model.health == Health::unknown) meaning = "This node cannot tell what is running.";
   return Html{R"(<section class="card health {}" id="health"><div class="verdict"><div role="status">)"
               R"(<h2><span class="unseen">Health: </span>{}</h2><p>{}</p></div>{}</div>{}</section>)",
               ascii_lower(to_string(model.health)),
@@ -196,7 +193,7 @@ Html device_state(const ItemStatus& item) {
 
 Html devices_card(const Snapshot& snapshot) {
   Html rows;
-  for (const cli::GroupStatus& group : snapshot.model.resources) {
+  for (const GroupStatus& group : snapshot.model.resources) {
     for (const ItemStatus& item : group.items) {
       if (!cli::is_device(item)) continue;
       rows += explained("device-" + item.id, Html{"<b>{}</b> <small>{}</small>", item.id, item.note},
@@ -210,7 +207,7 @@ Html devices_card(const Snapshot& snapshot) {
 
 Html sbd_section(const Snapshot& snapshot) {
   Html rows;
-  for (const cli::NodeStatus& node : snapshot.model.nodes) {
+  for (const NodeStatus& node : snapshot.model.nodes) {
     if (!node.fitness.sbd) continue;
     for (const SbdDisk& disk : node.fitness.sbd->disks) {
       rows += Html{R"(<li class="row"><span class="grow"><b>{}</b> <small>on {}</small></span>{}</li>)", disk.path,
@@ -222,7 +219,7 @@ Html sbd_section(const Snapshot& snapshot) {
 }
 
 Html failures_section(const Snapshot& snapshot) {
-  const cli::StatusModel& model = snapshot.model;
+  const StatusModel& model = snapshot.model;
   Html rows;
   const auto add = [&rows](const std::string& text, const Html& state) {
     rows += Html{R"(<li class="row"><span class="grow">{}</span>{}</li>)", text, state};
@@ -230,9 +227,9 @@ Html failures_section(const Snapshot& snapshot) {
   for (auto line = model.failed_fencing.rbegin(); line != model.failed_fencing.rend(); ++line) {
     add(cli::fence_event_text(*line, true), pill(line->later_success ? "neutral" : "down", "fencing"));
   }
-  const std::vector<cli::FailedAction>& actions = model.failed_actions;
+  const std::vector<FailedAction>& actions = model.failed_actions;
   for (std::size_t age = 0; age < std::min(actions.size(), failures_shown); ++age) {
-    const cli::FailedAction& action = actions[actions.size() - 1 - age];
+    const FailedAction& action = actions[actions.size() - 1 - age];
     add(cli::failed_action_text(action),
         action.count == 0 ? pill("neutral", "ignored") : pill("down", "fail count " + cli::count_text(action.count)));
   }
@@ -243,7 +240,7 @@ Html failures_section(const Snapshot& snapshot) {
   return Html{R"(<section class="card" id="failures"><h2>Failures</h2><ul class="rows">{}</ul></section>)", rows};
 }
 
-Html last_change(const cli::StatusModel& model) {
+Html last_change(const StatusModel& model) {
   if (model.changed_unix_ms == 0) return {};
   return Html{"<p>Commit {} by {} at {}: <code>{}</code></p>", model.commit.index, model.changed_by,
               time_element(model.changed_unix_ms), model.changed_command};

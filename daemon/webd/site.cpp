@@ -118,8 +118,8 @@ http::Response Site::render(const std::string& path) {
   }
   if (path == "/healthz") {
     if (!current) return http::plain_response(unavailable, fmt::format("DUET UNKNOWN - {}\n", outage_));
-    const cli::StatusModel& model = snapshot()->model;
-    const bool serves = model.health == cli::Health::ok || model.health == cli::Health::warning;
+    const StatusModel& model = snapshot()->model;
+    const bool serves = model.health == Health::ok || model.health == Health::warning;
     return http::plain_response(serves ? 200 : unavailable, cli::check_line(model));
   }
   if (path == "/api/status" || path == "/api/events") return api(path);
@@ -133,7 +133,7 @@ http::Response Site::render(const std::string& path) {
 http::Response Site::api(const std::string& path) {
   if (!outage_.empty()) return json_error(unavailable, 69, outage_, outage_cause_, "duet cluster start");
   if (path == "/api/events") return typed("application/json", cli::events_json(*events_, *events_, *view_));
-  const cli::StatusModel& model = snapshot()->model;
+  const StatusModel& model = snapshot()->model;
   cli::StatusOptions options;
   options.daemons = cli::daemon_lines(model, surroundings_.unit_enabled, surroundings_.unit_active);
   return typed("application/json", cli::status_json(model, options));

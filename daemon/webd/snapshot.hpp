@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "status/status_model.hpp"
+#include "core/health/status_model.hpp"
 
 namespace duet::web {
 
@@ -26,7 +26,7 @@ struct Snapshot {
   const ClusterView& view;
   const std::vector<ClusterEvent>& events;
   Plan plan;
-  cli::StatusModel model;
+  StatusModel model;
   std::vector<Link> links;  ///< sorted by link number
   bool quorum_device = false;
 };

@@ -151,8 +151,8 @@ void print_screen(const ClusterView& view, std::string_view command, const std::
 }
 
 /// The simulated executor has no wall clock to date its results, so each failure gets the time of its event.
-void date_failures(cli::StatusModel& model, const std::vector<ClusterEvent>& events) {
-  for (cli::FailedAction& action : model.failed_actions) {
+void date_failures(StatusModel& model, const std::vector<ClusterEvent>& events) {
+  for (FailedAction& action : model.failed_actions) {
     for (const ClusterEvent& event : events) {
       if (event.subject == action.resource && event.facts && event.facts->result == EventResult::failed)
         action.outcome.unix_ms = event.unix_ms;
@@ -179,7 +179,7 @@ int play_scenes() {
       return 1;
     }
     const ClusterView view = pair.view(scene.observer);
-    cli::StatusModel model = cli::status_model(view, cli::plan_of(view));
+    StatusModel model = status_model(view, plan_of(view));
     if (index == 0) {  // the long status introduces the resources
       cli::StatusOptions options;
       options.color = color;

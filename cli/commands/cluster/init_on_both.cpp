@@ -11,9 +11,9 @@
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/limits.hpp"
+#include "core/health/status_model.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
-#include "status/status_model.hpp"
 
 namespace duet::cli {
 

@@ -11,9 +11,9 @@
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/health/serving.hpp"
 #include "core/model/readiness.hpp"
 #include "core/setup/corosync_conf.hpp"
-#include "status/serving.hpp"
 
 namespace duet::cli {
 

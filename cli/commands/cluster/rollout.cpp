@@ -9,9 +9,9 @@
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/words.hpp"
+#include "core/health/serving.hpp"
 #include "core/model/readiness.hpp"
 #include "platform/process/read_file.hpp"
-#include "status/serving.hpp"
 
 namespace duet::cli {
 

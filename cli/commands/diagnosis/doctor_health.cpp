@@ -6,9 +6,9 @@
 
 #include <algorithm>
 
+#include "core/health/status_model.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/readiness.hpp"
-#include "status/status_model.hpp"
 
 namespace duet::cli {
 

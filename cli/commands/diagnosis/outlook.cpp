@@ -4,11 +4,11 @@
 
 #include <fmt/core.h>
 
+#include "core/health/serving.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
-#include "status/serving.hpp"
 
 namespace duet::cli {
 

@@ -13,9 +13,9 @@
 #include "cli/shell/shell.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/health/status_model.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
-#include "status/status_model.hpp"
 
 namespace duet::cli {
 

@@ -7,9 +7,9 @@
 #include <algorithm>
 
 #include "cli/commands/diagnosis/outlook.hpp"
+#include "core/health/status_model.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/policy/forecast.hpp"
-#include "status/status_model.hpp"
 
 namespace duet::cli {
 

@@ -7,10 +7,10 @@
 #include <algorithm>
 #include <array>
 
+#include "core/health/clones.hpp"
+#include "core/health/status_model.hpp"
 #include "core/message/ipc_compat.hpp"
 #include "core/model/clone.hpp"
-#include "status/clones.hpp"
-#include "status/status_model.hpp"
 
 namespace duet::cli {
 

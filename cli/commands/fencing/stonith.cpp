@@ -21,9 +21,9 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/fencing/device_parameters.hpp"
+#include "core/health/status_parts.hpp"
 #include "core/model/fence_cover.hpp"
 #include "status/status_json.hpp"
-#include "status/status_parts.hpp"
 
 namespace duet::cli {
 

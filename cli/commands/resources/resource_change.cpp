@@ -15,13 +15,13 @@
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/health/clones.hpp"
 #include "core/model/agent_calls.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/options.hpp"
 #include "core/model/ties.hpp"
-#include "status/clones.hpp"
 
 namespace duet::cli {
 

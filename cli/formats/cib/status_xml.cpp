@@ -11,11 +11,11 @@
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/health/clones.hpp"
 #include "core/model/node_health.hpp"
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/text.hpp"
-#include "status/clones.hpp"
 #include "status/status_lines.hpp"
 #include "status/time_text.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "status/status_model.hpp"
+#include "core/health/status_model.hpp"
 
 namespace duet::cli {
 

@@ -4,8 +4,8 @@
 
 #include "cli/change/wait.hpp"
 #include "cli/commands/drills/drill_watch.hpp"
+#include "core/health/status_parts.hpp"
 #include "core/model/node_attributes.hpp"
-#include "status/status_parts.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 #include "tests/unit/cli/plan_file.hpp"

@@ -2,8 +2,8 @@
 // --wait: what counts as done, as impossible, as under way.
 #include "cli/change/wait.hpp"
 
+#include "core/health/status_model.hpp"
 #include "core/policy/forecast.hpp"
-#include "status/status_model.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

@@ -3,8 +3,8 @@
 #include <fstream>
 
 #include "cli/shell/screen.hpp"
+#include "core/base/join.hpp"
 #include "platform/process/read_file.hpp"
-#include "status/join.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

@@ -96,7 +96,7 @@ TEST_CASE("webd: in each state a reader's view gives the administrator's status,
     CAPTURE(name);
     Visited visited{name};
     cli::StatusOptions options;
-    const cli::StatusModel model = cli::status_model(visited.view, cli::plan_of(visited.view));
+    const StatusModel model = status_model(visited.view, plan_of(visited.view));
     const auto yes = [](std::string_view) { return true; };
     options.daemons = cli::daemon_lines(model, yes, yes);
     visited.view = reader_view(visited.view);

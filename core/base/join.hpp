@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace duet::cli {
+namespace duet {
 
 [[nodiscard]] inline std::string join(const std::vector<std::string>& parts, std::string_view separator) {
   std::string text;
@@ -17,4 +17,4 @@ namespace duet::cli {
   return text;
 }
 
-}  // namespace duet::cli
+}  // namespace duet

@@ -4,9 +4,9 @@
 
 #include <vector>
 
-#include "status/status_model.hpp"
+#include "core/health/status_model.hpp"
 
-namespace duet::cli {
+namespace duet {
 
 /// Refused calls, red nodes, and a full table of attributes.
 [[nodiscard]] std::vector<Finding> agent_reports(const ClusterView& view);
@@ -15,4 +15,4 @@ namespace duet::cli {
 /// that resource, like a colocation.
 [[nodiscard]] bool follows_marker(const ClusterConfig& config, const Why& ban);
 
-}  // namespace duet::cli
+}  // namespace duet

@@ -1,24 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-// Clones in the status: their instances, their lines of text, their health and their explanation.
+// Clones in the status: their instances and their health.
 #pragma once
 
 #include <span>
 #include <string>
 #include <vector>
 
-#include "status/status_model.hpp"
-#include "status/why_text.hpp"
+#include "core/health/status_model.hpp"
 
-namespace duet::cli {
+namespace duet {
 
 /// One entry for each node, or a single one if the clone has a single instance.
 [[nodiscard]] std::vector<GroupStatus> clone_status(const ClusterView& view, const Plan& plan, const Clone& clone);
 
 /// The entries from `first` on that belong together: all instances of a clone, or one group or resource.
 [[nodiscard]] std::span<const GroupStatus> entries_at(const StatusModel& model, std::size_t first);
-
-/// Formats a clone in the layout of Pacemaker 2.1, or of Pacemaker 1.1 if `classic` is set.
-[[nodiscard]] std::string clone_text(std::span<const GroupStatus> instances, bool color, bool classic);
 
 /// DOWN if no instance runs, or none is promoted (UNKNOWN if a lost node may have one); WARNING if one that could run
 /// does not.
@@ -32,4 +28,4 @@ namespace duet::cli {
   return agent == "ocf:heartbeat:mariadb";
 }
 
-}  // namespace duet::cli
+}  // namespace duet

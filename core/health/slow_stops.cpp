@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // See slow_stops.hpp.
-#include "status/slow_stops.hpp"
+#include "core/health/slow_stops.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
+#include "core/base/duration_text.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/plan.hpp"
-#include "status/time_text.hpp"
 
-namespace duet::cli {
+namespace duet {
 
 namespace {
 
@@ -58,4 +58,4 @@ std::vector<SlowStop> slow_stops(const ClusterView& view, std::string_view only)
   return slow;
 }
 
-}  // namespace duet::cli
+}  // namespace duet

@@ -8,17 +8,16 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/health/agent_reports.hpp"
+#include "core/health/clones.hpp"
+#include "core/health/serving.hpp"
+#include "core/health/status_parts.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/options.hpp"
 #include "core/policy/crash_loop.hpp"
-#include "status/agent_reports.hpp"
-#include "status/clones.hpp"
-#include "status/serving.hpp"
-#include "status/status_parts.hpp"
-#include "status/time_text.hpp"
 
-namespace duet::cli {
+namespace duet {
 
 namespace {
 
@@ -446,4 +445,4 @@ void judge_health(const ClusterView& view, const Plan& plan, StatusModel& model)
   Judge{view, plan, model}.run();
 }
 
-}  // namespace duet::cli
+}  // namespace duet

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // See serving.hpp.
-#include "status/serving.hpp"
+#include "core/health/serving.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <set>
 
+#include "core/health/agent_reports.hpp"
+#include "core/health/clones.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/members.hpp"
 #include "core/model/readiness.hpp"
@@ -16,10 +18,8 @@
 #include "core/policy/forecast.hpp"
 #include "core/policy/monitors.hpp"
 #include "core/policy/plan.hpp"
-#include "status/agent_reports.hpp"
-#include "status/clones.hpp"
 
-namespace duet::cli {
+namespace duet {
 
 namespace {
 
@@ -234,4 +234,4 @@ NodeId less_busy_node(const ClusterView& view) {
   return std::ranges::min(view.effective.nodes, {}, load).id;
 }
 
-}  // namespace duet::cli
+}  // namespace duet

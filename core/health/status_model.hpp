@@ -13,7 +13,7 @@
 #include "core/message/ipc.hpp"
 #include "core/model/plan.hpp"
 
-namespace duet::cli {
+namespace duet {
 
 enum class Health : std::uint8_t { ok, warning, down, unknown };
 std::string_view to_string(Health);  ///< OK, WARNING, DOWN, UNKNOWN
@@ -165,4 +165,4 @@ struct StatusModel {
 /// The plan of the policy for a view.
 [[nodiscard]] Plan plan_of(const ClusterView& view);
 
-}  // namespace duet::cli
+}  // namespace duet

@@ -8,7 +8,7 @@
 
 #include "core/message/ipc.hpp"
 
-namespace duet::cli {
+namespace duet {
 
 struct SlowStop {
   ObjectId resource;
@@ -21,4 +21,4 @@ struct SlowStop {
 /// The stops that have taken 3 s or more; only those of the primitive `only`, unless that is empty.
 [[nodiscard]] std::vector<SlowStop> slow_stops(const ClusterView& view, std::string_view only = {});
 
-}  // namespace duet::cli
+}  // namespace duet

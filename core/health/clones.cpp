@@ -1,58 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // See clones.hpp.
-#include "status/clones.hpp"
+#include "core/health/clones.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <array>
 
 #include "core/base/escape.hpp"
+#include "core/health/status_parts.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/members.hpp"
 #include "core/model/node_attributes.hpp"
-#include "status/join.hpp"
-#include "status/status_lines.hpp"
-#include "status/status_parts.hpp"
-#include "status/style.hpp"
 
-namespace duet::cli {
+namespace duet {
 
 namespace {
 
 constexpr std::size_t clone_reason_length = 300;
-
-/// A line on which instances in the same state are listed together.
-struct InstanceList {
-  RunState state;
-  bool promotable;
-  bool promoted;
-  const char* name;
-  const char* classic_name;
-
-  [[nodiscard]] bool has(const GroupStatus& instance) const {
-    return std::ranges::all_of(instance.items, [&](const ItemStatus& item) {
-      if (item.role != state || !item.active()) return item.role == state;
-      return item.flags.empty() && item.promotable == promotable &&
-             (!promotable || (item.promoted == promoted && !item.changing_role));
-    });
-  }
-};
-constexpr std::array<InstanceList, 4> instance_lists{{
-    {RunState::started, true, true, "Promoted", "Masters"},
-    {RunState::started, true, false, "Unpromoted", "Slaves"},
-    {RunState::started, false, false, "Started", "Started"},
-    {RunState::stopped, false, false, "Stopped", "Stopped"},
-}};
-
-std::string own_lines(const GroupStatus& instance, std::string_view indent, bool color) {
-  std::string text;
-  for (const ItemStatus& item : instance.items) {
-    text += fmt::format("{}{}\t({}):\t {}\n", indent, item.id, item.agent, item_state_text(item, color));
-  }
-  return text;
-}
 
 std::string why_not_promoted(const ClusterView& view, const Plan& plan, const ObjectId& id) {
   if (std::string lost = lost_node_clause(view); !lost.empty()) return lost;
@@ -112,37 +77,6 @@ std::span<const GroupStatus> entries_at(const StatusModel& model, std::size_t fi
   return rest.first(count);
 }
 
-std::string clone_text(std::span<const GroupStatus> instances, bool color, bool classic) {
-  const GroupStatus& first = instances.front();
-  const std::string& child = first.id.empty() ? first.items.front().id : first.id;
-  const std::string_view flag = first.disabled ? " (disabled)" : first.unmanaged ? " (unmanaged)" : "";
-  std::string text = classic ? fmt::format(" {} Set: {} [{}]{}\n", first.promotable ? "Master/Slave" : "Clone",
-                                           first.clone, child, flag)
-                             : fmt::format("  * Clone Set: {} [{}]{}{}:\n", first.clone, child,
-                                           first.promotable ? " (promotable)" : "", flag);
-  const std::string_view indent = classic ? "     " : "    * ";
-  for (GroupStatus instance : instances) {
-    for (ItemStatus& item : instance.items) {
-      if (classic) item.note.clear();
-    }
-    const auto lists_it = [&](const InstanceList& list) { return list.has(instance); };
-    if (std::ranges::none_of(instance_lists, lists_it)) text += own_lines(instance, indent, color);
-  }
-  for (const InstanceList& list : instance_lists) {
-    std::vector<std::string> nodes;
-    for (const GroupStatus& instance : instances) {
-      if (!list.has(instance)) continue;
-      const std::vector<std::string>& active = instance.items.front().nodes;
-      nodes.push_back(active.empty() ? instance.instance_node : active.front());
-    }
-    if (nodes.empty()) continue;
-    const std::string names = join(nodes, " ");
-    text += fmt::format("{}{}{}\n", indent, styled(classic ? list.classic_name : list.name, color),
-                        names.empty() ? "" : fmt::format(": [ {} ]", names));
-  }
-  return text;
-}
-
 std::vector<NodeId> promoted_nodes(const ClusterView& view, const ObjectId& primitive) {
   std::vector<NodeId> nodes;
   for (const NodeId node : view.state.joined()) {
@@ -200,4 +134,4 @@ std::vector<Finding> clone_health(const ClusterView& view, const Plan& plan, std
   return reasons;
 }
 
-}  // namespace duet::cli
+}  // namespace duet

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See agent_reports.hpp.
-#include "status/agent_reports.hpp"
+#include "core/health/agent_reports.hpp"
 
 #include <fmt/core.h>
 
@@ -14,7 +14,7 @@
 #include "core/model/node_health.hpp"
 #include "core/model/rule.hpp"
 
-namespace duet::cli {
+namespace duet {
 
 namespace {
 
@@ -68,4 +68,4 @@ std::vector<Finding> agent_reports(const ClusterView& view) {
   return reasons;
 }
 
-}  // namespace duet::cli
+}  // namespace duet

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "status/status_model.hpp"
+#include "core/health/status_model.hpp"
 
-namespace duet::cli {
+namespace duet {
 
 /// Reports services that run without answering, and services that the cluster does not manage.
 [[nodiscard]] std::vector<Finding> unserved_reasons(const ClusterView& view, const StatusModel& model);
@@ -30,4 +30,4 @@ struct ServiceRisk {
 /// The node that runs fewer resources; in a tie, the other node than the one that has answered.
 [[nodiscard]] NodeId less_busy_node(const ClusterView& view);
 
-}  // namespace duet::cli
+}  // namespace duet

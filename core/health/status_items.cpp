@@ -5,16 +5,16 @@
 
 #include <algorithm>
 
+#include "core/base/duration_text.hpp"
+#include "core/base/join.hpp"
+#include "core/health/status_parts.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/options.hpp"
 #include "core/policy/failure.hpp"
-#include "status/join.hpp"
-#include "status/status_parts.hpp"
-#include "status/time_text.hpp"
 
-namespace duet::cli {
+namespace duet {
 
 namespace {
 
@@ -361,4 +361,4 @@ void add_fencing(const ClusterView& view, StatusModel& model) {
   }
 }
 
-}  // namespace duet::cli
+}  // namespace duet

@@ -2,9 +2,9 @@
 // Parts that status_model() is put together from. Pure.
 #pragma once
 
-#include "status/status_model.hpp"
+#include "core/health/status_model.hpp"
 
-namespace duet::cli {
+namespace duet {
 
 inline constexpr std::string_view left_cleanly_text = "it left the cluster cleanly";
 
@@ -38,4 +38,4 @@ void judge_health(const ClusterView& view, const Plan& plan, StatusModel& model)
 /// "server4 is unreachable and ..." for the first node that is lost without proof; empty if there is none.
 [[nodiscard]] std::string lost_node_clause(const ClusterView& view);
 
-}  // namespace duet::cli
+}  // namespace duet

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // From a view to the status: puts the parts together.
-#include "status/status_model.hpp"
+#include "core/health/status_model.hpp"
 
 #include <fmt/core.h>
 
@@ -8,14 +8,14 @@
 
 #include "core/base/concat.hpp"
 #include "core/base/invariant.hpp"
+#include "core/health/clones.hpp"
+#include "core/health/slow_stops.hpp"
+#include "core/health/status_parts.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 #include "core/policy/plan.hpp"
-#include "status/clones.hpp"
-#include "status/slow_stops.hpp"
-#include "status/status_parts.hpp"
 
-namespace duet::cli {
+namespace duet {
 
 namespace {
 
@@ -223,4 +223,4 @@ StatusModel status_model(const ClusterView& view, const Plan& plan) {
   return model;
 }
 
-}  // namespace duet::cli
+}  // namespace duet
