@@ -77,6 +77,8 @@ std::optional<FailOver> last_fail_over(const std::vector<ClusterEvent>& events) 
   for (const ClusterEvent& event : events) {
     if (first[event.number] != wanted) continue;
     story.events.push_back(event);
+    if (step_of(event) == EventStep::to_be_fenced) story.unfenced = true;
+    if (step_of(event) == EventStep::fenced) story.unfenced = false;
     if (event.kind != EventKind::resource) continue;
     story.idle = false;
     // A start that still succeeds on the node that is to be fenced restores nothing.
@@ -112,16 +114,18 @@ std::string fail_over_sentence(const FailOver& story, const ClusterConfig& confi
                             node_name(*served, config), after(*served));
 }
 
+std::string own_fencing_sentence(const FenceEvent& fencing, const ClusterView& view) {
+  return fmt::format("{0} was {1} {2}; for the steps, run 'duet events' on {2}", view.node_name,
+                     fencing.manual ? "confirmed to be off on" : "fenced by", view.effective.node_name(fencing.by));
+}
+
 std::optional<FailOverSummary> missed_fail_over(const std::optional<FailOver>& story, const ClusterView& view) {
   const FenceEvent* last = nullptr;
   for (const FenceEvent& event : view.state.fencing) {
     if (event.outcome == FenceOutcome::succeeded && (last == nullptr || event.unix_ms >= last->unix_ms)) last = &event;
   }
   if (last == nullptr || last->target != view.self || (story && story->began_ms > last->unix_ms)) return std::nullopt;
-  return FailOverSummary{last->unix_ms, fmt::format("{0}: {1} was {2} {3}; for the steps, run 'duet events' on {3}",
-                                                    iso_time(last->unix_ms), view.node_name,
-                                                    last->manual ? "confirmed to be off on" : "fenced by",
-                                                    view.effective.node_name(last->by))};
+  return FailOverSummary{last->unix_ms, iso_time(last->unix_ms) + ": " + own_fencing_sentence(*last, view)};
 }
 
 std::optional<FailOverSummary> fail_over_summary(const std::vector<ClusterEvent>& events, const ClusterView& view) {
@@ -146,6 +150,7 @@ std::string fail_over_text(const FailOver& story, const ClusterView& view) {
   text += fail_over_sentence(story, view.effective) + ".\n";
   for (const ClusterEvent& event : story.events) text += event_line(event, view.effective, story.began_ms);
   if (story.served_ms) return text + fmt::format("Service restored after {}\n", seconds_text(*story.served_ms));
+  if (story.idle && story.unfenced) return text + "This fencing has not succeeded; see duet status\n";
   return text +
          (story.idle ? "No resource had to be started.\n" : "Some resources have not started; see duet status\n");
 }

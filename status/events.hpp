@@ -24,6 +24,7 @@ struct FailOver {
   std::int64_t began_ms = 0;              ///< when its first event began, not when it was noticed
   std::optional<std::int64_t> served_ms;  ///< from then until the last resource had started; absent: it has not
   bool idle = true;                       ///< no resource had to do with it
+  bool unfenced = false;                  ///< its fencing was requested, and has not succeeded
 };
 [[nodiscard]] std::optional<FailOver> last_fail_over(const std::vector<ClusterEvent>& events);
 
@@ -34,6 +35,8 @@ struct FailOverSummary {
   std::int64_t unix_ms = 0;
   std::string text;  ///< with the time
 };
+/// Describes a successful fencing of this node, of which only its peer has the events.
+[[nodiscard]] std::string own_fencing_sentence(const FenceEvent& fencing, const ClusterView& view);
 /// If the last failover was the fencing of this node. It has no events of that, and `story` is then an older failover
 /// or its own lost race.
 [[nodiscard]] std::optional<FailOverSummary> missed_fail_over(const std::optional<FailOver>& story,

@@ -39,10 +39,17 @@ class LastChanges {
     for (const ClusterEvent& event : events) {
       if (!event.facts || !event.node) continue;
       const EventFacts& facts = *event.facts;
-      if (changes_node(facts.action)) nodes_[*event.node] = event.unix_ms;
+      // A node that returns sees its peer appear in corosync, however long the peer has been a member.
+      const bool is_undated = facts.action != EventAction::join && facts.action != EventAction::leave &&
+                              view.state.node(*event.node).membership == Membership::joined;
+      if (changes_node(facts.action)) nodes_[*event.node] = is_undated && event.node != view.self ? 0 : event.unix_ms;
       const bool only_looks = facts.action == EventAction::probe && facts.result != EventResult::failed;
       if (facts.move || (is_operation(facts.action) && !only_looks))
         subjects_[event.subject] = std::max(subjects_[event.subject], time_of_event(event));
+    }
+    for (const NodeId node : view.state.joined()) {
+      if (node != view.self && view.peer_joined_unix_ms != 0 && !view.state.node(node).leaving)
+        nodes_[node] = view.peer_joined_unix_ms;
     }
   }
   [[nodiscard]] std::int64_t of(NodeId node) const { return nodes_.contains(node) ? nodes_.at(node) : 0; }

@@ -2,21 +2,27 @@
 // Colours of state words: green, yellow, red, magenta.
 #pragma once
 
+#include <array>
+#include <cstdint>
 #include <string>
 #include <string_view>
 
 namespace duet::cli {
 
-/// The word in the colour that belongs to it (Started, OK, online: green; UNKNOWN: magenta; FAILED, DOWN, UNCLEAN,
-/// OFFLINE: red; others yellow), or plain.
+enum class Tone : std::uint8_t { ok, warning, down, unknown };
+
+[[nodiscard]] inline Tone tone_of_word(std::string_view word) {
+  const auto is = [&](std::string_view other) { return word.starts_with(other); };
+  if (is("Started") || is("Promoted") || is("Unpromoted") || is("OK") || is("online") || is("Online")) return Tone::ok;
+  if (is("FAILED") || is("DOWN") || is("UNCLEAN") || is("OFFLINE")) return Tone::down;
+  return is("UNKNOWN") ? Tone::unknown : Tone::warning;
+}
+
+/// The word in the colour of its tone, or plain.
 [[nodiscard]] inline std::string styled(std::string_view word, bool color) {
   if (!color) return std::string{word};
-  const auto is = [&](std::string_view other) { return word.starts_with(other); };
-  std::string_view code = "33";
-  if (is("Started") || is("Promoted") || is("Unpromoted") || is("OK") || is("online") || is("Online")) code = "32";
-  if (is("FAILED") || is("DOWN") || is("UNCLEAN") || is("OFFLINE")) code = "31";
-  if (is("UNKNOWN")) code = "35";
-  return "\033[" + std::string{code} + "m" + std::string{word} + "\033[0m";
+  constexpr std::array codes{"\033[32m", "\033[33m", "\033[31m", "\033[35m"};
+  return codes.at(static_cast<std::size_t>(tone_of_word(word))) + std::string{word} + "\033[0m";
 }
 
 }  // namespace duet::cli

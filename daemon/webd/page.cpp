@@ -11,6 +11,7 @@
 #include "status/moves.hpp"
 #include "status/overview.hpp"
 #include "status/status_lines.hpp"
+#include "status/style.hpp"
 #include "status/time_text.hpp"
 #include "status/why_text.hpp"
 
@@ -145,14 +146,24 @@ Html health_section(const Snapshot& snapshot) {
               reasons.empty() ? reasons : Html{R"(<ul class="reasons">{}</ul>)", reasons}};
 }
 
+/// A narrow screen wraps the rows, and shows the heading in each cell.
+Html overview_cell(const std::string& heading, const std::string& text, bool is_state) {
+  constexpr std::array tones{"ok", "warning", "down", "unknown"};
+  return Html{R"(<td data-label="{}">{}</td>)", heading,
+              is_state ? pill(tones.at(static_cast<std::size_t>(cli::tone_of_word(text))), text) : Html{"{}", text}};
+}
+
 Html overview_section(const Snapshot& snapshot) {
   Html tables;
   for (const cli::OverviewTable& table : cli::overview_tables(snapshot.view, snapshot.model, snapshot.events)) {
     Html rows;
     for (const auto& row : table) {
       Html cells;
-      for (const std::string& cell : row)
-        cells += &row == &table.front() ? Html{R"(<th scope="col">{}</th>)", cell} : Html{"<td>{}</td>", cell};
+      for (std::size_t column = 0; column < row.size(); ++column) {
+        const std::string& heading = table.front()[column];
+        cells += &row == &table.front() ? Html{R"(<th scope="col">{}</th>)", heading}
+                                        : overview_cell(heading, row[column], column == 1);
+      }
       rows += Html{"<tr>{}</tr>", cells};
     }
     if (table.size() > 1) tables += Html{"<table>{}</table>", rows};

@@ -3,6 +3,9 @@
 #include "daemon/webd/page_failovers.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <map>
+#include <variant>
 
 #include "core/message/ipc_compat.hpp"
 #include "status/fail_overs.hpp"
@@ -102,6 +105,8 @@ Html timeline(const cli::FailOver& failover, const ClusterConfig& config, bool n
     result = Html{R"(<span class="pill ok">Restored in {}</span>)", cli::seconds_text(*failover.served_ms)};
   } else if (!failover.idle) {
     result = Html{R"(<span class="pill down">Not restored</span>)"};
+  } else if (failover.unfenced) {
+    result = Html{R"(<span class="pill warning">Not fenced</span>)"};
   }
   return Html{R"(<details class="failover" id="failover-{}"{}><summary><span class="row"><span class="grow">{})"
               R"(<span class="sentence">{}</span></span>{}</span></summary>{}{}</details>)",
@@ -112,6 +117,11 @@ Html timeline(const cli::FailOver& failover, const ClusterConfig& config, bool n
               result,
               phases(failover, axis),
               steps(failover, axis, config)};
+}
+
+Html own_fencing(const FenceEvent& fencing, const ClusterView& view) {
+  return Html{R"(<p class="failover">{}<span class="sentence">{}</span></p>)", time_element(fencing.unix_ms),
+              cli::own_fencing_sentence(fencing, view)};
 }
 
 }  // namespace
@@ -125,9 +135,20 @@ Html time_element(std::int64_t unix_ms) {
 
 Html failovers_section(const Snapshot& snapshot) {
   const std::vector<cli::FailOver> failovers = cli::all_fail_overs(snapshot.events);
+  const ClusterView& view = snapshot.view;
+  std::multimap<std::int64_t, std::variant<const cli::FailOver*, const FenceEvent*>, std::greater<>> newest_first;
+  for (const cli::FailOver& failover : failovers) newest_first.emplace(failover.began_ms, &failover);
+  for (const FenceEvent& fencing : view.state.fencing) {
+    if (fencing.target == view.self && fencing.outcome == FenceOutcome::succeeded)
+      newest_first.emplace(fencing.unix_ms, &fencing);
+  }
   Html list;
-  for (std::size_t age = 0; age < std::min(failovers.size(), failovers_shown); ++age) {
-    list += timeline(failovers[failovers.size() - 1 - age], snapshot.view.effective, age == 0);
+  std::size_t shown = 0;
+  for (const auto& [time, entry] : newest_first) {
+    const auto* fencing = std::get_if<const FenceEvent*>(&entry);
+    list += fencing != nullptr ? own_fencing(**fencing, view)
+                               : timeline(*std::get<const cli::FailOver*>(entry), view.effective, shown == 0);
+    if (++shown == failovers_shown) break;
   }
   if (list.empty()) list = Html{R"(<p class="empty">{} has recorded no failover.</p>)", snapshot.model.from};
   return Html{R"(<section class="card" id="failovers"><h2>Failovers</h2>{}</section>)", list};

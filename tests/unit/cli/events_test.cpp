@@ -109,6 +109,10 @@ TEST_CASE("events: a fail-over that has not ended, and one that had nothing to s
     items.erase(items.begin() + 5, items.begin() + 7);
     CHECK_THAT(duet(daemon, "events").out, Contains("No resource had to be started.\n"));
   }
+  SECTION("the fencing is still due") {
+    items.resize(3);
+    CHECK_THAT(duet(daemon, "events").out, Contains("has not succeeded") && !Contains("No resource had"));
+  }
   SECTION("none at all: the last events") {
     items.resize(1);
     const auto out = duet(daemon, "events").out;

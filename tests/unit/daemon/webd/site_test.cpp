@@ -72,10 +72,11 @@ TEST_CASE("webd: the page has the rows of the compact status, and the records of
                      .subject = "hagroup",
                      .facts = EventFacts{.action = EventAction::move, .move = move}}};
   visited.update();
-  CHECK_THAT(
-      visited.get("/"),
-      Contains("<td>hagroup</td><td>Started</td><td>server1</td><td>192.168.122.100</td><td>ready</td><td>5s</td>") &&
-          Contains("hagroup moved from server4 to server1: &#60;uplink&#62;"));
+  CHECK_THAT(visited.get("/"),
+             Contains(R"(hagroup</td><td data-label="State"><span class="pill ok">Started</span></td>)"
+                      R"(<td data-label="Node">server1</td><td data-label="Address">192.168.122.100</td>)"
+                      R"(<td data-label="Failover">ready</td><td data-label="Since">5s</td>)") &&
+                 Contains("hagroup moved from server4 to server1: &#60;uplink&#62;"));
 }
 
 TEST_CASE("webd: each disk of sbd is in the metrics, the JSON and the page", "[webd]") {
@@ -227,6 +228,36 @@ TEST_CASE("webd page: no text of the cluster becomes markup", "[webd][V14]") {
   visited.update();
   CHECK_THAT(visited.get("/"), !Contains("<evil") && !Contains("\"'") && !Contains("&lt;") &&
                                    Contains("<h1>&#34;&#39;&#62;&#60;evil a=b&#62;&#38;lt;{}</h1>"));
+}
+
+TEST_CASE("webd: a fenced node lists its own fencing above its futile request", "[webd]") {
+  Visited visited{"healthy"};
+  visited.view.self = server4;
+  visited.view.node_name = "server4";
+  visited.add_failover(9000);
+  visited.events.resize(2);
+  FenceEvent& fencing = visited.view.state.fencing.emplace_back();
+  fencing.target = server4;
+  fencing.by = server1;
+  fencing.outcome = FenceOutcome::succeeded;
+  fencing.unix_ms = visited.view.now_unix_ms - 8000;
+  visited.update();
+  const std::string page = visited.get("/");
+  CHECK_THAT(page, Contains("Not fenced"));
+  CHECK(page.find("server4 was fenced by server1") < page.find("fencing of server1 was requested"));
+}
+
+TEST_CASE("webd: the time of the peer's join is the peer's, not that of this node's return", "[webd]") {
+  Visited visited{"healthy"};
+  visited.events = {{.number = 1,
+                     .unix_ms = visited.view.now_unix_ms - 5000,
+                     .node = server4,
+                     .facts = EventFacts{.action = EventAction::membership}}};
+  visited.update();
+  CHECK_THAT(visited.get("/"), !Contains(">5s</td>"));
+  visited.view.peer_joined_unix_ms = visited.view.now_unix_ms - 40'000;
+  visited.update();
+  CHECK_THAT(visited.get("/"), Contains(">40s</td>"));
 }
 
 }  // namespace
