@@ -161,6 +161,9 @@ _/etc/init.d_
 _/usr/libexec/duet/duet-run_
 	The supervisor of an agent.
 
+_/usr/libexec/duet/duet-address-check_
+	Looks for other machines that have a floating address.
+
 _/usr/libexec/duet/duet-service-check_
 	The client of service checks.
 

@@ -61,12 +61,12 @@ class Cluster:
         self.lab.wait_corosync(40 * self.patience)
         self.wait_online(timeout=40)
 
-    def machines(self, stock=False):
+    def machines(self, stock=False, packages=None):
         """A new lab whose nodes have the programs and no cluster; haproxy is configured. On `stock` nodes
         (lab/stock.py) it runs on both, so the test calls checkers.observe() itself once it has stopped it."""
         files = {**example.files(), **checkers.node_files(self.lab.settings)}
         self.lab.up(self.journal, build_dir=self.build_dir, cluster=False, enable=False, files=files,
-                    two_hosts=self.two_hosts, stock=stock)
+                    two_hosts=self.two_hosts, stock=stock, packages=packages)
         if not stock:
             checkers.observe(self)
 
