@@ -66,6 +66,7 @@ class Judge {
     services();
     add_all(unserved_reasons(view_, model_));
     if (view_.state.fork) add({Code::config_forked, Severity::error, "", "", *view_.state.fork, end_of_fork()});
+    address_conflicts();
     last_resorts();
     nodes();
     locks();
@@ -150,6 +151,16 @@ class Judge {
         add({Code::node_impaired, unobserved ? Severity::unknown : Severity::warning,
              std::string{to_string(one.ability)}, node.name, impairment_text(node.name, one),
              fmt::format("on {}: {}", node.name, diagnosis_of(one))});
+      }
+    }
+  }
+
+  void address_conflicts() {
+    for (const auto& node : model_.nodes) {
+      for (const ServiceNote& conflict : node.fitness.addresses.conflicts) {
+        add({Code::address_conflict, Severity::warning, conflict.resource, node.name,
+             fmt::format("{} on {}: {}", conflict.resource, node.name, conflict.text),
+             "remove the address from the machine with that hardware address"});
       }
     }
   }
