@@ -9,8 +9,10 @@
 #include <algorithm>
 #include <csignal>
 #include <list>
+#include <span>
 
 #include "agents/service_check/attempt.hpp"
+#include "agents/service_check/script.hpp"
 #include "platform/clock/clock.hpp"
 
 namespace duet::service_check {
@@ -75,10 +77,11 @@ int keep_asking(CURLM* transfers, const ServiceCheck& check, bool overlap) {
 }
 
 int run(const std::vector<std::string>& arguments) {
-  if (!drop_privileges()) return give_up("cannot change to the user duet-check", EX_NOUSER);
+  const auto separator = std::ranges::find(arguments, "--");
+  const std::vector<std::string> script{separator == arguments.end() ? separator : separator + 1, arguments.end()};
   Attributes settings;
   bool overlap = false;
-  for (const std::string& argument : arguments) {
+  for (const std::string& argument : std::span{arguments.begin(), separator}) {
     const std::size_t equals = argument.find('=');
     if (argument == "--overlap") {
       overlap = true;
@@ -90,6 +93,13 @@ int run(const std::vector<std::string>& arguments) {
   }
   const auto check = parse_check(settings);
   if (!check) return give_up(check.error().what + "; allowed: " + check.error().fix, EX_USAGE);
+  if (check->is_script() == script.empty())
+    return give_up("check-script=NAME and -- PROGRAM [ARGUMENT]... go together", EX_USAGE);
+  if (check->is_script()) {
+    if (prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0) == 0) keep_running_script(*check, script, print);
+    return give_up("no process could be made for the script", EX_OSERR);
+  }
+  if (!drop_privileges()) return give_up("cannot change to the user duet-check", EX_NOUSER);
   CURLM* const transfers = curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK ? curl_multi_init() : nullptr;
   if (transfers == nullptr) return give_up("libcurl cannot be initialized", EX_SOFTWARE);
   const int status = keep_asking(transfers, *check, overlap);

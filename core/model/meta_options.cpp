@@ -131,7 +131,7 @@ std::span<const MetaOption> meta_options() {
     for (const CheckOption& one : check_options())
       rows.push_back({MetaScope::check,
                       {one.name, ValueKind::text, one.default_value, one.help},
-                      {},
+                      one.name == check_script_name ? std::optional{Feature::check_scripts} : std::nullopt,
                       one.allowed,
                       is_check_value});
     return rows;

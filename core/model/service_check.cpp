@@ -14,6 +14,7 @@
 #include "core/model/clone.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/options.hpp"
+#include "core/model/readiness.hpp"
 
 namespace duet {
 
@@ -80,9 +81,13 @@ bool read_check_statuses(std::string_view text, ServiceCheck& into) {
 constexpr auto all_check_options = std::to_array<CheckOption>({
     {check_url_name, "", "tcp://HOST:PORT or http[s]://HOST[:PORT][/PATH], without a user or password",
      "What must answer while the resource runs; asked from the node that runs it", read_check_url},
+    {check_script_name, "", "the name of a test in /etc/duet/readiness.conf on each node; not a path",
+     "Instead of a URL: a program that must exit with 0 while the resource runs",
+     [](std::string_view value, ServiceCheck& into) { return is_list_name(into.script.assign(value)); }},
     {"check-status", "200-599", "HTTP statuses from 200 to 599, such as 200 or 200-299,401",
      "The statuses that pass; by default any answer does", read_check_statuses},
-    {"check-text", "", "text", "Must occur in the first 64 KiB of the HTTP body, or of what a TCP server sends unasked",
+    {"check-text", "", "text",
+     "Must occur in the first 64 KiB of the HTTP body, of a script's output, or of what a TCP server sends unasked",
      [](std::string_view value, ServiceCheck& into) { return !into.text.assign(value).empty(); }},
     {"check-interval", "1s", "a time from 10ms to 24h", "Time from the beginning of one attempt to the next",
      read_check_time<&ServiceCheck::interval, 10>},
@@ -145,7 +150,7 @@ bool is_monitored_as(const Primitive& primitive, bool promoted) {
 }
 
 bool has_check(const Attributes& meta) {
-  return meta.contains(check_url_name);
+  return meta.contains(check_url_name) || meta.contains(check_script_name);
 }
 
 Attributes check_settings(const Attributes& meta) {
@@ -173,10 +178,11 @@ Duration lengthened_start_period(Duration configured, std::uint32_t unanswered_s
 
 Result<ServiceCheck> parse_check(const Attributes& settings) {
   ServiceCheck check;
+  const std::string_view required = settings.contains(check_script_name) ? check_script_name : check_url_name;
   for (const CheckOption& option : all_check_options) {
     const auto given = settings.find(std::string{option.name});
     const std::string_view value = given == settings.end() ? option.default_value : given->second;
-    if ((value.empty() && option.name != check_url_name) || option.read(value, check)) continue;
+    if ((value.empty() && option.name != required) || option.read(value, check)) continue;
     return fail(Errc::invalid_argument, fmt::format("'{}' is not a value of {}", escape_line(value, 80), option.name),
                 "", std::string{option.allowed});
   }
@@ -194,16 +200,18 @@ std::string_view why_check_is_idle(const ClusterConfig& config, std::string_view
   if (primitive == nullptr) return "checks are not inherited; set it on the resource itself";
   if (name == check_carrier_name)
     return traits_of(primitive->agent).overlooks_carrier ? "" : "it is for ocf:heartbeat:IPaddr2";
-  if (!primitive->meta.contains(check_url_name)) return "the resource has no check-url";
+  if (!has_check(primitive->meta)) return "the resource has no check-url or check-script";
   const auto check = parse_check(primitive->meta);
   if (!check) return "";
   const bool promotable = is_promotable(config, owner);
   if (name == "check-status" && check->is_tcp()) return "a TCP check has no status";
+  if (name == "check-status" && check->is_script()) return "a script has no HTTP status";
+  if (name == check_script_name && !check->is_script()) return "a resource has one check; remove its check-url";
   if (name == "check-role" && !promotable) return "the resource is not in a promotable clone";
   if ((name == "check-ca-file" || name == "check-verify") && !check->url.starts_with("https:"))
     return "it is for HTTPS";
   if (name == "check-ca-file" && !check->verify) return "check-verify is false";
-  if (name != check_url_name) return "";
+  if (name != check_url_name && name != check_script_name) return "";
   if (promotable && check->role != ResourceRole::unpromoted && !is_monitored_as(*primitive, true)) {
     return "the promoted instance has no recurring monitor that could fail";
   }
@@ -212,7 +220,7 @@ std::string_view why_check_is_idle(const ClusterConfig& config, std::string_view
 }
 
 bool has_service_checks(const ClusterConfig& config) {
-  return std::ranges::any_of(config.primitives, [](const Primitive& one) { return one.meta.contains(check_url_name); });
+  return std::ranges::any_of(config.primitives, [](const Primitive& one) { return has_check(one.meta); });
 }
 
 std::string check_report_line(const CheckReport& report) {

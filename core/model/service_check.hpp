@@ -16,12 +16,14 @@
 namespace duet {
 
 inline constexpr const char* check_url_name = "check-url";
+inline constexpr const char* check_script_name = "check-script";
 inline constexpr const char* check_carrier_name = "check-carrier";
 inline constexpr const char* check_program = "/usr/libexec/duet/duet-service-check";
 
 /// The defaults are those of check_options().
 struct ServiceCheck {
   std::string url;
+  std::string script;  ///< the name of a test in readiness.conf; it counts only without a URL
   std::vector<std::pair<unsigned, unsigned>> statuses;  ///< closed ranges
   std::string text;
   Duration interval{};
@@ -33,6 +35,7 @@ struct ServiceCheck {
   std::string ca_file;
   bool verify = true;
 
+  [[nodiscard]] bool is_script() const { return url.empty(); }
   [[nodiscard]] bool is_tcp() const { return url.starts_with("tcp://"); }
   [[nodiscard]] bool accepts(long status) const;
 };
@@ -53,7 +56,7 @@ struct CheckOption {
 /// Whether the resource has a recurring monitor in that role. Without one, no check runs.
 [[nodiscard]] bool is_monitored_as(const Primitive& primitive, bool promoted);
 [[nodiscard]] bool has_check(const Attributes& meta);
-/// Those of a resource's meta attributes that configure its TCP or HTTP check; none without a URL.
+/// Those of a resource's meta attributes that configure its check; none without a URL or script.
 [[nodiscard]] Attributes check_settings(const Attributes& meta);
 /// check_settings() for the resource in one role; empty if only the other role of a promotable clone is checked.
 [[nodiscard]] Attributes check_settings_in_role(const ClusterConfig& config, const Primitive& primitive, bool promoted);

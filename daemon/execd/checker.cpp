@@ -11,6 +11,8 @@
 #include <cstring>
 
 #include "core/base/escape.hpp"
+#include "core/model/readiness.hpp"
+#include "daemon/execd/readiness/list.hpp"
 #include "platform/clock/clock.hpp"
 
 namespace duet::execd {
@@ -21,6 +23,22 @@ constexpr Duration checker_pause = 1s;
 constexpr Duration checker_slack = 3s;  ///< for loading libcurl on a busy machine
 
 }  // namespace
+
+Result<std::vector<std::string>> check_command(const std::string& program, const Attributes& settings) {
+  const auto check = parse_check(settings);
+  if (!check) return tl::unexpected{check.error()};
+  std::vector<std::string> command{program};
+  for (const auto& [name, value] : settings) command.push_back(fmt::format("{}={}", name, value));
+  if (!check->is_script()) return command;
+  const auto list = read_readiness_list(readiness_list_path);
+  if (!list && list.error().code != Errc::not_found) return tl::unexpected{list.error()};
+  if (!list || !list->tests.contains(check->script))
+    return fail(Errc::not_found, fmt::format("{} has no line 'test {} PROGRAM'", readiness_list_path, check->script));
+  const std::vector<std::string>& script = list->tests.at(check->script);
+  command.emplace_back("--");
+  command.insert(command.end(), script.begin(), script.end());
+  return command;
+}
 
 void CheckTally::take(const CheckReport& report) {
   if (report.verdict != CheckVerdict::impossible) {
@@ -38,25 +56,28 @@ void CheckTally::take(const CheckReport& report) {
   if (unanswered_ < limit_) ++unanswered_;
   if (!has_passed_ && not_ready_.empty()) not_ready_ = report.why;
   if ((has_passed_ || report.began >= counts_from_) && failure_.empty() && ++in_a_row_ >= limit_) {
-    failure_ = fmt::format("check of {} failed{}: {}", escape_line(url_, 120),
+    failure_ = fmt::format("check of {} failed{}: {}", escape_line(subject_, 120),
                            limit_ > 1 ? fmt::format(" {} times", limit_) : "", report.why);
   }
 }
 
-Checker::Checker(Loop& loop, const std::string& program, const Attributes& settings, Hooks hooks)
+Checker::Checker(Loop& loop, std::string program, const Attributes& settings, Hooks hooks)
     : loop_{loop},
       hooks_{std::move(hooks)},
-      command_{program},
+      program_{std::move(program)},
+      settings_{settings},
       check_{parse_check(settings)},
       tally_{check_.value_or(ServiceCheck{}), boot_now()},
       begin_{loop, [this] { begin_process(); }},
       silence_{loop, [this] { notice_silence(); }} {
-  for (const auto& [name, value] : settings) command_.push_back(fmt::format("{}={}", name, value));
   begin_.arm_in(Duration{0});
 }
 
 void Checker::begin_process() {
   if (!check_) return take({CheckVerdict::impossible, {}, {}, check_.error().what});
+  auto command = check_command(program_, settings_);
+  if (!command) return retry_later(command.error().what);
+  command_ = std::move(*command);
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC | O_NONBLOCK) != 0) return retry_later(std::strerror(errno));
   output_ = UniqueFd{ends[0]};
@@ -90,6 +111,9 @@ void Checker::read_reports() {
     expect_report();
     take(*report);
   }
+  if (!check_->is_script() || check_command(program_, settings_) == command_) return;
+  end_process();  // the list has changed
+  begin_.arm_in(Duration{0});
 }
 
 void Checker::take(const CheckReport& report) {

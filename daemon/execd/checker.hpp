@@ -11,11 +11,17 @@
 
 namespace duet::execd {
 
+/// The command line of duet-service-check. A script's name is looked up in the node's list. Errors: as parse_check()
+/// and read_readiness_list(); not_found if the list lacks the name.
+[[nodiscard]] Result<std::vector<std::string>> check_command(const std::string& program, const Attributes& settings);
+
 /// Derives the state of a service from the reports of its check. Pure.
 class CheckTally {
  public:
   CheckTally(const ServiceCheck& check, Instant now)
-      : url_{check.url}, limit_{check.failures}, counts_from_{now + check.start_period} {}
+      : subject_{check.is_script() ? check.script : check.url},
+        limit_{check.failures},
+        counts_from_{now + check.start_period} {}
 
   void take(const CheckReport& report);
   /// Whether any attempt has passed, even if later ones have failed.
@@ -30,7 +36,7 @@ class CheckTally {
   [[nodiscard]] const std::string& not_ready() const { return not_ready_; }
 
  private:
-  std::string url_;
+  std::string subject_;
   unsigned limit_;
   Instant counts_from_;
   unsigned in_a_row_ = 0;
@@ -49,7 +55,7 @@ class Checker {
     std::function<void(UniqueFd pidfd)> killed;  ///< the process is still to be reaped
   };
   /// The check is started later, from the loop. The hooks must not destroy the object.
-  Checker(Loop& loop, const std::string& program, const Attributes& settings, Hooks hooks);
+  Checker(Loop& loop, std::string program, const Attributes& settings, Hooks hooks);
   Checker(const Checker&) = delete;
   Checker& operator=(const Checker&) = delete;
   ~Checker() { end_process(); }
@@ -67,7 +73,9 @@ class Checker {
 
   Loop& loop_;
   Hooks hooks_;
-  std::vector<std::string> command_;
+  std::string program_;
+  Attributes settings_;
+  std::vector<std::string> command_;  ///< of the running process
   Result<ServiceCheck> check_;
   CheckTally tally_;
   UniqueFd process_;

@@ -39,6 +39,7 @@ TEST_CASE("option_tables: every line is explained, each name stands once", "[mod
 TEST_CASE("option_tables: a meta attribute at its default is as if it were not set", "[model]") {
   Attributes defaults;
   for (const AttributeInfo& info : known_meta_attributes()) defaults.emplace(info.name, info.default_value);
+  REQUIRE(defaults.extract(retry_name).mapped().empty());  // its default depends on the agent
   const ClusterConfig set = one_resource(defaults);
   const ClusterConfig unset = one_resource({});
   CHECK(validate(set).size() == validate(unset).size());

@@ -47,6 +47,11 @@ TEST_CASE("service check: a bad value is refused, and a setting without effect i
   CHECK(review("check-status", "300-200").starts_with("error"));
   CHECK(review("check-status", "200").ends_with("a TCP check has no status"));
   CHECK(review("check-role", "Promoted").ends_with("not in a promotable clone"));
+  CHECK(review("check-script", "/usr/bin/true").starts_with("error"));
+  CHECK(review("check-script", "alive").ends_with("remove its check-url"));
+  resource.meta.erase("check-url");
+  CHECK(review_options(config).empty());
+  CHECK(feature_info(Feature::check_scripts).used_by(config));
   monitor.enabled = false;
   CHECK_THAT(review("check-text", "x"), Catch::Contains("no recurring monitor"));
   config.groups.front().meta["check-url"] = "http://a";

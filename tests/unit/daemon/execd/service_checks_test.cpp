@@ -37,13 +37,17 @@ TEST_CASE("checks: failures count in a row, after the start period or the first 
     for (int i = 0; i < times; ++i) tally.take({verdict, Instant{at}, Instant{at}, "why"});
     return !tally.failure().empty();
   };
-  CHECK_FALSE(fails_after(9, CheckVerdict::refused));
+  CHECK_FALSE(fails_after(2, CheckVerdict::refused));
+  CHECK_FALSE(tally.is_mute());
+  CHECK_FALSE(fails_after(7, CheckVerdict::refused));
+  CHECK(tally.is_mute());
   CHECK(tally.not_ready() == "why");
   CHECK(fails_after(3, CheckVerdict::refused, 61s));
   CHECK_FALSE(fails_after(1, CheckVerdict::passed));
   CHECK(tally.not_ready().empty());
   CHECK_FALSE(fails_after(2, CheckVerdict::failed));
   CHECK_FALSE(fails_after(9, CheckVerdict::impossible));
+  CHECK_FALSE(tally.is_mute());
   CHECK_FALSE(fails_after(2, CheckVerdict::failed));
   CHECK(fails_after(1, CheckVerdict::failed));
   CHECK(tally.failure() == "check of http://a failed 3 times: why");
@@ -57,6 +61,8 @@ TEST_CASE_METHOD(HintBench, "checks: one that cannot run is a warning and no fai
   REQUIRE(test::run_until(*loop, [&] { return !fitness.impairments.empty(); }));
   CHECK(fitness.impairments.front().why.starts_with("the check of r cannot run"));
   CHECK(fitness.lacks(Ability::check));
+  CHECK(fitness.uncheckable == std::vector<ObjectId>{"r"});
+  CHECK(fitness.mute.empty());
   CHECK_FALSE(fitness.lacks(Ability::execute));
   CHECK(checks.objection(order(Action::monitor)).empty());
   CHECK(hints.empty());

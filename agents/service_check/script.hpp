@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// A check that runs a program, as keepalived's vrrp_script does.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "core/model/service_check.hpp"
+
+namespace duet::service_check {
+
+/// Runs `command` again and again, with the caller's privileges, until `print` returns false or no process can be made.
+void keep_running_script(const ServiceCheck& check, const std::vector<std::string>& command,
+                         const std::function<bool(const CheckReport&)>& print);
+
+}  // namespace duet::service_check
