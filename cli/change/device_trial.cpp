@@ -102,8 +102,8 @@ struct Trouble {
   const TrialFinding& finding;
   std::string where;  ///< "server1", "server1 and server4"
   std::string reporter;
-  bool everywhere = false;
-  bool for_commit = false;  ///< the device is about to be committed, which could be done without a proof
+  bool works_elsewhere = false;  ///< the other node has tested it, and found no fault
+  bool for_commit = false;       ///< the device is about to be committed, which could be done without a proof
 
   [[nodiscard]] std::string fix(std::string cure) const {
     return for_commit ? std::move(cure) + "; to skip this test: --no-proof" : cure;
@@ -121,17 +121,19 @@ std::string opening(std::string_view service, std::string_view protocol, std::st
 
 /// E12: silence. The agent's lines say what it tried; which node heard nothing tells where to look.
 Failure nobody_answered(const Trouble& trouble, const std::string& limit) {
-  return {.id = "E12",
-          .what = fmt::format("{}: no host answered on {}:{} within {} s", trouble.device.id,
-                              shown(trouble.value("multicast_address", xvm::default_group(xvm::Family::ipv4))),
-                              shown(trouble.value("ipport", std::to_string(xvm::default_port))),
-                              limit.empty() ? "4" : limit),
-          .detail = lines_of(trouble.finding.said),
-          .why = fmt::format("{} received no answer{}", trouble.where,
-                             trouble.everywhere ? "" : "; the other node did, so check the network to the host"),
-          .fix = trouble.fix("on the host: duet-virtd --check; with firewalld there: " +
-                             opening(firewall::host_service, "udp", trouble.value("ipport", ""), "libvirt") +
-                             "; if another firewall is in between, set callback_port to an open TCP port")};
+  return {
+      .id = "E12",
+      .what =
+          fmt::format("{}: no host answered on {}:{} within {} s", trouble.device.id,
+                      shown(trouble.value("multicast_address", xvm::default_group(xvm::Family::ipv4))),
+                      shown(trouble.value("ipport", std::to_string(xvm::default_port))), limit.empty() ? "4" : limit),
+      .detail = lines_of(trouble.finding.said),
+      .why = fmt::format(
+          "{} received no answer{}", trouble.where,
+          trouble.works_elsewhere ? "; the other node did, so compare their keys and their networks to the host" : ""),
+      .fix = trouble.fix("on the host: duet-virtd --check; with firewalld there: " +
+                         opening(firewall::host_service, "udp", trouble.value("ipport", ""), "libvirt") +
+                         "; if another firewall is in between, set callback_port to an open TCP port")};
 }
 
 /// An agent before 0.3.0 takes any free port unless callback_port is set.
@@ -156,7 +158,7 @@ Failure no_connection(const Trouble& trouble) {
                               shown(trouble.value("ipaddr", ""))),
           .detail = lines_of(trouble.finding.said),
           .why = fmt::format("{} could not connect{}", trouble.where,
-                             trouble.everywhere ? "" : "; the other node could, so check the network to the host"),
+                             trouble.works_elsewhere ? "; the other node could, so check the network to the host" : ""),
           .fix = trouble.fix(fmt::format("on the host: duet-virtd setup --listener=tcp, and allow TCP port {}", port))};
 }
 
@@ -353,7 +355,7 @@ std::optional<Failure> worst_of(const std::vector<TrialFinding>& findings, const
     if (finding.fault == worst->fault) where.push_back(config.node_name(finding.node));
   }
   Failure failed = words_for({device, *worst, join(where, " and "), config.node_name(worst->node),
-                              where.size() == findings.size(), for_commit});
+                              std::ranges::count(findings, TrialFault::none, &TrialFinding::fault) > 0, for_commit});
   failed.subject = device.id;
   return failed;
 }

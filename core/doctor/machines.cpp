@@ -86,19 +86,38 @@ std::string version_of(const Machine& machine, const Facts& facts) {
   return release.empty() ? "0.1.0 or 0.2.0" : std::string{release};
 }
 
+NodeState state_of_machine(const Machine& machine, const Facts& facts) {
+  if (!facts.view || !facts.view->corosync_connected) return {};
+  const auto& nodes = facts.view->effective.nodes;
+  const auto node = std::ranges::find(nodes, machine.name, &Node::name);
+  return node == nodes.end() ? NodeState{} : facts.view->state.node(node->id);
+}
+
+/// Silence has many causes, and what corosync knows of the node rules some of them out.
+void report_no_answer(const Machine& machine, const Facts& facts, Report& report) {
+  const Error& error = machine.facts.error();
+  if (const LinkFault* link = link_that_explains(machine, facts)) {
+    return report.error({Code::link_down}, Area::network, machine.name,
+                        fmt::format("{}: corosync's link {} is down too", error.what, link->link),
+                        fmt::format("repair the network between {} and {}", link->from, link->to));
+  }
+  const NodeState node = state_of_machine(machine, facts);
+  if (error.code == Errc::timeout && !node.in_corosync && !node.incarnation.boot.get().empty() &&
+      (node.unclean || (node.evidence && node.evidence->kind != EvidenceKind::clean_leave))) {
+    return report.error({Code::node_unreachable}, Area::network, machine.name,
+                        error.what + ", and corosync has lost it too: it may be off, hung or cut off",
+                        "check its power and its network; see: duet why " + machine.name);
+  }
+  const std::string why = node.in_corosync && error.id == MessageId::connection_timed_out
+                              ? "corosync reaches it, so a firewall may drop that port"
+                              : error.why;
+  report.error({Code::node_unreachable}, Area::firewall, machine.name,
+               why.empty() ? error.what : error.what + ": " + why, error.fix);
+}
+
 void check_machine(const Machine& machine, const Facts& facts, Report& report) {
   const std::vector<Machine>& all = facts.machines;
-  if (!machine.facts) {
-    const Error& error = machine.facts.error();
-    if (const LinkFault* link = link_that_explains(machine, facts)) {
-      return report.error({Code::link_down}, Area::network, machine.name,
-                          fmt::format("{}: corosync's link {} is down too", error.what, link->link),
-                          fmt::format("repair the network between {} and {}", link->from, link->to));
-    }
-    report.error({Code::node_unreachable}, Area::firewall, machine.name,
-                 error.why.empty() ? error.what : error.what + ": " + error.why, error.fix);
-    return;
-  }
+  if (!machine.facts) return report_no_answer(machine, facts, report);
   report.passed(Area::firewall, machine.name, "duet-admind answers");
   for (const NameFact& name : machine.facts->names) {
     const auto meant =

@@ -84,7 +84,7 @@ std::string ring_difference(const Machine& outsider, const Machine& member) {
 void report_closed_port(const Machine& peer, bool compared, const setup::ConfEntry& conf, Report& report) {
   const unsigned port = corosync_ports(conf).front();
   report.error({Code::corosync_blocked}, Area::corosync, "",
-               fmt::format("{} runs corosync but is unreachable: udp {} is blocked{}", peer.name, port,
+               fmt::format("{} runs corosync but is unreachable: udp {} may be blocked{}", peer.name, port,
                            compared ? " between the nodes" : ", or the corosync keys differ"),
                "on both: " + firewall::open_command(firewall::node_service, "udp", port));
 }
@@ -113,6 +113,11 @@ bool explain_absence(const Facts& facts, const std::string& name, const setup::C
   std::string fix = (is_blank ? "duet cluster node replace " : "duet cluster start ") + name;
   if (!peer.facts && (peer.facts.error().code == Errc::not_permitted || peer.facts.error().code == Errc::not_found)) {
     fix += fmt::format("; if it is a new machine: duet cluster node replace {} --token=CODE", name);
+  }
+  if (!peer.facts) {
+    report.warning({Code::node_offline}, Area::corosync, "",
+                   name + " is not in corosync's membership, and cannot be asked why", "once it answers: " + fix);
+    return false;
   }
   report.warning(
       {Code::node_offline}, Area::corosync, "",

@@ -276,7 +276,7 @@ Error no_answer(std::string_view node, std::string_view address, std::uint16_t p
               fmt::format("on {}: systemctl enable --now duet-admind", node), MessageId::connection_refused};
     case NoAnswer::timed_out:  // the first release's command line recognizes E09 by "(time-out)"
       return {Errc::timeout, place + " (time-out)",
-              fmt::format("packets are dropped; {}'s firewall does not allow tcp {}", node, port),
+              fmt::format("{} is off or cut off, or a firewall drops tcp {}", node, port),
               fmt::format("on {}: {}", node, firewall::open_command(firewall::node_service, "tcp", port)),
               MessageId::connection_timed_out};
     case NoAnswer::unreachable:

@@ -47,11 +47,16 @@ Result<AgentFile> open_fence_agent(const std::string& name, const Settings& sett
   return missing ? open_agent(settings.fence_directory, name) : std::move(file);
 }
 
-/// After this line, fence_xvm and fence_virt print the cause, and then details that say little by themselves.
+/// fence_xvm and fence_virt print the cause first, or after a headline. The details and hints that follow say little
+/// by themselves, and a hint is only a guess.
 std::string_view up_to_cause(const RunFenceAgent& order, std::string_view errors) {
-  constexpr std::string_view headline = "Operation failed\n";
-  const std::size_t found = is_virt_agent(order.agent) ? errors.find(headline) : std::string_view::npos;
-  return found == std::string_view::npos ? errors : errors.substr(0, errors.find('\n', found + headline.size()));
+  if (!is_virt_agent(order.agent)) return errors;
+  for (const std::string_view headline : {"Operation failed\n", "Timed out waiting for response\n",
+                                          "Invalid response to challenge\n", " rejected the request"}) {
+    if (const std::size_t found = errors.find(headline); found != std::string_view::npos)
+      return errors.substr(0, errors.find('\n', found + headline.size()));
+  }
+  return errors.substr(0, errors.find("\nHint: "));
 }
 
 OcfCall ocf_call(const RunAgent& order, const std::string& action, Attributes parameters, const Settings& settings) {

@@ -49,7 +49,7 @@ Error connect_error(const Place& place, int error) {
   }
   if (error == ETIMEDOUT) {  // the first release's command line recognizes E09 by "(time-out)"
     return {Errc::timeout, place.no_answer("time-out"),
-            fmt::format("packets are dropped; {}'s firewall does not allow tcp {}", place.name, place.endpoint.port),
+            fmt::format("{} is off or cut off, or a firewall drops tcp {}", place.name, place.endpoint.port),
             place.open_firewall(), MessageId::connection_timed_out};
   }
   return {Errc::backend, place.no_answer(std::strerror(error)), "this machine cannot send to that address",

@@ -85,12 +85,29 @@ std::string output_of(Shell& shell, std::vector<std::string> command) {
   return output ? output->text : failure_text(output.error(), false);
 }
 
+/// Turns the output of `journalctl --reverse` around. The further lines of an entry are indented.
+std::string oldest_first(std::string_view reversed) {
+  std::vector<std::string> entries;
+  for (const std::string_view line : split(reversed, '\n')) {
+    if (line.empty()) continue;
+    if (entries.empty() || !line.starts_with(' ')) entries.emplace_back();
+    // Such a line names the older boot, which would then stand above it.
+    entries.back().append(line.starts_with("-- Boot ") ? "-- Reboot --" : line).push_back('\n');
+  }
+  std::ranges::reverse(entries);
+  return join(entries, "");
+}
+
+/// Without --reverse, systemd 252 counts --lines from --since, and so leaves out the newest entries.
 std::string journal(Shell& shell, const Span& span, const std::vector<std::string>& selection) {
-  std::vector<std::string> command{"/usr/bin/journalctl", "--no-pager", "--output=short-iso-precise",
+  std::vector<std::string> command{"/usr/bin/journalctl",
+                                   "--no-pager",
+                                   "--reverse",
+                                   "--output=short-iso-precise",
                                    fmt::format("--since=@{}", span.from_ms / 1000),
                                    fmt::format("--until=@{}", span.to_ms / 1000 + 1)};
   command.insert(command.end(), selection.begin(), selection.end());
-  return output_of(shell, std::move(command));
+  return oldest_first(output_of(shell, std::move(command)));
 }
 
 std::string own_journal(Shell& shell, const Span& span) {

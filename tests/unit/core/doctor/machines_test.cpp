@@ -73,4 +73,15 @@ TEST_CASE("machines: version 0.2.0, which reports 0.1.0", "[doctor]") {
   }
 }
 
+TEST_CASE("machines: of a lost node that does not answer, nothing else is claimed", "[doctor]") {
+  Facts facts = healthy_pair();
+  facts.machines[1].facts = fail(Errc::timeout, "no answer", "its firewall", "open the port");
+  NodeState& lost = facts.view->state.nodes[NodeId{2}];
+  lost.incarnation.boot = BootId{"b4"};
+  lost.in_corosync = false;
+  lost.unclean = true;
+  CHECK_THAT(findings(facts, check_machines).at(0), Catch::Contains("may be off") && !Catch::Contains("firewall"));
+  CHECK_THAT(findings(facts, check_cluster).at(0), Catch::Contains("cannot be asked"));
+}
+
 }  // namespace duet::doctor
