@@ -41,7 +41,22 @@ class Functions:
     # R24: duetd, duet-execd and the agents never wait for a name server. These may, or ask for numbers only.
     _LOOKUP = re.compile(r"\b(?:getaddrinfo|gethostbyname\w*|res_n?query)\s*\(")
     _MAY_LOOK_UP = ("daemon/admind/lookup.cpp", "daemon/virtd/name_lookup.cpp", "platform/tls/endpoint.cpp")
+    # Each mechanism, what to use instead, and the files that need it directly.
+    _MECHANISMS = (
+        # These watch their program from an event loop or beside other work.
+        (re.compile(r"(?<![\w.>])(?:posix_)?spawnp?\s*\("), "run_to_end()",
+         ("platform/process/child.cpp", "platform/process/child.hpp", "platform/process/run.cpp",
+          "cli/shell/http_probe.cpp", "daemon/alertd/child_run.cpp", "daemon/execd/checker.cpp",
+          "daemon/execd/password_check.cpp", "daemon/execd/sbd_disk_reader.cpp", "daemon/execd/supervised.cpp")),
+        # duet-run links no library; the others move files that exist.
+        (re.compile(r"(?<![\w.>])rename(?:at2?)?\s*\([^;]*,"), "write_whole_file()",
+         ("platform/process/write_file.cpp", "daemon/execd/duet_run.cpp", "daemon/execd/places.cpp",
+          "platform/process/durable_directory.cpp", "platform/process/durable_directory.hpp",
+          "platform/log/log.cpp", "platform/store/store_file.cpp")),
+    )
     BAD = [
+        ({"daemon/x.cpp": "auto child = spawn(request);\n"}, "daemon/x.cpp:1: use run_to_end()"),
+        ({"cli/x.cpp": "std::rename(a.c_str(), b);\n"}, "cli/x.cpp:1: use write_whole_file()"),
         ({"daemon/duetd/x.cpp": "::getaddrinfo(name, 0, 0, &found);\n"}, "daemon/duetd/x.cpp:1: a look-up of names"),
         ({"core/a/x.cpp": 'void f() { system("ls"); }\n'}, "core/a/x.cpp:1: system()"),
         ({"daemon/x.cpp": "int n = std::atoi(text);\n"}, "daemon/x.cpp:1: atoi()"),
@@ -68,6 +83,9 @@ class Functions:
                 if path not in cls._MAY_LOOK_UP:
                     found += [f"{path}:{line_of(code, match.start())}: a look-up of names is banned here"
                               for match in cls._LOOKUP.finditer(code)]
+                found += [f"{path}:{line_of(code, match.start())}: use {instead}"
+                          for call, instead, allowed in cls._MECHANISMS if path not in allowed
+                          for match in call.finditer(code)]
                 text = strip(tree.text(path), keep_strings=True)
                 for match in cls._SHELL.finditer(text):
                     if (path, match.group(0)) == cls._SYSRQ:

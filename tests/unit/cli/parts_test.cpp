@@ -245,6 +245,7 @@ TEST_CASE("programs: output, input, time limit, too much output", "[cli][subproc
   const auto much = run_program({.command = {"/usr/bin/yes"}, .timeout = duet::test::patience, .output_limit = 1000});
   REQUIRE_FALSE(much);
   CHECK(much.error().what == "/usr/bin/yes printed more than 1000 bytes");
+  CHECK_FALSE(run_program({.command = {"/bin/sh", "-c", "ulimit -c 0; kill -BUS $$"}}));  // not the exit code 7
   CHECK_FALSE(run_program({.command = {"/nonexistent/agent"}}));
 }
 

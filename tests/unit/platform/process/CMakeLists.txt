@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Unit tests of platform/process.
 duet_test(process_test LABEL unit
-  SOURCES durable_directory_test.cpp own_kernel_test.cpp process_test.cpp unit_files_test.cpp
+  SOURCES durable_directory_test.cpp own_kernel_test.cpp process_test.cpp run_test.cpp unit_files_test.cpp
+          write_file_test.cpp
   DEPENDS process loop base)
