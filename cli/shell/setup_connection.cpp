@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "core/codec/setup_codec.hpp"
+#include "core/message/request_traits.hpp"
 #include "platform/clock/clock.hpp"
 
 namespace duet::cli {
@@ -15,8 +16,8 @@ namespace duet::cli {
 namespace {
 
 constexpr Duration idle_step = 250ms;  // how often `idle` is called; steps of resources take longer
-/// duetd gives its resources 20 min to stop, then corosync stops.
-constexpr Duration stop_limit = 22min;
+/// A request with a longer limit waits for resources or services, so the usual time-out does not cut it short.
+constexpr Duration short_request = 1min;
 
 Failure admind_not_running() {
   return {.code = Exit::not_running,
@@ -41,20 +42,14 @@ Failure unheard(const Error& error) {
           .fix = "duet pcsd status; journalctl -u duet-admind"};
 }
 
-/// Returns true if duet-admind may send no reply for minutes, because the request waits for resources or services.
-bool may_take_long(const SetupRequestBody& body) {
-  const auto* const set_up = std::get_if<SetUpCluster>(&body);
-  return std::holds_alternative<ControlNodes>(body) || std::holds_alternative<RollOutFile>(body) ||
-         std::holds_alternative<ReadReportOn>(body) || (set_up != nullptr && set_up->overwrite);
-}
-
 class SetupSocket final : public Setup {
  public:
   explicit SetupSocket(ConnectionOptions options) : options_{std::move(options)} {}
 
   Outcome<SetupResult> call(SetupRequestBody body, const SetupWaiting& waiting) override {
     if (auto open = connect(); !open) return tl::unexpected(open.error());
-    const Duration usual = may_take_long(body) ? std::max(options_.timeout, stop_limit) : options_.timeout;
+    const Duration limit = command_traits(body).limit;
+    const Duration usual = limit > short_request ? std::max(options_.timeout, limit) : options_.timeout;
     const Duration silence = waiting.limit.value_or(usual);
     const std::uint64_t number = ++number_;
     auto sent =

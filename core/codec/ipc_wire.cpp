@@ -7,6 +7,7 @@
 #include "core/base/limits.hpp"
 #include "core/codec/admin_wire.hpp"
 #include "core/codec/enums.hpp"
+#include "core/codec/planned_work_wire.hpp"
 #include "core/message/ipc_compat.hpp"
 #include "core/model/finding_codes.hpp"
 
@@ -126,7 +127,7 @@ void put_facts(EventFacts& wire, const duet::EventFacts& value) {
 
 /// The events of a later version stay readable, by their text.
 bool is_known(const EventFacts& wire) {
-  return wire.action() - 1 <= static_cast<std::uint32_t>(EventAction::move) &&
+  return wire.action() - 1 <= static_cast<std::uint32_t>(EventAction::crash_test) &&
          wire.result() - 1 <= static_cast<std::uint32_t>(EventResult::unavailable);
 }
 
@@ -247,6 +248,8 @@ void put(ClusterView& wire, const duet::ClusterView& value) {
   put_list(*wire.mutable_unsafe(), value.unsafe);
   put_list(*wire.mutable_links_down(), value.links_down);
   put_list(*wire.mutable_stops(), value.stops);
+  if (value.job) put(*wire.mutable_job(), *value.job);
+  put_texts(*wire.mutable_unequal_files(), value.unequal_files, limits::name_length);
   put_list(*wire.mutable_retries(), value.retries);
 }
 
@@ -277,6 +280,8 @@ void take(Check& check, const ClusterView& wire, duet::ClusterView& value) {
   take_list(check, "unsafe", wire.unsafe(), limits::nodes, value.unsafe);
   take_list(check, "links_down", wire.links_down(), limits::links * limits::nodes, value.links_down);
   take_list(check, "stops", wire.stops(), limits::resources * limits::nodes, value.stops);
+  if (wire.has_job()) take_part(check, "job", wire.job(), value.job.emplace());
+  take_texts(check, "unequal_files", wire.unequal_files(), warnings_max, limits::name_length, value.unequal_files);
   take_list(check, "retries", wire.retries(), limits::resources * limits::nodes, value.retries);
 }
 
@@ -299,6 +304,8 @@ void put(IpcRequest& wire, const duet::IpcRequest& value) {
     wire.mutable_get_history()->set_brief(history->brief);
   } else if (const auto* events = std::get_if<duet::GetEvents>(&value.body)) {
     wire.mutable_get_events()->set_newer_than(events->newer_than);
+  } else if (const auto* jobs = std::get_if<duet::JobList>(&value.body)) {
+    put(*wire.mutable_job_list(), *jobs);
   } else {
     put(*wire.mutable_admin(), std::get<duet::AdminRequest>(value.body));
   }
@@ -320,6 +327,8 @@ void take(Check& check, const IpcRequest& wire, duet::IpcRequest& value) {
       return;
     case IpcRequest::kAdmin:
       return take_part(check, "admin", wire.admin(), value.body.emplace<duet::AdminRequest>());
+    case IpcRequest::kJobList:
+      return take_part(check, "job_list", wire.job_list(), value.body.emplace<duet::JobList>());
     case IpcRequest::BODY_NOT_SET:
       return check.refuse("body", {}, "a request that is known here");
   }

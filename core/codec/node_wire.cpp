@@ -44,6 +44,7 @@ struct PutNodeRequest {
     put_list(*out.mutable_files(), value.files);
     put_list(*out.mutable_nodes(), value.nodes);
     out.set_overwrite(value.overwrite);
+    out.set_based_on(value.based_on);
   }
   void operator()(const duet::SwitchChange& value) const { wire.mutable_switch_change()->set_change(value.change); }
   void operator()(const duet::DropChange& value) const { wire.mutable_drop_change()->set_change(value.change); }
@@ -62,6 +63,8 @@ struct PutNodeRequest {
   void operator()(const duet::ControlReboot& value) const { put(*wire.mutable_control_reboot(), value); }
   void operator()(const duet::ChangeFile& value) const { put(*wire.mutable_change_file(), value); }
   void operator()(const duet::ReadReport& value) const { put(*wire.mutable_read_report(), value); }
+  void operator()(const duet::JobList& value) const { put(*wire.mutable_job_list(), value); }
+  void operator()(const duet::ControlJob& value) const { put(*wire.mutable_control_job(), value); }
   void operator()(const duet::FetchFenceKey& value) const {
     FetchFenceKey& out = *wire.mutable_fetch_fence_key();
     out.set_host(value.host);
@@ -114,6 +117,7 @@ void take(Check& check, const StageChange& wire, duet::StageChange& value) {
   take_files(check, wire.files(), value.files);
   take_list(check, "nodes", wire.nodes(), limits::nodes, value.nodes);
   value.overwrite = wire.overwrite();
+  check.digest_or_empty("based_on", wire.based_on(), value.based_on);
 }
 
 void take(Check& check, const SwitchChange& wire, duet::SwitchChange& value) {
@@ -283,6 +287,10 @@ void take(Check& check, const NodeRequest& wire, duet::NodeRequest& value) {
       return take_node_body<duet::ChangeFile>(check, "change_file", wire.change_file(), value.body);
     case NodeRequest::kReadReport:
       return take_node_body<duet::ReadReport>(check, "read_report", wire.read_report(), value.body);
+    case NodeRequest::kJobList:
+      return take_node_body<duet::JobList>(check, "job_list", wire.job_list(), value.body);
+    case NodeRequest::kControlJob:
+      return take_node_body<duet::ControlJob>(check, "control_job", wire.control_job(), value.body);
     case NodeRequest::BODY_NOT_SET:
       return check.refuse("body", {}, "a request that is known here");
   }
@@ -316,6 +324,8 @@ void put(NodeReply& wire, const duet::NodeReply& value) {
     wire.mutable_duetd_answer()->set_answer(answer->answer);
   } else if (const auto* job = std::get_if<duet::RebootJob>(&value.body)) {
     put(*wire.mutable_reboot_job(), *job);
+  } else if (const auto* jobs = std::get_if<duet::JobList>(&value.body)) {
+    put(*wire.mutable_job_list(), *jobs);
   }
 }
 
@@ -343,6 +353,8 @@ void take(Check& check, const NodeReply& wire, duet::NodeReply& value) {
       return take_node_body<duet::DuetdAnswer>(check, "duetd_answer", wire.duetd_answer(), value.body);
     case NodeReply::kRebootJob:
       return take_node_body<duet::RebootJob>(check, "reboot_job", wire.reboot_job(), value.body);
+    case NodeReply::kJobList:
+      return take_node_body<duet::JobList>(check, "job_list", wire.job_list(), value.body);
     case NodeReply::BODY_NOT_SET:
       return;  // done, or the error says it all
   }
@@ -361,6 +373,7 @@ void put(AdmindState& wire, const duet::AdmindState& value) {
   wire.set_switched(value.record.switched);
   wire.set_decided(value.decision.change);
   put_names(*wire.mutable_waiting(), value.decision.waiting);
+  put_list(*wire.mutable_jobs(), value.jobs);
 }
 
 void take(Check& check, const AdmindState& wire, duet::AdmindState& value) {
@@ -377,6 +390,7 @@ void take(Check& check, const AdmindState& wire, duet::AdmindState& value) {
   take_change_or_empty(check, wire.switched(), value.record.switched);
   take_change_or_empty(check, wire.decided(), value.decision.change);
   take_names(check, "waiting", wire.waiting(), limits::nodes, value.decision.waiting);
+  take_list(check, "jobs", wire.jobs(), duet::JobList::jobs_max, value.jobs);
 }
 
 }  // namespace duet::v1

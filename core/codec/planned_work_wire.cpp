@@ -53,6 +53,62 @@ void take(Check& check, const ShareClients& wire, duet::ShareClients& value) {
   check.within("lists", connections, duet::ClientList::connections_max);
 }
 
+void put(PlannedJob& wire, const duet::PlannedJob& value) {
+  wire.set_kind(static_cast<std::uint32_t>(value.kind));
+  wire.set_title(display_text(value.title, limits::text_length));
+  wire.set_id(value.id);
+  wire.set_author(value.author);
+  wire.set_state(static_cast<std::uint32_t>(value.state));
+  wire.set_began_ms(value.began_ms);
+  wire.set_ended_ms(value.ended_ms);
+  wire.set_summary(display_text(value.summary, limits::text_length));
+  if (value.error) put(*wire.mutable_error(), *value.error);
+}
+
+void take(Check& check, const PlannedJob& wire, duet::PlannedJob& value) {
+  take_choice(check, "kind", wire.kind(), duet::PlannedJob::Kind::crash_test, value.kind);
+  check.text("title", wire.title(), limits::text_length, value.title);
+  if (!wire.id().empty()) take_change(check, wire.id(), value.id);
+  check.name_or_empty("author", wire.author(), value.author);
+  take_choice(check, "state", wire.state(), duet::PlannedJob::State::unheard, value.state);
+  check.wall_time("began_ms", wire.began_ms(), value.began_ms);
+  check.wall_time("ended_ms", wire.ended_ms(), value.ended_ms);
+  check.text("summary", wire.summary(), limits::text_length, value.summary);
+  if (wire.has_error()) take_part(check, "error", wire.error(), value.error.emplace());
+}
+
+void put(JobList& wire, const duet::JobList& value) {
+  put_list(*wire.mutable_jobs(), value.jobs);
+}
+
+void take(Check& check, const JobList& wire, duet::JobList& value) {
+  take_list(check, "jobs", wire.jobs(), duet::JobList::jobs_max, value.jobs);
+}
+
+void put(ControlJob& wire, const duet::ControlJob& value) {
+  wire.set_verb(static_cast<std::uint32_t>(value.verb));
+  put(*wire.mutable_job(), value.job);
+  wire.set_limit_ns(value.limit.count());
+}
+
+void take(Check& check, const ControlJob& wire, duet::ControlJob& value) {
+  take_choice(check, "verb", wire.verb(), duet::ControlJob::Verb::end, value.verb);
+  take_part(check, "job", wire.job(), value.job);
+  check.duration("limit", wire.limit_ns(), value.limit);
+}
+
+void put(KeptJob& wire, const duet::KeptJob& value) {
+  put(*wire.mutable_job(), value.job);
+  wire.set_is_own(value.is_own);
+  wire.set_is_event(value.is_event);
+}
+
+void take(Check& check, const KeptJob& wire, duet::KeptJob& value) {
+  take_part(check, "job", wire.job(), value.job);
+  value.is_own = wire.is_own();
+  value.is_event = wire.is_event();
+}
+
 void put(RebootMachine& wire, const duet::RebootMachine& value) {
   wire.set_step(static_cast<std::uint32_t>(value.step));
   wire.set_boot(value.boot.get());
@@ -73,6 +129,7 @@ void put(RebootJob& wire, const duet::RebootJob& value) {
   put_texts(*wire.mutable_lines(), value.lines, limits::text_length);
   if (value.error) put(*wire.mutable_error(), *value.error);
   wire.set_age_ns(value.age.count());
+  wire.set_force(value.force);
 }
 
 void take(Check& check, const RebootJob& wire, duet::RebootJob& value) {
@@ -85,6 +142,7 @@ void take(Check& check, const RebootJob& wire, duet::RebootJob& value) {
   take_texts(check, "lines", wire.lines(), duet::RebootJob::lines_max, limits::text_length, value.lines);
   if (wire.has_error()) take_part(check, "error", wire.error(), value.error.emplace());
   check.duration("age", wire.age_ns(), value.age);
+  value.force = wire.force();
 }
 
 void put(ControlReboot& wire, const duet::ControlReboot& value) {

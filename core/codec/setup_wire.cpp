@@ -38,6 +38,12 @@ void take_options(Check& check, const char* field, const Repeated<SetUpOption>& 
   }
 }
 
+template <class Wire, class Part, class Request>
+void put_on_node(Wire* wire, Part* (Wire::*request)(), const OnNode<Request>& value) {
+  wire->set_node(value.node);
+  put(*(wire->*request)(), value.request);
+}
+
 struct PutSetupRequest {
   SetupRequest& wire;
 
@@ -80,6 +86,7 @@ struct PutSetupRequest {
     wire.mutable_change_corosync()->set_conf(value.conf);
     wire.mutable_change_corosync()->set_based_on(value.based_on);
     wire.mutable_change_corosync()->set_new_key(value.new_key);
+    wire.mutable_change_corosync()->set_job(value.job);
   }
   void operator()(const duet::DistributeFenceKey& value) const {
     wire.mutable_distribute_fence_key()->set_host(value.host);
@@ -95,24 +102,22 @@ struct PutSetupRequest {
     put_secret(*wire.mutable_keep_secret()->mutable_value(), value.value);
   }
   void operator()(const duet::CauseFaultOn& value) const {
-    wire.mutable_cause_fault_on()->set_node(value.node);
-    put(*wire.mutable_cause_fault_on()->mutable_fault(), value.fault);
+    put_on_node(wire.mutable_cause_fault_on(), &CauseFaultOn::mutable_fault, value);
   }
   void operator()(const duet::AskDuetdOn& value) const {
-    wire.mutable_ask_duetd_on()->set_node(value.node);
-    put(*wire.mutable_ask_duetd_on()->mutable_ask(), value.ask);
+    put_on_node(wire.mutable_ask_duetd_on(), &AskDuetdOn::mutable_ask, value);
   }
   void operator()(const duet::ControlSbdOn& value) const {
-    wire.mutable_control_sbd_on()->set_node(value.node);
-    put(*wire.mutable_control_sbd_on()->mutable_control(), value.control);
+    put_on_node(wire.mutable_control_sbd_on(), &ControlSbdOn::mutable_control, value);
   }
   void operator()(const duet::ControlRebootOn& value) const {
-    wire.mutable_control_reboot_on()->set_node(value.node);
-    put(*wire.mutable_control_reboot_on()->mutable_control(), value.control);
+    put_on_node(wire.mutable_control_reboot_on(), &ControlRebootOn::mutable_control, value);
   }
   void operator()(const duet::ReadReportOn& value) const {
-    wire.mutable_read_report_on()->set_node(value.node);
-    put(*wire.mutable_read_report_on()->mutable_read(), value.read);
+    put_on_node(wire.mutable_read_report_on(), &ReadReportOn::mutable_read, value);
+  }
+  void operator()(const duet::ControlJobOn& value) const {
+    put_on_node(wire.mutable_control_job_on(), &ControlJobOn::mutable_control, value);
   }
   void operator()(const duet::RollOutFile& value) const { put(*wire.mutable_roll_out_file(), value); }
 };
@@ -128,27 +133,32 @@ void take(Check& check, const KeepSecret& wire, duet::KeepSecret& value) {
 
 void take(Check& check, const CauseFaultOn& wire, duet::CauseFaultOn& value) {
   check.name("node", wire.node(), value.node);
-  take_part(check, "fault", wire.fault(), value.fault);
+  take_part(check, "fault", wire.fault(), value.request);
 }
 
 void take(Check& check, const AskDuetdOn& wire, duet::AskDuetdOn& value) {
   check.name("node", wire.node(), value.node);
-  take_part(check, "ask", wire.ask(), value.ask);
+  take_part(check, "ask", wire.ask(), value.request);
 }
 
 void take(Check& check, const ControlSbdOn& wire, duet::ControlSbdOn& value) {
   check.name("node", wire.node(), value.node);
-  take_part(check, "control", wire.control(), value.control);
+  take_part(check, "control", wire.control(), value.request);
 }
 
 void take(Check& check, const ControlRebootOn& wire, duet::ControlRebootOn& value) {
   check.name("node", wire.node(), value.node);
-  take_part(check, "control", wire.control(), value.control);
+  take_part(check, "control", wire.control(), value.request);
 }
 
 void take(Check& check, const ReadReportOn& wire, duet::ReadReportOn& value) {
   check.name("node", wire.node(), value.node);
-  take_part(check, "read", wire.read(), value.read);
+  take_part(check, "read", wire.read(), value.request);
+}
+
+void take(Check& check, const ControlJobOn& wire, duet::ControlJobOn& value) {
+  check.name("node", wire.node(), value.node);
+  take_part(check, "control", wire.control(), value.request);
 }
 
 void take(Check& check, const PairHosts& wire, duet::PairHosts& value) {
@@ -195,6 +205,7 @@ void take(Check& check, const ChangeCorosync& wire, duet::ChangeCorosync& value)
   check.text("conf", wire.conf(), file_size_max(duet::FileKind::corosync_conf), value.conf);
   check.digest_or_empty("based_on", wire.based_on(), value.based_on);
   value.new_key = wire.new_key();
+  if (!wire.job().empty()) take_change(check, wire.job(), value.job);
 }
 
 void take(Check& check, const DescribeNodes& wire, duet::DescribeNodes& value) {
@@ -327,6 +338,8 @@ void take(Check& check, const SetupRequest& wire, duet::SetupRequest& value) {
       return take_setup_body<duet::RollOutFile>(check, "roll_out_file", wire.roll_out_file(), value.body);
     case SetupRequest::kReadReportOn:
       return take_setup_body<duet::ReadReportOn>(check, "read_report_on", wire.read_report_on(), value.body);
+    case SetupRequest::kControlJobOn:
+      return take_setup_body<duet::ControlJobOn>(check, "control_job_on", wire.control_job_on(), value.body);
     case SetupRequest::BODY_NOT_SET:
       return check.refuse("body", {}, "a request that is known here");
   }

@@ -14,12 +14,12 @@ namespace duet {
 namespace {
 
 constexpr auto action_words = std::to_array<std::string_view>(
-    {"start",   "stop",       "monitor",      "probe",  "check",      "expire",       "clear",
-     "remove",  "join",       "leave",        "boot",   "membership", "daemon",       "power",
-     "unfence", "quorum",     "corosync",     "fence",  "power-off",  "power-status", "power-on",
-     "down",    "confirm",    "self-fence",   "commit", "request",    "promote",      "demote",
-     "notify",  "migrate_to", "migrate_from", "reload", "move"});
-static_assert(action_words.size() == static_cast<std::size_t>(EventAction::move) + 1);
+    {"start",    "stop",    "monitor",   "probe",           "check",     "expire",     "clear",        "remove",
+     "join",     "leave",   "boot",      "membership",      "daemon",    "power",      "unfence",      "quorum",
+     "corosync", "fence",   "power-off", "power-status",    "power-on",  "down",       "confirm",      "self-fence",
+     "commit",   "request", "promote",   "demote",          "notify",    "migrate_to", "migrate_from", "reload",
+     "move",     "reboot",  "rollout",   "corosync-change", "crash-test"});
+static_assert(action_words.size() == static_cast<std::size_t>(EventAction::crash_test) + 1);
 
 constexpr auto result_words = std::to_array<std::string_view>(
     {"ok", "failed", "requested", "delayed", "cancelled", "lost", "unverified", "unavailable"});
@@ -128,6 +128,11 @@ std::string event_text(const EventFacts& facts) {
       return fmt::format("down, {}: its resources may start here", facts.detail);
     case EventAction::self_fence:
       return "is rebooting itself: " + facts.detail;
+    case EventAction::reboot:
+    case EventAction::rollout:
+    case EventAction::corosync_change:
+    case EventAction::crash_test:
+      return fmt::format("{} (begun by {})", facts.detail, facts.author);
     case EventAction::commit:
       return fmt::format("commit {}: {}", facts.commit, facts.detail);
     case EventAction::request:

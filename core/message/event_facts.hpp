@@ -46,6 +46,11 @@ enum class EventAction : std::uint8_t {
   migrate_from,
   reload,
   move,
+  // The outcomes of planned jobs.
+  reboot,
+  rollout,
+  corosync_change,
+  crash_test,
 };
 
 /// The numbers are on disk and on the wire: append only.

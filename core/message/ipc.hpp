@@ -11,6 +11,7 @@
 #include "core/message/admin.hpp"
 #include "core/message/event_facts.hpp"
 #include "core/message/ledger.hpp"
+#include "core/message/planned_job.hpp"
 #include "core/model/state.hpp"
 
 namespace duet {
@@ -34,7 +35,7 @@ struct GetEvents {
   std::uint64_t newer_than = 0;  ///< number of the last one that is known
 };
 
-using IpcRequestBody = std::variant<GetCluster, GetHistory, AdminRequest, GetEvents>;
+using IpcRequestBody = std::variant<GetCluster, GetHistory, AdminRequest, GetEvents, JobList>;
 
 struct IpcRequest {
   std::uint64_t number = 0;
@@ -111,6 +112,8 @@ struct ClusterView {
   std::vector<RetryTime> retries = {};
   std::vector<StopProgress> stops;       ///< without those ordered before this duetd joined; empty from an older duetd
   std::int64_t peer_joined_unix_ms = 0;  ///< by this node's clock; 0: the peer is not a member, or has not said it
+  std::optional<PlannedJob> job = {};    ///< the one that is running
+  std::vector<std::string> unequal_files = {};  ///< listed files that differ between the nodes; readers get no digests
 };
 
 struct HistoryItem {

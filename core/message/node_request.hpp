@@ -62,6 +62,8 @@ struct StageChange {
   std::vector<NodeFile> files;
   std::vector<KnownNode> nodes;  ///< keys that are trusted once it has been switched; empty: as before
   bool overwrite = false;        ///< another cluster on this machine is destroyed first
+  /// SHA-256 of the corosync.conf that the new one was made from; empty: any. A node up to 0.4.0 ignores it.
+  std::string based_on = {};
 };
 struct SwitchChange {
   std::string change;
@@ -92,7 +94,7 @@ struct DuetdAnswer {
 using NodeRequestBody =
     std::variant<PairByCode, PairByPassword, DescribeNode, StageChange, SwitchChange, DropChange, AskChange, ForgetNode,
                  ReadFile, ControlCluster, FetchFenceKey, AddSecrets, CauseFault, AskDuetd, ControlSbd, ShareClients,
-                 RebootMachine, ControlReboot, ChangeFile, ReadReport>;
+                 RebootMachine, ControlReboot, ChangeFile, ReadReport, JobList, ControlJob>;
 
 struct NodeRequest {
   std::uint64_t number = 0;
@@ -149,7 +151,7 @@ struct ChangeDecision {
 
 /// Nothing where "done" says it all.
 using NodeReplyBody = std::variant<std::monostate, KnownNode, PairByCode, NodeFacts, ChangeFate, FileState, FenceKey,
-                                   DuetdAnswer, RebootJob>;
+                                   DuetdAnswer, RebootJob, JobList>;
 
 struct NodeReply {
   std::uint64_t number = 0;

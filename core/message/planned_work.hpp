@@ -12,6 +12,7 @@
 #include "core/base/error.hpp"
 #include "core/base/secret_text.hpp"
 #include "core/base/time.hpp"
+#include "core/message/planned_job.hpp"
 #include "core/model/ids.hpp"
 
 namespace duet {
@@ -69,6 +70,7 @@ struct RebootJob {
   std::vector<std::string> lines = {};  ///< the progress so far, for people
   std::optional<Error> error = {};      ///< why the job has ended early
   Duration age{0};                      ///< in a reply: the time since the job last changed on that node
+  bool force = false;                   ///< a service that may run only on the rebooted node is stopped meanwhile
 };
 enum class RebootVerb : std::uint8_t { query, check, begin, cancel };
 /// The reply has the node's current or last job.
@@ -141,21 +143,5 @@ struct ReadReport {
   std::int64_t to_ms = 0;  ///< 0: now
   std::uint32_t offset = 0;
 };
-
-/// What a request does, for the log; empty if it changes nothing.
-[[nodiscard]] inline std::string change_text(const RebootMachine& order) {
-  if (order.step == RebootStep::check) return {};
-  return order.step == RebootStep::leave ? "stop the cluster for a reboot" : "reboot this machine";
-}
-[[nodiscard]] inline std::string change_text(const ControlReboot& control) {
-  if (control.verb == RebootVerb::cancel) return "cancel the reboots";
-  if (control.verb != RebootVerb::begin) return {};
-  return control.job.both ? "reboot both nodes in turn" : "reboot the other node";
-}
-[[nodiscard]] inline std::string change_text(const ChangeFile& order) {
-  if (order.step == FileStep::test || order.step == FileStep::drop) return {};
-  if (order.step == FileStep::restore) return "restore the old " + order.name;
-  return (order.step == FileStep::keep ? "keep the new " : "install a new ") + order.name;
-}
 
 }  // namespace duet

@@ -76,6 +76,7 @@ struct ChangeCorosync {
   std::string conf;      ///< whole file, already checked by the sender; empty: that of this node (`sync`)
   std::string based_on;  ///< SHA-256 of the file that it was made from; refused if that has changed
   bool new_key = false;  ///< `authkey corosync`
+  std::string job = {};  ///< id of the planned job that this is a step of; empty: it is a job of its own
 };
 /// `cluster reload corosync`: the running corosync of each node reads its file again.
 struct ReloadCorosync {};
@@ -99,36 +100,23 @@ struct DescribeNodes {
   std::optional<ExamineMachine> examine = {};
 };
 
-/// `crash-test`: the fault befalls this node and no other.
-struct CauseFaultOn {
+/// A request that duet-admind passes on to the named node, which may be its own.
+template <class Request>
+struct OnNode {
   std::string node;
-  CauseFault fault;
+  Request request;
 };
-/// What duetd of another machine answers is `answer` of the result.
-struct AskDuetdOn {
-  std::string node;
-  AskDuetd ask;
-};
-/// `stonith sbd`: what the node replies is `text` of the result, or `answer` if it is a report.
-struct ControlSbdOn {
-  std::string node;
-  ControlSbd control;
-};
-/// `node reboot`: the node's job is `reboot` of the result.
-struct ControlRebootOn {
-  std::string node;
-  ControlReboot control;
-};
-/// `report`: the part is `answer` of the result.
-struct ReadReportOn {
-  std::string node;
-  ReadReport read;
-};
+using CauseFaultOn = OnNode<CauseFault>;
+using AskDuetdOn = OnNode<AskDuetd>;            ///< duetd's reply is `answer` of the result
+using ControlSbdOn = OnNode<ControlSbd>;        ///< the reply is `text`, or `answer` if it is a report
+using ControlRebootOn = OnNode<ControlReboot>;  ///< the node's job is `reboot`
+using ReadReportOn = OnNode<ReadReport>;        ///< the part is `answer`
+using ControlJobOn = OnNode<ControlJob>;        ///< the id of a job that has begun is `text`
 
 using SetupRequestBody =
     std::variant<MakePairingCode, PairHosts, ForgetHosts, ListHosts, SetUpCluster, ControlNodes, ChangeCorosync,
                  DistributeFenceKey, DescribeNodes, ReloadCorosync, UnblockQuorum, KeepSecret, CauseFaultOn, AskDuetdOn,
-                 ControlSbdOn, ControlRebootOn, RollOutFile, ReadReportOn>;
+                 ControlSbdOn, ControlRebootOn, RollOutFile, ReadReportOn, ControlJobOn>;
 struct SetupRequest {
   std::uint64_t number = 0;
   SetupRequestBody body;

@@ -46,6 +46,18 @@ std::vector<Finding> warnings_of(const Parts& parts, const ClusterView& view) {
   return all;
 }
 
+std::vector<std::string> unequal_files_in(const ClusterState& state) {
+  std::vector<std::string> names;
+  if (state.nodes.size() != 2) return names;
+  const auto& first = state.nodes.begin()->second.fitness.readiness;
+  const auto& second = state.nodes.rbegin()->second.fitness.readiness;
+  if (!first || !second) return names;
+  for (const FileDigest& file : differing_files(*first, *second)) {
+    if (!file.name.empty()) names.push_back(file.name);
+  }
+  return names;
+}
+
 }  // namespace
 
 ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
@@ -77,6 +89,8 @@ ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
   view.devices = parts.fencing.devices.health(now);
   view.stops = parts.resources.operations.stops_under_way(now);
   view.retries = parts.resources.start_retries.times(now);
+  view.job = services.events.running_job(now);
+  view.unequal_files = unequal_files_in(view.state);
   view.unsafe = parts.base.transport.findings();
   view.warnings = warnings_of(parts, view);
   return view;

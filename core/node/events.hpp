@@ -106,7 +106,7 @@ struct TimePassed {};
 
 using Event = std::variant<ViewChanged, QuorumChanged, StreamClosed, StreamOpened, DetectionChanged, Delivered,
                            MessageRefused, Persisted, ExecConnected, ExecLost, ExecReplied, HostNoticed, AdminAsked,
-                           StopWanted, TimePassed, AlertsReported, DisksChecked, ProcessEnded>;
+                           StopWanted, TimePassed, AlertsReported, DisksChecked, ProcessEnded, JobList>;
 
 // ---- commands
 // ---------------------------------------------------------------------------------------------------------

@@ -40,6 +40,20 @@ EventFacts evidence_facts(const Evidence& evidence) {
   return {EventAction::down, assumed ? EventResult::unverified : EventResult::ok};
 }
 
+/// Readers see events, so the `why` of an error stays out: it may quote a file.
+EventFacts job_facts(const PlannedJob& job) {
+  constexpr std::array actions{EventAction::reboot, EventAction::rollout, EventAction::corosync_change,
+                               EventAction::crash_test};
+  EventFacts facts{
+      .action = actions.at(static_cast<std::size_t>(job.kind)), .result = EventResult::lost, .author = job.author};
+  const char* end = job.state == PlannedJob::State::unheard ? "has no known outcome" : "was interrupted";
+  if (job.state == PlannedJob::State::succeeded) std::tie(facts.result, end) = std::pair{EventResult::ok, "succeeded"};
+  if (job.state == PlannedJob::State::failed) std::tie(facts.result, end) = std::pair{EventResult::failed, "failed"};
+  const std::string& more = job.error ? job.error->what : job.summary;
+  facts.detail = fmt::format("{} {}{}{}", job.title, end, more.empty() ? "" : ": ", more);
+  return facts;
+}
+
 EventFacts fencing_facts(const FencerNote& note) {
   const auto facts = [&](EventAction action, EventResult result) {
     return EventFacts{.action = action, .result = result, .detail = note.text, .fence_action = note.request.action};
@@ -228,6 +242,35 @@ void EventLog::resource_deleted(const ObjectId& resource) {
 void EventLog::moved(const MoveRecord& move) {
   record({.kind = EventKind::resource, .node = move.node, .subject = move.service},
          {.action = EventAction::move, .result = move.started ? EventResult::ok : EventResult::failed, .move = move});
+}
+
+void EventLog::jobs_reported(const JobList& report) {
+  const std::string shown = running_job(step_.now()).value_or(PlannedJob{}).title;
+  job_.reset();
+  job_reported_ = step_.now();
+  for (const PlannedJob& job : report.jobs) {
+    if (job.is_running()) {
+      job_ = job;
+      continue;
+    }
+    // The event has the job's own time, because a node that was off learns of it later. So a repetition shows, too.
+    const EventFacts facts = job_facts(job);
+    const auto is_same = [&](const ClusterEvent& event) {
+      return event.unix_ms == job.ended_ms && event.facts && event.facts->action == facts.action;
+    };
+    if (std::ranges::any_of(timeline_.after(0), is_same)) continue;
+    timeline_.add({.unix_ms = job.ended_ms,
+                   .kind = EventKind::configuration,
+                   .text = event_text(facts),
+                   .step = EventStep::other,
+                   .facts = facts});
+    step_.status_changed();
+  }
+  if (job_.value_or(PlannedJob{}).title != shown) step_.status_changed();
+}
+
+std::optional<PlannedJob> EventLog::running_job(Instant now) const {
+  return job_ && now - job_reported_ < PlannedJob::lease ? job_ : std::nullopt;
 }
 
 const ClusterEvent* EventLog::recent_trigger(const ObjectId& resource) const {

@@ -45,6 +45,9 @@ class EventLog : public Observer {
   void request(const ClusterConfig& config, NodeId origin, const AdminRequest& request);
   void resource_deleted(const ObjectId& resource);
   void moved(const MoveRecord& move);
+  /// Records the outcomes, and remembers the running job for the status.
+  void jobs_reported(const JobList& report);
+  [[nodiscard]] std::optional<PlannedJob> running_job(Instant now) const;
 
   [[nodiscard]] std::vector<const MoveRecord*> moves() const { return timeline_.moves(); }
   /// The last event that has changed the plan for the resource; null if it is too old to explain an operation.
@@ -69,6 +72,8 @@ class EventLog : public Observer {
 
   StepContext& step_;
   Timeline timeline_;
+  std::optional<PlannedJob> job_;
+  Instant job_reported_;
   std::uint64_t trigger_ = 0;                       ///< the last event of record_trigger()
   std::uint64_t general_trigger_ = 0;               ///< the last trigger that affected all resources
   std::map<ObjectId, std::uint64_t> own_triggers_;  ///< later triggers, by affected resource

@@ -3,7 +3,7 @@
 # them.
 configure_file(version.hpp.in "${PROJECT_BINARY_DIR}/generated/daemon/admind/version.hpp" @ONLY)
 duet_library(admind_parts LAYER 7
-  SOURCES agent_facts.cpp agent_secrets.cpp attempt_limit.cpp change_corosync.cpp changes.cpp command_names.cpp
+  SOURCES agent_facts.cpp agent_secrets.cpp attempt_limit.cpp change_corosync.cpp changes.cpp job_board.cpp
           command_parts.cpp command_service.cpp commands.cpp connected_nodes.cpp control_nodes.cpp daemon.cpp
           duetd_questions.cpp examination.cpp exchange.cpp facts.cpp key_desk.cpp listening.cpp local_node.cpp
           lookup.cpp machine.cpp memory.cpp neighbours.cpp nodes.cpp options.cpp pair_hosts.cpp pairing_desk.cpp

@@ -22,8 +22,7 @@ class Changes::Host final : public setup::ChangeHost {
   Host(Changes& changes, Nodes& nodes) : changes_{changes}, nodes_{nodes} {}
 
   Result<void> order(const MachineOrderBody& order) override {
-    const auto* const control = std::get_if<ControlCluster>(&order);
-    const auto done = changes_.machine_.order(order, control == nullptr ? file_limit : limit_of(control->verb));
+    const auto done = changes_.machine_.order(order, order_traits(order).limit);
     if (!done) return tl::unexpected{done.error()};
     return {};
   }
@@ -31,7 +30,7 @@ class Changes::Host final : public setup::ChangeHost {
     return changes_.memory_.update([&](AdmindState& state) { state.nodes = nodes; });
   }
   Result<NodeReply> ask(const std::string& node, const NodeRequestBody& request) override {
-    auto answer = nodes_.ask(node, request, limit_of(request));
+    auto answer = nodes_.ask(node, request, node_traits(request).limit);
     if (!answer) return tl::unexpected{answer.error()};
     return NodeReply{0, {}, std::move(*answer)};
   }

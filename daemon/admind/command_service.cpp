@@ -95,11 +95,9 @@ void CommandService::frame(ipc::ConnectionId connection, Bytes bytes) {
 }
 
 void CommandService::carry_out(Caller caller, const std::string& author, SetupRequestBody request) {
-  const std::string what = fmt::format("{}: {}", author, name_of(request));
-  // Questions that are repeated and change nothing stay out of the log.
-  const auto* reboot = std::get_if<ControlRebootOn>(&request);
-  const bool told =
-      reboot != nullptr ? changes_something(reboot->control) : !std::holds_alternative<AskDuetdOn>(request);
+  const RequestTraits traits = command_traits(request);
+  const std::string what = fmt::format("{}: {}", author, traits.text);
+  const bool told = traits.logged != Logged::never;
   if (told) log::audit(what);
   const auto work = [this, caller, author, what, told, life = std::weak_ptr{life_},
                      request = std::move(request)]() mutable {

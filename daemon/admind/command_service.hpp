@@ -62,7 +62,4 @@ class CommandService {
   std::shared_ptr<int> life_ = std::make_shared<int>(0);  ///< for answers that come too late
 };
 
-/// What a request is, for the log; without secrets.
-[[nodiscard]] std::string name_of(const SetupRequestBody& request);
-
 }  // namespace duet::admind

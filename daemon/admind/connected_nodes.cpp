@@ -13,19 +13,6 @@
 
 namespace duet::admind {
 
-namespace {
-
-/// Names the requests that a node up to 0.3.0 takes for malformed; null for the others.
-const char* feature_of(const NodeRequestBody& request) {
-  if (std::holds_alternative<ShareClients>(request)) return "tickle-clients";
-  if (std::holds_alternative<ChangeFile>(request)) return "'duet rollout'";
-  if (std::holds_alternative<ReadReport>(request)) return "a report of both nodes";
-  const bool reboots = std::holds_alternative<RebootMachine>(request) || std::holds_alternative<ControlReboot>(request);
-  return reboots ? "'duet node reboot'" : nullptr;
-}
-
-}  // namespace
-
 std::string ConnectedNodes::self() const {
   const auto nodes = listed_nodes();
   if (const auto own = own_entry(nodes)) return nodes[*own].named ? nodes[*own].name : name_at(nodes[*own].name);
@@ -35,6 +22,13 @@ std::string ConnectedNodes::self() const {
     if (known && known->fingerprint == identity_.fingerprint()) return node.name;
   }
   return host_name();
+}
+
+std::string ConnectedNodes::peer() const {
+  std::vector<std::string> names;
+  for (const setup::CorosyncNode& node : listed_nodes()) names.push_back(node.named ? node.name : name_at(node.name));
+  const auto own = std::erase_if(names, [this](const std::string& name) { return is_self(name); });
+  return own == 1 && names.size() == 1 ? names.front() : "";
 }
 
 void ConnectedNodes::follow_cluster() {
@@ -85,7 +79,7 @@ NodeAnswer ConnectedNodes::ask_other(const KnownNode& node, const NodeRequestBod
   // Only now: a slow connect must not use up the time for which this node is spared.
   if (const auto* cause = std::get_if<CauseFault>(&request); cause != nullptr && !cause->only_check) local_.spare();
   auto answer = exchange(*client, {1, author_, request}, now + limit);
-  if (const char* feature = feature_of(request);
+  if (const char* feature = node_traits(request).feature;
       feature != nullptr && !answer && answer.error().code == Errc::malformed) {
     return fail(Errc::refused, node.name + " runs a version of Duet that cannot handle " + feature, "",
                 "upgrade Duet on " + node.name);

@@ -21,6 +21,8 @@ class ConnectedNodes final : public Nodes {
   [[nodiscard]] std::string self() const override;
   [[nodiscard]] bool is_self(const std::string& node) const override;
   [[nodiscard]] std::string name_at(const std::string& address) const override;
+  [[nodiscard]] std::string peer() const override;
+  [[nodiscard]] std::string author() const override { return author_; }
 
   /// Gives the paired machines the names and addresses that corosync.conf has now, whoever has changed that file.
   void follow_cluster();

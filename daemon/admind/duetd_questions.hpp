@@ -5,11 +5,14 @@
 #include <string>
 
 #include "core/base/result.hpp"
+#include "core/message/ipc.hpp"
 #include "core/message/node_request.hpp"
 
 namespace duet::admind {
 
 /// Passes the question on if it changes nothing. Errors: refused (it would), malformed, not_running, limit, timeout.
 [[nodiscard]] Result<DuetdAnswer> ask_duetd(const std::string& socket, const AskDuetd& ask);
+/// For the two things that duetd lets this daemon do: report planned jobs, and have the readiness renewed.
+[[nodiscard]] Result<void> tell_duetd(const std::string& socket, const IpcRequestBody& request, Duration limit);
 
 }  // namespace duet::admind

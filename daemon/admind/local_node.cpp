@@ -28,7 +28,16 @@ NodeAnswer answer_with(Result<Part> result) {
 
 }  // namespace
 
+LocalNode::LocalNode(Parts parts)
+    : parts_{std::move(parts)}, jobs_{parts_.memory, {boot_now, [this](const JobList& jobs) {
+                                                        return tell_duetd(parts_.duetd_socket, jobs, 2s);
+                                                      }}} {}
+
 NodeAnswer LocalNode::answer(Nodes& nodes, const NodeRequestBody& request) {
+  const RequestTraits traits = node_traits(request);
+  if (traits.step_of) {
+    if (const auto idle = jobs_.check_step(*traits.step_of); !idle) return done(idle);
+  }
   Changes& changes = parts_.changes;
   auto answer = std::visit(
       Overloaded{[&](const StageChange& change) { return done(changes.stage(nodes, change)); },
@@ -42,6 +51,8 @@ NodeAnswer LocalNode::answer(Nodes& nodes, const NodeRequestBody& request) {
                    return NodeAnswer{changes.fate(nodes, change.change)};
                  },
                  [&](const ControlReboot& control) { return answer_with(reboots_.control(nodes, control)); },
+                 [&](const ControlJob& control) { return answer_with(jobs_.control(nodes, control)); },
+                 [&](const JobList& theirs) { return NodeAnswer{jobs_.exchange(theirs)}; },
                  [](const PairByCode&) { return NodeAnswer{fail(Errc::refused, "this node is paired already")}; },
                  [](const PairByPassword&) { return NodeAnswer{fail(Errc::refused, "this node is paired already")}; },
                  [](const FetchFenceKey&) {
@@ -49,7 +60,7 @@ NodeAnswer LocalNode::answer(Nodes& nodes, const NodeRequestBody& request) {
                  },
                  [&](const auto& other) { return serve(other); }},
       request);
-  if (answer && changes_something(request)) parts_.cluster_changed();
+  if (answer && traits.logged == Logged::everywhere) parts_.cluster_changed();
   return answer;
 }
 
@@ -113,7 +124,7 @@ NodeAnswer LocalNode::serve(const ShareClients& request) {
 
 NodeAnswer LocalNode::serve(const RebootMachine& request) {
   if (const auto idle = reboots_.check_idle(); !idle && request.step != RebootStep::check) return done(idle);
-  return answer_with(parts_.machine.order(request, limit_of(request)));
+  return answer_with(parts_.machine.order(request, order_traits(request).limit));
 }
 
 NodeAnswer LocalNode::serve(const ChangeFile& request) {
@@ -138,78 +149,6 @@ Result<void> check_own_place(const StageChange& change, const std::string& name,
                 "pair the nodes again: duet cluster auth");
   }
   return {};
-}
-
-bool changes_something(const NodeRequestBody& request) {
-  if (const auto* control = std::get_if<ControlSbd>(&request)) return changes_sbd(control->verb);
-  if (name_of(request).empty()) return false;
-  return !std::holds_alternative<DescribeNode>(request) && !std::holds_alternative<AskChange>(request) &&
-         !std::holds_alternative<ReadFile>(request) && !std::holds_alternative<AskDuetd>(request);
-}
-
-const char* word_for(ClusterVerb verb) {
-  switch (verb) {
-    case ClusterVerb::start:
-      return "start the cluster";
-    case ClusterVerb::stop:
-      return "stop the cluster";
-    case ClusterVerb::kill:
-      return "kill the cluster";
-    case ClusterVerb::enable:
-      return "enable the cluster";
-    case ClusterVerb::disable:
-      return "disable the cluster";
-    case ClusterVerb::destroy:
-      return "destroy the cluster";
-    case ClusterVerb::stop_pacemaker:
-      return "stop Pacemaker";
-    case ClusterVerb::start_pacemaker:
-      return "start Pacemaker";
-    case ClusterVerb::enable_pacemaker:
-      return "enable Pacemaker";
-    case ClusterVerb::disable_pacemaker:
-      return "disable Pacemaker";
-    case ClusterVerb::stop_duetd:
-      return "stop duetd";
-  }
-  return "";
-}
-
-const char* word_for(SbdVerb verb) {
-  if (verb == SbdVerb::read) return "read the settings of sbd";
-  if (verb == SbdVerb::report) return "report on the running sbd";
-  if (verb == SbdVerb::check) return "check the disks and the watchdog for sbd";
-  return verb == SbdVerb::enable ? "enable sbd" : "disable sbd";
-}
-
-std::string name_of(const NodeRequestBody& request) {
-  return std::visit(
-      Overloaded{[](const PairByCode& pair) { return "pair with " + pair.self.name + " using a code"; },
-                 [](const PairByPassword& pair) {
-                   return "pair with " + pair.self.name + " using the password of " + pair.user;
-                 },
-                 [](const DescribeNode&) { return std::string{"describe this machine"}; },
-                 [](const StageChange& change) { return "prepare change " + change.change; },
-                 [](const SwitchChange& change) { return "apply change " + change.change; },
-                 [](const DropChange& change) { return "abort change " + change.change; },
-                 [](const AskChange& change) { return "query change " + change.change; },
-                 [](const ForgetNode& forget) { return "forget the key " + forget.fingerprint; },
-                 [](const ReadFile&) { return std::string{"read a file"}; },
-                 [](const ControlCluster& control) { return std::string{word_for(control.verb)} + " on this node"; },
-                 [](const AddSecrets&) { return std::string{"store agent secrets"}; },
-                 [](const CauseFault& cause) {
-                   return std::string{cause.only_check ? "check crash test preconditions"
-                                                       : "crash test: inject a fault on this node"};
-                 },
-                 [](const ControlSbd& control) { return std::string{word_for(control.verb)}; },
-                 [](const ShareClients&) { return std::string{}; },
-                 [](const RebootMachine& order) { return change_text(order); },
-                 [](const ControlReboot& control) { return change_text(control); },
-                 [](const ChangeFile& order) { return change_text(order); },
-                 [](const ReadReport& read) { return std::string{read.offset == 0 ? "make a report" : ""}; },
-                 [](const AskDuetd&) { return std::string{"query duetd"}; },
-                 [](const FetchFenceKey& fetch) { return "give " + fetch.host + " the fence key"; }},
-      request);
 }
 
 }  // namespace duet::admind

@@ -8,6 +8,7 @@
 
 #include "daemon/admind/changes.hpp"
 #include "daemon/admind/client_lists.hpp"
+#include "daemon/admind/job_board.hpp"
 #include "daemon/admind/machine.hpp"
 #include "daemon/admind/memory.hpp"
 #include "daemon/admind/nodes.hpp"
@@ -31,7 +32,7 @@ class LocalNode {
     RebootDesk::Background background = [](const auto&) { return false; };
     RebootDesk::Log audit = [](const std::string&) {};  ///< any thread
   };
-  explicit LocalNode(Parts parts) : parts_{std::move(parts)} {}
+  explicit LocalNode(Parts parts);
 
   /// `nodes`: how to ask others back. Pairing is not for here: see pairing_desk.hpp.
   NodeAnswer answer(Nodes& nodes, const NodeRequestBody& request);
@@ -41,6 +42,7 @@ class LocalNode {
   /// Either node may lack secrets that the other one has.
   void exchange_secrets() const { parts_.supply_due(true); }
   [[nodiscard]] ClientLists& clients() { return clients_; }
+  [[nodiscard]] JobBoard& jobs() { return jobs_; }
 
  private:
   NodeAnswer serve(const DescribeNode& request);
@@ -58,6 +60,7 @@ class LocalNode {
 
   Parts parts_;
   ClientLists clients_{parts_.machine};
+  JobBoard jobs_;
   RebootDesk reboots_{parts_.background, parts_.audit};
   std::atomic<Instant> spared_until_{Instant{}};
 };
@@ -66,12 +69,5 @@ class LocalNode {
 /// give its name to another key, which would then get the orders meant for this machine. Error: refused.
 [[nodiscard]] Result<void> check_own_place(const StageChange& change, const std::string& name,
                                            const std::string& fingerprint);
-/// Whether a request changes something: those are written to the log with their author and result.
-[[nodiscard]] bool changes_something(const NodeRequestBody& request);
-/// "start the cluster", "stop Pacemaker", ...
-[[nodiscard]] const char* word_for(ClusterVerb verb);
-[[nodiscard]] const char* word_for(SbdVerb verb);
-/// What it is, for that line; without contents. May be empty for a request that changes nothing.
-[[nodiscard]] std::string name_of(const NodeRequestBody& request);
 
 }  // namespace duet::admind

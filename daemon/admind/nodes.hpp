@@ -9,7 +9,7 @@
 
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
-#include "core/message/setup.hpp"
+#include "core/message/request_traits.hpp"
 
 namespace duet::admind {
 
@@ -25,6 +25,10 @@ class Nodes {
   [[nodiscard]] virtual bool is_self(const std::string& node) const = 0;
   /// What to call a node that corosync.conf gives only this address.
   [[nodiscard]] virtual std::string name_at(const std::string& address) const { return address; }
+  /// The other node of this machine's cluster; empty if there is none. Unlike peer_of(), it does not start duet-execd.
+  [[nodiscard]] virtual std::string peer() const { return {}; }
+  /// user@node whose command this is.
+  [[nodiscard]] virtual std::string author() const { return "duet-admind@" + self(); }
 };
 
 class Progress {
@@ -34,6 +38,11 @@ class Progress {
 };
 
 using NodeAnswer = Result<NodeReplyBody>;
+
+/// Asks with the request's own time limit.
+[[nodiscard]] inline NodeAnswer ask_node(Nodes& nodes, const std::string& node, const NodeRequestBody& request) {
+  return nodes.ask(node, request, node_traits(request).limit);
+}
 
 /// The same request to all at once; answers in the order of `names`. `answered` is called from this thread, in that
 /// order too.

@@ -104,8 +104,9 @@ void PeerService::serve(const Caller& caller, NodeRequest request) {
     ConnectedNodes nodes{parts_.identity, parts_.memory, parts_.local, request.author};
     NodeAnswer answer = carry_out(caller, nodes, request.body);
     if (std::holds_alternative<SwitchChange>(request.body)) nodes.follow_cluster();
-    std::string line = changes_something(request.body)
-                           ? fmt::format("{}: {}: {}", author, name_of(request.body), text_of(answer))
+    const RequestTraits traits = node_traits(request.body);
+    std::string line = traits.logged == Logged::everywhere
+                           ? fmt::format("{}: {}: {}", author, traits.text, text_of(answer))
                            : std::string{};
     answer_later(caller, line, std::move(answer), false);
   };
@@ -142,7 +143,7 @@ void PeerService::pair(const Caller& caller, NodeRequest request) {
       if (!paired) return tl::unexpected{paired.error()};
       return std::move(*paired);
     }();
-    const std::string line = fmt::format("{}: {}", name_of(request.body), text_of(answer));
+    const std::string line = fmt::format("{}: {}", node_traits(request.body).text, text_of(answer));
     if (!answer) return refuse_later(caller, line, answer.error());
     answer_later(caller, caller.peer.source.address + ": " + line, answer, true);
   };

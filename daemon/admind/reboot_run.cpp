@@ -75,7 +75,7 @@ Result<ClusterView> RebootRun::view_on(const std::string& node) {
 
 Result<void> RebootRun::order(const std::string& node, RebootStep step, const BootId& boot) {
   const NodeRequestBody request = RebootMachine{step, boot};
-  const auto done = nodes_.ask(node, request, limit_of(request));
+  const auto done = nodes_.ask(node, request, node_traits(request).limit);
   return done ? Result<void>{} : tl::unexpected{on_node(node, done.error())};
 }
 

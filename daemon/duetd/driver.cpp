@@ -421,6 +421,11 @@ bool Driver::ask(std::uint64_t client, AdminRequest request) {
   return true;
 }
 
+bool Driver::report(JobList jobs) {
+  if (core_) feed(std::move(jobs));
+  return core_ != nullptr;
+}
+
 void Driver::stop() {
   if (core_) return feed(StopWanted{});
   handover_file_.store({});  // a stopped node may be confirmed as down

@@ -48,6 +48,7 @@ class Driver {
   void persisted(std::uint64_t token, const std::string& error);
   /// Asks the core for a change; false: there is no core yet.
   [[nodiscard]] bool ask(std::uint64_t client, AdminRequest request);
+  [[nodiscard]] bool report(JobList jobs);  ///< likewise
   /// Leaves cleanly; `ended` follows.
   void stop();
   /// An administrator ends this process, so its end is no crash.

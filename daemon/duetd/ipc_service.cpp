@@ -34,6 +34,13 @@ std::string audit_result(const AdminReply& reply, bool dry_run) {
   return fmt::format("done, commit {}.{}", reply.position.epoch, reply.position.index);
 }
 
+/// What duet-admind, which runs as the user of duetd, may send to the readers' socket. Neither moves a resource.
+bool is_for_planned_work(const IpcRequestBody& body) {
+  const auto* const request = std::get_if<AdminRequest>(&body);
+  if (request == nullptr) return std::holds_alternative<JobList>(body);
+  return std::get_if<RenewReadiness>(std::get_if<ClusterAction>(&request->body)) != nullptr;
+}
+
 }  // namespace
 
 Role IpcService::role_of(const ipc::PeerCredentials& peer, uid_t own_user, gid_t admin_group_id,
@@ -71,7 +78,7 @@ Result<std::unique_ptr<IpcService>> IpcService::create(Loop& loop, UniqueFd list
 std::size_t IpcService::admit(ipc::ConnectionId, const ipc::PeerCredentials& peer) {
   const bool admin = role_ == Role::admin;
   if (role_of(peer, geteuid(), admin_group_, reader_group_) >= role_) {
-    return admin ? limits::change_size : limits::ipc_frame_reader;
+    return admin || peer.uid == geteuid() ? limits::change_size : limits::ipc_frame_reader;
   }
   log::write(log::Level::notice, fmt::format("local client refused: user {} is neither root nor in group {}", peer.uid,
                                              admin ? admin_group : reader_group));
@@ -84,7 +91,9 @@ void IpcService::frame(ipc::ConnectionId connection, const Bytes& bytes) {
   const Caller caller{connection, request->number};
   const bool reads =
       std::holds_alternative<GetCluster>(request->body) || std::holds_alternative<GetEvents>(request->body);
-  if (role_ != Role::admin && !reads) {
+  const ipc::PeerCredentials* const peer = server_->peer(connection);
+  const bool is_admind = peer != nullptr && peer->uid == geteuid() && is_for_planned_work(request->body);
+  if (role_ != Role::admin && !reads && !is_admind) {
     return refuse(caller, {Errc::not_permitted, "the request", "is not one for the status or the events",
                            "use /run/duet/duetd.sock as root or as a member of haclient"});
   }
@@ -107,6 +116,11 @@ void IpcService::serve(Caller caller, const GetCluster& request) {
 
 void IpcService::serve(Caller caller, const GetEvents& request) {
   reply(caller, EventsReply{driver_.events(request.newer_than)});
+}
+
+void IpcService::serve(Caller caller, JobList request) {
+  if (driver_.report(std::move(request))) return reply(caller, AdminReply{});
+  refuse(caller, {Errc::not_running, "this node records no events yet"});
 }
 
 void IpcService::serve(Caller caller, const GetHistory& request) {

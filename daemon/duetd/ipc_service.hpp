@@ -54,6 +54,7 @@ class IpcService {
   void serve(Caller caller, const GetCluster& request);
   void serve(Caller caller, const GetHistory& request);
   void serve(Caller caller, const GetEvents& request);
+  void serve(Caller caller, JobList request);
   void serve(Caller caller, AdminRequest request);
   void refuse(Caller caller, Error error);
   void reply(Caller caller, IpcReplyBody body);

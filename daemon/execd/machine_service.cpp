@@ -10,6 +10,7 @@
 #include "core/base/wipe.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "core/codec/machine_codec.hpp"
+#include "core/message/request_traits.hpp"
 #include "core/model/sbd_report.hpp"
 #include "core/setup/corosync_format.hpp"
 #include "daemon/execd/machine_reboot.hpp"
@@ -50,34 +51,6 @@ std::string in_words(const Error& error) {
   return error.what + (error.why.empty() ? "" : ": " + error.why);
 }
 
-const char* name_of(ClusterVerb verb) {
-  switch (verb) {
-    case ClusterVerb::start:
-      return "start the cluster";
-    case ClusterVerb::stop:
-      return "stop the cluster";
-    case ClusterVerb::kill:
-      return "kill the cluster";
-    case ClusterVerb::enable:
-      return "start the cluster at boot";
-    case ClusterVerb::disable:
-      return "do not start the cluster at boot";
-    case ClusterVerb::destroy:
-      return "destroy the cluster";
-    case ClusterVerb::stop_pacemaker:
-      return "stop Pacemaker";
-    case ClusterVerb::start_pacemaker:
-      return "start Pacemaker";
-    case ClusterVerb::enable_pacemaker:
-      return "enable Pacemaker";
-    case ClusterVerb::disable_pacemaker:
-      return "disable Pacemaker";
-    case ClusterVerb::stop_duetd:
-      return "stop duetd";
-  }
-  return "?";
-}
-
 /// A file that cannot be read or parsed is left to corosync, which names the cause.
 Result<void> check_own_conf(const NodeFiles& files) {
   const auto file = files.read(FileKind::corosync_conf, false);
@@ -85,29 +58,13 @@ Result<void> check_own_conf(const NodeFiles& files) {
   return setup::check_in_cluster("the machine", file->exists ? std::optional{file->content.view()} : std::nullopt);
 }
 
-/// For the log; nothing for what only looks. PasswordCheck has a line of its own.
+/// For the log; nothing for what only looks.
 std::string describe(const MachineOrderBody& body) {
-  if (const auto* stage = std::get_if<StageFiles>(&body)) {
-    return fmt::format("stage {} files of change {}", stage->files.size(), stage->change);
-  }
-  if (const auto* change = std::get_if<SwitchFiles>(&body)) return "switch to change " + change->change;
-  if (const auto* change = std::get_if<DropFiles>(&body)) return "drop change " + change->change;
-  if (const auto* control = std::get_if<ControlCluster>(&body)) {
-    std::string text = name_of(control->verb);
-    for (const std::string& unit : control->units) text += ", disable and stop " + unit;
-    return text;
-  }
-  if (const auto* control = std::get_if<ControlSbd>(&body); control != nullptr && changes_sbd(control->verb)) {
-    return control->verb == SbdVerb::enable ? "enable sbd" : "disable sbd";
-  }
-  if (const auto* step = std::get_if<RebootMachine>(&body)) return change_text(*step);
-  if (const auto* step = std::get_if<ChangeFile>(&body)) return change_text(*step);
-  if (std::holds_alternative<ReadKey>(body)) return "hand over a key for the other node";
-  if (std::holds_alternative<AddSecrets>(body)) return "store agent secrets";
   if (const auto* cause = std::get_if<CauseFault>(&body); cause != nullptr && !cause->only_check) {
     return fmt::format("crash test: {} {}", fault_name(cause->fault), cause->resource);
   }
-  return {};
+  const RequestTraits traits = order_traits(body);
+  return traits.logged == Logged::everywhere ? traits.text : "";
 }
 
 }  // namespace

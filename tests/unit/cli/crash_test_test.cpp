@@ -34,10 +34,10 @@ struct Pair {
     SetupResult result;
     if (const auto* cause = std::get_if<CauseFaultOn>(&request)) {
       result.error = refusal;
-      harmed = harmed || (!cause->fault.only_check && !refusal);
+      harmed = harmed || (!cause->request.only_check && !refusal);
       if (harmed && answer_lost) result.error = Error{Errc::unknown_result, "server1: time-out", "", ""};
     } else if (const auto* ask = std::get_if<AskDuetdOn>(&request)) {
-      const auto question = decode_ipc_request(as_bytes(ask->ask.question));
+      const auto question = decode_ipc_request(as_bytes(ask->request.question));
       IpcReplyBody body = daemon.view;
       if (harmed && daemon.events.items.empty()) react(daemon.view);
       if (const auto* news = std::get_if<GetEvents>(&question->body)) {
@@ -103,12 +103,12 @@ TEST_CASE("crash-test: asks the node, harms it, tells each step and the verdict"
   REQUIRE(orders.size() == 2);
   for (const CauseFaultOn& order : orders) {
     CHECK(order.node == "server1");
-    CHECK(order.fault.fault == DrillFault::panic);
-    CHECK(order.fault.sync);
-    CHECK(order.fault.boot == tutorial_view().state.nodes[server1].incarnation.boot);
+    CHECK(order.request.fault == DrillFault::panic);
+    CHECK(order.request.sync);
+    CHECK(order.request.boot == tutorial_view().state.nodes[server1].incarnation.boot);
   }
-  CHECK(orders[0].fault.only_check);
-  CHECK_FALSE(orders[1].fault.only_check);
+  CHECK(orders[0].request.only_check);
+  CHECK_FALSE(orders[1].request.only_check);
   CHECK_THAT(done.err, Contains("server1 runs VIP, haproxy.") && Contains("server4 should fence it and take over"));
   CHECK_THAT(done.out, Contains("    3.150 s  server4: VIP started\n    3.250 s  server4: haproxy started\n"));
   CHECK_THAT(done.out, Contains("PASS  service back after 3.250 s; fenced: server1; never active on both nodes (") &&

@@ -150,7 +150,7 @@ TEST_CASE("node reboot: --all begins with the idle node, and follows the job to 
   const auto done = duet(daemon, "node reboot --all");
   CHECK(done.code == 0);
   CHECK(done.out == "one\ntwo\n");
-  CHECK(setup_of<ControlRebootOn>(daemon, 1).control.job.target_boot ==
+  CHECK(setup_of<ControlRebootOn>(daemon, 1).request.job.target_boot ==
         daemon.view.state.node(server4).incarnation.boot);
 }
 

@@ -22,7 +22,7 @@ struct SbdCluster {
     SetupResult result;
     if (const auto* order = std::get_if<ControlSbdOn>(&request)) {
       result.text = texts[order->node];
-      if (changes_sbd(order->control.verb)) changed[order->node] = order->control.variables;
+      if (changes_sbd(order->request.verb)) changed[order->node] = order->request.variables;
       return result;
     }
     NodeFacts facts;

@@ -356,7 +356,7 @@ std::vector<std::string> all_lines(const PlanFile& file, const PlanFile& output)
 /// Asks duet-admind for something without changing it.
 bool only_asks(const SetupRequestBody& request) {
   if (const auto* setup = std::get_if<SetUpCluster>(&request)) return setup->dry_run;
-  if (const auto* sbd = std::get_if<ControlSbdOn>(&request)) return sbd->control.verb == SbdVerb::check;
+  if (const auto* sbd = std::get_if<ControlSbdOn>(&request)) return sbd->request.verb == SbdVerb::check;
   return std::holds_alternative<DescribeNodes>(request);
 }
 

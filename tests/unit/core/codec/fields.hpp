@@ -180,7 +180,7 @@ DUET_FIELDS(Finding, 7);
 DUET_FIELDS(LinkFault, 4);
 DUET_FIELDS(RetryTime, 3);
 DUET_FIELDS(StopProgress, 4);
-DUET_FIELDS(ClusterView, 23);
+DUET_FIELDS(ClusterView, 25);
 DUET_FIELDS(HistoryItem, 6);
 DUET_FIELDS(HistoryReply, 2);
 DUET_FIELDS(GetEvents, 1);
@@ -210,7 +210,7 @@ DUET_FIELDS(ExamineMachine, 3);
 DUET_FIELDS(FetchFenceKey, 3);
 DUET_FIELDS(FenceKey, 2);
 DUET_FIELDS(DescribeNode, 2);
-DUET_FIELDS(StageChange, 5);
+DUET_FIELDS(StageChange, 6);
 DUET_FIELDS(SwitchChange, 1);
 DUET_FIELDS(DropChange, 1);
 DUET_FIELDS(AskChange, 1);
@@ -229,14 +229,14 @@ DUET_FIELDS(NodeFacts, 10);
 DUET_FIELDS(NodeReply, 3);
 DUET_FIELDS(ChangeRecord, 3);
 DUET_FIELDS(ChangeDecision, 2);
-DUET_FIELDS(AdmindState, 3);
+DUET_FIELDS(AdmindState, 4);
 DUET_FIELDS(HostAddress, 3);
 DUET_FIELDS(PairHosts, 6);
 DUET_FIELDS(ForgetHosts, 1);
 DUET_FIELDS(SetUpNode, 2);
 DUET_FIELDS(SetUpCluster, 12);
 DUET_FIELDS(ControlNodes, 4);
-DUET_FIELDS(ChangeCorosync, 3);
+DUET_FIELDS(ChangeCorosync, 4);
 DUET_FIELDS(DistributeFenceKey, 2);
 DUET_FIELDS(DescribeNodes, 2);
 DUET_FIELDS(KeepSecret, 1);
@@ -247,8 +247,13 @@ DUET_FIELDS(MoveReason, 2);
 DUET_FIELDS(MoveRecord, 9);
 DUET_FIELDS(ClientList, 2);
 DUET_FIELDS(ShareClients, 1);
+DUET_FIELDS(PlannedJob, 9);
+DUET_FIELDS(JobList, 1);
+DUET_FIELDS(ControlJob, 3);
+DUET_FIELDS(ControlJobOn, 2);
+DUET_FIELDS(KeptJob, 3);
 DUET_FIELDS(RebootMachine, 2);
-DUET_FIELDS(RebootJob, 9);
+DUET_FIELDS(RebootJob, 10);
 DUET_FIELDS(ControlReboot, 2);
 DUET_FIELDS(ControlRebootOn, 2);
 DUET_FIELDS(ListedContent, 2);
@@ -267,72 +272,39 @@ DUET_FIELDS(SetupReply, 2);
 /// References to all fields. A wrong number in the list above does not compile here.
 template <class T>
 auto fields(const T& value) {
-  constexpr std::size_t n = field_count<T>;
-  static_assert(n >= 1 && n <= 21, "not in the list above");
-  if constexpr (n == 1) {
-    const auto& [a] = value;
-    return std::tie(a);
-  } else if constexpr (n == 2) {
-    const auto& [a, b] = value;
-    return std::tie(a, b);
-  } else if constexpr (n == 3) {
-    const auto& [a, b, c] = value;
-    return std::tie(a, b, c);
-  } else if constexpr (n == 4) {
-    const auto& [a, b, c, d] = value;
-    return std::tie(a, b, c, d);
-  } else if constexpr (n == 5) {
-    const auto& [a, b, c, d, e] = value;
-    return std::tie(a, b, c, d, e);
-  } else if constexpr (n == 6) {
-    const auto& [a, b, c, d, e, f] = value;
-    return std::tie(a, b, c, d, e, f);
-  } else if constexpr (n == 7) {
-    const auto& [a, b, c, d, e, f, g] = value;
-    return std::tie(a, b, c, d, e, f, g);
-  } else if constexpr (n == 8) {
-    const auto& [a, b, c, d, e, f, g, h] = value;
-    return std::tie(a, b, c, d, e, f, g, h);
-  } else if constexpr (n == 9) {
-    const auto& [a, b, c, d, e, f, g, h, i] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i);
-  } else if constexpr (n == 10) {
-    const auto& [a, b, c, d, e, f, g, h, i, j] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i, j);
-  } else if constexpr (n == 11) {
-    const auto& [a, b, c, d, e, f, g, h, i, j, k] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i, j, k);
-  } else if constexpr (n == 12) {
-    const auto& [a, b, c, d, e, f, g, h, i, j, k, l] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l);
-  } else if constexpr (n == 13) {
-    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m);
-  } else if constexpr (n == 14) {
-    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o);
-  } else if constexpr (n == 15) {
-    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p);
-  } else if constexpr (n == 16) {
-    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q);
-  } else if constexpr (n == 17) {
-    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r);
-  } else if constexpr (n == 18) {
-    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s);
-  } else if constexpr (n == 19) {
-    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t);
-  } else if constexpr (n == 20) {
-    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u);
-  } else {
-    const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u, v] = value;
-    return std::tie(a, b, c, d, e, f, g, h, i, j, k, l, m, o, p, q, r, s, t, u, v);
+  static_assert(field_count<T> >= 1 && field_count<T> <= 26, "not in the list above");
+#define DUET_TIE(count, ...)                 \
+  if constexpr (field_count<T> == (count)) { \
+    const auto& [__VA_ARGS__] = value;       \
+    return std::tie(__VA_ARGS__);            \
   }
+  DUET_TIE(1, a)
+  DUET_TIE(2, a, b)
+  DUET_TIE(3, a, b, c)
+  DUET_TIE(4, a, b, c, d)
+  DUET_TIE(5, a, b, c, d, e)
+  DUET_TIE(6, a, b, c, d, e, f)
+  DUET_TIE(7, a, b, c, d, e, f, g)
+  DUET_TIE(8, a, b, c, d, e, f, g, h)
+  DUET_TIE(9, a, b, c, d, e, f, g, h, i)
+  DUET_TIE(10, a, b, c, d, e, f, g, h, i, j)
+  DUET_TIE(11, a, b, c, d, e, f, g, h, i, j, k)
+  DUET_TIE(12, a, b, c, d, e, f, g, h, i, j, k, l)
+  DUET_TIE(13, a, b, c, d, e, f, g, h, i, j, k, l, m)
+  DUET_TIE(14, a, b, c, d, e, f, g, h, i, j, k, l, m, n)
+  DUET_TIE(15, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o)
+  DUET_TIE(16, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p)
+  DUET_TIE(17, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q)
+  DUET_TIE(18, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r)
+  DUET_TIE(19, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s)
+  DUET_TIE(20, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t)
+  DUET_TIE(21, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u)
+  DUET_TIE(22, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v)
+  DUET_TIE(23, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w)
+  DUET_TIE(24, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x)
+  DUET_TIE(25, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y)
+  DUET_TIE(26, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z)
+#undef DUET_TIE
 }
 
 template <class T>

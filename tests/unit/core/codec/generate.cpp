@@ -727,6 +727,8 @@ IpcRequest Generator::ipc_request(std::size_t index) {
       return {u64(), GetHistory{u32(), u64(), flip()}};
     case 2:
       return {u64(), request()};
+    case 4:
+      return {u64(), JobList{{planned_job()}}};
     default:
       return {u64(), GetEvents{u64()}};
   }
@@ -761,6 +763,8 @@ ClusterView Generator::view() {
   out.unsafe = list<Finding>(2, finding);
   out.retries = list<RetryTime>(2, [this] { return RetryTime{id(), node(), milliseconds()}; });
   out.stops = list<StopProgress>(2, [this] { return StopProgress{id(), node(), milliseconds(), milliseconds()}; });
+  if (flip()) out.job = planned_job();
+  out.unequal_files = names();
   out.links_down = list<LinkFault>(2, [this] {
     return LinkFault{node(), static_cast<std::uint32_t>(below(8)), "10.0.0.1", "10.0.0.4"};
   });
@@ -791,7 +795,7 @@ ClusterEvent Generator::event() {
           maybe<EventStep>([this] { return static_cast<EventStep>(below(6)); }),
           text(),
           maybe<EventFacts>([this] {
-            return EventFacts{static_cast<EventAction>(below(33)),
+            return EventFacts{static_cast<EventAction>(below(37)),
                               static_cast<EventResult>(below(8)),
                               text(),
                               pick<OpStatus>(),

@@ -46,6 +46,8 @@ class Generator {
   ClientList client_list();
   RebootMachine reboot_machine();
   ControlReboot control_reboot();
+  PlannedJob planned_job();
+  ControlJob control_job();
   ChangeFile change_file();
   MachineOrder machine_order(std::size_t index);
   MachineReply machine_reply();

@@ -60,7 +60,24 @@ ControlReboot Generator::control_reboot() {
            duration(),
            {text()},
            machine_reply().error,
-           duration()}};
+           duration(),
+           flip()}};
+}
+
+PlannedJob Generator::planned_job() {
+  return {static_cast<PlannedJob::Kind>(below(4)),
+          text(),
+          change(),
+          name(),
+          static_cast<PlannedJob::State>(below(5)),
+          wall_time(),
+          wall_time(),
+          text(),
+          machine_reply().error};
+}
+
+ControlJob Generator::control_job() {
+  return {static_cast<ControlJob::Verb>(below(3)), planned_job(), duration()};
 }
 
 ChangeFile Generator::change_file() {

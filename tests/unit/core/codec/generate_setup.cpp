@@ -54,7 +54,7 @@ NodeRequest Generator::node_request(std::size_t index) {
         return DescribeNode{names(), maybe<ExamineMachine>([this] { return examine(); })};
       case 3:
         return StageChange{change(), members(), node_files(), list<KnownNode>(2, [this] { return known_node(); }),
-                           flip()};
+                           flip(),   digest()};
       case 4:
         return SwitchChange{change()};
       case 5:
@@ -86,6 +86,10 @@ NodeRequest Generator::node_request(std::size_t index) {
         return change_file();
       case 19:
         return ReadReport{u32(), u32(), u32()};
+      case 20:
+        return JobList{{planned_job(), planned_job()}};
+      case 21:
+        return control_job();
       default:
         return AskDuetd{text()};
     }
@@ -119,6 +123,9 @@ NodeReply Generator::node_reply(std::size_t index) {
     case 8:
       out.body = control_reboot().job;
       break;
+    case 9:
+      out.body = JobList{{planned_job()}};
+      break;
     default:
       out.body = DuetdAnswer{text()};
       break;
@@ -139,6 +146,7 @@ AdmindState Generator::admind_state() {
   out.record.destroyed = flip();
   if (flip()) out.record.switched = change();
   if (flip()) out.decision = {change(), names()};
+  out.jobs = list<KeptJob>(2, [this] { return KeptJob{planned_job(), flip(), flip()}; });
   return out;
 }
 
@@ -189,7 +197,7 @@ SetupRequest Generator::setup_request(std::size_t index) {
       if (flip()) return {u64(), ControlNodes{ClusterVerb::destroy, names(), false, {"a.service"}}};
       return {u64(), ControlNodes{static_cast<ClusterVerb>(below(11)), names(), flip()}};
     case 6:
-      return {u64(), ChangeCorosync{text(), flip() ? digest() : std::string{}, flip()}};
+      return {u64(), ChangeCorosync{text(), flip() ? digest() : std::string{}, flip(), change()}};
     case 7:
       return {u64(), DistributeFenceKey{flip() ? name() : std::string{}, flip()}};
     case 8:
@@ -210,6 +218,8 @@ SetupRequest Generator::setup_request(std::size_t index) {
       return {u64(), RollOutFile{id(), text(), name(), name(), flip(), {ListedContent{id(), text()}}, flip()}};
     case 17:
       return {u64(), ReadReportOn{name(), ReadReport{u32(), u32(), u32()}}};
+    case 18:
+      return {u64(), ControlJobOn{name(), control_job()}};
     default:
       return {u64(), AskDuetdOn{name(), AskDuetd{text()}}};
   }
