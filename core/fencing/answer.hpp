@@ -13,9 +13,6 @@ namespace duet {
 inline constexpr std::int32_t status_on = 0;
 inline constexpr std::int32_t status_off = 2;
 
-/// The detail of a successful fencing in the history begins with this if every device was asked afterwards.
-inline constexpr const char* verified_off_text = "verified off";
-
 /// The agent has run to its end, and ended with `code`.
 [[nodiscard]] inline bool exited_with(const OpOutcome& outcome, std::int32_t code) {
   return outcome.status == OpStatus::done && outcome.exit_code == code;

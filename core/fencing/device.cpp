@@ -240,6 +240,20 @@ std::vector<DeviceStep> device_steps(const ClusterConfig& config, const FenceDev
   return std::move(level.steps);
 }
 
+std::uint64_t outlet_digest(const DeviceStep& step) {
+  QuickDigest digest;
+  digest.add(step.agent);
+  digest.add(step.plug);
+  digest.add(step.status_action);
+  for (const auto& [name, value] : step.parameters) {
+    // The choice between these two names depends on the metadata, which a new duetd does not have at once.
+    if ((name == "plug" || name == "port") && value == step.plug) continue;
+    digest.add(name);
+    digest.add(value);
+  }
+  return digest.value();
+}
+
 RunFenceAgent agent_call(const DeviceStep& step, const std::string& target_name, const std::string& action,
                          Duration timeout, std::uint64_t run) {
   RunFenceAgent call;

@@ -35,6 +35,9 @@ struct DeviceStep {
   bool fabric = false;                  ///< see is_fabric()
   OffTrust off_trust = OffTrust::none;  ///< before a power-off
   Duration agent_delay{0};              ///< the agent's own `delay`, for which it waits before each power-off
+
+  /// Whether the step is meant to end the machine, rather than to cut it off or only to decide.
+  [[nodiscard]] bool is_supply() const { return !fabric && !heuristic; }
 };
 
 /// Devices of one level, all of which must succeed.
@@ -74,6 +77,9 @@ struct DelaySpread {
 /// or in no level, so that it can be tried.
 [[nodiscard]] std::vector<DeviceStep> device_steps(const ClusterConfig& config, const FenceDevice& device,
                                                    const Node& target, const FenceAgent* agent = nullptr);
+
+/// Identifies the outlet by what its agent is told. Timeouts, delays and the device's name do not change it.
+[[nodiscard]] std::uint64_t outlet_digest(const DeviceStep& step);
 
 /// A call of the agent for a step.
 [[nodiscard]] RunFenceAgent agent_call(const DeviceStep& step, const std::string& target_name,

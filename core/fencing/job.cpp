@@ -198,11 +198,16 @@ void FenceJob::advance(Instant now, std::uint64_t& next_run) {
       agent_call(step, request_.target_name, step.status_action, step.status_timeout, call_->run));
 }
 
+std::string FenceJob::staleness(const DeviceLevel& level) const {
+  if (!context_.power.is_stale(level, request_.boot) || mutant::active("SP1")) return {};
+  return stale_plug_text(*std::ranges::find_if(level.steps, &DeviceStep::is_supply), request_.target_name);
+}
+
 /// Afterwards the job either waits, or has a level that is due for its first order.
 void FenceJob::begin_level(Instant now) {
   if (level_ == 0 && device_back_ && *device_back_ <= now) device_back_.reset();
-  const std::string obstacle =
-      supply() == nullptr ? "no usable fence device covers it" : silence_.obstacle(levels_[level_], now);
+  std::string obstacle = supply() == nullptr ? "no usable fence device covers it" : staleness(levels_[level_]);
+  if (obstacle.empty()) obstacle = silence_.obstacle(levels_[level_], now);
   if (obstacle.empty()) {
     if (silence_.reports_off(levels_[level_], now)) turn_ = {After::wait, now, RaceProof::off};
     wait_for_window(now);
@@ -300,6 +305,7 @@ void FenceJob::order_ended(const OpOutcome& outcome, bool was_silent, Instant no
   const bool ok = exited_with(outcome, 0) || (mutant::active("M02") && outcome.status == OpStatus::timed_out);
   FencerNote& told = note_result("off", ok ? "done" : agent_failure_text(outcome), ok, outcome);
   if (!ok) {
+    told.device_failed = !supply()->heuristic;
     silence_.order_failed(*supply(), outcome, was_silent);
     return level_failed(agent_failure_text(outcome), now);
   }
@@ -310,8 +316,9 @@ void FenceJob::order_ended(const OpOutcome& outcome, bool was_silent, Instant no
 
 void FenceJob::verification_ended(const OpOutcome& outcome, Instant now) {
   const bool off = exited_with(outcome, status_off);
-  note_result("status", off ? "off" : agent_failure_text(outcome), off, outcome);
+  FencerNote& told = note_result("status", off ? "off" : agent_failure_text(outcome), off, outcome);
   if (run_->confirms(outcome, restorer_.may_still_power_on(now))) return level_advanced(now);
+  told.device_failed = true;
   level_failed(exited_with(outcome, status_on)
                    ? "the device still says 'on' after off succeeded"
                    : "off succeeded, but the state could not be verified: " + agent_failure_text(outcome),
@@ -319,6 +326,8 @@ void FenceJob::verification_ended(const OpOutcome& outcome, Instant now) {
 }
 
 void FenceJob::level_advanced(Instant now) {
+  // An earlier "off" may have been refuted since the level began.
+  if (const std::string why = staleness(run_->level()); !why.empty()) return level_failed(why, now);
   if (run_->next() == LevelRun::Next::repeat) {
     note_result("off", "the node was still sending after the power-off request; repeating it", false, {});
   }
@@ -326,6 +335,7 @@ void FenceJob::level_advanced(Instant now) {
   FencerNote& told = note(Kind::done, run_->success_text());
   told.took = now - first_.raised;
   told.verified = run_->is_verified();
+  told.at_fabric = run_->level().steps.back().fabric;
   if (told.verified) context_.power.said_off({request_.boot, run_->level().steps});
   silence_.forget_devices();
   restorer_.after_success(request_, run_->level(), run_->was_reset(), now);

@@ -75,6 +75,8 @@ class FenceJob {
   [[nodiscard]] bool peer_goes_first() const { return lets_peer_go_first(first_.race, first_.raised); }
   [[nodiscard]] std::string wait_text() const;
   [[nodiscard]] std::string step_text() const;
+  /// Why the level is no evidence against the target's boot; empty if it is.
+  [[nodiscard]] std::string staleness(const DeviceLevel& level) const;
   void begin_level(Instant now);
   void wait_for_window(Instant now);
   void give_order(Instant now, std::uint64_t run);

@@ -74,7 +74,7 @@ void LevelRun::supply_is_off() {
 
 std::string LevelRun::success_text() const {
   const bool fabric = level_.steps.back().fabric;
-  if (!unverified_) return std::string{verified_off_text} + (fabric ? " at the fabric; the machine may still run" : "");
+  if (!unverified_) return fabric ? "verified off at the fabric; the machine may still run" : "verified off";
   return reset_sent_ ? "reset according to the agent, which cannot be confirmed"
                      : "off according to the agent, which has no status action";
 }

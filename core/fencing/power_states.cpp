@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/base/digest.hpp"
+#include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
@@ -43,6 +45,17 @@ QueryBudget budget_for(PowerStates::Reason reason) {
 }
 
 }  // namespace
+
+std::uint64_t boot_digest(const BootId& boot) {
+  QuickDigest digest;
+  digest.add(boot.get());
+  return digest.value();
+}
+
+std::string stale_plug_text(const DeviceStep& step, const std::string& machine) {
+  return concat("the plug '", escape_line(step.plug, 64), "' of ", step.device, " was reported as off while ", machine,
+                " was running, so it is not used to fence that node");
+}
 
 Instant PowerStates::next_allowed(Reason reason) const {
   const auto account = accounts_.find(reason);
@@ -99,11 +112,23 @@ Duration PowerStates::answer_limit(const ObjectId& device) const {
 }
 
 bool PowerStates::is_refuted(const DeviceLevel& level) const {
-  return std::ranges::any_of(level.steps, [this](const DeviceStep& step) { return refuted_.contains(step.device); });
+  return std::ranges::any_of(
+      level.steps, [this](const DeviceStep& step) { return refuted_.contains(step.device) || is_stale(step); });
+}
+
+bool PowerStates::is_stale(const DeviceStep& step) const {
+  return !stale_.empty() && stale_.contains(outlet_digest(step));
+}
+
+bool PowerStates::is_stale(const DeviceLevel& level, const BootId& boot) const {
+  if (stale_.empty() || std::ranges::none_of(level.steps, &DeviceStep::is_supply)) return false;
+  return std::ranges::all_of(level.steps, [&](const DeviceStep& step) {
+    return !step.is_supply() || (is_stale(step) && stale_.at(outlet_digest(step)) == boot_digest(boot));
+  });
 }
 
 bool PowerStates::trusts_off(const DeviceStep& step, bool from_duet_virtd) const {
-  if (refuted_.contains(step.device) && !mutant::active("PM21")) return false;
+  if ((refuted_.contains(step.device) || is_stale(step)) && !mutant::active("PM21")) return false;
   return step.off_trust == OffTrust::full || (step.off_trust == OffTrust::from_duet_virtd && from_duet_virtd);
 }
 

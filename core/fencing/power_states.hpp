@@ -22,6 +22,12 @@ struct OffAnswer {
   std::vector<DeviceStep> steps;
 };
 
+/// The outlets that were reported as off, with all others of their level, while the machine ran. Maps outlet_digest()
+/// to the boot_digest() of that machine.
+using StaleOutlets = std::map<std::uint64_t, std::uint64_t>;
+[[nodiscard]] std::uint64_t boot_digest(const BootId& boot);
+[[nodiscard]] std::string stale_plug_text(const DeviceStep& step, const std::string& machine);
+
 class PowerStates {
  public:
   /// Each reason for a query has its own rate limit, so that forged host notices cannot starve the fencer's queries.
@@ -56,6 +62,10 @@ class PowerStates {
   /// Sets the devices that have reported a running machine as off.
   void distrust(std::set<ObjectId> devices) { refuted_ = std::move(devices); }
   [[nodiscard]] bool is_refuted(const DeviceLevel& level) const;
+  void set_stale(StaleOutlets outlets) { stale_ = std::move(outlets); }
+  [[nodiscard]] bool is_stale(const DeviceStep& step) const;
+  /// Whether the level is no evidence against that boot, because all of its supplies are stale.
+  [[nodiscard]] bool is_stale(const DeviceLevel& level, const BootId& boot) const;
   /// Whether "off" from this device shows, without a power-off, that the machine has no power.
   [[nodiscard]] bool trusts_off(const DeviceStep& step, bool from_duet_virtd) const;
   void said_off(OffAnswer answer) { off_answer_ = std::move(answer); }
@@ -76,6 +86,7 @@ class PowerStates {
   std::map<Reason, Account> accounts_;
   std::map<ObjectId, Duration> answer_times_;
   std::set<ObjectId> refuted_;
+  StaleOutlets stale_;
   std::optional<OffAnswer> off_answer_;
 };
 

@@ -8,7 +8,7 @@ duet_library(node LAYER 6
           notices.cpp older_peer.cpp operations.cpp orders.cpp overdue_peer.cpp overrides.cpp planner.cpp
           request_table.cpp requests.cpp retries.cpp self_fence.cpp snapshots.cpp solo_watch.cpp step_context.cpp
           story.cpp stream.cpp timeline.cpp transport_guard.cpp trials.cpp trust.cpp turns.cpp unconfirmed.cpp
-          unfencing.cpp writes.cpp attributes.cpp dampening.cpp dlm_requests.cpp refuted_devices.cpp
+          unfencing.cpp writes.cpp attributes.cpp dampening.cpp dlm_requests.cpp refuted_devices.cpp plug_check.cpp
           own_fitness.cpp provisional_standby.cpp lone_start.cpp large_proposals.cpp
           peer_hardware.cpp
           role_flaps.cpp sbd_guard.cpp abandoned_stops.cpp own_readiness.cpp succession.cpp

@@ -29,6 +29,17 @@ std::int64_t age_ms(Instant now, Instant then) {
   return std::max<std::int64_t>((now - then) / 1ms, 0);
 }
 
+/// A failed monitor says more than what follows from it.
+DeviceHealth with_verdict(DeviceHealth health, const PlugVerdict& verdict) {
+  if (health.known && !health.healthy) return health;
+  if (verdict.awaits_status) health.known = health.healthy = false;
+  if (verdict.fault.empty()) return health;
+  health.known = true;
+  health.healthy = false;
+  health.detail = verdict.fault;
+  return health;
+}
+
 /// Any host answers a plain monitor, also one that does not have the peer's machine. With a plug, the agent fails
 /// unless a host lists that machine. A peer that is away may rightly be in no list.
 RunFenceAgent check_call(const ClusterConfig& config, const ClusterState& state, NodeId self, const FenceDevice& device,
@@ -48,14 +59,14 @@ RunFenceAgent check_call(const ClusterConfig& config, const ClusterState& state,
 void DeviceMonitor::load(StateWriter& writer, const StoreImage& stored) {
   for (const ObjectId& device : stored.verified_devices) {
     const bool exists = config_.committed().device(device) != nullptr;
-    if (exists || !device.starts_with(RefutedDevices::record_prefix)) stored_verified_.insert(device);
+    if (exists || !RefutedDevices::is_record(device)) stored_verified_.insert(device);
     if (exists) writer.verify_device(device);
   }
 }
 
 /// A device that was added or changed is checked at once, and its last result is void. The others keep their times.
 void DeviceMonitor::on_config_changed() {
-  std::erase_if(checked_on_, [this](const auto& item) { return !state_.devices.contains(item.first.first); });
+  std::erase_if(reports_, [this](const auto& item) { return !state_.devices.contains(item.first.first); });
   const ClusterConfig& effective = config_.effective();
   std::erase_if(devices_, [&](const auto& item) {
     const FenceDevice* config = effective.device(item.first);
@@ -69,7 +80,9 @@ void DeviceMonitor::on_config_changed() {
 }
 
 void DeviceMonitor::poll() {
+  plugs_.poll();
   begin_checks();
+  update_verdicts();
   send_reports();
   store_verified();
 }
@@ -87,13 +100,50 @@ void DeviceMonitor::begin_checks() {
       step_.execute(CancelRun{std::exchange(device.run, 0)});
       device.listing = false;
     }
+    // Only an "on" lets a stale level fence again, so it is still asked between the attempts.
+    if (needed) fencer_.backs_off() && plugs_.is_stale(id) ? plugs_.advance(id) : plugs_.cancel(id);
     if (needed || device.run != 0) continue;
-    if (now() >= device.due) {
+    if (now() < device.due) {
+      step_.wake_at(device.due);
+      if (knows_targets(id, device)) plugs_.advance(id);
+    } else if (!device.health.healthy || !plugs_.is_asking(id)) {
+      plugs_.cancel(id);  // a query from the time of an outage must not hide its end
       device.run = runs_.take();
       step_.execute(check_call(config_.effective(), state_, self(), *config, device.run));
-    } else {
-      step_.wake_at(device.due);
     }
+  }
+}
+
+/// A device is not asked about a machine that its list lacks, and that list counts once its report has been applied.
+bool DeviceMonitor::knows_targets(const ObjectId& id, const Device& device) const {
+  if (!device.listed) return device.health.known;
+  const auto known = state_.devices.find(id);
+  return known != state_.devices.end() && known->second.seen.contains(self()) && known->second.seen.at(self()).listed;
+}
+
+void DeviceMonitor::note_order(const FencerNote& result) {
+  const auto found = devices_.find(result.device);
+  if (found == devices_.end()) return;
+  Device& device = found->second;
+  if (result.ok && result.step == "off") device.order_fault.clear();
+  if (!result.device_failed) return;
+  device.order_fault = fmt::format("the power-off of {} {}: {}", result.request.target_name,
+                                   result.step == "off" ? "failed" : "was not confirmed", result.text);
+  device.checked = now();
+  device.due = std::min(device.due, now() + check_again_first);
+}
+
+void DeviceMonitor::update_verdicts() {
+  for (auto& [id, device] : devices_) {
+    PlugVerdict verdict = plugs_.verdict(id);
+    if (verdict.fault.empty()) verdict.fault = device.order_fault;
+    if (verdict == device.verdict) continue;
+    if (!verdict.fault.empty() && device.verdict.fault.empty() && device.order_fault.empty()) {
+      step_.log(Level::error, fmt::format("fence device {} is not usable: {}", id, verdict.fault));
+    }
+    device.verdict = std::move(verdict);
+    device.reported = false;
+    step_.status_changed();
   }
 }
 
@@ -103,7 +153,8 @@ void DeviceMonitor::check_now(const ObjectId& id) {
 
 bool DeviceMonitor::fails_here(const ObjectId& id) const {
   const auto device = devices_.find(id);
-  return device != devices_.end() && device->second.health.known && !device->second.health.healthy;
+  return plugs_.is_stale(id) ||
+         (device != devices_.end() && device->second.health.known && !device->second.health.healthy);
 }
 
 void DeviceMonitor::check_unverified_now() {
@@ -155,6 +206,9 @@ void DeviceMonitor::check_ended(const FenceDevice& config, Device& device, const
   const bool changed = !device.health.known || device.health.healthy != healthy;
   device.health = DeviceHealth{id, self(), true, healthy, fault.value_or(""), 0};
   device.reported = false;
+  device.order_fault.clear();
+  plugs_.read_levels();
+  if (healthy) plugs_.ask_again(id);
   if (changed) step_.status_changed();
   if (healthy && changed) {
     fencer_.retry_now(now());
@@ -196,11 +250,16 @@ void DeviceMonitor::list_ended(const FenceDevice& config, Device& device, const 
 void DeviceMonitor::send_reports() {
   if (!channel_.can_send() || channel_.is_merging()) return;
   for (auto& [id, device] : devices_) {
-    if (refuted_.contains(id) && !std::exchange(device.refuted, true)) device.reported = false;
+    if (refuted_.contains(id) && !std::exchange(device.refuted, true)) {
+      device.reported = false;
+      plugs_.ask_again(id);  // a test or the peer may have found it out
+    }
     if (device.reported || device.listing || !device.health.known) continue;
     if (config_.committed().device(id) == nullptr) continue;  // an emergency override does not concern the peer yet
     DeviceReport report{
         id, {device.health.healthy, device.fingerprint, device.health.detail, {}}, age_ms(now(), device.checked)};
+    report.awaits_status = device.verdict.awaits_status;
+    report.fault = device.verdict.fault;
     report.seen.refuted = device.refuted && device.health.healthy;
     if (device.listed) report.seen.listed.emplace(device.listed->begin(), device.listed->end());
     device.reported = channel_.send(std::move(report));
@@ -213,7 +272,8 @@ void DeviceMonitor::apply(StateWriter& writer, NodeId sender, const DeviceReport
   const bool same = own != devices_.end() && own->second.fingerprint == report.seen.fingerprint;
   if (same && report.seen.refuted) refuted_.refute(report.device);
   writer.note_device_seen(report.device, sender, report.seen);
-  checked_on_[{report.device, sender}] = now() - report.age_ms * 1ms;
+  reports_[{report.device, sender}] = {now() - report.age_ms * 1ms, {report.awaits_status, report.fault}};
+  if (report.seen.listed) plugs_.read_levels();
   if (!report.seen.healthy || !writer.verify_device(report.device)) return;
   step_.log(Level::notice, fmt::format("fence device {} has answered {}", report.device, name_of(sender)));
 }
@@ -241,7 +301,8 @@ std::vector<DeviceHealth> DeviceMonitor::health(Instant now) const {
       const auto member = state_.nodes.find(node.id);
       if (node.id == self()) {
         const DeviceHealth& own = device.health;
-        all.push_back({id, node.id, own.known, own.healthy, own.detail, own.known ? age_ms(now, device.checked) : 0});
+        const std::int64_t age = device.checked == Instant{} ? 0 : age_ms(now, device.checked);
+        all.push_back(with_verdict({id, node.id, own.known, own.healthy, own.detail, age}, device.verdict));
       } else if (member != state_.nodes.end() && member->second.membership != Membership::absent) {
         all.push_back(health_on_peer(id, device, node.id, now));
       }
@@ -253,12 +314,12 @@ std::vector<DeviceHealth> DeviceMonitor::health(Instant now) const {
 DeviceHealth DeviceMonitor::health_on_peer(const ObjectId& id, const Device& device, NodeId node, Instant now) const {
   DeviceHealth unknown{id, node, false, false, "", 0};
   const auto known = state_.devices.find(id);
-  const auto checked = checked_on_.find({id, node});
-  if (known == state_.devices.end() || !known->second.seen.contains(node) || checked == checked_on_.end())
-    return unknown;
+  const auto checked = reports_.find({id, node});
+  if (known == state_.devices.end() || !known->second.seen.contains(node) || checked == reports_.end()) return unknown;
   const DeviceSeen& seen = known->second.seen.at(node);
   if (seen.fingerprint != device.fingerprint) return unknown;
-  return {id, node, true, seen.healthy, seen.detail, age_ms(now, checked->second)};
+  const Reported& report = checked->second;
+  return with_verdict({id, node, true, seen.healthy, seen.detail, age_ms(now, report.checked)}, report.verdict);
 }
 
 void DeviceMonitor::on_executor_connected(const ExecWelcome& /*welcome*/) {

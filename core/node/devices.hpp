@@ -11,19 +11,20 @@
 #include <vector>
 
 #include "core/node/agent_catalog.hpp"
-#include "core/node/refuted_devices.hpp"
+#include "core/node/plug_check.hpp"
 
 namespace duet::node {
 
 class DeviceMonitor : public Component {
  public:
-  DeviceMonitor(Services& services, const AgentCatalog& agents, RefutedDevices& refuted)
+  DeviceMonitor(Services& services, const AgentCatalog& agents, RefutedDevices& refuted, PlugCheck& plugs)
       : Component{services},
         fencer_{services.fencer},
         unfencer_{services.unfencer},
         runs_{services.fence_runs},
         agents_{agents},
-        refuted_{refuted} {}
+        refuted_{refuted},
+        plugs_{plugs} {}
 
   void load(StateWriter& writer, const StoreImage& stored);
   void poll();
@@ -31,7 +32,9 @@ class DeviceMonitor : public Component {
   void check_now(const ObjectId& id);
   /// S18 requires an answer to the device's own check before anything starts.
   void check_unverified_now();
-  /// Whether the device's last check on this node failed.
+  /// No check runs during a fencing, so the results of its calls stand in for them.
+  void note_order(const FencerNote& result);
+  /// Whether the device's last check on this node failed, or its plug is stale.
   [[nodiscard]] bool fails_here(const ObjectId& id) const;
   [[nodiscard]] std::vector<DeviceHealth> health(Instant now) const;
 
@@ -53,7 +56,16 @@ class DeviceMonitor : public Component {
     std::optional<std::set<NodeId>> listed = {};  ///< the nodes whose plugs the device has listed
     bool reported = false;                        ///< `health` was sent in the current epoch
     bool refuted = false;                         ///< as last reported
+    std::string order_fault = {};                 ///< why a power-off has failed since the last check
+    PlugVerdict verdict = {};                     ///< includes `order_fault`
   };
+  /// The parts of a report that are only for display.
+  struct Reported {
+    Instant checked;  ///< on this node's clock
+    PlugVerdict verdict;
+  };
+  [[nodiscard]] bool knows_targets(const ObjectId& id, const Device& device) const;
+  void update_verdicts();
   void begin_checks();
   void send_reports();
   void store_verified();
@@ -68,9 +80,10 @@ class DeviceMonitor : public Component {
   FenceRuns& runs_;
   const AgentCatalog& agents_;
   RefutedDevices& refuted_;
-  std::map<ObjectId, Device> devices_;                         ///< of the effective configuration
-  std::map<std::pair<ObjectId, NodeId>, Instant> checked_on_;  ///< check times that each node reported, on our clock
-  std::set<ObjectId> stored_verified_;                         ///< in the ledger, or in the write queue
+  PlugCheck& plugs_;
+  std::map<ObjectId, Device> devices_;  ///< of the effective configuration
+  std::map<std::pair<ObjectId, NodeId>, Reported> reports_;
+  std::set<ObjectId> stored_verified_;  ///< in the ledger, or in the write queue
 };
 
 }  // namespace duet::node

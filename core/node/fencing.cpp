@@ -64,6 +64,7 @@ void FenceController::record_evidence(NodeId target) {
 
 FenceEvent FenceController::history_event(const FencerNote& note, FenceOutcome outcome) const {
   const Incarnation& own = step_.incarnation();
+  const Verified off = note.at_fabric ? Verified::fabric_off : Verified::power_off;
   return {.id = fmt::format("{}-{}-{}-{}", self().get(), own.boot.get().substr(0, 8), own.start, note.request_id),
           .target = note.request.target,
           .by = self(),
@@ -74,7 +75,8 @@ FenceEvent FenceController::history_event(const FencerNote& note, FenceOutcome o
           .device = note.device,
           .detail = note.text,
           .attempts = note.attempt,
-          .unix_ms = step_.wall().unix_ms};
+          .unix_ms = step_.wall().unix_ms,
+          .verified = note.verified ? off : Verified::nothing};
 }
 
 void FenceController::report(const FencerNote& note) {
@@ -112,6 +114,7 @@ void FenceController::report(const FencerNote& note) {
       }
       return;
     case FencerNote::Kind::device_result:
+      devices_.note_order(note);
       if (const Duration delay = fence_delay(config_.options()); delay > Duration{0} && 2 * note.off_time > delay) {
         step_.log(Level::warning,
                   fmt::format("{} needed more than half of the fencing delay of {} to power {} off; see duet doctor",

@@ -71,7 +71,8 @@ struct FencingParts {
   SbdGuard sbd{services};
   DlmRequests dlm{services, base.heartbeat, base.turns};
   RefutedDevices refuted{services, base.heartbeat};
-  DeviceMonitor devices{services, agents, refuted};
+  PlugCheck plugs{services, base.heartbeat, refuted};
+  DeviceMonitor devices{services, agents, refuted, plugs};
   UnfenceController unfencing{services, base.planner, base.heartbeat, base.self_fence, manual, agents, devices};
   PowerStateCheck power{services, base.heartbeat, evidence, refuted};
   OverduePeerCheck overdue{services, base.heartbeat, power};

@@ -19,7 +19,6 @@
 #include "cli/words/patterns.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
-#include "core/fencing/answer.hpp"
 #include "core/fencing/device.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
@@ -80,7 +79,7 @@ Outcome<Exit> outcome_of(Shell& shell, NodeId target, const std::string& name, c
       if (before.contains(outcome_key(event))) continue;
       const auto took = seconds_text((shell.machine().now() - start) / 1ms);
       if (event.outcome == FenceOutcome::succeeded) {
-        const bool verified = event.detail.starts_with(verified_off_text);
+        const bool verified = event.verified != Verified::nothing;
         shell.note(fmt::format("{}: {}{} after {}\n", name, verified ? "off, verified" : "fenced, as reported",
                                event.device.empty() ? "" : " through " + escape_line(event.device, 80), took));
         const bool json = shell.format == Format::json;
