@@ -10,6 +10,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/join.hpp"
 #include "core/health/clones.hpp"
+#include "core/health/serving.hpp"
 #include "core/health/slow_stops.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/message/ipc_compat.hpp"
@@ -324,7 +325,9 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
   const std::string steps = pending_text(view, item.id) + steps_text(view, plan, item.id);
   const bool has_failed = !view.fencing.empty() && !is_being_fenced(view, view.fencing.front().target);
   const std::string outlook = has_failed && !steps.empty() ? steps : steps + fencing_outlook(view, plan, item.id);
-  out.text += outlook.empty() ? "Nothing will change until one of these causes is resolved.\n" : outlook;
+  out.text += outlook.empty() && next_retry(view, item.id).empty()
+                  ? "Nothing will change until one of these causes is resolved.\n"
+                  : outlook;
   return out;
 }
 
@@ -406,7 +409,9 @@ Explanation quoting_once(const ClusterView& view, Explanation out) {
 }  // namespace
 
 Explanation why_resource(const ClusterView& view, const Plan& plan, const std::string& id) {
-  return quoting_once(view, why_members(view, plan, id));
+  Explanation out = why_members(view, plan, id);
+  if (const std::string retry = next_retry(view, id); !retry.empty()) out.text += fmt::format("Next {}.\n", retry);
+  return quoting_once(view, std::move(out));
 }
 
 Explanation why_not_on(const ClusterView& view, const Plan& plan, const std::string& id, NodeId node) {

@@ -29,11 +29,23 @@ std::map<NodeId, std::uint32_t> readiness_rounds(const ClusterView& view) {
   return rounds;
 }
 
+/// The objection to a step whose move would wait for an instance. Such a move has no operation in the plan yet.
+std::vector<std::string> waiting_moves(const ClusterView& view, const ClusterState& state, const Plan& plan) {
+  const Plan before = plan_of(view);
+  for (const auto& [id, placed] : plan.placement) {
+    if (placed.why.reason != Reason::awaits_instance || !before.placement.contains(id)) continue;
+    if (before.placement.at(id).why != placed.why || (state.resources.contains(id) && state.resources.at(id).preferred))
+      return {escape_line(id + ": " + placed.why.text, 400)};
+  }
+  return {};
+}
+
 bool has_effect_on_services(const ClusterView& view, const PlannedStep& step) {
   ClusterConfig config = view.effective;
   ClusterState state = view.state;
   step(config, state);
-  return !make_plan({config, state, view.quorate, {}, false}).operations.empty();
+  const Plan plan = make_plan({config, state, view.quorate, {}, false});
+  return !plan.operations.empty() || !waiting_moves(view, state, plan).empty();
 }
 
 /// The health status reports a differing file only after two minutes, but a move uses the target's copy immediately.
@@ -71,7 +83,7 @@ std::vector<std::string> objections_to(const ClusterView& view, const PlannedSte
       service_risks(view, config, make_plan({config, state, view.quorate, {}, false}));
   step(config, state);
   const Plan plan = make_plan({config, state, view.quorate, {}, false});
-  std::vector<std::string> objections;
+  std::vector<std::string> objections = waiting_moves(view, state, plan);
   for (const ServiceRisk& risk : service_risks(view, config, plan)) {
     if ((risk.stops && means_to_stop && !is_safe) ||
         std::ranges::count(anyway, risk.service, &ServiceRisk::service) > 0)

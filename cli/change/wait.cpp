@@ -18,6 +18,7 @@
 #include "core/model/clone.hpp"
 #include "core/model/options.hpp"
 #include "core/model/text.hpp"
+#include "core/policy/forecast.hpp"
 
 namespace duet::cli {
 
@@ -125,6 +126,15 @@ bool clones_are_changing(const ClusterView& view, const Plan& plan) {
   return std::ranges::any_of(view.state.resources, is_changing) || std::ranges::any_of(plan.operations, begins);
 }
 
+/// Whether a move waits for a check that has no verdict yet. A forecast lets only such a check pass.
+bool awaits_first_check(const ClusterView& view, const Plan& plan, const Goal& goal) {
+  const auto waits = [&](const auto& placed) {
+    return placed.second.why.reason == Reason::awaits_instance && awaits_steps_of(goal, placed.first);
+  };
+  return std::ranges::any_of(plan.placement, waits) &&
+         !forecast({view.effective, view.state, view.quorate, {}}, 1).settled;
+}
+
 std::ptrdiff_t steps_pending(const ClusterView& view) {
   return std::ranges::count_if(view.state.resources, [](const auto& item) {
     return std::ranges::any_of(item.second.on, [](const auto& place) { return seen_on(place.second).pending; });
@@ -208,7 +218,7 @@ Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
     not_yet = primitive.id;
     break;
   }
-  if (busy(view, plan, goal)) return {Progress::working, ""};
+  if (busy(view, plan, goal) || awaits_first_check(view, plan, goal)) return {Progress::working, ""};
   if (not_yet.empty()) return {Progress::reached, ""};
   if (clones_are_changing(view, plan)) return {Progress::working, ""};
   std::string why = stopped_reason(view, plan, not_yet);

@@ -9,15 +9,18 @@
 
 #include "core/health/agent_reports.hpp"
 #include "core/health/clones.hpp"
+#include "core/model/clone.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/members.hpp"
 #include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/temporary_stop.hpp"
 #include "core/model/ties.hpp"
+#include "core/policy/check_state.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/monitors.hpp"
 #include "core/policy/plan.hpp"
+#include "core/policy/start_retry.hpp"
 
 namespace duet {
 
@@ -39,8 +42,32 @@ std::string_view silence_of(const ClusterView& view, const Primitive& primitive,
   return fitness.lacks(Ability::check) ? "" : "its check has not passed yet";  // that lack is reported separately
 }
 
+/// The primitives of the clones without roles that the resource is colocated with.
+std::vector<ObjectId> followed_clones(const ClusterConfig& config, const ObjectId& id) {
+  std::vector<ObjectId> followed;
+  for (const ColocationConstraint& tie : config.colocations) {
+    const auto clone = tie.score > Score{0} ? clone_options(config, tie.with) : std::nullopt;
+    if (!clone || clone->promotable || clone->max < 2 ||
+        std::ranges::count(primitives_of(config, tie.resource), id) == 0)
+      continue;
+    if (config.clone_around(id) == nullptr)
+      std::ranges::copy(primitives_of(config, tie.with), std::back_inserter(followed));
+  }
+  return followed;
+}
+
+/// Clients reach the instance beside the address, however well the other one answers.
+bool is_mute_beside_follower(const ClusterView& view, const ObjectId& id, NodeId node) {
+  return std::ranges::count(view.state.node(node).fitness.mute, id) > 0 &&
+         std::ranges::any_of(view.effective.primitives, [&](const Primitive& one) {
+           return is_running_on(view.state, one.id, node) &&
+                  std::ranges::count(followed_clones(view.effective, one.id), id) > 0;
+         });
+}
+
 /// The first checks after a start may fail harmlessly. After a resource failure, they show that it is still down.
 Severity level_of_silence(const ClusterView& view, const ObjectId& id, NodeId node) {
+  if (is_mute_beside_follower(view, id, node)) return Severity::error;
   const ResourceState& resource = view.state.resources.at(id);
   const bool has_failed =
       !resource.on.at(node).failures.empty() ||
@@ -121,6 +148,24 @@ std::string unanswered_probe_text(const ObjectId& id, const std::string& node) {
   return fmt::format("the probe of {} on {} has not shown yet that it is stopped there", id, node);
 }
 
+/// Why the instance on that node may not serve what moves there; empty if no reason is known.
+std::string instance_risk(const ClusterView& view, const ObjectId& id, NodeId node) {
+  const Primitive* primitive = view.effective.primitive(id);
+  const ResourceOnNode* on = view.state.find(id, node);
+  if (primitive == nullptr || on == nullptr) return {};
+  const std::string name = view.effective.node_name(node);
+  const auto is_recent_repeat = [&](const FailureRecord& failure) {
+    return failure.count > 1 && view.now_unix_ms - failure.last.unix_ms < 1min / 1ms;
+  };
+  if (on->quick_failures > 0 || std::ranges::any_of(on->failures, is_recent_repeat))
+    return fmt::format("{} keeps failing on {}", id, name);
+  if (on->activity != Activity::running)
+    return on->failures.empty() && !on->pending ? "" : fmt::format("{} is not running on {}", id, name);
+  const CheckState check = check_state(view.effective, view.state, *primitive, node);
+  if (check == CheckState::none || check == CheckState::unreported || check == CheckState::passed) return {};
+  return fmt::format("{} has not passed its check on {}", id, name);
+}
+
 /// Why a start of the resource on that node may fail; empty if no reason is known.
 std::string start_risk(const ClusterView& view, const ObjectId& id, NodeId node) {
   const Fitness& fitness = view.state.node(node).fitness;
@@ -130,6 +175,9 @@ std::string start_risk(const ClusterView& view, const ObjectId& id, NodeId node)
   }
   for (const ServiceNote& fault : fitness.readiness.value_or(Readiness{}).faults) {
     if (fault.resource == id) return unready_text(name, fault);
+  }
+  for (const ObjectId& instance : followed_clones(view.effective, id)) {
+    if (std::string risk = instance_risk(view, instance, node); !risk.empty()) return risk;
   }
   const ResourceOnNode* on = view.state.find(id, node);
   if (on != nullptr && on->inconclusive_probes > 0) return unanswered_probe_text(id, name);
@@ -224,6 +272,21 @@ std::vector<ServiceRisk> service_risks(const ClusterView& view, const ClusterCon
     if (risk && std::ranges::count(risks, risk->service, &ServiceRisk::service) == 0) risks.push_back(std::move(*risk));
   }
   return risks;
+}
+
+std::string next_retry(const ClusterView& view, const ObjectId& id) {
+  std::vector<RetryTime> retries = view.retries;
+  if (retries.empty() || !view.unsafe.empty()) return {};
+  std::ranges::stable_sort(retries, {}, &RetryTime::in_ms);
+  const std::set<ObjectId> service = related_primitives(view.effective, {id});
+  std::set<NodeId> refused;  // a retry covers all failures of the service on its node
+  for (const RetryTime& retry : retries) {
+    if (!service.contains(retry.resource) || (refused.contains(retry.node) && retry.resource != id)) continue;
+    if (!start_retry({view.effective, view.state, view.quorate, {}}, retry.resource, retry.node).empty())
+      return fmt::format("retry on {} in {}s", view.effective.node_name(retry.node), (retry.in_ms + 999) / 1000);
+    refused.insert(retry.node);
+  }
+  return {};
 }
 
 NodeId less_busy_node(const ClusterView& view) {

@@ -27,6 +27,9 @@ struct ServiceRisk {
 [[nodiscard]] std::vector<ServiceRisk> service_risks(const ClusterView& view, const ClusterConfig& config,
                                                      const Plan& plan);
 
+/// "retry on server1 in 12s", if a failed start of the resource or of one that it is tied to will be tried again.
+[[nodiscard]] std::string next_retry(const ClusterView& view, const ObjectId& id);
+
 /// The node that runs fewer resources; in a tie, the other node than the one that has answered.
 [[nodiscard]] NodeId less_busy_node(const ClusterView& view);
 

@@ -204,7 +204,9 @@ class Judge {
     for (std::size_t at = 0; at < model_.resources.size(); at += entries_at(model_, at).size()) {
       const GroupStatus& group = model_.resources[at];
       if (!group.clone.empty()) {
-        add_all(clone_health(view_, plan_, entries_at(model_, at)));
+        std::vector<Finding> reasons = clone_health(view_, plan_, entries_at(model_, at));
+        if (!reasons.empty()) reasons.front().text += retry_clause(group.items.front().id);
+        add_all(std::move(reasons));
         continue;
       }
       const auto item = std::find_if(group.items.begin(), group.items.end(), [](const ItemStatus& i) {
@@ -216,10 +218,15 @@ class Judge {
       const bool unsure = item->role == RunState::unknown && view_.state.joined().empty();
       if (unsure) continue;  // said once for the whole node
       add({inactive_code(*item), item->role == RunState::unknown ? Severity::unknown : Severity::error, name,
-           item->first_node(), sentence(name, *item), fmt::format("duet why {}", name)});
+           item->first_node(), sentence(name, *item) + retry_clause(item->id), fmt::format("duet why {}", name)});
       const bool with_reason = !item->blocked && item->role != RunState::starting;
       if (with_reason && !item->reason.empty()) quoted_.insert(stopped_why(view_, plan_, item->id).reason);
     }
+  }
+
+  [[nodiscard]] std::string retry_clause(const ObjectId& id) const {
+    const std::string retry = next_retry(view_, id);
+    return retry.empty() ? "" : "; next " + retry;
   }
 
   [[nodiscard]] static std::string sentence(const std::string& name, const ItemStatus& item) {
