@@ -84,8 +84,8 @@ std::string ring_difference(const Machine& outsider, const Machine& member) {
 void report_closed_port(const Machine& peer, bool compared, const setup::ConfEntry& conf, Report& report) {
   const unsigned port = corosync_ports(conf).front();
   report.error({Code::corosync_blocked}, Area::corosync, "",
-               fmt::format("{} runs corosync but is unreachable: udp {} may be blocked{}", peer.name, port,
-                           compared ? " between the nodes" : ", or the corosync keys differ"),
+               fmt::format("{} runs corosync but is unreachable: udp {} is blocked{}", peer.name, port,
+                           compared ? " between the nodes, or its corosync hangs" : ", or the corosync keys differ"),
                "on both: " + firewall::open_command(firewall::node_service, "udp", port));
 }
 

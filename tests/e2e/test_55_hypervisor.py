@@ -2,6 +2,7 @@
 """libvirtd hangs or is started again: the fence host never says that it has done what it has not, fails in bounded
 time, and goes on by itself. With the lab's own libvirtd and real containers."""
 
+import os
 import time
 
 from harness.runner import expect, figure
@@ -102,3 +103,20 @@ def test_restarted_libvirtd(c):
     expect(c.fencings()["Node4"] == count["Node4"] + 1, f"fencings before {count}, after {c.fencings()}")
     procs.wait_until(lambda: c.boots()["server4"] not in (None, boots["server4"]), 20, "server4 switched on again")
     c.wait_online(60)
+
+
+def test_transient_domain_that_crashes(c):
+    """libvirt forgets a transient domain that crashes. The host has seen its end, so the other node takes over."""
+    c.ready("server1")
+    with Watch(c) as watch:
+        hypervisor.virsh(c.server1.host, "undefine", "Node1")
+        c.server1.crash()
+        c.wait_served("server4", 30)
+        seen = watch.stop(0.5)
+    seen.check_exclusive()
+    fencehost.stop(c.journal)
+    fencehost.start(c.lab.settings, c.journal)
+    code, _, said = _agent(c, "server4", "status", "Node1")
+    expect(code == 1, f"a daemon that has not seen the end takes the absence for off: {said}")
+    hypervisor.virsh(c.server1.host, "define", os.path.join(c.server1.host.run, "Node1.xml"))
+    c.ready("server4")

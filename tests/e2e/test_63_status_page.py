@@ -35,6 +35,9 @@ def _fits_a_phone(browser, name):
     browser.emulate(width=360)
     browser.screenshot(name)
     expect(browser.script("return document.documentElement.scrollWidth") <= 360, "a phone has to scroll sideways")
+    edges = browser.script("return [...document.querySelectorAll('#overview td')]"
+                           ".map(cell => cell.getBoundingClientRect().right)")
+    expect(0 < min(edges) and max(edges) <= 360, f"a phone loses a column of the overview: {edges}")
     browser.emulate()
 
 

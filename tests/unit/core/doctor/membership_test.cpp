@@ -19,7 +19,7 @@ TEST_CASE("membership: each cause of an absence has one finding", "[doctor]") {
     REQUIRE(found.size() == 1);
     CHECK_THAT(found.front(), Catch::Contains(cause) && Catch::Contains(command));
   };
-  expect("udp 5405 may be blocked between", "firewall-cmd");
+  expect("udp 5405 is blocked between", "firewall-cmd");
   RingFact& ring = *facts.machines[1].facts->examined->ring;
   ring.key_sha256 = "other";
   expect("server4 has another corosync key", "duet cluster sync");

@@ -126,6 +126,10 @@ TEST_CASE("outcome: the code of a fence agent is its own, the reason its last wo
   CHECK(fence_outcome(order, failed).reason == "last word");
   failed.err = "Operation failed\nThe host knows no domain.\nIt shows this node: Node1.\n";
   CHECK(fence_outcome(order, failed).reason == "The host knows no domain.");
+  failed.err = "Timed out waiting for response\nNo host called back.\nkey k: 512 bytes\nHint: its key may differ.\n";
+  CHECK(fence_outcome(order, failed).reason == "No host called back.");
+  failed.err = "Unable to connect to the host\nHint: check that the host is up.\n";
+  CHECK(fence_outcome(order, failed).reason == "Unable to connect to the host");
   RunResult off = ended(How::exited, 2);
   off.out = "Status: OFF\n";
   CHECK(fence_outcome(order, off).exit_code == 2);
