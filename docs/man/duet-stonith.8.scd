@@ -82,7 +82,7 @@ examples, add *--help* to a command.
 	Show which node was fenced, when, by which node and why.
 
 *duet stonith history cleanup* [_NODE_]
-	Clear the fencing history.
+	Clear the fencing history. Both nodes store it; an absent node clears its copy when it rejoins.
 
 *duet stonith key generate* [_FILE_] [--force] [--dry-run]
 	Generate the key that *fence_xvm*(8) and the fence host share: 4096 random bytes, mode 0600, by default in
