@@ -128,7 +128,7 @@ bool changes_resource(const TraceEvent& event) {
 
 bool is_device_check(const TraceEvent& event) {
   const bool of_device = event.kind == TraceKind::dev_result || event.kind == TraceKind::decision;
-  return of_device && event.get("action") == "monitor";
+  return of_device && (event.get("action") == "monitor" || event.get("rule") == "plug_check");
 }
 
 void ClusterModel::follow_clones(const TraceEvent& durable) {

@@ -354,6 +354,9 @@ void Driver::perform_one(const LogLine& command) {
 }
 
 void Driver::perform_one(Trace& command) {
+  if (command.event.get("rule") == "plug_check") {
+    node_.world().fence.expect_plug_check(node_.index(), std::stoull(std::string{command.event.get("run")}));
+  }
   emit(std::move(command.event));
 }
 

@@ -53,6 +53,27 @@ void Scenario::link_is_cut() {
   expect("L2", "fenced_at_most", {{"count", "1"}, {"since_ns", fmt::format("{}", since.count())}});
 }
 
+void Scenario::plug_is_stale() {
+  if (world_.plan.option("stonith") == 0 || world_.scheduler.stopped()) return;
+  announce("S7: a plug is stale, and the link is cut");
+  const int moved = static_cast<int>(further_.below(2));
+  const Duration since = world_.scheduler.now();
+  world_.fence.make_plug_stale(moved);
+  run_for(65s);  // one monitor interval
+  expect_quiet("L6", since);
+  expect_shown(1 - moved, "the stale plug", [](const ClusterView& view) {
+    return std::ranges::any_of(view.devices, [](const DeviceHealth& one) { return one.known && !one.healthy; });
+  });
+  for (const int node : {0, 1}) world_.corosync.set_path(node, false);
+  run_for(bounds_.take_over());
+  // Otherwise the other node may win through sbd, or be the only one with quorum.
+  if (world_.plan.option("sbd") == 0 && world_.plan.option("vote_ms") == 0) {
+    expect_resources("L1", {world_.node(moved).id()});
+  }
+  run_for(60s);
+  expect("L1", world_.fence.has_switched_stale_plug() ? "false" : "true", {{"why", "a stale plug gets no order"}});
+}
+
 int Scenario::leave_with_failing_stops() {
   SimNode& node = world_.node(busy_node());
   AgentFault fault;

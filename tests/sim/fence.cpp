@@ -58,7 +58,8 @@ SimFence::SimFence(Scheduler& scheduler, const Plan& plan, Recorder& recorder, P
       grid_{grid},
       sbd_{sbd},
       holds_{scheduler, plan},
-      rng_{plan.seed, "fence"} {}
+      rng_{plan.seed, "fence"},
+      routine_rng_{plan.seed, "plug checks"} {}
 
 void SimFence::request(int requester, const RunFenceAgent& run, Done done, const InAgent& in_agent) {
   Request request{requester,
@@ -70,6 +71,7 @@ void SimFence::request(int requester, const RunFenceAgent& run, Done done, const
                   scheduler_.now(),
                   0,
                   run.agent == sbd_agent};
+  request.routine = plug_checks_.erase({request.requester_boot, run.run}) > 0;
   if (request.through_sbd) return ask_sbd(request, done);
   if (request.action == "metadata") {
     scheduler_.after(2ms, [done = std::move(done)] { done(code_ok, metadata); });
@@ -79,22 +81,23 @@ void SimFence::request(int requester, const RunFenceAgent& run, Done done, const
 }
 
 void SimFence::send(Request request, Done done, const InAgent& in_agent) {
+  Rng& rng = request.routine ? routine_rng_ : rng_;
   request.deaths = deaths_[request.device];
   request.retried = scheduler_.now() - request.asked;
   const DeviceFault wrong = fault(request.device);
   const bool unreachable = !network(request.requester) || wrong == DeviceFault::host_down;
   if (unreachable && plan_.option("agent_retries") != 0) {
     if (request.retried >= agent_gives_up) return answer(request, done, code_failed, "");
-    return in_agent(rng_.between(300ms, 1s), [this, request, done, in_agent] { send(request, done, in_agent); });
+    return in_agent(rng.between(300ms, 1s), [this, request, done, in_agent] { send(request, done, in_agent); });
   }
   if (unreachable) {  // the agent waits for an answer that never comes: killed at its time-out
-    if (rng_.chance(1, 3)) scheduler_.after(3s, [this, request, done] { answer(request, done, code_failed, ""); });
+    if (rng.chance(1, 3)) scheduler_.after(3s, [this, request, done] { answer(request, done, code_failed, ""); });
     return;
   }
   if (wrong == DeviceFault::hangs) {  // some do it in the end, when nobody waits any more
-    if (rng_.chance(1, 3)) {
+    if (rng.chance(1, 3)) {
       ++open_;
-      scheduler_.after(rng_.between(5s, 100s), [this, request] {
+      scheduler_.after(rng.between(5s, 100s), [this, request] {
         --open_;
         static_cast<void>(act(request));
       });
@@ -102,10 +105,10 @@ void SimFence::send(Request request, Done done, const InAgent& in_agent) {
     return;
   }
   if (wrong == DeviceFault::none && answers_held(request, done)) return;
-  Duration time = plan_.ms("fence_ms") + rng_.between(1ms, 50ms);
+  Duration time = plan_.ms("fence_ms") + rng.between(1ms, 50ms);
   const bool asks_only = request.action == "status" || request.action == "monitor" || request.action == "list";
-  if (asks_only) time = rng_.between(2ms, 40ms);
-  if (wrong == DeviceFault::slow) time = rng_.between(3s, 70s);
+  if (asks_only) time = rng.between(2ms, 40ms);
+  if (wrong == DeviceFault::slow) time = rng.between(3s, 70s);
   ++open_;
   scheduler_.after(time, [this, request, done = std::move(done)] {
     --open_;
@@ -174,10 +177,15 @@ void SimFence::lie(const Request& request, const Done& done) {
 int SimFence::act(const Request& request) {
   if (request.action == "monitor" || request.action == "list") return code_ok;
   if (request.target < 0) return code_failed;
+  if (request.target == stale_plug_) {
+    switched_stale_plug_ = switched_stale_plug_ || request.action != "status";
+    return request.action == "status" ? code_off : code_ok;
+  }
   if (request.action == "status") {
     const auto supply = supply_off_.find({request.target, request.device});
     const bool off = two_supplies() ? supply != supply_off_.end() && supply->second : !grid_.has_power(request.target);
-    return off || plan_.option("inexact_off") == 2 ? code_off : code_ok;
+    // An inexact host does most harm if it passes the routine queries.
+    return off || (plan_.option("inexact_off") == 2 && !request.routine) ? code_off : code_ok;
   }
   if (request.action == "off" || request.action == "reboot") switch_off(request);
   if (request.action == "on" || request.action == "reboot") switch_on(request);
@@ -208,7 +216,7 @@ void SimFence::answer(const Request& request, const Done& done, int code, const 
     TraceEvent event{TraceKind::dev_result, static_cast<std::uint32_t>(request.requester + 1), {}, 0, {}};
     event.boot = request.requester_boot;
     event.text = {{"device", request.device},
-                  {"action", request.action},
+                  {"action", request.routine ? "monitor" : request.action},
                   {"rc", fmt::format("{}", code)},
                   {"target", fmt::format("{}", request.target + 1)},
                   {"run", fmt::format("{}", request.run)},

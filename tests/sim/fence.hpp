@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 
 #include "core/message/exec.hpp"
@@ -49,6 +50,12 @@ class SimFence {
   /// Called when a node is told that a machine is on: with the node that asked, and the one that it asked about.
   std::function<void(int, int)> said_on = [](int, int) {};
 
+  /// That run will be a routine query. Its answer is traced as a monitor's, so no checker accepts it as a proof.
+  void expect_plug_check(int requester, std::uint64_t run) { plug_checks_.emplace(grid_.boot_of(requester), run); }
+  /// From now on, the node's plugs are outlets that are off and supply nothing. No checker excuses the effects.
+  void make_plug_stale(int node) { stale_plug_ = node; }
+  [[nodiscard]] bool has_switched_stale_plug() const { return switched_stale_plug_; }
+
   void set_fault(const std::string& device, DeviceFault fault) { faults_[device] = fault; }
   /// The host's daemon dies with what it was asked to do: some of that is done, and nobody hears of it.
   void kill_host(const std::string& device) {
@@ -82,6 +89,7 @@ class SimFence {
     std::uint64_t deaths = 0;
     bool through_sbd = false;
     Duration retried{0};
+    bool routine = false;
   };
   void send(Request request, Done done, const InAgent& in_agent);
   [[nodiscard]] DeviceFault fault(const std::string& device) const;
@@ -103,6 +111,7 @@ class SimFence {
   SimSbd& sbd_;
   SimHolds holds_;
   Rng rng_;
+  Rng routine_rng_;  ///< apart, so that the number of routine queries does not change the course of a fencing
   std::map<std::string, DeviceFault> faults_;
   std::map<std::string, std::uint64_t> deaths_;
   std::array<bool, 2> network_{true, true};
@@ -110,6 +119,9 @@ class SimFence {
   std::uint64_t switched_off_ = 0;
   std::uint64_t open_ = 0;
   bool has_lied_ = false;
+  std::set<std::pair<std::string, std::uint64_t>> plug_checks_;  ///< boot and run
+  int stale_plug_ = -1;
+  bool switched_stale_plug_ = false;
 };
 
 }  // namespace duet::sim

@@ -55,6 +55,7 @@ class Scenario {
   // -- experiments (each leaves the world healed)
   void node_dies();
   void link_is_cut();
+  void plug_is_stale();
   void stop_fails();
   void stop_fails_without_fencing();
   void device_returns_late();

@@ -15,7 +15,8 @@ duet_test(node_test LABEL unit
           orders_test.cpp planner_test.cpp request_table_test.cpp self_fence_test.cpp snapshots_test.cpp
           solo_watch_test.cpp step_context_test.cpp transport_guard_test.cpp
           attributes_test.cpp dampening_test.cpp clones_test.cpp roles_test.cpp notifications_test.cpp
-          refuted_devices_test.cpp own_fitness_test.cpp provisional_standby_test.cpp
+          refuted_devices_test.cpp plug_check_test.cpp
+          own_fitness_test.cpp provisional_standby_test.cpp
           peer_hardware_test.cpp
           live_changes_test.cpp lone_start_test.cpp large_proposals_test.cpp tied_resources_test.cpp
           role_flaps_test.cpp sbd_guard_test.cpp abandoned_stops_test.cpp own_readiness_test.cpp

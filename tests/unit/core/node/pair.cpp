@@ -148,6 +148,8 @@ void Pair::perform(NodeId id, const Command& command) {
     node.answers[answer->client] = answer->reply;
   } else if (const auto* line = std::get_if<LogLine>(&command)) {
     node.log.push_back(line->text);
+  } else if (const auto* trace = std::get_if<Trace>(&command)) {
+    if (trace->event.get("rule") == "plug_check") node.plug_checks.emplace_back(trace->event.get("run"));
   } else if (std::holds_alternative<CancelWaitForAll>(command)) {
     ++node.wait_cancellations;
   } else if (const auto* look = std::get_if<LookForProcess>(&command)) {
@@ -273,6 +275,11 @@ void Pair::let_go(NodeId id) {
 
 void Pair::fence(NodeId id, const RunFenceAgent& call) {
   if (call.action == "monitor") ++nodes_[id].device_checks;
+  const auto& checks = nodes_[id].plug_checks;
+  if (call.action == "status" && !checks.empty() && checks.back() == std::to_string(call.run)) {
+    if (!plug_checks_hang) fence_now(id, call);
+    return;
+  }
   const auto plug = call.action == "monitor" ? call.parameters.end() : call.parameters.find("plug");
   const auto target = plug == call.parameters.end() ? plugs.end() : plugs.find(plug->second);
   if (target != plugs.end()) nodes_[id].fence_calls.push_back(call.action + " " + plug->second);

@@ -37,7 +37,8 @@ struct PairNode {
   std::optional<RunAgent> last_hanging;
   std::vector<std::string> operations;   ///< "start VIP", in order
   std::set<ObjectId> watched;            ///< by its duet-execd
-  std::vector<std::string> fence_calls;  ///< "off vm4"
+  std::vector<std::string> fence_calls;  ///< "off vm4"; without the plug checks
+  std::vector<std::string> plug_checks;  ///< the run numbers of the routine status queries
   int device_checks = 0;                 ///< monitors of fence devices that were begun
   std::map<std::uint64_t, AdminReply> answers;
   std::vector<std::string> log;
@@ -100,6 +101,7 @@ class Pair {
   std::uint16_t stream_minor = duet::stream_minor;  ///< that the hellos of both name
   bool fence_is_slow = false;                       ///< agents answer when answer_fencing() says so
   void answer_fencing();
+  bool plug_checks_hang = false;
   bool survivor_is_quorate = true;
   std::function<void(const StreamMessage&)> spy = [](const StreamMessage&) {};  ///< sees every multicast
   bool wire_cut = false;                                                        ///< multicasts are dropped

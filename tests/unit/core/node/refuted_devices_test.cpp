@@ -9,11 +9,12 @@ namespace duet::test {
 
 namespace {
 
-/// The first device reports every machine as off, and powers none off.
+/// The first device passes its checks. Between them it reports every machine as off, and powers none off.
 struct FalseOff : Serving {
   explicit FalseOff(const std::string& agent, Attributes parameters = {}, const char* priority = "1") {
-    device_answers = [this](NodeId, const RunFenceAgent& call) -> std::optional<std::pair<int, std::string>> {
+    device_answers = [this](NodeId id, const RunFenceAgent& call) -> std::optional<std::pair<int, std::string>> {
       if (!call.parameters.contains("ip") || (call.action != "status" && call.action != "off")) return std::nullopt;
+      if (std::ranges::count(node(id).plug_checks, std::to_string(call.run)) > 0) return std::nullopt;
       return std::pair{call.action == "status" ? 2 : off_exit, std::string{}};
     };
     parameters.insert({{"ip", "console"}, {"pcmk_host_map", "server1:vm1;server4:vm4"}});
