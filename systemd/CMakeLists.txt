@@ -2,7 +2,7 @@
 # systemd: units, users, run-time directories, corosync access. Not below CMAKE_INSTALL_PREFIX where the system looks in
 # one place only.
 install(FILES duetd.service duetd.socket duet-execd.service duet-execd.socket duet-execd-admin.socket
-  duet-admind.service duet-admind.socket duet-virtd.service duetd-read.socket duet-webd.service
+  duet-admind.service duet-admind.socket duet-virtd.service duetd-read.socket duetd-leave.service duet-webd.service
   DESTINATION lib/systemd/system)
 install(FILES duet-alertd.service duet-alertd.socket duet-alert-runner.service duet-alert-runner.socket
   duet-alert-config@.service duet-alert-config.socket

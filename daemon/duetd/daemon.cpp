@@ -2,6 +2,7 @@
 // Making the parts in their order, and taking them down in the other one.
 #include "daemon/duetd/daemon.hpp"
 
+#include <sysexits.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -11,6 +12,7 @@
 
 #include "platform/ipc/listen.hpp"
 #include "platform/log/log.hpp"
+#include "platform/process/child.hpp"
 #include "platform/process/dlm_daemon.hpp"
 #include "platform/units/own_job.hpp"
 
@@ -20,6 +22,7 @@ namespace {
 
 constexpr Duration entry_limit = 10s;
 constexpr Duration entry_poll = 20ms;
+constexpr const char* member_record = "member";
 
 /// One line in the log says more than a failed start every few seconds.
 void wait_while_read_only(const std::string& directory) {
@@ -31,8 +34,14 @@ void wait_while_read_only(const std::string& directory) {
 
 }  // namespace
 
+bool Daemon::has_unfinished_stop(const DuetdOptions& options) {
+  const auto record = RunRecord::open(options.run_directory, member_record);
+  const Bytes stored = record ? record->load() : Bytes{};
+  return !stored.empty() && has_ended(static_cast<pid_t>(ByteReader{stored}.get_le<std::uint32_t>()));
+}
+
 Result<std::unique_ptr<Daemon>> Daemon::create(const DuetdOptions& options) {
-  if (options.socket.empty()) wait_while_read_only(options.state_directory);
+  if (options.socket.empty() && !options.finish_stop) wait_while_read_only(options.state_directory);
   auto loop = Loop::create();
   if (!loop) return tl::unexpected{loop.error()};
   std::unique_ptr<Daemon> daemon{new Daemon{std::move(*loop)}};
@@ -48,8 +57,10 @@ Result<void> Daemon::open(const DuetdOptions& options) {
     if (!opened) return tl::unexpected{opened.error()};
     trace.emplace(std::move(*opened));
   }
-  auto listener =
-      options.socket.empty() ? ipc::listen_from_systemd("duetd") : ipc::listen_on_path(options.socket, 0660);
+  finishes_stop_ = options.finish_stop;
+  auto listener = finishes_stop_           ? Result<UniqueFd>{}
+                  : options.socket.empty() ? ipc::listen_from_systemd("duetd")
+                                           : ipc::listen_on_path(options.socket, 0660);
   if (!listener) return tl::unexpected{listener.error()};
   auto store = Store::open(*loop_, options.state_directory,
                            [this](std::uint64_t token, const std::string& error) { driver_->persisted(token, error); });
@@ -58,24 +69,37 @@ Result<void> Daemon::open(const DuetdOptions& options) {
       *loop_, options, std::move(trace),
       Driver::Handlers{[this](std::uint64_t client, const AdminReply& reply) { ipc_->answer(client, reply); },
                        [this] {
-                         ipc_->changed();
+                         if (ipc_) ipc_->changed();
                          if (readers_) readers_->changed();
                          notifier_.status(driver_->status());
                        },
                        [this](const std::string& reason, int status) { ended(reason, status); }});
-  auto ipc = IpcService::create(*loop_, std::move(*listener), *driver_, Role::admin);
-  if (!ipc) return tl::unexpected{ipc.error()};
-  ipc_ = std::move(*ipc);
-  // Monitoring is no reason to keep a node out of its cluster.
-  if (const auto done = admit_readers(options); !done) {
-    log::write(log::Level::warning, "the read-only socket is not served: " + done.error().what);
+  if (!finishes_stop_) {
+    if (auto done = admit_clients(options, std::move(*listener)); !done) return done;
   }
+  auto member = RunRecord::open(options.run_directory, member_record);
+  if (!member) return tl::unexpected{member.error()};
+  member_ = std::move(*member);
+  ByteWriter pid;
+  pid.put_le(static_cast<std::uint32_t>(getpid()));
+  member_.store(pid.bytes());
   auto handover = RunRecord::open(options.run_directory, "handover");
   if (!handover) return tl::unexpected{handover.error()};
   auto attempts = RunRecord::open(options.run_directory, "attempts");
   if (!attempts) return tl::unexpected{attempts.error()};
   if (options.socket.empty()) entry_patience_ = entry_limit;  // only systemd is known to start duet-execd and corosync
   driver_->start(std::move(*store), std::move(*handover), std::move(*attempts));
+  return {};
+}
+
+Result<void> Daemon::admit_clients(const DuetdOptions& options, UniqueFd listener) {
+  auto ipc = IpcService::create(*loop_, std::move(listener), *driver_, Role::admin);
+  if (!ipc) return tl::unexpected{ipc.error()};
+  ipc_ = std::move(*ipc);
+  // Monitoring is no reason to keep a node out of its cluster.
+  if (const auto done = admit_readers(options); !done) {
+    log::write(log::Level::warning, "the read-only socket is not served: " + done.error().what);
+  }
   return {};
 }
 
@@ -106,7 +130,12 @@ Result<void> Daemon::watch_signals() {
 int Daemon::run() {
   notifier_.ready();
   notifier_.status(driver_->status());
+  if (finishes_stop_) {
+    log::write(log::Level::notice, "duetd was stopped before its restart: joining the cluster only to leave it");
+    loop_->post([this] { terminate(); });
+  }
   loop_->run();
+  if (terminating_ || status_ == left_by_command || status_ == EX_CONFIG) member_.store({});
   return status_;
 }
 
@@ -125,7 +154,7 @@ void Daemon::leave() {
   // dlm_controld ends with corosync, and only a reboot clears the lockspaces that it leaves behind.
   const auto loses_dlm = [] { return !find_dlm_daemon("").lockspace.empty() && units::is_being_restarted("corosync"); };
   // Nobody would take over, and without the other node nothing could be started here again (F19).
-  if (driver_->alone() && !loses_dlm() && units::is_being_restarted("duetd")) {
+  if (driver_->alone() && !loses_dlm() && units::is_being_restarted(finishes_stop_ ? "corosync" : "duetd")) {
     log::write(log::Level::notice, "restarting while the other node is offline: resources keep running");
     return loop_->stop();
   }

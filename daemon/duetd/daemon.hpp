@@ -21,6 +21,8 @@ class Daemon {
   /// (RestartPreventExitStatus in duetd.service).
   static constexpr int left_by_command = 97;
 
+  /// Whether the last duetd of this boot has ended without handling a stop, so that its node is still a member.
+  [[nodiscard]] static bool has_unfinished_stop(const DuetdOptions& options);
   /// Everything that can fail at the start. Errors: as the parts'.
   static Result<std::unique_ptr<Daemon>> create(const DuetdOptions& options);
   Daemon(const Daemon&) = delete;
@@ -31,6 +33,7 @@ class Daemon {
  private:
   explicit Daemon(std::unique_ptr<Loop> loop) : loop_{std::move(loop)}, notifier_{*loop_} {}
   Result<void> open(const DuetdOptions& options);
+  Result<void> admit_clients(const DuetdOptions& options, UniqueFd listener);
   Result<void> admit_readers(const DuetdOptions& options);
   Result<void> watch_signals();
   void terminate();
@@ -42,12 +45,14 @@ class Daemon {
   std::unique_ptr<Loop> loop_;
   Notifier notifier_;
   std::unique_ptr<Driver> driver_;
-  std::unique_ptr<IpcService> ipc_;
+  std::unique_ptr<IpcService> ipc_;      ///< null while it only finishes a stop, because the sockets are gone by then
   std::unique_ptr<IpcService> readers_;  ///< null without a socket for them
   std::vector<SignalWatch> signals_;
   Timer postponed_reload_{*loop_, [this] { make_way(); }};
   Timer postponed_leave_{*loop_, [this] { leave(); }};
   Duration entry_patience_{0};  ///< how much longer a stop waits for this process to enter the group
+  RunRecord member_;            ///< the id of this process, until it has handled a stop
+  bool finishes_stop_ = false;
   bool reload_is_postponed_ = false;
   bool terminating_ = false;
   int status_ = 0;

@@ -48,6 +48,7 @@ int main(int argc, char** argv) {
   }
   if (options->show == duet::DuetdOptions::Show::help) return std::puts(duet::duetd_help()) < 0 ? 1 : 0;
   if (options->show == duet::DuetdOptions::Show::version) return std::printf("duetd %s\n", duet::version_text) < 0;
+  if (options->finish_stop && !duet::Daemon::has_unfinished_stop(*options)) return 0;
   // Secrets of fence devices are in memory: no core dump, no debugger of the same user.
   prctl(PR_SET_DUMPABLE, 0, 0, 0, 0);
   std::signal(SIGPIPE, SIG_IGN);  // NOLINT: a lost peer is an error of its call

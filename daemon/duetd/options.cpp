@@ -10,9 +10,9 @@
 namespace duet {
 namespace {
 
-enum Option : int { state_dir = 256, trace, socket_path, read_socket, exec_socket, version };
+enum Option : int { state_dir = 256, trace, socket_path, read_socket, exec_socket, finish_stop, version };
 
-constexpr std::array<option, 10> long_options{{{"foreground", no_argument, nullptr, 'f'},
+constexpr std::array<option, 11> long_options{{{"foreground", no_argument, nullptr, 'f'},
                                                {"debug", no_argument, nullptr, 'd'},
                                                {"help", no_argument, nullptr, 'h'},
                                                {"version", no_argument, nullptr, Option::version},
@@ -21,6 +21,7 @@ constexpr std::array<option, 10> long_options{{{"foreground", no_argument, nullp
                                                {"socket", required_argument, nullptr, Option::socket_path},
                                                {"read-socket", required_argument, nullptr, Option::read_socket},
                                                {"exec-socket", required_argument, nullptr, Option::exec_socket},
+                                               {"finish-stop", no_argument, nullptr, Option::finish_stop},
                                                {nullptr, 0, nullptr, 0}}};
 
 }  // namespace
@@ -61,6 +62,9 @@ Result<DuetdOptions> parse_duetd_options(int argc, char** argv) {
       case Option::exec_socket:
         options.exec_socket = optarg;
         break;
+      case Option::finish_stop:
+        options.finish_stop = true;
+        break;
       default:
         return fail(Errc::invalid_argument, argv[optind > 1 ? optind - 1 : 0],
                     "is not a valid option, or its value is missing", "duetd --help");
@@ -81,6 +85,7 @@ const char* duetd_help() {
          "      --socket PATH     listen on PATH instead of the socket passed by systemd\n"
          "      --read-socket P   the same for the read-only socket\n"
          "      --exec-socket P   where duet-execd listens (/run/duet/execd.sock)\n"
+         "      --finish-stop     leave the cluster for a duetd that was stopped after a crash\n"
          "  -h, --help            show this help\n"
          "      --version         show the version\n"
          "\n"

@@ -9,8 +9,9 @@
 namespace duet {
 
 struct DuetdOptions {
-  bool foreground = false;  ///< log to stderr
-  bool debug = false;       ///< log what is otherwise kept in the blackbox only
+  bool foreground = false;   ///< log to stderr
+  bool debug = false;        ///< log what is otherwise kept in the blackbox only
+  bool finish_stop = false;  ///< only leave the cluster, and only if the last duetd has not
   std::string state_directory = "/var/lib/duet";
   std::string run_directory;  ///< for what the next duetd of this boot inherits; empty: it inherits nothing
   std::string trace_file;     ///< empty: none

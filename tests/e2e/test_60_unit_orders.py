@@ -26,7 +26,7 @@ def _play(c, scripts):
             node, = _serving(c)
             other = c.other(node)
             c.sh(node, "systemctl reset-failed corosync; set -e; " + script, timeout=90)  # corosync has a start limit
-            if c.sh(node, "systemctl is-active duetd", check=False) == "inactive" and "stop" in script:
+            if c.sh(node, "systemctl is-active duetd", check=False) in ("inactive", "failed") and "stop" in script:
                 c.wait(lambda: _serving(c) == [other], 15, f"{script}: only {other} serves")
                 c.sh(node, "systemctl start duetd")
             c.wait(lambda: c.sh(node, "pidof duet-execd", check=False), 10, f"{script}: the executor runs")
@@ -57,6 +57,14 @@ def test_every_order_one_by_one(c):
     _play(c, [_one_by_one(verb, order) for verb in ("stop", "restart") for order in _orders(MAIN, (3,))]
           + [f"systemctl {first} duetd; systemctl {second}" for first in ("reload", "restart")
              for second in ("stop duetd", "stop corosync", "restart corosync")])
+
+
+def test_stop_after_a_crash(c):
+    """A stop between a crash of duetd and its restart is a clean leave, and so is one at any moment of that restart."""
+    crash = "kill -9 $(systemctl show -p MainPID --value duetd)"
+    _play(c, [f"{crash}; sleep {pause}; systemctl stop duetd" for pause in (0.05, 0, 0.2, 0.25, 0.3)]
+          + [f"{crash}; sleep 0.05; {stop}" for stop in ("systemctl stop corosync", "duet cluster stop")]
+          + [f"{crash}; sleep 0.05; systemctl restart corosync", "systemctl restart duetd-leave"])
 
 
 def test_sockets_and_patterns(c):

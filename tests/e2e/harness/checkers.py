@@ -24,8 +24,10 @@ def node_files(settings):
     units = "/etc/systemd/system"
     sources = {f"{units}/duetd.service.d/trace.conf": "trace.conf",
                f"{units}/duet-execd.service.d/trace.conf": "trace-execd.conf"}
+    sources[f"{units}/duetd-leave.service.d/trace.conf"] = "trace.conf"
     if settings.vm:
         sources |= {f"{units}/duetd.service.d/trace-ports.conf": "trace-ports.conf",
+                    f"{units}/duetd-leave.service.d/trace-ports.conf": "trace-ports.conf",
                     f"{units}/trace-ports.service": "trace-ports.service", "/usr/local/sbin/trace-ports": "trace-ports"}
     return {path: (os.path.join(HERE, name), 0o644 if path.startswith(units) else 0o755)
             for path, name in sources.items()}
