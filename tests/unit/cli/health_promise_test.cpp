@@ -20,6 +20,17 @@ struct ExaminedCluster : FakeDaemon {
   Fitness& fitness(NodeId id) { return view.state.nodes[id].fitness; }
   Attributes& meta() { return view.effective.primitives.back().meta; }
   ResourceOnNode& haproxy() { return view.state.resources["haproxy"].on[server1]; }
+  /// As after init --on-both; both instances have passed their check.
+  void clone_haproxy() {
+    meta()["check-url"] = "http://localhost/";
+    view.effective.groups.clear();
+    view.effective.clones = {{"haproxy-clone", "haproxy", {}}};
+    view.effective.colocations = {{"beside", "VIP", "haproxy-clone", Score::infinity()}};
+    view.committed.config = view.effective;
+    view.state.resources["haproxy"].cloned = true;
+    view.state.resources["haproxy"].on[server4] = haproxy();
+    for (const NodeId id : {server1, server4}) fitness(id).checks = std::vector{ServiceNote{"haproxy"}};
+  }
   void mask_haproxy() { fitness(server4).readiness->faults = {{"haproxy", "haproxy.service is masked"}}; }
   Printed run(const std::string& line, const Call& call = {}) { return duet(*this, line, call); }
   int health() { return run("status --check").code; }
@@ -124,6 +135,41 @@ TEST_CASE_METHOD(ExaminedCluster, "planned steps: --safe needs a fresh report an
     fitness(server1).readiness->faults = {{"haproxy", "it starts at boot"}};
     CHECK(run(step).code == 0);
   }
+}
+
+TEST_CASE_METHOD(ExaminedCluster, "health: a mute instance is an outage beside the address", "[cli][status]") {
+  clone_haproxy();
+  REQUIRE(health() == 0);
+  const NodeId mute = GENERATE(server1, server4);
+  fitness(mute).checks->front().text = "refused";
+  CHECK(health() == 1);
+  fitness(mute).mute = {"haproxy"};
+  CHECK(health() == (mute == server1 ? 2 : 1));
+}
+
+TEST_CASE_METHOD(ExaminedCluster, "planned steps: --safe needs an instance that has passed its check", "[cli][safe]") {
+  const std::string step = GENERATE("node standby server1", "resource move VIP", "resource ban VIP");
+  clone_haproxy();
+  std::string objection = "haproxy has not passed its check";
+  SECTION("no verdict yet") { fitness(server4).checks->clear(); }
+  SECTION("the check cannot run") { fitness(server4).uncheckable = {"haproxy"}; }
+  SECTION("a crash loop") {
+    view.state.resources["haproxy"].on[server4].quick_failures = 2;
+    objection = "haproxy keeps failing on server4";
+  }
+  const Printed refused = run(step + " --safe --no-strict");
+  CHECK(refused.code == 107);
+  CHECK_THAT(refused.err, Catch::Contains(objection));
+  CHECK_FALSE(has_changed());
+}
+
+TEST_CASE_METHOD(ExaminedCluster, "health: the next retry is named only if it will happen", "[cli][status]") {
+  stop_everywhere(view, "haproxy");
+  for (auto& [node, on] : view.state.resources["haproxy"].on) on.failures = {failure(Action::start, 0s, Score::infinite, 1, "")};
+  view.retries = {{"haproxy", server1, 19500}, {"haproxy", server4, 3000}};
+  CHECK_THAT(run("status").out, Catch::Contains("next retry on server4 in 3s"));
+  view.effective.nodes.back().attributes["standby"] = "on";
+  CHECK_THAT(run("why hagroup").out, Catch::Contains("Next retry on server1 in 20s") && !Catch::Contains("Nothing will"));
 }
 
 TEST_CASE_METHOD(ExaminedCluster, "status query: each word counts", "[cli][status]") {

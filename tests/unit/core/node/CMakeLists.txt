@@ -21,4 +21,5 @@ duet_test(node_test LABEL unit
           live_changes_test.cpp lone_start_test.cpp large_proposals_test.cpp tied_resources_test.cpp
           role_flaps_test.cpp sbd_guard_test.cpp abandoned_stops_test.cpp own_readiness_test.cpp
           succession_test.cpp move_log_test.cpp move_reason_test.cpp dlm_requests_test.cpp
+          start_retries_test.cpp failback_timers_test.cpp
   DEPENDS node)

@@ -66,6 +66,10 @@ class Reader {
       node_state(words);
     } else if (verb == "on") {
       place(words);
+    } else if (verb == "check") {
+      check(words.at(1), result_.state.nodes[node(words.at(2)).id].fitness, words.at(3));
+    } else if (verb == "older") {
+      result_.state.level = 4;
     } else if (verb == "last") {
       result_.state.resources[words.at(1)].last_node = node(words.at(2)).id;
     } else if (verb == "preferred") {
@@ -126,6 +130,7 @@ class Reader {
     item.agent = {"ocf", "duet", "Dummy"};
     std::size_t i = 2;
     for (; i < words.size() && words[i] != "op"; ++i) pairs({words[i]}, 0, item.meta);
+    if (const auto agent = item.meta.extract("agent")) item.agent = AgentRef::parse(agent.mapped()).value();
     while (i < words.size()) {
       Operation operation;
       operation.action = words.at(++i);
@@ -153,6 +158,20 @@ class Reader {
       place.probed = true;
     }
     result_.config.primitives.push_back(std::move(item));
+  }
+
+  void check(const ObjectId& id, Fitness& fitness, const std::string& word) {
+    if (!fitness.checks) fitness.checks.emplace();
+    if (word == "passed") {
+      fitness.checks->push_back({id});
+    } else if (word == "mute") {
+      fitness.checks->push_back({id, "refused"});
+      fitness.mute.push_back(id);
+    } else if (word == "impossible") {
+      fitness.uncheckable.push_back(id);
+    } else {
+      ok_ = ok_ && word == "awaited";
+    }
   }
 
   void group(const Words& words) {

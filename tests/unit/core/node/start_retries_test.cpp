@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// When failed starts are tried again.
+#include <algorithm>
+#include "pair.hpp"
+
+namespace duet::test {
+
+namespace {
+
+/// The start of "web" has just failed on both nodes, and fails again until repair().
+struct UnstartablePair : Serving {
+  UnstartablePair() {
+    Primitive web = primitive("web");
+    web.meta[retry_name] = "true";
+    for (const NodeId id : {n1, n4}) node(id).always_exit["web start"] = 1;
+    REQUIRE_FALSE(edit(n1, {CreateResource{web, std::nullopt}}).error);
+  }
+  void repair(NodeId id) { node(id).always_exit.clear(); }
+  std::ptrdiff_t starts_on(NodeId id) { return std::ranges::count(node(id).operations, "start web"); }
+  void report_faults(NodeId id, const std::vector<ServiceNote>& faults) {
+    Fitness fitness;
+    fitness.readiness = Readiness{1, faults};
+    step(id, ExecReplied{fitness});
+    advance(1s);
+  }
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(UnstartablePair, "start retries: the delay doubles up to 300 s, and they end when it runs", "[node]") {
+  for (const Duration delay : {5s, 10s, 20s, 40s, 80s, 160s, 300s, 300s}) {
+    const auto before = starts_on(n1);
+    advance(delay - 1s, 500ms);
+    REQUIRE(starts_on(n1) == before);
+    for (int i = 0; i < 15 && starts_on(n1) == before; ++i) advance(100ms);
+    REQUIRE(starts_on(n1) == before + 1);
+  }
+  advance(1s);
+  repair(n4);
+  advance(310s, 500ms);
+  CHECK(runs_on("web") == n4);
+  CHECK(state(n1).find("web", n4)->retries == 0);
+  const auto before = starts_on(n1);
+  advance(310s, 500ms);
+  CHECK(starts_on(n1) == before);
+  repair(n1);
+  lose(n4);
+  advance(10s);
+  CHECK(node(n1).running["web"]);
+}
+
+TEST_CASE_METHOD(UnstartablePair, "start retries: a node that becomes ready is tried at once, and only once", "[node]") {
+  const NodeId ready = GENERATE(n1, n4);
+  advance(45s);
+  report_faults(ready, {{"web", "a name does not resolve"}});
+  const auto before = starts_on(ready);
+  report_faults(ready, {});
+  CHECK(starts_on(ready) == before + 1);
+  for (int i = 0; i < 20; ++i) report_faults(ready, {});
+  CHECK(starts_on(ready) == before + 1);
+}
+
+}  // namespace duet::test

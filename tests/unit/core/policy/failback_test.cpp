@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which moves wait for failback-delay.
+#include "tests/unit/core/policy/helpers.hpp"
+
+namespace duet::test {
+
+TEST_CASE("failback: only the return to a preferred node waits", "[policy]") {
+  const std::string away = "primitive A failback-delay=30s\nlocation l A server1 1\non A server4 running\n";
+  const auto waits = [&](const std::string& more) { return Scene{away + more}.plan().placement.at("A").node == NodeId{4}; };
+  CHECK(waits(""));
+  CHECK(waits("primitive B\ngroup G B A\non B server4 running"));
+  CHECK_FALSE(waits("older"));
+  CHECK_FALSE(waits("node server4 standby=on"));
+  CHECK_FALSE(waits("preferred A server1"));
+  CHECK_FALSE(waits("location cli-prefer-A A server1 INFINITY"));
+  CHECK_FALSE(waits("primitive B\non B server1 running\ncolocation c A with B 2"));
+}
+
+}  // namespace duet::test
