@@ -4,6 +4,7 @@
 import time
 
 from harness.runner import expect
+from harness.watch import Watch
 
 AGENT = """#!/bin/sh
 while IFS== read -r name value; do [ "$name" != action ] || action=$value; done
@@ -15,6 +16,8 @@ case $action in
   off) touch /run/ordered; exit 1;;
 esac
 """
+
+RACK = AGENT.replace("touch /run/ordered; exit 1;;", "touch /run/ordered;;").replace("  off)", "  off | on)")
 
 
 def _pause(c):
@@ -35,7 +38,8 @@ def test_false_off(c):
     for name, node in c.nodes.items():
         node.write("/usr/sbin/fence_site", AGENT.encode())
         c.sh(name, "chmod 755 /usr/sbin/fence_site")
-    c.duet("server1", "stonith create site fence_site pcmk_host_list=server1,server4")
+    # The device goes wrong between two of its checks.
+    c.duet("server1", "stonith create site fence_site pcmk_host_list=server1,server4 op monitor interval=1h")
     c.duet("server1", "stonith disable vmfence")
     c.duet("server1", "cluster config update totem token=30000")
     for name in c.nodes:
@@ -58,8 +62,39 @@ def test_false_off(c):
 
     c.duet("server1", "property set power-state-check=auto")
     expect("power-state-check" not in c.duet("server1", "property").stdout, "auto was stored")
+    for name in c.nodes:
+        c.sh(name, "rm /run/says-off")
     for words in ("enable vmfence", "disable site", "enable site"):
         c.duet("server1", "stonith " + words)
     c.wait(lambda: all("site has reported" not in c.text_status(name) for name in c.nodes), 10, "no warning")
     c.duet("server1", "stonith delete site")
     c.duet("server1", "cluster config update totem token=3000")
+
+
+def test_stale_plug(c):
+    """The serving node's plug is off while it runs. Its cable is pulled, and the other node starts nothing, not even
+    after a restart of its duetd. With the right device again, it takes over."""
+    c.ready("server1")
+    for name, node in c.nodes.items():
+        node.write("/usr/sbin/fence_site", RACK.encode())
+        c.sh(name, "chmod 755 /usr/sbin/fence_site")
+    c.duet("server4", "stonith create site fence_site pcmk_host_map=server1:old op monitor interval=3s")
+    c.duet("server4", "stonith update vmfence pcmk_host_map=server4:Node4")
+    c.sh("server4", "touch /run/says-off")
+    time.sleep(8)  # two checks of the device
+    shown = [c.text_status(name) for name in c.nodes]
+    with Watch(c) as watch:
+        c.server1.unplug()
+        for _ in range(2):
+            c.wait(lambda: c.where("VIP", "server4") == "server4" or "could not be fenced" in c.text_status("server4"),
+                   60, "the end of a fencing attempt", 0.5)
+            expect(c.where("VIP", "server4") != "server4", "server4 has taken the address of a running node")
+            c.sh("server4", "systemctl reload duetd")
+        expect(not _ordered(c), "the stale plug was switched")
+        c.duet("server4", "stonith update vmfence 'pcmk_host_map=server1:Node1;server4:Node4'")
+        c.wait_served("server4", 60)
+        watch.stop(0.5).check_exclusive()
+    expect(all("the plug 'old' of site was reported as off" in text for text in shown), "\n".join(shown))
+    c.wait_online(60)
+    c.duet("server4", "stonith delete site")
+    c.sh("server4", "rm /run/says-off")
