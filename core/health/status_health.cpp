@@ -345,7 +345,8 @@ class Judge {
     }
     for (const auto& group : model_.resources) {
       for (const auto& item : group.items) {
-        if (!item.agent.starts_with("stonith:") || item.disabled || item.role == RunState::started) continue;
+        if (!item.agent.starts_with("stonith:") || item.disabled) continue;
+        if (item.role == RunState::started && device_proof(view_, item.id).waiting.empty()) continue;
         std::string text = fmt::format("fence device {}: {}", item.id, item.note);
         if (!item.reason.empty()) text += fmt::format(": {}", escape_line(item.reason, clause_length));
         add({item.failed ? Code::fence_device_failing : Code::fence_device_unchecked, Severity::warning, item.id, "",
