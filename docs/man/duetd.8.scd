@@ -56,6 +56,10 @@ _/etc/sysconfig/duetd_.
 *--exec-socket* _PATH_
 	Socket of duet-execd. Default: _/run/duet/execd.sock_.
 
+*--finish-stop*
+	If the last duetd has ended without handling a stop, join the cluster, leave it cleanly and exit. Otherwise do nothing.
+	_duetd-leave.service_ runs this after each stop of _duetd.service_; do not put it into *DUETD_OPTIONS*.
+
 *-h*, *--help*; *--version*
 	Show help; show the version.
 
