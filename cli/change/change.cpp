@@ -260,6 +260,13 @@ Outcome<Exit> would(Shell& shell, const std::string& what) {
   return Exit::ok;
 }
 
+bool may_be_behind(const ClusterView& view) {
+  const auto in_doubt = [&](const auto& node) {
+    return node.second.membership != Membership::joined && (node.first == view.self || !view.state.solo);
+  };
+  return view.state.prepared || std::ranges::any_of(view.state.nodes, in_doubt);
+}
+
 Outcome<Exit> unchanged(Shell& shell) {
   if (shell.format == Format::json) {
     shell.out(result_json({.changed = false, .dry_run = false, .reply = {}}));

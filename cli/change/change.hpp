@@ -73,6 +73,9 @@ struct Change {
 /// --dry-run of what is done on this machine: one sentence about it.
 [[nodiscard]] Outcome<Exit> would(Shell& shell, const std::string& what);
 
+/// The other node may have acknowledged a change that the view does not show. Then only the daemon can say "unchanged".
+[[nodiscard]] bool may_be_behind(const ClusterView& view);
+
 /// "unchanged", exit 0.
 [[nodiscard]] Outcome<Exit> unchanged(Shell& shell);
 

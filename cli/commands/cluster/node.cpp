@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
-#include "cli/commands/behind.hpp"
 #include "cli/commands/configuration/show.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/config_text.hpp"

@@ -6,7 +6,6 @@
 
 #include "cli/change/change.hpp"
 #include "cli/change/change_review.hpp"
-#include "cli/commands/behind.hpp"
 #include "cli/commands/configuration/show.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/render/simple_json.hpp"
