@@ -129,7 +129,7 @@ ClusterState state_after_commit(const ClusterConfig& before, const ClusterConfig
     const Primitive* was = before.primitive(now.id);
     const auto resource = state.resources.find(now.id);
     if (was == nullptr || resource == state.resources.end()) continue;
-    if (was->agent != now.agent || was->parameters != now.parameters) forget_changed(resource->second);
+    if (was->agent != now.agent || was->parameters != now.parameters) note_changed_parameters(state, *was, now);
   }
   return state;
 }

@@ -282,6 +282,7 @@ void apply_effect(ResourceState& resource, NodeId node, Action action, Duration 
   const bool started = (acquires(action) || action == Action::reload) && effect.activity == Activity::running;
   place.needs_stop = effect.needs_stop || (((looked_only && still_running) || started) && place.needs_stop);
   place.reload_refused = place.needs_stop && (place.reload_refused || effect.reload_refused);
+  if (!looked_only || !still_running || effect.needs_stop) place.outdated_parameters = 0;
   place.activity = effect.activity;
   place.stop_failed = place.stop_failed || effect.stop_failed;
   place.hard_ban = place.hard_ban || effect.hard_ban;
@@ -308,6 +309,41 @@ void apply_effect(ResourceState& resource, NodeId node, Action action, Duration 
   const std::int64_t sum = std::int64_t{record.count} + effect.counts;
   record.count = static_cast<std::int32_t>(std::min<std::int64_t>(sum, Score::infinite));
   record.last = outcome;
+}
+
+namespace {
+
+std::uint64_t parameters_digest(const Primitive& primitive) {
+  QuickDigest digest;
+  digest.add(primitive.agent.text());
+  for (const auto& [name, value] : primitive.parameters) {
+    digest.add(name);
+    digest.add(value);
+  }
+  return digest.value();
+}
+
+}  // namespace
+
+void note_changed_parameters(ClusterState& state, const Primitive& was, const Primitive& now) {
+  ResourceState& resource = state.resources.at(now.id);
+  for (auto& [node, place] : resource.on) {
+    // A probe that is under way has the parameters of its order, and may report them as different.
+    const bool is_steady = place.activity == Activity::running && !place.pending && place.transit == Transit::none &&
+                           state.node(node).membership == Membership::joined;
+    if (!is_steady || !state.allows(Feature::undone_changes)) {
+      place.outdated_parameters = 0;
+    } else if (!place.needs_stop) {
+      place.outdated_parameters = parameters_digest(was);
+    }
+  }
+  forget_changed(resource);
+  for (auto& [node, place] : resource.on) {
+    if (place.outdated_parameters != parameters_digest(now)) continue;
+    place.outdated_parameters = 0;
+    place.needs_stop = false;
+    resource.unproven = false;
+  }
 }
 
 void forget_changed(ResourceState& resource) {

@@ -56,6 +56,8 @@ void apply_effect(ResourceState& resource, NodeId node, Action action, Duration 
 /// The agent or its parameters were changed: what runs or is being started is to be restarted; what failed of starts,
 /// monitors and probes was about the old ones and is forgotten, with the bans that came of it (cluster-semantics 5.2).
 void forget_changed(ResourceState& resource);
+/// Calls forget_changed(), but calls off the restart of an instance that gets back the parameters it still runs with.
+void note_changed_parameters(ClusterState& state, const Primitive& was, const Primitive& now);
 
 /// Its stop has failed after a start or a probe that failed, and it has never run as it is configured. No service is
 /// waiting for a takeover, so no node is fenced for it.

@@ -56,7 +56,7 @@ void StateWriter::note_changed_resources(const ClusterConfig& before, const Clus
     const bool changed = was == nullptr || was->agent != primitive.agent || was->parameters != primitive.parameters;
     if (changed && state.allows(Feature::refined_results)) resource->second.unproven = true;
     if (was == nullptr) continue;
-    if (changed) forget_changed(resource->second);
+    if (changed) note_changed_parameters(state, *was, primitive);
     // Reprobe: a new agent means another service under the old name, whose state is unknown (S10). A resource that has
     // become promotable may have been promoted all along. The new parameters of a stopped resource may name an object
     // that is already active, such as a renamed volume group.
@@ -78,6 +78,7 @@ void StateWriter::apply_order(const Order& order) {
   if (order.step) resource.note_step(order.node, *order.step);
   if (order.action == Action::promote) on.may_be_promoted = true;
   note_transit_order(state, resource, order.node, order.action);
+  if (order.action != Action::probe) on.outdated_parameters = 0;
   if (order.action == Action::reload) on.needs_stop = false;
   if (local_effect(order.action) == Action::start) {
     on.needs_stop = false;  // from now on the flag refers to the instance that this start creates
