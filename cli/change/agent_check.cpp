@@ -18,6 +18,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/meta_options.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
 
@@ -93,11 +94,28 @@ std::string short_agent(const std::string& agent) {
   return agent.substr(agent.rfind(':') + 1);
 }
 
+/// A hint for a name that belongs after another keyword, or that other programs use for a parameter.
+std::string parameter_hint(const ParameterCheck& check, const std::string& name, const std::string& value) {
+  const std::string word = escape_line(name + "=" + value, 200);
+  if (meta_option(name) != nullptr) return fmt::format("did you mean 'meta {}'?", word);
+  if (std::ranges::count(known_operation_options(), name, &AttributeInfo::name) > 0)
+    return fmt::format("did you mean 'op monitor {}'?", word);
+  for (const auto& [others, own] : {std::pair{"address addr ipaddr ipaddress vip", "ip"},
+                                    {"interface iface if dev device", "nic"},
+                                    {"prefix subnet", "cidr_netmask"},
+                                    {"label", "iflabel"}}) {
+    if (std::ranges::count(split(others, ' '), name) > 0 && check.metadata.parameter(own) != nullptr)
+      return fmt::format("did you mean '{}'?", own);
+  }
+  return did_you_mean(name, parameter_names(check));
+}
+
 /// E03
-tl::unexpected<Failure> unknown_parameter(const ParameterCheck& check, const std::string& name) {
+tl::unexpected<Failure> unknown_parameter(const ParameterCheck& check, const std::string& name,
+                                          const std::string& value) {
   const std::string describe =
       fmt::format("duet {} describe {}", check.fence ? "stonith" : "resource", short_agent(check.agent));
-  const std::string guess = did_you_mean(name, parameter_names(check));
+  const std::string guess = parameter_hint(check, name, value);
   std::string fix = fmt::format("all {}: {}", check.metadata.parameters.size(), describe);
   if (check.metadata.parameters.empty()) fix = fmt::format("{} has no parameters", check.agent);
   if (!guess.empty()) fix = guess + "  " + fix;
@@ -152,7 +170,7 @@ Outcome<void> check_one(const ParameterCheck& check, const std::string& name, co
   if (parameter == nullptr && !check.fence && std::ranges::count(trace_parameters, name) > 0) {
     return check_trace_parameter(check, name, value, warnings);
   }
-  if (parameter == nullptr) return unknown_parameter(check, name);
+  if (parameter == nullptr) return unknown_parameter(check, name, value);
   if (parameter->deprecated) {
     const std::string newer = replacement(check.metadata, *parameter);
     warnings.push_back(fmt::format("{} option '{}' is deprecated and should not be used{}",
@@ -258,6 +276,10 @@ Outcome<void> check_parameters(const ParameterCheck& check, const Attributes& pa
   const auto ip = parameters.find("ip");
   if (ip != parameters.end() && short_agent(check.agent) == "IPaddr2" && !ip->second.empty() &&
       !is_address(ip->second)) {
+    if (const auto parts = split(ip->second, '/'); parts.size() == 2 && is_address(std::string{parts[0]})) {
+      return usage_failure(fmt::format("ip {} is not an address", cited(ip->second)),
+                           fmt::format("did you mean 'ip={} cidr_netmask={}'?", parts[0], escape_line(parts[1], 40)));
+    }
     return usage_failure(fmt::format("ip {} is not an address", cited(ip->second)),
                          "ip=192.168.122.100, ip=2001:db8::10");
   }

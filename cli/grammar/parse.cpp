@@ -8,6 +8,7 @@
 
 #include <algorithm>
 
+#include "cli/grammar/slips.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
@@ -36,7 +37,9 @@ std::vector<std::string> option_names() {
 }
 
 tl::unexpected<Failure> unknown_option(std::string_view typed) {
-  return usage_failure(fmt::format("no option {}", cited(typed)), did_you_mean(typed, option_names()));
+  const std::string hint = option_hint(typed);
+  return usage_failure(fmt::format("no option {}", cited(typed)),
+                       !hint.empty() ? hint : did_you_mean(typed, option_names()));
 }
 
 /// Reads one option at `position`, which is moved past a value that stands alone.
@@ -138,7 +141,7 @@ std::size_t known_prefix(CommandTable table, const std::vector<std::string>& wor
   return count;
 }
 
-/// E01, with the nearest command of the same level.
+/// E01, with the command that was probably meant.
 tl::unexpected<Failure> no_command(CommandTable table, const std::vector<std::string>& words) {
   const std::size_t known = known_prefix(table, words);
   const std::string prefix = join({words.begin(), words.begin() + static_cast<std::ptrdiff_t>(known)}, " ");
@@ -149,13 +152,15 @@ tl::unexpected<Failure> no_command(CommandTable table, const std::vector<std::st
                     .what = fmt::format("'{}' needs a verb", prefix),
                     .fix = fmt::format("one of: {}   duet {} --help", join(next_words(table, prefix), ", "), prefix)});
   }
-  const std::string best = nearest(words[known], next_words(table, prefix));
+  const std::string typed = lead + words[known];
+  std::vector<std::string> meant = commands_with_words(table, typed);
+  if (const std::string usual = usual_meaning(table, typed); !usual.empty()) meant = {usual};
+  if (const std::string best = nearest(words[known], next_words(table, prefix)); meant.empty() && !best.empty())
+    meant = {lead + best};
   std::string fix = fmt::format("duet {}--help", lead);
-  if (!best.empty()) fix = fmt::format("did you mean '{0}{1}'?  duet {0}{1} --help", lead, best);
-  return failure({.code = Exit::usage,
-                  .id = "E01",
-                  .what = fmt::format("no command {}", cited(lead + words[known])),
-                  .fix = std::move(fix)});
+  if (!meant.empty()) fix = fmt::format("did you mean '{}'?  duet {} --help", join(meant, "' or '"), meant.front());
+  return failure(
+      {.code = Exit::usage, .id = "E01", .what = fmt::format("no command {}", cited(typed)), .fix = std::move(fix)});
 }
 
 Outcome<void> check(CommandTable table, const Invocation& call, const std::vector<std::string>& words) {
@@ -173,8 +178,10 @@ Outcome<void> check(CommandTable table, const Invocation& call, const std::vecto
   for (const auto& [name, value] : call.options) {
     const auto* option = find_option(name);
     if (!accepts(command, *option)) {
+      const std::string hint =
+          command.json || command.kind == Kind::change ? option_hint(fmt::format("--{}", name)) : "";
       return usage_failure(fmt::format("'{}' has no option --{}", call.words, name),
-                           fmt::format("duet {} --help", command.words));
+                           hint.empty() ? fmt::format("duet {} --help", command.words) : hint);
     }
   }
   return {};

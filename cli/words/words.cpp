@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/similar.hpp"
@@ -36,7 +37,16 @@ std::vector<std::string_view> split(std::string_view text, char separator) {
 std::string nearest(std::string_view typed, const std::vector<std::string>& candidates) {
   constexpr std::size_t longest_word = 200;  // what is longer is no misspelling, and would only cost time
   if (typed.size() > longest_word) return {};
-  return std::string{duet::nearest(typed, {candidates.begin(), candidates.end()})};
+  const std::string word = ascii_lower(typed);
+  std::vector<std::string> lowered;
+  lowered.reserve(candidates.size());
+  for (const std::string& candidate : candidates) lowered.push_back(ascii_lower(candidate));
+  auto best = std::ranges::find(lowered, duet::nearest(word, {lowered.begin(), lowered.end()}));
+  // "netmask" for cidr_netmask. A shorter word is a part of too many others.
+  const auto has_word = [&](const std::string& one) { return one.starts_with(word) || one.ends_with(word); };
+  if (best == lowered.end() && word.size() >= 4 && std::ranges::count_if(lowered, has_word) == 1)
+    best = std::ranges::find_if(lowered, has_word);
+  return best == lowered.end() ? "" : candidates[static_cast<std::size_t>(best - lowered.begin())];
 }
 
 std::string did_you_mean(std::string_view typed, const std::vector<std::string>& candidates) {

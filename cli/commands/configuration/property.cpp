@@ -16,6 +16,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/lone_start.hpp"
+#include "core/model/meta_options.hpp"
 #include "core/model/options.hpp"
 #include "core/model/without_effect.hpp"
 
@@ -36,10 +37,17 @@ bool is_of_pacemaker(std::string_view name) {
 }
 
 /// E04
-tl::unexpected<Failure> no_property(std::string_view name) {
+tl::unexpected<Failure> no_property(std::string_view name, std::string_view value = {}) {
   std::vector<std::string> names;
   for (const auto& property : known_properties()) names.emplace_back(property.name);
-  const std::string guess = did_you_mean(name, names);
+  std::string guess = did_you_mean(name, names);
+  // For "maintenance", the property maintenance-mode is the better guess.
+  const MetaOption* meta = guess.empty() ? meta_option(name) : nullptr;
+  const bool of_resources = meta != nullptr && !meta->is_of_primitive();
+  if (of_resources || may_be_operation_default(name)) {
+    guess = fmt::format("it is a default: duet resource {}defaults", of_resources ? "" : "op ");
+    if (!value.empty()) guess += " update " + on_one_line(shell_word(fmt::format("{}={}", name, value)));
+  }
   return failure({.code = Exit::failed,
                   .id = "E04",
                   .what = fmt::format("no property {}", cited(name)),
@@ -113,7 +121,7 @@ Outcome<Exit> property_set(Shell& shell, const Invocation& call) {
       continue;
     }
     const PropertyInfo* property = find_property(name);
-    if (property == nullptr) return no_property(name);
+    if (property == nullptr) return no_property(name, value);
     if (property->default_value == "auto" && ascii_lower(value) == "auto") {
       values[std::string{property->name}] = "";  // older versions would refuse the word
       continue;
