@@ -8,7 +8,10 @@
 #include <algorithm>
 
 #include "cli/change/change_review.hpp"
+#include "cli/change/check_trial.hpp"
+#include "cli/change/edit_guard.hpp"
 #include "cli/change/planned_step.hpp"
+#include "cli/change/safe_wait.hpp"
 #include "cli/change/sbd_check.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/render/outage.hpp"
@@ -77,7 +80,7 @@ PreviewSteps steps_in(std::string_view preview) {
 }
 
 /// duetd previews one commit and does not ask for --yes.
-Outcome<void> complete_preview(Shell& shell, const Change& change, AdminReply& reply) {
+Outcome<void> complete_preview(Shell& shell, const Invocation& call, const Change& change, AdminReply& reply) {
   const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body);
   if (edits == nullptr) return {};
   auto found = shell.view();
@@ -85,7 +88,9 @@ Outcome<void> complete_preview(Shell& shell, const Change& change, AdminReply& r
   const ClusterView& view = **found;
   const auto first = apply_edits(view.effective, *edits, shell.yes || shell.force);
   if (!first && first.error().code == Errc::dangerous) shell.warn("this needs --yes: " + first.error().what);
-  if (change.then) {
+  if (auto examined = examined_preview(shell, call, view, change)) {
+    reply.preview = std::move(*examined);
+  } else if (change.then) {
     reply.preview =
         preview_in_steps(view.effective, first.value_or(view.effective), *change.then, view.state, view.quorate);
   }
@@ -115,10 +120,18 @@ std::optional<Error> action_obstacle(const ClusterView& view, const ClusterActio
   return move == nullptr ? std::nullopt : move_obstacle(view.effective, view.state, *move, view.quorate);
 }
 
+void note_delays(Shell& shell, const ClusterView& before, const Change& change, AdminReply& reply) {
+  if (shell.is_file()) return;
+  for (std::string& delay : delays_of(before, change)) {
+    shell.note(fmt::format("Note: {}\n", delay));
+    reply.notes.push_back(std::move(delay));
+  }
+}
+
 Outcome<Exit> show_preview(Shell& shell, const Invocation& call, const Change& change) {
-  auto reply = send_change(shell, call, change.body, true, {}, change.based_on);
+  auto reply = preview_change(shell, call, change);
   if (!reply) return tl::unexpected(reply.error());
-  if (auto complete = complete_preview(shell, change, *reply); !complete) return tl::unexpected(complete.error());
+  if (const auto now = shell.view(); now && !change.then) note_delays(shell, **now, change, *reply);
   // Without a timeline, as of a file, there is just no estimate.
   if (const auto events = shell.events(0)) reply->preview += expected_outage(steps_in(reply->preview).planned, *events);
   if (shell.format == Format::json) {
@@ -276,6 +289,23 @@ Outcome<Exit> unchanged(Shell& shell) {
   return Exit::ok;
 }
 
+Outcome<Exit> unchanged_config(Shell& shell, const Invocation& call) {
+  const auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  if (!shell.is_file() && may_be_behind(**view) && !call.has("dry-run")) {
+    const auto reply = send_change(shell, call, std::vector<ConfigEdit>{}, false, {}, (*view)->committed.position);
+    if (!reply) return tl::unexpected(reply.error());
+  }
+  return unchanged(shell);
+}
+
+Outcome<AdminReply> preview_change(Shell& shell, const Invocation& call, const Change& change) {
+  auto reply = send_change(shell, call, change.body, true, {}, change.based_on);
+  if (!reply) return reply;
+  if (auto complete = complete_preview(shell, call, change, *reply); !complete) return tl::unexpected(complete.error());
+  return reply;
+}
+
 Outcome<void> review_result(Shell& shell, const Invocation& call, const ClusterView& view, const ClusterConfig& after) {
   if (auto good = check_sbd_change(shell, call, view, after); !good) return good;
   return review_change(shell, call, view.effective, after);
@@ -295,7 +325,7 @@ Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& c
 }
 
 Outcome<void> guard_change(Shell& shell, const Invocation& call, const Change& change) {
-  if (change.planned == Change::Planned::no) return {};
+  if (change.planned == Change::Planned::no) return guard_edits(shell, call, change);
   const auto step = [&change](ClusterConfig& config, ClusterState& state) {
     if (const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body)) {
       config = apply_edits(config, *edits, true).value_or(config);
@@ -325,13 +355,18 @@ Outcome<Exit> submit(Shell& shell, const Invocation& call, Change change) {
   }
   if (auto good = guard_change(shell, call, change); !good) return tl::unexpected(good.error());
   if (call.has("dry-run")) return show_preview(shell, call, change);
+  // Some actions are meant for a duetd that has no configuration, and so no view.
+  const auto view = shell.view();
+  const ClusterView before = view ? **view : ClusterView{};
   auto reply = send_change(shell, call, change.body, false, change.waiting, change.based_on);
   if (!reply) return tl::unexpected(reply.error());
-  return conclude(shell, call, change, *reply, *limit);
+  return conclude(shell, call, change, before, std::move(*reply), *limit);
 }
 
-Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& change, const AdminReply& reply,
-                       Duration limit) {
+Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& change, const ClusterView& before,
+                       AdminReply reply, Duration limit) {
+  const Instant began = shell.machine().now();
+  note_delays(shell, before, change, reply);
   const auto tell = [&] {
     if (!reply.error) return report(shell, call, change, reply);
     [[maybe_unused]] const auto said = unchanged(shell);
@@ -339,11 +374,18 @@ Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& chang
   const bool waits = call.has("wait");
   const bool tell_at_end = waits && shell.format == Format::json;  // one object: the result, or why it did not come
   if (!tell_at_end) tell();
+  if (auto done = change.after_commit ? change.after_commit(before) : Outcome<void>{}; !done)
+    return tl::unexpected(done.error());
+  if (const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body); edits != nullptr && !reply.error) {
+    if (const auto after = apply_edits(before.effective, *edits, true)) watch_changed_checks(shell, before, *after);
+  }
   if (!waits) return Exit::ok;
-  auto reached = wait_for(shell, change.goal, limit);
-  if (reached && change.planned == Change::Planned::yes) warn_of_failed_services(shell);
-  if (reached && tell_at_end) tell();
-  return reached;
+  if (auto reached = wait_for(shell, change.goal, limit); !reached) return reached;
+  if (auto served = await_services(shell, call, before, limit - (shell.machine().now() - began)); !served)
+    return tl::unexpected(served.error());
+  if (change.planned == Change::Planned::yes) warn_of_failed_services(shell);
+  if (tell_at_end) tell();
+  return Exit::ok;
 }
 
 Outcome<void> confirm(Shell& shell, std::string_view what, std::string_view name) {

@@ -36,14 +36,17 @@ struct Change {
   bool reviewed = false;  ///< the caller has run review_change() itself
   /// Whether the change is a standby, move or ban for guard_planned_step(). `all_nodes`: the standby of both nodes.
   enum class Planned : std::uint8_t { no, yes, all_nodes } planned = Planned::no;
+  /// Runs between the commit and --wait. Its argument is the view from before the command.
+  std::function<Outcome<void>(const ClusterView&)> after_commit = {};
 };
 
 /// Sends the change; handles --dry-run, --safe, --yes, --wait. Returns the exit code.
 [[nodiscard]] Outcome<Exit> submit(Shell& shell, const Invocation& call, Change change);
 
-/// The end of submit(): reports the reply, and handles --wait.
+/// The end of submit(): reports the reply and what its effect waits for, and handles --wait. `before` is a copy of the
+/// view from before the command's first commit.
 [[nodiscard]] Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& change,
-                                     const AdminReply& reply, Duration limit);
+                                     const ClusterView& before, AdminReply reply, Duration limit);
 
 /// Checks the configuration that a change would produce, and prints warnings or returns an error. submit() calls this
 /// function.
@@ -78,6 +81,12 @@ struct Change {
 
 /// "unchanged", exit 0.
 [[nodiscard]] Outcome<Exit> unchanged(Shell& shell);
+/// The same for a command that found nothing to edit in the view. If the other node may have a newer configuration,
+/// duetd has to confirm that it has not.
+[[nodiscard]] Outcome<Exit> unchanged_config(Shell& shell, const Invocation& call);
+
+/// duetd's preview of the change, corrected by what only the client knows.
+[[nodiscard]] Outcome<AdminReply> preview_change(Shell& shell, const Invocation& call, const Change& change);
 
 /// 107 unless --yes (or --force, as pcs up to 0.11 used it) was given. On a terminal the administrator is asked to type
 /// `name`; without one the option is needed.

@@ -11,6 +11,7 @@
 #include "cli/change/dlm_check.hpp"
 #include "cli/change/duplicates.hpp"
 #include "cli/change/foundations.hpp"
+#include "cli/change/unworkable.hpp"
 #include "cli/words/arguments.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/option_review.hpp"
@@ -63,6 +64,7 @@ Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterC
   if (!skips_check(shell, call, "unique")) {
     if (auto good = check_duplicates(shell.agents(), before, after); !good) return good;
   }
+  if (auto good = check_workable(shell, call, before, after); !good) return good;
   if (auto good = check_foundations(shell, call, before, after); !good) return good;
   if (auto good = check_dlm_change(shell, before, after); !good) return good;
   for (const Finding& finding : added_findings(validate(before), validate(after))) {

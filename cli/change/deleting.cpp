@@ -71,7 +71,7 @@ Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted
   const ClusterConfig config = (*view)->effective;
   auto ids = present(config, call, wanted);
   if (!ids) return tl::unexpected(ids.error());
-  if (ids->empty()) return unchanged(shell);
+  if (ids->empty()) return unchanged_config(shell, call);
   std::vector<ConfigEdit> edits{DeleteObjects{*ids, call.has("if-exists")}};
   const bool dry_run = call.has("dry-run");
   if (wanted == Wanted::device) {

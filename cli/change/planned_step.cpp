@@ -129,7 +129,10 @@ Outcome<void> guard_planned_step(Shell& shell, const Invocation& call, const Pla
   if (!has_effect_on_services(**view, step)) return {};
   const bool is_renewed = means_to_stop || renew_readiness(shell, call);
   if (view = shell.view(); !view) return tl::unexpected(view.error());
-  const auto objections = objections_to(**view, step, is_renewed, means_to_stop, call.has("safe"));
+  return raise_objections(shell, call, objections_to(**view, step, is_renewed, means_to_stop, call.has("safe")));
+}
+
+Outcome<void> raise_objections(Shell& shell, const Invocation& call, const std::vector<std::string>& objections) {
   if (objections.empty()) return {};
   if (call.has("safe") && !call.has("dry-run")) {
     return failure({.code = Exit::dangerous,

@@ -16,7 +16,11 @@ namespace duet::cli {
 /// Turns the present configuration and state into those right after the step.
 using PlannedStep = std::function<void(ClusterConfig&, ClusterState&)>;
 
-/// If `step` endangers a service: prompts on a terminal, fails with 107 under --safe, else warns. A dry run only warns.
+/// If there are any: prompts on a terminal, fails with 107 under --safe, else warns. A dry run only warns.
+[[nodiscard]] Outcome<void> raise_objections(Shell& shell, const Invocation& call,
+                                             const std::vector<std::string>& objections);
+
+/// Raises objections if `step` endangers a service.
 /// `means_to_stop`: the administrator has named all nodes, so only --safe objects to a service that stops.
 [[nodiscard]] Outcome<void> guard_planned_step(Shell& shell, const Invocation& call, const PlannedStep& step,
                                                bool means_to_stop = false);

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "cli/change/edit_guard.hpp"
 #include "cli/change/temporary_stop.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/words/words.hpp"
@@ -108,9 +109,11 @@ Outcome<Exit> submit_removal(Shell& shell, const Invocation& call, Removal remov
   if (running.empty()) return submit(shell, call, std::move(removal.change));
   if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
   if (auto safe = check_safe(shell, call, stopping); !safe) return tl::unexpected(safe.error());
-  const auto reply = stop_and_commit(shell, call, **view, removal, running);
+  const ClusterView before = **view;
+  if (auto good = guard_edits(shell, call, stopping); !good) return tl::unexpected(good.error());
+  const auto reply = stop_and_commit(shell, call, before, removal, running);
   if (!reply) return tl::unexpected(reply.error());
-  return conclude(shell, call, removal.change, *reply, *limit);
+  return conclude(shell, call, removal.change, before, *reply, *limit);
 }
 
 }  // namespace duet::cli

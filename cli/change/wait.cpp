@@ -9,6 +9,7 @@
 #include <map>
 #include <utility>
 
+#include "cli/change/prospect.hpp"
 #include "cli/shell/interrupt.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
@@ -53,18 +54,6 @@ Seen seen_on(const ResourceOnNode& on) {
   return seen;
 }
 
-/// Nodes of the configuration on which the resource is running.
-std::vector<NodeId> running_on(const ClusterView& view, std::string_view id) {
-  std::vector<NodeId> nodes;
-  for (const auto& node : view.effective.nodes) {
-    const auto state = view.state.nodes.find(node.id);
-    if (state == view.state.nodes.end() || state->second.membership != Membership::joined) continue;
-    const ResourceOnNode* on = view.state.find(id, node.id);
-    if (on != nullptr && on->activity == Activity::running) nodes.push_back(node.id);
-  }
-  return nodes;
-}
-
 /// Stopped, and known to be: after a failed stop, or with a lost result, it may still run.
 bool stopped_everywhere(const ClusterView& view, std::string_view id) {
   return std::all_of(view.effective.nodes.begin(), view.effective.nodes.end(), [&](const Node& node) {
@@ -76,7 +65,7 @@ bool stopped_everywhere(const ClusterView& view, std::string_view id) {
 }
 
 bool wanted(const ClusterView& view, const Goal& goal, const Primitive& primitive) {
-  const auto running = goal.promoted ? promoted_nodes(view, primitive.id) : running_on(view, primitive.id);
+  const auto running = goal.promoted ? promoted_nodes(view, primitive.id) : serving_nodes(view, primitive.id);
   const auto on = [&](NodeId node) { return std::find(running.begin(), running.end(), node) != running.end(); };
   if (goal.stopped || resource_options(view.effective, primitive).stopped) {
     return stopped_everywhere(view, primitive.id);
@@ -144,7 +133,7 @@ std::ptrdiff_t steps_pending(const ClusterView& view) {
 std::string where_text(const ClusterView& view, const Goal& goal) {
   std::vector<std::string> names;
   for (const auto& id : goal.ids) {
-    for (const auto node : goal.promoted ? promoted_nodes(view, id) : running_on(view, id)) {
+    for (const auto node : goal.promoted ? promoted_nodes(view, id) : serving_nodes(view, id)) {
       std::string name = fmt::format("'{}'", view.effective.node_name(node));
       if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(std::move(name));
     }

@@ -130,20 +130,6 @@ void add_left_alone(const ClusterView& view, const GroupStatus& group, const Ite
   }
 }
 
-/// Resources whose placement cannot be predicted, because it depends on an attribute that an agent writes later.
-std::set<ObjectId> unforeseeable(const ClusterConfig& config, const Plan& plan) {
-  std::vector<ObjectId> ids;
-  for (const Primitive& primitive : config.primitives) {
-    const auto& verdicts = plan.placement.at(primitive.id).verdicts;
-    const auto awaits_marker = [&](const auto& verdict) {
-      return std::ranges::any_of(verdict.second.why, [&](const Why& ban) { return follows_marker(config, ban); });
-    };
-    if (elects_late(primitive.agent.text()) || std::ranges::any_of(verdicts, awaits_marker))
-      ids.push_back(primitive.id);
-  }
-  return ids.empty() ? std::set<ObjectId>{} : related_primitives(config, ids);
-}
-
 std::string unanswered_probe_text(const ObjectId& id, const std::string& node) {
   return fmt::format("the probe of {} on {} has not shown yet that it is stopped there", id, node);
 }
@@ -287,6 +273,19 @@ std::string next_retry(const ClusterView& view, const ObjectId& id) {
     refused.insert(retry.node);
   }
   return {};
+}
+
+std::set<ObjectId> unforeseeable(const ClusterConfig& config, const Plan& plan) {
+  std::vector<ObjectId> ids;
+  for (const Primitive& primitive : config.primitives) {
+    const auto& verdicts = plan.placement.at(primitive.id).verdicts;
+    const auto awaits_marker = [&](const auto& verdict) {
+      return std::ranges::any_of(verdict.second.why, [&](const Why& ban) { return follows_marker(config, ban); });
+    };
+    if (elects_late(primitive.agent.text()) || std::ranges::any_of(verdicts, awaits_marker))
+      ids.push_back(primitive.id);
+  }
+  return ids.empty() ? std::set<ObjectId>{} : related_primitives(config, ids);
 }
 
 NodeId less_busy_node(const ClusterView& view) {

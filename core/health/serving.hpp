@@ -3,6 +3,7 @@
 // covered if the other node is ready for it, and would run it.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,9 @@ struct ServiceRisk {
 
 /// "retry on server1 in 12s", if a failed start of the resource or of one that it is tied to will be tried again.
 [[nodiscard]] std::string next_retry(const ClusterView& view, const ObjectId& id);
+
+/// Resources whose placement cannot be predicted, because it depends on an attribute that an agent writes later.
+[[nodiscard]] std::set<ObjectId> unforeseeable(const ClusterConfig& config, const Plan& plan);
 
 /// The node that runs fewer resources; in a tie, the other node than the one that has answered.
 [[nodiscard]] NodeId less_busy_node(const ClusterView& view);

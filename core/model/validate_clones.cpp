@@ -68,8 +68,12 @@ void check_children(const ClusterConfig& config, Findings& out) {
       error(out, clone.id,
             fmt::format("clone {}: '{}' is neither a resource nor a group", clone.id, escape_line(clone.child, 80)));
     } else if (const Group* group = config.group_of(clone.child)) {
+      const bool has_address = std::ranges::any_of(group->members, [&](const ObjectId& id) {
+        return config.primitive(id) != nullptr && config.primitive(id)->agent.address_parameter() != nullptr;
+      });
       error(out, clone.id, fmt::format("{} cannot be both cloned and a member of group {}", clone.child, group->id),
-            fmt::format("clone the whole group: duet resource clone {}", group->id));
+            has_address ? "a floating address runs on one node; --on-both clones only the service: duet init --help"
+                        : fmt::format("clone the whole group: duet resource clone {}", group->id));
     } else if (const auto [owner, is_first] = owners.emplace(clone.child, clone.id); !is_first) {
       error(out, clone.id, fmt::format("{} is already cloned as {}", clone.child, owner->second));
     }

@@ -8,6 +8,7 @@
 #include "daemon/admind/agent_facts.hpp"
 #include "daemon/admind/neighbours.hpp"
 #include "daemon/admind/ring_facts.hpp"
+#include "platform/net/network.hpp"
 #include "platform/process/unit_files.hpp"
 
 namespace duet::admind {
@@ -40,6 +41,9 @@ Examination examine(const ExamineMachine& wanted, Machine& machine) {
   units::UnitInspector systemd;
   Examination found = examine(wanted, machine, [&systemd](const std::string& unit) { return systemd.describe(unit); });
   found.ring = describe_ring(machine);
+  if (const auto network = net::read_network(); network && network->links.size() <= Examination::interfaces_max) {
+    for (const net::Link& link : network->links) found.interfaces.push_back(link.name);
+  }
   return found;
 }
 

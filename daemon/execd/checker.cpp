@@ -54,7 +54,7 @@ void CheckTally::take(const CheckReport& report) {
     return;
   }
   if (unanswered_ < limit_) ++unanswered_;
-  if (!has_passed_ && not_ready_.empty()) not_ready_ = report.why;
+  if (!has_passed_ && not_ready_.empty()) not_ready_ = fmt::format("{}: {}", escape_line(subject_, 120), report.why);
   if ((has_passed_ || report.began >= counts_from_) && failure_.empty() && ++in_a_row_ >= limit_) {
     failure_ = fmt::format("check of {} failed{}: {}", escape_line(subject_, 120),
                            limit_ > 1 ? fmt::format(" {} times", limit_) : "", report.why);

@@ -9,6 +9,7 @@
 #include "cli/change/change.hpp"
 #include "cli/change/dlm_check.hpp"
 #include "cli/change/planned_step.hpp"
+#include "cli/change/safe_wait.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
@@ -22,8 +23,13 @@ namespace duet::cli {
 
 namespace {
 
-Outcome<ControlNodes> which_nodes(const Invocation& call, ClusterVerb verb) {
+Outcome<ControlNodes> which_nodes(Shell& shell, const Invocation& call, ClusterVerb verb) {
   if (call.has("all") && !call.args.empty()) return usage_failure("--all cannot be combined with node names");
+  if (call.args == std::vector<std::string>{"all"}) {
+    const auto conf = load_conf(shell, call);
+    if (!conf || std::ranges::count(setup::nodes_of(conf->tree), "all", &setup::CorosyncNode::name) == 0)
+      return failure({.code = Exit::not_found, .what = "no node 'all'", .fix = "did you mean '--all'?"});
+  }
   return ControlNodes{verb, call.args, call.has("all")};
 }
 
@@ -34,7 +40,7 @@ std::string names_text(Shell& shell, const ControlNodes& which) {
 
 /// A verb that needs no more than being said: with its dry run.
 Outcome<Exit> control(Shell& shell, const Invocation& call, ClusterVerb verb, std::string_view would) {
-  auto which = which_nodes(call, verb);
+  auto which = which_nodes(shell, call, verb);
   if (!which) return tl::unexpected(which.error());
   if (call.has("dry-run")) return only_shown(shell, fmt::format("{} on {}\n", would, names_text(shell, *which)));
   return carry_out(shell, std::move(*which));
@@ -130,6 +136,21 @@ class StepNotes {
   StepPrinter printer_;
 };
 
+/// For --safe --wait. If this node has left, only the other one knows what runs.
+Outcome<void> await_takeover(Shell& shell, const Invocation& call, const ClusterView& before,
+                             const ControlNodes& which) {
+  const auto left = find_nodes(before, which.names, which.all);
+  if (!left) return tl::unexpected(left.error());
+  for (const NodeId node : before.state.joined()) {
+    if (std::ranges::count(*left, node) > 0) continue;
+    const auto limit = wait_limit(call);
+    if (!limit) return tl::unexpected(limit.error());
+    if (node != before.self) shell.look_from(before.effective.node_name(node));
+    return await_services(shell, call, before, *limit);
+  }
+  return {};
+}
+
 }  // namespace
 
 Outcome<SetupResult> start_nodes(Shell& shell, const Invocation& call, ControlNodes which) {
@@ -145,7 +166,7 @@ Outcome<SetupResult> start_nodes(Shell& shell, const Invocation& call, ControlNo
 }
 
 Outcome<Exit> cluster_start(Shell& shell, const Invocation& call) {
-  auto which = which_nodes(call, ClusterVerb::start);
+  auto which = which_nodes(shell, call, ClusterVerb::start);
   if (!which) return tl::unexpected(which.error());
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Start corosync and duetd on {}\n", names_text(shell, *which)));
@@ -156,7 +177,7 @@ Outcome<Exit> cluster_start(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
-  auto which = which_nodes(call, ClusterVerb::stop);
+  auto which = which_nodes(shell, call, ClusterVerb::stop);
   if (!which) return tl::unexpected(which.error());
   auto view = shell.view();
   if (!view && view.error().code != Exit::not_running) return tl::unexpected(view.error());
@@ -180,8 +201,11 @@ Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
     preview.replace(at + 1, 5, "will");
   shell.note(preview);
   StepNotes steps{shell};
-  auto result = order(shell, std::move(*which), [&] { steps.look(); });
+  const auto before = view && call.has("safe") && call.has("wait") ? std::optional{**view} : std::nullopt;
+  auto result = order(shell, *which, [&] { steps.look(); });
   if (!result) return tl::unexpected(result.error());
+  if (auto served = before ? await_takeover(shell, call, *before, *which) : Outcome<void>{}; !served)
+    return tl::unexpected(served.error());
   return ordered(shell, *result);
 }
 
@@ -196,7 +220,7 @@ Outcome<Exit> cluster_disable(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
-  auto which = which_nodes(call, ClusterVerb::destroy);
+  auto which = which_nodes(shell, call, ClusterVerb::destroy);
   if (!which) return tl::unexpected(which.error());
   if (auto good = check_dlm_stops(shell, *which); !good) return tl::unexpected(good.error());
   const std::string names = names_text(shell, *which);

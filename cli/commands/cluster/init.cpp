@@ -208,7 +208,7 @@ Outcome<InitPlan> commit_resources(Shell& shell, const Invocation& call, Duratio
   auto change = checked_change(shell, call, **view, *plan);
   if (!change) return tl::unexpected(change.error());
   if (!(*view)->effective.primitives.empty()) {
-    const auto foreseen = send_change(shell, call, change->body, true, {}, change->based_on);
+    const auto foreseen = preview_change(shell, call, *change);
     if (!foreseen) return tl::unexpected(foreseen.error());
     shell.note(foreseen->preview);
   }

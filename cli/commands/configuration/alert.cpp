@@ -189,7 +189,7 @@ Outcome<Exit> alert_delete(Shell& shell, const Invocation& call) {
       return no_such_alert((*view)->effective, "alert", id);
     }
   }
-  if (edit.ids.empty()) return unchanged(shell);
+  if (edit.ids.empty()) return unchanged_config(shell, call);
   return submit(shell, call, {.body = std::vector<ConfigEdit>{edit}});
 }
 
@@ -247,7 +247,7 @@ Outcome<Exit> recipient_delete(Shell& shell, const Invocation& call) {
   for (Alert alert : config.alerts) {
     if (std::erase_if(alert.recipients, named) > 0) edits.emplace_back(SetAlert{std::move(alert)});
   }
-  if (edits.empty()) return unchanged(shell);
+  if (edits.empty()) return unchanged_config(shell, call);
   return submit(shell, call, {.body = std::move(edits), .based_on = (*view)->committed.position});
 }
 

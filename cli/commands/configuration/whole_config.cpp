@@ -10,6 +10,7 @@
 #include "cli/change/declared.hpp"
 #include "cli/change/object_checks.hpp"
 #include "cli/change/removal.hpp"
+#include "cli/change/undone_failures.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/cib_xml.hpp"
 #include "cli/formats/config_text.hpp"
@@ -46,7 +47,9 @@ Outcome<void> confirm_deletion(Shell& shell, const Invocation& call, const std::
 }
 
 /// Shows the plan, stops what is to go, and makes the rest in one commit. `ask`: deleting needs --yes.
-Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig asked, bool ask) {
+/// `undone`: of a rollback, the restored commit and all later ones.
+Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig asked, bool ask,
+                        std::span<const HistoryItem> undone = {}) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig now = (*view)->effective;
@@ -56,7 +59,7 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   asked.name = now.name;  // corosync.conf has it: going back does not rename a cluster
   auto edits = edits_between(now, asked);
   if (!edits) return failure(to_failure(edits.error()));
-  if (edits->empty()) return unchanged(shell);
+  if (edits->empty()) return unchanged_config(shell, call);
 
   const std::vector<std::string> plan = plan_lines(now, asked);
   const bool dry_run = call.has("dry-run");
@@ -76,6 +79,11 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
     return failure({.code = Exit::dangerous,
                     .what = fmt::format("this would stop {}", join(removal.going, ", ")),
                     .fix = "leave out --safe to proceed"});
+  }
+  if (!undone.empty()) {
+    removal.change.after_commit = [&](const ClusterView& before) {
+      return clear_undone_failures(shell, call, before, undone);
+    };
   }
   if (ask) removal.ask = [&] { return confirm_deletion(shell, call, plan, now); };
   return submit_removal(shell, call, std::move(removal));
@@ -126,7 +134,7 @@ Outcome<Exit> rollback(Shell& shell, const Invocation& call) {
     if (wanted) wanted = with_node_name(*wanted, node.id, node.name);
   }
   if (!wanted) return failure(to_failure(wanted.error()));
-  return change_to(shell, call, *wanted, false);
+  return change_to(shell, call, *wanted, false, {*commit, reply->items.data() + reply->items.size()});
 }
 
 Outcome<Exit> confirm_changes(Shell& shell, const Invocation& call) {

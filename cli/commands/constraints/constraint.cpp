@@ -186,7 +186,7 @@ Outcome<Exit> order_add(Shell& shell, const Invocation& call) {
     const bool same = known.first == order.first && known.then == order.then &&
                       known.first_action == order.first_action && known.then_action == order.then_action &&
                       known.kind == order.kind && known.symmetrical == order.symmetrical;
-    if (same) return unchanged(shell);
+    if (same) return unchanged_config(shell, call);
     if (known.id == order.id) {
       return failure({.code = Exit::exists,
                       .id = "E07",
@@ -271,7 +271,7 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
            known.role == constraint.role && known.with_role == constraint.with_role;
   };
   if (std::ranges::none_of(config.colocations, is_same)) edits->emplace_back(AddColocation{std::move(constraint)});
-  if (edits->empty()) return unchanged(shell);
+  if (edits->empty()) return unchanged_config(shell, call);
   return submit(shell, call, {.body = std::move(*edits)});
 }
 

@@ -106,7 +106,8 @@ Outcome<FenceDevice> build_device(Shell& shell, const Invocation& call, const Cl
   return device;
 }
 
-Outcome<Exit> exists_already(Shell& shell, const ClusterConfig& config, const FenceDevice& wanted) {
+Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const ClusterConfig& config,
+                             const FenceDevice& wanted) {
   const FenceDevice* now = config.device(wanted.id);
   if (now == nullptr) {
     return failure({.code = Exit::exists,
@@ -116,7 +117,7 @@ Outcome<Exit> exists_already(Shell& shell, const ClusterConfig& config, const Fe
                     .subject = wanted.id});
   }
   auto lines = difference(*now, wanted);
-  if (lines.empty()) return unchanged(shell);
+  if (lines.empty()) return unchanged_config(shell, call);
   std::string fix = "duet stonith update " + wanted.id;
   for (const auto& word : changed_parameters(now->parameters, wanted.parameters)) fix += " " + shell_word(word);
   return failure({.code = Exit::exists,
@@ -163,7 +164,7 @@ Outcome<Exit> stonith_create(Shell& shell, const Invocation& call) {
   const ClusterConfig& config = (*view)->effective;
   const std::string id = device->id;
   if (config.device(id) != nullptr || config.primitive(id) != nullptr || config.group(id) != nullptr) {
-    return exists_already(shell, config, *device);
+    return exists_already(shell, call, config, *device);
   }
   ClusterConfig after = config;
   after.devices.push_back(*device);

@@ -305,7 +305,7 @@ Outcome<Exit> level_add(Shell& shell, const Invocation& call) {
     const FenceLevel wanted{target, *level, *devices};
     if (std::ranges::count(config.levels, wanted) == 0) edits.emplace_back(AddLevel{wanted});
   }
-  if (edits.empty()) return unchanged(shell);
+  if (edits.empty()) return unchanged_config(shell, call);
   return submit(shell, call, {.body = std::move(edits)});
 }
 
@@ -325,7 +325,7 @@ Outcome<Exit> level_clear(Shell& shell, const Invocation& call) {
   if (!view) return tl::unexpected(view.error());
   auto edit = chosen_levels((*view)->effective, call.args);
   if (!edit) return tl::unexpected(edit.error());
-  if ((*view)->effective.levels.empty()) return unchanged(shell);
+  if ((*view)->effective.levels.empty()) return unchanged_config(shell, call);
   return submit(shell, call, {.body = std::vector<ConfigEdit>{std::move(*edit)}});
 }
 

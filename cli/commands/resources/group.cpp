@@ -83,7 +83,7 @@ Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
     }
   }
   if (group != nullptr && !placed && contains_in_order(*group, edit.members) && !call.has("dry-run"))
-    return unchanged(shell);
+    return unchanged_config(shell, call);
   if (group != nullptr && !placed) {
     for (const auto& member : edit.members) {
       if (std::find(group->members.begin(), group->members.end(), member) == group->members.end()) continue;

@@ -7,6 +7,7 @@
 
 #include "cli/change/change.hpp"
 #include "cli/change/planned_step.hpp"
+#include "cli/change/safe_wait.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "cli/commands/handlers.hpp"
@@ -138,7 +139,8 @@ Outcome<Exit> relocate_run(Shell& shell, const Invocation& call) {
   if (call.has("safe")) {
     if (auto safe = check_others(**view, call, *moves); !safe) return tl::unexpected(safe.error());
   }
-  const ClusterConfig config = (*view)->effective;
+  const ClusterView before = **view;
+  const ClusterConfig& config = before.effective;
   if (auto sent = send_all(shell, call, *moves, config); !sent) return tl::unexpected(sent.error());
   for (const auto& move : *moves) {
     if (!call.has("wait")) break;
@@ -146,6 +148,7 @@ Outcome<Exit> relocate_run(Shell& shell, const Invocation& call) {
     auto done = wait_for(shell, goal, *limit);
     if (!done || *done != Exit::ok) return done;
   }
+  if (auto served = await_services(shell, call, before, *limit); !served) return tl::unexpected(served.error());
   return Exit::ok;
 }
 

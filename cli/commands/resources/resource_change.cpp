@@ -157,6 +157,26 @@ std::vector<ConfigEdit> put_in_place(const ClusterConfig& config, LocationConstr
   return edits;
 }
 
+bool is_there_for_good(const ClusterConfig& config, const Invocation& call, const LocationConstraint& constraint) {
+  const LocationConstraint* same = find_location(config, constraint.id);
+  return same != nullptr && *same == constraint && constraint.lifetime == Duration{0} && !call.has("wait");
+}
+
+/// duetd counts a lifetime from the commit that changed it. So a repeated command first commits a longer one.
+Outcome<Exit> submit_location(Shell& shell, const Invocation& call, const ClusterConfig& config,
+                              LocationConstraint constraint, Goal goal) {
+  Change change{.body = put_in_place(config, constraint), .goal = std::move(goal), .planned = Change::Planned::yes};
+  const LocationConstraint* same = find_location(config, constraint.id);
+  if (same != nullptr && *same == constraint && constraint.lifetime > Duration{0} && !shell.is_file()) {
+    if (const auto limit = wait_limit(call); !limit) return tl::unexpected(limit.error());
+    if (call.has("dry-run")) return would(shell, fmt::format("The lifetime of {} would begin again", constraint.id));
+    constraint.lifetime += 1s;
+    const auto sent = send_change(shell, call, put_in_place(config, std::move(constraint)), false);
+    if (!sent) return tl::unexpected(sent.error());
+  }
+  return submit(shell, call, std::move(change));
+}
+
 Outcome<NodeId> other_node(const ClusterView& view, NodeId node) {
   for (const auto& other : view.effective.nodes) {
     if (other.id != node) return other.id;
@@ -226,7 +246,14 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
   goal.named = typed;
   goal.target = *target;
   goal.promoted = *promoted;
-  if (running == std::vector{*target} && !call.has("dry-run")) {
+  // A move back calls off one that is waiting or under way.
+  const auto is_leaving = [&](const ObjectId& member) {
+    const auto resource = (*view)->state.resources.find(member);
+    return resource != (*view)->state.resources.end() && resource->second.preferred.value_or(*target) != *target;
+  };
+  const bool stays =
+      (*view)->state.node(*target).membership == Membership::joined && std::ranges::none_of(goal.ids, is_leaving);
+  if (running == std::vector{*target} && stays && !call.has("dry-run")) {
     shell.note(fmt::format("{} is on {} already\n", typed, config.node_name(*target)));
     return Exit::ok;
   }
@@ -267,10 +294,8 @@ Outcome<Exit> resource_move_with_constraint(Shell& shell, const Invocation& call
                                 Score::infinity(),
                                 *lifetime,
                                 *promoted ? ResourceRole::promoted : ResourceRole::started};
-  if (auto same = find_location(config, constraint.id); same != nullptr && *same == constraint) return unchanged(shell);
-  return submit(
-      shell, call,
-      {.body = put_in_place(config, std::move(constraint)), .goal = std::move(goal), .planned = Change::Planned::yes});
+  if (is_there_for_good(config, call, constraint)) return unchanged_config(shell, call);
+  return submit_location(shell, call, config, std::move(constraint), std::move(goal));
 }
 
 Outcome<Exit> resource_ban(Shell& shell, const Invocation& call) {
@@ -291,7 +316,7 @@ Outcome<Exit> resource_ban(Shell& shell, const Invocation& call) {
   if (!node) return tl::unexpected(node.error());
   const std::string name = config.node_name(*node);
   LocationConstraint ban{ban_id(id, name), id, *node, Score::minus_infinity(), *lifetime, *role};
-  if (auto same = find_location(config, ban.id); same != nullptr && *same == ban) return unchanged(shell);
+  if (is_there_for_good(config, call, ban)) return unchanged_config(shell, call);
   if (!call.has("dry-run")) {
     const std::string how_long = *lifetime == Duration{0} ? "this is permanent" : "for " + format_duration(*lifetime);
     shell.warn(fmt::format("{} will not {} on {} any more, not even if it is the last node; {}", id,
@@ -301,9 +326,7 @@ Outcome<Exit> resource_ban(Shell& shell, const Invocation& call) {
   Goal goal = goal_of_all(config, {id});
   goal.leave = *node;
   goal.promoted = promoted;
-  return submit(
-      shell, call,
-      {.body = put_in_place(config, std::move(ban)), .goal = std::move(goal), .planned = Change::Planned::yes});
+  return submit_location(shell, call, config, std::move(ban), std::move(goal));
 }
 
 Outcome<Exit> resource_clear(Shell& shell, const Invocation& call) {
@@ -330,7 +353,7 @@ Outcome<Exit> resource_clear(Shell& shell, const Invocation& call) {
     text += fmt::format("Removing constraint: {}\n", location.id);
   }
   // --expired: what has expired is gone already, the coordinator has committed that.
-  if (text.empty() || call.has("expired")) return unchanged(shell);
+  if (text.empty() || call.has("expired")) return unchanged_config(shell, call);
   std::vector<ConfigEdit> edits{*role == ResourceRole::promoted ? ConfigEdit{std::move(of_role)} : std::move(edit)};
   return submit(shell, call, {.body = std::move(edits), .stdout_text = std::move(text)});
 }

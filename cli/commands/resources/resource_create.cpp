@@ -67,7 +67,7 @@ void warn_if_alone(Shell& shell, const ClusterConfig& config, const Primitive& c
 }
 
 /// Same id again: the same resource is no change, another one is E07.
-Outcome<Exit> exists_already(Shell& shell, const ClusterConfig& config, const Primitive& wanted,
+Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const ClusterConfig& config, const Primitive& wanted,
                              const std::optional<GroupPlace>& place) {
   const Primitive* now = config.primitive(wanted.id);
   if (now == nullptr) {
@@ -83,7 +83,7 @@ Outcome<Exit> exists_already(Shell& shell, const ClusterConfig& config, const Pr
   if (place && (group == nullptr || group->id != place->group)) {
     lines.push_back(fmt::format("group: {} (now)  {} (asked)", group == nullptr ? "-" : group->id, place->group));
   }
-  if (lines.empty()) return unchanged(shell);
+  if (lines.empty()) return unchanged_config(shell, call);
   std::string fix = "duet resource update " + wanted.id;
   for (const auto& word : changed_parameters(now->parameters, wanted.parameters)) fix += " " + shell_word(word);
   if (now->agent != wanted.agent) fix = fmt::format("choose another id, or first: duet resource delete {}", wanted.id);
@@ -242,7 +242,7 @@ Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
   if (clone && now != nullptr && difference(*now, primitive).empty()) {
     return submit(shell, call, {.body = std::vector<ConfigEdit>{CreateClone{*clone}}});
   }
-  if (known) return exists_already(shell, config, primitive, place);
+  if (known) return exists_already(shell, call, config, primitive, place);
   auto edits = checked_creation(shell, call, *asked);
   if (!edits) return tl::unexpected(edits.error());
   Goal goal = goal_of(config, primitive.id);
@@ -354,7 +354,7 @@ Outcome<Exit> resource_op_add(Shell& shell, const Invocation& call) {
     return known.action == operation->action && known.interval == operation->interval;
   });
   if (same != existing.end()) {
-    if (*same == *operation) return unchanged(shell);
+    if (*same == *operation) return unchanged_config(shell, call);
     return failure({.code = Exit::exists,
                     .what = fmt::format("{} already has a {} with interval {}", id, operation->action,
                                         format_duration(operation->interval)),

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "cli/change/edit_guard.hpp"
+#include "cli/change/safe_wait.hpp"
 #include "cli/change/temporary_stop.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/handlers.hpp"
@@ -70,12 +72,13 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   if (auto good = check_enabled(config, id, "is disabled"); !good) return tl::unexpected(good.error());
   auto limit = wait_limit(call);
   if (!limit) return tl::unexpected(limit.error());
-  const ClusterState before = (*view)->state;
+  const ClusterView before = **view;
   Change stopping = disabling(shell, **view, {id}, *only_on);
   stopping.then = config;
   if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
   if (auto safe = check_safe(shell, call, stopping); !safe) return tl::unexpected(safe.error());
-  std::optional<TemporaryStop> pause{std::in_place, shell, call, **view, std::vector{id}, *only_on};
+  if (auto good = guard_edits(shell, call, stopping); !good) return tl::unexpected(good.error());
+  std::optional<TemporaryStop> pause{std::in_place, shell, call, before, std::vector{id}, *only_on};
   if (const auto stopped = pause->stop(stopping.based_on); !stopped) return pause->give_up(stopped.error());
   const auto started = pause->resume();
   pause.reset();
@@ -88,7 +91,8 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   }
   auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id, .target = *only_on}, *limit);
   if (up && *up == Exit::ok) {
-    warn_of_new_failures(shell, before, stopping.goal.ids);
+    if (auto served = await_services(shell, call, before, *limit); !served) return tl::unexpected(served.error());
+    warn_of_new_failures(shell, before.state, stopping.goal.ids);
     shell.out(shell.format == Format::json ? result_json({.changed = true, .dry_run = false, .reply = *started})
                                            : fmt::format("{} successfully restarted\n", id));
   }

@@ -45,7 +45,7 @@ Outcome<Exit> store_tags(Shell& shell, const Invocation& call, const Tags& wante
       changes[id][name] = std::to_string(++position);
     }
   }
-  if (changes.empty()) return unchanged(shell);
+  if (changes.empty()) return unchanged_config(shell, call);
   std::vector<ConfigEdit> edits;
   edits.reserve(changes.size());
   for (auto& [id, meta] : changes) edits.emplace_back(UpdateResource{id, {}, std::move(meta), {}});

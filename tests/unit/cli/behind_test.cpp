@@ -16,6 +16,8 @@ TEST_CASE("node, property: where this node may be behind the other, the daemon s
     };
     const bool asked = asks("node unstandby");
     CHECK(asks("property unset maintenance-mode") == asked);
+    CHECK(asks("resource clear hagroup") == asked);
+    CHECK(asks("resource group add hagroup haproxy") == asked);
     return asked;
   };
   const auto without = [](NodeId node, bool solo) {

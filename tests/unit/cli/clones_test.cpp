@@ -234,7 +234,7 @@ TEST_CASE("properties: each can be set to its default", "[cli]") {
 TEST_CASE("unclone: needs one instance to stop, but not the other to work", "[cli][clones]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
-  REQUIRE(duet(daemon, "resource clone hagroup").code == 0);
+  REQUIRE(duet(daemon, "resource clone hagroup --force").code == 0);
   auto& resources = daemon.view.state.resources;
   resources["VIP"].on[server4].activity = Activity::running;
   stop_everywhere(daemon.view, "haproxy");

@@ -203,6 +203,10 @@ class FakeCatalog final : public AgentCatalog {
     return AgentOutput{code, std::move(text)};
   }
   Outcome<AgentOutput> act(const AgentRef& /*agent*/, const OcfCall& ocf) override {
+    if (ocf.action == "validate-all") {
+      const bool rejects = ocf.parameters.contains(call_.rejected) || ocf.meta.contains(call_.rejected);
+      return AgentOutput{rejects ? 6 : 0, "ocf-exit-reason:bad " + call_.rejected + "\n"};
+    }
     if (!call_.device) return AgentOutput{0, ""};
     auto [code, text] = call_.device({{"resource", ocf.resource}, {"action", ocf.action}});
     return AgentOutput{code, std::move(text)};
@@ -244,6 +248,7 @@ Machine fake_machine(FakeDaemon& daemon, const Call& call, Instant& now) {
   };
   machine.run = [&call](const ProgramCall& program) -> Outcome<ProgramOutput> {
     if (program.command.front().ends_with("/journalctl")) return ProgramOutput{0, call.journal};
+    if (program.command.front().ends_with("/duet-service-check")) return ProgramOutput{0, call.check_report};
     return run_program(program);
   };
   machine.sleep = [&now](Duration time) { now = now + time; };

@@ -41,7 +41,7 @@ TEST_CASE("checks: failures count in a row, after the start period or the first 
   CHECK_FALSE(tally.is_mute());
   CHECK_FALSE(fails_after(7, CheckVerdict::refused));
   CHECK(tally.is_mute());
-  CHECK(tally.not_ready() == "why");
+  CHECK_THAT(tally.not_ready(), Catch::Contains("://") && Catch::EndsWith(": why"));
   CHECK(fails_after(3, CheckVerdict::refused, 61s));
   CHECK_FALSE(fails_after(1, CheckVerdict::passed));
   CHECK(tally.not_ready().empty());

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+// See safe_wait.hpp.
+#include "cli/change/safe_wait.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/prospect.hpp"
+#include "cli/change/wait.hpp"
+#include "core/base/escape.hpp"
+#include "core/health/clones.hpp"
+#include "core/health/status_parts.hpp"
+#include "core/model/clone.hpp"
+#include "core/model/service_check.hpp"
+#include "core/policy/monitors.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// How long a state must last to be believed. systemd calls a simple unit started before its program has tried to bind.
+constexpr Duration believed_after = 1s;
+/// After the first failure, the other node may still take over.
+constexpr int failures_to_give_up = 2;
+
+/// Why the resource's check has not passed on that node. Empty if it has, or if no check runs there.
+std::string awaited_check(const ClusterView& view, const ObjectId& id, NodeId node) {
+  const Fitness& fitness = view.state.node(node).fitness;
+  const bool promoted = view.state.find(id, node)->promotion != Promotion::none;
+  if (!fitness.checks || check_settings_in_role(view.effective, *view.effective.primitive(id), promoted).empty() ||
+      std::ranges::count(wanted_monitors(view.effective, view.state, node), id, &MonitorDue::resource) == 0)
+    return {};
+  if (const ServiceNote* verdict = fitness.check_of(id)) return verdict->text;
+  return fitness.lacks(Ability::check) ? "" : "its check has not passed yet";
+}
+
+struct Outage {
+  ObjectId resource;
+  std::string why;
+  bool may_end = false;  ///< without a step of the cluster
+};
+
+std::optional<Outage> first_outage(const ClusterView& before, const ClusterView& view, const Plan& plan,
+                                   const std::vector<ObjectId>& ids) {
+  for (const ObjectId& id : ids) {
+    const std::vector<NodeId> nodes = serving_nodes(view, id);
+    if (nodes.empty()) return Outage{id, stopped_reason(view, plan, id)};
+    const auto role = plan.promotion.find(id);
+    if (role != plan.promotion.end() && !promoted_nodes(before, id).empty() && promoted_nodes(view, id).empty() &&
+        !resource_options(view.effective, *view.effective.primitive(id)).unpromoted &&
+        clone_options(view.effective, id)->promoted_max > 0)
+      return Outage{id, "it is not promoted: " + role->second.why.text, true};
+    if (std::ranges::none_of(nodes, [&](NodeId node) { return awaited_check(view, id, node).empty(); }))
+      return Outage{id, awaited_check(view, id, nodes.front()), true};
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+Outcome<void> await_services(Shell& shell, const Invocation& call, const ClusterView& before, Duration limit) {
+  if (!call.has("safe") || !call.has("wait")) return {};
+  const Instant began = shell.machine().now();
+  Instant since = began;
+  bool was_down = false;
+  std::map<ResourceAt, std::int32_t> fail_counts;
+  std::map<ObjectId, int> failures;
+  for (Duration pause{0};; pause = 250ms) {
+    const auto fresh = shell.refresh(pause);
+    if (!fresh) return tl::unexpected(fresh.error());
+    const ClusterView& view = **fresh;
+    Goal goal;
+    for (const auto& [id, resource] : view.state.resources) {
+      if (serving_nodes(before, id).empty() || is_meant_to_stop(view.effective, id)) continue;
+      goal.ids.push_back(id);
+      for (const auto& [node, on] : resource.on) {
+        std::int32_t& known = fail_counts.try_emplace({id, node}, on.fail_count()).first->second;
+        if (std::exchange(known, on.fail_count()) < on.fail_count()) ++failures[id];
+      }
+    }
+    if (goal.ids.empty()) return {};
+    const Plan plan = plan_of(view);
+    const auto outage = first_outage(before, view, plan, goal.ids);
+    const bool is_working = standing(view, plan, goal).progress == Progress::working;
+    const Instant now = shell.machine().now();
+    if (std::exchange(was_down, outage.has_value()) != outage.has_value() || is_working) since = now;
+    const bool lasts = now - since >= believed_after;
+    const bool is_late = now - began >= limit;
+    if (!outage && (lasts || (is_late && !is_working))) return {};
+    if (!outage && is_late)
+      return failure(
+          {.code = Exit::timeout, .what = "the services are still moving or restarting", .fix = "duet status"});
+    if (!outage) continue;
+    const bool is_final = (lasts && !outage->may_end) || failures[outage->resource] >= failures_to_give_up;
+    if (!is_final && !is_late) continue;
+    return failure({.code = is_final ? Exit::failed : Exit::timeout,
+                    .what = fmt::format("the change was made, but {} is down", outage->resource),
+                    .why = escape_line(outage->why, 400),
+                    .fix = "duet why " + outage->resource,
+                    .subject = outage->resource});
+  }
+}
+
+}  // namespace duet::cli

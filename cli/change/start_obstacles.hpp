@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// Asks the nodes and the agent, before a commit, whether the resources could start with the changed configuration.
+#pragma once
+
+#include <map>
+
+#include "cli/change/prospect.hpp"
+
+namespace duet::cli {
+
+struct StartObstacles {
+  std::map<ResourceAt, std::string> found;  ///< why the resource could not start on that node
+  std::vector<std::string> unexamined;      ///< names of the members that did not answer
+};
+
+/// Examines the interfaces and units of those primitives of `after`, on all members. A resource is left out on a node
+/// where something that starts before it does not run yet, because that may provide what it needs.
+[[nodiscard]] StartObstacles start_obstacles(Shell& shell, const Invocation& call, const ClusterView& view,
+                                             const ClusterConfig& after, const std::set<ObjectId>& ids);
+
+/// Runs the OCF agent's validate-all on this node, and returns its complaint. Empty if it has none or cannot be asked.
+[[nodiscard]] std::string agent_complaint(Shell& shell, const ClusterConfig& config, const Primitive& primitive);
+
+}  // namespace duet::cli

@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+// A change is examined before a service is stopped for it, and its command tells the truth about the result.
+#include "core/admin/admin.hpp"
+#include "tests/catch.hpp"
+#include "tests/unit/cli/fixture.hpp"
+
+namespace duet::cli::test {
+
+namespace {
+
+using Catch::Contains;
+
+/// The tutorial's pair, whose machines answer. server4 lacks nginx.
+struct GuardedPair : FakeDaemon {
+  std::vector<std::string> interfaces{"lo", "enp1s0", "vlan7"};
+  std::string complaint;  ///< of haproxy on both nodes
+
+  GuardedPair() {
+    view = tutorial_view();
+    preview.clear();
+    admind.answer = [this](const SetupRequestBody& request, const auto&) {
+      SetupResult result;
+      for (const std::string& name : std::get<DescribeNodes>(request).names) {
+        NodeFacts facts;
+        facts.addresses = {{"enp1s0", name == "server1" ? "192.168.122.11/24" : "192.168.122.14/24", 1500}};
+        facts.examined.emplace().interfaces = interfaces;
+        facts.examined->units = {{"haproxy.service", true, false, false, complaint},
+                                 {"nginx.service", name == "server1", false, false, ""}};
+        result.nodes.push_back({name, {}, facts, {}});
+      }
+      return result;
+    };
+  }
+  Printed run(const std::string& line, const Call& call = {}) { return duet(*this, line, call); }
+
+  void check_objection(const std::string& line, const std::string& words, Call call = {}) {
+    CAPTURE(line);
+    const ClusterConfig before = view.effective;
+    const Printed refused = run(line + " --safe", call);
+    CHECK(refused.code == 107);
+    CHECK_THAT(refused.err, Contains(words));
+    CHECK_THAT(run(line + " --dry-run", call).err, Contains(words));
+    call.input_terminal = call.err_terminal = true;
+    CHECK(run(line, call).code == 107);
+    CHECK(view.effective == before);
+    call.input_terminal = false;
+    const Printed scripted = run(line, call);
+    CHECK(scripted.code == 0);
+    CHECK_THAT(scripted.err, Contains(words));
+    view.effective = before;
+  }
+
+  ResourceOnNode& fail_haproxy(NodeId node, Action action, std::int64_t unix_ms = 0) {
+    ResourceOnNode& on = view.state.resources["haproxy"].on[node];
+    on.failures = {failure(action, action == Action::monitor ? 30s : 0s, Score::infinite, 1, "")};
+    on.failures.front().last.unix_ms = unix_ms;
+    return on;
+  }
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(GuardedPair, "edits: one that endangers a service is treated like a planned step", "[cli][edits]") {
+  check_objection("resource update VIP nic=ens3", "VIP could not start on server1: it has no interface ens3");
+  check_objection("resource update VIP nic=vlan7 cidr_netmask=", "cidr_netmask is not set");
+  check_objection("resource update VIP iflabel=frontends --skip-check=parameters", "enp1s0:frontends");
+  check_objection("resource update VIP arp_count=0", "rejects arp_count=0 on server1: bad arp_count",
+                  {.rejected = "arp_count"});
+  check_objection("resource update haproxy op stop timeout=500ms", "the stop timeout of 500ms");
+  check_objection("constraint location hagroup avoids server1 server4", "VIP would stop");
+  check_objection("property set symmetric-cluster=false", "VIP would stop");
+  check_objection("resource create D Dummy --disabled --group hagroup --before haproxy", "haproxy would stop");
+  check_objection("resource meta haproxy check-url=http://localhost:81/", "http://localhost:81/ fails on server1",
+                  {.check_report = "refused 0 0 no\n"});
+  SECTION("a dependant that could not start again") {
+    complaint = "unknown keyword";
+    check_objection("resource update VIP arp_count=3", "haproxy could not start on server1: unknown keyword");
+    CHECK(run("resource restart haproxy --safe").code == 107);
+  }
+  SECTION("in maintenance") {
+    view.effective.properties["maintenance-mode"] = "true";
+    check_objection("resource update VIP nic=ens3", "no interface ens3");
+  }
+  SECTION("nodes of an older version") {
+    interfaces.clear();
+    check_objection("resource update VIP nic=ens3", "no interface ens3 with an address");
+  }
+  SECTION("nodes that do not answer") {
+    admind.down = true;
+    CHECK_THAT(run("resource update VIP nic=ens3 --safe").err, Contains("Error: the change was not examined"));
+  }
+}
+
+TEST_CASE_METHOD(GuardedPair, "edits: harmless and intended ones ask nothing", "[cli][edits]") {
+  const std::string line = GENERATE(
+      "resource update VIP nic=enp1s0", "resource update VIP nic=vlan7",
+      "resource update VIP cidr_netmask=255.255.255.0", "resource disable VIP", "property set stop-all-resources=true",
+      "resource clone hagroup clone-max=1", "resource create A IPaddr2 ip=10.9.9.9 cidr_netmask=32 nic=lo clone",
+      "resource meta haproxy check-url=http://localhost/", "constraint location hagroup prefers server4");
+  CAPTURE(line);
+  // The agent rejects the running settings too, so its complaint proves nothing.
+  CHECK(run(line, {.input_terminal = true, .err_terminal = true, .rejected = "ip"}).code == 0);
+}
+
+TEST_CASE_METHOD(GuardedPair, "edits: what can never work needs --force, and then blocks nothing", "[cli][edits]") {
+  const std::string line =
+      GENERATE("resource update VIP cidr_netmask=42", "resource update VIP cidr_netmask=255.0.255.0",
+               "resource update VIP ip=192.168.122.255", "resource update VIP nic=enp1s0:frontends",
+               "resource update VIP op stop timeout=20ms", "resource update VIP iflabel=eth0:1 --skip-check=parameters",
+               "resource clone hagroup", "resource create A IPaddr2 ip=192.168.122.9 clone");
+  CAPTURE(line);
+  for (const char* option : {" --yes", " --dry-run"}) CHECK(run(line + option, {.rejected = "iflabel"}).code != 0);
+  CHECK(requests.empty());
+  CHECK(run(line + " --force").code == 0);
+  CHECK(run("resource update VIP arp_count=3", {.rejected = "iflabel"}).code == 0);
+}
+
+TEST_CASE_METHOD(GuardedPair, "edits: other ways to an address on both nodes", "[cli][edits]") {
+  CHECK_THAT(run("resource clone haproxy").err, Contains("--on-both") && !Contains("clone hagroup"));
+  const std::string on_lo = "resource create A IPaddr2 ip=10.9.9.9 cidr_netmask=32 nic=lo clone";
+  CHECK(run(on_lo, {.rejected = "clone_max"}).code == 1);
+  REQUIRE(run(on_lo).code == 0);
+  CHECK(run("resource update A nic=enp1s0").code == 1);
+  REQUIRE(run("resource clone hagroup clone-max=1").code == 0);
+  CHECK(run("resource meta hagroup-clone clone-max=").code == 1);
+}
+
+TEST_CASE_METHOD(GuardedPair, "edits: a preview names no node that lacks the unit", "[cli][edits]") {
+  CHECK_THAT(run("resource create N systemd:nginx --dry-run").out, Contains("Start N server1"));
+}
+
+TEST_CASE_METHOD(GuardedPair, "edits: a command says what its effect waits for", "[cli][edits]") {
+  SECTION("a fencing") {
+    view.state.nodes[server1].membership = Membership::absent;
+    view.state.nodes[server1].unclean = true;
+    CHECK_THAT(run("resource move hagroup server4").err, Contains("has to wait: server1"));
+  }
+  SECTION("the end of maintenance") {
+    REQUIRE(run("property set maintenance-mode=true").err.empty());
+    const std::string line =
+        GENERATE("resource disable haproxy", "resource update VIP arp_count=3", "node standby server1");
+    CHECK_THAT(run(line + " --output-format=json").out, Contains("has to wait: the cluster is in maintenance mode"));
+  }
+  SECTION("a node") {
+    for (Node& node : view.effective.nodes) node.attributes["standby"] = "on";
+    CHECK_THAT(run("resource create D Dummy").err, Contains("D cannot start yet"));
+  }
+}
+
+TEST_CASE_METHOD(GuardedPair, "edits: --safe --wait fails if a service ends up down", "[cli][edits]") {
+  int expected = 0;
+  SECTION("it moves") {}
+  SECTION("it cannot start") {
+    expected = 1;
+  }
+  SECTION("it never answers") {
+    expected = 124;
+    view.effective.primitives.back().meta["check-url"] = "http://localhost/";
+    view.state.nodes[server4].fitness.checks.emplace();
+  }
+  later = [&](ClusterView& now) {
+    if (!node_options(now.effective.nodes.front()).standby) return;
+    for (const char* id : {"VIP", "haproxy"}) run_on(now, id, server4);
+    if (expected != 1) return;
+    stop_everywhere(now, "haproxy");
+    fail_haproxy(server4, Action::start);
+  };
+  CHECK(run("node standby server1 --safe --wait=20").code == expected);
+}
+
+TEST_CASE_METHOD(GuardedPair, "edits: a rollback cleans up only what the undone change caused", "[cli][edits]") {
+  history.items = {{{1, 1}, "", "", "", 1000, view.effective}};
+  view.effective.primitives.back().meta["priority"] = "1";
+  history.items.push_back({{1, 2}, "", "", "", 2000, view.effective});
+  bool cleans = false;
+  SECTION("a failed start") {
+    fail_haproxy(server4, Action::start, 3000);
+    cleans = true;
+  }
+  SECTION("a failed monitor after a change of its address") {
+    history.items.back().config.primitives.front().parameters["nic"] = "lo";
+    fail_haproxy(server4, Action::monitor, 3000);
+    cleans = true;
+  }
+  SECTION("an unrelated failed monitor") {
+    fail_haproxy(server4, Action::monitor, 3000);
+  }
+  SECTION("an earlier failure") {
+    fail_haproxy(server4, Action::start, 1500);
+  }
+  SECTION("a failed stop") {
+    fail_haproxy(server4, Action::start, 3000).stop_failed = true;
+  }
+  SECTION("a fencing") {
+    fail_haproxy(server4, Action::start, 3000).caused_fencing = true;
+  }
+  SECTION("a block") {
+    view.effective.operation_defaults["on-fail"] = "block";
+    fail_haproxy(server4, Action::start, 3000).activity = Activity::failed;
+  }
+  CHECK(run("rollback 1").code == 0);
+  REQUIRE(requests.size() == (cleans ? 2U : 1U));
+  if (cleans) CHECK(action_of<CleanupResource>(*this, 1).node == server4);
+}
+
+TEST_CASE_METHOD(GuardedPair, "edits: a repeated ban and a move back are changes", "[cli][edits]") {
+  view.state.resources["VIP"].preferred = server4;
+  CHECK(run("resource move hagroup server1").code == 0);
+  CHECK(action_of<MoveResource>(*this).target == server1);
+  for (int i = 0; i < 2; ++i)
+    CHECK_THAT(run("resource ban hagroup server4 lifetime=PT12S").err, !Contains("unchanged"));
+  CHECK(edit_of<AddLocation>(*this, 2, 1).constraint.lifetime > 12s);
+  CHECK(view.effective.locations.back().lifetime == 12s);
+}
+
+TEST_CASE_METHOD(GuardedPair, "edits: a parameter that is changed back needs no restart", "[cli][edits]") {
+  const auto needs_stop_after = [&](const char* netmask) {
+    const ClusterConfig before = view.effective;
+    view.effective.primitives.front().parameters["cidr_netmask"] = netmask;
+    view.state = state_after_commit(before, view.effective, view.state);
+    return view.state.find("VIP", server1)->needs_stop;
+  };
+  view.state.level = stream_minor;
+  CHECK(needs_stop_after("25"));
+  CHECK(needs_stop_after("26"));
+  CHECK(needs_stop_after("25"));
+  SECTION("it still runs as it was started") {
+    CHECK_FALSE(needs_stop_after("24"));
+  }
+  SECTION("it is being reloaded") {
+    view.state.resources["VIP"].on[server1].pending = PendingOp{{1, 5, server1}, Action::reload, ""};
+    CHECK(needs_stop_after("24"));
+  }
+  SECTION("an older node has joined") {
+    view.state.set_level(4);
+    CHECK(needs_stop_after("24"));
+  }
+}
+
+}  // namespace duet::cli::test
