@@ -151,8 +151,12 @@ TEST_CASE_METHOD(ExaminedCluster, "planned steps: --safe needs an instance that 
   const std::string step = GENERATE("node standby server1", "resource move VIP", "resource ban VIP");
   clone_haproxy();
   std::string objection = "haproxy has not passed its check";
-  SECTION("no verdict yet") { fitness(server4).checks->clear(); }
-  SECTION("the check cannot run") { fitness(server4).uncheckable = {"haproxy"}; }
+  SECTION("no verdict yet") {
+    fitness(server4).checks->clear();
+  }
+  SECTION("the check cannot run") {
+    fitness(server4).uncheckable = {"haproxy"};
+  }
   SECTION("a crash loop") {
     view.state.resources["haproxy"].on[server4].quick_failures = 2;
     objection = "haproxy keeps failing on server4";
@@ -165,11 +169,13 @@ TEST_CASE_METHOD(ExaminedCluster, "planned steps: --safe needs an instance that 
 
 TEST_CASE_METHOD(ExaminedCluster, "health: the next retry is named only if it will happen", "[cli][status]") {
   stop_everywhere(view, "haproxy");
-  for (auto& [node, on] : view.state.resources["haproxy"].on) on.failures = {failure(Action::start, 0s, Score::infinite, 1, "")};
+  for (auto& [node, on] : view.state.resources["haproxy"].on)
+    on.failures = {failure(Action::start, 0s, Score::infinite, 1, "")};
   view.retries = {{"haproxy", server1, 19500}, {"haproxy", server4, 3000}};
   CHECK_THAT(run("status").out, Catch::Contains("next retry on server4 in 3s"));
   view.effective.nodes.back().attributes["standby"] = "on";
-  CHECK_THAT(run("why hagroup").out, Catch::Contains("Next retry on server1 in 20s") && !Catch::Contains("Nothing will"));
+  CHECK_THAT(run("why hagroup").out,
+             Catch::Contains("Next retry on server1 in 20s") && !Catch::Contains("Nothing will"));
 }
 
 TEST_CASE_METHOD(ExaminedCluster, "status query: each word counts", "[cli][status]") {

@@ -8,7 +8,8 @@ TEST_CASE("failback timers: the whole delay passes each time that the preferred 
   Serving pair;
   REQUIRE_FALSE(pair.edit(n1, {UpdateResource{GENERATE("hagroup", "haproxy"), {}, {{failback_delay_name, "20s"}}, {}},
                                SetAttributes{AttributeScope::resource_defaults, {{"resource-stickiness", "0"}}},
-                               AddLocation{{"home", "hagroup", pair.active, Score{50}}}}).error);
+                               AddLocation{{"home", "hagroup", pair.active, Score{50}}}})
+                    .error);
   for (const Duration online : {22s, 15s, 15s, 22s}) {
     for (const char* standby : {"on", "off"}) {
       REQUIRE_FALSE(pair.edit(n1, {SetNodeAttributes{{pair.active}, {{"standby", standby}}}}).error);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // When failed starts are tried again.
 #include <algorithm>
+
 #include "pair.hpp"
 
 namespace duet::test {
@@ -49,7 +50,8 @@ TEST_CASE_METHOD(UnstartablePair, "start retries: the delay doubles up to 300 s,
   CHECK(node(n1).running["web"]);
 }
 
-TEST_CASE_METHOD(UnstartablePair, "start retries: a node that becomes ready is tried at once, and only once", "[node]") {
+TEST_CASE_METHOD(UnstartablePair, "start retries: a node that becomes ready is tried at once, and only once",
+                 "[node]") {
   const NodeId ready = GENERATE(n1, n4);
   advance(45s);
   report_faults(ready, {{"web", "a name does not resolve"}});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // When a verdict of a check is expected.
 #include "core/policy/check_state.hpp"
+
 #include "tests/unit/core/policy/helpers.hpp"
 
 namespace duet::test {

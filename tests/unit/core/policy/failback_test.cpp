@@ -6,7 +6,9 @@ namespace duet::test {
 
 TEST_CASE("failback: only the return to a preferred node waits", "[policy]") {
   const std::string away = "primitive A failback-delay=30s\nlocation l A server1 1\non A server4 running\n";
-  const auto waits = [&](const std::string& more) { return Scene{away + more}.plan().placement.at("A").node == NodeId{4}; };
+  const auto waits = [&](const std::string& more) {
+    return Scene{away + more}.plan().placement.at("A").node == NodeId{4};
+  };
   CHECK(waits(""));
   CHECK(waits("primitive B\ngroup G B A\non B server4 running"));
   CHECK_FALSE(waits("older"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // An address that is colocated with a clone goes where an instance answers.
 #include <fmt/core.h>
+
 #include "tests/unit/core/policy/helpers.hpp"
 
 namespace duet::test {
@@ -9,8 +10,10 @@ namespace {
 
 /// The address is on server1. Each instance is described by the state of its check, and then by its own.
 std::string proxied(const std::string& score, const std::string& first, const std::string& second) {
-  std::string text = "primitive VIP agent=ocf:duet:IPaddr2\nprimitive P check-url=http://a op monitor interval=1s\nclone C P\n"
-                     "on VIP server1 running\ncolocation c VIP with C " + score + "\n";
+  std::string text =
+      "primitive VIP agent=ocf:duet:IPaddr2\nprimitive P check-url=http://a op monitor interval=1s\nclone C P\n"
+      "on VIP server1 running\ncolocation c VIP with C " +
+      score + "\n";
   for (const auto& [node, words] : {std::pair{"server1", first}, {"server4", second}}) {
     const std::size_t blank = words.find(' ');
     text += fmt::format("check P {0} {1}\non P {0} {2}\n", node, words.substr(0, blank),
@@ -27,7 +30,8 @@ bool address_moves(const std::string& text) {
 
 TEST_CASE("followed instances: a move that nothing forces waits for the instance", "[policy]") {
   const std::string score = GENERATE("2", "INFINITY");
-  const std::string wish = GENERATE("location l VIP server4 1\n", "location l VIP server4 INFINITY\n", "preferred VIP server4\n");
+  const std::string wish =
+      GENERATE("location l VIP server4 1\n", "location l VIP server4 INFINITY\n", "preferred VIP server4\n");
   for (const char* late : {"awaited stopped", "awaited stopped pending=start", "awaited", "mute"}) {
     CAPTURE(score, wish, late);
     const std::string text = proxied(score, "passed", late) + wish;
@@ -45,15 +49,19 @@ TEST_CASE("followed instances: an address leaves a mute instance only for one th
   const std::string mute = proxied(score, "mute", "passed");
   CHECK(address_moves(mute + "location l VIP server1 500\ndefaults resource-stickiness=100"));
   CHECK(address_moves(mute + "location l VIP server1 INFINITY") == (score == "INFINITY"));
-  for (const char* other : {"mute", "awaited", "impossible", "awaited stopped"}) CHECK_FALSE(address_moves(proxied(score, "mute", other)));
-  for (const char* own : {"awaited", "impossible", "awaited running fail=monitor:1s:1:1"}) CHECK_FALSE(address_moves(proxied(score, own, "passed")));
+  for (const char* other : {"mute", "awaited", "impossible", "awaited stopped"})
+    CHECK_FALSE(address_moves(proxied(score, "mute", other)));
+  for (const char* own : {"awaited", "impossible", "awaited running fail=monitor:1s:1:1"})
+    CHECK_FALSE(address_moves(proxied(score, own, "passed")));
   CHECK_FALSE(address_moves(proxied(score, "awaited stopped unanswered fail=monitor:1s:1:1", "mute")));
-  const std::string role = "primitive D\nclone R D promotable=true\non D server1 running promoted\non D server4 running\n"
-                           "node server1 master-D=9\nnode server4 master-D=5\n";
+  const std::string role =
+      "primitive D\nclone R D promotable=true\non D server1 running promoted\non D server4 running\n"
+      "node server1 master-D=9\nnode server4 master-D=5\n";
   for (const std::string& stronger : std::vector<std::string>{
            "older", "location l VIP server4 -INFINITY", "property maintenance-mode=true", "state server4 present",
            "primitive X\non X server1 running\ncolocation x VIP with X INFINITY",
-           role + "colocation r VIP with R 5 with-role=Promoted", role + "colocation r R with VIP INFINITY role=Promoted"}) {
+           role + "colocation r VIP with R 5 with-role=Promoted",
+           role + "colocation r R with VIP INFINITY role=Promoted"}) {
     CAPTURE(stronger);
     CHECK_FALSE(address_moves(mute + stronger));
   }
@@ -74,7 +82,8 @@ TEST_CASE("followed instances: every combination comes to rest by sound plans", 
   const std::string score = GENERATE("2", "INFINITY");
   const std::string order = GENERATE("", "order o C then VIP\n", "order o VIP then C\n");
   const std::string wish = GENERATE("location l VIP server1 50\n", "location l VIP server4 50\n");
-  const auto states = {"passed", "mute", "awaited stopped", "mute failed unanswered fail=monitor:1s:1:1", "awaited stopped fail=start:0:INFINITY:1"};
+  const auto states = {"passed", "mute", "awaited stopped", "mute failed unanswered fail=monitor:1s:1:1",
+                       "awaited stopped fail=start:0:INFINITY:1"};
   for (const char* first : states) {
     for (const char* second : states) {
       const std::string text = proxied(score, first, second).append(order).append(wish);
