@@ -59,7 +59,11 @@ Json node_json(const NodeStatus& node) {
   if (node.fitness.readiness) {
     json["unready"] = Json::array();
     for (const ServiceNote& fault : node.fitness.readiness->faults)
-      json["unready"].push_back({{"resource", fault.resource}, {"reason", escape_line(fault.text, 400)}});
+      json["unready"].push_back({{"resource", fault.resource}, {"reason", escape_line(fault.fullest_text(), 400)}});
+    for (const ServiceNote& test : node.fitness.readiness->tests) {
+      if (!test.text.empty())
+        json["untested"].push_back({{"resource", test.resource}, {"reason", escape_line(test.text, 400)}});
+    }
   }
   return json;
 }

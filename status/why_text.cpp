@@ -434,6 +434,9 @@ Explanation why_node(const ClusterView& view, NodeId node) {
   for (const ServiceNote& fault : status.fitness.readiness.value_or(Readiness{}).faults) {
     out.text += fmt::format("  {}\n", escape_line(unready_text(status.name, fault), 400));
   }
+  for (const ServiceNote& test : status.fitness.readiness.value_or(Readiness{}).tests) {
+    if (!test.text.empty()) out.text += fmt::format("  {}\n", escape_line(verdict_text(test), 400));
+  }
   const auto state = view.state.nodes.find(node);
   if (state != view.state.nodes.end() && state->second.evidence) {
     const Evidence& evidence = *state->second.evidence;

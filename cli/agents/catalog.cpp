@@ -16,6 +16,7 @@
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/agentapi/ocf_call.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/known_agents.hpp"
 #include "platform/process/agent_file.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/unit_files.hpp"
@@ -271,7 +272,9 @@ class DirectoryCatalog final : public AgentCatalog {
       for (const auto& name : names_in(paths_.ocf + "/" + provider)) {
         if (!is_program(paths_.ocf + "/" + provider + "/" + name)) continue;
         found.insert({"ocf", provider, name});
-        if (provider == "duet") found.insert({"ocf", name == "controld" ? "pacemaker" : "heartbeat", name});
+        if (provider == "duet")
+          found.insert(
+              {"ocf", agent_kind({"ocf", provider, name}) == AgentKind::dlm ? "pacemaker" : "heartbeat", name});
       }
     }
   }

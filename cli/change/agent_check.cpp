@@ -18,6 +18,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/model/meta_options.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
@@ -133,7 +134,7 @@ bool is_address(const std::string& text) {
 
 /// Returns the valid values of an agent's parameter if the agent's metadata omits them; empty if Duet knows none.
 std::vector<std::string> undeclared_choices(std::string_view agent, std::string_view name) {
-  if (agent != "ocf:heartbeat:LVM-activate") return {};
+  if (traits_of_text(agent).kind != AgentKind::volume_group) return {};
   if (name == "vg_access_mode") return {"system_id", "lvmlockd", "tagging", "clvmd"};
   if (name == "activation_mode") return {"exclusive", "shared"};
   return {};
@@ -274,7 +275,7 @@ Outcome<void> check_parameters(const ParameterCheck& check, const Attributes& pa
     if (auto good = check_one(check, name, value, warnings); !good) return good;
   }
   const auto ip = parameters.find("ip");
-  if (ip != parameters.end() && short_agent(check.agent) == "IPaddr2" && !ip->second.empty() &&
+  if (ip != parameters.end() && traits_of_text(check.agent).is_ipaddr2() && !ip->second.empty() &&
       !is_address(ip->second)) {
     if (const auto parts = split(ip->second, '/'); parts.size() == 2 && is_address(std::string{parts[0]})) {
       return usage_failure(fmt::format("ip {} is not an address", cited(ip->second)),

@@ -11,6 +11,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/xvm/address.hpp"
 
 namespace duet::cli {
@@ -69,7 +70,7 @@ std::vector<Claim> unique_claims(const Primitive& primitive, const AgentMetadata
 /// Returns whether a clone would run this LVM-activate resource on both nodes with vg_access_mode system_id or tagging.
 /// In those modes, the agent activates the volume group even while the other node uses it.
 bool is_cloned_exclusive_volume(const ClusterConfig& config, const Primitive& primitive) {
-  if (primitive.agent.type != "LVM-activate") return false;
+  if (agent_kind(primitive.agent) != AgentKind::volume_group) return false;
   const std::string mode = parameter_or_empty(primitive, "vg_access_mode");
   const auto clone = clone_options(config, primitive.id);
   return (mode == "system_id" || mode == "tagging") && clone && clone->max > 1;

@@ -12,13 +12,13 @@
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/escape.hpp"
 #include "core/doctor/doctor.hpp"
+#include "core/model/known_agents.hpp"
 
 namespace duet::cli {
 
 namespace {
 
-constexpr Duration patience = 2s;                            // finding out that nobody has an address takes 1 s
-constexpr std::string_view tested_unit = "haproxy.service";  // the only one with a test of its configuration
+constexpr Duration patience = 2s;  // finding out that nobody has an address takes 1 s
 
 struct Questions {
   std::optional<xvm::Address> address;
@@ -33,8 +33,7 @@ Questions questions_for(const Shell& shell, const Invocation& call, const Primit
   if (call.has("disabled")) return questions;
   if (!skips_check(shell, call, "address")) questions.address = doctor::floating_address(wanted);
   if (before != nullptr && doctor::floating_address(*before) == questions.address) questions.address.reset();
-  questions.service =
-      !skips_check(shell, call, "service") && before == nullptr && doctor::unit_of(wanted) == tested_unit;
+  questions.service = !skips_check(shell, call, "service") && before == nullptr && unit_name(doctor::unit_of(wanted));
   return questions;
 }
 
@@ -150,11 +149,17 @@ Outcome<void> check_free(const std::vector<doctor::Machine>& machines, const Pri
 }
 
 /// E23
-Outcome<void> check_service(const std::vector<doctor::Machine>& machines, const Primitive& wanted) {
+Outcome<void> check_service(Shell& shell, const std::vector<doctor::Machine>& machines, const Primitive& wanted) {
   for (const doctor::Machine& machine : machines) {
     if (!machine.facts->examined) continue;
     for (const UnitFact& unit : machine.facts->examined->units) {
-      if (unit.name != tested_unit || unit.complaint.empty()) continue;
+      if (unit.complaint.empty()) continue;
+      if (unit.only_warns || unit.name != "haproxy.service") {
+        shell.warn(
+            fmt::format("{} would not start on {}: {}", unit.name, machine.name, escape_line(unit.complaint, 300)),
+            fmt::format("correct its configuration, then: duet resource cleanup {}", wanted.id));
+        continue;
+      }
       return failure(
           {.id = "E23",
            .what = fmt::format("haproxy would not start on {}: {}", machine.name, escape_line(unit.complaint, 300)),
@@ -182,10 +187,14 @@ Outcome<void> check_on_machines(Shell& shell, const Invocation& call, const Clus
   const auto machines = ask_machines(shell, view, wanted, questions);
   if (auto good = check_agent_files(shell, machines, wanted); !good) return good;
   if (questions.agent) warn_of_unit(shell, view.effective, machines, wanted);
-  if (questions.service) return check_service(machines, wanted);
+  if (questions.service) return check_service(shell, machines, wanted);
   if (!questions.address) return {};
-  if (auto good = check_fit(machines, wanted, *questions.address); !good) return good;
-  return check_free(machines, wanted, xvm::to_text(*questions.address));
+  auto good = check_fit(machines, wanted, *questions.address);
+  if (good) good = check_free(machines, wanted, xvm::to_text(*questions.address));
+  // Scripts rely on it that the other address agents have never been refused.
+  if (good || traits_of(wanted.agent).is_ipaddr2()) return good;
+  shell.warn(good.error().what, good.error().fix);
+  return {};
 }
 
 }  // namespace duet::cli

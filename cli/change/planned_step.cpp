@@ -9,6 +9,7 @@
 #include "core/base/escape.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/model/readiness.hpp"
 #include "core/policy/plan.hpp"
 
@@ -66,7 +67,7 @@ void add_differing_files(const ClusterView& view, const Plan& plan, std::vector<
 void add_storage_faults(const ClusterView& view, const Plan& plan, std::vector<std::string>& objections) {
   for (const PlannedOp& op : plan.operations) {
     const Primitive* stopped = op.action == Action::stop ? view.effective.primitive(op.resource) : nullptr;
-    if (stopped == nullptr || (stopped->agent.type != "LVM-activate" && stopped->agent.type != "Filesystem")) continue;
+    if (stopped == nullptr || !is_storage(agent_kind(stopped->agent))) continue;
     for (const ServiceNote& fault : view.state.node(op.node).fitness.readiness.value_or(Readiness{}).faults) {
       if (fault.resource != op.resource) continue;
       objections.push_back(escape_line(

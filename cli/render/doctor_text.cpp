@@ -8,11 +8,17 @@
 #include <nlohmann/json.hpp>
 
 #include "core/base/escape.hpp"
+#include "core/model/finding_codes.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {
 
 namespace {
+
+/// A test that was not made is no fault, but has not passed either.
+bool counts_as_passed(const doctor::Check& check) {
+  return check.has_passed() && check.code != Code::configuration_untested;
+}
 
 using doctor::Check;
 
@@ -34,7 +40,7 @@ std::string summary(const std::vector<Check>& checks) {
   std::string bad = errors == 0 ? "" : counted(errors, "error");
   if (warnings != 0) bad += (bad.empty() ? "" : ", ") + counted(warnings, "warning");
   const std::string sum =
-      fmt::format("{} of {} checks passed", std::ranges::count_if(checks, &Check::has_passed), checks.size());
+      fmt::format("{} of {} checks passed", std::ranges::count_if(checks, counts_as_passed), checks.size());
   return bad.empty() ? sum + "\n" : fmt::format("{} ({})\n", sum, bad);
 }
 
@@ -73,7 +79,7 @@ std::string doctor_text(const std::vector<Check>& checks, bool all, bool color) 
 
 std::string doctor_json(const std::vector<Check>& checks) {
   nlohmann::ordered_json json{{"schema", "duet.doctor/1"},
-                              {"passed", std::ranges::count_if(checks, &Check::has_passed)},
+                              {"passed", std::ranges::count_if(checks, counts_as_passed)},
                               {"warnings", count(checks, Severity::warning)},
                               {"errors", count(checks, Severity::error)},
                               {"checks", nlohmann::ordered_json::array()}};

@@ -62,14 +62,16 @@ void check_fits(const Machine& machine, const Primitive& primitive, const xvm::A
     return report.passed(Area::network, machine.name, fmt::format("{} fits {}", primitive.id, fit.interface));
   }
   report.error({Code::address_fits_nowhere, primitive.id}, Area::network, machine.name, fit.misfit,
-               fmt::format("duet resource update {} ip=ANOTHER, or nic=INTERFACE", primitive.id));
+               fmt::format("duet resource update {} {}=ANOTHER, or nic=INTERFACE", primitive.id,
+                           primitive.agent.address_parameter()));
 }
 
 }  // namespace
 
 std::optional<xvm::Address> floating_address(const Primitive& primitive) {
-  const std::string* ip = parameter(primitive, "ip");
-  if (primitive.agent.type != "IPaddr2" || ip == nullptr) return std::nullopt;
+  const char* const name = primitive.agent.address_parameter();
+  const std::string* ip = name == nullptr ? nullptr : parameter(primitive, name);
+  if (ip == nullptr) return std::nullopt;
   return xvm::parse_address(*ip);
 }
 

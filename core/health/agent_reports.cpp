@@ -10,6 +10,7 @@
 #include "core/base/limits.hpp"
 #include "core/model/agent_calls.hpp"
 #include "core/model/finding_codes.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/node_health.hpp"
 #include "core/model/rule.hpp"
@@ -23,7 +24,7 @@ bool reads_only_markers(const ClusterConfig& config, const Rule& rule) {
     return std::ranges::all_of(rule.parts, [&](const Rule& part) { return reads_only_markers(config, part); });
   return std::ranges::any_of(config.primitives, [&](const Primitive& primitive) {
     const Attributes& given = primitive.parameters;
-    return primitive.agent.text() == "ocf:pacemaker:attribute" &&
+    return agent_kind(primitive.agent) == AgentKind::marker &&
            rule.attribute == (given.contains("name") ? given.at("name") : "opa-" + primitive.id);
   });
 }

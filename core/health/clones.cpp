@@ -10,6 +10,7 @@
 #include "core/health/status_parts.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/finding_codes.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/model/members.hpp"
 #include "core/model/node_attributes.hpp"
 
@@ -34,7 +35,7 @@ std::optional<Finding> missing_successor(const ClusterView& view, const Plan& pl
   if (!item.active() || item.promoted) return std::nullopt;
   const NodeVerdict& verdict = plan.promotion.at(item.id).verdicts.at(view.effective.node(item.nodes.front())->id);
   if (verdict.allowed || verdict.why.empty()) return std::nullopt;
-  if (elects_late(item.agent) && verdict.why.front().reason == Reason::promotion_score &&
+  if (traits_of_text(item.agent).elects_late && verdict.why.front().reason == Reason::promotion_score &&
       !node_attribute(view.effective, view.state, *view.effective.node(item.nodes.front()),
                       promotion_score_name(item.id)))
     return std::nullopt;

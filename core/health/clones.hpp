@@ -23,9 +23,4 @@ namespace duet {
 
 [[nodiscard]] std::vector<NodeId> promoted_nodes(const ClusterView& view, const ObjectId& primitive);
 
-/// The agent holds its election when the primary is gone, and gives no promotion score before that.
-[[nodiscard]] inline bool elects_late(std::string_view agent) {
-  return agent == "ocf:heartbeat:mariadb";
-}
-
 }  // namespace duet

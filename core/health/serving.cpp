@@ -11,6 +11,7 @@
 #include "core/health/clones.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/finding_codes.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/model/members.hpp"
 #include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
@@ -282,7 +283,7 @@ std::set<ObjectId> unforeseeable(const ClusterConfig& config, const Plan& plan) 
     const auto awaits_marker = [&](const auto& verdict) {
       return std::ranges::any_of(verdict.second.why, [&](const Why& ban) { return follows_marker(config, ban); });
     };
-    if (elects_late(primitive.agent.text()) || std::ranges::any_of(verdicts, awaits_marker))
+    if (traits_of(primitive.agent).elects_late || std::ranges::any_of(verdicts, awaits_marker))
       ids.push_back(primitive.id);
   }
   return ids.empty() ? std::set<ObjectId>{} : related_primitives(config, ids);

@@ -43,7 +43,9 @@ struct AgentTraits {
   bool overlooks_carrier = false;  ///< its monitor passes on an interface without a carrier
   bool takes_host_name = false;    ///< in place of a numeric address
   bool elects_late = false;        ///< it gives no promotion score until the primary is gone
-  bool handles_disks = false;      ///< it assembles, attaches, reserves or exports block devices
+
+  [[nodiscard]] bool is_ipaddr2() const { return types == "IPaddr2"; }
+  bool handles_disks = false;  ///< it assembles, attaches, reserves or exports block devices
 };
 
 /// The agent's row, or an empty one. A unit or init script has the row of the server that it is named after.

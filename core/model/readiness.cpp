@@ -115,8 +115,13 @@ std::vector<FileDigest> differing_files(const Readiness& one, const Readiness& o
   return differing;
 }
 
+std::string verdict_text(const ServiceNote& test) {
+  return fmt::format("the configuration of {} {}", test.resource,
+                     test.text.empty() ? "has passed its test" : "is not tested, because " + test.text);
+}
+
 std::string unready_text(std::string_view node, const ServiceNote& fault) {
-  return fmt::format("{} is not ready for {}: {}", node, fault.resource, fault.text);
+  return fmt::format("{} is not ready for {}: {}", node, fault.resource, fault.fullest_text());
 }
 
 }  // namespace duet

@@ -50,6 +50,8 @@ struct ReadinessSubject {
 /// The files that both reports have, with different content.
 [[nodiscard]] std::vector<FileDigest> differing_files(const Readiness& one, const Readiness& other);
 
+/// Of an entry of Readiness::tests: "the configuration of web is not tested, because ..."
+[[nodiscard]] std::string verdict_text(const ServiceNote& test);
 /// "server4 is not ready for haproxy: haproxy.service is masked"
 [[nodiscard]] std::string unready_text(std::string_view node, const ServiceNote& fault);
 

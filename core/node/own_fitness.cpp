@@ -119,7 +119,8 @@ void OwnFitness::log_changes(const Fitness& before, const Fitness& after) {
   const std::vector<ServiceNote> known = before.readiness.value_or(Readiness{}).faults;
   const std::vector<ServiceNote> found = after.readiness.value_or(Readiness{}).faults;
   for (const ServiceNote& fault : found) {
-    if (std::ranges::count(known, fault) == 0) step_.log(Level::warning, unready_text(name_of(self()), fault));
+    if (std::ranges::count(known, fault) == 0)
+      step_.log(Level::warning, unready_text(name_of(self()), {fault.resource, fault.text}));
   }
   if (found.empty() && !known.empty()) step_.log(Level::notice, fmt::format("{} is ready again", name_of(self())));
   if (after.impairments.empty() && !before.impairments.empty()) {

@@ -9,6 +9,7 @@
 
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/rule.hpp"
 
@@ -25,7 +26,7 @@ void add_deciding_attributes(const Rule& rule, const AttributeLookup& lookup, st
 
 const Primitive* ping_that_sets(const ClusterConfig& config, const std::string& attribute) {
   const auto found = std::ranges::find_if(config.primitives, [&](const Primitive& primitive) {
-    if (primitive.agent.type != "ping" && primitive.agent.type != "pingd") return false;
+    if (agent_kind(primitive.agent) != AgentKind::ping) return false;
     return attribute == (primitive.parameters.contains("name") ? primitive.parameters.at("name") : "pingd");
   });
   return found == config.primitives.end() ? nullptr : &*found;

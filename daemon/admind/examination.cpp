@@ -8,6 +8,8 @@
 #include "daemon/admind/agent_facts.hpp"
 #include "daemon/admind/neighbours.hpp"
 #include "daemon/admind/ring_facts.hpp"
+#include "daemon/admind/time_limits.hpp"
+#include "platform/clock/clock.hpp"
 #include "platform/net/network.hpp"
 #include "platform/process/unit_files.hpp"
 
@@ -26,13 +28,14 @@ UnitFact guess_from_files(const std::string& name) {
   return unit;
 }
 
-UnitFact describe_unit(const std::string& name, Machine& machine, const UnitLookup& lookup) {
-  auto known = unit_fact(name, lookup);
-  UnitFact unit = known ? std::move(*known) : guess_from_files(name);
-  if (!unit.installed || name != "haproxy.service") return unit;
-  const auto tested = machine.order(TestHaproxy{}, test_limit);
-  if (!tested && tested.error().code == Errc::invalid_config) unit.complaint = tested.error().what;
-  return unit;
+void test_configuration_of(UnitFact& unit, Machine& machine) {
+  const auto complaint_about = [&machine](const std::string& name) {
+    const auto tested = machine.order(TestHaproxy{name}, test_limit);
+    return !tested && tested.error().code == Errc::invalid_config ? tested.error().what : "";
+  };
+  if (!unit.installed || !unit.complaint.empty() || !unit.name.ends_with(".service")) return;
+  unit.complaint = complaint_about(unit.name);
+  unit.only_warns = !unit.complaint.empty() && (unit.name != "haproxy.service" || complaint_about("").empty());
 }
 
 }  // namespace
@@ -51,8 +54,12 @@ Examination examine(const ExamineMachine& wanted, Machine& machine, const UnitLo
   Examination found;
   // Each once, however often another node names it: to test a configuration is work for root.
   std::set<std::string> seen;
+  const Instant last_test = boot_now() + examination_limit / 3;  // doctor has the verdicts of readiness for the rest
   for (const std::string& unit : wanted.units) {
-    if (seen.insert(unit).second) found.units.push_back(describe_unit(unit, machine, lookup));
+    if (!seen.insert(unit).second) continue;
+    auto known = unit_fact(unit, lookup);
+    found.units.push_back(known ? std::move(*known) : guess_from_files(unit));
+    if (boot_now() < last_test) test_configuration_of(found.units.back(), machine);
   }
   for (const std::string& agent : wanted.agents) {
     if (auto fact = describe_agent(agent, {})) found.agents.push_back(std::move(*fact));

@@ -4,13 +4,13 @@
 
 #include "core/agentapi/secrets.hpp"
 #include "core/base/url_text.hpp"
+#include "core/model/known_agents.hpp"
 
 namespace duet {
 
 ClusterView reader_view(ClusterView view) {
   for (Primitive& primitive : view.effective.primitives) {
-    const bool is_marker =
-        primitive.agent.text() == "ocf:pacemaker:attribute";  // the health needs its attribute's name
+    const bool is_marker = agent_kind(primitive.agent) == AgentKind::marker;  // the health needs its attribute's name
     const char* const kept = is_marker ? "name" : primitive.agent.address_parameter();
     std::erase_if(primitive.parameters,
                   [&](const auto& parameter) { return kept == nullptr || parameter.first != kept; });
@@ -24,7 +24,9 @@ ClusterView reader_view(ClusterView view) {
     for (auto& [node, seen] : device.seen) seen.fingerprint = 0;
   }
   for (auto& [id, node] : view.state.nodes) {
-    if (node.fitness.readiness) node.fitness.readiness->files.clear();  // a digest would confirm a guess of a key
+    if (!node.fitness.readiness) continue;
+    for (ServiceNote& fault : node.fitness.readiness->faults) fault.quote.clear();
+    node.fitness.readiness->files.clear();  // a digest would confirm a guess of a key
   }
   view.committed.config = view.effective;                               // equal configurations are sent only once
   view.committed.command = hide_webhook_paths(view.committed.command);  // an older version may have made the commit

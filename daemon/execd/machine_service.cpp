@@ -15,6 +15,7 @@
 #include "core/setup/corosync_format.hpp"
 #include "daemon/execd/machine_reboot.hpp"
 #include "daemon/execd/own_report.hpp"
+#include "daemon/execd/readiness/examination.hpp"
 #include "daemon/execd/sbd_setup.hpp"
 #include "daemon/execd/service_test.hpp"
 #include "platform/ipc/client.hpp"
@@ -33,6 +34,20 @@ constexpr std::size_t disk_queue = 64;  ///< four clients with 16 orders each; d
 WorkerPool& disk_worker() {
   static WorkerPool* const worker = new WorkerPool{1, disk_queue};
   return *worker;
+}
+
+Result<void> test_on_request(const std::string& unit, const std::vector<ReadinessSubject>& subjects,
+                             const Settings& settings) {
+  if (unit.empty()) {
+    const std::vector<std::string> command{settings.fence_directory + "/haproxy", "-c", "-f",
+                                           settings.etc_directory + "/haproxy/haproxy.cfg"};
+    return run_service_test({Software::haproxy, command}, [](std::string_view) { return false; });
+  }
+  units::UnitInspector systemd;
+  const TestVerdict tested =
+      test_unit(subjects, unit, {[&](const std::string& name) { return systemd.describe(name); }});
+  if (tested.verdict == Verdict::passed) return {};
+  return fail(tested.verdict == Verdict::failed ? Errc::invalid_config : Errc::not_found, tested.text);
 }
 
 /// Apart from the disk: a configuration with many certificates is read for seconds.
@@ -87,6 +102,7 @@ MachineService::MachineService(Loop& loop, const Settings& settings, Service& ex
       units_{executor.units()},
       sbd_{executor.sbd()},
       tickler_{executor.tickler()},
+      readiness_{executor.readiness()},
       rollouts_{loop, settings, executor.readiness(), executor.watches()},
       files_{settings.etc_directory, settings.lib_directory},
       disk_{disk_worker()},
@@ -201,11 +217,9 @@ void MachineService::take(const Order& order, CheckPassword& body) {
   passwords_.ask(body, [this, order](const Result<void>& result) { answer(order, result); });
 }
 
-void MachineService::take(const Order& order, TestHaproxy&) {
-  const bool taken = test_worker().run([this, order] {
-    const std::vector<std::string> command{settings_.fence_directory + "/haproxy", "-c", "-f",
-                                           settings_.etc_directory + "/haproxy/haproxy.cfg"};
-    Result<void> result = run_service_test({Software::haproxy, command}, [](std::string_view) { return false; });
+void MachineService::take(const Order& order, TestHaproxy& body) {
+  const bool taken = test_worker().run([this, order, body, subjects = readiness_.subjects()] {
+    Result<void> result = test_on_request(body.unit, subjects, settings_);
     if (!result) result.error().what = escape_line(result.error().what, 300);
     loop_.post([this, order, result = std::move(result)] { answer(order, result); });
   });

@@ -77,6 +77,7 @@ class MachineService {
   units::UnitManager& units_;
   const SbdWatch& sbd_;
   Tickler& tickler_;
+  const ReadinessWatch& readiness_;
   Rollouts rollouts_;
   NodeFiles files_;
   WorkerPool& disk_;

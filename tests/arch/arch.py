@@ -16,6 +16,7 @@ What each rule protects:
   mirror     each source of core has its test in the mirrored place
   words      no leftovers (to-do marks) in what is shipped
   banned     functions that are unsafe, start a shell, or wait for a name server
+  agents     only the table of traits compares the names of resource agents
   protos     schemas: no maps, enumerations start with UNSPECIFIED, no number twice
   wire       the fields of the stream that a release has spoken stay, and none is added under its minor version
   format     every file is as clang-format 14 writes it
@@ -46,6 +47,7 @@ RULES = {
     "mirror": mirror.Mirror(),
     "words": banned.Words(),
     "banned": banned.Functions(),
+    "agents": banned.AgentNames(),
     "protos": protos.Protos(),
     "wire": wire.Wire(),
     "format": formatting.Format(),

@@ -42,6 +42,20 @@ void compare_node_files(const ClusterView& view, const Readiness& one, const Rea
   }
 }
 
+void report_tests(const std::string& node, const Readiness& readiness, doctor::Report& report) {
+  const auto has_passed = [](const ServiceNote& test) { return test.text.empty(); };
+  if (readiness.faults.empty() && std::ranges::all_of(readiness.tests, has_passed))
+    report.passed(Area::services, node, "it is ready for all resources");
+  for (const ServiceNote& test : readiness.tests) {
+    if (has_passed(test)) {
+      report.passed(Area::services, node, verdict_text(test));
+    } else {
+      report.add(Area::services,
+                 {Code::configuration_untested, Severity::hint, test.resource, node, verdict_text(test)});
+    }
+  }
+}
+
 }  // namespace
 
 void check_health(const doctor::Facts& facts, doctor::Report& report) {
@@ -52,12 +66,12 @@ void check_health(const doctor::Facts& facts, doctor::Report& report) {
     if (!readiness) continue;
     reports.push_back(&*readiness);
     const std::string node = view.effective.node_name(id);
-    if (readiness->faults.empty()) report.passed(Area::services, node, "it is ready for all resources");
+    report_tests(node, *readiness, report);
     for (const ServiceNote& fault : readiness->faults) {
       const Primitive* primitive = view.effective.primitive(fault.resource);
       if (primitive != nullptr && !has_unit_finding(facts, node, *primitive))
         report.warning({Code::resource_not_ready, fault.resource}, Area::services, node,
-                       fmt::format("not ready for {}: {}", fault.resource, fault.text));
+                       fmt::format("not ready for {}: {}", fault.resource, fault.fullest_text()));
     }
   }
   if (reports.size() == 2) compare_node_files(view, *reports[0], *reports[1], report);

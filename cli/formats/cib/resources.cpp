@@ -9,6 +9,7 @@
 #include "cli/words/tags.hpp"
 #include "cli/words/words.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/model/members.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
@@ -144,7 +145,7 @@ bool read_cib_primitive(CibReading& reading, const XmlElement& element, Attribut
   }
   if (!reading.may_add(resource_cost + inherited.size()) || !reading.may_copy(inherited)) return true;
   primitive.parameters.merge(inherited);
-  if (primitive.agent.type == "remote" && primitive.agent.provider == "pacemaker") {
+  if (agent_kind(primitive.agent) == AgentKind::remote_node) {
     reading.note(Fate::unsupported, element, "duet has no remote nodes");
   }
   ClusterConfig& config = reading.cib.config;

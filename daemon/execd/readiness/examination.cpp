@@ -418,6 +418,10 @@ bool can_bind_address(const net::IpAddress& address, const net::Network& network
 
 TestVerdict test_unit(const std::vector<ReadinessSubject>& subjects, const std::string& unit,
                       const ReadinessMachine& machine) {
+  // Doctor asks about each unit, and the examiner begins by asking systemd about all of them.
+  if (const auto described = machine.unit(unit)) {
+    if (const auto config = config_test_of(*described); !config) return {"", Verdict::untested, config.error().what};
+  }
   return Examiner{subjects, machine}.test_named_unit(unit);
 }
 

@@ -30,6 +30,25 @@ class Words:
         return found
 
 
+class AgentNames:
+    _TABLE = "core/model/known_agents."
+    _NAME = r'"(?:ocf:\w+:[\w-]+|IPaddr2?|IPv6addr|Route|Filesystem|LVM-activate|controld)"'
+    _COMPARED = re.compile(r'agent(?:\.|->)(?:type|text\(\))\s*[!=]=\s*"|[!=]=\s*' + _NAME)
+    BAD = [({"cli/x.cpp": 'if (one.agent.type == "redis") f();\n'}, "cli/x.cpp:1: compares"),
+           ({"status/x.cpp": 'return name != "ocf:heartbeat:mariadb";\n'}, "status/x.cpp:1: compares")]
+    GOOD = [{"core/model/known_agents.hpp": 'return types == "IPaddr2";\n', "cli/x.cpp": 'a.agent.type == b.type;\n'}]
+
+    @classmethod
+    def find(cls, tree):
+        found = []
+        for path in tree.select(*CPP):
+            if path.split("/")[0] in PRODUCT and not path.startswith(cls._TABLE):
+                text = strip(tree.text(path), keep_strings=True)
+                found += [f"{path}:{line_of(text, match.start())}: compares an agent's name; use traits_of()"
+                          for match in cls._COMPARED.finditer(text)]
+        return found
+
+
 class Functions:
     _NAMES = ("system popen strcpy strncpy strcat strncat sprintf vsprintf gets tmpnam mktemp tempnam strtok atoi atol"
               " atoll atof rand srand alloca setjmp longjmp").split()
