@@ -35,7 +35,7 @@ constexpr auto known_agents = std::to_array<AgentTraits>({
     {"Filesystem", AgentKind::file_system},
     {"LVM-activate", AgentKind::volume_group},
     {.types = "LVM Raid1 ZFS crypt drbd iSCSILogicalUnit iSCSITarget iscsi mdraid mpathpersist nvmet-namespace sfex "
-              "sg_persist",
+              "sg_persist ManageRAID clvm gcp-pd-move openstack-cinder-volume oraasm scsi2reservation vdo-vol",
      .handles_disks = true},
     {"symlink", AgentKind::symlink},
     {"apache", AgentKind::web_server, "apache2 httpd", "configfile",
