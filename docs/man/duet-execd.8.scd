@@ -37,7 +37,7 @@ For a systemd unit that is a resource, a runtime drop-in (_50-duet.conf_) preven
 automatically.
 
 For each running resource with a *check-url* (*duet-options*(7)), one *duet-service-check* asks the service as the user
-duet-check. When the check keeps failing, so does the resource's monitor.
+duet-check. For a *check-script* it runs the listed program as root. When the check keeps failing, so does the resource's monitor.
 
 If corosync ends while duetd runs, duet-execd starts it again after 12 seconds.
 

@@ -1,0 +1,120 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The rows of the table in docs/from-keepalived.md that its example does not use."""
+
+import time
+from pathlib import Path
+
+from harness.runner import expect
+from lab.build import ROOT
+
+FRONT = "10.77.0.101"
+LIST = "/etc/duet/readiness.conf"
+
+
+def _wait_held(c, name):
+    """`name` is None if no node is to have the address."""
+    def holders():
+        return [one for one in c.nodes if c.sh(one, f"ip -o address show to {FRONT}")]
+    c.wait(lambda: holders() == ([name] if name else []), 30, f"the address is on {name}", 0.3)
+
+
+def _create_front(c):
+    c.ready("server1")
+    c.duet("server1", f"resource create front ocf:duet:IPaddr2 ip={FRONT} cidr_netmask=32 nic=eth0 iflabel=web "
+                      "meta resource-stickiness=0")
+    c.duet("server1", "constraint location front prefers server1=101 server4=100 --wait=30")
+    _wait_held(c, "server1")
+
+
+def _leave_server1(c):
+    c.duet("server1", "resource ban front server1 --wait=30")
+    _wait_held(c, "server4")
+    c.duet("server1", "resource clear front")
+
+
+def test_group_and_notify_scripts(c):
+    """virtual_ipaddress, vrrp_sync_group and virtual_routes move together. A failing notify script stops nothing."""
+    _create_front(c)
+    for node in c.nodes.values():
+        node.sh("mkdir -p /etc/keepalived; rm -f /run/notified")
+        node.write("/etc/keepalived/notify.sh",
+                   f"#!/bin/sh\necho $1 $(ip -o address show to {FRONT} | wc -l) >>/run/notified\nexit 1\n", 0o755)
+        node.write("/etc/systemd/system/vip-notify.service",
+                   Path(ROOT, "examples/from-keepalived/vip-notify.service").read_bytes())
+        node.sh("systemctl daemon-reload")
+    c.duet("server1", "resource group add public front")
+    for member in ("front6 ocf:duet:IPaddr2 ip=fd77::101 cidr_netmask=128 nic=eth0",
+                   "way ocf:heartbeat:Route destination=10.90.0.0/16 device=eth0", "notify systemd:vip-notify"):
+        c.duet("server1", f"resource create {member} --group public --wait=30")
+    c.duet("server1", "resource ban public server1 --wait=30")
+    c.wait_started("notify", "server4")
+    for name, calls in (("server1", "MASTER 1\nBACKUP 1"), ("server4", "MASTER 1")):
+        network = c.sh(name, "ip -o address; ip route")
+        for part in (f"{FRONT}/32", "eth0:web", "fd77::101/128", "10.90.0.0/16"):
+            expect((part in network) == (name == "server4"), f"{part} on {name}: {network}")
+        expect(c.sh(name, "cat /run/notified") == calls, c.sh(name, "cat /run/notified"))
+    expect(not c.failed_actions(), c.text_status("server1"))
+
+
+def test_preemption(c):
+    """preempt_delay delays the return, and nopreempt prevents it."""
+    _create_front(c)
+    c.duet("server1", "resource meta front failback-delay=8s")
+    began = time.monotonic()
+    _leave_server1(c)
+    expect("failback-delay" in c.duet("server4", "why front", check=False).stdout, "why does not name the delay")
+    _wait_held(c, "server1")
+    expect(time.monotonic() - began >= 8, "the address has returned early")
+    c.duet("server1", "resource meta front failback-delay= resource-stickiness=2")
+    _leave_server1(c)
+    time.sleep(2)
+    _wait_held(c, "server4")
+
+
+def test_tracked_script(c):
+    """vrrp_script: one that is unlisted or unsafe only warns; one that fails or hangs moves the address."""
+    def wait_said(words):
+        c.wait(lambda: words in c.text_status("server1"), 30, f"the status says '{words}'", 0.3)
+
+    def write_script(name, text, mode=0o755):
+        c.nodes[name].write("/root/alive.new", f"#!/bin/sh\n{text}\n", mode)
+        c.sh(name, f"chmod {mode:o} /root/alive.new; mv /root/alive.new /root/alive")
+
+    _create_front(c)
+    c.duet("server1", "resource create track ocf:heartbeat:Dummy op monitor interval=10s meta check-script=alive "
+                      "check-interval=500ms check-failures=2 check-text=well clone")
+    c.duet("server1", "constraint colocation add front with track-clone")
+    wait_said("has no line 'test alive PROGRAM'")
+    for name in c.nodes:
+        write_script(name, 'echo "$1"')
+        c.sh(name, f"echo 'test alive /root/alive well' >>{LIST}")
+    c.wait_settled()
+    write_script("server1", "touch /run/unsafe", 0o777)
+    wait_said("the check of track cannot run")
+    expect(not c.failed_actions() and not c.sh("server1", "ls /run/unsafe", check=False), c.text_status("server1"))
+    for fault in ("echo well; exit 1", "echo ill", "echo well; sleep 77"):
+        write_script("server1", fault)
+        _wait_held(c, "server4")
+        write_script("server1", "echo well")
+        _wait_held(c, "server1")
+    expect("sleep 77" not in c.sh("server1", "ps -o args= -C sleep", check=False), "a hung script is left")
+    c.duet("server1", "resource disable track-clone")
+    _wait_held(c, None)
+    for name in c.nodes:
+        c.sh(name, f"sed -i '/^test alive/d' {LIST}")
+
+
+def test_tracked_interface(c):
+    """track_interface: the address leaves a node on which another interface is down."""
+    _create_front(c)
+    for name in c.nodes:
+        c.sh(name, "ip link add back0 type veth peer name back1 && ip link set back0 up && ip link set back1 up")
+    c.duet("server1", "resource create back ocf:heartbeat:ethmonitor interface=back0 link_status_only=true "
+                      "repeat_count=1 op monitor interval=2s timeout=60s clone --wait=30")
+    c.duet("server1", "constraint location front rule score=-INFINITY ethmonitor-back0 ne 1")
+    for state, holder in (("down", "server4"), ("up", "server1")):
+        c.sh("server1", f"ip link set back1 {state}")
+        _wait_held(c, holder)
+    c.duet("server1", "resource delete back-clone")
+    for name in c.nodes:
+        c.sh(name, "ip link delete back0")

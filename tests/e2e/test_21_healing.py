@@ -1,0 +1,105 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The haproxy pair heals itself: failed starts are retried, and the address stays beside an instance that answers."""
+
+import contextlib
+import time
+
+from harness.runner import expect
+from harness.watch import Watch
+from lab.settings import VIP
+
+CONFIG = "/etc/haproxy/haproxy.cfg"
+PORTS = "sed -i '/^ *bind /s/:{}$/:{}/' " + CONFIG + "; systemctl try-restart haproxy"
+
+
+def _holders(c):
+    return [name for name in c.nodes if c.sh(name, f"ip -o address show to {VIP}")]
+
+
+def _wait_page(c, name, timeout=30):
+    c.wait(lambda: _holders(c) == [name], timeout, f"only {name} has the address", 0.3)
+    with Watch(c) as watch:
+        watch.wait_served(10)
+
+
+def _wait_said(c, words, command="status", node="server1"):
+    c.wait(lambda: words in c.duet(node, command, check=False).stdout, 30, f"{command} says '{words}'", 0.3)
+
+
+@contextlib.contextmanager
+def _restored(c):
+    """Afterwards haproxy has its file back, and the next test creates the tutorial's group again."""
+    c.ready("server1")
+    for name in c.nodes:
+        c.sh(name, f"cp -p {CONFIG} /root/healing.cfg")
+    yield
+    for name in c.nodes:
+        c.sh(name, f"cp -p /root/healing.cfg {CONFIG}")
+    c.duet("server1", "resource delete VIP haproxy vmfence --yes")
+
+
+def _on_both(c, score):
+    c.sh("server1", "set -e; duet resource meta haproxy check-start-period= ready-files= check-kill-after=;"
+                    "duet resource ungroup hagroup; duet resource clone haproxy;"
+                    f"duet constraint colocation add VIP with haproxy-clone {score}")
+    c.wait_settled()
+
+
+def test_service_returns_without_a_cleanup(c):
+    """A name is missing on both nodes, and returns on the one without the address. The property turns retries off."""
+    with _restored(c):
+        for name in c.nodes:
+            c.sh(name, f"printf '\\nbackend late\\n    server one late.test:80\\n' >>{CONFIG}")
+        c.sh("server1", "systemctl kill -s KILL haproxy")
+        for name in c.nodes:
+            _wait_said(c, "next retry on", node=name)
+        _wait_said(c, "its failed start is tried again", "events")
+        c.duet("server1", "property set retry-failed-starts=false")
+        _wait_said(c, "Nothing will change", "why hagroup")
+        repaired = c.other(c.wait(lambda: c.where("VIP"), 10, "the address runs"))
+        c.sh(repaired, "cp /etc/hosts /root/hosts; echo '10.77.0.2 late.test' >>/etc/hosts")
+        time.sleep(12)
+        expect(not c.sh(repaired, "pidof haproxy", check=False), "a retry although they are turned off")
+        c.duet("server1", "property unset retry-failed-starts")
+        c.wait_served(repaired, 45)
+        _wait_page(c, repaired)
+        expect("next retry" not in c.text_status(repaired), c.text_status(repaired))
+        c.sh(repaired, "cat /root/hosts >/etc/hosts")
+
+
+def test_address_follows_the_instance_that_answers(c):
+    """A mute instance gets no address and loses one, unless both are mute. A hung one delays nothing by its stop."""
+    with _restored(c):
+        _on_both(c, "INFINITY")
+        c.duet("server1", "constraint order haproxy-clone then VIP")
+        c.sh("server4", PORTS.format(80, 81))
+        _wait_said(c, "WARNING - haproxy does not answer on server4")
+        c.refused("node standby server1 --safe", "haproxy has not passed its check on server4")
+        c.refused("resource move VIP server4 --safe", "but haproxy")
+        c.sh("server1", PORTS.format(80, 81))
+        _wait_said(c, "DOWN - haproxy does not answer on server1")
+        expect(_holders(c) == ["server1"], "the address has moved although neither instance answers")
+        c.sh("server4", PORTS.format(81, 80))
+        _wait_page(c, "server4", 15)
+        c.sh("server1", PORTS.format(81, 80))
+        c.wait_settled()
+        drop_in = "/run/systemd/system/haproxy.service.d/slow.conf"
+        c.server4.write(drop_in, "[Service]\nExecStop=/bin/sleep 15\n")
+        c.sh("server4", "systemctl daemon-reload; systemctl kill -s STOP haproxy")
+        _wait_page(c, "server1", 12)
+        c.sh("server4", f"rm {drop_in}; systemctl daemon-reload")
+
+
+def test_address_stays_while_the_preferred_instance_fails(c):
+    """failure-timeout has the start repeated on the preferred node; the address returns only when one succeeds."""
+    with _restored(c):
+        _on_both(c, "2")
+        c.sh("server1", "set -e; duet resource meta VIP resource-stickiness=0;"
+                        "duet resource meta haproxy failure-timeout=3s check-url=;"
+                        "duet constraint location VIP prefers server1=101 server4=100;"
+                        f"echo '  blance roundrobin' >>{CONFIG}; systemctl kill -s KILL haproxy")
+        _wait_page(c, "server4")
+        changes = c.sh("server4", "timeout 12 ip -o monitor address", check=False)
+        expect(VIP not in changes, changes)
+        c.sh("server1", f"sed -i /blance/d {CONFIG}")
+        _wait_page(c, "server1")
