@@ -2,9 +2,11 @@
 // See script.hpp.
 #include "agents/service_check/script.hpp"
 
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <csignal>
 #include <filesystem>
 #include <thread>
 
@@ -34,7 +36,8 @@ bool attempt_script(const ServiceCheck& check, const std::vector<std::string>& c
       run_to_end({.program = program->path,
                   .command = command,
                   .environment = {"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C"},
-                  .limit = check.timeout});
+                  .limit = check.timeout,
+                  .children_survive = true});
   if (!run) return print({CheckVerdict::impossible, began, boot_now(), run.error().what});
   const std::string why = failure_of_script(check, *run);
   bool is_read = print({why.empty() ? CheckVerdict::passed : CheckVerdict::failed, began, boot_now(), why});
@@ -46,16 +49,34 @@ bool attempt_script(const ServiceCheck& check, const std::vector<std::string>& c
   return is_read;
 }
 
+extern "C" void kill_attempt(int /*signal*/) {
+  kill(0, SIGKILL);
+}
+
+/// Makes a process group that ends with `parent`. That process is killed before a resource is stopped, and a script
+/// that outlived it might start the service again.
+bool lead_attempt(pid_t parent) {
+  struct sigaction action {};
+  action.sa_handler = kill_attempt;
+  return setsid() >= 0 && sigaction(SIGTERM, &action, nullptr) == 0 && prctl(PR_SET_PDEATHSIG, SIGTERM, 0, 0, 0) == 0 &&
+         getppid() == parent;
+}
+
 }  // namespace
 
 void keep_running_script(const ServiceCheck& check, const std::vector<std::string>& command,
                          const std::function<bool(const CheckReport&)>& print) {
-  for (int status = 0;;) {
+  for (const pid_t parent = getpid();;) {
     const Instant next = boot_now() + check.interval;
-    // This process is killed when its check ends. The attempt outlives it, so that a hung script is still killed.
     const pid_t attempt = fork();
-    if (attempt == 0) _exit(setsid() >= 0 && attempt_script(check, command, print) ? 0 : 1);
-    if (attempt < 0 || waitpid(attempt, &status, 0) != attempt || status != 0) return;
+    if (attempt < 0) return;
+    if (attempt == 0) {
+      if (!lead_attempt(parent)) _exit(1);
+      if (!attempt_script(check, command, print)) kill(parent, SIGTERM);
+      kill_attempt(0);
+    }
+    int status = 0;
+    if (waitpid(attempt, &status, 0) != attempt || !WIFSIGNALED(status) || WTERMSIG(status) != SIGKILL) return;
     std::this_thread::sleep_for(next - boot_now());
   }
 }

@@ -10,7 +10,8 @@
 
 namespace duet::service_check {
 
-/// Runs `command` again and again, with the caller's privileges, until `print` returns false or no process can be made.
+/// Runs `command` again and again, with the caller's privileges, and ends the process when `print` fails. Returns if no
+/// attempt can be made.
 void keep_running_script(const ServiceCheck& check, const std::vector<std::string>& command,
                          const std::function<bool(const CheckReport&)>& print);
 
