@@ -66,6 +66,7 @@ examples, add *--help* to a command.
 
 *duet rollback* _N_
 	Restore the configuration of commit _N_ as a new commit.
+	Failures that the undone commits caused are cleaned up, except failed stops, blocks and those that had a node fenced.
 
 *duet config adopt* [--yes]
 	Resolve a fork, in which each node has commits that the other lacks: discard this node's configuration and adopt the

@@ -81,6 +81,8 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 *--safe* [*--no-strict*]
 	Refuse the change if it would stop or move resources that were not named. With *--no-strict*, moving them is
 	allowed. A standby, move, ban or stop is also refused if it would leave a service without a ready node.
+	Any other change is refused if a running service could not start again after it. With *--wait*, the command fails
+	if a resource that ran, and that it did not mean to stop, ends up down.
 
 *--output-format*=*text*|*json*|*cmd*|*xml*|*classic*
 	Output format. _json_ is available for every command that shows something and for the result of every change; the
