@@ -29,8 +29,9 @@ actions are the same. A connection has 2 s to send a signed request. At most 64 
 address that has most loses its oldest.
 
 The daemon consists of several processes. The _parser_ handles network input; it runs as an unprivileged user without
-capabilities. The _helper_ talks to libvirt; it accepts input only from the parser and has no network access. For each
-hypervisor, an event listener with the helper's privileges reports stopped domains to the parser. A supervisor restarts
+capabilities. The _helper_ talks to libvirt; it accepts requests only from the parser and has no network access. For each
+hypervisor, an event listener with the helper's privileges reports stopped domains to the parser and the helper.
+A supervisor restarts
 the listener if it dies, and a standby process replaces the supervisor. Start the daemon as root; it sets up these
 processes and their privileges itself, with or without systemd. Its unit starts before _libvirt-guests.service_ and stops
 after it, so the guests can be fenced until they have shut down.

@@ -42,6 +42,10 @@ TEST_CASE("ledger codec: lengths, numbers, names and bytes of every record", "[c
     check_vector("ledger.hex", name, bytes);
     CHECK(to_string(record_type(record)) == name);
     types.insert(record_type(record));
+    if (const auto* fencing = std::get_if<StoreFenceEvent>(&record)) {
+      const StoreRecord cleared = StoreFenceEvent{fencing->event, FenceListing::cleared};
+      check_vector("ledger.hex", "fence-event-cleared", round_trip(cleared, decoder(cleared)));
+    }
   }
   CHECK(types.size() == std::variant_size_v<StoreRecord>);
 }
