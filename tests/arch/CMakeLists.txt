@@ -3,7 +3,8 @@
 # build; with sanitizers those call other things, so that the plain build must do it.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(rules layers borders order sizes fields comments mirror words banned agents
-          protos wire format links citations pages)
+          protos wire format links citations pages
+          states)
 if(NOT DUET_SANITIZE)
   list(APPEND rules purity)
 endif()

@@ -17,6 +17,7 @@ What each rule protects:
   words      no leftovers (to-do marks) in what is shipped
   banned     functions that are unsafe, start a shell, or wait for a name server
   agents     only the table of traits compares the names of resource agents
+  states     no decision depends on a word that is printed, such as "Started", or on the sentence of a finding
   protos     schemas: no maps, enumerations start with UNSPECIFIED, no number twice
   wire       the fields of the stream that a release has spoken stay, and none is added under its minor version
   format     every file is as clang-format 14 writes it
@@ -32,7 +33,7 @@ import tempfile
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
-from rules import banned, citations, documents, fields, formatting, includes, mirror  # noqa: E402
+from rules import banned, citations, display_words, documents, fields, formatting, includes, mirror  # noqa: E402
 from rules import pages, protos, purity, sizes, state, wire  # noqa: E402
 from rules.tree import Tree  # noqa: E402
 
@@ -48,6 +49,7 @@ RULES = {
     "words": banned.Words(),
     "banned": banned.Functions(),
     "agents": banned.AgentNames(),
+    "states": display_words.DisplayWords(),
     "protos": protos.Protos(),
     "wire": wire.Wire(),
     "format": formatting.Format(),
