@@ -2,6 +2,8 @@
 // What requests and replies of the local IPC may not contain.
 #include "core/codec/ipc_wire.hpp"
 
+#include "core/message/ipc_compat.hpp"
+#include "core/model/finding_codes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/codec/refusals.hpp"
 #include "tests/unit/core/codec/samples.hpp"
@@ -43,4 +45,22 @@ TEST_CASE("ipc wire: a view is refused by the field that is wrong", "[codec]") {
   other = wire;
   other.mutable_cluster()->set_warnings(0, std::string(5000, 'x'));
   CHECK(why_refused<IpcReply>(other) == "cluster.warnings[0]: 5000 is above the limit of 4096");
+}
+
+TEST_CASE("ipc wire: warnings pass between versions with and without codes", "[codec]") {
+  IpcReply reply = test::sample_ipc_replies()[0].second;
+  auto& view = std::get<ClusterView>(reply.body);
+  const std::string node = view.effective.nodes.at(0).name;
+  view.warnings = {{.code = Code::link_down, .text = "it is down", .fix = "repair it"},
+                   {.code = Code::fencing_cancelled, .node = node, .text = cancelled_fencing_warning(node)}};
+  v1::IpcReply wire;
+  put(wire, reply);
+  CHECK(wire.cluster().warnings(0) == "it is down; repair it");
+  wire.mutable_cluster()->clear_coded_warnings();
+  v1::Check check;
+  IpcReply copy;
+  take(check, wire, copy);
+  const std::vector<Finding>& taken = std::get<ClusterView>(copy.body).warnings;
+  CHECK(taken.at(0).code == Code::other);
+  CHECK(taken.at(1).repeats(view.warnings[1]));
 }

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// Resources that the cluster does not look after.
+#include "tests/unit/core/health/served_pair.hpp"
+
+namespace duet {
+
+TEST_CASE_METHOD(ServedPair, "serving: each unmanaged resource is named, and a group once", "[health]") {
+  for (Primitive& primitive : view.effective.primitives) primitive.meta["is-managed"] = "false";
+  CHECK(found() == Found{"resource_unmanaged mariadb@", "resource_unmanaged db@"});
+  view.effective.groups = {{"both", {"mariadb", "db"}, {}}};
+  CHECK(found() == Found{"resource_unmanaged both@"});
+  set("db", a, Activity::failed);
+  CHECK(found() == Found{"resource_not_recovered db@a", "resource_unmanaged both@"});
+}
+
+}  // namespace duet
