@@ -8,7 +8,7 @@ duet_test(cli_test LABEL unit
           parts_test.cpp placement_test.cpp report_test.cpp safe_test.cpp schema.cpp schema_test.cpp setup_test.cpp
           stream_test.cpp synopsis_test.cpp views.cpp wait_test.cpp whole_config_test.cpp why_test.cpp
           clones_test.cpp cib_test.cpp cib_commands_test.cpp versions_test.cpp advice_test.cpp pcs_words_test.cpp
-          reasons_test.cpp
+          reasons_test.cpp advised_commands_test.cpp
           agent_values_test.cpp change_review_test.cpp duplicates_test.cpp known_config_test.cpp
           json_input_test.cpp object_checks_test.cpp deleting_test.cpp watch_test.cpp alert_test.cpp
           sbd_test.cpp health_promise_test.cpp panic_device_test.cpp
@@ -18,7 +18,7 @@ duet_test(cli_test LABEL unit
   LINKS nlohmann_json::nlohmann_json)
 target_compile_definitions(cli_test PRIVATE
   DUET_GOLDEN_CLI="${PROJECT_SOURCE_DIR}/tests/golden/cli" DUET_SCHEMAS="${PROJECT_SOURCE_DIR}/docs/schema"
-  DUET_MANUAL="${PROJECT_SOURCE_DIR}/docs/man")
+  DUET_MANUAL="${PROJECT_SOURCE_DIR}/docs/man" DUET_SOURCES="${PROJECT_SOURCE_DIR}")
 # The page of all options is made by the build.
 set_source_files_properties(manual_test.cpp PROPERTIES
   COMPILE_DEFINITIONS DUET_OPTIONS_PAGE="${PROJECT_BINARY_DIR}/docs/man/duet-options.7.scd")
