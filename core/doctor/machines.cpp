@@ -50,13 +50,13 @@ void check_name(const Machine& at, const Machine& meant, const NameFact& name, c
   if (address && xvm::is_loopback(*address)) {
     const bool in_cluster = !at.facts->cluster.empty();
     // Debian's installer writes such a line for the machine's own name.
-    if (in_cluster && at.name == meant.name && has_numeric_links(facts)) {
-      return report.passed(Area::names, at.name, says + ", but corosync.conf has numeric addresses");
+    if (at.name == meant.name && (!in_cluster || has_numeric_links(facts))) {
+      return report.passed(Area::names, at.name,
+                           says + (in_cluster ? ", but corosync.conf has numeric addresses"
+                                              : ", but the setup uses the address at which the other node reaches it"));
     }
-    if (in_cluster) report.warning({Code::name_loopback, name.name}, Area::names, at.name, says, "remove the line");
-    if (!in_cluster)
-      report.error({Code::name_loopback, name.name}, Area::names, at.name, says,
-                   "remove the line or set addr= in cluster setup");
+    report.add(Area::names, {Code::name_loopback, in_cluster ? Severity::warning : Severity::error, name.name, at.name,
+                             says, in_cluster ? "remove the line" : "remove the line or set addr= in cluster setup"});
     return;
   }
   if (meant.facts && !has_address(*meant.facts, first)) {

@@ -124,4 +124,11 @@ TEST_CASE("cluster: what a member cannot do is an error, and what it soon cannot
   CHECK_THAT(found[1], Catch::StartsWith("system server4 ERROR") && Catch::Contains("/var/lib/duet is full"));
 }
 
+TEST_CASE("cluster: a missing fence device is one finding", "[doctor]") {
+  Facts facts = healthy_pair();
+  facts.view->effective.devices.clear();
+  CHECK(findings(facts, check_cluster) == Lines{"fence  ERROR Resource start-up disabled since no STONITH resources "
+                                                "have been defined / duet stonith create --help"});
+}
+
 }  // namespace duet::doctor

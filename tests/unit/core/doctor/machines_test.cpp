@@ -17,7 +17,9 @@ TEST_CASE("machines: names", "[doctor]") {
   CHECK(findings(facts, check_machines) ==
         Lines{"names server4 WARNING 'server4' resolves to 127.0.1.1 (/etc/hosts line 2) / remove the line"});
   four.cluster.clear();
-  CHECK(findings(facts, check_machines) == Lines{"names server4 ERROR 'server4' resolves to 127.0.1.1 (/etc/hosts line "
+  CHECK(findings(facts, check_machines).empty());
+  four.names[0] = {"server1", {"127.0.1.1"}, "/etc/hosts line 2"};
+  CHECK(findings(facts, check_machines) == Lines{"names server4 ERROR 'server1' resolves to 127.0.1.1 (/etc/hosts line "
                                                  "2) / remove the line or set addr= in cluster setup"});
   four.names = {{"server1", {"10.0.0.1"}, ""}, {"server4", {}, ""}};
   CHECK(findings(facts, check_machines) ==
