@@ -99,9 +99,9 @@ std::optional<std::string> read_line(bool hidden) {
   return line.empty() ? std::nullopt : std::optional{line};
 }
 
-int columns() {
+int columns(int fd) {
   winsize size{};
-  return ::ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : 80;
+  return ::ioctl(fd, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : 80;
 }
 
 Machine make_machine(const AgentPaths& paths, std::string_view program_name) {
@@ -203,13 +203,14 @@ int main(int count, char** values) {
   {
     const Duration timeout = request_timeout(arguments);
     const auto own = own_arguments(program, arguments);
-    Shell shell{{[&](std::string_view text) { out.write(text); }, out_terminal,
-                 wants_color(mode, out_terminal, variable), 80, [&] { out.flush(); }, [&] { return out.broken(); }},
-                {write_err, err_terminal, false, columns()},
-                make_machine(paths, program),
-                socket_connection({.timeout = timeout, .reader_path = own ? reader_socket_for(*own) : ""}),
-                setup_connection({.path = "/run/duet/admind.sock", .timeout = timeout}),
-                directory_catalog(paths, run_agent)};
+    Shell shell{
+        {[&](std::string_view text) { out.write(text); }, out_terminal, wants_color(mode, out_terminal, variable),
+         columns(STDOUT_FILENO), [&] { out.flush(); }, [&] { return out.broken(); }},
+        {write_err, err_terminal, false, columns(STDERR_FILENO)},
+        make_machine(paths, program),
+        socket_connection({.timeout = timeout, .reader_path = own ? reader_socket_for(*own) : ""}),
+        setup_connection({.path = "/run/duet/admind.sock", .timeout = timeout}),
+        directory_catalog(paths, run_agent)};
     if (!own) shell.fail(own.error());
     code = own ? run(shell, *own) : static_cast<int>(own.error().code);
   }

@@ -161,7 +161,7 @@ std::string table_text(const OverviewTable& table, bool color) {
 
 /// Leaves room for "..." and for the words that a line break moves down.
 std::string within_lines(const std::string& sentence, std::size_t lines, std::size_t columns) {
-  return escape_line(sentence, lines * (std::max<std::size_t>(columns, 40) - 12) + 9) + '\n';
+  return abridge_line(sentence, lines * (std::max<std::size_t>(columns, 40) - 12) + 9) + '\n';
 }
 
 std::string health_lines(const StatusModel& model, const OverviewOptions& options) {

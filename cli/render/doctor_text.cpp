@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <array>
 #include <nlohmann/json.hpp>
 
 #include "core/base/escape.hpp"
@@ -22,7 +23,7 @@ bool counts_as_passed(const doctor::Check& check) {
 
 using doctor::Check;
 
-constexpr std::size_t longest_text = 400;  // parts of it may come from another machine
+constexpr std::size_t longest_text = 1000;  // parts of it may come from another machine
 constexpr std::size_t short_text = 80;
 
 std::size_t count(const std::vector<Check>& checks, Severity grade) {
@@ -44,6 +45,31 @@ std::string summary(const std::vector<Check>& checks) {
   return bad.empty() ? sum + "\n" : fmt::format("{} ({})\n", sum, bad);
 }
 
+/// Breaks `text`, which begins in column `used`, between words. A command gets a line of its own if it does not fit,
+/// and a backslash where it is broken, so that it can be copied.
+std::string folded(std::string_view text, std::size_t used, std::size_t columns) {
+  constexpr std::array programs{"duet",     "systemctl",   "journalctl", "firewall-cmd",
+                                "virt-xml", "timedatectl", "ip",         "df"};
+  constexpr std::size_t indent = 4;
+  std::string out;
+  bool in_command = false;
+  while (!text.empty()) {
+    const std::string_view word = text.substr(0, text.find(' '));
+    const bool begins_command = (out.ends_with(':') || out.ends_with(';')) && std::ranges::count(programs, word) > 0;
+    const std::size_t needed = begins_command ? text.substr(0, text.find("; ")).size() : word.size();
+    if (!out.empty()) {
+      const bool fits = used + needed + 3 <= columns;  // with the blank before it, and a backslash after it
+      out += fits ? " " : fmt::format("{}\n{:{}}", in_command ? " \\" : "", "", indent);
+      used = fits ? used + 1 : indent;
+    }
+    out += word;
+    used += word.size();
+    in_command = (in_command || begins_command) && !word.ends_with(';') && !word.ends_with(',');
+    text.remove_prefix(std::min(word.size() + 1, text.size()));
+  }
+  return out;
+}
+
 std::string colored(std::string_view word, Severity grade, bool color) {
   if (!color) return std::string{word};
   const char* code = grade == Severity::error ? "31" : grade == Severity::warning ? "33" : "32";
@@ -52,7 +78,7 @@ std::string colored(std::string_view word, Severity grade, bool color) {
 
 }  // namespace
 
-std::string doctor_text(const std::vector<Check>& checks, bool all, bool color) {
+std::string doctor_text(const std::vector<Check>& checks, bool all, bool color, std::size_t columns) {
   std::size_t node_width = 0;
   std::size_t area_width = 0;
   const auto shown = [&](const Check& check) { return all || check.severity != Severity::ok; };
@@ -65,12 +91,15 @@ std::string doctor_text(const std::vector<Check>& checks, bool all, bool color) 
   for (const Check& check : checks) {
     if (!shown(check)) continue;
     const std::string grade = fmt::format("{:<7}", grade_of(check));
-    const std::string text = escape_line(check.text, longest_text);
+    const std::string text = abridge_line(check.text, longest_text);
+    const std::string fix = "fix: " + escape_line(check.fix, longest_text);
+    const std::size_t indent = node_width + area_width + 10;
     out += fmt::format("{:<{}} {:<{}} {} {}", check.node, node_width, to_string(check.area), area_width,
-                       colored(grade, check.severity, color), text);
-    if (!check.fix.empty()) {
-      const std::string below = "\n" + std::string(node_width + area_width + 10, ' ');
-      out += (text.size() <= short_text ? "     " : below) + "fix: " + escape_line(check.fix, longest_text);
+                       colored(grade, check.severity, color), columns == 0 ? text : folded(text, indent, columns));
+    if (!check.fix.empty() && columns != 0) {
+      out += "\n  " + folded(fix, 2, columns);
+    } else if (!check.fix.empty()) {
+      out += (text.size() <= short_text ? "     " : "\n" + std::string(indent, ' ')) + fix;
     }
     out += "\n";
   }
@@ -91,7 +120,9 @@ std::string doctor_json(const std::vector<Check>& checks) {
                               {"area", to_string(check.area)},
                               {"grade", grade},
                               {"text", check.text},
-                              {"fix", check.fix}});
+                              {"fix", check.fix},
+                              {"code", to_string(check.code)},
+                              {"subject", check.subject}});
   }
   return json_text(json);
 }

@@ -10,7 +10,9 @@
 namespace duet::cli {
 
 /// A line for each finding with what mends it, and the sum. `all`: what passed, too.
-[[nodiscard]] std::string doctor_text(const std::vector<doctor::Check>& checks, bool all, bool color);
+/// Lines are broken between words to fit `columns`, unless that is 0.
+[[nodiscard]] std::string doctor_text(const std::vector<doctor::Check>& checks, bool all, bool color,
+                                      std::size_t columns = 0);
 /// Schema duet.doctor/1: every check.
 [[nodiscard]] std::string doctor_json(const std::vector<doctor::Check>& checks);
 

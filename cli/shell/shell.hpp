@@ -140,6 +140,8 @@ class Shell {
   [[nodiscard]] AgentCatalog& agents() { return *agents_; }
 
   [[nodiscard]] bool out_terminal() const { return out_.terminal; }
+  /// 0 if standard output is no terminal.
+  [[nodiscard]] std::size_t out_columns() const { return out_.terminal ? static_cast<std::size_t>(out_.columns) : 0; }
   [[nodiscard]] bool err_terminal() const { return err_.terminal; }
   [[nodiscard]] bool color() const { return out_.color; }
   /// What `work` writes to both streams, instead of writing it. It begins with the settings of a plain call.

@@ -103,6 +103,14 @@ std::string escape_line(std::string_view text, std::size_t limit) {
   return line;
 }
 
+std::string abridge_line(std::string_view text, std::size_t limit) {
+  std::string line = escape_line(text, std::string::npos);
+  if (line.size() <= limit) return line;
+  const std::size_t tail = line.find(' ', line.size() - limit / 2);
+  if (tail == std::string::npos) return escape_line(line, limit);
+  return escape_line(line, limit - (line.size() - tail)) + line.substr(tail);
+}
+
 std::string escape_reversibly(std::string_view text) {
   return escaped_prefix(text, std::string::npos, Backslashes::doubled);
 }

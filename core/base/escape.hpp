@@ -13,6 +13,9 @@ namespace duet {
 /// the whole text or more than 100 bytes; it is never inside a character or an escape.
 [[nodiscard]] std::string escape_line(std::string_view text, std::size_t limit = 8192);
 
+/// Like escape_line(), but omits the middle, because a sentence names its cause at its end.
+[[nodiscard]] std::string abridge_line(std::string_view text, std::size_t limit);
+
 /// The same escapes for values that a program reads back: backslashes are doubled, and nothing is cut.
 [[nodiscard]] std::string escape_reversibly(std::string_view text);
 

@@ -96,7 +96,7 @@ class Judge {
   void add(Finding reason) {
     const auto is_same = [&](const Finding& earlier) { return reason.repeats(earlier); };
     if (std::ranges::any_of(model_.reasons, is_same)) return;
-    reason.text = escape_line(reason.text, 400);
+    reason.text = abridge_line(reason.text, 400);
     model_.reasons.push_back(std::move(reason));
   }
 
@@ -112,7 +112,7 @@ class Judge {
         if (!on.caused_fencing || on.activity != Activity::running) continue;
         add({Code::resource_last_resort, Severity::warning, id, view_.effective.node_name(node),
              fmt::format("{} runs on {} although it has had that node fenced", id, view_.effective.node_name(node)),
-             "fix the cause, then: duet resource cleanup " + id});
+             "fix the cause; then, which can move it: duet resource cleanup " + id});
       }
     }
   }

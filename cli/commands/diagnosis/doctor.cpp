@@ -226,7 +226,8 @@ Outcome<Exit> doctor_command(Shell& shell, const Invocation& call) {
   const auto wish = read_wish(call);
   if (!wish) return tl::unexpected(wish.error());
   std::vector<Check> checks = examine(shell, call, *wish);
-  shell.out(shell.format == Format::json ? doctor_json(checks) : doctor_text(checks, shell.verbose, shell.color()));
+  shell.out(shell.format == Format::json ? doctor_json(checks)
+                                         : doctor_text(checks, shell.verbose, shell.color(), shell.out_columns()));
   if (call.has("fix")) {
     if (auto mended = mend(shell, checks); !mended) return tl::unexpected(mended.error());
   }

@@ -84,7 +84,7 @@ class Watched {
       const std::string line = fmt::format("  {}  {}{}{}", clock.size() < 19 ? clock : clock.substr(11, 8),
                                            event.node ? view.effective.node_name(*event.node) + "  " : "",
                                            event.subject.empty() ? "" : event.subject + "  ", event.text);
-      text += (fits ? escape_line(line, std::max<std::size_t>(size.columns, 20) - 3) : escape_line(line)) + '\n';
+      text += (fits ? abridge_line(line, std::max<std::size_t>(size.columns, 20) - 3) : escape_line(line)) + '\n';
     }
     return text;
   }

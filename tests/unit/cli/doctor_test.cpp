@@ -231,4 +231,18 @@ TEST_CASE("doctor: without daemons it says which one is missing", "[cli][doctor]
   CHECK(json["checks"][0]["area"] == "firewall");
 }
 
+TEST_CASE("doctor: a terminal gets whole words, and commands that can be copied", "[cli][doctor]") {
+  const doctor::Check check{
+      {Code::unit_stop_timeout, Severity::warning, "web", "both", "a slow stop of web has the node fenced",
+       "on one node: duet resource update web op stop timeout=100s; then look again"},
+      doctor::Area::services};
+  CHECK(doctor_text({check}, false, false, 44) ==
+        "both service WARNING a slow stop of web\n"
+        "    has the node fenced\n"
+        "  fix: on one node:\n"
+        "    duet resource update web op stop \\\n"
+        "    timeout=100s; then look again\n"
+        "0 of 1 checks passed (1 warning)\n");
+}
+
 }  // namespace duet::cli::test

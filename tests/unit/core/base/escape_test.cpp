@@ -49,3 +49,10 @@ TEST_CASE("escape: a second call changes nothing, wherever the first one has cut
     CHECK(escape_line(line, limit) == line);
   }
 }
+
+TEST_CASE("escape: an abridged line keeps its subject and its cause", "[base]") {
+  const std::string line = "web failed on server1 while it read its configuration: no such file";
+  CHECK(abridge_line(line, line.size()) == line);
+  CHECK(abridge_line(line, 36) == "web failed on server1... no such file");
+  CHECK(abridge_line(std::string(50, 'x'), 10) == "xxxxxxxxxx...");
+}
