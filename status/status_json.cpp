@@ -232,8 +232,12 @@ std::string status_json(const StatusModel& model, const StatusOptions& options) 
   json["cluster"] = {{"name", model.cluster}};
   json["health"] = {{"state", ascii_lower(to_string(model.health))}, {"reasons", Json::array()}};
   for (const auto& reason : model.reasons) {
-    json["health"]["reasons"].push_back(
-        {{"state", ascii_lower(to_string(health_of(reason.severity)))}, {"text", reason.text}, {"next", reason.fix}});
+    json["health"]["reasons"].push_back({{"state", ascii_lower(to_string(health_of(reason.severity)))},
+                                         {"text", reason.text},
+                                         {"next", reason.fix},
+                                         {"code", to_string(reason.code)},
+                                         {"subject", reason.subject},
+                                         {"node", reason.node}});
   }
   json["dc"] = model.dc.value_or("");
   json["quorate"] = model.quorate;

@@ -90,7 +90,8 @@ std::string findings_json(const std::vector<Finding>& findings, bool valid) {
     json["findings"].push_back({{"severity", finding.is_error() ? "error" : "warning"},
                                 {"subject", finding.subject},
                                 {"text", finding.text},
-                                {"fix", finding.fix}});
+                                {"fix", finding.fix},
+                                {"code", to_string(finding.code)}});
   }
   return json_text(json);
 }

@@ -5,8 +5,10 @@ add_test(NAME docs.names COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE
 add_test(NAME docs.installed
          COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/installed_check.py" "${CMAKE_COMMAND}")
 add_test(NAME docs.ports COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/ports_check.py")
+add_test(NAME docs.codes COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/codes_check.py")
 file(STRINGS "${PROJECT_SOURCE_DIR}/rpm/duet.spec" spec_version REGEX "^Version:")
 string(REGEX REPLACE "^Version: +" "" spec_version "${spec_version}")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/rpm/duet.spec")
 add_test(NAME docs.spec_version COMMAND test "${spec_version}" = "${PROJECT_VERSION}")
-set_tests_properties(docs.names docs.installed docs.ports docs.spec_version PROPERTIES LABELS arch TIMEOUT 900)
+set_tests_properties(docs.names docs.installed docs.ports docs.codes docs.spec_version
+                     PROPERTIES LABELS arch TIMEOUT 900)

@@ -1,0 +1,40 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""docs/finding-codes.md is made from the table of codes. DUET_REWRITE=1 writes it anew."""
+import os
+import pathlib
+import re
+import sys
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+PAGE = ROOT / "docs/finding-codes.md"
+ROW = re.compile(r'^\n// (.*)$|^DUET_CODE\((\w+),\s*"(.*)"\)', re.MULTILINE)
+INTRODUCTION = """# Finding codes
+
+Each reason of the health, each check of `duet doctor` and each finding of `duet verify` has a `code` in the JSON output.
+Scripts should match the code and the `subject`, because the wording can change. A later version can add codes.
+
+    duet status --output-format=json | jq -r '.health.reasons[] | [.code, .subject, .node] | @tsv'
+
+`next` in the status and `fix` in the others say what to do; a few warnings have their advice in the `text`. Replace words in
+capitals, such as `ADDRESS`, and type the rest of a command as it is printed.
+A cause that the reason of a stopped service quotes, such as a lost node, is not listed a second time.
+"""
+
+
+def main():
+    rows = ROW.findall((ROOT / "core/model/finding_codes.inc").read_text(encoding="utf-8"))
+    page = INTRODUCTION
+    for section, code, meaning in rows:
+        page += f"\n## {section}\n\n| Code | Meaning |\n|---|---|\n" if section else f"| `{code}` | {meaning} |\n"
+    if os.environ.get("DUET_REWRITE"):
+        PAGE.write_text(page, encoding="utf-8")
+    faults = []
+    if PAGE.read_text(encoding="utf-8") != page:
+        faults.append("docs/finding-codes.md is out of date: DUET_REWRITE=1 tests/docs/codes_check.py")
+    print(*faults, sep="\n")
+    return 1 if faults else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
