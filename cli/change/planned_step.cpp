@@ -142,9 +142,15 @@ Outcome<void> raise_objections(Shell& shell, const Invocation& call, const std::
   }
   for (const std::string& objection : objections)
     shell.warn(call.has("safe") ? "--safe would refuse this: " + objection : objection);
-  if (call.has("dry-run") || shell.yes || shell.force || !shell.machine().input_is_terminal || !shell.err_terminal() ||
-      shell.quiet)
-    return {};
+  return can_ask(shell, call) ? ask_to_continue(shell) : Outcome<void>{};
+}
+
+bool can_ask(Shell& shell, const Invocation& call) {
+  return !call.has("dry-run") && !shell.yes && !shell.force && !shell.quiet && shell.machine().input_is_terminal &&
+         shell.err_terminal();
+}
+
+Outcome<void> ask_to_continue(Shell& shell) {
   shell.note("Continue (yes/no)? ");
   if (shell.machine().read_line(false) == "yes") return {};
   return failure({.code = Exit::dangerous, .what = "not confirmed, nothing was done"});

@@ -25,6 +25,11 @@ using PlannedStep = std::function<void(ClusterConfig&, ClusterState&)>;
 [[nodiscard]] Outcome<void> guard_planned_step(Shell& shell, const Invocation& call, const PlannedStep& step,
                                                bool means_to_stop = false);
 
+/// Whether a warning becomes a question: a person is at the terminal, and no option has answered it.
+[[nodiscard]] bool can_ask(Shell& shell, const Invocation& call);
+/// Fails with 107 unless the answer is "yes".
+[[nodiscard]] Outcome<void> ask_to_continue(Shell& shell);
+
 /// Call after --wait: a standby or ban reaches its goal even if the service could not start on the other node.
 void warn_of_failed_services(Shell& shell);
 

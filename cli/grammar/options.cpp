@@ -42,6 +42,7 @@ constexpr std::array known_options{
     OptionInfo{"brief", "", 0, Arity::none, for_changes, "", "with --dry-run: list only the affected ids"},
     OptionInfo{"safe", "", 0, Arity::none, for_changes, "",
                "refuse if other resources would stop or move, or the target node is not ready"},
+    OptionInfo{"back", "", 0, Arity::none, if_listed, "", "return to what the last roll-out has replaced"},
     OptionInfo{"strict", "", 0, Arity::none, if_listed, "",
                "only this resource, not its whole group; for move: same as --safe"},
     OptionInfo{"no-strict", "", 0, Arity::none, for_changes, "", "with --safe: allow other resources to move"},

@@ -92,6 +92,10 @@ std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, co
     ReadinessSubject& subject = subjects.emplace_back(configured_subject(config, primitive));
     const ResourceOnNode* on = state.find(primitive.id, node);
     subject.active = on != nullptr && on->may_run;
+    // For the trial of a roll-out, which needs the check also while nothing monitors the resource.
+    if (primitive.meta.contains(ready_files_name))
+      subject.settings.merge(
+          check_settings_in_role(config, primitive, on != nullptr && on->promotion != Promotion::none));
     subject.follows = followers.contains(primitive.id);
     for (const auto& [id, other] : state.nodes) {
       const ResourceOnNode* there = id == node ? nullptr : state.find(primitive.id, id);

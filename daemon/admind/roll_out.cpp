@@ -4,6 +4,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <sstream>
 
 #include "daemon/admind/new_id.hpp"
@@ -14,17 +15,28 @@ namespace duet::admind {
 
 namespace {
 
+/// 0.4.0 knows one file in a roll-out, and sends only that digest.
+std::vector<std::string> digests_in(const FileState& state) {
+  return state.digests.empty() ? std::vector{state.sha256} : state.digests;
+}
+
 struct Rollout {
   Nodes& nodes;
   std::string first;
   std::string last;
   std::string change = {};
-  std::string name = {};
-  std::string sha256 = {};  ///< of the new content
+  std::vector<ListedContent> files = {};
+  std::vector<std::string> digests = {};  ///< of the new contents
 
-  [[nodiscard]] Result<FileState> step(const std::string& node, FileStep what, const SecretText& content = {}) const {
-    return part_of<FileState>(nodes.ask(node, ChangeFile{what, change, name, content}, file_step_limit), node)
-        .map_error([&](const Error& error) { return on_node(node, error); });
+  [[nodiscard]] Result<FileState> step(const std::string& node, FileStep what) const {
+    std::vector<ListedContent> sent = files;
+    for (ListedContent& file : sent) {
+      if (what != FileStep::test) file.content = {};
+    }
+    const ChangeFile order{what, change, sent.front().name, sent.front().content, {sent.begin() + 1, sent.end()}};
+    return part_of<FileState>(nodes.ask(node, order, file_step_limit), node).map_error([&](const Error& error) {
+      return on_node(node, error);
+    });
   }
 
   /// Returns whether the last node has the new file. After `drop`, no installation can follow there.
@@ -32,7 +44,7 @@ struct Rollout {
     const auto final_file = step(last, FileStep::drop);
     // A machine that has replaced the last node may not list the file.
     if (!final_file && final_file.error().code != Errc::refused) return tl::unexpected{final_file.error()};
-    const bool is_new = final_file && final_file->sha256 == sha256;
+    const bool is_new = final_file && digests_in(*final_file) == digests;
     return step(first, is_new ? FileStep::keep : FileStep::restore).map([&](const FileState&) { return is_new; });
   }
 };
@@ -45,49 +57,143 @@ std::string files_in_force(const Rollout& rollout) {
     return "the roll-out is unfinished, and the health is not OK until it ends by itself, with the new file on both "
            "nodes or on neither";
   }
-  const bool first_is_new = of_first->sha256 == rollout.sha256;
+  const bool first_is_new = digests_in(*of_first) == rollout.digests;
   if (first_is_new == *of_last) return first_is_new ? "both nodes have this file" : "both nodes have their old file";
   return fmt::format("the nodes differ: {} has this file until you roll out the old one from {}",
                      first_is_new ? rollout.first : rollout.last, first_is_new ? rollout.last : rollout.first);
 }
 
+/// Takes the steps of a new roll-out, and tells the administrator of each.
+class RolloutRun {
+ public:
+  RolloutRun(const Rollout& rollout, Progress& progress, bool needs_evidence)
+      : rollout_{rollout}, progress_{progress}, needs_evidence_{needs_evidence} {}
+
+  Result<void> test() {
+    for (const ListedContent& file : rollout_.files) {
+      if (const std::string fault = tls::validity_fault(file.content.view()); !fault.empty()) {
+        return fail(Errc::invalid_config, "the first certificate in the file " + fault, "clients would reject it",
+                    "see its dates: openssl x509 -noout -dates -in FILE");
+      }
+    }
+    const auto first = test_on(rollout_.first);
+    const auto last = first ? test_on(rollout_.last) : first;
+    if (!last) return tl::unexpected{last.error()};
+    tell_doubts(rollout_.first, *first, *last);
+    tell_doubts(rollout_.last, *last, *first);
+    tell_differences(digests_in(*first), digests_in(*last));
+    return may_go_on();
+  }
+
+  /// The last node keeps the old file until the service has passed with the new one, so a failover finds a good file.
+  Result<void> install() {
+    Result<void> done = install_on(rollout_.first, FileStep::install_first);
+    if (done) done = may_go_on();
+    return done ? install_on(rollout_.last, FileStep::install_last) : done;
+  }
+
+  [[nodiscard]] std::string summary() const {
+    return fmt::format("both nodes have the new content{}; to go back: duet rollout {} --back",
+                       first_doubt_.empty() ? "" : ", in spite of a warning", rollout_.files.front().name);
+  }
+
+ private:
+  Result<FileState> take(const std::string& node, FileStep what) {
+    auto state = rollout_.step(node, what);
+    if (state) progress_.say({node, std::string{state->content.view()}});
+    return state;
+  }
+
+  Result<FileState> test_on(const std::string& node) {
+    // An older node would test the first file alone, and reject a certificate for its old key. A `drop` before the
+    // test changes nothing, and its reply tells the version.
+    const auto is_complete = [&](const FileState& reply) { return digests_in(reply).size() == rollout_.files.size(); };
+    auto state = rollout_.files.size() > 1 ? rollout_.step(node, FileStep::drop) : FileState{};
+    if (state && is_complete(*state)) state = take(node, FileStep::test);
+    if (state && !is_complete(*state))
+      return fail(Errc::refused, node + " runs a version of Duet that cannot handle a roll-out of several files", "",
+                  "upgrade it");
+    if (state && state->digests.empty())
+      doubt(node, "its older version of Duet keeps no replaced file, and can miss a failed reload");
+    return state;
+  }
+
+  Result<void> install_on(const std::string& node, FileStep what) {
+    return take(node, what).map([&](const FileState& state) { tell_doubts(node, state, state); });
+  }
+
+  void doubt(const std::string& node, const std::string& text) {
+    progress_.say({node, text, true});
+    if (first_doubt_.empty()) first_doubt_ = text;
+  }
+
+  void tell_doubts(const std::string& node, const FileState& own, const FileState& other) {
+    for (const RolloutDoubt& one : own.doubts) {
+      if (one.untested.empty() || other.digests.empty() ||
+          std::ranges::count(other.doubts, one.untested, &RolloutDoubt::untested) > 0)
+        doubt(node, one.text);
+    }
+  }
+
+  void tell_differences(const std::vector<std::string>& of_first, const std::vector<std::string>& of_last) {
+    for (std::size_t index = 0; index < rollout_.files.size(); ++index) {
+      if (of_first[index] == of_last[index]) continue;
+      const std::string differs = rollout_.files[index].name + " differs between the nodes, so this overwrites ";
+      const bool is_of_first = of_first[index] == rollout_.digests[index];
+      // To roll out the file of one node is the advised repair, which needs no question.
+      if (is_of_first || of_last[index] == rollout_.digests[index]) {
+        progress_.say(
+            {"", fmt::format("{}the version that only {} has", differs, is_of_first ? rollout_.last : rollout_.first),
+             true});
+      } else {
+        doubt("", differs + "an edit that only one of them has");
+      }
+    }
+  }
+
+  [[nodiscard]] Result<void> may_go_on() const {
+    if (!needs_evidence_ || first_doubt_.empty()) return {};
+    return fail(Errc::dangerous, "the roll-out has stopped at a warning", first_doubt_,
+                "repair that first, or omit --safe to proceed");
+  }
+
+  const Rollout& rollout_;
+  Progress& progress_;
+  bool needs_evidence_;
+  std::string first_doubt_;
+};
+
 }  // namespace
 
 SetupResult roll_out(Nodes& nodes, Progress& progress, const RollOutFile& wanted) {
-  const Rollout rollout{nodes,    wanted.first, wanted.last,
-                        new_id(), wanted.name,  to_hex(sha256(as_bytes(wanted.content.view())))};
-  const auto take = [&](const std::string& node, FileStep what) {
-    return rollout.step(node, what, what == FileStep::test ? wanted.content : SecretText{})
-        .map([&](const FileState& file) {
-          progress.say({node, std::string{file.content.view()}});
-        });
-  };
+  Rollout rollout{nodes, wanted.first, wanted.last, new_id(), listed_contents(wanted)};
+  for (const ListedContent& file : rollout.files)
+    rollout.digests.push_back(to_hex(sha256(as_bytes(file.content.view()))));
   const auto failure = [](Error error, const std::string& state) {
     (error.why.empty() ? error.what : error.why) += "; " + state;
     return failed(std::move(error));
   };
-  if (const std::string fault = tls::validity_fault(wanted.content.view()); !fault.empty()) {
-    return failure({Errc::invalid_config, "the first certificate in the file " + fault, "clients would reject it",
-                    "see its dates: openssl x509 -noout -dates -in FILE"},
-                   "nothing was changed");
-  }
-  Result<void> done = take(wanted.first, FileStep::test);
-  if (done) done = take(wanted.last, FileStep::test);
-  if (!done) return failure(done.error(), "nothing was changed");
+  RolloutRun run{rollout, progress, wanted.needs_evidence};
+  if (const auto tested = run.test(); !tested) return failure(tested.error(), "nothing was changed");
   if (wanted.dry_run) return {};
-  // The last node keeps the old file until the service has passed with the new one, so a failover finds a good file.
-  done = take(wanted.first, FileStep::install_first);
-  if (done) done = take(wanted.last, FileStep::install_last);
-  if (!done) return failure(done.error(), files_in_force(rollout));
+  if (const auto installed = run.install(); !installed) return failure(installed.error(), files_in_force(rollout));
   static_cast<void>(rollout.step(wanted.first, FileStep::keep));  // if this is lost, that node asks the last one
-  return {};
+  SetupResult result;
+  result.text = run.summary();
+  return result;
 }
 
 Result<void> finish_rollout(Nodes& nodes, const std::string& marker) {
   const auto peer = peer_of(nodes);
   if (!peer) return tl::unexpected{peer.error()};
   Rollout rollout{nodes, nodes.self(), *peer};
-  std::istringstream{marker} >> rollout.change >> rollout.sha256 >> rollout.name;
+  std::istringstream words{marker};
+  words >> rollout.change;
+  for (std::string digest, name; words >> digest >> name;) {
+    rollout.digests.push_back(digest);
+    rollout.files.push_back({name});
+  }
+  if (rollout.files.empty()) return fail(Errc::malformed, "the note of an unfinished roll-out names no file");
   return rollout.settle().map([](bool /*is_new*/) {});
 }
 

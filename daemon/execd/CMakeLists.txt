@@ -17,9 +17,10 @@ duet_library(execd LAYER 7
           readiness/verdict.cpp
           descriptor_wait.cpp late_exit.cpp readiness/unit_needs.cpp machine_reboot.cpp own_report.cpp tickler.cpp
           rollout/file_steps.cpp rollout/file_swap.cpp rollout/managed_users.cpp rollout/rollouts.cpp
+          rollout/key_pairs.cpp rollout/load_evidence.cpp
           rollout/haproxy_binds.cpp
   DEPENDS agentapi base clock codec ipc keyfile log loop message model net process sbd service setup trace units xvm
-  LINKS fmt::fmt)
+  LINKS fmt::fmt OpenSSL::Crypto)
 
 duet_program(duet-execd DESTINATION sbin SOURCES main.cpp DEPENDS execd log loop service)
 

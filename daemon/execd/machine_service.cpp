@@ -103,7 +103,7 @@ MachineService::MachineService(Loop& loop, const Settings& settings, Service& ex
       sbd_{executor.sbd()},
       tickler_{executor.tickler()},
       readiness_{executor.readiness()},
-      rollouts_{loop, settings, executor.readiness(), executor.watches()},
+      rollouts_{loop, settings, executor.readiness()},
       files_{settings.etc_directory, settings.lib_directory},
       disk_{disk_worker()},
       control_{loop,

@@ -58,8 +58,6 @@ class Watches {
   };
   /// Nothing: it is not seen to run here, or its agent leaves nothing that could fail by itself.
   [[nodiscard]] std::optional<Lifeline> lifeline(const ObjectId& resource) const;
-  /// The settings of the checks of the resources that run here.
-  [[nodiscard]] const std::map<ObjectId, Attributes>& wanted_checks() const { return checks_.wanted(); }
 
  private:
   struct UnitWatch {

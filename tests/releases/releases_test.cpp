@@ -153,12 +153,13 @@ struct RolloutCopy : TemporaryDirectory, execd::FileUsers {
     std::ofstream{target} << "new\n";
   }
 
-  Result<std::string> test(const execd::ReadinessList& /*list*/, const std::string& /*name*/,
-                           std::string_view /*content*/) override {
+  Result<execd::StepReport> test(const execd::ReadinessList& /*list*/,
+                                 const std::vector<ListedContent>& /*files*/) override {
     return fail(Errc::refused, "the end of a roll-out needs no test");
   }
-  Result<std::string> reload(const execd::ReadinessList& /*list*/, const std::string& name, bool /*checked*/) override {
-    reloaded += name;
+  Result<execd::StepReport> reload(const execd::ReadinessList& /*list*/, const std::vector<std::string>& names,
+                                   bool /*checked*/) override {
+    for (const std::string& name : names) reloaded += name;
     return {};
   }
 

@@ -1,21 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
-// rollout: has duet-admind replace a service's file on both nodes.
+// rollout: has duet-admind replace a service's files on both nodes.
 #include <fmt/core.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "cli/change/planned_step.hpp"
+#include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/words.hpp"
 #include "core/health/serving.hpp"
+#include "core/health/status_model.hpp"
 #include "core/model/readiness.hpp"
 #include "platform/process/read_file.hpp"
+#include "platform/process/replaced_files.hpp"
 
 namespace duet::cli {
 
 namespace {
+
+constexpr Duration move_patience = 60s;
 
 /// The node on which the service tries the file: the one that runs it, or the less busy one if both do.
 Outcome<NodeId> trial_node(const ClusterView& view, const std::string& name) {
@@ -44,10 +49,93 @@ Outcome<NodeId> trial_node(const ClusterView& view, const std::string& name) {
   return running.size() == 1 ? *running.begin() : less_busy_node(view);
 }
 
+/// In the middle of a move the service runs nowhere, and the file would get no trial.
+Outcome<const ClusterView*> view_after_move(Shell& shell, const std::string& name) {
+  const auto is_moving = [&](const ClusterView& view) {
+    for (const Primitive& primitive : view.effective.primitives) {
+      const auto runs_it = [&](const Node& node) {
+        const ResourceOnNode* on = view.state.find(primitive.id, node.id);
+        return on != nullptr && on->activity == Activity::running;
+      };
+      if (names_file(primitive.meta, name) && std::ranges::none_of(view.effective.nodes, runs_it))
+        return standing(view, plan_of(view), {}).progress == Progress::working;
+    }
+    return false;
+  };
+  auto view = shell.view();
+  if (view && is_moving(**view)) shell.note("Waiting for the service to start, so that it can try the file.\n");
+  const Instant deadline = shell.machine().now() + move_patience;
+  while (view && is_moving(**view) && shell.machine().now() < deadline) view = shell.refresh(1s);
+  return view;
+}
+
+/// The names and the kept copies of the roll-out that has brought this node its present file, as NAME FILE....
+Outcome<std::vector<std::string>> arguments_to_go_back(Shell& shell, const ClusterView& view, const std::string& name) {
+  const auto kept = list_replaced_files(shell.machine().state_directory + "-execd");
+  if (!kept) return failure(to_failure(kept.error()));
+  const Readiness own = view.state.node(view.self).fitness.readiness.value_or(Readiness{});
+  const auto precedes_present = [&](const ReplacedFile& old) {
+    return std::ranges::any_of(own.files, [&](const FileDigest& file) {
+      return file.name == old.name && file.digest.starts_with(old.successor);
+    });
+  };
+  const auto last = std::ranges::find(*kept, name, &ReplacedFile::name);
+  if (last == kept->end()) {
+    return failure({.code = Exit::not_found,
+                    .what = fmt::format("no roll-out has replaced {} on this node", cited(name)),
+                    .fix = "if it was edited here in place and then rolled out, run this command on the other node"});
+  }
+  std::vector<std::string> arguments;
+  bool is_current = true;
+  for (const ReplacedFile& old : *kept) {
+    if (old.number != last->number) continue;
+    arguments.insert(old.name == name ? arguments.begin() : arguments.end(), {old.name, old.path});
+    is_current = is_current && precedes_present(old);
+  }
+  if (is_current) return arguments;
+  return failure(
+      {.what = fmt::format("this node no longer has what the last roll-out of {} installed here", cited(name)),
+       .why = "going back would also undo a later change",
+       .fix = fmt::format("try the other node, or to go back anyway: duet rollout {}", fmt::join(arguments, " "))});
+}
+
+Outcome<std::vector<ListedContent>> read_drafts(const ClusterView& view, const std::vector<std::string>& arguments,
+                                                bool may_be_empty) {
+  std::vector<ListedContent> files;
+  std::size_t room = transfer_size_max;
+  for (std::size_t at = 0; at < arguments.size(); at += 2) {
+    if (const auto named = trial_node(view, arguments[at]); !named) return tl::unexpected(named.error());
+    auto content = read_file(arguments[at + 1], room);
+    if (!content || (content->empty() && !may_be_empty)) {
+      return failure(
+          {.what = fmt::format("{} cannot be rolled out", cited(arguments[at + 1])),
+           .why = content ? "it is empty" : content.error().what,
+           .fix = content ? "add --force if that is intended" : "name readable files of at most 512 KiB in all"});
+    }
+    room -= content->size();
+    files.push_back({arguments[at], std::move(*content)});
+  }
+  return files;
+}
+
+/// A warning of duet-admind refuses the roll-out under --safe, and is a question on a terminal.
+Outcome<SetupResult> order_with_consent(Shell& shell, const Invocation& call, RollOutFile wanted) {
+  wanted.needs_evidence = call.has("safe") || can_ask(shell, call);
+  auto result = order(shell, wanted);
+  if (result || result.error().code != Exit::dangerous || call.has("safe") || !wanted.needs_evidence) return result;
+  if (const auto agreed = ask_to_continue(shell); !agreed) return tl::unexpected(agreed.error());
+  wanted.needs_evidence = false;
+  return order(shell, std::move(wanted));
+}
+
 }  // namespace
 
 Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
-  const auto view = shell.view();
+  const bool goes_back = call.has("back");
+  if (goes_back ? call.args.size() != 1 : call.args.size() % 2 != 0)
+    return usage_failure(goes_back ? "--back takes one NAME and no FILE" : "each NAME needs a FILE",
+                         "duet rollout NAME FILE [NAME FILE]..., or: duet rollout NAME --back");
+  auto view = view_after_move(shell, call.args[0]);
   if (!view) return tl::unexpected(view.error());
   const std::vector<NodeId> nodes = (*view)->state.joined();
   if (nodes.size() != 2) {
@@ -60,16 +148,19 @@ Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
         {.what = "the other node runs a version of Duet that cannot handle 'duet rollout'", .fix = "upgrade it"});
   const auto first = trial_node(**view, call.args[0]);
   if (!first) return tl::unexpected(first.error());
-  auto content = read_file(call.args[1], transfer_size_max);
-  if (!content || (content->empty() && !shell.force)) {
-    return failure({.what = fmt::format("{} cannot be rolled out", cited(call.args[1])),
-                    .why = content ? "it is empty" : content.error().what,
-                    .fix = content ? "add --force if that is intended" : "name a readable file of at most 512 KiB"});
-  }
-  RollOutFile wanted{call.args[0], std::move(*content), (*view)->effective.node_name(*first),
-                     (*view)->effective.node_name(nodes[nodes[0] == *first ? 1 : 0]), call.has("dry-run")};
   static_cast<void>(renew_readiness(shell, call));  // so that both nodes know a ready-files that was just set
-  const auto result = order(shell, std::move(wanted));
+  if (view = shell.view(); !view) return tl::unexpected(view.error());
+  const auto arguments = goes_back ? arguments_to_go_back(shell, **view, call.args[0]) : call.args;
+  const auto files =
+      arguments ? read_drafts(**view, *arguments, goes_back || shell.force) : tl::unexpected(arguments.error());
+  if (!files) return tl::unexpected(files.error());
+  const auto result = order_with_consent(shell, call,
+                                         {files->front().name,
+                                          files->front().content,
+                                          (*view)->effective.node_name(*first),
+                                          (*view)->effective.node_name(nodes[nodes[0] == *first ? 1 : 0]),
+                                          call.has("dry-run"),
+                                          {files->begin() + 1, files->end()}});
   if (!result) return tl::unexpected(result.error());
   return call.has("dry-run") ? only_shown(shell, "") : ordered(shell, *result);
 }

@@ -65,6 +65,16 @@ std::vector<ReadinessSubject> ReadinessWatch::subjects() const {
   return all;
 }
 
+std::map<ObjectId, std::string> ReadinessWatch::agent_cgroups() const {
+  std::map<ObjectId, std::string> cgroups;
+  if (!order_) return cgroups;
+  for (const ReadinessSubject& subject : order_->subjects) {
+    const LastStarts::Start* const start = starts_.find(subject.resource);
+    if (start != nullptr) cgroups.emplace(subject.resource, start->cgroup);
+  }
+  return cgroups;
+}
+
 void ReadinessWatch::clear() {
   order_.reset();
   next_.cancel();
@@ -84,10 +94,7 @@ void ReadinessWatch::begin() {
   const std::string rollout = read_file(settings_.run_directory + '/' + unfinished_rollout_file).value_or("");
   machine.unfinished_rollout = rollout.substr(rollout.rfind(' ') + 1);
   const ExamineReadiness order{order_->round, subjects()};
-  for (const ReadinessSubject& subject : order.subjects) {
-    const LastStarts::Start* const start = starts_.find(subject.resource);
-    if (start != nullptr) machine.agent_cgroups.emplace(subject.resource, start->cgroup);
-  }
+  machine.agent_cgroups = agent_cgroups();
   const auto units = std::ranges::count_if(order.subjects, [](const auto& one) { return one.agent.may_be_unit(); });
   auto progress = std::make_shared<Progress>();
   const bool taken =

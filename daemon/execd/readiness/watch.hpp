@@ -24,6 +24,8 @@ class ReadinessWatch {
   void renew();
   /// The enabled resources; none while duetd is away.
   [[nodiscard]] std::vector<ReadinessSubject> subjects() const;
+  /// The cgroups of the services that agents have started here.
+  [[nodiscard]] std::map<ObjectId, std::string> agent_cgroups() const;
   /// Call when duetd has disconnected; it repeats its request when it returns.
   void clear();
   /// A start invalidates the running examination, which could report the resource's own port as taken.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// FileSteps: one node's part in the roll-out of a file (docs/adr/0050-planned-work.md).
+// FileSteps: one node's part in the roll-out of one or several files (docs/adr/0050-planned-work.md).
 //
 //   test -> install: "trying" -> the service passes -> on the first node: "tried" -> keep or restore
 //                       `-> the service fails, or the process ends -> the old file is restored
@@ -7,20 +7,27 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "core/message/machine.hpp"
 #include "daemon/execd/readiness/list.hpp"
 
 namespace duet::execd {
 
-/// The services that read a listed file. A success has a few words for people.
+/// What a step that has succeeded tells people.
+struct StepReport {
+  std::string words = {};
+  std::vector<RolloutDoubt> doubts = {};
+};
+
+/// The services that read listed files. An error has text from a file only in `why`, which readers do not get.
 class FileUsers {
  public:
   virtual ~FileUsers() = default;
-  virtual Result<std::string> test(const ReadinessList& list, const std::string& name, std::string_view content) = 0;
-  /// Reloads the services that run here; with `checked`, also waits until they have proven to answer.
+  virtual Result<StepReport> test(const ReadinessList& list, const std::vector<ListedContent>& files) = 0;
+  /// Reloads the services that run here; with `checked`, also waits until they have proven to work with the files.
   /// Error busy: the services are not known at the moment.
-  virtual Result<std::string> reload(const ReadinessList& list, const std::string& name, bool checked) = 0;
+  virtual Result<StepReport> reload(const ReadinessList& list, const std::vector<std::string>& names, bool checked) = 0;
 };
 
 /// Every call blocks; one thread at a time.
@@ -45,11 +52,14 @@ class FileSteps {
     std::string path = {};
     SecretText old = {};
   };
-  [[nodiscard]] Result<std::string> step(const ChangeFile& order, const ReadinessList& list);
-  [[nodiscard]] Result<std::string> install(const ChangeFile& order, const ReadinessList& list);
+  using Records = std::vector<Record>;  ///< one for each file
+
+  [[nodiscard]] Result<StepReport> step(const ChangeFile& order, const ReadinessList& list);
+  [[nodiscard]] Result<StepReport> install(const ChangeFile& order, const ReadinessList& list);
+  [[nodiscard]] Result<void> keep(const char* stage);
   [[nodiscard]] Result<void> undo(const char* stage);
-  [[nodiscard]] static Result<void> put_back(const Record& record);
-  [[nodiscard]] std::optional<Record> record_of(const char* stage) const;
+  [[nodiscard]] static Result<void> put_back(const Records& records);
+  [[nodiscard]] Records records_of(const char* stage) const;
 
   std::string list_path_;
   std::string lib_directory_;

@@ -17,6 +17,7 @@
 
 #include "daemon/execd/readiness/list.hpp"
 #include "platform/loop/start_thread.hpp"
+#include "platform/process/write_file.hpp"
 
 namespace duet::execd {
 
@@ -34,8 +35,8 @@ std::string path_of_descriptor(const UniqueFd& fd) {
   return fmt::format("/proc/self/fd/{}", fd.get());
 }
 
-bool copy_attributes(const UniqueFd& from, const UniqueFd& to) {
-  fremovexattr(to.get(), "system.posix_acl_access");  // the new file may have inherited one from its directory
+bool copy_attributes(const UniqueFd& from, int to) {
+  fremovexattr(to, "system.posix_acl_access");  // the new file may have inherited one from its directory
   const std::string source = path_of_descriptor(from);
   std::string names(XATTR_LIST_MAX, '\0');
   std::string value(XATTR_SIZE_MAX, '\0');
@@ -45,23 +46,21 @@ bool copy_attributes(const UniqueFd& from, const UniqueFd& to) {
     const std::string_view name{&names[at]};
     if (name == "security.ima" || name == "security.evm") continue;  // they sign the old content
     const ssize_t size = getxattr(source.c_str(), &names[at], value.data(), value.size());
-    if (size < 0 || fsetxattr(to.get(), &names[at], value.data(), static_cast<std::size_t>(size), 0) != 0) return false;
+    if (size < 0 || fsetxattr(to, &names[at], value.data(), static_cast<std::size_t>(size), 0) != 0) return false;
   }
   return true;
 }
 
-/// Creates a file with the owner and mode of `model`. After a failure the result is empty, and errno has the reason.
-UniqueFd create_like(const UniqueFd& model, int directory, const std::string& name, std::string_view content) {
-  UniqueFd file{openat(directory, name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600)};
+/// Writes a file with the owner and mode of `model`. False: errno has the reason.
+bool write_like(const UniqueFd& model, int directory, const std::string& name, std::string_view content,
+                FileWrite how) {
   struct stat old {};
-  if (!file || fstat(model.get(), &old) != 0) return {};
-  while (!content.empty()) {
-    const ssize_t written = write(file.get(), content.data(), content.size());
-    if (written <= 0) return {};
-    content.remove_prefix(static_cast<std::size_t>(written));
-  }
-  if (fchown(file.get(), old.st_uid, old.st_gid) != 0 || fchmod(file.get(), old.st_mode & ALLPERMS) != 0) return {};
-  return file;
+  if (fstat(model.get(), &old) != 0) return false;
+  how.mode = old.st_mode & ALLPERMS;
+  how.owner = {old.st_uid, old.st_gid};
+  const std::error_code error = write_whole_file(directory, name, content, how);
+  errno = error.value();
+  return !error;
 }
 
 Result<void> mount_over(const std::string& path, std::string_view content, const std::string& scratch) {
@@ -72,7 +71,7 @@ Result<void> mount_over(const std::string& path, std::string_view content, const
   // In a file system of its own, a rejected key reaches no disk.
   const std::string draft = scratch + '/' + swap_name;
   if (mount("tmpfs", scratch.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, "mode=0700") != 0 ||
-      !create_like(*target, AT_FDCWD, draft, content) ||
+      !write_like(*target, AT_FDCWD, draft, content, {.durable = false}) ||
       mount(draft.c_str(), path_of_descriptor(*target).c_str(), nullptr, MS_BIND, nullptr) != 0 ||
       umount2(scratch.c_str(), MNT_DETACH) != 0)
     return swap_error("mount the new content over", path);
@@ -86,24 +85,20 @@ Result<void> swap_file(const std::string& path, std::string_view content) {
   const auto old = open_without_links(parts);
   const auto parent = open_without_links(parts.parent_path());
   if (!old || !parent) return tl::unexpected{old ? parent.error() : old.error()};
-  const UniqueFd directory{openat(parent->get(), ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
-  unlinkat(directory.get(), swap_name, 0);
-  const UniqueFd file = create_like(*old, directory.get(), swap_name, content);
-  if (file && copy_attributes(*old, file) && fsync(file.get()) == 0 &&
-      renameat(directory.get(), swap_name, directory.get(), parts.filename().c_str()) == 0 &&
-      fsync(directory.get()) == 0)
-    return {};
-  auto error = swap_error("replace", path);
-  unlinkat(directory.get(), swap_name, 0);
-  return error;
+  // Include patterns skip a draft whose name begins with a dot.
+  const FileWrite how{.draft = swap_name, .finish = [&](int draft) { return copy_attributes(*old, draft); }};
+  if (!write_like(*old, parent->get(), parts.filename(), content, how)) return swap_error("replace", path);
+  return {};
 }
 
-Result<void> with_file_swapped(const std::string& path, std::string_view content, const std::string& scratch,
-                               const std::function<void()>& work) {
+Result<void> with_files_swapped(const std::map<std::string, std::string_view>& contents, const std::string& scratch,
+                                const std::function<void()>& work) {
   Result<void> mounted = fail(Errc::busy, "the machine has no thread left for the test");
   std::thread thread = start_thread([&] {
-    mounted = mount_over(path, content, scratch);
-    if (mounted) work();
+    for (const auto& [path, content] : contents) {
+      if (mounted = mount_over(path, content, scratch); !mounted) return;
+    }
+    work();
   });
   if (thread.joinable()) thread.join();
   return mounted;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <string>
 #include <string_view>
 
@@ -14,9 +15,9 @@ namespace duet::execd {
 /// A power cut leaves the old file or the new one. Errors: storage, and those of read_without_links().
 [[nodiscard]] Result<void> swap_file(const std::string& path, std::string_view content);
 
-/// Runs `work` in a thread with its own mounts, in which the file has `content`. Only the programs that `work` starts
-/// see that too. `scratch` is any directory that `path` is not below; nothing is written there.
-[[nodiscard]] Result<void> with_file_swapped(const std::string& path, std::string_view content,
-                                             const std::string& scratch, const std::function<void()>& work);
+/// Runs `work` in a thread with its own mounts, in which each path has its content. Only the programs that `work`
+/// starts see that too. `scratch` is any directory that no path is below; nothing is written there.
+[[nodiscard]] Result<void> with_files_swapped(const std::map<std::string, std::string_view>& contents,
+                                              const std::string& scratch, const std::function<void()>& work);
 
 }  // namespace duet::execd

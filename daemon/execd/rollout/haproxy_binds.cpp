@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <sstream>
 
@@ -16,18 +17,33 @@ namespace {
 
 using Bind = std::pair<net::IpAddress, std::string>;  ///< with the port
 
-void add_binds(const std::string& list, std::set<Bind>& binds) {
+std::optional<net::IpAddress> address_of_host(const std::string& host, const std::string& hosts) {
+  if (const auto address = net::IpAddress::parse(host)) return *address;
+  std::istringstream lines{hosts};
+  for (std::string line; std::getline(lines, line);) {
+    const std::vector<std::string> words = split_at_blanks(line.substr(0, line.find('#')));
+    if (std::ranges::count(words, host) == 0) continue;
+    if (const auto address = net::IpAddress::parse(words.front())) return *address;
+  }
+  return std::nullopt;
+}
+
+void add_binds(const std::string& list, const std::string& hosts, std::set<Bind>& binds) {
   std::istringstream endpoints{list};
   for (std::string endpoint; std::getline(endpoints, endpoint, ',');) {
     std::erase_if(endpoint, [](char c) { return c == '[' || c == ']' || c == '*'; });
+    const char* const any = endpoint.find("6@") == std::string::npos ? "0.0.0.0" : "::";
+    for (const std::string_view prefix : {"ipv4@", "ipv6@", "tcp@", "tcp4@", "tcp6@"}) {
+      if (endpoint.starts_with(prefix)) endpoint.erase(0, prefix.size());
+    }
     const std::size_t colon = endpoint.rfind(':');
-    const auto address = net::IpAddress::parse(colon == 0 ? "0.0.0.0" : endpoint.substr(0, colon));
+    const auto address = address_of_host(colon == 0 ? any : endpoint.substr(0, colon), hosts);
     if (address && colon != std::string::npos) binds.emplace(*address, endpoint.substr(colon + 1));
   }
 }
 
 /// Leaves out the lines whose effect depends on more than their address.
-std::set<Bind> plain_binds(const std::string& configuration) {
+std::set<Bind> plain_binds(const std::string& configuration, const std::string& hosts) {
   std::set<Bind> binds;
   std::istringstream lines{configuration};
   int conditions = 0;
@@ -35,8 +51,10 @@ std::set<Bind> plain_binds(const std::string& configuration) {
     const std::vector<std::string> words = split_at_blanks(line.substr(0, line.find('#')));
     const auto has = [&](const char* word) { return std::ranges::count(words, word) > 0; };
     conditions += (has(".if") ? 1 : 0) - (has(".endif") ? 1 : 0);
-    if (words.size() < 2 || words[0] != "bind" || conditions > 0) continue;
-    if (!has("transparent") && !has("namespace") && !has("interface")) add_binds(words[1], binds);
+    const bool is_socket = words.size() > 2 && words[0] == "stats" && words[1] == "socket";
+    if (words.size() < 2 || (words[0] != "bind" && !is_socket) || conditions > 0) continue;
+    if (!has("transparent") && !has("namespace") && !has("interface"))
+      add_binds(words[is_socket ? 2 : 1], hosts, binds);
   }
   return binds;
 }
@@ -45,9 +63,9 @@ std::set<Bind> plain_binds(const std::string& configuration) {
 
 std::string new_bind_fault(const std::string& before, const std::string& after,
                            const std::vector<net::Listener>& listeners,
-                           const std::function<bool(const net::IpAddress&)>& can_bind) {
-  const std::set<Bind> old = plain_binds(before);
-  for (const Bind& bind : plain_binds(after)) {
+                           const std::function<bool(const net::IpAddress&)>& can_bind, const std::string& hosts) {
+  const std::set<Bind> old = plain_binds(before, hosts);
+  for (const Bind& bind : plain_binds(after, hosts)) {
     if (old.contains(bind)) continue;
     const std::string host = bind.first.to_string();
     const std::string endpoint =

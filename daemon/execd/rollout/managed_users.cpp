@@ -2,18 +2,12 @@
 // See managed_users.hpp.
 #include "daemon/execd/rollout/managed_users.hpp"
 
-#include <fcntl.h>
 #include <fmt/core.h>
 #include <fmt/ranges.h>
-#include <poll.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <array>
-#include <csignal>
 #include <set>
-#include <sstream>
 #include <thread>
 
 #include "core/agentapi/agent_name.hpp"
@@ -22,8 +16,11 @@
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/rollout/file_swap.hpp"
 #include "daemon/execd/rollout/haproxy_binds.hpp"
+#include "daemon/execd/rollout/key_pairs.hpp"
+#include "daemon/execd/rollout/load_evidence.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/process/read_file.hpp"
+#include "platform/process/run.hpp"
 
 namespace duet::execd {
 
@@ -34,17 +31,32 @@ constexpr Duration reload_limit = 60s;
 constexpr Duration trial_time = 2s;
 constexpr Duration new_workers_limit = 10s;
 
-Result<std::vector<ReadinessSubject>> users_of(const ManagedServices& services, const std::string& name) {
-  std::vector<ReadinessSubject> users = services.subjects;
-  std::erase_if(users, [&](const ReadinessSubject& one) { return !names_file(one.settings, name); });
-  if (!users.empty()) return users;
-  return fail(services.subjects.empty() ? Errc::busy : Errc::not_found,
-              "this node manages no resource that has " + name + " in its ready-files",
-              "the node is not in the cluster, or the resource is disabled", "duet status");
-}
-
 std::optional<units::UnitDescription> unit_of_user(const ReadinessSubject& user) {
   return user.agent.may_be_unit() ? units::UnitInspector{}.describe(full_unit_name(user.agent.type)) : std::nullopt;
+}
+
+/// A resource, and those files of the roll-out that it reads.
+struct FileUser : ReadinessSubject {
+  std::vector<std::string> names = {};
+  std::string agent_cgroup = {};
+};
+
+/// Also corrects `services` for a unit that was started by hand, as in maintenance.
+Result<std::vector<FileUser>> users_of(ManagedServices& services, const std::vector<std::string>& names) {
+  std::vector<FileUser> users;
+  std::set<std::string> unused{names.begin(), names.end()};
+  for (ReadinessSubject& subject : services.subjects) {
+    std::vector<std::string> own = names;
+    std::erase_if(own, [&](const std::string& name) { return !names_file(subject.settings, name); });
+    if (own.empty()) continue;
+    for (const std::string& name : own) unused.erase(name);
+    if (const auto unit = unit_of_user(subject); unit && unit->active_state == "active") subject.active = true;
+    users.push_back({subject, own, services.agent_cgroups[subject.resource]});
+  }
+  if (unused.empty()) return users;
+  return fail(services.subjects.empty() ? Errc::busy : Errc::not_found,
+              "this node manages no resource that has " + *unused.begin() + " in its ready-files",
+              "the node is not in the cluster, or the resource is disabled", "duet status");
 }
 
 Result<ServiceTest> reload_command(const ReadinessList& list, const std::string& name, const ReadinessSubject& user) {
@@ -59,31 +71,28 @@ Result<ServiceTest> reload_command(const ReadinessList& list, const std::string&
               fmt::format("add to {} on both nodes: reload {} PROGRAM [ARGUMENT...]", readiness_list_path, name));
 }
 
-bool can_bind(const net::IpAddress& address, const ManagedServices& services) {
-  const auto is_floating = [&](const ReadinessSubject& one) {
-    const char* const name = one.agent.address_parameter();
-    return name != nullptr && one.parameters.contains(name) &&
-           net::IpAddress::parse(one.parameters.at(name)) == address;
-  };
-  const auto network = net::read_network();
-  const char* const family = address.family() == net::Family::ipv4 ? "ipv4" : "ipv6";
-  return !network || std::ranges::any_of(network->addresses, [&](const auto& own) { return own.address == address; }) ||
-         std::ranges::any_of(services.subjects, is_floating) || address.to_string().starts_with("127.") ||
-         read_file(fmt::format("/proc/sys/net/{}/ip_nonlocal_bind", family)) != "0\n";
+/// Runs each different reload of the user's files once.
+Result<void> run_reloads(const ReadinessList& list, const FileUser& user) {
+  std::set<std::vector<std::string>> done;
+  for (const std::string& name : user.names) {
+    const auto reload = reload_command(list, name, user);
+    if (!reload) return tl::unexpected{reload.error()};
+    if (!done.insert(reload->command).second) continue;
+    if (auto ran = run_service_test(*reload, [](std::string_view) { return false; }); !ran) return ran;
+  }
+  return {};
 }
 
-/// The processes of a unit whose reload starts new ones; empty for any other resource. haproxy and nginx keep their old
-/// workers if the new file fails only in use, as with a port that is taken. The check would pass, and the next start
-/// would fail.
-std::set<pid_t> workers_of(const ReadinessSubject& user) {
+/// The processes of a server whose reload starts new ones; empty for any other resource. haproxy and nginx keep their
+/// old workers if the new file fails only in use, as with a port that is taken. The check would pass, and the next
+/// start would fail.
+std::set<pid_t> workers_of(const FileUser& user) {
   const auto unit = unit_of_user(user);
-  if (!unit || unit->cgroup.empty()) return {};
-  const auto config = config_test_of(*unit);
-  if (!config || (config->test.software != Software::haproxy && config->test.software != Software::nginx)) return {};
+  const bool is_server = software_of(user, unit ? &*unit : nullptr) != Software::other;
+  if (!unit || unit->cgroup.empty()) return server_processes(user.agent_cgroup, is_server);
   for (const char* hierarchy : {"", "/unified", "/systemd"}) {
-    const auto text = read_file(fmt::format("/sys/fs/cgroup{}{}/cgroup.procs", hierarchy, unit->cgroup));
-    std::istringstream numbers{text.value_or("")};
-    if (text) return {std::istream_iterator<pid_t>{numbers}, {}};
+    auto workers = server_processes(fmt::format("/sys/fs/cgroup{}{}", hierarchy, unit->cgroup), is_server);
+    if (!workers.empty()) return workers;
   }
   return {};
 }
@@ -95,10 +104,12 @@ std::string unit_failure(const ReadinessSubject& user) {
   return runs ? "" : "its unit is " + unit->active_state;
 }
 
-std::string trial_by_workers(const ReadinessSubject& user, const std::set<pid_t>& before) {
+std::string trial_by_workers(const FileUser& user, const std::set<pid_t>& before) {
   const Instant deadline = boot_now() + new_workers_limit;
-  while (!before.empty() && std::ranges::includes(before, workers_of(user))) {
+  while (!before.empty()) {
     if (std::string failure = unit_failure(user); !failure.empty()) return failure;
+    // A reload line may restart an agent's service in another cgroup; then its check decides.
+    if (const auto now = workers_of(user); now.empty() || !std::ranges::includes(before, now)) break;
     if (boot_now() > deadline) return "it has kept its old workers, as it does if it cannot open a new port or file";
     std::this_thread::sleep_for(50ms);
   }
@@ -106,57 +117,41 @@ std::string trial_by_workers(const ReadinessSubject& user, const std::set<pid_t>
 }
 
 /// Why the check fails; empty once an attempt has passed that began after `length`.
-std::string read_trial(const UniqueFd& output, const ServiceCheck& check, Duration length) {
-  const Instant began = boot_now();
-  CheckTally tally{check, began};
-  std::string unread;
-  pollfd readable{output.get(), POLLIN, 0};
-  while (boot_now() - began < reload_limit && poll(&readable, 1, static_cast<int>(reload_limit / 1ms)) > 0) {
-    std::array<char, 4096> buffer{};
-    const ssize_t size = read(output.get(), buffer.data(), buffer.size());
-    if (size <= 0) break;
-    unread.append(buffer.data(), static_cast<std::size_t>(size));
-    while (const auto report = take_check_report(unread)) {
-      tally.take(*report);
-      if (!tally.obstacle().empty()) return "its check cannot run: " + tally.obstacle();
-      if (!tally.failure().empty()) return tally.failure();
-      if (report->verdict == CheckVerdict::passed && report->began - began >= length) return {};
-    }
-  }
-  return "its check has not passed";
-}
-
 /// Asks more often than the resource's own check, so that the old file is back before that counts a failure.
 std::string trial_by_check(Attributes settings, Duration length) {
   settings["check-interval"] = "100ms";
   settings["check-start-period"] = "0s";
   const auto check = parse_check(settings);
-  std::array<int, 2> ends{};
-  if (!check || pipe2(ends.data(), O_CLOEXEC) != 0) return "its check cannot run";
-  const UniqueFd output{ends[0]};
-  UniqueFd input{ends[1]};
-  std::vector<std::string> command{check_program};
-  for (const auto& [option, value] : settings) command.push_back(fmt::format("{}={}", option, value));
-  const auto child = spawn({check_program, command, {}, {{1, input.get()}}});
-  if (!child) return child.error().what;
-  input.reset();
-  std::string failure = read_trial(output, *check, length);
-  static_cast<void>(send_signal(child->pidfd, SIGKILL));
-  pollfd ended{child->pidfd.get(), POLLIN, 0};
-  poll(&ended, 1, static_cast<int>(trial_time / 1ms));
-  reap(child->pidfd);
-  return failure;
+  if (!check) return "its check cannot run";
+  const auto command = check_command(check_program, settings);
+  if (!command) return "its check cannot run: " + command.error().what;
+  const Instant began = boot_now();
+  CheckTally tally{*check, began};
+  std::string failure;
+  const auto is_decided = [&](std::string& unread) {
+    while (const auto report = take_check_report(unread)) {
+      tally.take(*report);
+      failure = tally.obstacle().empty() ? tally.failure() : "its check cannot run: " + tally.obstacle();
+      if (!failure.empty() || (report->verdict == CheckVerdict::passed && report->began - began >= length)) return true;
+    }
+    return false;
+  };
+  const auto ran =
+      run_to_end({.command = *command, .environment = {}, .limit = reload_limit, .has_enough = is_decided});
+  if (!ran) return ran.error().what;
+  return ran->end.how == Ending::dismissed ? failure : "its check has not passed";
 }
 
 /// The check for the trial. By default a check accepts server errors, because a restart revives no back end. The new
 /// file must not cause any, so they fail the trial unless the service already answers with them.
-std::optional<Attributes> check_for_trial(const ManagedServices& services, const ReadinessSubject& user) {
-  const auto own = services.checks.find(user.resource);
-  if (own == services.checks.end()) return std::nullopt;
-  const auto check = parse_check(own->second);
-  Attributes strict = own->second;
-  if (!check || check->is_tcp() || !strict.try_emplace("check-status", "200-499").second) return own->second;
-  return trial_by_check(strict, 0s).empty() ? strict : own->second;
+std::optional<Attributes> check_for_trial(const ReadinessSubject& user) {
+  Attributes own = check_settings(user.settings);
+  if (own.empty()) return std::nullopt;
+  const auto check = parse_check(own);
+  Attributes strict = own;
+  if (!check || check->is_tcp() || check->is_script() || !strict.try_emplace("check-status", "200-499").second)
+    return own;
+  return trial_by_check(strict, 0s).empty() ? strict : own;
 }
 
 std::string trial_by_unit(const ReadinessSubject& user) {
@@ -166,83 +161,161 @@ std::string trial_by_unit(const ReadinessSubject& user) {
   return {};
 }
 
-}  // namespace
-
-Result<std::string> ManagedUsers::test(const ReadinessList& list, const std::string& name, std::string_view content) {
-  const ManagedServices services = current_();
-  const auto users = users_of(services, name);
-  if (!users) return tl::unexpected{users.error()};
-  for (const ReadinessSubject& user : *users) {
-    if (const auto command = reload_command(list, name, user); !command) return tl::unexpected{command.error()};
-    if (user.active && !user.agent.may_be_unit() && !services.checks.contains(user.resource)) {
-      return fail(Errc::refused, user.resource + " has no check that could show whether it works with the file", "",
-                  fmt::format("duet resource meta {} check-url=URL", user.resource));
-    }
-  }
-  std::vector<std::string> passed;
-  std::vector<ServiceNote> faults;
-  bool is_haproxy = false;
-  const auto swapped = with_file_swapped(list.files.at(name), content, settings_.run_directory, [&] {
-    umask(S_IWGRP | S_IWOTH);  // for the logs that a test creates; the thread has a mask of its own
-    units::UnitInspector systemd;
-    const auto run = [&](const ServiceTest& one, const Excuse& excuse) {
-      auto tested = run_service_test(one, excuse);
-      if (tested) passed.push_back(one.command.front());
-      is_haproxy = is_haproxy || one.software == Software::haproxy;
-      return tested;
-    };
-    const auto verdicts = test_users_of_file(services.subjects, name,
-                                             {.unit = [&](const std::string& unit) { return systemd.describe(unit); },
-                                              .test = run,
-                                              .etc_directory = settings_.etc_directory,
-                                              .program_directory = settings_.fence_directory});
-    for (const TestVerdict& one : verdicts) {
-      if (one.verdict == Verdict::failed) faults.push_back({one.resource, one.text});
-    }
-  });
-  if (!swapped) return tl::unexpected{swapped.error()};
-  if (is_haproxy) {
-    const std::string fault =
-        new_bind_fault(read_without_links(list.files.at(name)).value_or(""), std::string{content},
-                       net::read_listeners().value_or(std::vector<net::Listener>{}),
-                       [&](const net::IpAddress& address) { return can_bind(address, services); });
-    if (!fault.empty()) faults.push_back({users->front().resource, fault});
-  }
-  if (!faults.empty()) {
-    return fail(Errc::invalid_config, fmt::format("{} cannot use the file: {}", faults[0].resource, faults[0].text), "",
-                "correct the file, and roll it out again");
-  }
-  if (passed.empty()) return "has no test for the file";
-  return fmt::format("the file passes the test by {}", fmt::join(passed, ", "));
+Result<void> refuse_mount_of(const std::string& path, bool only_replaced) {
+  const std::string process = process_with_mount_of(path, only_replaced);
+  if (process.empty()) return {};
+  return fail(Errc::refused, fmt::format("{} has a mount of the single file {}", process, path),
+              "such a mount keeps showing the old file",
+              "mount the file's directory instead, and restart that service");
 }
 
-Result<std::string> ManagedUsers::reload(const ReadinessList& list, const std::string& name, bool checked) {
-  const ManagedServices services = current_();
-  const auto users = users_of(services, name);
-  if (!users) return tl::unexpected{users.error()};
-  std::string words;
-  for (const ReadinessSubject& user : *users) {
-    if (!user.active) continue;
-    const std::set<pid_t> workers = list.reloads.contains(name) ? std::set<pid_t>{} : workers_of(user);
-    const auto check = checked ? check_for_trial(services, user) : std::nullopt;
-    const auto command = reload_command(list, name, user);
-    const auto reloaded =
-        command ? run_service_test(*command, [](std::string_view) { return false; }) : tl::unexpected{command.error()};
-    // If the bad file has ended the service, the cluster starts it with the old one.
-    if (!checked && !reloaded && unit_failure(user).empty())
-      return fail(Errc::backend, fmt::format("the reload of {} with the old file has failed: {}", user.resource,
-                                             reloaded.error().what));
-    if (!checked) continue;
-    std::string failure = reloaded ? "" : "the reload has failed: " + reloaded.error().what;
-    if (failure.empty()) failure = trial_by_workers(user, workers);
-    if (failure.empty()) failure = check ? trial_by_check(*check, trial_time) : trial_by_unit(user);
-    if (!failure.empty()) {
-      return fail(Errc::refused, fmt::format("{} does not work with the file: {}", user.resource, failure), "",
-                  "on that node, see the service's own error log, or: journalctl -e");
-    }
-    words += fmt::format("; reloaded {}, {}", user.resource, check ? "whose check passes" : "which has no check");
+/// Reloads a running service, and looks for evidence that it works with the new files.
+Result<void> try_user(const ReadinessList& list, const FileUser& user, StepReport& report) {
+  std::vector<std::string> paths;
+  paths.reserve(user.names.size());
+  for (const std::string& name : user.names) paths.push_back(list.files.at(name));
+  const auto check = check_for_trial(user);
+  const std::set<pid_t> workers = workers_of(user);
+  OpenWatch readers{paths};
+  const auto reloaded = run_reloads(list, user);
+  std::string failure = reloaded ? trial_by_workers(user, workers) : "the reload has failed: " + reloaded.error().what;
+  if (failure.empty()) failure = check ? trial_by_check(*check, trial_time) : trial_by_unit(user);
+  if (failure.empty()) failure = trial_by_workers(user, workers);  // a process that came and went was no worker
+  if (!failure.empty()) {
+    return fail(Errc::refused, user.resource + " does not work with the file", failure,
+                "on that node, see the service's own error log, or: journalctl -e");
   }
-  return words;
+  for (const std::string& path : paths) {
+    if (auto reached = refuse_mount_of(path, true); !reached) return reached;
+  }
+  for (const std::string& path : readers.unopened())
+    report.doubts.push_back(
+        {fmt::format("{} was not seen to open {} at its reload, so the trial has not tested it", user.resource, path)});
+  report.words += fmt::format("; reloaded {}, {}", user.resource, check ? "whose check passes" : "which has no check");
+  return {};
+}
+
+/// Refuses a service whose trial could not succeed.
+Result<void> check_triable(const ReadinessList& list, const FileUser& user) {
+  for (const std::string& name : user.names) {
+    if (const auto command = reload_command(list, name, user); !command) return tl::unexpected{command.error()};
+    // A reload line may restart the container, which renews its mounts. The trial shows that.
+    if (!user.active || list.reloads.contains(name)) continue;
+    if (auto reached = refuse_mount_of(list.files.at(name), false); !reached) return reached;
+  }
+  if (!user.active || user.agent.may_be_unit() || has_check(user.settings)) return {};
+  return fail(Errc::refused, user.resource + " has no check that could show whether it works with the file", "",
+              fmt::format("duet resource meta {} check-url=URL", user.resource));
+}
+
+/// The examiner's verdicts with all new files in place.
+Result<std::vector<TestVerdict>> verdicts_on(const std::map<std::string, std::string_view>& drafts,
+                                             const std::vector<FileUser>& users, const ManagedServices& services,
+                                             const Settings& settings) {
+  std::set<std::string> names;  // one name reaches all tests of a user
+  for (const FileUser& user : users) names.insert(user.names.front());
+  std::vector<TestVerdict> verdicts;
+  const auto swapped = with_files_swapped(drafts, settings.run_directory, [&] {
+    umask(S_IWGRP | S_IWOTH);  // for the logs that a listed test creates; the thread has a mask of its own
+    units::UnitInspector systemd;
+    const ReadinessMachine machine{.unit = [&](const std::string& unit) { return systemd.describe(unit); },
+                                   .etc_directory = settings.etc_directory,
+                                   .program_directory = settings.fence_directory};
+    for (const std::string& name : names)
+      std::ranges::move(test_users_of_file(services.subjects, name, machine), std::back_inserter(verdicts));
+  });
+  if (!swapped) return tl::unexpected{swapped.error()};
+  const auto haproxy = std::ranges::find(verdicts, Software::haproxy, &TestVerdict::software);
+  if (haproxy == verdicts.end()) return verdicts;
+  const auto network = net::read_network();
+  for (const auto& [path, content] : drafts) {
+    const std::string fault = new_bind_fault(
+        read_without_links(path).value_or(""), std::string{content},
+        net::read_listeners().value_or(std::vector<net::Listener>{}),
+        [&](const net::IpAddress& address) {
+          return !network || can_bind_address(address, *network, services.subjects);
+        },
+        read_file(settings.etc_directory + "/hosts").value_or(""));
+    if (fault.empty()) continue;
+    verdicts.push_back({haproxy->resource, Verdict::failed, fault, Software::haproxy});
+    break;
+  }
+  return verdicts;
+}
+
+/// Adds what the tests have shown of one service, and what its trial will not show.
+void report_tests(const FileUser& user, const std::vector<TestVerdict>& verdicts, StepReport& report) {
+  std::set<std::string> passed;
+  std::string reason = "no test is known for it";
+  for (const TestVerdict& one : verdicts) {
+    if (one.resource != user.resource) continue;
+    if (one.verdict == Verdict::passed) passed.insert(one.text);
+    if (one.verdict == Verdict::untested) reason = one.text;
+  }
+  const std::string words = passed.empty()
+                                ? fmt::format("the file is not tested for {}, because {}", user.resource, reason)
+                                : fmt::format("the file passes the test by {}", fmt::join(passed, ", "));
+  report.words += (report.words.empty() ? "" : "; ") + words;
+  if (passed.empty() && workers_of(user).empty()) {
+    report.doubts.push_back(
+        {fmt::format("nothing tests whether {} can start with the file; give it a ready-test", user.resource),
+         user.resource});
+  } else if (!user.active && !user.runs_on_peer && has_check(user.settings)) {
+    report.doubts.push_back(
+        {user.resource + " runs on neither node, so its check cannot test the file", user.resource});
+  }
+}
+
+}  // namespace
+
+Result<StepReport> ManagedUsers::test(const ReadinessList& list, const std::vector<ListedContent>& files) {
+  std::vector<std::string> names;
+  std::map<std::string, std::string_view> drafts;
+  for (const ListedContent& file : files) {
+    names.push_back(file.name);
+    drafts.emplace(list.files.at(file.name), file.content.view());
+  }
+  ManagedServices services = current_();
+  const auto users = users_of(services, names);
+  if (!users) return tl::unexpected{users.error()};
+  ran_at_test_.clear();
+  for (const FileUser& user : *users) {
+    if (const auto triable = check_triable(list, user); !triable) return tl::unexpected{triable.error()};
+    if (user.active) ran_at_test_.insert(user.resource);
+  }
+  if (const std::string fault = key_pair_fault(list, files, settings_.etc_directory); !fault.empty()) {
+    return fail(Errc::invalid_config, fault, "the service could not start",
+                "roll out the certificate together with its unencrypted key: in one file, or as NAME FILE NAME FILE");
+  }
+  const auto verdicts = verdicts_on(drafts, *users, services, settings_);
+  if (!verdicts) return tl::unexpected{verdicts.error()};
+  if (const auto bad = std::ranges::find(*verdicts, Verdict::failed, &TestVerdict::verdict); bad != verdicts->end())
+    return fail(Errc::invalid_config, bad->resource + " cannot use the file", bad->text,
+                "correct the file, and roll it out again");
+  StepReport report;
+  for (const FileUser& user : *users) report_tests(user, *verdicts, report);
+  return report;
+}
+
+Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::vector<std::string>& names,
+                                        bool checked) {
+  ManagedServices services = current_();
+  const auto users = users_of(services, names);
+  if (!users) return tl::unexpected{users.error()};
+  StepReport report;
+  for (const FileUser& user : *users) {
+    if (!user.active) {
+      if (ran_at_test_.contains(user.resource))
+        report.doubts.push_back({user.resource + " has stopped here meanwhile, so no trial has tested the file here"});
+    } else if (checked) {
+      if (const auto tried = try_user(list, user, report); !tried) return tl::unexpected{tried.error()};
+    } else if (const auto reloaded = run_reloads(list, user); !reloaded && unit_failure(user).empty()) {
+      // If the bad file has ended the service instead, the cluster starts it with the old one.
+      return fail(Errc::backend, fmt::format("the reload of {} with the old file has failed", user.resource),
+                  reloaded.error().what);
+    }
+  }
+  return report;
 }
 
 }  // namespace duet::execd

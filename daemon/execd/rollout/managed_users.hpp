@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <map>
+#include <set>
 #include <vector>
 
 #include "core/model/readiness.hpp"
@@ -14,7 +15,7 @@ namespace duet::execd {
 
 struct ManagedServices {
   std::vector<ReadinessSubject> subjects;  ///< empty while duetd is away
-  std::map<ObjectId, Attributes> checks;
+  std::map<ObjectId, std::string> agent_cgroups;
 };
 
 class ManagedUsers final : public FileUsers {
@@ -23,12 +24,13 @@ class ManagedUsers final : public FileUsers {
   ManagedUsers(const Settings& settings, std::function<ManagedServices()> current)
       : settings_{settings}, current_{std::move(current)} {}
 
-  Result<std::string> test(const ReadinessList& list, const std::string& name, std::string_view content) override;
-  Result<std::string> reload(const ReadinessList& list, const std::string& name, bool checked) override;
+  Result<StepReport> test(const ReadinessList& list, const std::vector<ListedContent>& files) override;
+  Result<StepReport> reload(const ReadinessList& list, const std::vector<std::string>& names, bool checked) override;
 
  private:
   const Settings& settings_;
   std::function<ManagedServices()> current_;
+  std::set<ObjectId> ran_at_test_;
 };
 
 }  // namespace duet::execd

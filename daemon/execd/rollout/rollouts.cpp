@@ -26,10 +26,9 @@ void log_restoration(const Result<void>& restored) {
 
 }  // namespace
 
-Rollouts::Rollouts(Loop& loop, const Settings& settings, ReadinessWatch& readiness, const Watches& watches)
+Rollouts::Rollouts(Loop& loop, const Settings& settings, ReadinessWatch& readiness)
     : loop_{loop},
       readiness_{readiness},
-      watches_{watches},
       marker_{settings, unfinished_rollout_file},
       users_{settings, [this] { return ask_loop(); }},
       steps_{settings.etc_directory + "/duet/readiness.conf", settings.lib_directory, users_},
@@ -54,7 +53,7 @@ void Rollouts::take(ChangeFile order, const Done& done) {
 ManagedServices Rollouts::ask_loop() {
   const auto services = std::make_shared<std::promise<ManagedServices>>();
   auto answer = services->get_future();
-  loop_.post([this, services] { services->set_value({readiness_.subjects(), watches_.wanted_checks()}); });
+  loop_.post([this, services] { services->set_value({readiness_.subjects(), readiness_.agent_cgroups()}); });
   return answer.get();
 }
 

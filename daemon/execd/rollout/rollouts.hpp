@@ -7,7 +7,6 @@
 #include "daemon/execd/errand_file.hpp"
 #include "daemon/execd/readiness/watch.hpp"
 #include "daemon/execd/rollout/managed_users.hpp"
-#include "daemon/execd/watches.hpp"
 
 namespace duet::execd {
 
@@ -16,7 +15,7 @@ namespace duet::execd {
 class Rollouts {
  public:
   using Done = std::function<void(const Result<FileState>&)>;
-  Rollouts(Loop& loop, const Settings& settings, ReadinessWatch& readiness, const Watches& watches);
+  Rollouts(Loop& loop, const Settings& settings, ReadinessWatch& readiness);
 
   void take(ChangeFile order, const Done& done);
 
@@ -27,7 +26,6 @@ class Rollouts {
 
   Loop& loop_;
   ReadinessWatch& readiness_;
-  const Watches& watches_;
   ErrandFile marker_;
   ManagedUsers users_;
   FileSteps steps_;

@@ -9,6 +9,7 @@
 
 #include "daemon/execd/rollout/file_steps.hpp"
 #include "platform/process/read_file.hpp"
+#include "platform/process/replaced_files.hpp"
 #include "tests/catch.hpp"
 #include "tests/prerequisites.hpp"
 #include "tests/temporary_directory.hpp"
@@ -21,24 +22,38 @@ struct PowerCut {};
 struct Host : execd::FileUsers {
   Host() {
     std::ofstream{path} << "old";
-    std::ofstream{list} << "file app " << path << " replaceable\nfile fixed " << path << "\n";
+    std::ofstream{list} << "file app " << path << " replaceable\nfile fixed " << path << "\nfile key " << key
+                        << " replaceable\n";
+    std::ofstream{key} << "old key";
     REQUIRE((chmod(list.c_str(), 0644) == 0 && chown(path.c_str(), 7, 8) == 0 && chmod(path.c_str(), 0640) == 0));
   }
-  Result<std::string> test(const execd::ReadinessList& /*list*/, const std::string& /*name*/,
-                           std::string_view /*content*/) override {
-    return fault == "test" ? fail(Errc::invalid_config, "rejected") : Result<std::string>{};
+  Result<execd::StepReport> test(const execd::ReadinessList& /*list*/,
+                                 const std::vector<ListedContent>& /*files*/) override {
+    return fault == "test" ? fail(Errc::invalid_config, "rejected") : Result<execd::StepReport>{of_test};
   }
-  Result<std::string> reload(const execd::ReadinessList& /*list*/, const std::string& /*name*/, bool checked) override {
+  Result<execd::StepReport> reload(const execd::ReadinessList& /*list*/, const std::vector<std::string>& /*names*/,
+                                   bool checked) override {
     loaded = read_file(path).value();
     if (checked && fault == "power") throw PowerCut{};
-    return checked && fault == "check" ? fail(Errc::refused, "no answer") : Result<std::string>{};
+    return checked && fault == "check" ? fail(Errc::refused, "no answer") : Result<execd::StepReport>{of_trial};
+  }
+  /// The contents of the kept versions of app, the newest first.
+  [[nodiscard]] std::string kept() const {
+    const auto files = list_replaced_files(directory.file("duet-execd"));
+    std::string contents;
+    for (const ReplacedFile& file : files.value()) contents += file.name == "app" ? read_file(file.path).value() : "";
+    return contents;
   }
 
   TemporaryDirectory directory;
+  std::string key = directory.file("app.key");
   std::string path = directory.file("app.conf");
   std::string list = directory.file("readiness.conf");
   execd::FileSteps steps{list, directory.path(), *this};
   std::string fault;
+  execd::StepReport of_test;
+  execd::StepReport of_trial;
+  bool is_older = false;
   std::string loaded = "old";
 };
 
@@ -53,6 +68,7 @@ struct Hosts : admind::Nodes {
     if (messages_left-- <= 0) return fail(Errc::timeout, "the request is lost");
     try {
       auto answer = hosts[node].steps.take(std::get<ChangeFile>(request));
+      if (answer && hosts[node].is_older) answer->digests.clear();
       if (messages_left-- <= 0) return fail(Errc::unknown_result, "the reply is lost");
       return answer.map([](const FileState& file) { return NodeReplyBody{file}; });
     } catch (const PowerCut&) {
@@ -73,11 +89,14 @@ TEST_CASE("roll-out: both nodes end with the new file or with the old one", "[ad
   const std::string fault = GENERATE("", "test", "check", "power");
   const std::string faulty = GENERATE("a", "b");
   const int messages = GENERATE(range(0, 15));
-  CAPTURE(fault, faulty, messages);
+  const bool with_key = GENERATE(false, true);
+  CAPTURE(fault, faulty, messages, with_key);
   Hosts pair;
   pair.hosts[faulty].fault = fault;
-  pair.messages_left = messages;
-  const SetupResult result = admind::roll_out(pair, pair.lines, {"app", "new", "a", "b"});
+  pair.messages_left = messages + (with_key ? 4 : 0);  // the questions for the versions
+  RollOutFile wanted{"app", "new", "a", "b"};
+  if (with_key) wanted.more = {{"key", "new key"}};
+  const SetupResult result = admind::roll_out(pair, pair.lines, wanted);
   CHECK(!result.error == (fault.empty() && messages >= 8));
   Host& first = pair.hosts["a"];
   if (read_file(first.path).value() != read_file(pair.hosts["b"].path).value())
@@ -92,6 +111,8 @@ TEST_CASE("roll-out: both nodes end with the new file or with the old one", "[ad
     REQUIRE(stat(host.path.c_str(), &found) == 0);
     CHECK((found.st_uid == 7 && found.st_gid == 8 && (found.st_mode & ALLPERMS) == 0640));
     CHECK(read_file(host.path) == expected);
+    CHECK(read_file(host.key) == (with_key ? expected : "old") + " key");
+    CHECK(host.kept() == (expected == "new" ? "old" : ""));
     CHECK(host.loaded == expected);
     CHECK(host.steps.unfinished().empty());
   }
@@ -115,6 +136,45 @@ TEST_CASE("roll-out: a node replaces only what its list allows, and nothing afte
   std::ofstream{host.path} << "edited";
   CHECK(takes(FileStep::restore, "app"));
   CHECK(read_file(host.path) == "edited");
+}
+
+TEST_CASE("roll-out: a doubt warns, or ends it if evidence is needed", "[admind][rollout]") {
+  duet::test::skip_unless_root();
+  const std::string doubt = GENERATE("untested", "unread", "differs", "older", "tested by the peer");
+  const bool needs_evidence = GENERATE(false, true);
+  CAPTURE(doubt, needs_evidence);
+  Hosts pair;
+  Host& first = pair.hosts["a"];
+  Host& last = pair.hosts["b"];
+  first.of_test.doubts = {{"untested", "web"}};
+  if (doubt == "untested") last.of_test = first.of_test;
+  if (doubt == "unread") first.of_trial.doubts = {{"unread"}};
+  if (doubt == "differs") std::ofstream{last.path} << "edited";
+  last.is_older = doubt == "older";
+  const SetupResult result = admind::roll_out(pair, pair.lines, {"app", "new", "a", "b", false, {}, needs_evidence});
+  const bool counts = doubt != "tested by the peer";
+  const bool ends = counts && needs_evidence;
+  CHECK((pair.lines.text.find(counts ? doubt : "untested") != std::string::npos) == counts);
+  CHECK((result.error && result.error->code == Errc::dangerous) == ends);
+  CHECK(read_file(first.path) == (ends ? "old" : "new"));
+  CHECK((read_file(last.path) == "new") == !ends);
+}
+
+TEST_CASE("roll-out: an older node gets no half of a pair", "[admind][rollout]") {
+  duet::test::skip_unless_root();
+  Hosts pair;
+  pair.hosts["b"].is_older = true;
+  const SetupResult result = admind::roll_out(pair, pair.lines, {"app", "new", "a", "b", false, {{"key", "new key"}}});
+  CHECK(result.error.value().what.find("several files") != std::string::npos);
+  for (const auto& [name, host] : pair.hosts) CHECK(read_file(host.path) == "old");
+}
+
+TEST_CASE("roll-out: five versions are kept, and a repetition displaces none", "[admind][rollout]") {
+  duet::test::skip_unless_root();
+  Hosts pair;
+  for (const char* content : {"1", "2", "3", "4", "5", "6", "7", "7"})
+    REQUIRE_FALSE(admind::roll_out(pair, pair.lines, {"app", content, "a", "b"}).error);
+  for (const auto& [name, host] : pair.hosts) CHECK(host.kept() == "65432");
 }
 
 }  // namespace duet::test::rolling

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+// See key_pairs.hpp.
+#include "daemon/execd/rollout/key_pairs.hpp"
+
+#include <fmt/core.h>
+#include <openssl/err.h>
+#include <openssl/pem.h>
+
+#include <algorithm>
+#include <memory>
+
+namespace duet::execd {
+
+namespace {
+
+/// Bounds for the files that are only searched. Larger ones are bundles of authorities.
+constexpr std::size_t searched_files_max = 1000;
+constexpr std::uintmax_t searched_size_max = 64UL * 1024;
+
+using PemKey = std::shared_ptr<EVP_PKEY>;
+
+struct PemKeys {
+  PemKey secret = {};
+  PemKey leaf = {};                    ///< of the first certificate
+  std::vector<PemKey> certified = {};  ///< of all certificates
+};
+
+struct PemFile {
+  PemKeys before = {};
+  PemKeys after = {};
+  bool is_listed = false;
+  bool is_rolled_out = false;
+};
+using PemFiles = std::map<std::string, PemFile>;  ///< by path
+
+bool is_same_key(const PemKey& one, const PemKey& other) {
+  return one && other && EVP_PKEY_eq(one.get(), other.get()) == 1;
+}
+
+PemKeys keys_in(std::string_view text) {
+  PemKeys keys;
+  if (text.find("-----BEGIN ") == std::string_view::npos) return keys;
+  const auto input = [&] {
+    return std::shared_ptr<BIO>{BIO_new_mem_buf(text.data(), static_cast<int>(text.size())), BIO_free};
+  };
+  std::string password;  // without one, the library would ask at the terminal
+  keys.secret = {PEM_read_bio_PrivateKey(input().get(), nullptr, nullptr, password.data()), EVP_PKEY_free};
+  const auto chain = input();
+  while (
+      const std::shared_ptr<X509> one{PEM_read_bio_X509_AUX(chain.get(), nullptr, nullptr, password.data()), X509_free})
+    keys.certified.emplace_back(X509_get_pubkey(one.get()), EVP_PKEY_free);
+  if (!keys.certified.empty()) keys.leaf = keys.certified.front();
+  ERR_clear_error();
+  return keys;
+}
+
+PemFile& add_pem_file(PemFiles& all, const std::string& path) {
+  const auto [entry, is_new] = all.try_emplace(path);
+  if (is_new)
+    entry->second.after = entry->second.before = keys_in(SecretText{read_without_links(path).value_or("")}.view());
+  return entry->second;
+}
+
+void add_pem_directory(PemFiles& all, const std::filesystem::path& directory) {
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry{directory, error}, end;
+       !error && entry != end && all.size() < searched_files_max; entry.increment(error)) {
+    std::error_code ignored;
+    if (!entry->is_symlink(ignored) && entry->file_size(ignored) <= searched_size_max) add_pem_file(all, entry->path());
+  }
+}
+
+/// Whether the file's new key comes with certificates, in that file or else in the others, and fits none of them.
+bool brings_foreign_key(const PemFile& file, const PemFiles& all) {
+  std::vector<PemKey> certified = file.after.certified;
+  for (const auto& [path, other] : all) {
+    if (!file.after.leaf && other.is_rolled_out && other.after.leaf) certified.push_back(other.after.leaf);
+  }
+  return file.after.secret && !certified.empty() &&
+         std::ranges::none_of(certified, [&](const PemKey& one) { return is_same_key(one, file.after.secret); });
+}
+
+/// The file that has the counterpart of this file's `half` today, if no file has it afterwards; otherwise empty.
+std::string lost_counterpart(const PemFile& file, const PemFiles& all, PemKey PemKeys::*half,
+                             PemKey PemKeys::*counterpart) {
+  // Unlisted files may be mere backups or drafts, so they count only if no listed file has the counterpart.
+  for (const bool only_listed : {true, false}) {
+    std::string lost;
+    for (const auto& [path, other] : all) {
+      if (only_listed && !other.is_listed) continue;
+      const bool fitted = is_same_key(file.before.*half, other.before.*counterpart);
+      if ((fitted || other.is_rolled_out || !only_listed) && is_same_key(file.after.*half, other.after.*counterpart))
+        return {};
+      if (fitted && lost.empty()) lost = path;
+    }
+    if (!lost.empty()) return lost;
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string key_pair_fault(const ReadinessList& list, const std::vector<ListedContent>& files,
+                           const std::string& etc_directory) {
+  PemFiles all;
+  std::vector<std::filesystem::path> directories;
+  for (const ListedContent& wanted : files) {
+    const std::filesystem::path path = list.files.at(wanted.name);
+    PemFile& file = add_pem_file(all, path);
+    file.after = keys_in(wanted.content.view());
+    file.is_rolled_out = true;
+    if (file.before.leaf || file.before.secret) directories.push_back(path.parent_path());
+  }
+  if (!directories.empty()) {
+    for (const auto& [name, path] : list.files) add_pem_file(all, path).is_listed = true;
+    for (const char* usual : {"/ssl/private", "/ssl/certs", "/pki/tls/private", "/pki/tls/certs"})
+      directories.emplace_back(etc_directory + usual);
+    for (const std::filesystem::path& directory : directories) add_pem_directory(all, directory);
+  }
+  for (const ListedContent& wanted : files) {
+    const PemFile& file = all.at(list.files.at(wanted.name));
+    if (brings_foreign_key(file, all))
+      return fmt::format("the key in the new {} does not match the certificate", wanted.name);
+    if (const auto key = lost_counterpart(file, all, &PemKeys::leaf, &PemKeys::secret); !key.empty())
+      return fmt::format("the first certificate in {} would no longer match a key in {}", wanted.name, key);
+    if (const auto certificate = lost_counterpart(file, all, &PemKeys::secret, &PemKeys::leaf); !certificate.empty())
+      return fmt::format("{} would no longer have the key of the certificate in {}", wanted.name, certificate);
+  }
+  return {};
+}
+
+}  // namespace duet::execd

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds a roll-out that would part a certificate from its key. Apache's test reads neither, and its reload then ends
+// it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/message/planned_work.hpp"
+#include "daemon/execd/readiness/list.hpp"
+
+namespace duet::execd {
+
+/// Returns the fault; empty if there is none. The other half of a pair is looked for in the listed files, beside the
+/// new ones, and in the distribution's directories below `etc_directory`. Only unencrypted PEM is understood. Blocks.
+[[nodiscard]] std::string key_pair_fault(const ReadinessList& list, const std::vector<ListedContent>& files,
+                                         const std::string& etc_directory);
+
+}  // namespace duet::execd

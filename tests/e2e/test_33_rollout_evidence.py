@@ -1,0 +1,199 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What `duet rollout` takes as evidence, what it keeps, and certificates with their keys. Clients and files judge."""
+
+import contextlib
+import pathlib
+import subprocess
+
+from harness.runner import expect
+
+CONFIG = "/etc/haproxy/haproxy.cfg"
+LIST = "/etc/duet/readiness.conf"
+ROLL_OUT = "haproxy.cfg /root/draft"
+HOOK = pathlib.Path(__file__).resolve().parents[2] / "examples/haproxy-pair/renewal-hook.sh"
+POOL = """[Service]
+ExecStart=/bin/sh -c 'trap "{on_reload}" HUP; while :; do sleep 0.2; done'
+ExecReload=/bin/sh -c 'kill -HUP $MAINPID'
+{more}
+"""
+APACHE = "".join(f"LoadModule {name}_module /usr/lib/apache2/modules/mod_{name}.so\n"
+                 for name in ("mpm_event", "authz_core", "status", "ssl")) + """ServerRoot /srv/rolled
+ServerName localhost
+PidFile /run/rolled.pid
+ErrorLog /srv/rolled/log
+Listen 127.0.0.1:8080
+Listen 8443
+<Location /server-status>
+SetHandler server-status
+</Location>
+<VirtualHost *:8443>
+SSLEngine on
+SSLCertificateFile /srv/rolled/crt
+SSLCertificateKeyFile /srv/rolled/key
+</VirtualHost>
+"""
+
+
+def _on_both(c, script):
+    return [c.sh(node, script) for node in c.nodes]
+
+
+def _write(c, path, text):
+    for node in c.nodes.values():
+        node.write(path, text)
+
+
+@contextlib.contextmanager
+def _pair(c, *lines):
+    """The tutorial's pair with these lines in readiness.conf, and a directory /srv/rolled."""
+    c.ready("server1")
+    c.pair()
+    _on_both(c, f"mkdir -p /srv/rolled; cp {CONFIG} {LIST} /srv/rolled")
+    for line in lines:
+        _on_both(c, f"echo {line} >>{LIST}")
+    try:
+        yield
+    finally:
+        c.duet("server1", "property set maintenance-mode=false")
+        for resource in ("pool", "web"):
+            c.duet("server1", f"resource delete {resource}", check=False)
+        c.duet("server1", "resource meta haproxy ready-files=haproxy.cfg")
+        _on_both(c, f"cp /srv/rolled/haproxy.cfg {CONFIG}; cp /srv/rolled/readiness.conf {LIST}; "
+                    "systemctl try-reload-or-restart haproxy")
+        c.ready("server1")
+        _on_both(c, "rm -rf /srv/rolled /etc/systemd/system/pool.service; systemctl daemon-reload")
+
+
+def _roll_out(c, arguments, status=0, words="", node="server1"):
+    """After a failure no file has changed. Without `words`, nothing is warned of."""
+    files = f"sha256sum $(grep ^file {LIST} | cut -d' ' -f3)"
+    before = _on_both(c, files)
+    done = c.duet(node, "rollout " + arguments, check=False)
+    expect(done.returncode == status and (words in done.stderr if words else "Warning" not in done.stderr), str(done))
+    after = _on_both(c, files)
+    expect(after == before if status else after[0] == after[1], f"{arguments}: {before} became {after}")
+
+
+def _certificate(name):
+    key = subprocess.check_output(["openssl", "ecparam", "-genkey", "-name", "prime256v1"], text=True)
+    sign = ["openssl", "x509", "-new", "-subj", f"/CN={name}", "-key", "/dev/stdin", "-days", "2"]
+    return subprocess.check_output(sign, input=key, text=True), key
+
+
+def _expect_served(c, name):
+    client = ["curl", "-vk", "-m", "5", "--noproxy", "*", "https://10.77.0.100:8443/"]
+    c.wait(lambda: f"CN={name}" in c.lab.host(client, check=False).stderr, 10, f"clients get the {name} certificate")
+
+
+def _start_pool(c, on_reload=":", more=""):
+    _write(c, "/srv/rolled/pool", "old\n")
+    _write(c, "/etc/systemd/system/pool.service", POOL.format(on_reload=on_reload, more=more))
+    _on_both(c, "systemctl daemon-reload; echo new >/root/draft")
+    c.duet("server1", "resource create pool systemd:pool meta ready-files=pool --group hagroup --before haproxy --wait")
+
+
+def test_the_check_counts_in_maintenance_and_during_a_move(c):
+    """A valid file with the wrong ports reaches no node, also while nothing monitors haproxy or it runs nowhere."""
+    with _pair(c, "file pool /srv/rolled/pool"):
+        _start_pool(c, more="ExecStartPre=/bin/sleep 5")
+        c.sh("server1", f"sed '/bind/s/:80/:8099/' {CONFIG} >/root/draft")
+        c.duet("server1", "property set maintenance-mode=true")
+        _roll_out(c, ROLL_OUT, 1, "check of")
+        c.duet("server1", "property set maintenance-mode=false --wait")
+        c.duet("server1", "node standby server1")
+        c.wait(lambda: c.sh("server4", "systemctl is-active pool", check=False) == "activating", 30, "the group moves")
+        _roll_out(c, ROLL_OUT, 1, "server4: haproxy does not work")
+
+
+def test_a_reload_line_needs_new_workers(c):
+    """haproxy keeps its old workers for a socket that it cannot open. Addresses of one node fail before that."""
+    with _pair(c, "reload haproxy.cfg /bin/systemctl reload haproxy"):
+        for socket, status, words in (("/missing/socket", 1, "old workers"), ("ipv4@10.77.0.11:99", 78, "server4: "),
+                                      ("server1:99", 78, "server4: "), ("ipv4@127.0.0.1:99", 0, "")):
+            c.sh("server1", f"sed '/^global/a stats socket {socket}' {CONFIG} >/root/draft")
+            _roll_out(c, ROLL_OUT, status, words)
+
+
+def test_without_evidence(c):
+    """A terminal asks, --safe refuses and a script is warned, until the service has a test and reads the file."""
+    with _pair(c, "file pool /srv/rolled/pool replaceable", "test pool /bin/grep -q . /srv/rolled/pool"):
+        _start_pool(c, on_reload="test -e /srv/rolled/reads && cat /srv/rolled/pool")
+        _roll_out(c, "pool /root/draft --safe", 107, "nothing tests")
+        for answer, content in (("no", "old"), ("yes", "new")):
+            said = c.sh("server1", f"echo {answer} | script -qec 'duet rollout pool /root/draft' /dev/null; true")
+            expect("Continue" in said and _on_both(c, "cat /srv/rolled/pool") == [content] * 2, said)
+        _roll_out(c, "pool --back", 0, "Warning: server1: nothing tests")
+        c.duet("server1", "resource meta pool ready-test=pool")
+        _roll_out(c, "pool /root/draft --safe", 107, "not seen to open")
+        c.sh("server1", "touch /srv/rolled/reads")
+        _roll_out(c, "pool /root/draft --safe")
+
+
+def test_a_mounted_file(c):
+    """A service with a mount of the one file would keep the old content, however it is reloaded."""
+    with _pair(c, "file pool /srv/rolled/pool replaceable"):
+        _start_pool(c, more="BindReadOnlyPaths=/srv/rolled/pool:/srv/rolled/inside")
+        _roll_out(c, "pool /root/draft --dry-run", 1, "mount of the single file")
+        _on_both(c, f"echo reload pool /bin/systemctl reload pool >>{LIST}")
+        _roll_out(c, "pool /root/draft", 1, "mount of the single file")
+
+
+def test_nothing_is_lost(c):
+    """An edit of one node is announced and kept, one command brings it back, and both nodes have the event."""
+    with _pair(c):
+        c.sh("server1", f"echo '# urgent' >>{CONFIG}")
+        c.sh("server4", f"sed 's/retries 3/retries 4/' {CONFIG} >/root/draft")
+        _roll_out(c, ROLL_OUT, 0, "an edit that only one", "server4")
+        kept = c.sh("server1", "stat -c '%a %U' $(grep -rl '^# urgent' /etc/haproxy /var/lib/duet-execd) | uniq")
+        expect(kept == "600 root", kept)
+        c.wait(lambda: all("haproxy.cfg --back" in text for text in _on_both(c, "duet events")), 10, "the events")
+        _roll_out(c, "haproxy.cfg --back")
+        expect(_on_both(c, f"tail -1 {CONFIG}") == ["# urgent"] * 2, "the edit is not back")
+        c.sh("server1", f"echo '# later' >>{CONFIG}")
+        _roll_out(c, "haproxy.cfg --back", 1, "a later change")
+        _roll_out(c, "haproxy.cfg", 64, "needs a FILE")
+
+
+def test_a_certificate_and_its_key(c):
+    """Apache, run by its agent, gets both or neither, and never a key that does not match."""
+    graceful = "/usr/sbin/apache2 -f /srv/rolled/conf -k graceful"
+    with _pair(c, *(line for name in ("crt", "key")
+                    for line in (f"file {name} /srv/rolled/{name} replaceable", f"reload {name} {graceful}"))):
+        for name, old, new in zip(("crt", "key"), _certificate("old"), _certificate("new")):
+            _write(c, f"/srv/rolled/{name}", old)
+            _write(c, f"/root/{name}", new)
+        _write(c, "/srv/rolled/conf", APACHE)
+        url = "http://127.0.0.1:8080/server-status"
+        c.duet("server1", "resource create web apache configfile=/srv/rolled/conf httpd=/usr/sbin/apache2 "
+                          f"statusurl={url} meta ready-files=crt,key check-url={url} --group hagroup --wait")
+        process = c.sh("server1", "cat /run/rolled.pid")
+        for files in ("crt /root/crt", "key /root/key", "crt /root/crt key /srv/rolled/key",
+                      "crt /root/key key /root/crt", "crt /etc/hostname"):
+            _roll_out(c, files, 78, "together with its")
+        _roll_out(c, "crt /root/crt crt /root/crt", 1, "two contents")
+        _roll_out(c, "crt /root/crt key /root/key --safe")
+        _expect_served(c, "new")
+        _roll_out(c, "key --back", node="server4")
+        _expect_served(c, "old")
+        _on_both(c, f"sed -i '/ key /d' {LIST}")
+        _roll_out(c, "crt /root/crt", 78, "a key in /srv/rolled/key")
+        expect(c.sh("server1", "cat /run/rolled.pid") == process, "Apache has ended")
+
+
+def test_the_renewal_hook(c):
+    """The example's hook takes certbot's links, and clients get the new certificate from either node."""
+    with _pair(c, "file site.pem /srv/rolled/site.pem replaceable"):
+        _write(c, "/srv/rolled/site.pem", "".join(_certificate("old")))
+        c.duet("server1", "resource meta haproxy ready-files=haproxy.cfg,site.pem")
+        c.sh("server1", f"sed '/^frontend main/a bind :8443 ssl crt /srv/rolled/site.pem' {CONFIG} >/root/draft")
+        _roll_out(c, ROLL_OUT)
+        c.server4.write("/srv/rolled/hook", HOOK.read_text())
+        for name, text in zip(("fullchain", "privkey"), _certificate("renewed")):
+            c.server4.write(f"/srv/rolled/{name}2.pem", text)
+            c.sh("server4", f"ln -s {name}2.pem /srv/rolled/{name}.pem")
+        c.sh("server4", "RENEWED_LINEAGE=/srv/rolled sh /srv/rolled/hook && ! ls /run/site.pem.*")
+        _expect_served(c, "renewed")
+        c.duet("server1", "node standby server1 --wait")
+        _expect_served(c, "renewed")
+        _on_both(c, "cd /srv/rolled; mv site.pem target; ln -s target site.pem")
+        _roll_out(c, "site.pem /srv/rolled/target", 77, "follows no link")
