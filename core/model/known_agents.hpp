@@ -41,7 +41,6 @@ struct AgentTraits {
   /// fails to start beside the cluster's daemon, and the agent then reports that daemon as stopped.
   bool shares_pid_file = false;
   bool overlooks_carrier = false;  ///< its monitor passes on an interface without a carrier
-  bool takes_host_name = false;    ///< in place of a numeric address
   bool elects_late = false;        ///< it gives no promotion score until the primary is gone
 
   [[nodiscard]] bool is_ipaddr2() const { return types == "IPaddr2"; }

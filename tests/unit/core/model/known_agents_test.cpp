@@ -16,4 +16,15 @@ TEST_CASE("known agents: only the packaged instance has a unit", "[model]") {
   CHECK(packaged_units({"systemd", "", "nginx"}, {}).empty());
 }
 
+TEST_CASE("known agents: traits go by provider, and a unit has only those of its server", "[model]") {
+  CHECK(traits_of_text("ocf:heartbeat:IPaddr2").overlooks_carrier);
+  CHECK_FALSE(traits_of_text("ocf:duet:IPaddr2").overlooks_carrier);
+  CHECK(traits_of_text("ocf:duet:IPaddr2").kind == AgentKind::address);
+  CHECK(traits_of_text("systemd:apache2@site.service").kind == AgentKind::web_server);
+  CHECK_FALSE(traits_of_text("systemd:mariadb").elects_late);
+  CHECK_FALSE(traits_of_text("systemd:lvmlockd").shares_pid_file);
+  for (const char* agent : {"systemd:IPaddr2", "systemd:dlm", "ocf:site:controld"})
+    CHECK(traits_of_text(agent).kind == AgentKind::other);
+}
+
 }  // namespace duet

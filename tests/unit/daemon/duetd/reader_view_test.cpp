@@ -58,4 +58,10 @@ TEST_CASE("roles: a member of duet-read is a reader and no more", "[duetd][V4]")
 }
 
 }  // namespace
+TEST_CASE("reader view: a server's complaint is reduced to its place", "[duetd]") {
+  ClusterView view;
+  view.state.nodes[NodeId{1}].fitness.readiness = Readiness{1, {{"web", "at a.cfg:3", "a.cfg:3: got 'token'"}}};
+  CHECK(reader_view(view).state.node(NodeId{1}).fitness.readiness->faults.at(0).fullest_text() == "at a.cfg:3");
+}
+
 }  // namespace duet

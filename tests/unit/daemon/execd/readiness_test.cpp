@@ -33,7 +33,7 @@ struct IdleNode {
   }
   std::string fault_of(const std::vector<ReadinessSubject>& subjects) const {
     const Readiness found = examine_readiness(subjects, machine);
-    return found.faults.empty() ? "" : found.faults.front().text;
+    return found.faults.empty() ? "" : found.faults.front().fullest_text();
   }
   void write(const std::string& name, const std::string& content) const {
     const std::filesystem::path path = machine.etc_directory + "/" + name;
@@ -57,7 +57,8 @@ struct IdleNode {
 TEST_CASE_METHOD(IdleNode, "readiness: the service tests the files that its unit names", "[execd]") {
   complaint = "no file '/srv/d/site.pem'";
   CHECK(fault_of({proxy}) == complaint);
-  CHECK(tested.back() == std::vector<std::string>{"/usr/sbin/haproxy", "-c", "-f", "/etc/a.cfg", "-f", "/etc/b.cfg"});
+  CHECK(tested.back() ==
+        std::vector<std::string>{"/usr/sbin/haproxy", "-c", "-Ws", "-f", "/etc/a.cfg", "-f", "/etc/b.cfg"});
   CHECK(fault_of({data, proxy}).empty());
   proxy.settings = {{readiness_name, "false"}};
   CHECK(fault_of({proxy}).empty());
@@ -245,6 +246,12 @@ TEST_CASE_METHOD(IdleNode, "readiness: a volume group with a system ID", "[execd
   CHECK_THAT(fault_if("systemid", "  system ID: \n"), Catch::Contains("system_id_source"));
   for (const char* settings : {"", "auto_activation_volume_list=\"web\"", "auto_activation_volume_list=[\"web/a\"]"})
     CHECK_THAT(fault_if("config", settings), Catch::Contains("activates itself at boot"));
+  for (const std::string second : {"0", "1"}) {
+    const std::string group_only = said["vgs"];
+    said["vgs"] += "  LVM2_LV_AUTOACTIVATION='0'\n  LVM2_LV_AUTOACTIVATION='" + second + "'\n";
+    CHECK(fault_if("config", "").empty() == (second == "0"));
+    said["vgs"] = group_only;
+  }
   said["vgs"] += "  LVM2_VG_TAGS='x,y'\n";
   CHECK_THAT(fault_if("config", R"(auto_activation_volume_list=["@y"])"), Catch::Contains("activates itself at boot"));
   CHECK_THAT(fault_if("config", R"(volume_list=["@z"])"), Catch::Contains("does not let this node activate"));
@@ -370,6 +377,46 @@ TEST_CASE_METHOD(IdleNode, "readiness: GFS2 must not rely on a DLM outside the c
   write("run/dlm_controld/dlm_controld.pid", "7\n");
   write("proc/7/cmdline", "dlm_controld");
   CHECK_THAT(fault_of({files}), Catch::Contains("dlm_controld runs outside the cluster"));
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: a running clone is tested, and only the quote repeats its file", "[execd]") {
+  proxy.active = proxy.on_both = true;
+  CHECK(examine_readiness({proxy}, machine).tests == std::vector<ServiceNote>{{"proxy"}});
+  complaint = "a.cfg:3: unknown keyword '/run/token'";
+  CHECK(examine_readiness({proxy}, machine).faults ==
+        std::vector<ServiceNote>{{"proxy", "its configuration fails the test at a.cfg:3", complaint}});
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: a test that cannot be made has neither passed nor failed", "[execd]") {
+  units::UnitDescription& unit = units["haproxy.service"];
+  const auto why_untested = [&](const std::vector<ReadinessSubject>& subjects) {
+    const Readiness found = examine_readiness(subjects, machine);
+    CHECK(found.faults.empty());
+    return found.tests.at(0).text;
+  };
+  complaint = "cannot open '/srv/d/site.pem'";
+  data.active = GENERATE(false, true);
+  CHECK_THAT(why_untested({data, proxy}), Catch::Contains("storage"));
+  CHECK(test_unit({data, proxy}, "haproxy.service", machine).verdict ==
+        (data.active ? Verdict::failed : Verdict::untested));
+  unit.preparations = {"/usr/bin/cp"};
+  CHECK_THAT(why_untested({proxy}), Catch::Contains("may provide"));
+  tested.clear();
+  write("haproxy", "#!/bin/sh\n");
+  unit.programs = {machine.etc_directory + "/haproxy"};
+  CHECK_THAT(why_untested({proxy}), Catch::EndsWith("is a wrapper"));
+  for (const char* parameter : {"envfiles", "httpd"})
+    CHECK_THAT(why_untested({{"web", {"ocf", "heartbeat", "apache"}, {{parameter, "/opt/httpd"}}}}),
+               Catch::Contains(parameter));
+  CHECK(tested.empty());
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: variables are read as by systemd, and only harmless options kept", "[execd]") {
+  write("a.env", "# CONFIG=no\nCONFIG = /etc/c\\\n.cfg \nEXTRA=\"-dr -sf 7 \\\n -x /run/s\n -f '/etc/my d'\"\n");
+  units["haproxy.service"].environment_files = {"-" + machine.etc_directory + "/*.env"};
+  CHECK(fault_of({proxy}).empty());
+  CHECK(tested.at(0) ==
+        std::vector<std::string>{"/usr/sbin/haproxy", "-c", "-Ws", "-dr", "-f", "/etc/c.cfg", "-f", "/etc/my d"});
 }
 
 }  // namespace duet::execd

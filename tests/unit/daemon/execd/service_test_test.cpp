@@ -2,17 +2,27 @@
 // What a service says of a bad configuration, in one line.
 #include "daemon/execd/service_test.hpp"
 
+#include <sched.h>
 #include <sys/stat.h>
 
 #include <filesystem>
 #include <fstream>
+#include <thread>
 
+#include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"
 #include "tests/prerequisites.hpp"
+#include "tests/temporary_directory.hpp"
 
 namespace duet::execd {
 
 namespace {
+
+void skip_unless_confinable() {
+  bool allowed = false;
+  std::thread{[&allowed] { allowed = unshare(CLONE_NEWNS) == 0; }}.join();
+  duet::test::skip_unless(allowed, "the right to make mount namespaces");
+}
 
 bool has_no_excuse(std::string_view /*complaint*/) {
   return false;
@@ -42,7 +52,7 @@ TEST_CASE("service test: the first complaint of haproxy 2.6, with its line", "[e
 }
 
 TEST_CASE("service test: the program decides by its exit code", "[execd]") {
-  duet::test::skip_unless_root();  // only root's programs are executed
+  skip_unless_confinable();
   const std::filesystem::path folder = "/run/duet-service-test-" + std::to_string(getpid());
   std::filesystem::create_directory(folder);
   const auto says = [&](const std::string& script) {
@@ -73,6 +83,41 @@ TEST_CASE("service test: an excused complaint does not hide the next one", "[exe
   const std::string excused = "[ALERT] (1) : no file /srv/site.pem\n[ALERT] (1) : Fatal errors found\n";
   CHECK_FALSE(first_complaint(Software::haproxy, excused, on_storage));
   CHECK(first_complaint(Software::haproxy, excused + "[ALERT] (1) : bad word\n", on_storage) == "bad word");
+}
+
+TEST_CASE("service test: the place of a complaint has none of the file's words", "[execd]") {
+  CHECK(place_of_complaint(Software::haproxy, "config : parsing [/a.cfg:7]: got 'me:1234'") == "/a.cfg:7");
+  CHECK(place_of_complaint(Software::haproxy, "config : no user 'me:1234'").empty());
+  CHECK(place_of_complaint(Software::nginx, "invalid \"me in /x:1\" in /a.conf:9") == "/a.conf:9");
+  CHECK(place_of_complaint(Software::apache, "Syntax error on line 2 of /a: Syntax error on line 3 of /b: me") ==
+        "/b:3");
+  CHECK(first_complaint(Software::samba, "\tinvalid users = me\nERROR: no\n", has_no_excuse) == "ERROR: no");
+}
+
+TEST_CASE("service test: a known server's writes succeed, and are discarded", "[execd]") {
+  skip_unless_confinable();
+  const duet::test::TemporaryDirectory folder;
+  const std::string kept = folder.file("kept");
+  std::ofstream{kept} << "old";
+  ServiceTest writer{Software::nginx, {"/bin/sh", "-ec", R"(echo new >>"$0"; mkdir "$0.d")", kept}};
+  CHECK(run_service_test(writer, has_no_excuse));
+  writer.surroundings = {.storage = {folder.path()}, .sees_storage = true};
+  CHECK_FALSE(run_service_test(writer, has_no_excuse));  // no mount may hold on to the cluster's file system
+  CHECK(read_file(kept) == "old");
+  CHECK_FALSE(std::filesystem::exists(kept + ".d"));
+}
+
+TEST_CASE("service test: it has the unit's account, and cannot listen", "[execd]") {
+  skip_unless_confinable();
+  constexpr const char* script =
+      "import os, socket as s; one = s.socket(s.AF_UNIX); one.bind(''); one.listen(); "
+      "exit(f'{os.getuid()} {os.getgroups()} {one.getsockopt(s.SOL_SOCKET, s.SO_ACCEPTCONN)}')";
+  const auto said = run_service_test({.software = Software::nginx,
+                                      .command = {"/usr/bin/python3", "-c", script},
+                                      .account = Account{65534, 65534, {7}}},
+                                     has_no_excuse);
+  REQUIRE_FALSE(said);
+  CHECK(said.error().what == "65534 [7] 0");
 }
 
 }  // namespace duet::execd

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a row of the table of meta options provides.
+#include "core/model/meta_options.hpp"
+
+#include <algorithm>
+
+#include "core/model/option_review.hpp"
+#include "tests/catch.hpp"
+
+namespace duet {
+
+TEST_CASE("meta options: each row is unique, validates its values and selects its feature", "[model]") {
+  for (const MetaOption& option : meta_options()) {
+    CAPTURE(option.info.name);
+    CHECK(meta_option(option.info.name) == &option);
+    CHECK((option.info.default_value.empty() || option.allows(option.info.default_value)));
+    if (option.scope == MetaScope::clone) continue;
+    ClusterConfig config;
+    config.primitives.push_back({"ip", {"ocf", "heartbeat", "IPaddr2"}, {}, {}, {}});
+    if (option.feature) CHECK_FALSE(feature_info(*option.feature).used_by(config));
+    config.primitives.back().meta.emplace(option.info.name, "?");
+    if (option.feature) CHECK(feature_info(*option.feature).used_by(config));
+    CHECK(std::ranges::any_of(review_options(config), &Finding::is_error) == (option.info.name != "check-text"));
+  }
+}
+
+}  // namespace duet
