@@ -186,6 +186,7 @@ _/run/duet/sbd-relied-on_
 
 _/var/lib/duet-execd_
 	The record of a change to these files that is in progress, and the saved state of a destroyed cluster.
+	The directory _replaced_ has the last five versions of each file that a roll-out has replaced.
 
 _/usr/libexec/duet/duet-checkpw_, _/usr/lib/pam.d/duet_
 	The password checker and its PAM configuration. _/etc/pam.d/duet_, if it exists, overrides that configuration.

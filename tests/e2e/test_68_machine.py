@@ -159,7 +159,7 @@ def test_power_cut_while_switching(c):
     node.wait_booted()
     c.wait_online(60)
     expect("3200" in c.sh("server4", "corosync-cmapctl -g totem.token"), "corosync was started with the old file")
-    expect(c.sh("server4", "ls /var/lib/duet-execd") == "switched", "the change is not at its end")
+    expect(c.sh("server4", "ls -I replaced /var/lib/duet-execd") == "switched", "the change is not at its end")
 
 
 def _account(c, name, *options, group="haclient"):
