@@ -7,8 +7,9 @@
 
 namespace duet::execd {
 
-/// Errors: refused, and those of systemd. The reply to the last step may be lost in the shutdown.
-void take_reboot_step(const RebootMachine& order, const Settings& settings, units::UnitManager& units,
+/// Errors: refused; busy, only from the right boot, for a lock of logind; those of systemd.
+/// The reply to the last step may be lost in the shutdown.
+void take_reboot_step(Loop& loop, const RebootMachine& order, const Settings& settings, units::UnitManager& units,
                       ClusterControl& control, const ClusterControl::Done& done);
 
 }  // namespace duet::execd

@@ -250,7 +250,7 @@ void MachineService::take(const Order& order, ClientList& body) {
 }
 
 void MachineService::take(const Order& order, RebootMachine& body) {
-  take_reboot_step(body, settings_, units_, control_,
+  take_reboot_step(loop_, body, settings_, units_, control_,
                    [this, order](const Result<void>& result) { answer(order, result); });
 }
 

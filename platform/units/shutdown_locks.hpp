@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+// The locks with which a program, such as a package manager, asks logind not to shut the machine down.
+#pragma once
+
+#include "core/base/result.hpp"
+
+namespace duet::units {
+
+/// Waits for logind, for a few seconds at most. Error: busy, which names a blocking lock or says that logind is silent.
+[[nodiscard]] Result<void> check_shutdown_locks();
+
+}  // namespace duet::units
