@@ -157,7 +157,7 @@ void take(Check& check, const ReadReportOn& wire, duet::ReadReportOn& value) {
 }
 
 void take(Check& check, const ControlJobOn& wire, duet::ControlJobOn& value) {
-  check.name("node", wire.node(), value.node);
+  check.name_or_empty("node", wire.node(), value.node);
   take_part(check, "control", wire.control(), value.request);
 }
 

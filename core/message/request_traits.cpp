@@ -238,7 +238,7 @@ RequestTraits traits(const RollOutFile& file) {
 template <class Request>
 RequestTraits traits(const OnNode<Request>& passed) {
   RequestTraits all = traits(passed.request);
-  all.text += " on " + passed.node;
+  if (!passed.node.empty()) all.text += " on " + passed.node;
   return all;
 }
 

@@ -100,7 +100,7 @@ struct DescribeNodes {
   std::optional<ExamineMachine> examine = {};
 };
 
-/// A request that duet-admind passes on to the named node, which may be its own.
+/// A request that duet-admind passes on to the named node. ControlJobOn may leave out the name of this one.
 template <class Request>
 struct OnNode {
   std::string node;

@@ -6,6 +6,7 @@
 
 #include "daemon/admind/commands.hpp"
 #include "daemon/admind/corosync_transition.hpp"
+#include "daemon/admind/job_board.hpp"
 #include "daemon/admind/newcomer.hpp"
 #include "daemon/admind/peer_supply.hpp"
 #include "daemon/admind/time_limits.hpp"
@@ -35,13 +36,8 @@ bool needs_fence_key(Nodes& nodes, const std::string& name) {
          digest_on(nodes, nodes.self(), FileKind::corosync_key) != std::string{};
 }
 
-}  // namespace
-
-SetupResult change_corosync(const Tools& tools, const ChangeCorosync& wanted) {
-  // A change may have several steps, and no other one may come between them.
-  static Turn changing;
-  const Turn::Holder turn{changing, question_limit};
-  if (!turn) return failed({Errc::busy, "another change to corosync.conf is in progress", "", "try again in a minute"});
+SetupResult change_conf_alone(const Tools& tools, const ChangeCorosync& wanted) {
+  tools.changes.catch_up(tools.nodes);  // an interrupted change may not have reached both nodes yet
   const auto file = own_corosync_conf(tools.nodes);
   if (!file) return failed(file.error());
   if (!wanted.based_on.empty() && wanted.based_on != file->sha256) {
@@ -51,12 +47,12 @@ SetupResult change_corosync(const Tools& tools, const ChangeCorosync& wanted) {
   const std::string_view conf = wanted.conf.empty() ? file->content.view() : wanted.conf;
   const auto names = names_in(tools.nodes, file->content.view());
   if (!names) return failed(names.error());
-  expect_addresses(tools, conf);
   // The key goes along each time: a node that is new, or was installed anew, has none yet.
   auto key =
       wanted.new_key ? Result<NodeFile>{new_key(FileKind::corosync_key)} : own_key(tools, FileKind::corosync_key);
   if (!key && key.error().code != Errc::not_found) return failed(key.error());
   StageChange change;
+  if (!wanted.conf.empty()) change.based_on = wanted.based_on;  // a sync is meant to overwrite the other node's file
   if (const auto admitted = admit_newcomer(tools, *names, change); !admitted) return failed(admitted.error());
   change.files.push_back({FileKind::corosync_conf, conf});
   if (key) change.files.push_back(std::move(*key));
@@ -70,6 +66,20 @@ SetupResult change_corosync(const Tools& tools, const ChangeCorosync& wanted) {
   SetupResult result = change_and_reload(tools, *names, present, change);
   share_secrets(tools, *names);
   return result;
+}
+
+}  // namespace
+
+SetupResult change_corosync(const Tools& tools, const ChangeCorosync& wanted) {
+  const auto file = own_corosync_conf(tools.nodes);
+  if (!file) return failed(file.error());
+  expect_addresses(tools, wanted.conf.empty() ? file->content.view() : wanted.conf);
+  const auto work = [&] { return change_conf_alone(tools, wanted); };
+  if (!wanted.job.empty()) return run_within_job(tools.nodes, wanted.job, work);
+  return run_as_job(
+      tools.nodes,
+      {PlannedJob::Kind::corosync_change, wanted.new_key ? "change of the corosync key" : "change of corosync.conf"},
+      work);
 }
 
 SetupResult use_fence_key(const Tools& tools, SecretText key) {

@@ -2,6 +2,8 @@
 // See changes.hpp.
 #include "daemon/admind/changes.hpp"
 
+#include <algorithm>
+
 #include "core/setup/host_change.hpp"
 #include "daemon/admind/new_id.hpp"
 #include "daemon/admind/time_limits.hpp"
@@ -13,6 +15,17 @@ constexpr Duration patience{10s};  // for another change on this machine; most t
 
 tl::unexpected<Error> under_way() {
   return fail(Errc::busy, "another change to the cluster's files is in progress", "", "try again in a minute");
+}
+
+Result<void> check_base(Machine& machine, const Nodes& nodes, const StageChange& change) {
+  if (change.based_on.empty()) return {};
+  const auto file = machine.order(ReadFile{FileKind::corosync_conf}, file_limit);
+  if (!file) return tl::unexpected{file.error()};
+  const auto is_in_force = [&](const NodeFile& wanted) { return wanted.content.view() == file->content.view(); };
+  if (!file->exists || file->sha256 == change.based_on || std::ranges::any_of(change.files, is_in_force)) return {};
+  return fail(Errc::refused, "corosync.conf on " + nodes.self() + " is not the file that this change was made from",
+              "the change would overwrite what differs there",
+              "compare 'duet cluster corosync' on both nodes; on the one with the right file: duet cluster sync");
 }
 
 }  // namespace
@@ -62,7 +75,9 @@ Result<void> Changes::stage(Nodes& nodes, const StageChange& change) {
   const Turn::Holder turn{taking_part_, patience};
   if (!turn) return under_way();
   Host host{*this, nodes};
-  return setup::stage_change(host, change);
+  // Staging settles an earlier change and keeps out any other, so the file cannot change after this check.
+  const auto staged = setup::stage_change(host, change);
+  return staged ? check_base(machine_, nodes, change) : staged;
 }
 
 Result<void> Changes::switch_over(Nodes& nodes, const std::string& change) {

@@ -49,11 +49,12 @@ CommandService::CommandService(Loop& loop, Parts parts)
 Result<std::unique_ptr<CommandService>> CommandService::create(Loop& loop, UniqueFd listener, Parts parts) {
   std::unique_ptr<CommandService> service{new CommandService{loop, parts}};
   CommandService* const self = service.get();
+  // An idle connection may hold a planned job.
   auto server = ipc::Server::create(
-      loop, std::move(listener), ipc::ServerOptions{},
+      loop, std::move(listener), ipc::ServerOptions{.idle = Duration{0}},
       {[self](ipc::ConnectionId, const ipc::PeerCredentials& peer) { return self->admit(peer); },
        [self](ipc::ConnectionId connection, Bytes bytes) { self->frame(connection, std::move(bytes)); },
-       [](ipc::ConnectionId, const std::string&) {}});
+       [self](ipc::ConnectionId connection, const std::string&) { self->closed(connection); }});
   if (!server) return tl::unexpected{server.error()};
   service->server_ = std::move(*server);
   return service;
@@ -110,18 +111,38 @@ void CommandService::carry_out(Caller caller, const std::string& author, SetupRe
     if (std::holds_alternative<KeepSecret>(request) || std::holds_alternative<PairHosts>(request)) {
       parts_.local.exchange_secrets();
     }
-    loop_.post([this, life, caller, what, told, result = std::move(result)] {
+    const auto* const control = std::get_if<ControlJobOn>(&request);
+    const auto job = control == nullptr ? std::nullopt : std::optional{*control};
+    loop_.post([this, life, caller, what, told, job, result = std::move(result)] {
       if (life.expired()) return;
       const auto& error = result.error;
       const std::string end =
           error ? fmt::format("{}: {} {}", to_string(error->code), error->what, error->why) : std::string{"done"};
       if (told) log::audit(what + ": " + end);
       reply(caller, result);
+      if (job && !error) follow_job(caller, *job, result);
     });
   };
   if (workers().run(work)) return;
   reply(caller, failed({Errc::busy, "duet-admind is already running the maximum number of commands", "",
                         "try again in a minute"}));
+}
+
+void CommandService::follow_job(Caller caller, const ControlJobOn& control, const SetupResult& result) {
+  if (control.request.verb == ControlJob::Verb::end) held_jobs_.erase(caller.connection);
+  if (control.request.verb != ControlJob::Verb::begin) return;
+  PlannedJob job = control.request.job;
+  job.id = result.text;
+  job.state = PlannedJob::State::interrupted;
+  job.error = Error{Errc::unknown_result, "its command has ended early"};
+  held_jobs_[caller.connection] = {control.node, {ControlJob::Verb::end, job}};
+  if (server_->peer(caller.connection) == nullptr) closed(caller.connection);
+}
+
+/// The job of a command that was killed ends at once, so that the command can be repeated.
+void CommandService::closed(ipc::ConnectionId connection) {
+  if (auto held = held_jobs_.extract(connection))
+    carry_out({connection}, "duet-admind@" + local_node_name(), held.mapped());
 }
 
 void CommandService::say(Caller caller, const SetupProgress& line) {

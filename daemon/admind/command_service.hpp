@@ -2,6 +2,7 @@
 // CommandService: the local socket on which the command line gives the administrator's commands.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <string>
 
@@ -52,12 +53,15 @@ class CommandService {
   std::size_t admit(const ipc::PeerCredentials& peer) const;
   void frame(ipc::ConnectionId connection, Bytes bytes);
   void carry_out(Caller caller, const std::string& author, SetupRequestBody request);
+  void follow_job(Caller caller, const ControlJobOn& control, const SetupResult& result);
+  void closed(ipc::ConnectionId connection);
   void say(Caller caller, const SetupProgress& line);
   void reply(Caller caller, SetupResult result);
 
   Loop& loop_;
   Parts parts_;
   gid_t admin_group_;
+  std::map<ipc::ConnectionId, ControlJobOn> held_jobs_;  ///< how to end the job that a client has begun
   std::unique_ptr<ipc::Server> server_;
   std::shared_ptr<int> life_ = std::make_shared<int>(0);  ///< for answers that come too late
 };

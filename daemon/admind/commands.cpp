@@ -3,6 +3,7 @@
 #include "daemon/admind/commands.hpp"
 
 #include "daemon/admind/corosync_transition.hpp"
+#include "daemon/admind/job_board.hpp"
 #include "daemon/admind/overloaded.hpp"
 #include "daemon/admind/patience.hpp"
 #include "daemon/admind/roll_out.hpp"
@@ -30,11 +31,20 @@ SetupResult reload_own_file(const Tools& tools) {
 /// `keep` puts the node's reply, which must be a `Reply`, into the result.
 template <class Reply, class Request, class Keep>
 SetupResult pass_on(Nodes& nodes, const OnNode<Request>& wanted, Keep keep) {
-  auto reply = part_of<Reply>(ask_node(nodes, wanted.node, wanted.request), wanted.node);
+  const std::string node = wanted.node.empty() ? nodes.self() : wanted.node;
+  auto reply = part_of<Reply>(ask_node(nodes, node, wanted.request), node);
   if (!reply) return failed(reply.error());
   SetupResult result;
   keep(result, *reply);
   return result;
+}
+
+SetupResult roll_out_as_job(const Tools& tools, const RollOutFile& wanted) {
+  const auto work = [&] { return roll_out(tools.nodes, tools.progress, wanted); };
+  if (wanted.dry_run) return run_within_job(tools.nodes, "", work);
+  std::string title = "roll-out of " + wanted.name;
+  for (const ListedContent& file : wanted.more) title += ", " + file.name;
+  return run_as_job(tools.nodes, {PlannedJob::Kind::rollout, title}, work);
 }
 
 SetupResult answered_at_once() {
@@ -70,7 +80,7 @@ SetupResult carry_out(const Tools& tools, const SetupRequestBody& request) {
               if (!begun.jobs.empty()) out.text = begun.jobs.front().id;
             });
           },
-          [&](const RollOutFile& wanted) { return roll_out(tools.nodes, tools.progress, wanted); },
+          [&](const RollOutFile& wanted) { return roll_out_as_job(tools, wanted); },
           [&](const ReadReportOn& wanted) {
             return pass_on<FileState>(tools.nodes, wanted,
                                       [](auto& out, auto& part) { out.answer = part.content.view(); });

@@ -8,12 +8,14 @@
 #include <algorithm>
 #include <thread>
 
+#include "core/base/digest.hpp"
 #include "core/model/dlm.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/corosync_reload.hpp"
 #include "core/setup/node_entries.hpp"
 #include "daemon/admind/lookup.hpp"
 #include "daemon/admind/patience.hpp"
+#include "daemon/admind/peer_supply.hpp"
 #include "daemon/admind/time_limits.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/corosync/cmap.hpp"
@@ -152,7 +154,8 @@ class Transition {
       const bool last = step + 1 == confs_.size();
       if (auto up = await_links(step - 1, step); !up) return go_back(step - 1, up.error());
       tools_.progress.say({"", last ? "Sending updated corosync.conf to nodes..." : step_text(step)});
-      result = install(step, last);
+      const std::string base = to_hex(sha256(as_bytes(files_[step - 1].front().content.view())));
+      result = install(step, last, step == 1 ? wanted.based_on : base);
       if (result.error && result.error->code == Errc::unknown_result) {  // the files arrive later, without a reload
         warn("corosync has not reloaded the configuration; once all nodes have it: duet cluster reload corosync");
         if (!last) warn("the change is unfinished: repeat the command after that");
@@ -255,11 +258,12 @@ class Transition {
                 "check the addresses, and that the firewalls allow UDP 5405 to 5412 between them");
   }
 
-  [[nodiscard]] SetupResult install(std::size_t step, bool with_lines) const {
+  [[nodiscard]] SetupResult install(std::size_t step, bool with_lines, const std::string& based_on = {}) const {
     QuietProgress quiet;
     StageChange change;
     change.files = files_[step];
     change.nodes = trusted_;
+    change.based_on = based_on;
     return change_files({tools_.nodes, with_lines ? tools_.progress : quiet, tools_.introducer, tools_.machine,
                          tools_.memory, tools_.changes, tools_.keys},
                         names_, std::move(change));
@@ -287,6 +291,16 @@ class Transition {
   bool live_ = false;                ///< names or links change while both nodes run
   std::size_t loaded_ = 0;           ///< the last step that corosync has loaded
 };
+
+/// A move of a link may have been interrupted between a file and its reload. The next steps build on that file.
+void load_interrupted_step(Nodes& nodes, const std::vector<std::string>& names, const ConfEntry& conf) {
+  ConfEntry finished = conf;
+  setup::drop_spare_link(finished);
+  const auto digest = [&](const std::string& name) { return digest_on(nodes, name, FileKind::corosync_conf); };
+  if (finished == conf || names.empty()) return;
+  if (const auto first = digest(names.front()); first && digest(names.back()) == *first)
+    static_cast<void>(reload_corosync());
+}
 
 /// `cluster sync` distributes a file that was edited here, so only the other node has the version for a rollback.
 std::vector<NodeFile> files_before_sync(Nodes& nodes, const std::vector<std::string>& names, const ConfEntry& own,
@@ -337,6 +351,7 @@ SetupResult change_and_reload(const Tools& tools, const std::vector<std::string>
   }
   if (const auto good = setup::check_startable(*after); !good) return failed(good.error());
   if (const auto good = check_against_ring(tools.nodes, names, *before); !good) return failed(good.error());
+  load_interrupted_step(tools.nodes, names, *before);
   Transition transition{tools, names, *before, *after};
   if (const auto planned = transition.plan(); !planned) return failed(planned.error());
   // Do not roll back to the file of a node outside the ring: that file may be the reason why the node is outside.

@@ -38,6 +38,12 @@ WorkerPool& takeover_worker() {
   return pool;
 }
 
+/// The reports on a planned job wait for no other work, or its record would expire.
+WorkerPool& job_reporter() {
+  static WorkerPool& pool = *new WorkerPool{1, 1};
+  return pool;
+}
+
 std::string beside_executor(const Options& options, const char* file) {
   return std::filesystem::path{options.exec_socket}.replace_filename(file);
 }
@@ -154,6 +160,7 @@ void Daemon::run() {
   listen_again();
   catch_up();
   supply_in(0s, true);
+  keep_up_jobs();
   notifier_.ready();
   loop_->run();
   // Less than TimeoutStopSec. What does not end by then is taken up again at the next start.
@@ -197,6 +204,15 @@ void Daemon::supply() {
     });
   });
   if (!taken) supply_in(supply_retry, announce);
+}
+
+void Daemon::keep_up_jobs() {
+  jobs_.arm_in(1s);
+  if (!local_.jobs().has_work()) return;
+  static_cast<void>(job_reporter().run([this] {
+    ConnectedNodes nodes = own_nodes();
+    local_.jobs().keep_up(nodes);
+  }));
 }
 
 void Daemon::catch_up() {

@@ -43,6 +43,7 @@ class Daemon {
   void catch_up();
   void supply_in(Duration delay, bool announce);
   void supply();
+  void keep_up_jobs();
   void addresses_changed();
   /// For work that no administrator has asked for.
   [[nodiscard]] ConnectedNodes own_nodes();
@@ -64,6 +65,7 @@ class Daemon {
   FdWatch addresses_ready_;
   Timer catch_up_again_;
   Timer supply_;
+  Timer jobs_{*loop_, [this] { keep_up_jobs(); }};
   Errand share_clients_;
   Errand finish_rollout_;
   bool announce_ = false;     ///< of the next supply()

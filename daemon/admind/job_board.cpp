@@ -284,4 +284,9 @@ SetupResult run_as_job(Nodes& nodes, PlannedJob job, const std::function<SetupRe
   return result;
 }
 
+SetupResult run_within_job(Nodes& nodes, const std::string& id, const std::function<SetupResult()>& work) {
+  const auto idle = ask_node(nodes, nodes.self(), ControlJob{ControlJob::Verb::check, {.id = id}});
+  return idle ? work() : failed(idle.error());
+}
+
 }  // namespace duet::admind

@@ -67,5 +67,7 @@ class JobBoard {
 
 /// Runs `work` as a job of this node, and records its result.
 [[nodiscard]] SetupResult run_as_job(Nodes& nodes, PlannedJob job, const std::function<SetupResult()>& work);
+/// Runs `work` without a record of its own, unless a job with another id than `id` is running.
+[[nodiscard]] SetupResult run_within_job(Nodes& nodes, const std::string& id, const std::function<SetupResult()>& work);
 
 }  // namespace duet::admind

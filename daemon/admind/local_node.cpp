@@ -97,7 +97,6 @@ NodeAnswer LocalNode::serve(const ControlCluster& request) {
 }
 
 NodeAnswer LocalNode::serve(const CauseFault& request) {
-  if (const auto idle = reboots_.check_idle(); !idle) return done(idle);
   if (boot_now() < spared_until_.load()) {
     return fail(Errc::busy, "a crash test has just started on the other node", "this node must stay up to take over",
                 "when it has finished: duet crash-test");

@@ -61,7 +61,7 @@ class LocalNode {
   Parts parts_;
   ClientLists clients_{parts_.machine};
   JobBoard jobs_;
-  RebootDesk reboots_{parts_.background, parts_.audit};
+  RebootDesk reboots_{jobs_, parts_.duetd_socket, parts_.background, parts_.audit};
   std::atomic<Instant> spared_until_{Instant{}};
 };
 

@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "daemon/admind/commands.hpp"
+#include "daemon/admind/duetd_questions.hpp"
 #include "daemon/admind/new_id.hpp"
 #include "daemon/admind/reboot_run.hpp"
 #include "daemon/admind/time_limits.hpp"
@@ -14,48 +15,70 @@ namespace duet::admind {
 
 namespace {
 
-tl::unexpected<Error> reboot_in_progress() {
-  return fail(Errc::busy, "a 'duet node reboot' is in progress", "", "duet node reboot --status");
+/// A job of the other node, or of an earlier duet-admind, as far as the record knows it.
+RebootJob recorded_reboot(const PlannedJob& record) {
+  RebootJob job{.state = record.is_running() ? RebootState::handed_over : RebootState::ended,
+                .id = record.id,
+                .error = record.error};
+  job.age = std::max<std::int64_t>(wall_now().unix_ms - std::max(record.began_ms, record.ended_ms), 0) * 1ms;
+  if (record.state == PlannedJob::State::succeeded) job.lines = {"The " + record.title + " has succeeded."};
+  if (job.error && record.state != PlannedJob::State::failed)
+    job.error->why = std::exchange(job.error->what, "the " + record.title + " was interrupted");
+  return job;
 }
 
 }  // namespace
 
 Result<void> RebootDesk::check_idle() const {
   const std::lock_guard lock{mutex_};
-  return job_.state == RebootState::running ? reboot_in_progress() : Result<void>{};
+  if (job_.state != RebootState::running) return {};
+  return fail(Errc::busy, "a 'duet node reboot' is in progress", "", "duet node reboot --status");
 }
 
 Result<RebootJob> RebootDesk::control(Nodes& nodes, const ControlReboot& request) {
-  Result<void> done = request.verb == RebootVerb::check ? check_idle() : Result<void>{};
-  if (done && request.verb == RebootVerb::check) done = run(nodes, request.job, true);
-  if (request.verb == RebootVerb::begin) done = begin(request.job);
+  Result<void> done = request.verb == RebootVerb::begin ? begin(nodes, request.job) : Result<void>{};
+  if (request.verb == RebootVerb::check) {
+    const auto idle = board_.control(nodes, {ControlJob::Verb::check});
+    done = idle ? run(nodes, request.job, true) : tl::unexpected{idle.error()};
+  }
   if (!done) return tl::unexpected{done.error()};
+  const auto newest = board_.newest(PlannedJob::Kind::reboot);
   const std::lock_guard lock{mutex_};
   if (request.verb == RebootVerb::cancel) is_cancelled_ = true;
+  const bool is_outdated = newest && newest->job.id != job_.id && job_.state != RebootState::running;
+  if (request.verb == RebootVerb::query && is_outdated) return recorded_reboot(newest->job);
   job_.age = boot_now() - changed_;
   return job_;
 }
 
-Result<void> RebootDesk::begin(RebootJob job) {
-  const std::lock_guard lock{mutex_};
-  if (job_.state == RebootState::running) return reboot_in_progress();
+Result<void> RebootDesk::begin(Nodes& nodes, RebootJob job) {
   if (job.id.empty()) job.id = new_id();
   job.state = RebootState::running;
-  const bool taken = background_([this, job](Nodes& nodes) {
-    const auto done = run(nodes, job, false);
-    if (done && job.both) return;
-    if (!done) log_("node reboot: " + done.error().what + ": " + done.error().why);
-    update([&](RebootJob& own) {
-      if (own.id != job.id) return;
-      own.state = RebootState::ended;
-      if (!done) own.error = done.error();
-    });
+  const std::string title = "reboot of " + nodes.peer() + (job.both ? " (" + nodes.self() + " follows)" : "");
+  // A leave that has begun is awaited beyond the job's own time.
+  const auto begun = board_.control(
+      nodes, {ControlJob::Verb::begin, {PlannedJob::Kind::reboot, title, job.id}, job.time_left + stop_limit});
+  if (!begun) return tl::unexpected{begun.error()};
+  update([&](RebootJob& own) {
+    own = job;
+    is_cancelled_ = false;
   });
-  if (!taken) return fail(Errc::busy, "duet-admind has no thread left", "", "try again");
-  job_ = std::move(job);
-  changed_ = boot_now();
-  is_cancelled_ = false;
-  return {};
+  if (background_([this, job](Nodes& asked) { end(asked, job, run(asked, job, false)); })) return {};
+  const auto refusal = fail(Errc::busy, "duet-admind has no thread left", "", "try again");
+  end(nodes, job, refusal);
+  return refusal;
+}
+
+/// The record ends first, so that a command that follows `node reboot` is not refused.
+void RebootDesk::end(Nodes& nodes, const RebootJob& job, const Result<void>& done) {
+  const auto error = done ? std::nullopt : std::optional{done.error()};
+  if (error) log_("node reboot: " + error->what + ": " + error->why);
+  static_cast<void>(board_.control(nodes, {ControlJob::Verb::end, {.id = job.id, .error = error}}));
+  update([&](RebootJob& own) {
+    if (own.id != job.id || (done && job.both)) return;
+    own.state = RebootState::ended;
+    own.error = error;
+  });
 }
 
 RebootJob RebootDesk::update(const std::function<void(RebootJob&)>& edit) {
@@ -79,9 +102,18 @@ Result<void> RebootDesk::run(Nodes& nodes, const RebootJob& job, bool only_check
     const std::lock_guard lock{mutex_};
     return is_cancelled_ && !only_check;
   };
+  const auto renew_readiness = [this] {
+    AdminRequest request;
+    request.command = "node reboot";
+    request.body = ClusterAction{RenewReadiness{}};
+    return tell_duetd(duetd_socket_, request, question_limit);
+  };
   RebootRun steps{
-      nodes, *target, job, {boot_now, [](Duration time) { std::this_thread::sleep_for(time); }, say, is_cancelled}};
-  if (auto good = steps.check(); !good || only_check) return good;
+      nodes,
+      *target,
+      job,
+      {boot_now, [](Duration time) { std::this_thread::sleep_for(time); }, say, is_cancelled, renew_readiness}};
+  if (only_check) return steps.check();
   const auto boot = steps.run();
   if (!boot) return tl::unexpected{boot.error()};
   if (!job.both) return {};
@@ -92,7 +124,7 @@ Result<void> RebootDesk::run(Nodes& nodes, const RebootJob& job, bool only_check
   rest.time_left = std::max(deadline - boot_now(), Duration{0});
   if (is_cancelled())
     return fail(Errc::refused, nodes.self() + " is not rebooted", "an administrator has cancelled the job");
-  const auto taken = nodes.ask(*target, ControlReboot{RebootVerb::begin, rest}, question_limit);
+  const auto taken = ask_node(nodes, *target, ControlReboot{RebootVerb::begin, rest});
   if (taken) return {};
   return fail(taken.error().code, *target + " has rebooted, but has not confirmed that it goes on with " + nodes.self(),
               taken.error().what, "duet status; duet node reboot --status");

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// RebootDesk: this node's current or last job of `duet node reboot`. A job exists only in memory, so that no restart of
-// a daemon or a machine can bring an old one back.
+// RebootDesk: this node's current or last job of `duet node reboot`. Its steps exist only in memory, so that no restart
+// of a daemon or a machine can bring an old job back. The JobBoard keeps its outcome.
 #pragma once
 
 #include <functional>
 #include <mutex>
 
-#include "daemon/admind/nodes.hpp"
+#include "daemon/admind/job_board.hpp"
 
 namespace duet::admind {
 
@@ -16,17 +16,24 @@ class RebootDesk {
   /// Runs the work in another thread, which may ask the nodes. False if there is no thread.
   using Background = std::function<bool(std::function<void(Nodes&)>)>;
   using Log = std::function<void(const std::string&)>;
-  RebootDesk(Background background, Log log) : background_{std::move(background)}, log_{std::move(log)} {}
+  RebootDesk(JobBoard& board, std::string duetd_socket, Background background, Log log)
+      : board_{board},
+        duetd_socket_{std::move(duetd_socket)},
+        background_{std::move(background)},
+        log_{std::move(log)} {}
 
   [[nodiscard]] Result<RebootJob> control(Nodes& nodes, const ControlReboot& request);
-  /// Error: busy while this node runs a job. Otherwise two administrators could have both nodes leave at once.
+  /// Error: busy while this node runs a job. Otherwise a job of an older node could have both nodes leave at once.
   [[nodiscard]] Result<void> check_idle() const;
 
  private:
-  [[nodiscard]] Result<void> begin(RebootJob job);
+  [[nodiscard]] Result<void> begin(Nodes& nodes, RebootJob job);
+  void end(Nodes& nodes, const RebootJob& job, const Result<void>& done);
   [[nodiscard]] Result<void> run(Nodes& nodes, const RebootJob& job, bool only_check);
   RebootJob update(const std::function<void(RebootJob&)>& edit);
 
+  JobBoard& board_;
+  std::string duetd_socket_;
   Background background_;
   Log log_;
   mutable std::mutex mutex_;

@@ -3,11 +3,13 @@
 #include "daemon/admind/reboot_run.hpp"
 
 #include <fmt/core.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "core/codec/ipc_codec.hpp"
 #include "core/health/serving.hpp"
+#include "core/model/finding_codes.hpp"
 #include "daemon/admind/time_limits.hpp"
 
 namespace duet::admind {
@@ -19,17 +21,38 @@ constexpr Duration look_again = 250ms;
 constexpr int steady_looks = 6;
 /// A promotion or a rule may wait for an agent's next monitor. After this time the outage counts as lasting.
 constexpr Duration stall_limit = 30s;
+/// For the successor of a duetd that was reloaded, as by an upgrade.
+constexpr Duration reload_patience = 15s;
+/// Enough for the slowest test that is allowed, after an examination that was under way.
+constexpr Duration fresh_report_limit = 1min;
 
 const NodeState& target_in(const ClusterView& view) {
   const auto other = std::ranges::find_if(view.effective.nodes, [&](const Node& one) { return one.id != view.self; });
   return view.state.node(other == view.effective.nodes.end() ? NodeId{} : other->id);
 }
 
-std::string health_fault(const ClusterView& view) {
+/// The service runs, but the other node may not take it over.
+bool is_pinned(const Finding& reason) {
+  return reason.code == Code::resource_barred || reason.code == Code::resource_uncovered;
+}
+
+std::optional<Finding> health_fault(const ClusterView& view, bool accepts_pinned) {
   const Plan plan = plan_of(view);
-  const StatusModel status = status_model(view, plan);
-  if (!status.reasons.empty()) return status.reasons.front().text;
-  return plan.operations.empty() ? "" : plan.operations.front().resource + " is being started or stopped";
+  for (const Finding& reason : status_model(view, plan).reasons) {
+    if (!accepts_pinned || !is_pinned(reason)) return reason;
+  }
+  if (plan.operations.empty()) return std::nullopt;
+  return Finding{.text = plan.operations.front().resource + " is being started or stopped"};
+}
+
+std::set<ObjectId> stopped_without_peer(ClusterView view) {
+  const Plan with_peer = plan_of(view);
+  for (auto& [id, node] : view.state.nodes) node.leaving = id != view.self;
+  std::set<ObjectId> stopped;
+  for (const auto& [id, placed] : plan_of(view).placement) {
+    if (!placed.node && with_peer.placement.at(id).node) stopped.insert(id);
+  }
+  return stopped;
 }
 
 std::map<ObjectId, std::int32_t> own_fail_counts(const ClusterView& view) {
@@ -73,9 +96,18 @@ Result<ClusterView> RebootRun::view_on(const std::string& node) {
   return fail(Errc::refused, fmt::format("the status of {} cannot be read", node), reply ? "" : reply.error().what);
 }
 
+Result<ClusterView> RebootRun::own_view() {
+  for (const Instant began = hooks_.now();; hooks_.sleep(look_again)) {
+    auto view = view_on(self_);
+    if (view && view->state.node(view->self).membership == Membership::joined) return view;
+    if (hooks_.now() - began < reload_patience) continue;
+    if (!view) return view;
+    return fail(Errc::refused, self_ + " is not in the cluster");
+  }
+}
+
 Result<void> RebootRun::order(const std::string& node, RebootStep step, const BootId& boot) {
-  const NodeRequestBody request = RebootMachine{step, boot};
-  const auto done = nodes_.ask(node, request, node_traits(request).limit);
+  const auto done = ask_node(nodes_, node, RebootMachine{step, boot});
   return done ? Result<void>{} : tl::unexpected{on_node(node, done.error())};
 }
 
@@ -85,35 +117,67 @@ Result<void> RebootRun::reason_to_end(const ClusterView& view) const {
     return fail(Errc::refused, "a node was lost or fenced", "", "duet events");
   if (view.state.node(view.self).incarnation.boot != job_.runner_boot)
     return fail(Errc::refused, self_ + " has rebooted since the command");
+  if (view.state.node(view.self).leaving) return fail(Errc::refused, self_ + " is leaving the cluster");
   if (hooks_.is_cancelled()) return fail(Errc::refused, "an administrator has cancelled the job");
   return {};
 }
 
-Result<void> RebootRun::await(const Condition& condition) {
+Result<void> RebootRun::await(const Condition& condition, int looks) {
   for (int held = 0;; hooks_.sleep(look_again)) {
-    const auto view = view_on(self_);
+    const auto view = own_view();
     if (!view) return tl::unexpected{view.error()};
     if (auto goes_on = reason_to_end(*view); !goes_on) return goes_on;
     const auto awaited = condition(*view);
     if (!awaited) return tl::unexpected{awaited.error()};
     if (hooks_.now() >= deadline_) return fail(Errc::timeout, "the job has expired", *awaited);
     held = awaited->empty() ? held + 1 : 0;
-    if (held == steady_looks) return {};
+    if (held == looks) return {};
   }
 }
 
 /// Each node has warnings of its own, so both are asked.
-std::string RebootRun::unhealthy(const ClusterView& view) {
-  if (std::string fault = health_fault(view); !fault.empty()) return fault;
+std::optional<Finding> RebootRun::unhealthy(const ClusterView& view) {
+  if (auto fault = health_fault(view, job_.force)) return fault;
   const auto other = view_on(target_);
-  return other ? health_fault(*other) : other.error().what;
+  return other ? health_fault(*other, job_.force) : Finding{.text = other.error().what};
+}
+
+/// The health names a file that differs only after minutes, but the services would use it at once.
+Result<void> RebootRun::check_pair(const ClusterView& view) {
+  if (!view.unequal_files.empty()) {
+    return fail(Errc::refused, fmt::format("the file {} differs between the nodes", view.unequal_files.front()), "",
+                "make it equal first, for example with 'duet rollout'");
+  }
+  const auto fault = unhealthy(view);
+  if (!fault) return {};
+  return fail(Errc::refused, "the health is not OK", fault->text,
+              is_pinned(*fault) ? "add --force if that service may stop while its node reboots" : "");
+}
+
+/// Has both nodes examine their readiness, and waits for the results.
+Result<void> RebootRun::renew_reports() {
+  const auto before = own_view();
+  if (!before) return tl::unexpected{before.error()};
+  if (auto asked = hooks_.renew_readiness(); !asked) return asked;
+  const Instant began = hooks_.now();
+  const auto has_reports = [&](const ClusterView& view) -> Result<std::string> {
+    for (const auto& [id, node] : view.state.nodes) {
+      const auto& old = before->state.node(id).fitness.readiness;
+      if (!old || (node.fitness.readiness && node.fitness.readiness->round != old->round)) continue;
+      const std::string lack = view.effective.node_name(id) + " has not finished examining its readiness";
+      if (hooks_.now() - began > fresh_report_limit) return fail(Errc::refused, lack);
+      return lack;
+    }
+    return "";
+  };
+  return await(has_reports, 1);
 }
 
 Result<void> RebootRun::check() {
   const auto refuse = [this](const Error& reason) {
     return standing(reason, target_ + " is not rebooted", "duet why");
   };
-  const auto view = view_on(self_);
+  const auto view = own_view();
   if (!view) return refuse(view.error());
   if (job_.time_left <= Duration{0}) return refuse({Errc::timeout, "the job has expired"});
   if (target_in(*view).membership != Membership::joined) return refuse({Errc::refused, "it is not in the cluster"});
@@ -122,13 +186,16 @@ Result<void> RebootRun::check() {
   Result<void> good = order(target_, RebootStep::check, job_.target_boot);
   if (good && job_.both) good = order(self_, RebootStep::check, job_.runner_boot);
   if (good) good = reason_to_end(*view);
+  if (good) good = check_pair(*view);
   if (!good) return refuse(good.error());
-  if (const std::string fault = unhealthy(*view); !fault.empty())
-    return refuse({Errc::refused, "the health is not OK", fault});
+  if (job_.force) may_stop_ = stopped_without_peer(*view);
   return {};
 }
 
-Result<std::string> RebootRun::takeover(const ClusterView& view) {
+Result<std::string> RebootRun::takeover(ClusterView view) {
+  for (Primitive& primitive : view.effective.primitives) {
+    if (may_stop_.contains(primitive.id)) primitive.meta["target-role"] = "Stopped";
+  }
   for (const auto& [id, count] : own_fail_counts(view)) {
     if (count > fail_counts_[id]) return fail(Errc::refused, fmt::format("{} has failed on {}", id, self_));
   }
@@ -152,35 +219,45 @@ Result<std::string> RebootRun::takeover(const ClusterView& view) {
 
 Result<void> RebootRun::move_services() {
   hooks_.say(fmt::format("{}: leaving the cluster, so that {} runs all services", target_, self_));
+  if (!may_stop_.empty()) hooks_.say(fmt::format("{}: stopped until {} is back", fmt::join(may_stop_, ", "), target_));
   if (const auto left = order(target_, RebootStep::leave, job_.target_boot); !left) {
     const char* const doubt = left.error().code == Errc::busy ? "" : ", and may have left the cluster";
     return standing(left.error(), target_ + " is not rebooted" + doubt, "duet status");
   }
   last_progress_ = hooks_.now();
-  const auto served = await([this](const ClusterView& view) { return takeover(view); });
-  if (served) return {};
-  // The node has served until now, so it can take the services back, unless the whole cluster is being stopped.
+  const auto served = await([this](const ClusterView& view) { return takeover(view); }, steady_looks);
+  return served ? served : bring_back(served.error());
+}
+
+/// The node has served until now, so it can take the services back, unless the whole cluster is being stopped.
+tl::unexpected<Error> RebootRun::bring_back(const Error& reason) {
   const auto view = view_on(self_);
-  const bool is_back = view && !view->state.node(view->self).leaving &&
-                       order(target_, RebootStep::check, job_.target_boot) &&
-                       nodes_.ask(target_, ControlCluster{ClusterVerb::start}, limit_of(ClusterVerb::start));
-  return standing(served.error(),
+  const auto checked = order(target_, RebootStep::check, job_.target_boot);
+  const bool is_same_boot = checked || checked.error().code == Errc::busy;  // busy: a lock of logind
+  const bool is_back = view && !view->state.node(view->self).leaving && is_same_boot &&
+                       ask_node(nodes_, target_, ControlCluster{ClusterVerb::start});
+  return standing(reason,
                   fmt::format("{} is not rebooted, and {}", target_,
                               is_back ? "the cluster was started there again" : "has left the cluster"),
                   "duet status");
 }
 
 Result<BootId> RebootRun::run() {
+  if (const auto good = check(); !good) return tl::unexpected{good.error()};
+  if (const auto fresh = renew_reports(); !fresh)
+    return standing(fresh.error(), target_ + " is not rebooted", "duet why");
+  if (const auto good = check(); !good) return tl::unexpected{good.error()};
   if (const auto moved = move_services(); !moved) return tl::unexpected{moved.error()};
   hooks_.say(fmt::format("{}: rebooting; {} has recorded the leave and is serving", target_, self_));
   const Instant began = hooks_.now();
   // The shutdown may cut off the reply.
-  if (const auto sent = order(target_, RebootStep::reboot, job_.target_boot);
-      !sent && sent.error().code != Errc::unknown_result)
+  const auto sent = order(target_, RebootStep::reboot, job_.target_boot);
+  if (!sent && sent.error().code == Errc::busy) return bring_back(sent.error());
+  if (!sent && sent.error().code != Errc::unknown_result)
     return standing(sent.error(), target_ + " is not rebooted, and has left the cluster",
                     "duet cluster start " + target_);
   BootId boot;
-  const auto back = await([&](const ClusterView& view) -> Result<std::string> {
+  const auto is_back = [&](const ClusterView& view) -> Result<std::string> {
     const NodeState& target = target_in(view);
     if (target.membership != Membership::joined) return target_ + " has not joined the cluster";
     if (target.incarnation.boot == job_.target_boot) return fail(Errc::refused, "it has joined without a reboot");
@@ -189,8 +266,9 @@ Result<BootId> RebootRun::run() {
       hooks_.say(fmt::format("{}: back after {}s; waiting for Health OK", target_, (hooks_.now() - began) / 1s));
     }
     if (target.incarnation.boot != boot) return fail(Errc::refused, "it has rebooted once more");
-    return unhealthy(view);
-  });
+    return unhealthy(view).value_or(Finding{}).text;
+  };
+  const auto back = await(is_back, steady_looks);
   if (!back) {
     return standing(
         back.error(),
@@ -199,7 +277,15 @@ Result<BootId> RebootRun::run() {
                     self_),
         "duet status");
   }
-  hooks_.say(target_ + ": rebooted; Health OK");
+  hooks_.say(target_ + (job_.force ? ": rebooted; all services run" : ": rebooted; Health OK"));
+  // The other node checks again before its half of the job, but up to 0.4.0 without fresh reports and without the
+  // files.
+  if (const auto view = own_view(); job_.both && (!view || view->peer_minor < view->own_minor)) {
+    const auto renewed = renew_reports();
+    const auto fresh = renewed ? own_view() : tl::unexpected{renewed.error()};
+    const auto good = fresh ? check_pair(*fresh) : tl::unexpected{fresh.error()};
+    if (!good) return standing(good.error(), self_ + " is not rebooted", "duet why");
+  }
   return boot;
 }
 

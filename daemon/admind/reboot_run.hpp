@@ -19,11 +19,13 @@ class RebootRun {
     std::function<void(Duration)> sleep;
     std::function<void(const std::string&)> say;
     std::function<bool()> is_cancelled;
+    std::function<Result<void>()> renew_readiness;
   };
   RebootRun(Nodes& nodes, std::string target, const RebootJob& job, Hooks hooks);
 
-  /// Whether the job may begin; changes nothing.
+  /// Whether the job may begin, by the nodes' latest reports; changes nothing.
   [[nodiscard]] Result<void> check();
+  /// Repeats check() with fresh reports first.
   /// Returns the target's new boot once the health is OK again. An error says where things stand.
   [[nodiscard]] Result<BootId> run();
 
@@ -34,9 +36,13 @@ class RebootRun {
   [[nodiscard]] Result<ClusterView> view_on(const std::string& node);
   [[nodiscard]] Result<void> order(const std::string& node, RebootStep step, const BootId& boot);
   [[nodiscard]] Result<void> reason_to_end(const ClusterView& view) const;
-  [[nodiscard]] Result<void> await(const Condition& condition);
-  [[nodiscard]] Result<std::string> takeover(const ClusterView& view);
-  [[nodiscard]] std::string unhealthy(const ClusterView& view);
+  [[nodiscard]] Result<void> await(const Condition& condition, int looks);
+  [[nodiscard]] Result<ClusterView> own_view();
+  [[nodiscard]] Result<void> renew_reports();
+  [[nodiscard]] Result<void> check_pair(const ClusterView& view);
+  [[nodiscard]] Result<std::string> takeover(ClusterView view);
+  [[nodiscard]] std::optional<Finding> unhealthy(const ClusterView& view);
+  [[nodiscard]] tl::unexpected<Error> bring_back(const Error& reason);
   [[nodiscard]] Result<void> move_services();
 
   Nodes& nodes_;
@@ -47,6 +53,7 @@ class RebootRun {
   Instant deadline_;
   std::set<std::string> fencings_;                ///< those from before the job
   std::map<ObjectId, std::int32_t> fail_counts_;  ///< on this node, before the job
+  std::set<ObjectId> may_stop_;                   ///< with `force`: what cannot run on this node
   Instant last_progress_;                         ///< when the takeover was last seen to work or to be done
 };
 

@@ -6,6 +6,7 @@
 
 #include "cli/change/planned_step.hpp"
 #include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/planned_job.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
@@ -59,6 +60,12 @@ Outcome<Exit> follow_reboots(Shell& shell, RebootOrder order) {
   }
 }
 
+/// Both nodes know how a job has ended, but only the one that ran it has its lines.
+bool says_more(const RebootJob& job, const RebootJob& other) {
+  if (job.id != other.id) return job.age < other.age;
+  return std::pair{job.state, job.lines.size()} > std::pair{other.state, other.lines.size()};
+}
+
 /// --status and --cancel. They use corosync.conf, because duetd of this node may have left.
 Outcome<Exit> find_reboots(Shell& shell, RebootVerb verb) {
   const auto text = shell.machine().corosync_conf();
@@ -75,7 +82,7 @@ Outcome<Exit> find_reboots(Shell& shell, RebootVerb verb) {
     }
     if (!job) unheard = job.error();
     if (!job || job->state == RebootState::none) continue;
-    if (job->state == RebootState::running || (verb == RebootVerb::query && (!newest || job->age < newest->job.age)))
+    if (job->state == RebootState::running || (verb == RebootVerb::query && (!newest || says_more(*job, newest->job))))
       newest = RebootOrder{nodes[i].name, nodes[(i + 1) % nodes.size()].name, std::move(*job)};
   }
   if (!newest)
@@ -96,6 +103,7 @@ Outcome<RebootOrder> plan_reboots(const ClusterView& view, const Invocation& cal
   if (!time || *time < 1s || *time > 24h)
     return usage_failure(fmt::format("--expires-after={} is not a time from 1s to 24h", cited(limit)),
                          "--expires-after=45min");
+  // duet-admind compares the files too, but not that of 0.4.0.
   const auto files_of = [&](NodeId node) { return view.state.node(node).fitness.readiness.value_or(Readiness{}); };
   for (const FileDigest& file : differing_files(files_of(*first), files_of(other))) {
     if (file.name.empty()) continue;
@@ -108,7 +116,8 @@ Outcome<RebootOrder> plan_reboots(const ClusterView& view, const Invocation& cal
                      {.runner_boot = view.state.node(other).incarnation.boot,
                       .target_boot = view.state.node(*first).incarnation.boot,
                       .both = call.has("all"),
-                      .time_left = *time}};
+                      .time_left = *time,
+                      .force = call.has("force")}};
 }
 
 }  // namespace
@@ -121,6 +130,7 @@ Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
       return usage_failure("--status and --cancel take neither --dry-run nor --expires-after");
     return find_reboots(shell, call.has("cancel") ? RebootVerb::cancel : RebootVerb::query);
   }
+  if (auto idle = refuse_beside_job(shell); !idle) return tl::unexpected(idle.error());
   Invocation thorough = call;
   thorough.options.emplace_back("safe", "");
   if (!renew_readiness(shell, thorough))
@@ -130,7 +140,7 @@ Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
   if (!planned) return tl::unexpected(planned.error());
   const auto checked = ask_reboot(shell, planned->runner, RebootVerb::check, planned->job);
   if (!checked) {
-    // The runner may be away because an earlier job is rebooting it.
+    // The runner may be away because a job of an older node, which has no record, is rebooting it.
     const auto earlier = ask_reboot(shell, planned->target, RebootVerb::query);
     if (!earlier || earlier->state != RebootState::running) return tl::unexpected(checked.error());
     return failure(

@@ -8,6 +8,7 @@
 #include "cli/change/device_trial.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
+#include "cli/commands/cluster/planned_job.hpp"
 #include "cli/commands/fencing/sbd.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/render/corosync_text.hpp"
@@ -26,6 +27,8 @@
 namespace duet::cli {
 
 namespace {
+
+constexpr Duration rename_limit = 15min;  ///< for two tests of slow fence devices
 
 /// The node that has this name in the configuration, or else in corosync.conf.
 Result<NodeId> node_to_rename(const ClusterConfig& config, const setup::ConfEntry& conf, const std::string& name) {
@@ -72,6 +75,16 @@ class NodeRename {
     if (!tried) return tl::unexpected(tried.error());
     warn_of_old_name();
     if (call_.has("dry-run")) return only_shown(shell_, changes_text() + tried->preview);
+    const PlannedJob job{PlannedJob::Kind::corosync_change,
+                         fmt::format("rename of {} to {}", call_.args[0], call_.args[1])};
+    return run_planned_job(shell_, "", job, rename_limit, [this](const std::string& id) {
+      job_ = id;
+      return rename();
+    });
+  }
+
+ private:
+  Outcome<Exit> rename() {
     if (auto good = prove_fencing(view_.effective); !good) return tl::unexpected(good.error());
     const HeldInterrupt held;
     if (auto done = apply(); !done) {
@@ -84,7 +97,6 @@ class NodeRename {
     return ordered(shell_, {});
   }
 
- private:
   Result<void> plan() {
     const auto node = node_to_rename(view_.effective, conf_.tree, call_.args[0]);
     if (!node) return tl::unexpected{node.error()};
@@ -154,7 +166,7 @@ class NodeRename {
 
   Outcome<void> apply() {
     if (!new_conf_.empty()) {
-      const auto sent = order(shell_, ChangeCorosync{.conf = new_conf_, .based_on = conf_.digest});
+      const auto sent = order(shell_, ChangeCorosync{.conf = new_conf_, .based_on = conf_.digest, .job = job_});
       if (!sent) return tl::unexpected(sent.error());
       conf_changed_ = true;
     }
@@ -175,7 +187,8 @@ class NodeRename {
       if (!send_change(shell_, call_, edits, false)) return false;
     }
     return !conf_changed_ ||
-           order(shell_, ChangeCorosync{.conf = conf_.text, .based_on = to_hex(sha256(as_bytes(new_conf_)))});
+           order(shell_,
+                 ChangeCorosync{.conf = conf_.text, .based_on = to_hex(sha256(as_bytes(new_conf_))), .job = job_});
   }
 
   Shell& shell_;
@@ -185,6 +198,7 @@ class NodeRename {
   NodeId node_;
   ClusterConfig after_;
   std::string new_conf_;  ///< empty: corosync.conf has the name already
+  std::string job_;
   bool conf_changed_ = false;
   bool committed_ = false;
 };
@@ -192,6 +206,7 @@ class NodeRename {
 }  // namespace
 
 Outcome<Exit> node_rename(Shell& shell, const Invocation& call) {
+  if (auto idle = refuse_beside_job(shell); !idle) return tl::unexpected(idle.error());
   auto conf = load_conf(shell, call);
   if (!conf) return tl::unexpected(conf.error());
   const auto view = shell.view();

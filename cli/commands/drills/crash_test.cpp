@@ -6,6 +6,7 @@
 
 #include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/planned_job.hpp"
 #include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/commands/drills/drill.hpp"
 #include "cli/commands/drills/drill_checks.hpp"
@@ -25,9 +26,10 @@ namespace duet::cli {
 
 namespace {
 
-constexpr Duration whole_limit = 10min;  // a machine that was fenced boots, and joins
-constexpr Duration at_rest = 2s;         // whole for so long: a return that moves something does it at once
-constexpr Duration probe_limit = 3s;     // for the first answer, before anything is done
+constexpr Duration whole_limit = 10min;               // a machine that was fenced boots, and joins
+constexpr Duration round_limit = whole_limit + 6min;  // with the move back
+constexpr Duration at_rest = 2s;      // whole for so long: a return that moves something does it at once
+constexpr Duration probe_limit = 3s;  // for the first answer, before anything is done
 constexpr std::uint64_t rounds_max = 100;
 
 struct DrillWish {
@@ -308,13 +310,18 @@ Outcome<Exit> crash_test(Shell& shell, const Invocation& call) {
   if (!wish) return tl::unexpected(wish.error());
   const auto observer = find_observer(shell, *wish);
   if (!observer) return tl::unexpected(observer.error());
+  if (auto idle = refuse_beside_job(shell); !idle) return tl::unexpected(idle.error());
   const ClusterView view = **shell.view();
   if (auto good = may_begin(shell, *wish, view, *observer); !good) return tl::unexpected(good.error());
   const std::string what = announcement(view, *wish);
   if (call.has("dry-run")) return would(shell, what);
   if (auto sure = confirm(shell, what, wish->target); !sure) return tl::unexpected(sure.error());
   if (shell.yes) shell.note(what + "\n");
-  return repeat(shell, *wish);
+  const PlannedJob job{PlannedJob::Kind::crash_test,
+                       fmt::format("crash test of {} ({})", wish->target, wish->method->name)};
+  return run_planned_job(shell, *observer == Observer::this_node ? "" : view.node_name, job,
+                         static_cast<int>(wish->rounds) * round_limit,
+                         [&](const std::string&) { return repeat(shell, *wish); });
 }
 
 }  // namespace duet::cli

@@ -113,6 +113,10 @@ class FakeSetup final : public Setup {
       if (found == known.end()) known.emplace_back(secret->value.view());
       return kept;
     }
+    if (const auto* control = std::get_if<ControlJobOn>(&body)) {
+      admind_.jobs.push_back(control->request);
+      return SetupResult{admind_.other_job, {}, "job", {}, {}};
+    }
     admind_.requests.push_back(body);
     if (std::holds_alternative<AskDuetdOn>(body)) now_ = now_ + 100ms;  // a duetd that has no news waits for them
     if (waiting.idle) waiting.idle();

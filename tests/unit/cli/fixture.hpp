@@ -21,8 +21,10 @@ inline constexpr NodeId server4{2};
 /// What the fake duet-admind was asked, and says.
 struct FakeAdmind {
   bool down = false;
-  std::vector<SetupRequestBody> requests;  ///< but for KeepSecret
-  std::vector<std::string> secrets;        ///< that it was to keep; "secret:000...1" refers to the second
+  std::vector<SetupRequestBody> requests;  ///< but for KeepSecret and ControlJobOn
+  std::vector<ControlJob> jobs;
+  std::optional<Error> other_job;    ///< the answer to each of `jobs`
+  std::vector<std::string> secrets;  ///< that it was to keep; "secret:000...1" refers to the second
   /// Answers a request; `say` prints one of its lines. Absent: everything is done in silence.
   std::function<SetupResult(const SetupRequestBody& request, const std::function<void(SetupProgress)>& say)> answer;
 };

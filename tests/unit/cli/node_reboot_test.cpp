@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // node reboot: the command, and the steps of duet-admind on views of the tutorial's cluster.
 #include "core/codec/ipc_codec.hpp"
-#include "daemon/admind/reboot_desk.hpp"
 #include "daemon/admind/reboot_run.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
@@ -19,11 +18,14 @@ struct Stage : admind::Nodes {
   NodeState& target() { return view.state.nodes[server4]; }
   admind::NodeAnswer ask(const std::string& /*node*/, const NodeRequestBody& request, Duration /*limit*/) override {
     if (std::holds_alternative<AskDuetd>(request)) {
-      const Bytes bytes = encode(IpcReply{1, view});
+      ClusterView shown = view;
+      if (starting_looks-- > 0) shown.state.nodes[server1] = {};
+      const Bytes bytes = encode(IpcReply{1, shown});
       return DuetdAnswer{{bytes.begin(), bytes.end()}};
     }
     if (std::holds_alternative<ControlCluster>(request)) steps += "start ";
     const auto* order = std::get_if<RebootMachine>(&request);
+    if (order != nullptr && is_locked) return fail(Errc::busy, "apt blocks a shutdown");
     if (order == nullptr || order->step == RebootStep::check) return {};
     CHECK(order->boot == target().incarnation.boot);
     const bool leaves = order->step == RebootStep::leave;
@@ -44,20 +46,32 @@ struct Stage : admind::Nodes {
     Instant now;
     const RebootJob job{.runner_boot = view.state.node(server1).incarnation.boot,
                         .target_boot = target().incarnation.boot,
-                        .time_left = 40s};
+                        .time_left = 40s,
+                        .force = force};
     admind::RebootRun reboot{*this,
                              "server4",
                              job,
                              {[&] { return now; }, [&](Duration time) { now = now + time; }, [](const std::string&) {},
-                              [&] { return is_cancelled; }}};
-    const auto checked = reboot.check();
-    const auto done = checked ? reboot.run() : tl::unexpected{checked.error()};
+                              [&] { return is_cancelled; },
+                              [&] {
+                                renewed();
+                                return Result<void>{};
+                              }}};
+    const auto done = reboot.run();
     return steps + (done ? "done" : "| " + done.error().what + ": " + done.error().why);
   }
 
   ClusterView view = tutorial_view();
   std::map<RebootStep, std::function<void()>> after;
   bool is_cancelled = false;
+  bool force = false;
+  bool is_locked = false;  ///< by logind
+  int starting_looks = 0;  ///< so many views come from a duetd that has not joined yet
+  std::function<void()> renewed = [this] {
+    for (auto& [id, node] : view.state.nodes) {
+      if (node.fitness.readiness) ++node.fitness.readiness->round;
+    }
+  };
   std::string steps;
 };
 
@@ -71,6 +85,35 @@ TEST_CASE("node reboot: the reboot needs Health OK, a recorded leave and a servi
   SECTION("a warning") {
     stage.view.warnings = {{.text = "a link is down"}};
     expected = "| server4 is not rebooted: the health is not OK: a link is down";
+  }
+  SECTION("a file that only a fresh report shows to differ") {
+    stage.renewed = [&, renew = stage.renewed] {
+      renew();
+      stage.view.unequal_files = {"haproxy.cfg"};
+    };
+    expected = "| server4 is not rebooted: the file haproxy.cfg differs";
+  }
+  SECTION("no fresh report") {
+    stage.target().fitness.readiness.emplace().round = 1;
+    stage.renewed = [] {};
+    expected = "| server4 is not rebooted: the job has expired: server4 has not finished examining";
+  }
+  SECTION("a lock that is taken during the leave") {
+    after_leave = [&] { stage.is_locked = true; };
+    expected += ", and the cluster was started there again: server4: apt blocks";
+  }
+  SECTION("a reload of duetd") {
+    after_leave = [&] { stage.starting_looks = 8; };
+    expected = "leave reboot done";
+  }
+  SECTION("a service that may run only there") {
+    stage.view.effective.locations.push_back({"ban", "hagroup", server1, Score::minus_infinity()});
+    after_leave = [&] {
+      for (const char* id : {"VIP", "haproxy"}) stop_everywhere(stage.view, id);
+    };
+    stage.after[RebootStep::reboot] = [&] { stage.serve_on(server4); };
+    stage.force = GENERATE(false, true);
+    expected = stage.force ? "leave reboot done" : "| server4 is not rebooted: the health is not OK";
   }
   SECTION("no record") {
     after_leave = [&] { stage.target().evidence.reset(); };
@@ -124,15 +167,6 @@ TEST_CASE("node reboot: the job fails without a new boot and Health OK, or at a 
     expected = "lost or fenced";
   }
   CHECK_THAT(stage.run(), Contains("server1 is left as it is") && Contains(expected));
-}
-
-TEST_CASE("node reboot: a node with a job takes no second one, and may not leave", "[cli][reboot]") {
-  Stage stage;
-  admind::RebootDesk desk{[](const auto&) { return true; }, {}};
-  CHECK(desk.check_idle());
-  CHECK(desk.control(stage, {RebootVerb::begin}));
-  CHECK_FALSE(desk.control(stage, {RebootVerb::begin}));
-  CHECK_FALSE(desk.check_idle());
 }
 
 TEST_CASE("node reboot: --all begins with the idle node, and follows the job to it", "[cli][reboot]") {

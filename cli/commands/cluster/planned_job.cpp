@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// See planned_job.hpp.
+#include "cli/commands/cluster/planned_job.hpp"
+
+#include "cli/shell/setup_failure.hpp"
+
+namespace duet::cli {
+
+Outcome<void> refuse_beside_job(Shell& shell) {
+  const auto view = shell.view();
+  if (view && !(*view)->job) return {};
+  // The view may lag behind, and a node that has left for its reboot has none.
+  const auto idle = shell.setup(ControlJobOn{view ? (*view)->node_name : "", {ControlJob::Verb::check}});
+  if (idle && idle->error && idle->error->code == Errc::busy) return failure(failure_of(*idle->error));
+  return {};
+}
+
+Outcome<Exit> run_planned_job(Shell& shell, const std::string& node, PlannedJob job, Duration limit,
+                              const std::function<Outcome<Exit>(const std::string& id)>& steps) {
+  const auto begun = shell.setup(ControlJobOn{node, {ControlJob::Verb::begin, job, limit}});
+  if (!begun) return tl::unexpected(begun.error());
+  if (const auto& error = begun->error) {
+    const bool is_older = error->code == (node.empty() ? Errc::malformed : Errc::refused);
+    return is_older ? steps("") : failure(failure_of(*error));
+  }
+  job.id = begun->text;
+  auto done = steps(job.id);
+  if (!done) job.error = Error{Errc::refused, done.error().what, done.error().why, done.error().fix};
+  if (done && *done != Exit::ok) job.error = Error{Errc::refused, ""};
+  static_cast<void>(shell.setup(ControlJobOn{node, {ControlJob::Verb::end, job}}));
+  return done;
+}
+
+}  // namespace duet::cli
