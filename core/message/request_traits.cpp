@@ -145,8 +145,9 @@ RequestTraits traits(const ChangeFile& order) {
   const char* verb = installs ? "install a new " : "examine ";
   if (order.step == FileStep::keep) verb = "keep the new ";
   if (order.step == FileStep::restore) verb = "restore the old ";
-  return {verb + order.name, logged_if(installs || order.step == FileStep::keep || order.step == FileStep::restore),
-          file_step_limit, rollout_feature, step_if(installs, PlannedJob::Kind::rollout)};
+  return {verb + file_names_text(order),
+          logged_if(installs || order.step == FileStep::keep || order.step == FileStep::restore), file_step_limit,
+          rollout_feature, step_if(installs, PlannedJob::Kind::rollout)};
 }
 RequestTraits traits(const ReadReport& read) {
   return {"make a report", logged_if(read.offset == 0), report_limit, "a report of both nodes"};
@@ -232,7 +233,7 @@ RequestTraits traits(const UnblockQuorum& /*request*/) {
   return {"stop waiting for all nodes", Logged::everywhere, command_limit, every_version};
 }
 RequestTraits traits(const RollOutFile& file) {
-  return {"roll out " + file.name + (file.dry_run ? " (dry run)" : ""), Logged::everywhere, stop_limit,
+  return {"roll out " + file_names_text(file) + (file.dry_run ? " (dry run)" : ""), Logged::everywhere, stop_limit,
           rollout_feature};
 }
 template <class Request>
