@@ -7,7 +7,7 @@ if(DUET_PRECOMPILED_HEADERS)
   duet_make_precompiled_header(optimised OPTIONS duet_optimisation)
 endif()
 
-# Makes the library duet_NAME_optimised from the sources and options of duet_NAME.
+# Makes the library duet_NAME_optimised from the sources and include paths of duet_NAME.
 function(duet_optimised_copy name)
   set(original duet_${name})
   set(copy duet_${name}_optimised)

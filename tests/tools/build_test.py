@@ -26,10 +26,14 @@ class QuickBuild(unittest.TestCase):
     def test_the_demo_and_the_gate_configure_one_folder_alike(self):
         root = self.enterContext(tempfile.TemporaryDirectory())
         with mock.patch.object(build, "ROOT", root), mock.patch("lab.procs.follow", return_value=(0, "")) as demo:
-            folder = build.quick(["duet_product"])
+            build.quick(["duet_product"])
         with mock.patch.object(parts, "ROOT", root), mock.patch("suite.command.run") as gate:
             modes.MODES["gate"].stages(None)[0].parts[0].run()
-        self.assertEqual([*demo.call_args_list[0].args[0], "-B", folder], gate.call_args_list[0].args[1])
+        self.assertEqual(demo.call_args_list[0].args[0], gate.call_args_list[0].args[1])
+
+    def test_only_the_cache_of_a_slow_gate_is_discarded(self):
+        for preset, quick, fresh in (("gate", "OFF", True), ("gate", "ON", False), ("release", "OFF", False)):
+            self.assertEqual("--fresh" in build.commands(preset, self.folder(quick), [], [])[0], fresh)
 
     def test_a_pattern_finds_only_hardened_packages(self):
         for quick, found in (("ON", []), ("OFF", ["packages/duet.deb"])):

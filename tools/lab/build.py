@@ -36,15 +36,21 @@ def package_folder(folder: str, name: str) -> str:
     return os.path.join(folder, ".lab-only", name) if is_quick(folder) else os.path.join(folder, name)
 
 
+def commands(preset: str, folder: str, targets: Sequence[str], options: Sequence[str]) -> tuple[list[str], list[str]]:
+    """The commands that configure and build a preset. The demo and the tests must agree, or each would compile anew."""
+    # An older checkout's build/gate has GCC in its cache, and CMake keeps a compiler until the cache is discarded.
+    outdated = preset == "gate" and Path(folder, "CMakeCache.txt").exists() and not is_quick(folder)
+    return (["cmake", "--preset", preset, "-B", folder, *(["--fresh"] if outdated else []), *options],
+            ["cmake", "--build", folder, "-j", str(os.cpu_count() or 2), *(["--target", *targets] if targets else [])])
+
+
 def _compile(preset: str, targets: Sequence[str], tell: Callable[[str], None], options: Sequence[str] = ()) -> str:
     """The output goes to build.log in the build directory; tell() hears every few seconds how far the build is."""
     folder = os.path.join(ROOT, "build", preset)
     os.makedirs(folder, exist_ok=True)
     log_path = os.path.join(folder, "build.log")
-    steps = [["cmake", "--preset", preset, *options],
-             ["cmake", "--build", folder, "-j", str(os.cpu_count() or 2), "--target", *targets]]
     with open(log_path, "w", encoding="utf-8") as log:
-        for step in steps:
+        for step in commands(preset, folder, targets, options):
             status, tail = procs.follow(step, log, _SECONDS, tell, r"^\[\d+/\d+\]", cwd=ROOT)
             if status != 0:
                 raise LabError(f"{' '.join(step)} failed; all of it in {log_path}:\n{tail}")

@@ -10,6 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from lab import debian13, old_tools, released, rootfs
+from lab.build import commands as build_commands
 from lab.settings import LabError
 
 from . import command, lint
@@ -62,10 +63,8 @@ def show_failure(name, ended, begin=None):
 def build(name, preset, targets=(), options=(), folder=None, timeout=2400):
     """Configures a preset and builds it (all of it, or the targets). One test: it builds."""
     folder = folder or os.path.join(ROOT, "build", preset)
-    steps = [(f"{name} configure", ["cmake", "--preset", preset, "-B", folder, *options], 300),
-             (name, ["cmake", "--build", folder, "-j", _cores(), *(["--target", *targets] if targets else [])],
-              timeout)]
-    return _run_steps(steps)
+    configure, make = build_commands(preset, folder, targets, options)
+    return _run_steps([(f"{name} configure", configure, 300), (name, make, timeout)])
 
 
 def _run_steps(steps: list[tuple[str, list[str], int]]) -> Count:
