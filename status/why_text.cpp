@@ -76,7 +76,9 @@ std::string blocked_text(const Plan& plan, const std::string& id) {
   if (block == plan.blocked.end()) return "";
   std::string text = fmt::format("  blocked: {}\n", escape_line(block->second.text, sentence_length));
   if (block->second.reason != Reason::multiple_active) return text;
-  return text + fmt::format("  to resolve: duet resource disable {0} --wait && duet resource enable {0}\n", id);
+  return text +
+         fmt::format(
+             "  to resolve, with a stop on both: duet resource disable {0} --wait && duet resource enable {0}\n", id);
 }
 
 /// For a resource that is not disabled, and still is not started.

@@ -74,10 +74,11 @@ void suggest_consensus(const setup::ConfEntry& conf, Report& report) {
   const std::uint32_t enough = setup::pair_consensus(conf);
   if (const std::uint32_t shortest = setup::shortest_consensus(conf);
       setup::link_mode_is_pending(conf) && shortest < enough) {
-    report.hint(
-        {Code::corosync_slow_consensus}, Area::corosync,
-        "link_mode=active allows a shorter consensus, but only after a restart of corosync",
-        fmt::format("restart the cluster on each node, then: duet cluster config update totem consensus={}", shortest));
+    report.hint({Code::corosync_slow_consensus}, Area::corosync,
+                "link_mode=active allows a shorter consensus, but only after a restart of corosync",
+                fmt::format("restart the cluster on each node, which moves its services, then: duet cluster config "
+                            "update totem consensus={}",
+                            shortest));
     return;
   }
   // A quorum device has timeouts of its own that count on the default.

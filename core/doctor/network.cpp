@@ -61,9 +61,10 @@ void check_fits(const Machine& machine, const Primitive& primitive, const xvm::A
   if (fit.misfit.empty()) {
     return report.passed(Area::network, machine.name, fmt::format("{} fits {}", primitive.id, fit.interface));
   }
-  report.error({Code::address_fits_nowhere, primitive.id}, Area::network, machine.name, fit.misfit,
-               fmt::format("duet resource update {} {}=ANOTHER, or nic=INTERFACE", primitive.id,
-                           primitive.agent.address_parameter()));
+  report.error(
+      {Code::address_fits_nowhere, primitive.id}, Area::network, machine.name, fit.misfit,
+      fmt::format("this restarts it: duet resource update {0} {1}=ADDRESS; or: duet resource update {0} nic=INTERFACE",
+                  primitive.id, primitive.agent.address_parameter()));
 }
 
 }  // namespace

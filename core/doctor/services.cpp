@@ -108,7 +108,10 @@ void check_foreign(const Machine& machine, const UnitFact& unit, const ForeignMa
     return;
   }
   const std::string text = fmt::format("{} {}: {}", unit.name, unit.active ? "runs" : "is enabled at boot", known.harm);
-  const std::string fix = fmt::format("systemctl disable --now {}", unit.name);
+  const bool interrupts = unit.active && unit.name != "pcsd.service";
+  const std::string fix =
+      fmt::format("{}systemctl disable --now {}",
+                  interrupts ? "this stops the services and addresses that it manages: " : "", unit.name);
   const Severity severity = known.fatal && unit.active ? Severity::error : Severity::warning;
   report.add(Area::foreign, {Code::foreign_manager, severity, unit.name, machine.name, text, fix});
 }

@@ -226,7 +226,7 @@ std::vector<Finding> unready_reasons(const ClusterView& view) {
     for (const ServiceNote& fault : readiness->faults) {
       if (view.effective.primitive(fault.resource) == nullptr) continue;  // deleted since the node's report
       reasons.push_back({Code::resource_not_ready, Severity::warning, fault.resource, name, unready_text(name, fault),
-                         fmt::format("repair it on {}; duet doctor shows more", name)});
+                         fmt::format("repair it on {}; for details: duet doctor", name)});
     }
   }
   return reasons;

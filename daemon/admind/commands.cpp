@@ -18,7 +18,8 @@ template <class Call>
 SetupResult ask_corosync(Call call) {
   const std::optional<Result<void>> done = call_within(question_limit, call);
   if (!done) {
-    return failed({Errc::timeout, "corosync does not answer", "", "journalctl -u corosync; duet cluster kill"});
+    return failed({Errc::timeout, "corosync does not answer", "",
+                   "journalctl -u corosync; as a last resort, which has this node fenced: duet cluster kill"});
   }
   return *done ? SetupResult{} : failed(done->error());
 }

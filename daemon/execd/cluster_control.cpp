@@ -38,7 +38,8 @@ ClusterControl::ClusterControl(Loop& loop, units::UnitManager& units, Hooks hook
 void ClusterControl::carry_out(ClusterVerb verb, Done done, const std::vector<std::string>& services) {
   if (verb != ClusterVerb::kill && !slow_.expired()) {
     return done(fail(Errc::busy, "the cluster services on this machine are being started or stopped",
-                     "an earlier request is still in progress", "wait, or 'duet cluster kill'"));
+                     "an earlier request is still in progress",
+                     "wait; as a last resort, which has this node fenced: duet cluster kill"));
   }
   const auto sequence = std::make_shared<Sequence>(Sequence{steps_of(verb), 0, std::move(done)});
   if (!services.empty()) {

@@ -28,7 +28,7 @@ CASES = [
      ["Error: 'soon' is not a valid value for parameter start_delay of x", "  Fix:  a whole number"]),
     ("duplicate id", VIP_WORDS, 108,
      ["Error: VIP exists with other settings", "  ip: 10.77.0.100 (now)  10.77.0.101 (asked)",
-      "  Fix:  duet resource update VIP ip=10.77.0.101"]),
+      "  Fix:  choose another id; or change it, which restarts it: duet resource update VIP ip=10.77.0.101"]),
     ("bad interval", ["resource", "create", "x", PUPPET, "op", "monitor", "interval=soon"], 64,
      ["Error: interval 'soon' is not a time", TIME_RULE]),
     ("negative interval", ["resource", "create", "x", PUPPET, "op", "monitor", "interval=-5s"], 64,

@@ -112,7 +112,7 @@ Outcome<Exit> change_sbd(Shell& shell, const Invocation& call, const std::map<st
     shell.note(fmt::format("{}: sbd {}d\n", node, verb));
   }
   shell.warn("this takes effect when the cluster is restarted",
-             "on one node after the other: duet cluster stop && duet cluster start");
+             "on one node after the other, which moves its services: duet cluster stop && duet cluster start");
   return ordered(shell, {});
 }
 

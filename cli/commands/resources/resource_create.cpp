@@ -66,6 +66,14 @@ void warn_if_alone(Shell& shell, const ClusterConfig& config, const Primitive& c
   }
 }
 
+std::string way_to_change(const Primitive& now, const Primitive& wanted) {
+  if (now.agent != wanted.agent) return "first stop and remove it: duet resource delete " + now.id;
+  std::string words;
+  for (const auto& word : changed_parameters(now.parameters, wanted.parameters)) words += " " + shell_word(word);
+  if (words.empty()) return "see how to change it: duet resource --help";
+  return fmt::format("change it, which restarts it: duet resource update {}{}", now.id, words);
+}
+
 /// Same id again: the same resource is no change, another one is E07.
 Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const ClusterConfig& config, const Primitive& wanted,
                              const std::optional<GroupPlace>& place) {
@@ -84,14 +92,11 @@ Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const Cluster
     lines.push_back(fmt::format("group: {} (now)  {} (asked)", group == nullptr ? "-" : group->id, place->group));
   }
   if (lines.empty()) return unchanged_config(shell, call);
-  std::string fix = "duet resource update " + wanted.id;
-  for (const auto& word : changed_parameters(now->parameters, wanted.parameters)) fix += " " + shell_word(word);
-  if (now->agent != wanted.agent) fix = fmt::format("choose another id, or first: duet resource delete {}", wanted.id);
   return failure({.code = Exit::exists,
                   .id = "E07",
                   .what = fmt::format("{} exists with other settings", wanted.id),
                   .detail = std::move(lines),
-                  .fix = escape_line(fix, 300),
+                  .fix = escape_line("choose another id; or " + way_to_change(*now, wanted)),
                   .subject = wanted.id});
 }
 

@@ -18,10 +18,9 @@ TEST_CASE("network: different MTU, no common network", "[doctor]") {
   const auto apart = findings(facts, check_network);
   REQUIRE(apart.size() == 2);
   CHECK_THAT(apart[0], Catch::Contains("share no network"));
-  CHECK(
-      apart[1] ==
-      "network server4 ERROR 192.168.122.100/24 fits no interface of server4 (has 192.168.123.14/24 on enp1s0) / duet "
-      "resource update VIP ip=ANOTHER, or nic=INTERFACE");
+  CHECK(apart[1] ==
+        "network server4 ERROR 192.168.122.100/24 fits no interface of server4 (has 192.168.123.14/24 on enp1s0) / "
+        "this restarts it: duet resource update VIP ip=ADDRESS; or: duet resource update VIP nic=INTERFACE");
   facts.view->effective.primitives[0].parameters["nic"] = "enp1s0";
   CHECK(findings(facts, check_network).size() == 1);
 }

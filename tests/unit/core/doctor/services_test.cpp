@@ -90,13 +90,13 @@ TEST_CASE("services: another cluster manager", "[doctor]") {
   Facts facts = healthy_pair();
   unit(facts, 0, "pacemaker.service").active = true;
   unit(facts, 1, "pcsd.service").enabled = true;
-  CHECK(
-      findings(facts, check_services) ==
-      Lines{"foreign server1 ERROR pacemaker.service runs: it starts and stops the same resources / systemctl disable "
-            "--now pacemaker.service",
-            "foreign server4 WARNING pcsd.service is enabled at boot: it uses port 2224, which duet-admind needs / "
-            "systemctl "
-            "disable --now pcsd.service"});
+  CHECK(findings(facts, check_services) ==
+        Lines{"foreign server1 ERROR pacemaker.service runs: it starts and stops the same resources / this stops the "
+              "services and addresses that it manages: systemctl disable "
+              "--now pacemaker.service",
+              "foreign server4 WARNING pcsd.service is enabled at boot: it uses port 2224, which duet-admind needs / "
+              "systemctl "
+              "disable --now pcsd.service"});
 }
 
 TEST_CASE("services: the pcsd of the package duet-pcs is no other cluster manager", "[doctor]") {
