@@ -170,6 +170,7 @@ std::string health_lines(const StatusModel& model, const OverviewOptions& option
   const std::string reason = model.reasons.empty() ? "" : " - " + model.reasons.front().text;
   std::string text = within_lines(fmt::format("{}{}{}", label, word, reason), 3, options.columns);
   text.replace(label.size(), word.size(), styled(word, options.color));
+  if (model.job) text.insert(0, within_lines("Planned job: " + escape_line(model.job->title, 200), 1, options.columns));
   if (model.reasons.empty()) return text;
   if (model.reasons.size() > 1) text += within_lines("  also: " + model.reasons[1].text, 1, options.columns);
   if (model.reasons.size() > overview_reasons)

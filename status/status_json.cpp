@@ -266,6 +266,13 @@ std::string status_json(const StatusModel& model, const StatusOptions& options) 
     json["links_down"].push_back(
         {{"link", link.link}, {"node", link.node.get()}, {"from", link.from}, {"to", link.to}});
   }
+  json["planned_jobs"] = Json::array();
+  if (const auto& job = model.job) {
+    json["planned_jobs"].push_back({{"kind", to_string(action_of(job->kind))},
+                                    {"title", job->title},
+                                    {"author", job->author},
+                                    {"began", iso_time(job->began_ms)}});
+  }
   json["unconfirmed_commit"] = model.unconfirmed;
   json["warnings"] = model.warnings;
   json["daemons"] = Json::array();

@@ -139,6 +139,10 @@ std::string summary_text(const StatusModel& model, const StatusOptions& options)
     if (!model.changed_on.empty()) text += fmt::format(" on {}", escape_line(model.changed_on, 80));
     text += fmt::format(" (commit {})\n", model.commit.index);
   }
+  if (model.job) {
+    text += fmt::format("  * Planned job:  {}, begun {} by {}\n", escape_line(model.job->title, 200),
+                        iso_time(model.job->began_ms), escape_line(model.job->author, 80));
+  }
   if (model.solo) text += "  * Changes are stored on this node only until the other node returns\n";
   text += fmt::format("  * {} {} configured\n", model.nodes.size(), model.nodes.size() == 1 ? "node" : "nodes");
   return text + fmt::format("  * {}\n", instances_text(model));

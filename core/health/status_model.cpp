@@ -215,6 +215,7 @@ StatusModel status_model(const ClusterView& view, const Plan& plan) {
                           location.role == ResourceRole::promoted});
   }
   model.links_down = view.links_down;
+  model.job = view.job;
   if (view.committed.unconfirmed) model.unconfirmed = view.committed.unconfirmed->since.index;
   add_fencing(view, model);
   add_versions(view, model);

@@ -151,6 +151,7 @@ struct StatusModel {
   std::vector<FailedAction> failed_actions;
   std::vector<Ban> bans;
   std::vector<LinkFault> links_down;
+  std::optional<PlannedJob> job;
   std::uint64_t unconfirmed = 0;  ///< the commit that is taken back if nobody confirms it; 0: none
   std::vector<FenceLine> failed_fencing;
   std::vector<FenceLine> pending_fencing;

@@ -59,6 +59,12 @@ std::string_view to_string(EventResult result) {
   return result_words.at(static_cast<std::size_t>(result));
 }
 
+EventAction action_of(PlannedJob::Kind kind) {
+  constexpr std::array actions{EventAction::reboot, EventAction::rollout, EventAction::corosync_change,
+                               EventAction::crash_test};
+  return actions.at(static_cast<std::size_t>(kind));
+}
+
 std::string move_text(const MoveRecord& move) {
   std::string outcome = move.started ? "" : ", where its start failed";
   if (move.away_ms) outcome = fmt::format(", away for {}.{:03}s", *move.away_ms / 1000, *move.away_ms % 1000);

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/message/planned_job.hpp"
 #include "core/model/move_record.hpp"
 #include "core/model/state.hpp"
 
@@ -83,6 +84,7 @@ struct EventFacts {
 /// The words of the JSON output: "power-off", "failed".
 [[nodiscard]] std::string_view to_string(EventAction action);
 [[nodiscard]] std::string_view to_string(EventResult result);
+[[nodiscard]] EventAction action_of(PlannedJob::Kind kind);
 
 /// Whether the event reports the end of an agent's operation, so that `status` and `exit_code` apply.
 [[nodiscard]] constexpr bool is_operation(EventAction action) {

@@ -42,10 +42,7 @@ EventFacts evidence_facts(const Evidence& evidence) {
 
 /// Readers see events, so the `why` of an error stays out: it may quote a file.
 EventFacts job_facts(const PlannedJob& job) {
-  constexpr std::array actions{EventAction::reboot, EventAction::rollout, EventAction::corosync_change,
-                               EventAction::crash_test};
-  EventFacts facts{
-      .action = actions.at(static_cast<std::size_t>(job.kind)), .result = EventResult::lost, .author = job.author};
+  EventFacts facts{.action = action_of(job.kind), .result = EventResult::lost, .author = job.author};
   const char* end = job.state == PlannedJob::State::unheard ? "has no known outcome" : "was interrupted";
   if (job.state == PlannedJob::State::succeeded) std::tie(facts.result, end) = std::pair{EventResult::ok, "succeeded"};
   if (job.state == PlannedJob::State::failed) std::tie(facts.result, end) = std::pair{EventResult::failed, "failed"};

@@ -133,6 +133,7 @@ Html health_section(const Snapshot& snapshot) {
     reasons += Html{R"(<li class="{}"><span>{}</span>{}</li>)", ascii_lower(to_string(health_of(reason.severity))),
                     reason.text, reason.fix.empty() ? Html{} : Html{"<code>{}</code>", reason.fix}};
   }
+  if (model.job) reasons += Html{R"(<li class="ok"><span>Planned job: {}</span></li>)", model.job->title};
   const char* meaning = "Everything that should run is running, and failover is ready.";
   if (model.health == Health::warning) meaning = "No resource is down, but the cluster needs attention.";
   if (model.health == Health::down) meaning = "Something is not running as it should.";

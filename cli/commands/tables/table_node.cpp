@@ -4,6 +4,7 @@
 
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/tables/table.hpp"
+#include "core/message/planned_work.hpp"
 
 namespace duet::cli {
 
@@ -44,13 +45,14 @@ constexpr std::array node_table{
             .run = node_unmaintenance},
     Command{
         .words = "node reboot",
-        .synopsis = "NODE | --all [--expires-after=TIME] | --status | --cancel",
+        .synopsis = "NODE | --all [--expires-after=TIME] [--force] | --status | --cancel",
         .summary = "Move the services, reboot a node and wait for Health OK; with --all, then the other node.",
         .options = "all expires-after status cancel dry-run",
         .examples = "node reboot --all | for example after a kernel update\n"
                     "node reboot server1 --dry-run | only check that it would be accepted\n"
                     "node reboot --status | after your connection was lost",
-        .exits = "0 done   1 refused or stopped   75 another job runs   105 no job   112 result unknown   124 expired",
+        .exits =
+            "0 done   1 refused or stopped   75 another job or a lock   105 no job   112 result unknown   124 expired",
         .see = "duet node standby, duet cluster enable",
         .json = true,
         .max_args = 1,
