@@ -130,7 +130,9 @@ std::vector<std::string> service_row(const ClusterView& view, const Risks& risks
   const auto is_covered = [&](const std::string& node) {
     return risks.contains(node) && std::ranges::count(risks.at(node), name, &ServiceRisk::service) == 0;
   };
-  const auto is_movable = [](const ItemStatus& item) { return item.managed && !item.blocked; };
+  const auto is_movable = [](const ItemStatus& item) {
+    return item.managed && !item.blocked && !(item.should_run && item.role == RunState::stopped);
+  };
   const bool is_ready = std::ranges::all_of(nodes, is_covered) && std::ranges::all_of(service.items, is_movable);
   const char* const failover = nodes.empty() ? "-" : is_ready ? "ready" : "not ready";
   if (nodes.empty()) nodes.insert(service.instance_node.empty() ? "-" : service.instance_node);

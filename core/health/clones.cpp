@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/finding_codes.hpp"
@@ -109,9 +110,10 @@ std::vector<Finding> clone_health(const ClusterView& view, const Plan& plan, std
     const std::string where = instance.instance_node.empty() ? "" : " on " + instance.instance_node;
     const char* state = item->failed ? "failed" : item->role == RunState::starting ? "is starting" : "is not running";
     if (item->role == RunState::unknown) state = "is in an unknown state";
+    const std::string retry = reasons.empty() ? next_retry(view, item->id) : "";
     const bool has_reason = !item->reason.empty() && item->role != RunState::starting;
     reasons.push_back({inactive_code(*item), any_up ? Severity::warning : unserved, item->id, instance.instance_node,
-                       fmt::format("{} {}{}{}", item->id, state, where,
+                       fmt::format("{} {}{}{}{}", item->id, state, where, retry.empty() ? "" : " (next " + retry + ")",
                                    has_reason ? ": " + escape_line(item->reason, clone_reason_length) : ""),
                        why});
   }

@@ -204,9 +204,7 @@ class Judge {
     for (std::size_t at = 0; at < model_.resources.size(); at += entries_at(model_, at).size()) {
       const GroupStatus& group = model_.resources[at];
       if (!group.clone.empty()) {
-        std::vector<Finding> reasons = clone_health(view_, plan_, entries_at(model_, at));
-        if (!reasons.empty()) reasons.front().text += retry_clause(group.items.front().id);
-        add_all(std::move(reasons));
+        add_all(clone_health(view_, plan_, entries_at(model_, at)));
         continue;
       }
       const auto item = std::find_if(group.items.begin(), group.items.end(), [](const ItemStatus& i) {
@@ -218,23 +216,20 @@ class Judge {
       const bool unsure = item->role == RunState::unknown && view_.state.joined().empty();
       if (unsure) continue;  // said once for the whole node
       add({inactive_code(*item), item->role == RunState::unknown ? Severity::unknown : Severity::error, name,
-           item->first_node(), sentence(name, *item) + retry_clause(item->id), fmt::format("duet why {}", name)});
+           item->first_node(), sentence(name, *item, next_retry(view_, item->id)), fmt::format("duet why {}", name)});
       const bool with_reason = !item->blocked && item->role != RunState::starting;
       if (with_reason && !item->reason.empty()) quoted_.insert(stopped_why(view_, plan_, item->id).reason);
     }
   }
 
-  [[nodiscard]] std::string retry_clause(const ObjectId& id) const {
-    const std::string retry = next_retry(view_, id);
-    return retry.empty() ? "" : "; next " + retry;
-  }
-
-  [[nodiscard]] static std::string sentence(const std::string& name, const ItemStatus& item) {
+  [[nodiscard]] static std::string sentence(const std::string& name, const ItemStatus& item, const std::string& retry) {
     const std::string where = item.nodes.empty() ? "" : " on " + item.nodes.front();
     if (item.role == RunState::starting) return fmt::format("{} is starting{}", name, where);
-    const std::string what = item.role == RunState::failed    ? fmt::format("{} failed{}", name, where)
-                             : item.role == RunState::unknown ? fmt::format("{} is in an unknown state{}", name, where)
-                                                              : fmt::format("{} is not running", name);
+    const std::string what =
+        item.role == RunState::failed ? fmt::format("{} failed{}", name, where)
+        : item.role == RunState::unknown
+            ? fmt::format("{} is in an unknown state{}", name, where)
+            : fmt::format("{} is not running{}", name, retry.empty() ? "" : " (next " + retry + ")");
     return item.reason.empty() ? what : fmt::format("{}: {}", what, escape_line(item.reason, quoting_clause_length));
   }
 
