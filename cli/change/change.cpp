@@ -374,15 +374,23 @@ Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& chang
   const bool waits = call.has("wait");
   const bool tell_at_end = waits && shell.format == Format::json;  // one object: the result, or why it did not come
   if (!tell_at_end) tell();
+  // Without this line, an error after the commit would look like a refusal.
+  const auto too_late = [&](Failure why) {
+    const ConfigPosition& old = before.committed.position;
+    if (std::holds_alternative<std::vector<ConfigEdit>>(change.body) && !reply.error && old < reply.position) {
+      why.detail.push_back(fmt::format("The change stays in force as commit {}.", reply.position.index));
+    }
+    return failure(std::move(why));
+  };
   if (auto done = change.after_commit ? change.after_commit(before) : Outcome<void>{}; !done)
-    return tl::unexpected(done.error());
+    return too_late(done.error());
   if (const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body); edits != nullptr && !reply.error) {
     if (const auto after = apply_edits(before.effective, *edits, true)) watch_changed_checks(shell, before, *after);
   }
   if (!waits) return Exit::ok;
-  if (auto reached = wait_for(shell, change.goal, limit); !reached) return reached;
+  if (auto reached = wait_for(shell, change.goal, limit); !reached) return too_late(reached.error());
   if (auto served = await_services(shell, call, before, limit - (shell.machine().now() - began)); !served)
-    return tl::unexpected(served.error());
+    return too_late(served.error());
   if (change.planned == Change::Planned::yes) warn_of_failed_services(shell);
   if (tell_at_end) tell();
   return Exit::ok;

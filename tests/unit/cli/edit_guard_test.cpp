@@ -165,7 +165,9 @@ TEST_CASE_METHOD(GuardedPair, "edits: --safe --wait fails if a service ends up d
     stop_everywhere(now, "haproxy");
     fail_haproxy(server4, Action::start);
   };
-  CHECK(run("node standby server1 --safe --wait=20").code == expected);
+  const Printed done = run("node standby server1 --safe --wait=20");
+  CHECK(done.code == expected);
+  if (expected != 0) CHECK_THAT(done.err, Contains("stays in force as commit"));
 }
 
 TEST_CASE_METHOD(GuardedPair, "edits: a rollback cleans up only what the undone change caused", "[cli][edits]") {
