@@ -1,0 +1,20 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A short fixed run of the generated operator; tests/e2e/mistakes runs longer ones."""
+
+from harness.generated_operator import campaign
+from harness.runner import expect
+
+
+def test_group(c):
+    """No drawn or advised command does harm to the group without a warning."""
+    harms = list(campaign(c, on_both=False, seed=1, commands=100))
+    expect(not harms, "\n".join(harms))
+
+
+def test_on_both(c):
+    """Nor does one with haproxy on both nodes."""
+    harms = list(campaign(c, on_both=True, seed=70, commands=100))
+    expect(not harms, "\n".join(harms))
+
+
+test_group.own_lab = test_on_both.own_lab = True
