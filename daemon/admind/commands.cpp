@@ -43,9 +43,7 @@ SetupResult pass_on(Nodes& nodes, const OnNode<Request>& wanted, Keep keep) {
 SetupResult roll_out_as_job(const Tools& tools, const RollOutFile& wanted) {
   const auto work = [&] { return roll_out(tools.nodes, tools.progress, wanted); };
   if (wanted.dry_run) return run_within_job(tools.nodes, "", work);
-  std::string title = "roll-out of " + wanted.name;
-  for (const ListedContent& file : wanted.more) title += ", " + file.name;
-  return run_as_job(tools.nodes, {PlannedJob::Kind::rollout, title}, work);
+  return run_as_job(tools.nodes, {PlannedJob::Kind::rollout, "roll-out of " + file_names_text(wanted)}, work);
 }
 
 SetupResult answered_at_once() {

@@ -78,6 +78,7 @@ Daemon::Daemon(std::unique_ptr<Loop> loop, const Options& options, tls::Identity
               .changes = changes_,
               .state_directory = options.state_directory,
               .cluster_changed = [this] { loop_->post([this] { listen_again(); }); },
+              .duetd_socket = beside_executor(options, "duetd-read.sock"),
               .supply_due = [this](bool announce) { loop_->post([this, announce] { supply_in(0s, announce); }); },
               .background =
                   [this](auto work) {

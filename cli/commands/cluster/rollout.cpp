@@ -8,6 +8,7 @@
 #include "cli/change/planned_step.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/planned_job.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/words.hpp"
 #include "core/health/serving.hpp"
@@ -131,6 +132,7 @@ Outcome<SetupResult> order_with_consent(Shell& shell, const Invocation& call, Ro
 }  // namespace
 
 Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
+  if (auto idle = refuse_beside_job(shell); !idle) return tl::unexpected(idle.error());
   const bool goes_back = call.has("back");
   if (goes_back ? call.args.size() != 1 : call.args.size() % 2 != 0)
     return usage_failure(goes_back ? "--back takes one NAME and no FILE" : "each NAME needs a FILE",

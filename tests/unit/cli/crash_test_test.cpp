@@ -94,6 +94,19 @@ struct Pair {
 
 }  // namespace
 
+TEST_CASE("crash-test: it is a planned job, and harms nothing beside another", "[cli][drill][jobs]") {
+  Pair pair;
+  FakeAdmind& admind = pair.daemon.admind;
+  admind.other_job = Error{Errc::busy, "the reboot of server4 is in progress"};
+  CHECK(duet(pair.daemon, "crash-test server1 --method=sysrq --yes").code == 75);
+  CHECK_FALSE(pair.harmed);
+  admind.other_job.reset();
+  CHECK(duet(pair.daemon, "crash-test server1 --method=sysrq --yes").code == 0);
+  CHECK(admind.jobs.back().verb == ControlJob::Verb::end);
+  CHECK(admind.jobs.back().job.title == "crash test of server1 (sysrq)");
+  CHECK_FALSE(admind.jobs.back().job.error);
+}
+
 TEST_CASE("crash-test: asks the node, harms it, tells each step and the verdict", "[cli][drill]") {
   Pair pair;
   const auto done = duet(pair.daemon, "crash-test server1 --method=sysrq --sync --yes");

@@ -50,4 +50,11 @@ TEST_CASE("node codec: lengths and bytes of every request and reply", "[codec]")
   const Bytes state = round_trip(sample_admind_state(), decode_admind_state);
   refuses_other_lengths(state, decode_admind_state);
   check_vector("node.hex", "state", state);
+  AdmindState with_jobs = sample_admind_state();
+  const PlannedJob job{PlannedJob::Kind::rollout,          "roll-out of a.cfg", std::string(32, 'd'), "root@server1",
+                       PlannedJob::State::failed,          1'700'000'000'123,   1'700'000'002'456,    "summary",
+                       Error{Errc::refused, "a", "b", "c"}};
+  with_jobs.jobs = {{job, true, true}};
+  check_vector("node.hex", "state-with-jobs", round_trip(with_jobs, decode_admind_state));
+  check_vector("node.hex", "request-job-list", round_trip(NodeRequest{16, "", JobList{{job}}}, decode_node_request));
 }

@@ -167,3 +167,19 @@ TEST_CASE("story: every event has the fields that its text is rendered from", "[
                        "power-off ok", "power-status ok", "fence ok", "down ok", "power-on ok", "start ok", "start ok",
                        "move ok"});
 }
+
+TEST_CASE("story: a planned job shows while it is reported, and its outcome is one event", "[node][jobs]") {
+  Serving pair;
+  const NodeCore& core = *pair.node(n1).core;
+  const std::uint64_t known = core.events(0).back().number;
+  PlannedJob job{PlannedJob::Kind::rollout, "roll-out of a.cfg", "1", "root@server4"};
+  pair.step(n1, JobList{{job}});
+  CHECK(core.view(pair.now, {}).job.value().title == job.title);
+  CHECK_FALSE(core.view(pair.now + PlannedJob::lease, {}).job);
+  job.state = PlannedJob::State::failed;
+  job.error = Error{Errc::refused, "its test fails", "a line of the file"};
+  for (int report = 0; report < 2; ++report) pair.step(n1, JobList{{job}});
+  CHECK_FALSE(core.view(pair.now, {}).job);
+  CHECK(story(pair, n1, known) ==
+        std::vector<std::string>{"roll-out of a.cfg failed: its test fails (begun by root@server4)"});
+}

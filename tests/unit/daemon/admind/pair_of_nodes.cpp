@@ -59,7 +59,7 @@ Result<FileState> FakeMachine::order(const MachineOrderBody& order, Duration) {
     if (!cause->only_check) faults.push_back(cause->fault);
   } else if (const auto* check = std::get_if<CheckPassword>(&order)) {
     if (check->password != password) return fail(Errc::not_permitted, "user or password is wrong");
-  } else {
+  } else if (!std::holds_alternative<ChangeFile>(order) && !std::holds_alternative<RebootMachine>(order)) {
     const auto* const read = std::get_if<ReadFile>(&order);
     const FileKind kind = read != nullptr ? read->kind : std::get<ReadKey>(order).kind;
     const auto found = files.find(kind);
@@ -83,7 +83,9 @@ TestNode::~TestNode() {
 void TestNode::restart() {
   memory = admind::Memory::open(directory).value();
   changes = std::make_unique<admind::Changes>(machine, *memory);
-  local = std::make_unique<admind::LocalNode>(admind::LocalNode::Parts{machine, *memory, *changes, directory, [] {}});
+  admind::LocalNode::Parts parts{machine, *memory, *changes, directory, [] {}, directory + "/no-duetd"};
+  parts.background = [](const auto&) { return true; };  // a reboot job stays before its first step
+  local = std::make_unique<admind::LocalNode>(parts);
 }
 
 class PairOfNodes::View final : public admind::Nodes {
@@ -103,6 +105,7 @@ class PairOfNodes::View final : public admind::Nodes {
   }
   [[nodiscard]] std::string self() const override { return from_.name; }
   [[nodiscard]] bool is_self(const std::string& node) const override { return node == from_.name; }
+  [[nodiscard]] std::string peer() const override { return from_.name == "server1" ? "server4" : "server1"; }
 
  private:
   PairOfNodes& pair_;
@@ -118,12 +121,11 @@ std::unique_ptr<admind::Nodes> PairOfNodes::nodes_of(TestNode& from) {
   return std::make_unique<View>(*this, from);
 }
 
-SetupResult PairOfNodes::run(SetupRequestBody request) {
+SetupResult PairOfNodes::run_on(TestNode& node, const SetupRequestBody& request) {
   lines.text.clear();
-  NoIntroducer introducer{known(server1)};
-  View nodes{*this, server1};
-  return admind::carry_out({nodes, lines, introducer, server1.machine, *server1.memory, *server1.changes, keys},
-                           request);
+  NoIntroducer introducer{known(node)};
+  View nodes{*this, node};
+  return admind::carry_out({nodes, lines, introducer, node.machine, *node.memory, *node.changes, keys}, request);
 }
 
 void PairOfNodes::settle() {

@@ -77,7 +77,8 @@ class PairOfNodes {
   /// How `from` sees the others.
   std::unique_ptr<admind::Nodes> nodes_of(TestNode& from);
   /// Runs a command with everything that it needs.
-  SetupResult run(SetupRequestBody request);
+  SetupResult run(const SetupRequestBody& request) { return run_on(server1, request); }
+  SetupResult run_on(TestNode& node, const SetupRequestBody& request);
   /// What the timers do while nothing else happens: both machines catch up, until nothing changes any more.
   void settle();
 
