@@ -7,7 +7,7 @@ duet_test(codec_test LABEL unit
           machine_codec_test.cpp machine_wire_test.cpp node_codec_test.cpp node_wire_test.cpp
           setup_codec_test.cpp setup_wire_test.cpp
           replica_wire_test.cpp snapshot_codec_test.cpp state_wire_test.cpp stream_body_test.cpp stream_codec_test.cpp
-          exchange.cpp generate.cpp generate_machine.cpp generate_setup.cpp samples.cpp
+          exchange.cpp generate.cpp generate_ipc.cpp generate_machine.cpp generate_setup.cpp samples.cpp
           samples_setup.cpp event_codec_test.cpp alert_codec_test.cpp alert_wire_test.cpp
           facts_in_text_test.cpp roles_wire_test.cpp handover_codec_test.cpp planned_work_wire_test.cpp
   DEPENDS codec message model base proto)

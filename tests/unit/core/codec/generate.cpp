@@ -20,17 +20,6 @@ std::uint64_t Generator::next() {
   return z ^ (z >> 31);
 }
 
-template <class Enum>
-Enum Generator::pick() {
-  if constexpr (std::is_same_v<Enum, AttributeScope>) {
-    return static_cast<Enum>(below(3));
-  } else if constexpr (std::is_same_v<Enum, Errc>) {
-    return static_cast<Enum>(below(static_cast<std::uint64_t>(Errc::storage) + 1));
-  } else {
-    return enum_values<Enum>[below(enum_values<Enum>.size())];
-  }
-}
-
 std::string Generator::id() {
   constexpr std::string_view first = "abcXYZ_";
   constexpr std::string_view rest = "abcxyzABC019_.-";
@@ -716,109 +705,6 @@ ExecReply Generator::exec_reply(std::size_t index) {
       return ResourceHint{id(), text(), flip()};
     default:
       return fitness();
-  }
-}
-
-IpcRequest Generator::ipc_request(std::size_t index) {
-  switch (index % std::variant_size_v<IpcRequestBody>) {
-    case 0:
-      return {u64(), GetCluster{u64(), static_cast<std::uint32_t>(below(30'001))}};
-    case 1:
-      return {u64(), GetHistory{u32(), u64(), flip()}};
-    case 2:
-      return {u64(), request()};
-    case 4:
-      return {u64(), JobList{{planned_job()}}};
-    default:
-      return {u64(), GetEvents{u64()}};
-  }
-}
-
-ClusterView Generator::view() {
-  ClusterView out;
-  out.generation = u64();
-  out.self = node();
-  out.node_name = flip() ? "server1" : "";
-  out.version = "0.1.0";
-  out.own_minor = static_cast<std::uint16_t>(below(5));
-  out.peer_minor = static_cast<std::uint16_t>(below(5));
-  out.peer_joined_unix_ms = u32();
-  out.corosync_connected = flip();
-  out.executor_connected = flip();
-  out.quorate = flip();
-  out.waiting_for_all = flip();
-  out.now_unix_ms = wall_time();
-  out.committed = entry();
-  out.state = state();
-  out.effective = flip() ? out.committed.config : config();
-  out.overrides = list<AdminRequest>(2, [this] { return request(); });
-  out.fencing = list<FencingProgress>(
-      2, [this] { return FencingProgress{node(), pick<CauseKind>(), text(), u32(), text(), milliseconds()}; });
-  out.devices =
-      list<DeviceHealth>(2, [this] { return DeviceHealth{id(), node(), flip(), flip(), text(), milliseconds()}; });
-  const auto finding = [this] {
-    const Code code = finding_codes()[1 + below(finding_codes().size() - 1)].code;
-    return Finding{code, flip() ? Severity::error : Severity::warning, text(), text(), text(), text(), text()};
-  };
-  out.unsafe = list<Finding>(2, finding);
-  out.retries = list<RetryTime>(2, [this] { return RetryTime{id(), node(), milliseconds()}; });
-  out.stops = list<StopProgress>(2, [this] { return StopProgress{id(), node(), milliseconds(), milliseconds()}; });
-  if (flip()) out.job = planned_job();
-  out.unequal_files = names();
-  out.links_down = list<LinkFault>(2, [this] {
-    return LinkFault{node(), static_cast<std::uint32_t>(below(8)), "10.0.0.1", "10.0.0.4"};
-  });
-  out.warnings = list<Finding>(2, finding);
-  return out;
-}
-
-HistoryItem Generator::history_item() {
-  HistoryItem out;
-  out.position = position();
-  out.hash = digest();
-  out.author = "root@server4";
-  out.command = text();
-  out.unix_ms = wall_time();
-  out.config = config();
-  return out;
-}
-
-ClusterEvent Generator::event() {
-  return {u64(),
-          u64(),
-          wall_time(),
-          milliseconds(),
-          static_cast<EventKind>(below(5)),
-          maybe<NodeId>([this] { return node(); }),
-          flip() ? id() : "",
-          text(),
-          maybe<EventStep>([this] { return static_cast<EventStep>(below(6)); }),
-          text(),
-          maybe<EventFacts>([this] {
-            return EventFacts{static_cast<EventAction>(below(37)),
-                              static_cast<EventResult>(below(8)),
-                              text(),
-                              pick<OpStatus>(),
-                              static_cast<std::int32_t>(below(256)),
-                              duration(),
-                              pick<FenceAction>(),
-                              u64(),
-                              name(),
-                              below(2) == 0,
-                              maybe<MoveRecord>([this] { return move_record(); })};
-          })};
-}
-
-IpcReply Generator::ipc_reply(std::size_t index) {
-  switch (index % std::variant_size_v<IpcReplyBody>) {
-    case 0:
-      return {u64(), view()};
-    case 1:
-      return {u64(), HistoryReply{list<HistoryItem>(3, [this] { return history_item(); }), flip()}};
-    case 2:
-      return {u64(), reply()};
-    default:
-      return {u64(), EventsReply{list<ClusterEvent>(3, [this] { return event(); })}};
   }
 }
 

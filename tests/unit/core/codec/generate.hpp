@@ -14,6 +14,7 @@
 #include "core/message/machine.hpp"
 #include "core/message/setup.hpp"
 #include "core/message/stream.hpp"
+#include "core/model/text.hpp"
 
 namespace duet::test {
 
@@ -143,5 +144,16 @@ class Generator {
 
   std::uint64_t state_;
 };
+
+template <class Enum>
+Enum Generator::pick() {
+  if constexpr (std::is_same_v<Enum, AttributeScope>) {
+    return static_cast<Enum>(below(3));
+  } else if constexpr (std::is_same_v<Enum, Errc>) {
+    return static_cast<Enum>(below(static_cast<std::uint64_t>(Errc::storage) + 1));
+  } else {
+    return enum_values<Enum>[below(enum_values<Enum>.size())];
+  }
+}
 
 }  // namespace duet::test
