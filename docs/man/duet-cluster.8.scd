@@ -29,9 +29,10 @@ examples, add *--help* to a command.
 *duet node unmaintenance* [--all | _NODE_...]
 	Take a node out of maintenance.
 
-*duet node reboot* _NODE_ | --all [--expires-after=_TIME_] | --status | --cancel
+*duet node reboot* _NODE_ | --all [--expires-after=_TIME_] [--force] | --status | --cancel
 	Move the services, reboot the node and wait for Health OK; with *--all*, both nodes in turn. It needs Health OK and a
-	cluster that starts at boot. The job goes on without this command, and ends at the first doubt. See
+	cluster that starts at boot, and respects the blocking locks of logind. *--force* accepts that a service with no
+	other node stops meanwhile. The job goes on without this command, and ends at the first doubt. See
 	/usr/share/doc/duet/planned-work.md.
 
 *duet node attribute* [_NODE_] [--name _N_] | _NODE_ name=value...

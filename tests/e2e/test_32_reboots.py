@@ -86,6 +86,57 @@ def test_a_start_that_fails_on_the_peer(c):
     expect(c.boots() == before, "a node has rebooted")
 
 
+def test_a_lock_of_logind(c):
+    """A lock that blocks shutdowns stops the job before the node leaves. Other locks do not."""
+    _ready(c)
+    before = c.unit_start("server4", "duetd")
+    c.sh("server4", "systemctl unmask systemd-logind; systemctl start systemd-logind")
+    try:
+        for name, lock in (("idler", "idle --mode=block"), ("slow", "shutdown --mode=delay"),
+                           ("upgrade", "shutdown:sleep --mode=block")):
+            c.duet("server1", "node reboot server4 --dry-run")
+            c.sh("server4", f"systemd-run --unit=lock-{name} systemd-inhibit --who={name} --what={lock} sleep 300")
+            c.wait(lambda name=name: name in c.sh("server4", "systemd-inhibit --list"), 10, "the lock")
+        done = c.duet("server1", "node reboot server4 --force", check=False)
+    finally:
+        c.sh("server4", "systemctl stop 'lock-*'; systemctl mask --now systemd-logind", check=False)
+    expect(done.returncode == 75 and "upgrade" in done.stderr, str(done))
+    expect(c.unit_start("server4", "duetd") == before, "server4 has left")
+
+
+def test_a_pinned_service_and_a_reload(c):
+    """With --force a service that has no other node stops meanwhile. A reload of duetd does not end the job."""
+    _ready(c)
+    before = c.boots()
+    c.duet("server1", "resource create app ocf:heartbeat:Dummy")
+    c.duet("server1", "constraint location app avoids server1")
+    c.wait_started("app", "server4")
+    c.refused("node reboot server4", "--force")
+    with _start(c, "server1", "server4 --force") as command:
+        c.wait(lambda: not c.is_online("server4"), 60, "server4 leaves")
+        c.sh("server1", "systemctl reload duetd")
+        told = command.communicate(timeout=180)[0]
+    expect(command.returncode == 0 and "app: stopped until server4 is back" in told, told)
+    expect(c.boots()["server4"] != before["server4"] and c.where("app") == "server4", told)
+    c.duet("server1", "resource delete app")
+
+
+def test_the_returned_node_is_checked_again(c):
+    """The first node comes back with another listed file, or unable to fence: the second one is not touched."""
+    for path, words in (("/etc/haproxy/haproxy.cfg", "haproxy.cfg differs"), ("/etc/cluster/fence_xvm.key", "vmfence")):
+        _ready(c)
+        served = c.unit_start("server1", "duetd")
+        c.server4.write("/etc/systemd/system/spoil.service",
+                        "[Unit]\nBefore=corosync.service duet-execd.service\n[Service]\nType=oneshot\n"
+                        f"ExecStart=/bin/sed -i.good 1i#new {path}\n[Install]\nWantedBy=multi-user.target\n")
+        c.sh("server4", "systemctl enable spoil")
+        done = c.duet("server1", "node reboot --all --expires-after=60s", check=False, timeout=120)
+        c.sh("server4", f"systemctl disable spoil; mv {path}.good {path}")
+        expect(done.returncode != 0 and words in done.stderr, str(done))
+        expect(c.unit_start("server1", "duetd") == served, "server1 has left")
+    c.sh("server4", "systemctl reload duetd")  # so that the device is checked now
+
+
 def test_a_node_that_does_not_come_back(c):
     """The job expires, and the other node is not touched, not even when the first one returns later."""
     _ready(c)
