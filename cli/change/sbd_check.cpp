@@ -2,6 +2,7 @@
 // See sbd_check.hpp.
 #include "cli/change/sbd_check.hpp"
 
+#include "cli/shell/waiting.hpp"
 #include "core/base/escape.hpp"
 #include "core/sbd/judgement.hpp"
 #include "core/sbd/margin.hpp"
@@ -15,11 +16,10 @@ constexpr Duration sbd_report_patience = 10s;
 /// Returns the node's report on its sbd daemon, or an empty report at `deadline`. duet-execd reads sbd's disks first,
 /// so the report can arrive seconds after the node has joined the cluster.
 SbdReport await_sbd_report(Shell& shell, const Node& node, Instant deadline) {
-  while (shell.machine().now() < deadline) {
+  for (Waiting wait{shell, deadline - shell.machine().now(), 250ms}; wait.again();) {
     const auto view = shell.fetch_view();
     if (!view) break;
     if (const auto& report = view->state.node(node.id).fitness.sbd) return *report;
-    shell.machine().sleep(250ms);
   }
   return {};
 }

@@ -8,6 +8,7 @@
 #include <iterator>
 
 #include "cli/change/wait.hpp"
+#include "cli/shell/waiting.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
@@ -94,13 +95,9 @@ Outcome<AdminReply> TemporaryStop::take_back() {
 }
 
 Outcome<AdminReply> TemporaryStop::resume() {
-  const Instant deadline = shell_.machine().now() + resume_patience;
-  auto reply = take_back();
-  while (!reply && shell_.machine().now() < deadline) {
+  Outcome<AdminReply> reply;
+  for (Waiting wait{shell_, resume_patience, 1s}; wait.again() && !(reply = take_back());)
     shell_.live(fmt::format("enabling {} again: {}", join(ids_, ", "), reply.error().what));
-    shell_.machine().sleep(1s);
-    reply = take_back();
-  }
   shell_.end_live();
   if (reply) return reply;
   for (const ObjectId& id : ids_) {

@@ -14,6 +14,7 @@
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/shell/waiting.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
@@ -63,10 +64,9 @@ bool is_joined(const ClusterView& view, const std::vector<setup::CorosyncNode>& 
 Outcome<void> wait_until_joined(Shell& shell, const Invocation& call, std::vector<std::string> names, Duration limit) {
   const auto conf = load_conf(shell, call);
   const auto entries = conf ? setup::nodes_of(conf->tree) : std::vector<setup::CorosyncNode>{};
-  const Instant deadline = shell.machine().now() + limit;
   shell.forget_view();
-  while (true) {
-    auto view = shell.refresh(std::min<Duration>(1s, deadline - shell.machine().now()));
+  for (Waiting wait{shell, limit}; wait.again();) {
+    auto view = shell.refresh(std::min<Duration>(1s, wait.left()));
     // Another node was started, not this one: its daemons said that they are ready, no more can be known here.
     const bool here = std::find(names.begin(), names.end(), shell.machine().host_name) != names.end();
     const bool blind = !view && view.error().code == Exit::not_running && !here;
@@ -77,12 +77,10 @@ Outcome<void> wait_until_joined(Shell& shell, const Invocation& call, std::vecto
       return true;
     });
     if (names.empty()) return {};
-    if (shell.machine().now() >= deadline) {
-      return failure({.code = Exit::timeout,
-                      .what = fmt::format("{} not in the cluster after {}", join(names, ", "), format_duration(limit)),
-                      .fix = "duet status; on that node: journalctl -u duetd -u corosync"});
-    }
   }
+  return failure({.code = Exit::timeout,
+                  .what = fmt::format("{} not in the cluster after {}", join(names, ", "), format_duration(limit)),
+                  .fix = "duet status; on that node: journalctl -u duetd -u corosync"});
 }
 
 // ---- stop -----------------------------------------------------------------------------------------------------------

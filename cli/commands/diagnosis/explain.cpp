@@ -9,6 +9,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/render/simple_json.hpp"
 #include "cli/shell/config_file.hpp"
+#include "cli/shell/waiting.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
@@ -34,10 +35,8 @@ Outcome<Exit> why_moved(Shell& shell, const Invocation& call) {
   const std::string& id = call.args[0];
   if (auto found = need((*view)->effective, id, Wanted::resource); !found) return tl::unexpected(found.error());
   // The record of a move to the other node comes with that node's next heartbeat.
-  constexpr int looks = 6;
   LastMove told;
-  for (int look = 0; look < looks && !told.record; ++look) {
-    if (look > 0) shell.machine().sleep(250ms);
+  for (Waiting wait{shell, 1250ms, 250ms}; !told.record && wait.again();) {
     told = last_move(**view, shell.events(0).value_or(std::vector<ClusterEvent>{}), id);
   }
   shell.out(shell.format == Format::json ? explanation_json(told.text, false) : told.text);

@@ -16,6 +16,7 @@
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/kept_drills.hpp"
 #include "cli/shell/shell.hpp"
+#include "cli/shell/waiting.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/fencing/off_time.hpp"
@@ -153,14 +154,10 @@ Outcome<std::unique_ptr<Probe>> begin_probe(Shell& shell, const std::string& url
   if (url.empty()) return std::unique_ptr<Probe>{};
   auto probe = shell.machine().probe(url);
   if (!probe) return probe;
-  const Instant begin = shell.machine().now();
-  while ((*probe)->seen().answers == 0) {
-    if (shell.machine().now() - begin > probe_limit) {
-      return failure({.code = Exit::dangerous, .what = url + " does not answer even before the test"});
-    }
-    shell.machine().sleep(20ms);
+  for (Waiting wait{shell, probe_limit, 20ms}; wait.again();) {
+    if ((*probe)->seen().answers > 0) return probe;
   }
-  return probe;
+  return failure({.code = Exit::dangerous, .what = url + " does not answer even before the test"});
 }
 
 /// Waits for news of the cluster, at most a second. `last`: number of the last event that is known.

@@ -17,6 +17,7 @@
 #include "cli/formats/config_text.hpp"
 #include "cli/render/difference.hpp"
 #include "cli/shell/secret_input.hpp"
+#include "cli/shell/waiting.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
@@ -131,9 +132,8 @@ Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const Cluster
 /// Waits for the first monitor of the device on each node of the cluster and tells what came of it. The change itself
 /// is done.
 void await_proof(Shell& shell, const std::string& id) {
-  const Instant start = shell.machine().now();
   std::vector<std::string> waiting;
-  while (shell.machine().now() - start < proof_limit) {
+  for (Waiting wait{shell, proof_limit}; wait.again();) {
     auto view = shell.refresh(1s);
     if (!view) return;
     const DeviceProof proof = device_proof(**view, id);

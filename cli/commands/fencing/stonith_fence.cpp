@@ -14,6 +14,7 @@
 #include "cli/formats/config_text.hpp"
 #include "cli/render/result_json.hpp"
 #include "cli/render/simple_json.hpp"
+#include "cli/shell/waiting.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/patterns.hpp"
@@ -71,7 +72,7 @@ class FenceNotes {
 /// What came of it, by the event in the history: duetd's answer says only that there is one.
 Outcome<Exit> outcome_of(Shell& shell, NodeId target, const std::string& name, const std::set<std::string>& before,
                          Instant start, Duration limit) {
-  while (shell.machine().now() - start < limit) {
+  for (Waiting wait{shell, start + limit - shell.machine().now()}; wait.again();) {
     auto view = shell.refresh(1s);
     if (!view) return tl::unexpected(view.error());
     for (const auto& event : (*view)->state.fencing) {

@@ -8,6 +8,7 @@
 #include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/shell/waiting.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/options.hpp"
 
@@ -82,15 +83,15 @@ Outcome<void> set_maintenance(Shell& shell, const Invocation& call, bool wanted)
 }
 
 Outcome<void> control_managers(Shell& shell, ClusterVerb verb, const std::vector<std::string>& nodes) {
-  const Instant deadline = shell.machine().now() + earlier_order_patience;
   const auto is_busy = [](const auto& outcome) { return outcome.error && outcome.error->code == Errc::busy; };
-  for (;; shell.machine().sleep(2s)) {
-    const auto result = order_anyway(shell, ControlNodes{verb, nodes, nodes.empty()});
+  Outcome<SetupResult> result;
+  for (Waiting wait{shell, earlier_order_patience, 2s}; wait.again();) {
+    result = order_anyway(shell, ControlNodes{verb, nodes, nodes.empty()});
     if (!result) return tl::unexpected(result.error());
-    if ((is_busy(*result) || std::ranges::any_of(result->nodes, is_busy)) && shell.machine().now() < deadline) continue;
-    if (auto wrong = failure_of(*result)) return failure(std::move(*wrong));
-    return {};
+    if (!is_busy(*result) && std::ranges::none_of(result->nodes, is_busy)) break;
   }
+  if (auto wrong = failure_of(*result)) return failure(std::move(*wrong));
+  return {};
 }
 
 bool has_duet_state(Shell& shell) {

@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include "cli/commands/cluster/administer.hpp"
+#include "cli/shell/waiting.hpp"
 #include "core/base/escape.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "core/sbd/judgement.hpp"
@@ -18,8 +19,7 @@ namespace {
 constexpr Duration inherited_sbd_timeout = 15s;
 
 Outcome<SbdReport> running_sbd(Shell& shell, const std::string& node) {
-  const Instant deadline = shell.machine().now() + inherited_sbd_timeout;
-  for (; shell.machine().now() < deadline; shell.machine().sleep(500ms)) {
+  for (Waiting wait{shell, inherited_sbd_timeout, 500ms}; wait.again();) {
     const auto result = order(shell, ControlSbdOn{node, {SbdVerb::report}});
     if (!result) return tl::unexpected(result.error());
     const auto reply = decode_exec_reply(as_bytes(result->answer));

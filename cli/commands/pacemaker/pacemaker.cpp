@@ -8,6 +8,7 @@
 
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/formats/cib/status.hpp"
+#include "cli/shell/waiting.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
@@ -62,13 +63,12 @@ Outcome<std::vector<Managers>> managers_now(Shell& shell) {
 }  // namespace
 
 Outcome<std::vector<Managers>> find_managers(Shell& shell) {
-  const Instant deadline = shell.machine().now() + agreement_patience;
-  for (;; shell.machine().sleep(1s)) {
-    auto found = managers_now(shell);
-    if (!found || found->front().duetd.active == found->back().duetd.active || shell.machine().now() >= deadline) {
-      return found;
-    }
+  Outcome<std::vector<Managers>> found;
+  for (Waiting wait{shell, agreement_patience, 1s}; wait.again();) {
+    found = managers_now(shell);
+    if (!found || found->front().duetd.active == found->back().duetd.active) break;
   }
+  return found;
 }
 
 std::optional<std::string> cib_property(const XmlElement& root, std::string_view name) {
@@ -119,8 +119,8 @@ std::string Pacemaker::version_at_rest() {
 
 /// `crm_resource --wait` would also wait for the recovery of a failed resource, which the maintenance prevents.
 Outcome<void> Pacemaker::wait_until_idle() {
-  const Instant deadline = shell_.machine().now() + pacemaker_patience;
-  for (std::string before; shell_.machine().now() < deadline; shell_.machine().sleep(1s)) {
+  std::string before;
+  for (Waiting wait{shell_, pacemaker_patience, 1s}; wait.again();) {
     const std::string now = version_at_rest();
     if (!now.empty() && now == before) return {};
     before = now;

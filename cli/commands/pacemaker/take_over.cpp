@@ -14,6 +14,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/pacemaker/hand_back.hpp"
 #include "cli/commands/pacemaker/inheritance.hpp"
+#include "cli/shell/waiting.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
@@ -121,13 +122,13 @@ class Takeover {
 
   /// Waits until `missing`, which describes what a view still lacks, returns an empty string.
   Outcome<const ClusterView*> await(const std::function<std::string(const ClusterView&)>& missing) {
-    const Instant deadline = shell_.machine().now() + takeover_patience;
-    for (Duration wait{0};; wait = 1s) {
-      auto view = shell_.refresh(wait);
-      const std::string lack = view ? missing(**view) : "";
+    std::string lack;
+    for (Waiting wait{shell_, takeover_patience}; wait.again();) {
+      auto view = shell_.refresh(lack.empty() ? 0s : 1s);
+      lack = view ? missing(**view) : "";
       if (lack.empty()) return view;
-      if (shell_.machine().now() >= deadline) return failure({.code = Exit::timeout, .what = escape_line(lack, 400)});
     }
+    return failure({.code = Exit::timeout, .what = escape_line(lack, 400)});
   }
 
   Outcome<void> start_duetd() {
