@@ -306,8 +306,8 @@ Outcome<Exit> crash_test(Shell& shell, const Invocation& call) {
   const auto wish = drill_wish(call);
   if (!wish) return tl::unexpected(wish.error());
   const auto observer = find_observer(shell, *wish);
-  if (!observer) return tl::unexpected(observer.error());
   if (auto idle = refuse_beside_job(shell); !idle) return tl::unexpected(idle.error());
+  if (!observer) return tl::unexpected(observer.error());
   const ClusterView view = **shell.view();
   if (auto good = may_begin(shell, *wish, view, *observer); !good) return tl::unexpected(good.error());
   const std::string what = announcement(view, *wish);
