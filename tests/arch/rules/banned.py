@@ -57,6 +57,8 @@ class Functions:
     _SHELL = re.compile(r'"(?:/bin/)?(?:ba)?sh"|\bsh -c\b|/proc/sysrq-trigger')
     # The one place that may name it, for `duet crash-test`: everything else is handed the path, and tests another one.
     _SYSRQ = ("daemon/execd/main.cpp", "/proc/sysrq-trigger")
+    # It recognises a service's wrapper by these names, and runs nothing.
+    _WRAPPERS = [("daemon/execd/rollout/load_evidence.cpp", name) for name in ('"sh"', '"bash"')]
     # R24: duetd, duet-execd and the agents never wait for a name server. These may, or ask for numbers only.
     _LOOKUP = re.compile(r"\b(?:getaddrinfo|gethostbyname\w*|res_n?query)\s*\(")
     _MAY_LOOK_UP = ("daemon/admind/lookup.cpp", "daemon/virtd/name_lookup.cpp", "platform/tls/endpoint.cpp")
@@ -84,6 +86,7 @@ class Functions:
         ({"tests/unit/x.cpp": "sprintf(a, b);\n"}, "sprintf()"),
         ({"daemon/x.cpp": 'run({"/bin/sh", "-c"});\n'}, "a shell"),
         ({"daemon/x.cpp": 'open("/proc/sysrq-trigger");\n'}, "a shell or sysrq"),
+        ({"daemon/execd/rollout/load_evidence.cpp": 'run({"/bin/sh", "-c"});\n'}, "a shell"),
         ({"daemon/execd/main.cpp": 'run({"/bin/sh", "-c"});\n'}, "a shell"),
     ]
     GOOD = [
@@ -107,7 +110,7 @@ class Functions:
                           for match in call.finditer(code)]
                 text = strip(tree.text(path), keep_strings=True)
                 for match in cls._SHELL.finditer(text):
-                    if (path, match.group(0)) == cls._SYSRQ:
+                    if (path, match.group(0)) in (cls._SYSRQ, *cls._WRAPPERS):
                         continue
                     found.append(f"{path}:{line_of(text, match.start())}: {match.group(0)}: a shell or sysrq is banned")
         return found
