@@ -323,9 +323,10 @@ class Examiner {
     if (!machine_.network || std::ranges::count(found_.faults, subject.resource, &ServiceNote::resource) > 0) return;
     std::vector<net::Listener> foreign = machine_.listeners;
     std::erase_if(foreign, [&](const auto& one) { return subject.active || managed_cgroups_.contains(one.cgroup); });
-    const std::string wrong = new_bind_fault("", configuration, foreign, [this](const net::IpAddress& address) {
-      return can_bind_address(address, *machine_.network, subjects_);
-    });
+    const std::string wrong = new_bind_fault(
+        "", configuration, foreign,
+        [this](const net::IpAddress& address) { return can_bind_address(address, *machine_.network, subjects_); },
+        read_file(machine_.etc_directory + "/hosts").value_or(""));
     if (!wrong.empty()) fault(subject, "it cannot bind an address of its configuration", wrong);
   }
 
