@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/join.hpp"
 #include "core/health/agent_reports.hpp"
 #include "core/health/clones.hpp"
 #include "core/model/clone.hpp"
@@ -100,6 +101,27 @@ void add_silent_services(const ClusterView& view, std::vector<Finding>& reasons)
   }
 }
 
+/// Removes maintenance=true or is-managed=false wherever the members of `id` inherit it from.
+std::string release_command(const ClusterConfig& config, const ObjectId& id, bool maintenance) {
+  const std::string option = maintenance ? "maintenance" : "is-managed";
+  const auto holds = [&](const Attributes& meta) {
+    return meta.contains(option) && parse_bool(meta.at(option)) == maintenance;
+  };
+  std::vector<std::string> commands;
+  const auto release = [&](const auto* owner) {
+    if (owner == nullptr || !holds(owner->meta)) return;
+    std::string command = maintenance ? fmt::format("duet resource meta {} maintenance=", owner->id)
+                                      : "duet resource manage " + owner->id;
+    commands.push_back(std::move(command));
+  };
+  const std::vector<ObjectId> members = primitives_of(config, id);
+  for (const ObjectId& member : members) release(config.primitive(member));
+  release(config.group_of(members.front()));
+  release(config.clone_around(members.front()));
+  if (holds(config.resource_defaults)) commands.push_back(fmt::format("duet resource defaults update {}=", option));
+  return join(commands, " && ");
+}
+
 /// Adds the reasons for a resource that is unmanaged, in maintenance, or disabled and failed.
 void add_left_alone(const ClusterView& view, const GroupStatus& group, const ItemStatus& item,
                     std::vector<Finding>& reasons) {
@@ -111,7 +133,7 @@ void add_left_alone(const ClusterView& view, const GroupStatus& group, const Ite
   if (options.maintenance) {
     reasons.push_back({Code::resource_maintenance, Severity::warning, name, "",
                        fmt::format("{} is in maintenance: it is neither monitored nor moved", name),
-                       fmt::format("duet resource meta {} maintenance=", name)});
+                       release_command(view.effective, name, /*maintenance=*/true)});
   } else if (!options.managed) {
     const auto resource = view.state.resources.find(item.id);
     const bool has_run = resource != view.state.resources.end() && resource->second.last_node && group.clone.empty();
@@ -119,11 +141,11 @@ void add_left_alone(const ClusterView& view, const GroupStatus& group, const Ite
       reasons.push_back({Code::resource_not_recovered, Severity::error, item.id, item.first_node(),
                          fmt::format("{} {}, and is not recovered because it is unmanaged", item.id,
                                      item.failed ? "failed" + where : "has stopped"),
-                         "duet resource manage " + name});
+                         release_command(view.effective, name, /*maintenance=*/false)});
     }
     reasons.push_back({Code::resource_unmanaged, Severity::warning, name, "",
                        fmt::format("{} is unmanaged: it is neither restarted nor moved", name),
-                       "duet resource manage " + name});
+                       release_command(view.effective, name, /*maintenance=*/false)});
   }
   if (item.failed && (options.managed || item.disabled)) {
     reasons.push_back({Code::resource_failed, Severity::warning, item.id, item.first_node(),

@@ -13,4 +13,15 @@ TEST_CASE_METHOD(ServedPair, "serving: each unmanaged resource is named, and a g
   CHECK(found() == Found{"resource_not_recovered db@a", "resource_unmanaged both@"});
 }
 
+TEST_CASE_METHOD(ServedPair, "serving: the fix removes the option where it is set", "[health]") {
+  view.effective.groups = {{"both", {"mariadb", "db"}, {}}};
+  view.effective.resource_defaults["is-managed"] = "false";
+  CHECK(model().reasons.at(0).fix == "duet resource defaults update is-managed=");
+  view.effective.resource_defaults.clear();
+  for (Primitive& primitive : view.effective.primitives) primitive.meta["is-managed"] = "false";
+  CHECK(model().reasons.at(0).fix == "duet resource manage mariadb && duet resource manage db");
+  view.effective.primitives[0].meta["maintenance"] = "true";
+  CHECK(model().reasons.at(0).fix == "duet resource meta mariadb maintenance=");
+}
+
 }  // namespace duet
