@@ -37,10 +37,11 @@ Result<void> check_writable(const AttributeKey& key) {
     const auto is_it = [&](const PropertyInfo& property) {
       return property.name == key.name || property.alias == key.name;
     };
-    return std::ranges::any_of(known_properties(), is_it) ? refuse("use: duet property set") : Result<void>{};
+    return std::ranges::any_of(known_properties(), is_it) ? refuse("use: duet property set NAME=VALUE")
+                                                          : Result<void>{};
   }
   if (key.name == "standby" || key.name == "maintenance") return refuse("use: duet node " + key.name);
-  if (key.name == "terminate") return refuse("use: duet stonith fence");
+  if (key.name == "terminate") return refuse("use: duet stonith fence NODE");
   const bool is_built_in = key.name.starts_with('#') && !key.name.starts_with(health_prefix);
   return is_built_in ? refuse("names with '#' are built in, except #health...") : Result<void>{};
 }

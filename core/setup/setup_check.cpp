@@ -224,7 +224,7 @@ std::optional<Error> compare(const SetUpCluster& wanted, const std::vector<Asked
   for (const auto& [path, value] : more)
     difference += fmt::format("{}{}: {} (asked)", difference.empty() ? "" : ", ", path, value);
   return Error{Errc::exists, fmt::format("cluster '{}' exists with other settings", wanted.name), difference,
-               "duet cluster config update, duet cluster link update; or --overwrite for a new cluster"};
+               "use 'duet cluster config update' or 'duet cluster link update'; or --overwrite for a new cluster"};
 }
 
 }  // namespace

@@ -56,15 +56,17 @@ std::vector<std::string> advised_words(std::string text) {
       "manages refused resolves runs stores supports takes uses waits command",
       ' ');
   if (text.ends_with(' ')) text += '%';  // the code appends the rest
-  for (const char* end : {", ", "; ", ": ", ". ", ".\n", "  ", " [", " \\"})
+  for (const char* end : {", ", "; ", ": ", ". ", ".\n", "  ", " \\"})
     text.resize(std::min(text.find(end), text.size()));
-  text.resize(std::min(text.find_first_of("'`()<>|&\n"), text.size()));
+  text.resize(std::min(text.find_first_of("'`()[<>|&\n"), text.size()));
   std::vector<std::string> words;
   for (std::string_view word : split(text, ' ')) {
+    const bool has_field = word.size() > 1 && word.ends_with('%') && word.find('=') == std::string_view::npos;
     while (word.size() > 1 && std::string_view{"%.,;:"}.find(word.back()) != std::string_view::npos)
       word.remove_suffix(1);
     if (std::ranges::count(prose, word) > 0) break;
     words.emplace_back(word);
+    if (has_field) words.emplace_back("%");
   }
   return words;
 }
@@ -73,7 +75,11 @@ std::vector<std::string> advised_words(std::string text) {
 std::string refusal_of_advice(std::vector<std::string> words, bool is_mention) {
   const auto call = parse(command_table(), words);
   if (call) return call->command != nullptr && call->command->kind == Kind::later ? "it is not available" : "";
-  if (is_mention && find_command(command_table(), words) != nullptr) return "";
+  std::vector<std::string> names = words;
+  std::erase_if(names, [](const std::string& word) {
+    return word.starts_with("--") && find_option(std::string_view{word}.substr(2)) != nullptr;
+  });
+  if (is_mention && find_command(command_table(), names) != nullptr) return "";
   const auto field = std::ranges::find_if(words, [](const std::string& word) { return word.starts_with('%'); });
   const bool is_group = !next_words(command_table(), join({words.begin(), field}, " ")).empty();
   if (is_group && (is_mention || field != words.end())) return "";  // the code chooses the verb

@@ -32,6 +32,7 @@ TEST_CASE_METHOD(ServedPair, "status health: a lost node is a reason unless a se
 
 TEST_CASE_METHOD(ServedPair, "status health: a name that ends another name hides nothing", "[health]") {
   view.effective.nodes[0].name = "ab";
+  view.effective.devices[0].parameters = {{"pcmk_host_map", "ab:A;b:B"}};
   view.effective.primitives.clear();
   view.state.resources.clear();
   for (Node& node : view.effective.nodes) node.attributes["standby"] = "on";
