@@ -46,8 +46,8 @@ Result<void> test_on_request(const std::string& unit, const std::vector<Readines
   units::UnitInspector systemd;
   const TestVerdict tested =
       test_unit(subjects, unit, {[&](const std::string& name) { return systemd.describe(name); }});
-  if (tested.verdict == Verdict::passed) return {};
-  return fail(tested.verdict == Verdict::failed ? Errc::invalid_config : Errc::not_found, tested.text);
+  if (tested.verdict == TestOutcome::passed) return {};
+  return fail(tested.verdict == TestOutcome::failed ? Errc::invalid_config : Errc::not_found, tested.text);
 }
 
 /// Apart from the disk: a configuration with many certificates is read for seconds.

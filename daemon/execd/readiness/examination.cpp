@@ -113,7 +113,7 @@ class Examiner {
       machine_.turns_to(subject.resource);
       if (is_switched_on(subject, readiness_name)) examine(subject);
       for (const TestVerdict& one : run_listed_tests(subject)) {
-        if (one.verdict == Verdict::failed) fault(subject, one.text);
+        if (one.verdict == TestOutcome::failed) fault(subject, one.text);
       }
       digest_listed_files(subject);
     }
@@ -293,7 +293,7 @@ class Examiner {
     auto config = config_test(subject, now.later);
     if (config && occasion == Occasion::routine && subject.active && subject.follows && !subject.on_both)
       config = fail(Errc::busy, "it runs here after a resource that a test could keep from stopping");
-    if (!config) return {subject.resource, Verdict::untested, config.error().what, software_of(subject, unit)};
+    if (!config) return {subject.resource, TestOutcome::untested, config.error().what, software_of(subject, unit)};
     TestSurroundings& around = config->test.surroundings;
     for (const Mount& mount : managed_mounts_) around.storage.push_back(mount.directory);
     around.sees_storage = occasion != Occasion::routine;
@@ -303,11 +303,11 @@ class Examiner {
   void examine_configuration(const ReadinessSubject& subject) {
     if (!unit_name_of(subject).ends_with(".service") && !is_server(agent_kind(subject.agent))) return;
     const TestVerdict tested = test_configuration(subject, Occasion::routine);
-    if (tested.verdict == Verdict::failed) {
+    if (tested.verdict == TestOutcome::failed) {
       const std::string place = place_of_complaint(tested.software, tested.text);
       fault(subject, "its configuration fails the test" + (place.empty() ? "" : " at " + place), tested.text);
     } else if (found_.tests.size() < Readiness::tests_max) {
-      found_.tests.push_back({subject.resource, tested.verdict == Verdict::passed ? "" : note_text(tested.text)});
+      found_.tests.push_back({subject.resource, tested.verdict == TestOutcome::passed ? "" : note_text(tested.text)});
     }
     if (tested.software != Software::haproxy) return;
     const auto config = config_test(subject, out_of_reach(Occasion::routine));
@@ -355,15 +355,15 @@ class Examiner {
   TestVerdict run_listed_test(const ReadinessSubject& subject, const std::string& name) {
     const ObjectId& id = subject.resource;
     const auto command = listed(&ReadinessList::tests, "test", name);
-    if (!command) return {id, Verdict::failed, command.error().what};
+    if (!command) return {id, TestOutcome::failed, command.error().what};
     // The test may need the service to be stopped, but a clone has no idle node.
     if (subject.active && !subject.on_both)
-      return {id, Verdict::untested, fmt::format("the test {} runs only on the idle node", name)};
+      return {id, TestOutcome::untested, fmt::format("the test {} runs only on the idle node", name)};
     if (later_.contain(command->front()))
-      return {id, Verdict::untested, fmt::format("the test {} is below /run or on the cluster's storage", name)};
+      return {id, TestOutcome::untested, fmt::format("the test {} is below /run or on the cluster's storage", name)};
     const auto tested = machine_.test({Software::other, *command}, [](std::string_view) { return false; });
-    if (tested) return {id, Verdict::passed, command->front()};
-    return {id, Verdict::failed, fmt::format("the test {} fails: {}", name, tested.error().what)};
+    if (tested) return {id, TestOutcome::passed, command->front()};
+    return {id, TestOutcome::failed, fmt::format("the test {} fails: {}", name, tested.error().what)};
   }
 
   std::vector<TestVerdict> run_listed_tests(const ReadinessSubject& subject) {
@@ -421,7 +421,8 @@ TestVerdict test_unit(const std::vector<ReadinessSubject>& subjects, const std::
                       const ReadinessMachine& machine) {
   // Doctor asks about each unit, and the examiner begins by asking systemd about all of them.
   if (const auto described = machine.unit(unit)) {
-    if (const auto config = config_test_of(*described); !config) return {"", Verdict::untested, config.error().what};
+    if (const auto config = config_test_of(*described); !config)
+      return {"", TestOutcome::untested, config.error().what};
   }
   return Examiner{subjects, machine}.test_named_unit(unit);
 }

@@ -53,7 +53,7 @@ std::string_view doubt_about(std::string_view complaint, const ConfigTest& confi
 
 TestVerdict judge_configuration(const ObjectId& resource, const ConfigTest& config, const TestCircumstances& now,
                                 const TestRunner& run) {
-  const auto verdict = [&](Verdict kind, std::string_view text) {
+  const auto verdict = [&](TestOutcome kind, std::string_view text) {
     return TestVerdict{resource, kind, std::string{text}, config.test.software};
   };
   std::string_view doubt;
@@ -63,11 +63,12 @@ TestVerdict judge_configuration(const ObjectId& resource, const ConfigTest& conf
     return !doubt.empty();
   });
   if (tested)
-    return doubt.empty() ? verdict(Verdict::passed, config.test.command.front()) : verdict(Verdict::untested, doubt);
+    return doubt.empty() ? verdict(TestOutcome::passed, config.test.command.front())
+                         : verdict(TestOutcome::untested, doubt);
   const Errc code = tested.error().code;
   const bool counts =
       code == Errc::invalid_config || (now.must_end && code != Errc::not_found && code != Errc::refused);
-  return verdict(counts ? Verdict::failed : Verdict::untested, tested.error().what);
+  return verdict(counts ? TestOutcome::failed : TestOutcome::untested, tested.error().what);
 }
 
 }  // namespace duet::execd

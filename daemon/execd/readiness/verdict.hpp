@@ -11,11 +11,11 @@
 
 namespace duet::execd {
 
-enum class Verdict : std::uint8_t { passed, failed, untested };
+enum class TestOutcome : std::uint8_t { passed, failed, untested };
 
 struct TestVerdict {
   ObjectId resource;
-  Verdict verdict = Verdict::untested;
+  TestOutcome verdict = TestOutcome::untested;
   /// passed: the program. failed: the complaint, which is not for readers. untested: fits "not tested, because ...".
   std::string text = {};
   Software software = Software::other;

@@ -237,7 +237,7 @@ Result<std::vector<TestVerdict>> verdicts_on(const std::map<std::string, std::st
         },
         read_file(settings.etc_directory + "/hosts").value_or(""));
     if (fault.empty()) continue;
-    verdicts.push_back({haproxy->resource, Verdict::failed, fault, Software::haproxy});
+    verdicts.push_back({haproxy->resource, TestOutcome::failed, fault, Software::haproxy});
     break;
   }
   return verdicts;
@@ -249,8 +249,8 @@ void report_tests(const FileUser& user, const std::vector<TestVerdict>& verdicts
   std::string reason = "no test is known for it";
   for (const TestVerdict& one : verdicts) {
     if (one.resource != user.resource) continue;
-    if (one.verdict == Verdict::passed) passed.insert(one.text);
-    if (one.verdict == Verdict::untested) reason = one.text;
+    if (one.verdict == TestOutcome::passed) passed.insert(one.text);
+    if (one.verdict == TestOutcome::untested) reason = one.text;
   }
   const std::string words = passed.empty()
                                 ? fmt::format("the file is not tested for {}, because {}", user.resource, reason)
@@ -289,7 +289,7 @@ Result<StepReport> ManagedUsers::test(const ReadinessList& list, const std::vect
   }
   const auto verdicts = verdicts_on(drafts, *users, services, settings_);
   if (!verdicts) return tl::unexpected{verdicts.error()};
-  if (const auto bad = std::ranges::find(*verdicts, Verdict::failed, &TestVerdict::verdict); bad != verdicts->end())
+  if (const auto bad = std::ranges::find(*verdicts, TestOutcome::failed, &TestVerdict::verdict); bad != verdicts->end())
     return fail(Errc::invalid_config, bad->resource + " cannot use the file", bad->text,
                 "correct the file, and roll it out again");
   StepReport report;

@@ -398,7 +398,7 @@ TEST_CASE_METHOD(IdleNode, "readiness: a test that cannot be made has neither pa
   data.active = GENERATE(false, true);
   CHECK_THAT(why_untested({data, proxy}), Catch::Contains("storage"));
   CHECK(test_unit({data, proxy}, "haproxy.service", machine).verdict ==
-        (data.active ? Verdict::failed : Verdict::untested));
+        (data.active ? TestOutcome::failed : TestOutcome::untested));
   unit.preparations = {"/usr/bin/cp"};
   CHECK_THAT(why_untested({proxy}), Catch::Contains("may provide"));
   tested.clear();
