@@ -33,8 +33,11 @@ bool is_failback(const Board& board, const Chain& chain, std::size_t from, std::
 }  // namespace
 
 std::optional<Why> failback_wait(const Board& board, const Chain& chain, std::size_t from, std::size_t to) {
-  const Resource& slowest = board.resource(
-      std::ranges::max(chain, {}, [&](std::size_t i) { return board.resource(i).options.failback_delay; }));
+  // A member that cannot run on `from` is not placed there, so nothing would measure its delay.
+  const auto placed_end = std::ranges::find_if(chain, [&](std::size_t i) { return !board.is_allowed(i, from); });
+  if (placed_end == chain.begin()) return std::nullopt;
+  const Resource& slowest = board.resource(*std::ranges::max_element(
+      chain.begin(), placed_end, {}, [&](std::size_t i) { return board.resource(i).options.failback_delay; }));
   const Duration delay = slowest.options.failback_delay;
   if (delay == Duration{0} || slowest.clone || slowest.on[to]->failback_due) return std::nullopt;
   if (!board.picture.input.state.allows(Feature::healing) || !board.facts.at(chain.front(), from).occupies() ||

@@ -18,4 +18,11 @@ TEST_CASE("failback: only the return to a preferred node waits", "[policy]") {
   CHECK_FALSE(waits("primitive B\non B server1 running\ncolocation c A with B 2"));
 }
 
+TEST_CASE("failback: the delay of a member that cannot run holds no group back", "[policy]") {
+  const Scene scene{
+      "primitive A\nprimitive B failback-delay=30s\ngroup G A B\nlocation l A server1 1\non A server4 running\n"
+      "location b1 B server1 -INFINITY\nlocation b4 B server4 -INFINITY"};
+  CHECK(scene.plan().placement.at("A").node == NodeId{1});
+}
+
 }  // namespace duet::test
