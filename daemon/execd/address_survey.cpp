@@ -17,6 +17,7 @@ namespace {
 
 constexpr const char* address_check_program = "/usr/libexec/duet/duet-address-check";
 constexpr Duration survey_interval = 20s;
+constexpr Duration survey_in_conflict = 3s;      ///< so that the warning ends soon after the repair
 constexpr Duration survey_report_delay = 200ms;  ///< gathers the changes of a group
 
 /// The ports of containers come and go, and have only link-local addresses.
@@ -79,18 +80,23 @@ void AddressSurvey::ask() {
       if (alive.expired()) return;
       rivals_ = lines;
       publish();
+      if (!rivals_.empty()) next_question_.arm_in(survey_in_conflict);
     });
   }));
 }
 
 void AddressSurvey::publish() {
   AddressReport report{own_hardware()};
+  // Other lines are dropped: the peer that took an address over during the question is no rival when it returns.
+  std::string current;
   for (const auto& [resource, address] : running_) {
     const std::size_t found = rivals_.find('\n' + address + ' ');
     if (found == std::string::npos || report.conflicts.size() == AddressReport::conflicts_max) continue;
     const std::string line = rivals_.substr(found + 1, rivals_.find('\n', found + 1) - found - 1);
     report.conflicts.push_back({resource, escape_line(line, ServiceNote::text_length - 3)});  // "..." may follow
+    current += '\n' + line;
   }
+  rivals_ = std::move(current);
   report_(report);
 }
 
