@@ -20,9 +20,10 @@ namespace {
 
 /// Other parameters can hold secrets, or be too long for one request.
 constexpr auto examined_parameters = std::to_array<std::string_view>(
-    {"binary",    "conffile",     "config", "config_dir", "config_file", "configfile",     "device",
-     "directory", "envfiles",     "fstype", "httpd",      "ip",          "ipv6addr",       "link",
-     "lvname",    "named_config", "nic",    "options",    "pgdata",      "vg_access_mode", "vgname"});
+    {"binary",     "binpath", "conffile",  "config",         "config_dir", "config_file",
+     "configfile", "device",  "directory", "envfiles",       "extraconf",  "fstype",
+     "httpd",      "ip",      "ipv6addr",  "link",           "lvname",     "named_config",
+     "nic",        "options", "pgdata",    "vg_access_mode", "vgname"});
 constexpr std::size_t examined_value_length = 255;
 
 /// Whether the resource may provide a device or a network interface. Addresses, file systems and the common servers do

@@ -28,6 +28,13 @@ TEST_CASE("readiness: subjects are the enabled resources, without parameters tha
   CHECK(subjects[2].parameters.contains("device"));
 }
 
+TEST_CASE("readiness: a subject has the parameters that choose a server's program and files", "[model]") {
+  ClusterConfig config = storage_group();
+  const Attributes chosen{{"binpath", "/opt/haproxy"}, {"conffile", "/etc/a.cfg"}, {"extraconf", "-f /etc/b.cfg"}};
+  config.primitives.push_back({"proxy", {"ocf", "heartbeat", "haproxy"}, chosen, {}, {}});
+  CHECK(readiness_subjects(config, {}, NodeId{1}).back().parameters == chosen);
+}
+
 TEST_CASE("readiness: a resource follows another only if that one may provide its device", "[model]") {
   ClusterConfig config = storage_group();
   CHECK(readiness_subjects(config, {}, NodeId{1})[2].follows);
