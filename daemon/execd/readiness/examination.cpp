@@ -357,7 +357,7 @@ class Examiner {
     const auto command = listed(&ReadinessList::tests, "test", name);
     if (!command) return {id, TestOutcome::failed, command.error().what};
     // The test may need the service to be stopped, but a clone has no idle node.
-    if (subject.active && !subject.on_both)
+    if (subject.active && !subject.on_both && !subject.runs_on_peer)
       return {id, TestOutcome::untested, fmt::format("the test {} runs only on the idle node", name)};
     if (later_.contain(command->front()))
       return {id, TestOutcome::untested, fmt::format("the test {} is below /run or on the cluster's storage", name)};

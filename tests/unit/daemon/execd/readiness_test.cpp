@@ -387,6 +387,16 @@ TEST_CASE_METHOD(IdleNode, "readiness: a running clone is tested, and only the q
         std::vector<ServiceNote>{{"proxy", "its configuration fails the test at a.cfg:3", complaint}});
 }
 
+TEST_CASE_METHOD(IdleNode, "readiness: a promotable clone has no idle node, so both run its listed test", "[execd]") {
+  duet::test::skip_unless_root();
+  write("duet/readiness.conf", "test own /bin/own\n");
+  complaint = "no licence";
+  ReadinessSubject base{"base", {"ocf", "heartbeat", "Stateful"}, {}, {{ready_test_name, "own"}}, true};
+  CHECK(fault_of({base}).empty());
+  base.runs_on_peer = true;
+  CHECK(fault_of({base}) == "the test own fails: no licence");
+}
+
 TEST_CASE_METHOD(IdleNode, "readiness: a test that cannot be made has neither passed nor failed", "[execd]") {
   units::UnitDescription& unit = units["haproxy.service"];
   const auto why_untested = [&](const std::vector<ReadinessSubject>& subjects) {
