@@ -19,6 +19,7 @@ HAPROXY = Server("haproxy", "/etc/haproxy/haproxy.cfg", r"""
     "certificate": (VALID, "add 'bind :8443 ssl crt /srv/tls/a.pem'"),
     "floating address": (VALID, f"add 'bind {VIP}:8082'"),
     "program section": (VALID, "add 'program helper' 'command /bin/sleep 999'"),
+    "disabled front end": (VALID, "add 'listen old' 'bind 10.77.0.222:8082' disabled"),
     "typing error": (BROKEN, "add 'blance roundrobin'"),
     "missing back end": (BROKEN, "add 'default_backend app'"),
     "missing map": (BROKEN, "add 'http-request deny if { src -f /etc/haproxy/blocked.lst }'"),

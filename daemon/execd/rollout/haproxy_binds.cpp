@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <set>
 #include <sstream>
@@ -42,20 +43,36 @@ void add_binds(const std::string& list, const std::string& hosts, std::set<Bind>
   }
 }
 
-/// Leaves out the lines whose effect depends on more than their address.
+/// Leaves out the lines whose effect depends on more than their address, and the sections that are disabled.
 std::set<Bind> plain_binds(const std::string& configuration, const std::string& hosts) {
+  constexpr auto sections =
+      std::to_array<std::string_view>({"global", "defaults", "frontend", "backend", "listen", "peers", "log-forward"});
   std::set<Bind> binds;
+  std::set<Bind> of_section;
+  bool is_disabled = false;
+  bool defaults_disable = false;
+  bool in_defaults = false;
   std::istringstream lines{configuration};
   int conditions = 0;
   for (std::string line; std::getline(lines, line);) {
     const std::vector<std::string> words = split_at_blanks(line.substr(0, line.find('#')));
     const auto has = [&](const char* word) { return std::ranges::count(words, word) > 0; };
     conditions += (has(".if") ? 1 : 0) - (has(".endif") ? 1 : 0);
+    if (words.empty()) continue;
+    if (std::ranges::count(sections, words[0]) > 0) {
+      if (!is_disabled) binds.merge(of_section);
+      of_section.clear();
+      if (in_defaults) defaults_disable = is_disabled;
+      in_defaults = words[0] == "defaults";
+      is_disabled = defaults_disable && (words[0] == "frontend" || words[0] == "listen");
+    }
+    if (words[0] == "disabled" || words[0] == "enabled") is_disabled = words[0] == "disabled";
     const bool is_socket = words.size() > 2 && words[0] == "stats" && words[1] == "socket";
     if (words.size() < 2 || (words[0] != "bind" && !is_socket) || conditions > 0) continue;
     if (!has("transparent") && !has("namespace") && !has("interface"))
-      add_binds(words[is_socket ? 2 : 1], hosts, binds);
+      add_binds(words[is_socket ? 2 : 1], hosts, of_section);
   }
+  if (!is_disabled) binds.merge(of_section);
   return binds;
 }
 
