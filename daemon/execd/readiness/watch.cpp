@@ -58,6 +58,10 @@ void ReadinessWatch::renew() {
   begin();
 }
 
+void ReadinessWatch::postpone() {
+  if (order_) next_.arm_in(examination_interval);
+}
+
 std::vector<ReadinessSubject> ReadinessWatch::subjects() const {
   std::vector<ReadinessSubject> all = order_ ? order_->subjects : std::vector<ReadinessSubject>{};
   // duetd reports a start only a second later.

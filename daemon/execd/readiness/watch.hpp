@@ -22,6 +22,8 @@ class ReadinessWatch {
   void set(ExamineReadiness order);
   /// Examines the node now, because a file has changed.
   void renew();
+  /// Delays the routine examination. It opens the listed files, which a trial would take for the service's reading.
+  void postpone();
   /// The enabled resources; none while duetd is away.
   [[nodiscard]] std::vector<ReadinessSubject> subjects() const;
   /// The cgroups of the services that agents have started here.

@@ -38,6 +38,7 @@ Rollouts::Rollouts(Loop& loop, const Settings& settings, ReadinessWatch& readine
 }
 
 void Rollouts::take(ChangeFile order, const Done& done) {
+  if (order.step == FileStep::install_first || order.step == FileStep::install_last) readiness_.postpone();
   const bool taken = rollout_worker().run([this, order = std::move(order), done] {
     const Result<FileState> result = steps_.take(order);
     loop_.post([this, done, result, step = order.step, has_ended = steps_.unfinished().empty()] {
