@@ -18,7 +18,8 @@ namespace duet::cli {
 
 namespace {
 
-constexpr Duration patience = 2s;  // finding out that nobody has an address takes 1 s
+constexpr Duration patience = 2s;       // finding out that nobody has an address takes 1 s
+constexpr Duration test_patience = 8s;  // a server reads some thousand certificates in 3 s, and may be tested twice
 
 struct Questions {
   std::optional<xvm::Address> address;
@@ -52,7 +53,7 @@ std::vector<doctor::Machine> ask_machines(Shell& shell, const ClusterView& view,
   if (questions.agent) wanted.examine->agents.push_back(primitive.agent.text());
   SetupWaiting waiting;
   waiting.progress = [](const SetupProgress&) {};
-  waiting.limit = patience;
+  waiting.limit = questions.service && agent_kind(primitive.agent) == AgentKind::web_server ? test_patience : patience;
   auto result = shell.setup(std::move(wanted), waiting);
   std::vector<doctor::Machine> machines;
   if (!result) return machines;
