@@ -66,6 +66,11 @@ void PowerRestorer::target_runs() {
 
 void PowerRestorer::advance(Instant now, std::uint64_t& next_run) {
   if (!switch_on_ || switch_on_->run != 0 || now < switch_on_->due) return;
+  // A stale outlet may be another machine's, and its "on" would also make it count as evidence again.
+  std::erase_if(switch_on_->steps, [this](const DeviceStep& step) {
+    return context_.power.is_stale(DeviceLevel{.steps = {step}}, switch_on_->request.boot);
+  });
+  if (switch_on_->steps.empty()) return switch_on_.reset();
   const DeviceStep& step = switch_on_->steps.front();
   switch_on_->run = next_run++;
   ++switch_on_->tries;
