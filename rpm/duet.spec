@@ -145,6 +145,7 @@ if [ "$1" -eq 0 ]; then
         # First, because the executor has to stop the resources.
         echo "duet: leaving the cluster; resources move to the other node or stop"
         systemctl stop duetd.service || :
+        systemctl stop duetd-leave.service || :
         systemctl stop $(%{list_units}) || :
     fi
     systemctl --no-reload --quiet disable duetd.service $(%{list_units}) || :

@@ -38,7 +38,7 @@ bool is_cluster_daemon(const AgentRef& agent) {
   if (!agent.may_be_unit() && agent.standard != "lsb") return false;
   const std::string unit = full_unit_name(agent.type);
   const std::string stem = unit.substr(0, unit.rfind('.'));
-  return stem == "corosync" || stem == "duetd" || stem == "duet-execd" || stem == "sbd";
+  return stem == "corosync" || stem == "duetd" || stem == "duetd-leave" || stem == "duet-execd" || stem == "sbd";
 }
 
 }  // namespace

@@ -59,6 +59,8 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
   const std::vector<std::string> both{corosync_unit, duetd_unit};
   const Step disable = [this, both](Sequence&, Done done) { units_.disable(both, std::move(done)); };
   const Step check_conf = [this](Sequence&, Done done) { hooks_.check_conf(std::move(done)); };
+  // After a crash of duetd, this unit still uses the store when duetd has stopped. A stop of corosync waits for it too.
+  const Step finish_stop = job(JobKind::stop, "duetd-leave.service");
   switch (verb) {
     case ClusterVerb::start:
       return {check_conf, forgive(corosync_unit), start(corosync_unit), forgive(duetd_unit), start(duetd_unit)};
@@ -79,7 +81,8 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
               [this](Sequence&, Done done) { units_.disable({sbd_unit}, unless_passing(std::move(done))); },
               [this](Sequence&, Done done) { hooks_.remove_files(std::move(done)); }};
     case ClusterVerb::stop_pacemaker:
-      return {job(JobKind::stop, duetd_unit), [this](Sequence&, Done done) { hooks_.retire_state(std::move(done)); },
+      return {job(JobKind::stop, duetd_unit), finish_stop,
+              [this](Sequence&, Done done) { hooks_.retire_state(std::move(done)); },
               job(JobKind::stop, pacemaker_unit)};
     case ClusterVerb::start_pacemaker:
       return {forgive(pacemaker_unit), start(pacemaker_unit)};
@@ -88,7 +91,7 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
     case ClusterVerb::disable_pacemaker:
       return {[this](Sequence&, Done done) { units_.disable({pacemaker_unit}, std::move(done)); }};
     case ClusterVerb::stop_duetd:
-      return {job(JobKind::stop, duetd_unit),
+      return {job(JobKind::stop, duetd_unit), finish_stop,
               [this](Sequence&, Done done) { units_.disable({duetd_unit}, std::move(done)); }};
   }
   return {};

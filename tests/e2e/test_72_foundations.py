@@ -20,7 +20,7 @@ def test_no_resource_has_what_the_cluster_needs(c):
     c.pair()
     _refused(c, f"cluster link update 0 server4={VIP}", "the resource VIP")
     _refused(c, f"resource update VIP ip={c.server1.spec.address} nic=eth0", "corosync's address")
-    for agent in ("systemd:corosync", "systemd:duetd.service", "service:duet-execd"):
+    for agent in ("systemd:corosync", "systemd:duetd.service", "systemd:duetd-leave", "service:duet-execd"):
         _refused(c, f"resource create own {agent}", "part of the cluster")
 
 

@@ -112,7 +112,8 @@ std::string journal(Shell& shell, const Span& span, const std::vector<std::strin
 
 std::string own_journal(Shell& shell, const Span& span) {
   std::vector<std::string> selection{journal_lines};
-  for (const char* unit : {"corosync", "duetd", "duet-execd", "duet-admind", "duet-alertd", "duet-virtd"}) {
+  for (const char* unit :
+       {"corosync", "duetd", "duetd-leave", "duet-execd", "duet-admind", "duet-alertd", "duet-virtd"}) {
     selection.emplace_back(fmt::format("--unit={}.service", unit));
   }
   return journal(shell, span, selection);

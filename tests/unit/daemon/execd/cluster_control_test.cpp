@@ -61,6 +61,13 @@ TEST_CASE("cluster control: corosync starts first and stops last", "[execd]") {
   CHECK(bench.systemd.jobs == Jobs{"StopUnit duetd.service", "StopUnit corosync.service"});
 }
 
+TEST_CASE("cluster control: a stop of duetd alone waits for the leave that follows a crash", "[execd]") {
+  ControlBench bench;
+  bench.systemd.units["duetd-leave.service"];
+  CHECK(bench.run(ClusterVerb::stop_duetd));
+  CHECK(bench.systemd.jobs == Jobs{"StopUnit duetd.service", "StopUnit duetd-leave.service"});
+}
+
 TEST_CASE("cluster control: the first step that fails ends a start, and says why", "[execd]") {
   ControlBench bench;
   auto& corosync = bench.systemd.units["corosync.service"];
