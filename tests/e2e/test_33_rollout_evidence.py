@@ -129,6 +129,20 @@ def test_without_evidence(c):
         _roll_out(c, "pool /root/draft --safe")
 
 
+def test_a_file_that_only_the_active_node_has(c):
+    """ExecStartPre= might provide it, so the idle node has no verdict. The active node's trial is no substitute."""
+    drop_in = "/run/systemd/system/haproxy.service.d/prepare.conf"
+    with _pair(c):
+        c.server4.write(drop_in, "[Service]\nExecStartPre=/bin/mkdir -p /run/haproxy\n")
+        try:
+            c.sh("server4", "systemctl daemon-reload")
+            c.sh("server1", "touch /srv/rolled/blocked; sed '/^frontend main/a http-request deny if "
+                            f"{{ src -f /srv/rolled/blocked }}' {CONFIG} >/root/draft")
+            _roll_out(c, ROLL_OUT + " --safe", 107, "its unit may provide")
+        finally:
+            c.sh("server4", f"rm {drop_in}; systemctl daemon-reload")
+
+
 def test_a_mounted_file(c):
     """A service with a mount of the one file would keep the old content, however it is reloaded."""
     with _pair(c, "file pool /srv/rolled/pool replaceable"):

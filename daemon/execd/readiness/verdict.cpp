@@ -12,6 +12,8 @@ namespace duet::execd {
 
 namespace {
 
+constexpr std::string_view may_be_provided = "it needs a file that its unit may provide at the start";
+
 bool mentions(std::string_view text, std::initializer_list<std::string_view> phrases) {
   return std::ranges::any_of(phrases,
                              [text](std::string_view one) { return text.find(one) != std::string_view::npos; });
@@ -46,7 +48,7 @@ std::string_view doubt_about(std::string_view complaint, const ConfigTest& confi
   if (tells_of_refused_write(complaint)) return "its test writes to a place where that cannot be discarded";
   if (!is_about_file_access(config.test.software, complaint)) return {};
   if (now.later.are_named_in(complaint)) return "it needs a file below /run or on the cluster's storage";
-  return config.is_prepared ? "it needs a file that its unit may provide at the start" : "";
+  return config.is_prepared ? may_be_provided : "";
 }
 
 }  // namespace
@@ -54,7 +56,7 @@ std::string_view doubt_about(std::string_view complaint, const ConfigTest& confi
 TestVerdict judge_configuration(const ObjectId& resource, const ConfigTest& config, const TestCircumstances& now,
                                 const TestRunner& run) {
   const auto verdict = [&](TestOutcome kind, std::string_view text) {
-    return TestVerdict{resource, kind, std::string{text}, config.test.software};
+    return TestVerdict{resource, kind, std::string{text}, config.test.software, text == may_be_provided};
   };
   std::string_view doubt;
   const auto tested = run(config.test, [&](std::string_view complaint) {

@@ -19,6 +19,7 @@ struct TestVerdict {
   /// passed: the program. failed: the complaint, which is not for readers. untested: fits "not tested, because ...".
   std::string text = {};
   Software software = Software::other;
+  bool lacks_file = false;  ///< untested for a missing file that only the unit's own preparations could provide
 };
 
 /// What differs between the test and a start.

@@ -247,8 +247,10 @@ Result<std::vector<TestVerdict>> verdicts_on(const std::map<std::string, std::st
 void report_tests(const FileUser& user, const std::vector<TestVerdict>& verdicts, StepReport& report) {
   std::set<std::string> passed;
   std::string reason = "no test is known for it";
+  bool lacks_file = false;
   for (const TestVerdict& one : verdicts) {
     if (one.resource != user.resource) continue;
+    lacks_file = lacks_file || one.lacks_file;
     if (one.verdict == TestOutcome::passed) passed.insert(one.text);
     if (one.verdict == TestOutcome::untested) reason = one.text;
   }
@@ -256,7 +258,10 @@ void report_tests(const FileUser& user, const std::vector<TestVerdict>& verdicts
                                 ? fmt::format("the file is not tested for {}, because {}", user.resource, reason)
                                 : fmt::format("the file passes the test by {}", fmt::join(passed, ", "));
   report.words += (report.words.empty() ? "" : "; ") + words;
-  if (passed.empty() && workers_of(user).empty()) {
+  if (passed.empty() && lacks_file && !user.active) {
+    // The other node's trial does not show that this node will have the file.
+    report.doubts.push_back({fmt::format("{} is not tested here, because {}", user.resource, reason)});
+  } else if (passed.empty() && workers_of(user).empty()) {
     report.doubts.push_back(
         {fmt::format("nothing tests whether {} can start with the file; give it a ready-test", user.resource),
          user.resource});
