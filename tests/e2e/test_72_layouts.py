@@ -37,6 +37,15 @@ def _starts(c, server, as_agent):
                            "echo $code") == "0"
 
 
+def _doctor(c):
+    """What doctor says once both nodes have renewed their readiness, for which it waits only a few seconds."""
+    for _ in range(5):
+        said = " ".join(c.duet("server1", "doctor service config", check=False).stdout.split())
+        if "has not finished examining" not in said:
+            break
+    return said
+
+
 def _verdicts(c, server, script):
     """{who: verdict}, and what they said. The dry run gets the edited file as a draft, before that is in its place."""
     for node in c.nodes:
@@ -45,7 +54,7 @@ def _verdicts(c, server, script):
     tried = c.duet("server1", "rollout site /root/draft --dry-run", check=False)
     for node in c.nodes:
         c.sh(node, f"cp /root/draft {server.file}")
-    doctor = " ".join(c.duet("server1", "doctor", check=False).stdout.split())  # it renews the readiness too
+    doctor = _doctor(c)
     said = tried.stdout + tried.stderr
 
     def verdict(has_failed, is_untested):
@@ -84,6 +93,13 @@ def _disagreements(c, server, form):
 
 
 def _judge(c, server):
+    c.pair()
+    for node in c.nodes:
+        c.sh(node, PREPARE)
+    c.duet("server1", "stonith create vmfence fence_xvm 'pcmk_host_map=server1:Node1;server4:Node4'")
+    c.duet("server1", f"resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} --group site")
+    c.duet("server1", "constraint location site prefers server1")
+    c.wait_started("VIP", "server1")
     wrong = [line for form in ("unit", "clone", "agent") if form != "agent" or server.agent
              for line in _disagreements(c, server, form)]
     for name, ((_, wanted), script) in {**server.layouts, **server.unit_layouts}.items():
@@ -94,21 +110,24 @@ def _judge(c, server):
         may_refuse = server is HAPROXY and name in server.layouts
         if ("would not start on server4" in done.stderr) != (wanted == "failed") or done.returncode and not may_refuse:
             wrong.append(f"new resource, {name}: exit code {done.returncode}, {done.stderr}")
-    return [f"{server.unit} as {line}" for line in wrong]
-
-
-def test_layouts(c):
-    """No valid layout is called broken, all who examine one agree, and no test leaves a trace."""
-    c.pair()
-    for node in c.nodes:
-        c.sh(node, PREPARE)
-    c.duet("server1", "stonith create vmfence fence_xvm 'pcmk_host_map=server1:Node1;server4:Node4'")
-    c.duet("server1", f"resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} --group site")
-    c.duet("server1", "constraint location site prefers server1")
-    c.wait_started("VIP", "server1")
-    wrong = [line for server in (HAPROXY, NGINX, APACHE) for line in _judge(c, server)]
     expect(not wrong, "\n".join(wrong))
 
 
-test_layouts.fresh = test_layouts.slow = True
-test_layouts.recipe = "web"
+def test_haproxy(c):
+    """No valid layout of haproxy is called broken, all who examine one agree, and no test leaves a trace."""
+    _judge(c, HAPROXY)
+
+
+def test_nginx(c):
+    """The same for nginx, which also has an agent."""
+    _judge(c, NGINX)
+
+
+def test_apache(c):
+    """The same for Apache, which also has an agent."""
+    _judge(c, APACHE)
+
+
+for _test in (test_haproxy, test_nginx, test_apache):
+    _test.fresh = _test.slow = True
+    _test.recipe = "web"
