@@ -30,6 +30,9 @@ AT_BOOT = "[Install]\nWantedBy=multi-user.target\n"
 APP = "duet resource create app systemd:app --disabled"
 NO_UNITS = f"both# rm -f {UNITS}/app* {UNITS}/*.wants/app*; systemctl daemon-reload"
 STOP_4, START_4 = "server4# duet cluster stop", "server4# duet cluster start"
+STOP_ALL, START_ALL = "duet cluster stop --all --yes", "duet cluster start --all --wait"
+START_1 = "duet cluster start"
+EXECD = "/usr/sbin/duet-execd"
 
 
 def edit(node, path, script):
@@ -106,6 +109,9 @@ RESOURCES = [
     Case("probe_inconclusive", [JOB_ON_1, "duet resource update job op monitor interval=1s timeout=2s",
                                 f"server4# {IN_JOB}echo 9 >monitor.delay",
                                 "systemd-run duet resource refresh job node=server4"], by_hand=MEND_JOB),
+    Case("promoted_twice", [STATEFUL, "duet resource unmanage state-clone",
+                            "both# for file in /run/resource-agents/Stateful-state*; do echo master >$file; done"],
+         by_hand="duet resource manage state-clone"),
     Case("no_successor", [STATEFUL, "duet resource ban state-clone server4 --promoted --wait"]),
     Case("not_promoted", [STATEFUL, "both# duet resource ban state-clone $(hostname) --promoted --yes"]),
     Case("commit_unconfirmed", "duet resource meta haproxy priority=1 --confirm-within=5min"),
@@ -118,6 +124,9 @@ RESOURCES = [
          by_hand="both# cp /bin/true /usr/local/bin/tell"),
     Case("agent_call_refused", [f"both# sed '/^start)/a cibadmin --modify' {AGENTS}/Puppet >{AGENTS}/Editor; "
                                 f"chmod 755 {AGENTS}/Editor", "duet resource create editor ocf:labtest:Editor --wait"]),
+    Case("resource_orphaned", [JOB_ON_4, "duet resource unmanage job", "server4# systemctl stop duetd",
+                               "duet resource delete job --no-stop --yes", "server4# systemctl start duetd"],
+         by_hand="server4# rm /run/puppet/job/running", asked="server4"),
     Case("node_red", "duet node attribute server4 '#health-disk=red'",
          by_hand="duet node attribute server4 '#health-disk='"),
 ]
@@ -207,6 +216,16 @@ NODES = [
     Case("no_quorum", [STOP_4, drop("udp dport 5405"), START_4], by_hand=mend_network, asked="server4", choose=[]),
     Case("corosync_node_list", f"server4# cp {CONF} /root/original; cp /usr/local/share/lab-stock{CONF} {CONF}; "
                                "corosync-cfgtool -R || true", by_hand=restore("server4", CONF), asked="server4"),
+    Case("corosync_node_names", [edit("both", CONF, "s/name: server4/name: spare/"), "corosync-cfgtool -R"],
+         undo="duet cluster node rename spare server4"),
+    Case("corosync_disconnected", [STOP_4, "server4# systemctl start --job-mode=ignore-dependencies duetd"],
+         by_hand="server4# systemctl start corosync", asked="server4"),
+    Case("executor_disconnected", f"server4# mount --bind /bin/false {EXECD}; systemctl kill -s KILL duet-execd",
+         by_hand=f"server4# umount -l {EXECD}; systemctl reset-failed; systemctl restart duet-execd", asked="server4"),
+    Case("corosync_no_wait_for_all", [STOP_ALL, edit("both", CONF, "/two_node/a wait_for_all: 0"), START_1],
+         by_hand=[STOP_ALL, restore("both", CONF), START_ALL], choose=[]),
+    Case("corosync_unencrypted", [STOP_ALL, edit("both", CONF, r"s/\(crypto_.*:\).*/\1 none/"), START_ALL],
+         by_hand=[STOP_ALL, restore("both", CONF), START_ALL], choose=[]),
     Case("link_down", [links.add_second, drop(links.LINKS[1])], by_hand=mend_network),
     Case("node_impaired", lambda c: c.fill_store("server4"),
          by_hand="server4# mount -o remount,size=1g /var/lib/duet"),
@@ -246,3 +265,40 @@ SETTING_UP = [
     Refusal("duet cluster auth server4 --token=AAAA", "duet token", fill={"CODE": token}),
     Case("not_in_cluster", (), "corosync", fill={"NAME": "Pair", "PEER": "server4", "CODE": token}, choose=[0]),
 ]
+
+# These need a setting that another test has. It causes the finding, and follows the advice if there is any.
+ELSEWHERE = {
+    "address_conflict": "test_16_networks.test_third_machine_is_a_warning",
+    "config_forked": "test_73_advice.test_lone_commits_fork",
+    "corosync_foreign_ring": "test_17_replacement.test_the_old_machine_must_be_off",
+    "corosync_not_scheduled": "test_73_diagnosis.test_stall_names_the_present_token",
+    "fence_delay_short": "test_56_two_hosts.test_races_with_slow_controllers",
+    "fence_device_refuted": "test_43_false_off.test_false_off",
+    "host_loss_uncovered": "test_56_two_hosts.test_a_dead_host_blocks_as_predicted",
+    "host_shared": "test_56_two_hosts.test_one_host_is_named",
+    "link_unstable": "test_73_diagnosis.test_links",
+    "messages_stalled": "test_44_bad_paths.test_large_packets_of_the_active_node",
+    "port_closed": "test_92_rpms.test_doctor_names_closed_ports",
+}
+
+# The advice of these is not tried, for the reason given.
+UNTRIED = {
+    **dict.fromkeys(("sbd_unused", "sbd_missing", "sbd_margin", "sbd_few_disks"),
+                    "sbd must not run in a container, whose watchdog would be this machine's"),
+    **dict.fromkeys(("dlm_blocked", "dlm_at_risk"), "DLM needs a kernel for each node"),
+    **dict.fromkeys(("node_blocked", "messages_refused"), "only a defective daemon sends such messages; no advice"),
+    **dict.fromkeys(("duetd_waiting", "readiness_pending"), "it ends by itself within moments, and has no advice"),
+    "passed": "it is no fault",
+    "other": "only another version reports it, with advice of its own",
+    "versions_differ": "it needs the packages of another release, and its advice names no command",
+    "config_invalid": "no command of this version stores an invalid configuration",
+    "clocks_differ": "containers share this machine's clock",
+    "panic_unreported": "only a virtual machine can have a panic device",
+    "no_shared_network": "the lab has no router between the nodes, and the advice names no command",
+    "role_flapping": "it lasts ten minutes, and its advice only shows the events",
+    "attributes_full": "it needs 1,000 attributes, and its advice only shows them",
+    "commit_not_stored": "the disk must fill up between the two steps of a commit; node_impaired has the same remedy",
+    "quorum_device_silent": "it needs a quorum device, and its advice only shows that device's state",
+    **dict.fromkeys(("store_corrupt", "lone_start_blocked", "fence_notices_lost"),
+                    "it states a cause, and has no advice to follow"),
+}

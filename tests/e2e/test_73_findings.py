@@ -3,6 +3,7 @@
 
 import os
 import re
+import time
 
 import advice_cases
 from harness import advice, checkers
@@ -24,7 +25,7 @@ def _try_all(c, cases, end=advice.end_finding):
         name = case.code if end is advice.end_finding else case.typed
         if not re.search(os.environ.get("DUET_ADVICE", ""), name):
             continue
-        print(f"    {name}", flush=True)
+        print(f"    {time.strftime('%T')} {name}", flush=True)
         try:
             end(c, case)
             advice.run_steps(c, case.undo)
