@@ -32,7 +32,7 @@ HAPROXY = Server("haproxy", "/etc/haproxy/haproxy.cfg", r"""
     "error in conf.d": (BROKEN, """mkdir conf.d; echo 'bakend app' >conf.d/a.cfg
         echo 'EXTRAOPTS=-f /etc/haproxy/conf.d' >/etc/default/haproxy"""),
     "variable": (VALID, "unit Environment=PORT=8082; add 'bind \":${PORT}\"'"),
-    "unresolved server with -dr": (VALID, "add 'server a a..b:80'; echo EXTRAOPTS=-dr >/etc/default/haproxy"),
+    "unresolved server with -dr": (VALID, "add 'server a gone.invalid:80'; echo EXTRAOPTS=-dr >/etc/default/haproxy"),
     "relative path": (VALID, "unit WorkingDirectory=/srv/tls; add 'bind :8443 ssl crt a.pem'"),
     "bound folder": (VALID, "unit BindReadOnlyPaths=/srv/tls:/srv/case/t; add 'bind :8443 ssl crt /srv/case/t/a.pem'"),
     "own user": (VALID, "unit User=haproxy ExecStart= \"ExecStart=/usr/sbin/haproxy -Ws -f $F\""),
