@@ -67,7 +67,10 @@ Result<void> Daemon::open(const DuetdOptions& options) {
   if (!store) return tl::unexpected{store.error()};
   driver_ = std::make_unique<Driver>(
       *loop_, options, std::move(trace),
-      Driver::Handlers{[this](std::uint64_t client, const AdminReply& reply) { ipc_->answer(client, reply); },
+      Driver::Handlers{[this](std::uint64_t client, const AdminReply& reply) {
+                         if (ipc_) ipc_->answer(client, reply);
+                         if (readers_) readers_->answer(client, reply);
+                       },
                        [this] {
                          if (ipc_) ipc_->changed();
                          if (readers_) readers_->changed();

@@ -69,7 +69,7 @@ class IpcService {
   std::unique_ptr<ipc::Server> server_;
   std::map<std::uint64_t, Asked> asked_;      ///< by the number that the core knows the request by
   std::map<std::uint64_t, Waiting> waiting_;  ///< for a change
-  std::uint64_t next_ = 1;
+  static inline std::uint64_t next_ = 1;      ///< shared, because each reply of the core is offered to all sockets
   bool posted_ = false;
   std::shared_ptr<int> life_ = std::make_shared<int>(0);  ///< for work that was posted and comes too late
 };

@@ -229,6 +229,19 @@ TEST_CASE("duetd: the read-only socket follows changes and refuses all else, eve
   }
 }
 
+TEST_CASE("duetd: the read-only socket answers its own user's request to renew the readiness", "[duetd]") {
+  enter_sandbox();
+  Node node;
+  ipc::Client admind = connect(read_socket);
+  REQUIRE(is_joined(view_when(admind, is_joined, 30'000)));
+  AdminRequest request;
+  request.command = "node reboot";
+  request.body = ClusterAction{RenewReadiness{}};
+  const IpcReply reply = ask(admind, encode(IpcRequest{2, request}));
+  REQUIRE(std::holds_alternative<AdminReply>(reply.body));
+  CHECK_FALSE(std::get<AdminReply>(reply.body).error);
+}
+
 TEST_CASE("duetd: before corosync is there it answers with the stored configuration", "[duetd]") {
   enter_sandbox();
   Node node;
