@@ -109,6 +109,8 @@ def test_tracked_interface(c):
     _create_front(c)
     for name in c.nodes:
         c.sh(name, "ip link add back0 type veth peer name back1 && ip link set back0 up && ip link set back1 up")
+        # The agent insists on arping, which the nodes lack, but with link_status_only it never calls it.
+        c.sh(name, "ln -sf /bin/false /usr/sbin/arping")
     c.duet("server1", "resource create back ocf:heartbeat:ethmonitor interface=back0 link_status_only=true "
                       "repeat_count=1 op monitor interval=2s timeout=60s clone --wait=30")
     c.duet("server1", "constraint location front rule score=-INFINITY ethmonitor-back0 ne 1")
@@ -117,4 +119,4 @@ def test_tracked_interface(c):
         _wait_held(c, holder)
     c.duet("server1", "resource delete back-clone")
     for name in c.nodes:
-        c.sh(name, "ip link delete back0")
+        c.sh(name, "ip link delete back0; rm /usr/sbin/arping")

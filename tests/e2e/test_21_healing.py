@@ -35,7 +35,8 @@ def _restored(c):
     yield
     for name in c.nodes:
         c.sh(name, f"cp -p /root/healing.cfg {CONFIG}")
-    c.duet("server1", "resource delete VIP haproxy vmfence --yes")
+    for words in ("resource delete VIP haproxy --yes", "stonith delete vmfence --yes"):
+        c.duet("server1", words)
 
 
 def _on_both(c, score):
