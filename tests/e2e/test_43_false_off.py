@@ -31,6 +31,12 @@ def _ordered(c):
     return [name for name in c.nodes if c.sh(name, "rm -fv /run/ordered")]
 
 
+def _fencing_fails(c):
+    c.wait(lambda: c.where("VIP", "server4") == "server4" or "could not be fenced" in c.text_status("server4"), 60,
+           "the end of a fencing attempt", 0.5)
+    expect(c.where("VIP", "server4") != "server4", "server4 has taken the address of a running node")
+
+
 def test_false_off(c):
     """Within the token, neither a pause nor a cut leads to a power-off. After an opt-in one does, but only once."""
     c.ready("server1")
@@ -81,20 +87,19 @@ def test_stale_plug(c):
     c.duet("server4", "stonith create site fence_site pcmk_host_map=server1:old op monitor interval=3s")
     c.duet("server4", "stonith update vmfence pcmk_host_map=server4:Node4")
     c.sh("server4", "touch /run/says-off")
-    time.sleep(8)  # two checks of the device
-    shown = [c.text_status(name) for name in c.nodes]
+    c.wait(lambda: all("the plug 'old' of site was reported as off" in c.text_status(name) for name in c.nodes), 30,
+           "the stale plug in the health of both nodes", 0.5)
     with Watch(c) as watch:
         c.server1.unplug()
-        for _ in range(2):
-            c.wait(lambda: c.where("VIP", "server4") == "server4" or "could not be fenced" in c.text_status("server4"),
-                   60, "the end of a fencing attempt", 0.5)
-            expect(c.where("VIP", "server4") != "server4", "server4 has taken the address of a running node")
-            c.sh("server4", "systemctl reload duetd")
+        _fencing_fails(c)
+        first = c.unit_start("server4", "duetd")
+        c.sh("server4", "systemctl reload duetd")
+        c.wait(lambda: c.unit_start("server4", "duetd") != first, 20, "a new duetd", 0.2)
+        _fencing_fails(c)
         expect(not _ordered(c), "the stale plug was switched")
         c.duet("server4", "stonith update vmfence 'pcmk_host_map=server1:Node1;server4:Node4'")
         c.wait_served("server4", 60)
         watch.stop(0.5).check_exclusive()
-    expect(all("the plug 'old' of site was reported as off" in text for text in shown), "\n".join(shown))
     c.wait_online(60)
     c.duet("server4", "stonith delete site")
     c.sh("server4", "rm /run/says-off")

@@ -62,8 +62,10 @@ def test_every_order_one_by_one(c):
 def test_stop_after_a_crash(c):
     """A stop between a crash of duetd and its restart is a clean leave, and so is one at any moment of that restart."""
     crash = "kill -9 $(systemctl show -p MainPID --value duetd)"
+    # The command stops nothing if it loses its connection to duetd, and says "try again".
+    cluster_stop = "duet cluster stop || { [ $? = 102 ] && duet cluster stop; }"
     _play(c, [f"{crash}; sleep {pause}; systemctl stop duetd" for pause in (0.05, 0, 0.2, 0.25, 0.3)]
-          + [f"{crash}; sleep 0.05; {stop}" for stop in ("systemctl stop corosync", "duet cluster stop")]
+          + [f"{crash}; sleep 0.05; {stop}" for stop in ("systemctl stop corosync", cluster_stop)]
           + [f"{crash}; sleep 0.05; systemctl restart corosync", "systemctl restart duetd-leave"])
 
 
