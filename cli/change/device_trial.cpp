@@ -121,6 +121,11 @@ std::string opening(std::string_view service, std::string_view protocol, std::st
 
 /// E12: silence. The agent's lines say what it tried; which node heard nothing tells where to look.
 Failure nobody_answered(const Trouble& trouble, const std::string& limit) {
+  // A host that answers one node is running, and ignores requests that are signed with another key.
+  // Doctor compares the keys itself.
+  const std::string keys = trouble.works_elsewhere && trouble.for_commit
+                               ? "if the keys differ, on the node that was answered: duet stonith key distribute; else "
+                               : "";
   return {
       .id = "E12",
       .what =
@@ -131,7 +136,7 @@ Failure nobody_answered(const Trouble& trouble, const std::string& limit) {
       .why = fmt::format(
           "{} received no answer{}", trouble.where,
           trouble.works_elsewhere ? "; the other node did, so compare their keys and their networks to the host" : ""),
-      .fix = trouble.fix("on the host: duet-virtd --check; with firewalld there: " +
+      .fix = trouble.fix(keys + "on the host: duet-virtd --check; with firewalld there: " +
                          opening(firewall::host_service, "udp", trouble.value("ipport", ""), "libvirt") +
                          "; if another firewall is in between, set callback_port to an open TCP port")};
 }

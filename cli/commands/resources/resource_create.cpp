@@ -271,7 +271,7 @@ Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
   if (primitive == nullptr && (!words.parameters.empty() || !update->operations.empty())) {
     return usage_failure(
         fmt::format("{} {} has no parameters or operations", config.group(id) != nullptr ? "group" : "clone", id),
-        "only meta name=value");
+        fmt::format("for a meta attribute: duet resource meta {} NAME=VALUE; else name one of its members", id));
   }
   if (primitive != nullptr && !words.parameters.empty() && !skips_check(shell, call, "parameters")) {
     auto metadata = shell.agents().metadata(primitive->agent);
