@@ -125,7 +125,7 @@ def test_commands_beside_an_unfenced_node(c):
         c.server1.crash()
         c.wait(lambda: "could not be fenced" in c.text_status("server4"), 60, "the fencing fails", 1)
         said = c.duet("server4", "resource move hagroup server4").stderr
-        expect("has to wait: server1" in said, said)
+        expect("cannot start yet: server1 is unreachable and could not be fenced" in said, said)
         c.refused("resource clear hagroup", "not confirmed to be off", "server4")
     finally:
         fencehost.start(c.lab.settings, c.journal)
