@@ -102,13 +102,14 @@ void report_no_answer(const Machine& machine, const Facts& facts, Report& report
                         fmt::format("repair the network between {} and {}", link->from, link->to));
   }
   const NodeState node = state_of_machine(machine, facts);
-  if (error.code == Errc::timeout && !node.in_corosync && !node.incarnation.boot.get().empty() &&
-      (node.unclean || (node.evidence && node.evidence->kind != EvidenceKind::clean_leave))) {
+  const bool is_lost = node.unclean || (node.evidence && node.evidence->kind != EvidenceKind::clean_leave);
+  if (error.code == Errc::timeout && !node.in_corosync && !node.incarnation.boot.get().empty() && is_lost) {
     return report.error({Code::node_unreachable}, Area::network, machine.name,
                         error.what + ", and corosync has lost it too: it may be off, hung or cut off",
                         "check its power and its network; see: duet why " + machine.name);
   }
-  const std::string why = node.in_corosync && error.id == MessageId::connection_timed_out
+  // A node can be fenced before corosync's token has expired.
+  const std::string why = node.in_corosync && !is_lost && error.id == MessageId::connection_timed_out
                               ? "corosync reaches it, so a firewall may drop that port"
                               : error.why;
   report.error({Code::node_unreachable}, Area::firewall, machine.name,

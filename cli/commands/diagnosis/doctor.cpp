@@ -149,6 +149,10 @@ std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wis
   facts.corosync_conf = conf.value_or("");
   facts.has_corosync_conf = conf.has_value();
   facts.machines = ask_machines(shell, facts, report);
+  // Waiting for a silent machine takes seconds, in which corosync may have lost it.
+  if (facts.view && std::ranges::any_of(facts.machines, [](const doctor::Machine& one) { return !one.facts; })) {
+    if (const auto view = shell.refresh(Duration{0})) facts.view = **view;
+  }
   check_machines(facts, report);
   check_network(facts, report);
   check_cluster(facts, report);
