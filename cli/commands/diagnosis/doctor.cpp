@@ -151,7 +151,7 @@ std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wis
   facts.machines = ask_machines(shell, facts, report);
   // Waiting for a silent machine takes seconds, in which corosync may have lost it.
   if (facts.view && std::ranges::any_of(facts.machines, [](const doctor::Machine& one) { return !one.facts; })) {
-    if (const auto view = shell.refresh(Duration{0})) facts.view = **view;
+    if (auto view = shell.fetch_view({})) facts.view = std::move(*view);
   }
   check_machines(facts, report);
   check_network(facts, report);
