@@ -59,6 +59,12 @@ def _frozen_node(c):
 
 
 @contextlib.contextmanager
+def _killed_corosync(c):
+    c.sh("server1", "systemctl kill -s KILL corosync", check=False)  # the fencing may end this command
+    yield
+
+
+@contextlib.contextmanager
 def _stopped_node(c):
     c.duet("server1", "cluster stop")
     yield
@@ -103,8 +109,11 @@ LOSSES = {
     "dead_node": ([_dead_node], OFF, True),
     "pulled_cable": ([_pulled_cable], OFF, True),
     "frozen_node": ([_frozen_node], OFF, True),
+    "killed_corosync": ([_killed_corosync], OFF, True),
     "stopped_node": ([_stopped_node], Truth("WARNING", "OFFLINE", claims=("stopped",)), False),
     "dead_node_and_host": ([_dead_host, _dead_node], replace(UNFENCED, claims=("silent node", "silent host")), True),
+    "pulled_cable_and_dead_host": ([_dead_host, _pulled_cable],
+                                   replace(UNFENCED, claims=("silent node", "silent host")), True),
     "blocked_corosync_port": ([_dead_host, _blocked_corosync_port],
                               replace(UNFENCED, claims=("corosync port", "silent host")), False),
 }
