@@ -55,8 +55,10 @@ void add_differing_files(const ClusterView& view, const Plan& plan, std::vector<
   const auto report = [&](std::size_t n) { return view.state.node(nodes[n]).fitness.readiness.value_or(Readiness{}); };
   if (nodes.size() != 2) return;
   for (const FileDigest& file : differing_files(report(0), report(1))) {
-    const auto starts_it = [&](const PlannedOp& op) { return op.resource == file.resource && acquires(op.action); };
-    if (!file.name.empty() && std::ranges::any_of(plan.operations, starts_it))
+    const auto uses_it = [&](const PlannedOp& op) {
+      return acquires(op.action) && serves_through(view.effective, op.resource, file.resource);
+    };
+    if (!file.name.empty() && std::ranges::any_of(plan.operations, uses_it))
       objections.push_back(
           escape_line("the file " + file.name + " of " + file.resource + " differs between the nodes", 400));
   }

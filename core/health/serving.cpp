@@ -183,7 +183,7 @@ std::string start_risk(const ClusterView& view, const ObjectId& id, NodeId node)
     if (fitness.lacks(ability)) return impairment_text(name, *fitness.lack_of(ability));
   }
   for (const ServiceNote& fault : fitness.readiness.value_or(Readiness{}).faults) {
-    if (fault.resource == id) return unready_text(name, fault);
+    if (serves_through(view.effective, id, fault.resource)) return unready_text(name, fault);
   }
   for (const ObjectId& instance : followed_clones(view.effective, id)) {
     if (std::string risk = instance_risk(view, instance, node); !risk.empty()) return risk;
@@ -215,6 +215,10 @@ std::optional<ServiceRisk> risk_of(const ClusterView& view, const ClusterConfig&
 }
 
 }  // namespace
+
+bool serves_through(const ClusterConfig& config, const ObjectId& id, const ObjectId& other) {
+  return id == other || std::ranges::count(followed_clones(config, id), other) > 0;
+}
 
 std::vector<Finding> unserved_reasons(const ClusterView& view, const StatusModel& model) {
   std::vector<Finding> reasons;

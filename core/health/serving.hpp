@@ -11,6 +11,9 @@
 
 namespace duet {
 
+/// Whether clients of the resource `id` reach `other` on its node: it is that resource, or a clone that it follows.
+[[nodiscard]] bool serves_through(const ClusterConfig& config, const ObjectId& id, const ObjectId& other);
+
 /// Reports services that run without answering, and services that the cluster does not manage.
 [[nodiscard]] std::vector<Finding> unserved_reasons(const ClusterView& view, const StatusModel& model);
 /// Reports the faults that the members' readiness checks have found, and probes that have no result yet.

@@ -161,6 +161,15 @@ TEST_CASE_METHOD(ExaminedCluster, "planned steps: --safe needs an instance that 
     view.state.resources["haproxy"].on[server4].quick_failures = 2;
     objection = "haproxy keeps failing on server4";
   }
+  SECTION("the instance could not start again") {
+    mask_haproxy();
+    objection = "server4 is not ready for haproxy";
+  }
+  SECTION("the instance has another file") {
+    fitness(server1).readiness->files = {{"haproxy", "cfg", "new"}};
+    fitness(server4).readiness->files = {{"haproxy", "cfg", "old"}};
+    objection = "the file cfg of haproxy differs between the nodes";
+  }
   const Printed refused = run(step + " --safe --no-strict");
   CHECK(refused.code == 107);
   CHECK_THAT(refused.err, Catch::Contains(objection));
