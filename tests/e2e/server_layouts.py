@@ -64,7 +64,7 @@ NGINX = Server("nginx", "/etc/nginx/sites-available/default", "echo 'server { li
 _APACHE_TLS = """add 'LoadModule ssl_module /usr/lib/apache2/modules/mod_ssl.so' '<VirtualHost *:8443>' \\
     'SSLEngine on' 'SSLCertificateFile /srv/tls/a.crt' 'SSLCertificateKeyFile /srv/tls/{}' '</VirtualHost>'"""
 APACHE = Server("apache2", "/etc/apache2/apache2.conf", """echo 'Listen 8081' >ports.conf
-    add 'ServerName localhost'""", "apache", {
+    add 'ServerName localhost'""", "apache statusurl=http://127.0.0.1:8081/server-status", {
     "certificate": (VALID, _APACHE_TLS.format("a.key")),
     "variable of envvars": (VALID, "echo 'export LIMIT=9' >>envvars; add 'Timeout ${LIMIT}'"),
     "missing document root": (VALID, "add '<VirtualHost *:8082>' 'DocumentRoot /srv/case/no' '</VirtualHost>'"),

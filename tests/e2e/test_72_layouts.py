@@ -30,8 +30,10 @@ def _starts(c, server, as_agent):
     """Whether the server starts and answers on the node with the floating address, outside the cluster."""
     start, stop = f"systemctl start {server.unit}", f"systemctl stop {server.unit}; systemctl reset-failed"
     if as_agent:
-        agent = (f"OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=web OCF_RESKEY_CRM_meta_timeout=20000 timeout 20 "
-                 f"/usr/lib/ocf/resource.d/heartbeat/{server.agent}")
+        name, *parameters = server.agent.split()
+        variables = " ".join(f"OCF_RESKEY_{one}" for one in ("CRM_meta_timeout=20000", *parameters))
+        agent = (f"OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=web {variables} timeout 20 "
+                 f"/usr/lib/ocf/resource.d/heartbeat/{name}")
         start, stop = f"{agent} start", f"{agent} stop"
     return c.sh("server1", f"{{ {start} && curl -m 9 http://127.0.0.1:8081/; code=$?; {stop}; }} >/dev/null 2>&1; "
                            "echo $code") == "0"
