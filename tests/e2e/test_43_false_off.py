@@ -31,6 +31,15 @@ def _ordered(c):
     return [name for name in c.nodes if c.sh(name, "rm -fv /run/ordered")]
 
 
+def _reasons(c):
+    return [c.duet(name, "why health", check=False).stdout for name in c.nodes]
+
+
+def _says_off(c, wanted):
+    for name in c.nodes:
+        c.sh(name, f"{'touch' if wanted else 'rm'} /run/says-off")
+
+
 def _fencing_fails(c):
     c.wait(lambda: c.where("VIP", "server4") == "server4" or "could not be fenced" in c.text_status("server4"), 60,
            "the end of a fencing attempt", 0.5)
@@ -48,8 +57,8 @@ def test_false_off(c):
     c.duet("server1", "stonith create site fence_site pcmk_host_list=server1,server4 op monitor interval=1h")
     c.duet("server1", "stonith disable vmfence")
     c.duet("server1", "cluster config update totem token=30000")
-    for name in c.nodes:
-        c.sh(name, "touch /run/says-off")
+    c.wait(lambda: not any("fence device site" in text for text in _reasons(c)), 20, "the device has answered", 0.5)
+    _says_off(c, True)
     _pause(c)
     c.lab.cut_nodes(True)
     time.sleep(3)
@@ -59,20 +68,23 @@ def test_false_off(c):
     c.duet("server1", "property set power-state-check=true")
     time.sleep(2)
     _pause(c)
-    c.wait(lambda: all("site has reported a running node as off" in c.text_status(name) for name in c.nodes), 15,
+    c.wait(lambda: all("site has reported a running node as off" in text for text in _reasons(c)), 15,
            "the refuted answer in the health of both nodes")
     expect("server4" in _ordered(c), "power-state-check=true had no effect")
+    # The plugs are stale too, which alone would prevent an order. An "on" ends that, but not the distrust.
+    _says_off(c, False)
+    c.wait(lambda: not any("FAILED" in c.text_status(name) for name in c.nodes), 40, "the plugs count again", 0.5)
     time.sleep(10)  # until the rate limit allows power-state queries again
+    _says_off(c, True)
     _pause(c)
     expect(not _ordered(c), "the refuted device was believed again")
 
     c.duet("server1", "property set power-state-check=auto")
     expect("power-state-check" not in c.duet("server1", "property").stdout, "auto was stored")
-    for name in c.nodes:
-        c.sh(name, "rm /run/says-off")
+    _says_off(c, False)
     for words in ("enable vmfence", "disable site", "enable site"):
         c.duet("server1", "stonith " + words)
-    c.wait(lambda: all("site has reported" not in c.text_status(name) for name in c.nodes), 10, "no warning")
+    c.wait(lambda: all("site has reported" not in text for text in _reasons(c)), 10, "no warning")
     c.duet("server1", "stonith delete site")
     c.duet("server1", "cluster config update totem token=3000")
 
