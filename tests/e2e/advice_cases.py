@@ -31,7 +31,6 @@ APP = "duet resource create app systemd:app --disabled"
 NO_UNITS = f"both# rm -f {UNITS}/app* {UNITS}/*.wants/app*; systemctl daemon-reload"
 STOP_4, START_4 = "server4# duet cluster stop", "server4# duet cluster start"
 STOP_ALL, START_ALL = "duet cluster stop --all --yes", "duet cluster start --all --wait"
-START_1 = "duet cluster start"
 EXECD = "/usr/sbin/duet-execd"
 
 
@@ -82,6 +81,20 @@ def lose_server4(c):
     until("could not be fenced")(c)
 
 
+def boot_alone(c):
+    """Both nodes lose power, and server1 returns."""
+    c.server1.freeze()
+    c.server4.crash()
+    c.server1.destroy()
+    c.server1.start()
+    c.server1.wait_booted()
+
+
+def start_server4(c):
+    c.server4.start()
+    c.server4.wait_booted()
+
+
 RESOURCES = [
     Case("resource_stopped", [f"both# {IN_JOB}echo 1 >start.exit", JOB + "; duet status wait 20"], by_hand=MEND_JOB),
     Case("resource_starting", "duet resource create job ocf:labtest:Puppet start_delay=5"),
@@ -110,9 +123,6 @@ RESOURCES = [
     Case("probe_inconclusive", [JOB_ON_1, "duet resource update job op monitor interval=1s timeout=2s",
                                 f"server4# {IN_JOB}echo 9 >monitor.delay",
                                 "systemd-run duet resource refresh job node=server4"], by_hand=MEND_JOB),
-    Case("promoted_twice", ["both# echo master >/run/resource-agents/Stateful-state.state",
-                            STATEFUL.replace("--wait", "is-managed=false")],
-         by_hand="duet resource manage state-clone"),
     Case("no_successor", [STATEFUL, "duet resource ban state-clone server4 --promoted --wait"]),
     Case("not_promoted", [STATEFUL, "both# duet resource ban state-clone $(hostname) --promoted --yes"]),
     Case("commit_unconfirmed", "duet resource meta haproxy priority=1 --confirm-within=5min"),
@@ -150,8 +160,8 @@ MACHINES = [
     Case("unit_stop_timeout", "duet resource update haproxy op stop timeout=20s", "service"),
     Case("service_config_invalid", edit("server4", HAPROXY, "$a blance"), "config",
          by_hand=restore("server4", HAPROXY)),
-    Case("configuration_untested", [unit("app.service", SLEEPER), APP], "service", by_hand="duet resource delete app",
-         undo=NO_UNITS),
+    Case("configuration_untested", [unit("app.service", SLEEPER), "duet resource create app systemd:app --wait"],
+         "service", by_hand="duet resource delete app", undo=NO_UNITS),
     Case("file_differs", ["duet resource meta haproxy ready-files=", edit("server4", HAPROXY, "$a # more")], "config",
          undo=restore("server4", HAPROXY)),
     Case("foreign_manager", [unit("keepalived.service", SLEEPER + AT_BOOT), "systemctl enable --now keepalived"],
@@ -206,7 +216,7 @@ NODES = [
     Case("corosync_unknown_option", edit("server1", CONF, "s/hold:/holt:/"), "corosync",
          by_hand=restore("server1", CONF)),
     Case("corosync_no_two_node", edit("server1", CONF, "/two_node/d"), "corosync", by_hand=restore("server1", CONF)),
-    Case("corosync_timeouts", edit("both", CONF, "s/consensus:.*/consensus: 60/"), "corosync"),
+    Case("corosync_timeouts", edit("both", CONF, "s/consensus:.*/consensus: 60/"), "corosync", findings=2),
     Case("corosync_slow_consensus", "duet cluster config update totem consensus=9000", "corosync"),
     Case("corosync_ring_differs", [STOP_4, "server4# head -c 256 /dev/urandom >/etc/corosync/authkey", START_4],
          "corosync"),
@@ -216,19 +226,20 @@ NODES = [
                                "corosync-cfgtool -R || true", by_hand=restore("server4", CONF), asked="server4"),
     Case("corosync_node_names", [edit("both", CONF, "s/name: server4/name: spare/"), "corosync-cfgtool -R"],
          undo="duet cluster node rename spare server4"),
-    Case("corosync_disconnected", [STOP_4, "server4# systemctl start --job-mode=ignore-dependencies duetd"],
-         by_hand="server4# systemctl start corosync", asked="server4"),
+    Case("corosync_disconnected", [STOP_4, "systemctl kill -s KILL corosync"], by_hand="systemctl start corosync",
+         undo=START_4),
     Case("executor_disconnected", f"server4# mount --bind /bin/false {EXECD}; systemctl kill -s KILL duet-execd",
          by_hand=f"server4# umount -l {EXECD}; systemctl reset-failed; systemctl restart duet-execd", asked="server4"),
-    Case("corosync_no_wait_for_all", [STOP_ALL, edit("both", CONF, "/two_node/a wait_for_all: 0"), START_1],
-         by_hand=[STOP_ALL, restore("both", CONF), START_ALL], choose=[]),
+    Case("corosync_no_wait_for_all", [edit("both", CONF, "/two_node/a wait_for_all: 0"), boot_alone],
+         by_hand=start_server4, choose=[], undo=[STOP_ALL, restore("both", CONF), START_ALL]),
     Case("corosync_unencrypted", [STOP_ALL, edit("both", CONF, r"s/\(crypto_.*:\).*/\1 none/"), START_ALL],
          by_hand=[STOP_ALL, restore("both", CONF), START_ALL], choose=[]),
     Case("link_down", [links.add_second, drop(links.LINKS[1])], by_hand=mend_network),
     Case("node_impaired", lambda c: c.fill_store("server4"),
          by_hand="server4# mount -o remount,size=1g /var/lib/duet"),
-    Case("space_low", "server4# mount -o remount,size=200m /var/lib/duet", "system",
-         by_hand="server4# mount -o remount,size=1g /var/lib/duet"),
+    Case("space_low", "server4# cp -a /etc/corosync /run/saved; mount -t tmpfs -o size=20m tmpfs /etc/corosync; "
+                      "cp -a /run/saved/. /etc/corosync; systemctl restart duet-admind", "system",
+         by_hand="server4# mount -o remount,size=1g /etc/corosync"),
 ]
 
 REFUSALS = [
@@ -294,6 +305,7 @@ UNTRIED = {
     "panic_unreported": "only a virtual machine can have a panic device",
     "no_shared_network": "the lab has no router between the nodes, and the advice names no command",
     "resource_orphaned": "each node must have run alone in turn; tests/unit/core/node/join_test.cpp follows the advice",
+    "promoted_twice": "the cluster demotes both instances at once, and the advice only explains that",
     "role_flapping": "it lasts ten minutes, and its advice only shows the events",
     "attributes_full": "it needs 1,000 attributes, and its advice only shows them",
     "commit_not_stored": "the disk must fill up between the two steps of a commit; node_impaired has the same remedy",

@@ -25,6 +25,7 @@ class Case:
     choose: object = None  # the numbers of the commands to type, if the advice offers alternatives
     undo: object = ()  # what a rollback does not restore
     asked: str = "server1"
+    findings: int = 1  # how many the cause has with this code; the advice of each is followed
 
 
 @dataclasses.dataclass
@@ -62,7 +63,7 @@ def _commands(c, advice, node):
     """[(node, command)] of the advice. `duet why` is run at once, and replaced by its own first command."""
     found = []
     for match in _COMMAND.finditer(advice):
-        places = re.findall(r"(?:on|once) (both|the other node|server\d)(?::| is up, run there)",
+        places = re.findall(r"(?:on|once|if) (both|the other node|server\d)(?::| [a-z ]+, run there)",
                             advice[advice.rfind("\n", 0, match.start(1)) + 1:match.start(1)])
         place = c.other(node) if places[-1:] == ["the other node"] else (places or [node])[-1]
         if match[1].startswith("duet why"):
@@ -88,8 +89,9 @@ def _follow(c, case, advice, node):
 def _running(c):
     """The boots of the nodes and the runs of haproxy, seen from outside Duet."""
     boots = {(name, boot) for name, boot in c.boots().items() if boot}
-    runs = {(name, c.sh(name, "systemctl show -P MainPID haproxy")) for name, _ in boots}
-    return boots, {run for run in runs if run[1] != "0"}
+    # A node that has just been fenced may not answer yet.
+    runs = {(name, c.sh(name, "systemctl show -P MainPID haproxy", check=False)) for name, _ in boots}
+    return boots, {run for run in runs if run[1] not in ("", "0")}
 
 
 def _expect_no_harm(c, before, advice):
@@ -112,12 +114,13 @@ def end_finding(c, case):
     """Doctor's commands are typed on the node in its first column, those of the health where it was asked."""
     expect(not _findings(c, case) or not case.cause, "it was there before its cause")
     run_steps(c, case.cause)
-    finding = c.wait(lambda: _findings(c, case), 40, "it is found", 0.3)[0]
-    advice = finding["fix" if case.area else "next"] or finding["text"]
+    found = c.wait(lambda: _findings(c, case), 40, "it is found", 0.3)[:case.findings]
+    texts = [finding["fix" if case.area else "next"] or finding["text"] for finding in found]
     before = _running(c)
-    _follow(c, case, advice, case.area and finding["node"] or case.asked)
+    for finding, advice in zip(found, texts):
+        _follow(c, case, advice, case.area and finding["node"] or case.asked)
     c.wait(lambda: _findings(c, case) == [], 40, "the advice has ended it", 0.3)
-    _expect_no_harm(c, before, advice)
+    _expect_no_harm(c, before, "\n".join(texts))
 
 
 def end_refusal(c, case):
