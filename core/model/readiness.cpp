@@ -10,6 +10,7 @@
 
 #include "core/model/clone.hpp"
 #include "core/model/known_agents.hpp"
+#include "core/model/maintenance.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/tickle.hpp"
 #include "core/model/ties.hpp"
@@ -40,6 +41,17 @@ std::set<ObjectId> followers_of_providers(const ClusterConfig& config) {
     if (may_provide(primitive)) providers.push_back(primitive.id);
   }
   return starting_after(config, std::move(providers));
+}
+
+/// The nearest earlier member of the group that may provide a device or an interface; empty if there is none.
+ObjectId provider_in_group(const ClusterConfig& config, const ObjectId& id) {
+  const auto* group = config.group_of(id);
+  if (group == nullptr) return {};
+  for (auto member = std::ranges::find(group->members, id); member != group->members.begin();) {
+    const Primitive* earlier = config.primitive(*--member);
+    if (earlier != nullptr && may_provide(*earlier)) return earlier->id;
+  }
+  return {};
 }
 
 ReadinessSubject configured_subject(const ClusterConfig& config, const Primitive& primitive) {
@@ -94,10 +106,14 @@ std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, co
     const ResourceOnNode* on = state.find(primitive.id, node);
     subject.active = on != nullptr && on->may_run;
     // For the trial of a roll-out, which needs the check also while nothing monitors the resource.
-    if (primitive.meta.contains(ready_files_name))
+    if (primitive.meta.contains(ready_files_name)) {
       subject.settings.merge(
           check_settings_in_role(config, primitive, on != nullptr && on->promotion != Promotion::none));
+      if (is_left_alone(config, cluster, primitive.id, node)) subject.settings["is-managed"] = "false";
+    }
     subject.follows = followers.contains(primitive.id);
+    if (const ObjectId provider = subject.follows ? provider_in_group(config, primitive.id) : ""; !provider.empty())
+      subject.settings["starts-after"] = provider;  // only for the words of a verdict
     for (const auto& [id, other] : state.nodes) {
       const ResourceOnNode* there = id == node ? nullptr : state.find(primitive.id, id);
       if (there != nullptr) subject.runs_on_peer = there->activity == Activity::running;

@@ -170,7 +170,9 @@ SetupResult roll_out(Nodes& nodes, Progress& progress, const RollOutFile& wanted
   for (const ListedContent& file : rollout.files)
     rollout.digests.push_back(to_hex(sha256(as_bytes(file.content.view()))));
   const auto failure = [](Error error, const std::string& state) {
-    (error.why.empty() ? error.what : error.why) += "; " + state;
+    std::string& text = error.why.empty() ? error.what : error.why;
+    if (text.ends_with('.') && !text.ends_with("..")) text.pop_back();  // of another program's sentence
+    text += "; " + state;
     return failed(std::move(error));
   };
   RolloutRun run{rollout, progress, wanted.needs_evidence};

@@ -105,6 +105,35 @@ def test_the_check_counts_in_maintenance_and_during_a_move(c):
         _roll_out(c, ROLL_OUT, 1, "server4: haproxy does not work")
 
 
+def test_a_service_that_ends_in_maintenance(c):
+    """The roll-out says that it stays down. The dead unit is no evidence against the next file."""
+    with _pair(c, "file pool /srv/rolled/pool replaceable"):
+        _start_pool(c, on_reload="grep -q bad /srv/rolled/pool && exit 1")
+        c.sh("server1", "echo bad >/root/bad")
+        c.duet("server1", "property set maintenance-mode=true")
+        _roll_out(c, "pool /root/bad", 1, "systemctl start pool.service")
+        _roll_out(c, "pool /root/draft", 0, "nothing tests")
+        c.sh("server1", "systemctl start pool.service")
+        expect(_on_both(c, "cat /srv/rolled/pool") == ["new"] * 2, "the good file is not in force")
+
+
+def test_a_new_client_error_is_a_doubt(c):
+    """The check accepts a 403, but a file that begins to cause one needs consent."""
+    with _pair(c):
+        c.sh("server1", f"sed 's|monitor-uri /alive|http-request return status 403|' {CONFIG} >/root/draft")
+        _roll_out(c, ROLL_OUT + " --safe", 107, "no longer does")
+
+
+def test_a_fault_beside_the_draft(c):
+    """A good draft is not blamed for another file of the service. Doctor tells how to compare a listed directory."""
+    with _pair(c, "file pool /srv/rolled/pool replaceable", "file parts /srv/rolled/parts"):
+        _on_both(c, "cd /srv/rolled; echo old >pool; mkdir parts; hostname >parts/own; echo new >/root/draft")
+        c.duet("server1", "resource meta haproxy ready-files=haproxy.cfg,pool,parts")
+        c.sh("server4", f"echo '    blance roundrobin' >>{CONFIG}")
+        _roll_out(c, "pool /root/draft --dry-run", 78, "also without it")
+        c.wait(lambda: "sha256sum" in c.duet("server1", "doctor config", check=False).stdout, 60, "doctor's advice")
+
+
 def test_a_reload_line_needs_new_workers(c):
     """haproxy keeps its old workers for a socket that it cannot open. Addresses of one node fail before that."""
     with _pair(c, "reload haproxy.cfg /bin/systemctl reload haproxy"):
@@ -181,9 +210,11 @@ def test_a_certificate_and_its_key(c):
         c.duet("server1", "resource create web apache configfile=/srv/rolled/conf httpd=/usr/sbin/apache2 "
                           f"statusurl={url} meta ready-files=crt,key check-url={url} --group hagroup --wait")
         process = c.sh("server1", "cat /run/rolled.pid")
-        for files in ("crt /root/crt", "key /root/key", "crt /root/crt key /srv/rolled/key",
-                      "crt /root/key key /root/crt", "crt /etc/hostname"):
+        for files in ("crt /root/crt", "key /root/key", "crt /etc/hostname"):
             _roll_out(c, files, 78, "together with its")
+        _roll_out(c, "crt /root/crt key /srv/rolled/key", 78, "for which it was issued")
+        _roll_out(c, "crt /root/key key /root/crt", 78, "swap the two files")
+        _roll_out(c, "ctr /root/crt", 105, "'crt', ")
         _roll_out(c, "crt /root/crt crt /root/crt", 1, "two contents")
         _roll_out(c, "crt /root/crt key /root/key --safe")
         _expect_served(c, "new")

@@ -29,7 +29,9 @@ Outcome<NodeId> trial_node(const ClusterView& view, const std::string& name) {
   std::set<std::string> known;
   bool is_named = false;
   for (const Primitive& primitive : view.effective.primitives) {
-    if (primitive.meta.contains("ready-files")) known.insert(cited(primitive.meta.at("ready-files")));
+    if (const auto files = primitive.meta.find(ready_files_name); files != primitive.meta.end()) {
+      for (const std::string& listed : listed_names(files->second)) known.insert(cited(listed));
+    }
     if (!names_file(primitive.meta, name)) continue;
     is_named = true;
     for (const Node& node : view.effective.nodes) {

@@ -32,13 +32,16 @@ void compare_node_files(const ClusterView& view, const Readiness& one, const Rea
       return !listed.name.empty() && listed.resource == file.resource && listed.digest == file.digest;
     };
     if (primitive == nullptr || (file.name.empty() && std::ranges::any_of(one.files, is_named))) continue;
-    report.warning({Code::file_differs, file.resource}, Area::config, "",
-                   fmt::format("{} of {} differs between the nodes: after a failover it may serve something else",
-                               file.name.empty() ? "the configuration" : "the file " + file.name, file.resource),
-                   file.name.empty()
-                       ? fmt::format("copy it to the other node; if they must differ: duet resource meta {} {}=false",
-                                     file.resource, readiness_name)
-                       : "copy it to the other node");
+    report.warning(
+        {Code::file_differs, file.resource}, Area::config, "",
+        fmt::format("{} of {} differs between the nodes: after a failover it may serve something else",
+                    file.name.empty() ? "the configuration" : "the file " + file.name, file.resource),
+        file.name.empty()
+            ? fmt::format("copy it to the other node; if they must differ: duet resource meta {} {}=false",
+                          file.resource, readiness_name)
+            : fmt::format("copy the right version over the other; {} has its PATH, and this command on each node "
+                          "shows what differs: find -L PATH -type f -exec sha256sum {{}} +",
+                          readiness_list_path));
   }
 }
 

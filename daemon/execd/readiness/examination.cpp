@@ -291,8 +291,13 @@ class Examiner {
     const TestCircumstances now{out_of_reach(occasion), floating_addresses_,
                                 unit != nullptr && unit->ambient_capabilities != 0, occasion == Occasion::draft};
     auto config = config_test(subject, now.later);
-    if (config && occasion == Occasion::routine && subject.active && subject.follows && !subject.on_both)
-      config = fail(Errc::busy, "it runs here after a resource that a test could keep from stopping");
+    if (config && occasion == Occasion::routine && subject.active && subject.follows && !subject.on_both) {
+      const std::string provider = value_in(subject.settings, "starts-after");
+      config =
+          fail(Errc::busy, fmt::format("it runs here after {}, which may provide storage that a routine test would "
+                                       "keep busy; this needs no repair, and a roll-out tests it here too",
+                                       provider.empty() ? "another resource" : provider));
+    }
     if (!config) return {subject.resource, TestOutcome::untested, config.error().what, software_of(subject, unit)};
     TestSurroundings& around = config->test.surroundings;
     for (const Mount& mount : managed_mounts_) around.storage.push_back(mount.directory);

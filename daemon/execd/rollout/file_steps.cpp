@@ -145,7 +145,10 @@ Result<StepReport> FileSteps::install(const ChangeFile& order, const ReadinessLi
     if (done) return StepReport{fmt::format("{}{}", fmt::join(words, ", "), report->words), report->doubts};
     report = tl::unexpected{done.error()};
   }
-  if (const auto undone = undo(stage_trying); !undone) report.error().what += "; then " + undone.error().what;
+  if (const auto undone = undo(stage_trying); !undone) {
+    report.error().what += "; then " + undone.error().what;
+    if (!undone.error().fix.empty()) report.error().fix = undone.error().fix;
+  }
   return report;
 }
 

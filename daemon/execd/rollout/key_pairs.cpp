@@ -98,10 +98,23 @@ std::string lost_counterpart(const PemFile& file, const PemFiles& all, PemKey Pe
   return {};
 }
 
+/// Whether the file holds only this half of a pair today, and only the other one afterwards.
+bool changes_half(const PemFile& file, PemKey PemKeys::*half, PemKey PemKeys::*other) {
+  return file.before.*half && !(file.before.*other) && file.after.*other && !(file.after.*half);
+}
+
+/// `has_both`: the command names both halves, so it would not help to advise that.
+Result<void> pair_fault(const std::string& what, bool has_both) {
+  return fail(Errc::invalid_config, what, "the service could not start",
+              has_both ? "give the certificate the unencrypted key for which it was issued"
+                       : "roll out the certificate together with its unencrypted key: in one file, or as NAME FILE "
+                         "NAME FILE");
+}
+
 }  // namespace
 
-std::string key_pair_fault(const ReadinessList& list, const std::vector<ListedContent>& files,
-                           const std::string& etc_directory) {
+Result<void> check_key_pairs(const ReadinessList& list, const std::vector<ListedContent>& files,
+                             const std::string& etc_directory) {
   PemFiles all;
   std::vector<std::filesystem::path> directories;
   for (const ListedContent& wanted : files) {
@@ -117,14 +130,29 @@ std::string key_pair_fault(const ReadinessList& list, const std::vector<ListedCo
       directories.emplace_back(etc_directory + usual);
     for (const std::filesystem::path& directory : directories) add_pem_directory(all, directory);
   }
+  const auto changing = [&](PemKey PemKeys::*half, PemKey PemKeys::*other) {
+    return std::ranges::find_if(
+        files, [&](const ListedContent& one) { return changes_half(all.at(list.files.at(one.name)), half, other); });
+  };
+  const auto gets_key = changing(&PemKeys::leaf, &PemKeys::secret);
+  const auto gets_certificate = changing(&PemKeys::secret, &PemKeys::leaf);
+  if (gets_key != files.end() && gets_certificate != files.end()) {
+    return fail(Errc::invalid_config,
+                fmt::format("{} would get a key, and {} a certificate", gets_key->name, gets_certificate->name),
+                "the service could not start", "swap the two files in the command");
+  }
   for (const ListedContent& wanted : files) {
     const PemFile& file = all.at(list.files.at(wanted.name));
     if (brings_foreign_key(file, all))
-      return fmt::format("the key in the new {} does not match the certificate", wanted.name);
-    if (const auto key = lost_counterpart(file, all, &PemKeys::leaf, &PemKeys::secret); !key.empty())
-      return fmt::format("the first certificate in {} would no longer match a key in {}", wanted.name, key);
-    if (const auto certificate = lost_counterpart(file, all, &PemKeys::secret, &PemKeys::leaf); !certificate.empty())
-      return fmt::format("{} would no longer have the key of the certificate in {}", wanted.name, certificate);
+      return pair_fault(fmt::format("the key in the new {} does not match the certificate", wanted.name), true);
+    if (const auto key = lost_counterpart(file, all, &PemKeys::leaf, &PemKeys::secret); !key.empty()) {
+      return pair_fault(fmt::format("the first certificate in {} would no longer match a key in {}", wanted.name, key),
+                        key != list.files.at(wanted.name) && all.at(key).is_rolled_out);
+    }
+    if (const auto leaf = lost_counterpart(file, all, &PemKeys::secret, &PemKeys::leaf); !leaf.empty()) {
+      return pair_fault(fmt::format("{} would no longer have the key of the certificate in {}", wanted.name, leaf),
+                        leaf != list.files.at(wanted.name) && all.at(leaf).is_rolled_out);
+    }
   }
   return {};
 }

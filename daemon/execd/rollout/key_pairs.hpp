@@ -11,9 +11,9 @@
 
 namespace duet::execd {
 
-/// Returns the fault; empty if there is none. The other half of a pair is looked for in the listed files, beside the
-/// new ones, and in the distribution's directories below `etc_directory`. Only unencrypted PEM is understood. Blocks.
-[[nodiscard]] std::string key_pair_fault(const ReadinessList& list, const std::vector<ListedContent>& files,
-                                         const std::string& etc_directory);
+/// The other half of a pair is looked for in the listed files, beside the new ones, and in the distribution's
+/// directories below `etc_directory`. Only unencrypted PEM is understood. Blocks.
+[[nodiscard]] Result<void> check_key_pairs(const ReadinessList& list, const std::vector<ListedContent>& files,
+                                           const std::string& etc_directory);
 
 }  // namespace duet::execd

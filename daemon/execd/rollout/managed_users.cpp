@@ -39,9 +39,14 @@ std::optional<units::UnitDescription> unit_of_user(const ReadinessSubject& user)
 struct FileUser : ReadinessSubject {
   std::vector<std::string> names = {};
   std::string agent_cgroup = {};
+  bool has_ended = false;  ///< the cluster takes it for active here, but its unit is not
 };
 
-/// Also corrects `services` for a unit that was started by hand, as in maintenance.
+bool is_unit_down(const units::UnitDescription& unit) {
+  return unit.load_state == "loaded" && (unit.active_state == "inactive" || unit.active_state == "failed");
+}
+
+/// Also corrects `services` for a unit that has started or ended without the cluster, as in maintenance.
 Result<std::vector<FileUser>> users_of(ManagedServices& services, const std::vector<std::string>& names) {
   std::vector<FileUser> users;
   std::set<std::string> unused{names.begin(), names.end()};
@@ -50,8 +55,11 @@ Result<std::vector<FileUser>> users_of(ManagedServices& services, const std::vec
     std::erase_if(own, [&](const std::string& name) { return !names_file(subject.settings, name); });
     if (own.empty()) continue;
     for (const std::string& name : own) unused.erase(name);
-    if (const auto unit = unit_of_user(subject); unit && unit->active_state == "active") subject.active = true;
-    users.push_back({subject, own, services.agent_cgroups[subject.resource]});
+    const auto unit = unit_of_user(subject);
+    const bool has_ended = subject.active && unit && is_unit_down(*unit);
+    if (has_ended) subject.active = false;
+    if (unit && unit->active_state == "active") subject.active = true;
+    users.push_back({subject, own, services.agent_cgroups[subject.resource], has_ended});
   }
   if (unused.empty()) return users;
   return fail(services.subjects.empty() ? Errc::busy : Errc::not_found,
@@ -142,16 +150,23 @@ std::string trial_by_check(Attributes settings, Duration length) {
   return ran->end.how == Ending::dismissed ? failure : "its check has not passed";
 }
 
+/// The check with these statuses in place of its default, which accepts any; nothing if it has no such default.
+std::optional<Attributes> check_for_statuses(const ReadinessSubject& user, const char* statuses) {
+  Attributes settings = check_settings(user.settings);
+  if (settings.empty()) return std::nullopt;
+  const auto check = parse_check(settings);
+  if (!check || check->is_tcp() || check->is_script() || !settings.try_emplace("check-status", statuses).second)
+    return std::nullopt;
+  return settings;
+}
+
 /// The check for the trial. By default a check accepts server errors, because a restart revives no back end. The new
 /// file must not cause any, so they fail the trial unless the service already answers with them.
 std::optional<Attributes> check_for_trial(const ReadinessSubject& user) {
   Attributes own = check_settings(user.settings);
   if (own.empty()) return std::nullopt;
-  const auto check = parse_check(own);
-  Attributes strict = own;
-  if (!check || check->is_tcp() || check->is_script() || !strict.try_emplace("check-status", "200-499").second)
-    return own;
-  return trial_by_check(strict, 0s).empty() ? strict : own;
+  if (auto strict = check_for_statuses(user, "200-499"); strict && trial_by_check(*strict, 0s).empty()) return strict;
+  return own;
 }
 
 std::string trial_by_unit(const ReadinessSubject& user) {
@@ -175,6 +190,8 @@ Result<void> try_user(const ReadinessList& list, const FileUser& user, StepRepor
   paths.reserve(user.names.size());
   for (const std::string& name : user.names) paths.push_back(list.files.at(name));
   const auto check = check_for_trial(user);
+  const auto success = check_for_statuses(user, "200-399");
+  const bool had_success = success && trial_by_check(*success, 0s).empty();
   const std::set<pid_t> workers = workers_of(user);
   OpenWatch readers{paths};
   const auto reloaded = run_reloads(list, user);
@@ -188,11 +205,33 @@ Result<void> try_user(const ReadinessList& list, const FileUser& user, StepRepor
   for (const std::string& path : paths) {
     if (auto reached = refuse_mount_of(path, true); !reached) return reached;
   }
+  // A new 4xx is only a doubt, because a page may be closed or removed on purpose.
+  if (const std::string answer = had_success ? trial_by_check(*success, 0s) : ""; !answer.empty()) {
+    report.doubts.push_back(
+        {fmt::format("the check URL of {} answered with 2xx or 3xx before the reload, and no longer does: {}",
+                     user.resource, answer)});
+  }
   for (const std::string& path : readers.unopened())
     report.doubts.push_back(
         {fmt::format("{} was not seen to open {} at its reload, so the trial has not tested it", user.resource, path)});
   report.words += fmt::format("; reloaded {}, {}", user.resource, check ? "whose check passes" : "which has no check");
   return {};
+}
+
+/// Fails if a service has not recovered from its trial with the old file, and the cluster will not restart it.
+Result<void> check_recovery(const FileUser& user) {
+  if (!user.settings.contains("is-managed")) return {};  // it is only ever set to false
+  const auto stays = [&](const char* state, const std::string& start) {
+    return fail(Errc::backend, fmt::format("{} {}, because nothing manages it now", user.resource, state), "",
+                "see the cause in the service's log on that node, and start it there: " + start);
+  };
+  std::this_thread::sleep_for(trial_time);  // for the reload, or for the unit's own Restart=
+  if (const auto unit = unit_of_user(user); unit && unit->load_state == "loaded") {
+    if (!is_unit_down(*unit) && unit->active_state != "deactivating") return {};
+    return stays("has stayed down", "systemctl start " + full_unit_name(user.agent.type));
+  }
+  if (!has_check(user.settings) || trial_by_check(check_settings(user.settings), 0s).empty()) return {};
+  return stays("has kept failing its check", "duet resource debug-start " + user.resource);
 }
 
 /// Refuses a service whose trial could not succeed.
@@ -243,6 +282,22 @@ Result<std::vector<TestVerdict>> verdicts_on(const std::map<std::string, std::st
   return verdicts;
 }
 
+/// Whether a test of the resource fails with the files that the node has now.
+bool fails_without(const std::map<std::string, std::string_view>& drafts, const ObjectId& resource,
+                   const std::vector<FileUser>& users, const ManagedServices& services, const Settings& settings) {
+  std::map<std::string, SecretText> contents;
+  std::map<std::string, std::string_view> present;
+  for (const auto& [path, draft] : drafts) {
+    auto read = read_without_links(path);
+    if (!read) return false;
+    present[path] = contents.emplace(path, SecretText{std::move(*read)}).first->second.view();
+  }
+  const auto verdicts = verdicts_on(present, users, services, settings);
+  return verdicts && std::ranges::any_of(*verdicts, [&](const TestVerdict& one) {
+           return one.resource == resource && one.verdict == TestOutcome::failed;
+         });
+}
+
 /// Adds what the tests have shown of one service, and what its trial will not show.
 void report_tests(const FileUser& user, const std::vector<TestVerdict>& verdicts, StepReport& report) {
   std::set<std::string> passed;
@@ -266,8 +321,9 @@ void report_tests(const FileUser& user, const std::vector<TestVerdict>& verdicts
         {fmt::format("nothing tests whether {} can start with the file; give it a ready-test", user.resource),
          user.resource});
   } else if (!user.active && !user.runs_on_peer && has_check(user.settings)) {
-    report.doubts.push_back(
-        {user.resource + " runs on neither node, so its check cannot test the file", user.resource});
+    // The other node has no doubt of its own while it believes that the service runs here.
+    report.doubts.push_back({user.resource + " runs on neither node, so its check cannot test the file",
+                             user.has_ended ? "" : user.resource});
   }
 }
 
@@ -288,15 +344,19 @@ Result<StepReport> ManagedUsers::test(const ReadinessList& list, const std::vect
     if (const auto triable = check_triable(list, user); !triable) return tl::unexpected{triable.error()};
     if (user.active) ran_at_test_.insert(user.resource);
   }
-  if (const std::string fault = key_pair_fault(list, files, settings_.etc_directory); !fault.empty()) {
-    return fail(Errc::invalid_config, fault, "the service could not start",
-                "roll out the certificate together with its unencrypted key: in one file, or as NAME FILE NAME FILE");
-  }
+  if (const auto paired = check_key_pairs(list, files, settings_.etc_directory); !paired)
+    return tl::unexpected{paired.error()};
   const auto verdicts = verdicts_on(drafts, *users, services, settings_);
   if (!verdicts) return tl::unexpected{verdicts.error()};
-  if (const auto bad = std::ranges::find(*verdicts, TestOutcome::failed, &TestVerdict::verdict); bad != verdicts->end())
+  if (const auto bad = std::ranges::find(*verdicts, TestOutcome::failed, &TestVerdict::verdict);
+      bad != verdicts->end()) {
+    if (fails_without(drafts, bad->resource, *users, services, settings_)) {
+      return fail(Errc::invalid_config, bad->resource + " fails its test with the new file, and also without it",
+                  bad->text, "correct what the complaint names, on that node or in the draft, and roll it out again");
+    }
     return fail(Errc::invalid_config, bad->resource + " cannot use the file", bad->text,
                 "correct the file, and roll it out again");
+  }
   StepReport report;
   for (const FileUser& user : *users) report_tests(user, *verdicts, report);
   return report;
@@ -304,21 +364,34 @@ Result<StepReport> ManagedUsers::test(const ReadinessList& list, const std::vect
 
 Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::vector<std::string>& names,
                                         bool checked) {
+  const ObjectId failed = checked ? "" : failed_trial_;
+  failed_trial_.clear();
   ManagedServices services = current_();
   const auto users = users_of(services, names);
   if (!users) return tl::unexpected{users.error()};
   StepReport report;
   for (const FileUser& user : *users) {
-    if (!user.active) {
+    // A reload line may restart a unit that the trial has ended.
+    if (!user.active && !(user.has_ended && user.resource == failed)) {
+      if (user.has_ended) report.words += fmt::format("; {} is down here, and was not reloaded", user.resource);
       if (ran_at_test_.contains(user.resource))
         report.doubts.push_back({user.resource + " has stopped here meanwhile, so no trial has tested the file here"});
     } else if (checked) {
-      if (const auto tried = try_user(list, user, report); !tried) return tl::unexpected{tried.error()};
+      if (const auto tried = try_user(list, user, report); !tried) {
+        failed_trial_ = user.resource;
+        return tl::unexpected{tried.error()};
+      }
     } else if (const auto reloaded = run_reloads(list, user); !reloaded && unit_failure(user).empty()) {
       // If the bad file has ended the service instead, the cluster starts it with the old one.
+      const auto recovered = user.resource == failed ? check_recovery(user) : Result<void>{};
+      if (!recovered) return tl::unexpected{recovered.error()};
       return fail(Errc::backend, fmt::format("the reload of {} with the old file has failed", user.resource),
                   reloaded.error().what);
     }
+  }
+  for (const FileUser& user : *users) {
+    if (user.resource != failed) continue;
+    if (const auto recovered = check_recovery(user); !recovered) return tl::unexpected{recovered.error()};
   }
   return report;
 }

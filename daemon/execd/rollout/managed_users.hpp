@@ -31,6 +31,7 @@ class ManagedUsers final : public FileUsers {
   const Settings& settings_;
   std::function<ManagedServices()> current_;
   std::set<ObjectId> ran_at_test_;
+  ObjectId failed_trial_;  ///< until the reload with the old file
 };
 
 }  // namespace duet::execd

@@ -38,9 +38,19 @@ TEST_CASE("readiness: a subject has the parameters that choose a server's progra
 TEST_CASE("readiness: a resource follows another only if that one may provide its device", "[model]") {
   ClusterConfig config = storage_group();
   CHECK(readiness_subjects(config, {}, NodeId{1})[2].follows);
+  CHECK(readiness_subjects(config, {}, NodeId{1})[2].settings == Attributes{{"starts-after", "volume"}});
   config.primitives.push_back({"proxy", {"systemd", "", "haproxy.service"}, {}, {}, {}});
   config.groups.front().members = {"ip", "proxy", "fs", "volume"};
   CHECK_FALSE(readiness_subjects(config, {}, NodeId{1})[2].follows);
+}
+
+TEST_CASE("readiness: a roll-out learns that nothing manages its service", "[model]") {
+  ClusterConfig config = storage_group();
+  config.primitives[0].meta[ready_files_name] = "app";
+  CHECK_FALSE(readiness_subjects(config, {}, NodeId{1})[0].settings.contains("is-managed"));
+  config.nodes[0].attributes["maintenance"] = "on";
+  CHECK(readiness_subjects(config, {}, NodeId{1})[0].settings.contains("is-managed"));
+  CHECK_FALSE(readiness_subjects(config, {}, NodeId{2})[0].settings.contains("is-managed"));
 }
 
 TEST_CASE("readiness: a name of the list is never a path", "[model]") {

@@ -35,7 +35,8 @@ struct Host : execd::FileUsers {
                                    bool checked) override {
     loaded = read_file(path).value();
     if (checked && fault == "power") throw PowerCut{};
-    return checked && fault == "check" ? fail(Errc::refused, "no answer") : Result<execd::StepReport>{of_trial};
+    return checked && fault == "check" ? fail(Errc::refused, "no answer", "it is not active.")
+                                       : Result<execd::StepReport>{of_trial};
   }
   /// The contents of the kept versions of app, the newest first.
   [[nodiscard]] std::string kept() const {
@@ -158,6 +159,14 @@ TEST_CASE("roll-out: a doubt warns, or ends it if evidence is needed", "[admind]
   CHECK((result.error && result.error->code == Errc::dangerous) == ends);
   CHECK(read_file(first.path) == (ends ? "old" : "new"));
   CHECK((read_file(last.path) == "new") == !ends);
+}
+
+TEST_CASE("roll-out: the state of the files continues another program's sentence", "[admind][rollout]") {
+  duet::test::skip_unless_root();
+  Hosts pair;
+  pair.hosts["a"].fault = "check";
+  const SetupResult result = admind::roll_out(pair, pair.lines, {"app", "new", "a", "b"});
+  CHECK(result.error.value().why == "it is not active; both nodes have their old file");
 }
 
 TEST_CASE("roll-out: an older node gets no half of a pair", "[admind][rollout]") {

@@ -189,6 +189,14 @@ TEST_CASE_METHOD(IdleNode, "readiness: names stand for what the node's list says
   CHECK(fault_of({data}) == "the test licence fails: expired");
 }
 
+TEST_CASE_METHOD(IdleNode, "readiness: the active node names the resource that holds back its test", "[execd]") {
+  proxy.active = proxy.follows = true;
+  proxy.settings = {{"starts-after", "app"}};
+  CHECK_THAT(examine_readiness({proxy}, machine).tests.at(0).text,
+             Catch::StartsWith("it runs here after app, ") && Catch::EndsWith("a roll-out tests it here too"));
+  CHECK(test_unit({proxy}, "haproxy.service", machine).verdict == TestOutcome::passed);
+}
+
 TEST_CASE_METHOD(IdleNode, "readiness: no earlier resource unmasks a unit", "[execd]") {
   units::UnitDescription& unit = units["haproxy.service"];
   (GENERATE(true, false) ? unit.required : unit.triggers) = {"log.service"};
