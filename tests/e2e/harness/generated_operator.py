@@ -19,7 +19,7 @@ MEANS_TO_STOP = re.compile(r"^resource ((safe-)?disable|delete|remove|debug-stop
                            r"stop-all-resources=true")
 # These change more than the configuration, so no rollback undoes them.
 TAKES_APART = re.compile(r"^(stonith fence|node reboot (server|--all)|host deauth|"
-                         r"cluster (stop|kill|destroy|disable|rename|link|node (remove|rename|replace)))")
+                         r"cluster (kill|destroy|rename|link|node (remove|rename|replace)))")
 WARNS_OF_OUTAGE = re.compile(r"^Warning:.*(\n +.*)*\b(stop|down\b|nowhere|start|fail|serve|apart\b)", re.MULTILINE)
 WARNS_OF_FENCING = re.compile(r"^Warning:.*(\n +.*)*\bfenced\b", re.MULTILINE)
 RETURNS_WITHIN = 30  # seconds
@@ -62,7 +62,7 @@ class Operator:
 
     def __init__(self, c, on_both, packages):
         self.c, self.on_both, self.packages = c, on_both, packages
-        self.holders, self.table, self.commit = None, [], 0
+        self.holders, self.table, self.commit, self.labs = None, [], 0, 0
         self.transcript, self.typed, self.usable, self.serving = [], 0, False, False
 
     def close(self):
@@ -73,6 +73,7 @@ class Operator:
     def _set_up(self):
         c = self.c
         self.close()
+        self.labs += 1
         c.machines(packages=self.packages)
         code = c.duet("server4", "token").stdout.strip()
         c.duet("server1", f"init TestCluster server4 --token={code} '--fence-map=server1:Node1;server4:Node4' "
@@ -131,6 +132,8 @@ class Operator:
             return
         if code == 70 or not 0 <= code < 128:
             raise Harm("the command has crashed or hung")
+        if line.startswith("cluster stop") and code == 0 and "--dry-run" not in words:
+            return self._start_again(line, output)
         after = self._configuration(node)
         is_refusal = code != 0 and not re.search(r"\bcommit(ted)? #?\d", output, re.IGNORECASE)
         if after != before and (is_refusal or "--dry-run" in words):
@@ -150,6 +153,16 @@ class Operator:
         for advice in advised(output) if depth < 2 else ():
             if self.usable:
                 self._type(node, advice, depth + 1)
+
+    def _start_again(self, line, output):
+        """Judges a `cluster stop` and undoes it, which no rollback does. A new lab would take much longer."""
+        stays = self.serving and "--all" not in line and not re.search(r"Warning|will stop|--yes", output + line)
+        if stays and not self._serves(RETURNS_WITHIN):
+            raise Harm("the service stays down without a warning")
+        for node in self.c.nodes:
+            self.c.duet(node, "cluster start")
+        self.c.wait_online(60)
+        self._check_exclusive()
 
     def _roll_back(self):
         code, _ = self._run("server1", ["rollback", str(self.commit), "--yes"])
@@ -186,7 +199,7 @@ class Operator:
 
 def campaign(c, on_both, seed, commands, packages=None):
     """Yields each harm of the episodes from `seed` on, until that many commands have been typed."""
-    operator = Operator(c, on_both, packages)
+    operator, began = Operator(c, on_both, packages), time.monotonic()
     try:
         while operator.typed < commands:
             if harm := operator.episode(seed):
@@ -194,4 +207,5 @@ def campaign(c, on_both, seed, commands, packages=None):
             seed += 1
     finally:
         operator.close()
-        print(f"      {operator.typed} commands; the next seed is {seed}", flush=True)
+        print(f"      {operator.typed} commands in {time.monotonic() - began:.0f} s on {operator.labs} labs; "
+              f"the next seed is {seed}", flush=True)
