@@ -80,6 +80,11 @@ void DeviceMonitor::on_config_changed() {
 }
 
 void DeviceMonitor::poll() {
+  // What a node found before it left says nothing once it is back.
+  std::erase_if(reports_, [this](const auto& item) {
+    const auto sender = state_.nodes.find(item.first.second);
+    return sender == state_.nodes.end() || sender->second.membership == Membership::absent;
+  });
   plugs_.poll();
   begin_checks();
   update_verdicts();
@@ -131,6 +136,16 @@ void DeviceMonitor::note_order(const FencerNote& result) {
                                    result.step == "off" ? "failed" : "was not confirmed", result.text);
   device.checked = now();
   device.due = std::min(device.due, now() + check_again_first);
+}
+
+void DeviceMonitor::note_failed_test(const ObjectId& id, bool unanswered) {
+  const auto found = devices_.find(id);
+  if (found == devices_.end()) return;
+  Device& device = found->second;
+  device.due = now();
+  if (!unanswered || !device.order_fault.empty()) return;
+  device.order_fault = "it did not answer a test";
+  device.checked = now();
 }
 
 void DeviceMonitor::update_verdicts() {

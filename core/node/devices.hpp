@@ -34,6 +34,8 @@ class DeviceMonitor : public Component {
   void check_unverified_now();
   /// No check runs during a fencing, so the results of its calls stand in for them.
   void note_order(const FencerNote& result);
+  /// The device is checked at once. That check may take its whole timeout, so an unanswered test counts until it ends.
+  void note_failed_test(const ObjectId& id, bool unanswered);
   /// Whether the device's last check on this node failed, or its plug is stale.
   [[nodiscard]] bool fails_here(const ObjectId& id) const;
   [[nodiscard]] std::vector<DeviceHealth> health(Instant now) const;
@@ -56,7 +58,7 @@ class DeviceMonitor : public Component {
     std::optional<std::set<NodeId>> listed = {};  ///< the nodes whose plugs the device has listed
     bool reported = false;                        ///< `health` was sent in the current epoch
     bool refuted = false;                         ///< as last reported
-    std::string order_fault = {};                 ///< why a power-off has failed since the last check
+    std::string order_fault = {};                 ///< why a power-off or a test has failed since the last check
     PlugVerdict verdict = {};                     ///< includes `order_fault`
   };
   /// The parts of a report that are only for display.

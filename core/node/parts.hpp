@@ -77,7 +77,7 @@ struct FencingParts {
   PowerStateCheck power{services, base.heartbeat, evidence, refuted};
   OverduePeerCheck overdue{services, base.heartbeat, power};
   CommonHostCheck common_host{services};
-  DeviceTester trials{services, config.requests, refuted};
+  DeviceTester trials{services, config.requests, refuted, devices};
 };
 
 /// Operations of resources.

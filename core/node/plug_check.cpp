@@ -33,6 +33,7 @@ void PlugCheck::poll() {
   for (auto& [id, outlet] : outlets_) {
     cancel(outlet);
     outlet.wanted = true;
+    outlet.ended.reset();  // each join needs an answer of its own
     outlet.off.reset();
   }
   if (!same_boot) outlets_.clear();

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/base/limits.hpp"
+#include "core/model/fence_cover.hpp"
 
 namespace duet::node {
 
@@ -83,7 +84,7 @@ bool DeviceTester::advance(Trial& trial) {
   }
   if (const auto& finding = trial.machine.finding(); finding) {
     if (trial.run != 0) step_.execute(CancelRun{trial.run});
-    if (finding->fault == TrialFault::alive_but_off) note_false_off(trial.machine.device(), finding->target);
+    note_finding(trial.machine.device(), *finding);
     if (trial.origin != self()) {
       // If this cannot be sent the origin is gone, and its own timer answers its administrator.
       channel_.send(TrialReport{trial.origin, trial.request, *finding});
@@ -102,11 +103,14 @@ bool DeviceTester::advance(Trial& trial) {
 }
 
 /// A trial of other parameters says nothing about the configured device.
-void DeviceTester::note_false_off(const FenceDevice& device, const std::string& target) {
+void DeviceTester::note_finding(const FenceDevice& device, const TrialFinding& finding) {
+  if (finding.fault == TrialFault::none || finding.fault == TrialFault::not_tried) return;
   const ClusterConfig& config = config_.effective();
   const FenceDevice* configured = config.device(device.id);
   if (configured == nullptr || device_fingerprint(config, *configured) != device_fingerprint(config, device)) return;
-  if (target == name_of(self())) return refuted_.refute(device.id);
+  if (device_enabled(*configured)) devices_.note_failed_test(device.id, finding.fault == TrialFault::no_answer);
+  if (finding.fault != TrialFault::alive_but_off) return;
+  if (finding.target == name_of(self())) return refuted_.refute(device.id);
   // The peer may have lost power a moment ago, so only its next message refutes the answer.
   if (const auto other = config_.peer()) refuted_.said_off(device.id, state_.node(*other).incarnation.boot);
 }

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/fencing/trial.hpp"
+#include "core/node/devices.hpp"
 #include "core/node/refuted_devices.hpp"
 #include "core/node/request_table.hpp"
 
@@ -17,13 +18,14 @@ namespace duet::node {
 
 class DeviceTester : public Component {
  public:
-  DeviceTester(Services& services, RequestTable& requests, RefutedDevices& refuted)
+  DeviceTester(Services& services, RequestTable& requests, RefutedDevices& refuted, DeviceMonitor& devices)
       : Component{services},
         executor_{services.executor},
         fencer_{services.fencer},
         runs_{services.fence_runs},
         requests_{requests},
-        refuted_{refuted} {}
+        refuted_{refuted},
+        devices_{devices} {}
 
   void ask(ClientId client, const TryDevice& request);
   void apply(NodeId sender, const TrialWanted& wanted);
@@ -61,13 +63,14 @@ class DeviceTester : public Component {
   /// Both overloads return whether the device test has ended.
   bool advance(Trial& trial);
   bool advance(Asked& asked);
-  void note_false_off(const FenceDevice& device, const std::string& target);
+  void note_finding(const FenceDevice& device, const TrialFinding& finding);
 
   const Executor& executor_;
   const Fencer& fencer_;
   FenceRuns& runs_;
   RequestTable& requests_;
   RefutedDevices& refuted_;
+  DeviceMonitor& devices_;
   std::vector<Trial> trials_;
   std::map<std::uint64_t, Asked> asked_;  ///< by request number
   std::string machine_uuid_;              ///< from duet-execd; it reveals a host map with swapped plugs

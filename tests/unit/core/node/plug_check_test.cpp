@@ -199,4 +199,27 @@ TEST_CASE("plugs: a failed order marks the device until it works again", "[node]
   CHECK(pair.shown(n1, "vmfence") == "healthy");
 }
 
+TEST_CASE("plugs: no answer from before a node left counts when it is back", "[node]") {
+  const bool same_boot = GENERATE(true, false);
+  Rack pair;
+  const auto proves = [&](NodeId node) {
+    const ClusterView view = pair.node(n1).core->view(pair.now, {});
+    return std::ranges::any_of(
+        view.devices, [&](const DeviceHealth& one) { return one.device == "rack" && one.node == node && one.healthy; });
+  };
+  REQUIRE((proves(n1) && proves(n4)));
+  pair.fence_is_slow = pair.plug_checks_hang = true;
+  pair.lose(n4);
+  pair.advance(100ms);
+  pair.device_answers = [](NodeId node, const RunFenceAgent& call) -> std::optional<std::pair<int, std::string>> {
+    if (node == n4 && call.action == "monitor") return std::pair{1, std::string{"no answer"}};
+    return std::nullopt;
+  };
+  pair.spy = [&](const StreamMessage&) { CHECK_FALSE(proves(n4)); };
+  same_boot ? pair.restart(n4) : pair.boot(n4, "next");
+  pair.meet();
+  pair.advance(500ms);
+  CHECK_FALSE(proves(n1));
+}
+
 }  // namespace duet::test

@@ -162,3 +162,28 @@ TEST_CASE("trials: the other node reports although its duet-execd is away", "[no
   REQUIRE(pair.node(n1).answers.contains(client));
   CHECK(fault_of(pair.node(n1).answers[client], n4) == TrialFault::not_tried);
 }
+
+TEST_CASE("trials: a failed test marks the configured device until its check ends, and no other", "[node][trial]") {
+  const bool as_configured = GENERATE(true, false);
+  Serving pair;
+  pair.advance(1s);
+  FenceDevice device = *pair.node(n1).core->committed().config.device("vmfence");
+  if (!as_configured) device.parameters["port"] = "1230";
+  bool host_answers = false;
+  pair.device_answers = [&](NodeId, const RunFenceAgent& call) -> std::optional<std::pair<int, std::string>> {
+    if (call.action == "monitor" && !host_answers) return std::pair{1, std::string{"no host answered"}};
+    return std::nullopt;
+  };
+  const auto failing = [&] {
+    int count = 0;
+    for (const DeviceHealth& one : pair.node(n1).core->view(pair.now, {}).devices) count += one.healthy ? 0 : 1;
+    return count;
+  };
+  REQUIRE(failing() == 0);
+  CHECK(fault_of(pair.act(n1, TryDevice{device}), n4) == TrialFault::no_answer);
+  pair.advance(200ms);
+  CHECK(failing() == (as_configured ? 2 : 0));
+  host_answers = true;
+  pair.advance(5s);
+  CHECK(failing() == 0);
+}
