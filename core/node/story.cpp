@@ -2,6 +2,7 @@
 // See story.hpp.
 #include "core/node/story.hpp"
 
+#include "core/base/escape.hpp"
 #include "core/model/ties.hpp"
 
 namespace duet::node {
@@ -40,7 +41,8 @@ EventFacts evidence_facts(const Evidence& evidence) {
   return {EventAction::down, assumed ? EventResult::unverified : EventResult::ok};
 }
 
-/// Readers see events, so the `why` of an error stays out: it may quote a file.
+/// Readers see events, so the `why` of an error stays out: it may quote a file. A reboot reads no file, and its
+/// `what` only says how the nodes were left.
 EventFacts job_facts(const PlannedJob& job) {
   EventFacts facts{.action = action_of(job.kind), .result = EventResult::lost, .author = job.author};
   const char* end = job.state == PlannedJob::State::unheard ? "has no known outcome" : "was interrupted";
@@ -48,6 +50,8 @@ EventFacts job_facts(const PlannedJob& job) {
   if (job.state == PlannedJob::State::failed) std::tie(facts.result, end) = std::pair{EventResult::failed, "failed"};
   const std::string& more = job.error ? job.error->what : job.summary;
   facts.detail = fmt::format("{} {}{}{}", job.title, end, more.empty() ? "" : ": ", more);
+  if (job.kind == PlannedJob::Kind::reboot && job.error && !job.error->why.empty())
+    facts.detail += ": " + escape_line(job.error->why, 200);
   return facts;
 }
 

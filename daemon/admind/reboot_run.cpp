@@ -158,7 +158,11 @@ Result<void> RebootRun::check_pair(const ClusterView& view) {
 Result<void> RebootRun::renew_reports() {
   const auto before = own_view();
   if (!before) return tl::unexpected{before.error()};
-  if (auto asked = hooks_.renew_readiness(); !asked) return asked;
+  if (const auto asked = hooks_.renew_readiness(); !asked) {
+    const Error& error = asked.error();
+    return fail(error.code, fmt::format("duetd of {} has not renewed the readiness", self_),
+                error.what + (error.why.empty() ? "" : ": " + error.why), error.fix);
+  }
   const Instant began = hooks_.now();
   const auto has_reports = [&](const ClusterView& view) -> Result<std::string> {
     for (const auto& [id, node] : view.state.nodes) {

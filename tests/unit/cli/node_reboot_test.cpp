@@ -55,7 +55,7 @@ struct Stage : admind::Nodes {
                               [&] { return is_cancelled; },
                               [&] {
                                 renewed();
-                                return Result<void>{};
+                                return renewal;
                               }}};
     const auto done = reboot.run();
     return steps + (done ? "done" : "| " + done.error().what + ": " + done.error().why);
@@ -65,6 +65,7 @@ struct Stage : admind::Nodes {
   std::map<RebootStep, std::function<void()>> after;
   bool is_cancelled = false;
   bool force = false;
+  Result<void> renewal = {};
   bool is_locked = false;  ///< by logind
   int starting_looks = 0;  ///< so many views come from a duetd that has not joined yet
   std::function<void()> renewed = [this] {
@@ -74,6 +75,22 @@ struct Stage : admind::Nodes {
   };
   std::string steps;
 };
+
+TEST_CASE("node reboot: no firewall is blamed for the silence of a lost node", "[cli][reboot]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.admind.answer = [](const SetupRequestBody&, const auto&) {
+    SetupResult result;
+    result.error = Error{Errc::timeout, "server4 does not answer on 192.168.122.14:2224 (time-out)",
+                         "server4 is off or cut off, or a firewall drops tcp 2224", "on server4: firewall-cmd"};
+    return result;
+  };
+  const std::string line = GENERATE("node reboot server1 --dry-run", "cluster start server4");
+  CHECK_THAT(duet(daemon, line).err, Contains("firewall-cmd"));
+  daemon.view.state.nodes[server4].membership = Membership::absent;
+  daemon.view.state.nodes[server4].unclean = true;
+  CHECK_THAT(duet(daemon, line).err, Contains("the cluster has lost server4") && !Contains("firewall"));
+}
 
 TEST_CASE("node reboot: the reboot needs Health OK, a recorded leave and a serving peer", "[cli][reboot]") {
   Stage stage;
@@ -92,6 +109,10 @@ TEST_CASE("node reboot: the reboot needs Health OK, a recorded leave and a servi
       stage.view.unequal_files = {"haproxy.cfg"};
     };
     expected = "| server4 is not rebooted: the file haproxy.cfg differs";
+  }
+  SECTION("a duetd that does not answer") {
+    stage.renewal = fail(Errc::timeout, "no answer in time");
+    expected = "| server4 is not rebooted: duetd of server1 has not renewed the readiness: no answer in time";
   }
   SECTION("no fresh report") {
     stage.target().fitness.readiness.emplace().round = 1;

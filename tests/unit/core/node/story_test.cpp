@@ -168,6 +168,15 @@ TEST_CASE("story: every event has the fields that its text is rendered from", "[
                        "move ok"});
 }
 
+TEST_CASE("story: the event of a failed reboot has its cause", "[node][jobs]") {
+  Serving pair;
+  const std::uint64_t known = pair.node(n1).core->events(0).back().number;
+  PlannedJob job{PlannedJob::Kind::reboot, "reboot of server4", "1", "root@server4", PlannedJob::State::failed};
+  job.error = Error{Errc::refused, "server4 is not rebooted", "the health is not OK"};
+  pair.step(n1, JobList{{job}});
+  CHECK_THAT(story(pair, n1, known).at(0), Catch::Contains("server4 is not rebooted: the health is not OK"));
+}
+
 TEST_CASE("story: a planned job shows while it is reported, and its outcome is one event", "[node][jobs]") {
   Serving pair;
   const NodeCore& core = *pair.node(n1).core;
