@@ -46,7 +46,7 @@ bool is_cluster_daemon(const AgentRef& agent) {
 Outcome<void> check_foundations(Shell& shell, const Invocation& call, const ClusterConfig& before,
                                 const ClusterConfig& after) {
   // A configuration file given with -f may be meant for a cluster with other links.
-  const bool checks_links = shell.machine().corosync_conf && !shell.is_file() && !skips_check(shell, call, "address");
+  const bool checks_links = shell.machine().corosync_conf && !shell.is_file();
   const std::string conf = checks_links ? shell.machine().corosync_conf().value_or("") : "";
   const auto nodes = nodes_by_address(setup::read_conf(conf).value_or(setup::ConfEntry{}));
   for (const Primitive& primitive : after.primitives) {
@@ -56,6 +56,11 @@ Outcome<void> check_foundations(Shell& shell, const Invocation& call, const Clus
     if (old != nullptr && old->agent == primitive.agent && managed_address(*old) == managed_address(primitive))
       continue;
     const bool is_address = node != nodes.end();
+    if (is_address && skips_check(shell, call, "address")) {
+      shell.warn(fmt::format("{} is corosync's address of {}: a stop of {} would have a node fenced", node->first,
+                             node->second, primitive.id));
+      continue;
+    }
     return failure({.what = is_address ? fmt::format("{} is corosync's address of {}", node->first, node->second)
                                        : fmt::format("{} is part of the cluster itself", primitive.agent.text()),
                     .why = fmt::format("a stop of {} would have a node fenced", primitive.id),

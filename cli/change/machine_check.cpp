@@ -9,6 +9,7 @@
 #include "cli/agents/catalog.hpp"
 #include "cli/agents/unusable.hpp"
 #include "cli/change/change_review.hpp"
+#include "cli/change/foundations.hpp"
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/escape.hpp"
 #include "core/doctor/doctor.hpp"
@@ -181,6 +182,11 @@ Outcome<void> check_on_machines(Shell& shell, const Invocation& call, const Clus
   if (auto usable = check_usable(wanted.agent); questions.agent && !usable) {
     usable.error().fix += "; to skip this check: --skip-check=agent";
     return usable;
+  }
+  if (questions.address) {  // first, because the lesser faults below advise the option that skips this check too
+    ClusterConfig alone;
+    alone.primitives.push_back(wanted);
+    if (auto good = check_foundations(shell, call, view.effective, alone); !good) return good;
   }
   // This node's answer does not depend on duet-admind.
   const std::string refusal = questions.agent ? shell.agents().refusal(wanted.agent) : std::string{};

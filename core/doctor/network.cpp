@@ -78,15 +78,17 @@ std::optional<xvm::Address> floating_address(const Primitive& primitive) {
 
 Fit fit_address(const Machine& machine, const Primitive& primitive, const xvm::Address& ip) {
   std::string has;
+  const char* nothing = "none";
   for (const AddressFact& fact : machine.facts->addresses) {
     const auto own = setup::parse_interface_address(fact.address);
+    if (own && own->address == ip) nothing = "only that address itself";
     if (!own || own->address == ip) continue;  // where it runs now it would fit itself
     if (setup::in_network(ip, *own)) return {fact.interface, {}};
     has += fmt::format("{}{} on {}", has.empty() ? "" : ", ", fact.address, fact.interface);
   }
   const std::string* length = parameter(primitive, "cidr_netmask");
   const std::string text = xvm::to_text(ip) + (length == nullptr ? "" : "/" + *length);
-  return {{}, fmt::format("{} fits no interface of {} (has {})", text, machine.name, has.empty() ? "none" : has)};
+  return {{}, fmt::format("{} fits no interface of {} (has {})", text, machine.name, has.empty() ? nothing : has)};
 }
 
 ExamineMachine examination_for(const std::optional<ClusterView>& view) {

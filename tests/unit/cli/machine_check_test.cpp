@@ -130,4 +130,15 @@ TEST_CASE("machines: without duet-admind a resource is created in silence", "[cl
   CHECK(done.err.empty());
 }
 
+TEST_CASE("machines: corosync's address of the peer is named as that, also if the check is skipped", "[cli]") {
+  Machines machines;
+  const Call call{.corosync_conf = "nodelist {\nnode {\nname: server4\nnodeid: 2\nring0_addr: 192.168.122.14\n}\n}\n"};
+  const std::string line = "resource update VIP ip=192.168.122.14 --dry-run";
+  const auto refused = duet(machines.daemon, line, call);
+  CHECK(refused.code == 1);
+  CHECK_THAT(refused.err, Contains("is corosync's address of server4"));
+  CHECK_THAT(duet(machines.daemon, line + " --skip-check=address", call).err, Contains("would have a node fenced"));
+  CHECK_THAT(duet(machines.daemon, line).err, Contains("(has only that address itself)"));
+}
+
 }  // namespace duet::cli::test
