@@ -485,7 +485,12 @@ Explanation why_device(const ClusterView& view, const std::string& id) {
   out.text = fmt::format("Fence device {}: {}\n", id, item_state_text(item, false));
   if (!item.reason.empty()) out.text += fmt::format("  {}\n", escape_line(item.reason, 400));
   for (const auto& node : view.effective.nodes) {
-    out.text += fmt::format("  {}: {}\n", node.name, device_covers(*device, node) ? "covered" : "not covered");
+    const char* const covered = item.failed ? "covered once the device works" : "covered";
+    out.text += fmt::format("  {}: {}\n", node.name, device_covers(*device, node) ? covered : "not covered");
+  }
+  if (item.failed) {
+    out.text += "  repair the device or the way to it; Duet tries again by itself\n";
+    out.text += "  to see which step fails: duet stonith test\n";
   }
   if (item.disabled) out.text += fmt::format("  to resolve: duet stonith enable {}\n", id);
   return out;

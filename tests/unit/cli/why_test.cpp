@@ -78,4 +78,12 @@ TEST_CASE("why: a member that both nodes allow names the member that it waits fo
   CHECK_THAT(duet(daemon, "why haproxy").out, Contains("VIP"));
 }
 
+TEST_CASE("why: a failing fence device covers nothing yet, and has a next step", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  CHECK_THAT(duet(daemon, "why vmfence").out, Contains("server1: covered\n") && !Contains("duet stonith test"));
+  daemon.view.devices = {{"vmfence", server4, true, false, "no host", 0}};
+  CHECK_THAT(duet(daemon, "why vmfence").out, !Contains("covered\n") && Contains("duet stonith test"));
+}
+
 }  // namespace duet::cli::test
