@@ -42,7 +42,7 @@ struct Outage {
 };
 
 std::optional<Outage> first_outage(const ClusterView& before, const ClusterView& view, const Plan& plan,
-                                   const std::vector<ObjectId>& ids) {
+                                   const std::vector<ObjectId>& ids, bool everywhere) {
   for (const ObjectId& id : ids) {
     const std::vector<NodeId> nodes = serving_nodes(view, id);
     if (nodes.empty()) return Outage{id, stopped_reason(view, plan, id)};
@@ -51,16 +51,17 @@ std::optional<Outage> first_outage(const ClusterView& before, const ClusterView&
         !resource_options(view.effective, *view.effective.primitive(id)).unpromoted &&
         clone_options(view.effective, id)->promoted_max > 0)
       return Outage{id, "it is not promoted: " + role->second.why.text, true};
-    if (std::ranges::none_of(nodes, [&](NodeId node) { return awaited_check(view, id, node).empty(); }))
-      return Outage{id, awaited_check(view, id, nodes.front()), true};
+    const auto is_awaited = [&](NodeId node) { return !awaited_check(view, id, node).empty(); };
+    const auto awaited = std::ranges::find_if(nodes, is_awaited);
+    if (everywhere ? awaited != nodes.end() : std::ranges::all_of(nodes, is_awaited))
+      return Outage{id, awaited_check(view, id, *awaited), true};
   }
   return std::nullopt;
 }
 
-}  // namespace
-
-Outcome<void> await_services(Shell& shell, const Invocation& call, const ClusterView& before, Duration limit) {
-  if (!call.has("safe") || !call.has("wait")) return {};
+/// `everywhere`: it is not enough that one instance of a clone has passed its check.
+Outcome<void> await_serving(Shell& shell, const ClusterView& before, const std::vector<ObjectId>& ids, bool everywhere,
+                            Duration limit) {
   const Instant began = shell.machine().now();
   Instant since = began;
   bool was_down = false;
@@ -72,7 +73,7 @@ Outcome<void> await_services(Shell& shell, const Invocation& call, const Cluster
     const ClusterView& view = **fresh;
     Goal goal;
     for (const auto& [id, resource] : view.state.resources) {
-      if (serving_nodes(before, id).empty() || is_meant_to_stop(view.effective, id)) continue;
+      if (std::ranges::count(ids, id) == 0 || is_meant_to_stop(view.effective, id)) continue;
       goal.ids.push_back(id);
       for (const auto& [node, on] : resource.on) {
         std::int32_t& known = fail_counts.try_emplace({id, node}, on.fail_count()).first->second;
@@ -81,7 +82,7 @@ Outcome<void> await_services(Shell& shell, const Invocation& call, const Cluster
     }
     if (goal.ids.empty()) return {};
     const Plan plan = plan_of(view);
-    const auto outage = first_outage(before, view, plan, goal.ids);
+    const auto outage = first_outage(before, view, plan, goal.ids, everywhere);
     const bool is_working = standing(view, plan, goal).progress == Progress::working;
     const Instant now = shell.machine().now();
     if (std::exchange(was_down, outage.has_value()) != outage.has_value() || is_working) since = now;
@@ -100,6 +101,21 @@ Outcome<void> await_services(Shell& shell, const Invocation& call, const Cluster
                     .fix = "duet why " + outage->resource,
                     .subject = outage->resource});
   }
+}
+
+}  // namespace
+
+Outcome<void> await_services(Shell& shell, const Invocation& call, const ClusterView& before, Duration limit) {
+  if (!call.has("safe") || !call.has("wait")) return {};
+  std::vector<ObjectId> ids;
+  for (const auto& [id, resource] : before.state.resources) {
+    if (!serving_nodes(before, id).empty()) ids.push_back(id);
+  }
+  return await_serving(shell, before, ids, false, limit);
+}
+
+Outcome<void> await_checks(Shell& shell, const std::vector<ObjectId>& ids, Duration limit) {
+  return await_serving(shell, ClusterView{}, ids, true, limit);
 }
 
 }  // namespace duet::cli

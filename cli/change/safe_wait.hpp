@@ -12,4 +12,7 @@ namespace duet::cli {
 [[nodiscard]] Outcome<void> await_services(Shell& shell, const Invocation& call, const ClusterView& before,
                                            Duration limit);
 
+/// Waits until each of `ids` that is meant to run has passed its check wherever it runs. The errors are the same.
+[[nodiscard]] Outcome<void> await_checks(Shell& shell, const std::vector<ObjectId>& ids, Duration limit);
+
 }  // namespace duet::cli

@@ -51,6 +51,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	the fence device. It puts the address and the unit in one group; with *--on-both*, the unit runs on both nodes
 	instead. If a step fails, the completed steps are kept, and repeating the command resumes at the failed step.
 
+	With *--check-url*, *--wait* also waits until the check has passed on each node that runs the service.
+
 	In a running cluster it adds what is missing: a second service, an address or a check. It first prints what will
 	change, and then changes the resources in one commit. With *--on-both* it takes an existing unit out of its group
 	and clones it; this is refused if the group holds anything else but addresses.

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "cli/change/safe_wait.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/init_on_both.hpp"
@@ -257,7 +258,12 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
                "for virtual machines, run init again with --fence-map; see: duet help fencing");
     return Exit::ok;
   }
-  return call.has("wait") ? wait_for(shell, {.ids = plan->named}, *limit) : Exit::ok;
+  if (!call.has("wait")) return Exit::ok;
+  const Instant began = shell.machine().now();
+  if (auto done = wait_for(shell, {.ids = plan->named}, *limit); !done || !call.has("check-url")) return done;
+  const auto passed = await_checks(shell, plan->named, *limit - (shell.machine().now() - began));
+  if (!passed) return tl::unexpected(passed.error());
+  return Exit::ok;
 }
 
 }  // namespace duet::cli

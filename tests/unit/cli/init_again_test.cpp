@@ -185,4 +185,15 @@ TEST_CASE("init again: the pairing code stays out of the history", "[cli][init]"
   CHECK(pair.daemon.view.committed.command == "init TestCluster server4 --service=nginx");
 }
 
+TEST_CASE("init again: --wait includes the first pass of the check", "[cli][init]") {
+  ServingPair pair;
+  const std::string options = pair.first + " --check-url=tcp://a:1 --wait=20";
+  auto& checks = pair.daemon.view.state.nodes[server1].fitness.checks.emplace();
+  const Printed late = pair.init(options, 1);
+  CHECK(late.code == 124);
+  CHECK_THAT(late.err, Catch::Contains("its check has not passed yet"));
+  checks.push_back({"haproxy", ""});
+  CHECK(pair.init(options, 0).code == 0);
+}
+
 }  // namespace duet::cli::test
