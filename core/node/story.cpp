@@ -2,6 +2,10 @@
 // See story.hpp.
 #include "core/node/story.hpp"
 
+#include <fmt/core.h>
+
+#include <algorithm>
+
 #include "core/base/escape.hpp"
 #include "core/model/ties.hpp"
 
