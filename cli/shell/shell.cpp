@@ -20,37 +20,6 @@ namespace duet::cli {
 
 namespace {
 
-/// The errors with which duet-admind suspects a firewall, because a node was silent.
-std::vector<Error*> firewall_guesses(SetupResult& result) {
-  std::vector<Error*> errors;
-  if (result.error) errors.push_back(&*result.error);
-  if (result.reboot && result.reboot->error) errors.push_back(&*result.reboot->error);
-  for (Error& error : result.more) errors.push_back(&error);
-  for (NodeOutcome& node : result.nodes) {
-    if (node.error) errors.push_back(&*node.error);
-  }
-  std::erase_if(errors, [](const Error* error) {
-    return error->code != Errc::timeout || error->fix.find("firewall-cmd") == std::string::npos;
-  });
-  return errors;
-}
-
-/// duet-admind knows nothing of the membership. A node that has never been seen may well be behind a firewall.
-void blame_lost_node(const ClusterView& view, Error& error) {
-  if (!view.corosync_connected) return;
-  for (const auto& [id, node] : view.state.nodes) {
-    const bool is_lost = node.unclean || (node.evidence && node.evidence->kind != EvidenceKind::clean_leave);
-    const std::string name = view.effective.node_name(id);
-    if (!is_lost || node.incarnation.boot.get().empty() || error.fix.find("on " + name + ": ") == std::string::npos)
-      continue;
-    // A job quotes the error of the connection as its reason.
-    const bool is_quoted = error.why.find(" does not answer on ") != std::string::npos;
-    error.why = is_quoted ? error.why.substr(0, error.why.find("): ") + 1) + ": " : "";
-    error.why += fmt::format("the cluster has lost {}: it may be off, hung or cut off", name);
-    error.fix = "check its power and its network; see: duet why " + name;
-  }
-}
-
 /// What is asked of duetd, for --debug. Of a change the typed command, in which parse() has hidden the secrets.
 std::string request_text(const IpcRequestBody& body) {
   if (const auto* change = std::get_if<AdminRequest>(&body)) {
@@ -149,12 +118,6 @@ Outcome<SetupResult> Shell::setup(SetupRequestBody body, const SetupWaiting& wai
   if (debug) {
     err_.write(fmt::format("debug: duet-admind: {} after {} ms\n", result ? "answered" : result.error().what,
                            (machine_.now() - begin) / 1ms));
-  }
-  const std::vector<Error*> guesses = result ? firewall_guesses(*result) : std::vector<Error*>{};
-  if (guesses.empty()) return result;
-  // Not refresh(): the caller may still use the view that it has.
-  if (const auto fresh = fetch_view(GetCluster{})) {
-    for (Error* error : guesses) blame_lost_node(*fresh, *error);
   }
   return result;
 }

@@ -30,7 +30,8 @@ struct Place {
     return fmt::format("{} does not answer on {} ({})", name, endpoint.to_string(), how);
   }
   [[nodiscard]] std::string open_firewall() const {
-    return fmt::format("on {}: {}", name, firewall::open_command(firewall::node_service, "tcp", endpoint.port));
+    return fmt::format("if it is running, on {}: {}", name,
+                       firewall::open_command(firewall::node_service, "tcp", endpoint.port));
   }
 };
 
@@ -45,7 +46,7 @@ Error connect_error(const Place& place, int error) {
   if (error == EHOSTUNREACH || error == EACCES || error == EPERM) {
     return {Errc::timeout, place.no_answer(std::strerror(error)),
             fmt::format("it is powered off, or its firewall refuses tcp {}", place.endpoint.port),
-            "if it is running, " + place.open_firewall()};
+            place.open_firewall()};
   }
   if (error == ETIMEDOUT) {  // the first release's command line recognizes E09 by "(time-out)"
     return {Errc::timeout, place.no_answer("time-out"),

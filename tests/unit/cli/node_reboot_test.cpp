@@ -76,22 +76,6 @@ struct Stage : admind::Nodes {
   std::string steps;
 };
 
-TEST_CASE("node reboot: no firewall is blamed for the silence of a lost node", "[cli][reboot]") {
-  FakeDaemon daemon;
-  daemon.view = tutorial_view();
-  daemon.admind.answer = [](const SetupRequestBody&, const auto&) {
-    SetupResult result;
-    result.error = Error{Errc::timeout, "server4 does not answer on 192.168.122.14:2224 (time-out)",
-                         "server4 is off or cut off, or a firewall drops tcp 2224", "on server4: firewall-cmd"};
-    return result;
-  };
-  const std::string line = GENERATE("node reboot server1 --dry-run", "cluster start server4");
-  CHECK_THAT(duet(daemon, line).err, Contains("firewall-cmd"));
-  daemon.view.state.nodes[server4].membership = Membership::absent;
-  daemon.view.state.nodes[server4].unclean = true;
-  CHECK_THAT(duet(daemon, line).err, Contains("the cluster has lost server4") && !Contains("firewall"));
-}
-
 TEST_CASE("node reboot: the reboot needs Health OK, a recorded leave and a serving peer", "[cli][reboot]") {
   Stage stage;
   auto& after_leave = stage.after[RebootStep::leave] = [] {};

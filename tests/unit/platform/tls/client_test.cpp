@@ -87,7 +87,7 @@ TEST_CASE("client: packets are dropped (E09)", "[tls][E09]") {
   CHECK(error.what == "server4 does not answer on " + listener.endpoint.to_string() + " (time-out)");
   CHECK(error.id == MessageId::connection_timed_out);
   CHECK(error.why.find("server4 is off or cut off, or a firewall drops tcp ") == 0);
-  CHECK(error.fix.find("on server4: firewall-cmd --permanent --add-port=") == 0);
+  CHECK(error.fix.find("if it is running, on server4: firewall-cmd --permanent --add-port=") == 0);
 }
 
 TEST_CASE("client: a server that accepts and says nothing is told apart from a firewall", "[tls]") {
