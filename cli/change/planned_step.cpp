@@ -78,39 +78,12 @@ void add_storage_faults(const ClusterView& view, const Plan& plan, std::vector<s
   }
 }
 
-/// The record of a job names its node only in the title: "reboot of server4", "reboot of server4 (server1 follows)".
-const Node* node_being_rebooted(const ClusterView& view) {
-  if (!view.job || view.job->kind != PlannedJob::Kind::reboot) return nullptr;
-  for (const Node& node : view.effective.nodes) {
-    if ((view.job->title + " ").starts_with("reboot of " + node.name + " ")) return &node;
-  }
-  return nullptr;
-}
-
-/// The objection to a step that sends a service to the node of a running reboot job, or leaves it only there.
-void add_reboot(const ClusterView& view, const Plan& before, const Plan& plan, std::vector<std::string>& objections) {
-  const Node* node = node_being_rebooted(view);
-  if (node == nullptr) return;
-  for (const PlannedOp& op : plan.operations) {
-    const auto is_same = [&](const PlannedOp& old) {
-      return old.resource == op.resource && old.node == op.node && old.action == op.action;
-    };
-    const ResourceOnNode* there = view.state.find(op.resource, node->id);
-    const bool is_left_there = op.action == Action::stop && there != nullptr && there->activity == Activity::running;
-    if (!(op.node == node->id ? acquires(op.action) : is_left_there) || std::ranges::any_of(before.operations, is_same))
-      continue;
-    objections.push_back(escape_line(
-        op.resource + " would depend on " + node->name + ", but the " + view.job->title + " is in progress", 400));
-    return;
-  }
-}
-
 std::vector<std::string> objections_to(const ClusterView& view, const PlannedStep& step, bool is_renewed,
                                        bool means_to_stop, bool is_safe) {
   ClusterConfig config = view.effective;
   ClusterState state = view.state;
-  const Plan before = make_plan({config, state, view.quorate, {}, false});
-  const std::vector<ServiceRisk> anyway = service_risks(view, config, before);
+  const std::vector<ServiceRisk> anyway =
+      service_risks(view, config, make_plan({config, state, view.quorate, {}, false}));
   step(config, state);
   const Plan plan = make_plan({config, state, view.quorate, {}, false});
   std::vector<std::string> objections = waiting_moves(view, state, plan);
@@ -122,7 +95,8 @@ std::vector<std::string> objections_to(const ClusterView& view, const PlannedSte
   }
   add_differing_files(view, plan, objections);
   add_storage_faults(view, plan, objections);
-  if (!means_to_stop) add_reboot(view, before, plan, objections);
+  if (view.job && view.job->kind == PlannedJob::Kind::reboot)
+    objections.push_back(escape_line("the " + view.job->title + " is in progress, and moves services too", 400));
   if (!is_renewed)
     objections.emplace_back("a node has not finished examining its readiness; one of its tests may be slow");
   return objections;

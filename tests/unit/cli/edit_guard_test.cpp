@@ -239,14 +239,14 @@ TEST_CASE_METHOD(GuardedPair, "edits: a parameter that is changed back needs no 
   }
 }
 
-TEST_CASE_METHOD(GuardedPair, "edits: a step objects to the node of a running reboot", "[cli][edits]") {
+TEST_CASE_METHOD(GuardedPair, "edits: a planned step objects to a running reboot", "[cli][edits]") {
   const std::string line = GENERATE("node standby server1 --safe", "resource move hagroup server4 --safe");
   view.job = PlannedJob{PlannedJob::Kind::reboot, "reboot of server4 (server1 follows)"};
   const Printed refused = run(line);
   CHECK(refused.code == 107);
-  CHECK_THAT(refused.err, Contains("would depend on server4, but the reboot of server4"));
-  view.job->title = "reboot of server1 (server4 follows)";
-  CHECK_THAT(run(line + " --dry-run").err, !Contains("would depend"));
+  CHECK_THAT(refused.err, Contains("the reboot of server4 (server1 follows) is in progress"));
+  view.job->kind = PlannedJob::Kind::corosync_change;
+  CHECK_THAT(run(line + " --dry-run").err, !Contains("in progress"));
 }
 
 }  // namespace duet::cli::test
