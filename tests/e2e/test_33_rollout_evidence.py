@@ -66,7 +66,7 @@ def _pair(c, *lines):
 
 def _roll_out(c, arguments, status=0, words="", node="server1"):
     """After a failure no file has changed. Without `words`, nothing is warned of."""
-    files = f"sha256sum $(grep ^file {LIST} | cut -d' ' -f3)"
+    files = f"find -L $(grep ^file {LIST} | cut -d' ' -f3) -type f -exec sha256sum {{}} +"
     before = _on_both(c, files)
     done = c.duet(node, "rollout " + arguments, check=False)
     expect(done.returncode == status and (words in done.stderr if words else "Warning" not in done.stderr), str(done))

@@ -62,7 +62,8 @@ def _verdicts(c, server, script):
     def verdict(has_failed, is_untested):
         return "failed" if has_failed else "untested" if is_untested else "passed"
     verdicts = {"dry run": verdict(tried.returncode != 0, "not tested" in said),
-                "doctor": verdict("would not start" in doctor or "not ready for web" in doctor, "not tested" in doctor)}
+                "doctor": verdict("would not start" in doctor or f"not ready for {server.unit}" in doctor,
+                                  "not tested" in doctor)}
     for node in c.status()["nodes"]:
         verdicts[node["name"]] = verdict(node["unready"], "untested" in node)
     expect(c.sh("server4", FILES) == before, f"{script}: a test has changed\n{before}\nto\n{c.sh('server4', FILES)}")
@@ -81,7 +82,8 @@ def _disagreements(c, server, form):
             c.sh(node, f"echo 'reload site /usr/bin/pkill -HUP -o {server.unit}' >>/etc/duet/readiness.conf")
     agent = f"ocf:heartbeat:{server.agent}" if form == "agent" else f"systemd:{server.unit}"
     # The agents' monitors read the configuration, so they would restart the server.
-    c.duet("server1", f"resource create web {agent} op monitor interval=1h meta ready-files=site "
+    # The checker of the traces knows haproxy's processes by the resource of that name.
+    c.duet("server1", f"resource create {server.unit} {agent} op monitor interval=1h meta ready-files=site "
                       f"check-url=tcp://127.0.0.1:8081 {'clone' if form == 'clone' else '--group site'} --wait=60")
     try:
         for name, ((_, wanted), script) in layouts.items():
@@ -91,7 +93,7 @@ def _disagreements(c, server, form):
     finally:
         for node in c.nodes:
             _edit(c, node, server, "")
-        c.duet("server1", "resource delete web")
+        c.duet("server1", f"resource delete {server.unit}")
 
 
 def _judge(c, server):

@@ -8,7 +8,7 @@ add_library(duet_fuzz_replay OBJECT EXCLUDE_FROM_ALL replay.cpp)
 target_include_directories(duet_fuzz_replay PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(duet_fuzz_replay PRIVATE duet_warnings)
 foreach(entry stream:codec exec:codec ipc:codec ledger:codec machine:codec node:codec setup:codec
-        corosync:setup xvm_request:xvm xvm_session:xvm xvm_options:xvm host:fencehost hostconf:fencehost
+        corosync:setup xvm_request:xvm xvm_session:xvm xvm_options:xvm xvm_notice:xvm host:fencehost hostconf:fencehost
         hostorder:fencehost tls:tls config:cli_formats)
   string(REGEX MATCH "^[a-z_]+" target ${entry})
   string(REGEX MATCH "[a-z_]+$" library ${entry})
