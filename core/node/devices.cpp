@@ -148,6 +148,18 @@ void DeviceMonitor::note_failed_test(const ObjectId& id, bool unanswered) {
   device.checked = now();
 }
 
+void DeviceMonitor::note_passed_test(const ObjectId& id) {
+  const auto found = devices_.find(id);
+  if (found == devices_.end()) return;
+  Device& device = found->second;
+  if (device.verdict.fault.empty() && (device.health.healthy || !device.health.known)) return;
+  // A check that began before the repair would wait out its timeout.
+  if (device.run != 0) step_.execute(CancelRun{std::exchange(device.run, 0)});
+  device.listing = false;
+  plugs_.cancel(id);
+  device.due = now();
+}
+
 void DeviceMonitor::update_verdicts() {
   for (auto& [id, device] : devices_) {
     PlugVerdict verdict = plugs_.verdict(id);

@@ -36,6 +36,8 @@ class DeviceMonitor : public Component {
   void note_order(const FencerNote& result);
   /// The device is checked at once. That check may take its whole timeout, so an unanswered test counts until it ends.
   void note_failed_test(const ObjectId& id, bool unanswered);
+  /// A device that counts as failing is checked at once.
+  void note_passed_test(const ObjectId& id);
   /// Whether the device's last check on this node failed, or its plug is stale.
   [[nodiscard]] bool fails_here(const ObjectId& id) const;
   [[nodiscard]] std::vector<DeviceHealth> health(Instant now) const;

@@ -104,10 +104,11 @@ bool DeviceTester::advance(Trial& trial) {
 
 /// A trial of other parameters says nothing about the configured device.
 void DeviceTester::note_finding(const FenceDevice& device, const TrialFinding& finding) {
-  if (finding.fault == TrialFault::none || finding.fault == TrialFault::not_tried) return;
+  if (finding.fault == TrialFault::not_tried) return;
   const ClusterConfig& config = config_.effective();
   const FenceDevice* configured = config.device(device.id);
   if (configured == nullptr || device_fingerprint(config, *configured) != device_fingerprint(config, device)) return;
+  if (finding.fault == TrialFault::none) return devices_.note_passed_test(device.id);
   if (device_enabled(*configured)) devices_.note_failed_test(device.id, finding.fault == TrialFault::no_answer);
   if (finding.fault != TrialFault::alive_but_off) return;
   if (finding.target == name_of(self())) return refuted_.refute(device.id);

@@ -38,7 +38,8 @@ def test_doctor_finds_what_breaks_pairs(c):
             expect(any(finding in text for text in found), f"'{finding}' is not among {found}")
         finally:
             c.sh("server4", cure)
-    expect(_findings(c) == well, "after all is mended")
+    # The failed test with the wrong key has marked the device as failing, until a check passes.
+    c.wait(lambda: _findings(c) == well, 15, "the findings of before, after all is mended")
     expect(well == [], f"a pair that is well: {well}")
 
 

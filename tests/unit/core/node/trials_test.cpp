@@ -163,7 +163,7 @@ TEST_CASE("trials: the other node reports although its duet-execd is away", "[no
   CHECK(fault_of(pair.node(n1).answers[client], n4) == TrialFault::not_tried);
 }
 
-TEST_CASE("trials: a failed test marks the configured device until its check ends, and no other", "[node][trial]") {
+TEST_CASE("trials: a test of the configured device renews its health, and no other test does", "[node][trial]") {
   const bool as_configured = GENERATE(true, false);
   Serving pair;
   pair.advance(1s);
@@ -183,7 +183,9 @@ TEST_CASE("trials: a failed test marks the configured device until its check end
   CHECK(fault_of(pair.act(n1, TryDevice{device}), n4) == TrialFault::no_answer);
   pair.advance(200ms);
   CHECK(failing() == (as_configured ? 2 : 0));
+  pair.advance(16s);  // the next check is now more than ten seconds away
   host_answers = true;
-  pair.advance(5s);
+  CHECK(fault_of(pair.act(n1, TryDevice{device}), n4) == TrialFault::none);
+  pair.advance(200ms);
   CHECK(failing() == 0);
 }
