@@ -19,8 +19,9 @@ namespace duet::cli {
 
 namespace {
 
-constexpr Duration patience = 2s;       // finding out that nobody has an address takes 1 s
-constexpr Duration test_patience = 8s;  // a server reads some thousand certificates in 3 s, and may be tested twice
+/// Finding out that nobody has an address takes 1 s. A server reads some thousand certificates in 3 s, and may be
+/// tested twice.
+constexpr Duration patience = 8s;
 
 struct Questions {
   std::optional<xvm::Address> address;
@@ -54,11 +55,17 @@ std::vector<doctor::Machine> ask_machines(Shell& shell, const ClusterView& view,
   if (questions.agent) wanted.examine->agents.push_back(primitive.agent.text());
   SetupWaiting waiting;
   waiting.progress = [](const SetupProgress&) {};
-  waiting.limit = questions.service && agent_kind(primitive.agent) == AgentKind::web_server ? test_patience : patience;
+  waiting.limit = patience;
   auto result = shell.setup(std::move(wanted), waiting);
   std::vector<doctor::Machine> machines;
+  const auto warn_of_silence = [&](const std::string& where) {
+    shell.warn(fmt::format("{} was not examined on {}: duet-admind did not answer in time", primitive.id, where),
+               "duet doctor");
+  };
+  if (!result && result.error().code == Exit::unknown_result) warn_of_silence("the nodes");
   if (!result) return machines;
   for (NodeOutcome& node : result->nodes) {
+    if (node.error && node.error->code == Errc::timeout) warn_of_silence(node.node);
     if (node.facts) machines.push_back({node.node, std::move(*node.facts)});
   }
   return machines;

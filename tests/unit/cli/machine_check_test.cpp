@@ -130,6 +130,19 @@ TEST_CASE("machines: without duet-admind a resource is created in silence", "[cl
   CHECK(done.err.empty());
 }
 
+TEST_CASE("machines: a node that is too slow for the examination is named", "[cli][messages]") {
+  Machines machines;
+  machines.daemon.admind.answer = [answer = machines.daemon.admind.answer](const auto& request, const auto& say) {
+    SetupResult result = answer(request, say);
+    result.nodes.back().facts.reset();
+    result.nodes.back().error = Error{Errc::timeout, "no answer in time"};
+    return result;
+  };
+  const auto done = machines.run("resource create V ocf:heartbeat:IPaddr2 ip=192.168.122.100 --group hagroup");
+  CHECK(done.code == 0);
+  CHECK_THAT(done.err, Contains("V was not examined on server4"));
+}
+
 TEST_CASE("machines: corosync's address of the peer is named as that, also if the check is skipped", "[cli]") {
   Machines machines;
   const Call call{.corosync_conf = "nodelist {\nnode {\nname: server4\nnodeid: 2\nring0_addr: 192.168.122.14\n}\n}\n"};
