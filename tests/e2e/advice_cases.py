@@ -270,8 +270,9 @@ REFUSALS = [
 ]
 
 SETTING_UP = [
-    Refusal("duet cluster setup Pair server1 server4 server5", "duet cluster setup --help"),
-    Refusal("duet cluster auth server4 --token=AAAA", "duet token", fill={"CODE": token}),
+    Refusal("duet cluster auth server4 --token=AAAA", "duet pcsd status server4", fill={"CODE": token}),
+    Refusal("duet cluster setup Pair server1 server4 server5", "duet cluster config",
+            undo="duet cluster destroy --all --yes"),
     Case("not_in_cluster", (), "corosync", fill={"NAME": "Pair", "PEER": "server4", "CODE": token}, choose=[0]),
 ]
 
