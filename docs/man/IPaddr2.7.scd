@@ -44,7 +44,7 @@ Boolean values are yes, true, on, 1 and no, false, off, 0. Any other word is ref
 
 *duplicate_check* (true)
 	Refuse to start while another host has the address. *run_arping=true* is equivalent. An answer with the hardware
-	address of the other node does not count once Duet knows that it has given the address up.
+	address of the other node does not count once Duet knows that this other node has given the address up.
 
 *drain_ms* (0)
 	Before a stop removes the address, new TCP connections are held back, and the open ones get at most this many

@@ -20,8 +20,8 @@ their secrets for *duet-alertd*(8), also runs as root, briefly and without capab
 
 *duet-execd* receives typed requests from *duetd*(8) over a
 local socket and makes no decisions. It runs resource agents, init scripts and fence agents, starts and stops units
-through systemd, and reports immediately when something that should be running has exited or disappeared. It opens no
-network socket and looks for agents only in the directories listed under *FILES*.
+through systemd, and reports immediately when something that should be running has exited or disappeared. It listens on
+no network socket and looks for agents only in the directories listed under *FILES*.
 
 An agent may be a symbolic link. Its file and every directory on the way to it must belong to root and be writable only
 by root or the group root. A script must begin with a *#!* line that names an installed interpreter.
@@ -37,7 +37,8 @@ For a systemd unit that is a resource, a runtime drop-in (_50-duet.conf_) preven
 automatically.
 
 For each running resource with a *check-url* (*duet-options*(7)), one *duet-service-check* asks the service as the user
-duet-check. For a *check-script* it runs the listed program as root. When the check keeps failing, so does the resource's monitor.
+duet-check. For a *check-script*, it runs the listed program as root instead. When a check keeps failing, the resource's
+monitor fails.
 
 If corosync ends while duetd runs, duet-execd starts it again after 12 seconds.
 
@@ -73,12 +74,12 @@ Of one call, the first 10 and the last 30 lines are logged. A resource or fence 
 many again for failed calls. A recurring monitor is logged only when its output changes.
 
 The reason of a failure, which *duet status* and *duet why* show, is the agent's exit reason or else its last error. For
-a failed unit it is the unit's last journal line, followed by what systemd saw.
+a failed unit it is the line of the unit's journal that names the error, followed by what systemd saw.
 
 # NODE ADMINISTRATION
 
 On a second socket, *duet-execd* serves *duet-admind*(8), which communicates with other machines and has no privileges
-itself. Only the following requests exist, and none can specify a file to write, a unit or a command:
+itself. Only the following requests exist, and none can specify a path to write, a unit to start or a command:
 
 - Install _corosync.conf_, the corosync key and the fence key. The contents are validated, and a change is atomic
   across all its files, even after a power cut. The previous version of each file is kept as _NAME.duet-previous_.
@@ -91,6 +92,9 @@ itself. Only the following requests exist, and none can specify a file to write,
   and only disks that are initialised for sbd.
 - Destroy the cluster: stop it, disable it at boot, and move the configuration, the key and the state of duetd to a
   backup. One backup is kept, readable only by root, until a cluster is destroyed again.
+- Test, replace and reload a file that _/etc/duet/readiness.conf_ marks as *replaceable*, for *duet rollout*.
+- Test the configuration of an installed server's unit.
+- Reboot the machine, cause the fault of a crash test, collect a report, store secrets, and tickle clients.
 - Check a password for pairing with another machine. Only if the user is in the group _haclient_ does *duet-checkpw*
   check the password and the account through the PAM service _duet_. The password is refused unless PAM accepts it
   within 10 seconds. The reason is logged but not sent to the other machine.

@@ -69,7 +69,7 @@ examples, add *--help* to a command.
 *duet resource ban* _ID_ [_NODE_] [lifetime=_T_] [--promoted]
 	Keep a resource off a node until the ban is cleared or expires. When the lifetime ends, the cluster removes the
 	constraint in a separate commit, as soon as a commit is possible. The lifetime is measured from the commit, or from
-	the last start of duetd on the coordinator. Repeating the command begins it again, in two commits.
+	the last start of duetd on the coordinator. Repeating the command begins the lifetime again, in two commits.
 
 *duet resource clear* _ID_ [_NODE_] [--expired] [--promoted]
 	Remove the constraints created by ban and move-with-constraint. Expired constraints are removed automatically, so

@@ -111,7 +111,7 @@ examples, add *--help* to a command.
 *duet doctor* [_AREA_...] [--node=_NODE_] [--fail-on=warning|error] [--fix]
 	Check for common problems: node names and addresses, links and MTU, corosync, clocks, connectivity to and from the
 	fence host, the fence key and host map, agents and units that a node lacks or cannot run, units that systemd starts
-	on its own, wrapper and socket units, stop timeouts below a unit's own, the haproxy configuration, addresses in use
+	on its own, wrapper and socket units, stop timeouts below a unit's own, the servers' configurations, addresses in use
 	by another machine, disk space, and other cluster managers. Each finding includes the command that fixes it.
 	It also says what happens if a node's host dies, whether both nodes share a host, and whether
 	*priority-fencing-delay* is long enough for the recorded power-offs.

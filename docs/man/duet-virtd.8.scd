@@ -166,9 +166,10 @@ the next command to run. Existing settings are kept unless an option overrides t
 	has been powered off, because it can resume. An unknown domain is a failure,
 	not off. However, a transient domain that this daemon powered off is reported as off for one more minute.
 
-	So is a transient domain that libvirt has reported as crashed, shut down or destroyed, if this daemon last saw it
-	running outside any migration. *status*, *off* and *reboot* then succeed after half a second, in which other hosts
-	can answer. Such a domain is not created again. A save, or an absence without a report, does not count.
+	A transient domain is also reported as off for one minute after libvirt has reported it as crashed, shut down or
+	destroyed. This daemon must last have seen the domain running outside any migration. *status*, *off* and *reboot*
+	then succeed after half a second, in which other hosts can answer. Such a domain is not created again.
+	A save, or an absence without a report, does not count.
 
 *monitor*
 	Succeeds if every configured hypervisor is connected and the domain, if one was given, exists.

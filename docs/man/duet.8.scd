@@ -81,8 +81,8 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 *--safe* [*--no-strict*]
 	Refuse the change if it would stop or move resources that were not named. With *--no-strict*, moving them is
 	allowed. A standby, move, ban or stop is also refused if it would leave a service without a ready node.
-	Any other change is refused if a running service could not start again after it. With *--wait*, the command fails
-	if a resource that ran, and that it did not mean to stop, ends up down.
+	Any other change is refused if a running service could not start again after it. With *--wait*, the command also
+	fails if a running resource ends up down, unless the command was meant to stop that resource.
 
 *--output-format*=*text*|*json*|*cmd*|*xml*|*classic*
 	Output format. _json_ is available for every command that shows something and for the result of every change; the
@@ -98,7 +98,8 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 
 *--skip-check*=_ID_
 	Skip one check. An error that can be overridden names its check: _parameters_, _address_ (the address matches an
-	interface on each node and no other machine uses it), _service_ (haproxy's own configuration test), _power-state_,
+	interface on each node and no other machine uses it), _service_ (the unit, the server's own configuration
+	test and the trial of a new check), _power-state_,
 	_agent_ (both nodes would run the agent),
 	_unique_ (no other resource has the same address, unit or unique parameter) or
 	_values_ (every meta attribute and operation option has a value that can be read).
