@@ -6,10 +6,12 @@ duet-virtd."""
 import os
 import re
 import signal
+from pathlib import Path
+
 
 from . import hypervisor, procs
 from .network import inside
-from .settings import BRIDGE, LabError
+from .settings import BRIDGE, LabError, Settings
 
 CONF = """fence_virtd {{
     listener = "{listener}";
@@ -120,6 +122,12 @@ def _on_host(settings, journal, argv):
     return inside(settings, ["nsenter", mounts, "-W/", *argv])
 
 
+def _connections(settings: Settings) -> int:
+    """How often a duet-virtd of this lab has connected to libvirt."""
+    path = Path(log_path(settings))
+    return path.read_bytes().count(b" connected to ") if path.exists() else 0
+
+
 def _start(settings, journal, listener):
     conf = os.path.join(settings.host_data, "fence_virt.conf")
     modules = f"/usr/lib/{os.uname().machine}-linux-gnu/fence-virt"
@@ -127,6 +135,7 @@ def _start(settings, journal, listener):
         out.write(CONF.format(modules=modules, key=key_path(settings), bridge=BRIDGE, driver=settings.driver,
                               listener=listener, address=settings.addresses[0]))
     command = _on_host(settings, journal, _command(settings, conf))
+    earlier = _connections(settings)
     child = procs.spawn(command, log_path(settings), env={"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C"})
     journal.add_process(child.pid, settings.process("fence_virtd"))
     hypervisor.favour_process(settings, child.pid)
@@ -135,7 +144,8 @@ def _start(settings, journal, listener):
         if child.poll() is not None:
             raise LabError(f"the fence host ended at once; see {log_path(settings)}")
         sockets = procs.run(inside(settings, ["ss", "-Hnltu", "sport", "=", ":1229"])).stdout
-        return "1229" in sockets
+        # duet-virtd binds first, and answers once it has libvirt. systemd waits for that too.
+        return "1229" in sockets and (_program(settings) is None or _connections(settings) > earlier)
 
     procs.wait_until(listens, 10, "fence_virtd")
 
