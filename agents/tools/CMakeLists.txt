@@ -4,8 +4,8 @@ duet_library(tools LAYER 6
   SOURCES attribute_tools.cpp dlm_tools.cpp drbd_handlers.cpp query_tools.cpp tool.cpp
   DEPENDS agentapi base model message process
   LINKS fmt::fmt)
-duet_program(duet-agent-tool DESTINATION libexec/duet/tools SOURCES main.cpp DEPENDS tools agentapi codec clock ipc process
-             LINKS ${DUET_CRYPTO_ARCHIVE})
+duet_program(duet-agent-tool DESTINATION libexec/duet/tools SOURCES main.cpp
+             DEPENDS tools agentapi codec clock ipc process LINKS ${DUET_CRYPTO_ARCHIVE})
 # Agents call it several times in each operation, so it loads no library that it does not use. The archive is
 # searched before the library that needs SHA-256, hence -u.
 target_link_options(duet-agent-tool PRIVATE -Wl,--as-needed,--gc-sections,-u,SHA256_Init)
