@@ -10,7 +10,7 @@ using namespace duet::test;
 
 TEST_CASE("setup codec: every request and reply comes back as it was", "[codec]") {
   Variation variation;
-  for (std::uint64_t seed = 0; seed < 60; ++seed) {
+  for (std::uint64_t seed = 0; seed < 90; ++seed) {
     for (std::size_t alternative = 0; alternative < std::variant_size_v<SetupRequestBody>; ++alternative) {
       CAPTURE(alternative, seed);
       const SetupRequest request = Generator{seed}.setup_request(alternative);

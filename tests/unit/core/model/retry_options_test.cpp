@@ -44,7 +44,7 @@ TEST_CASE("retry options: explicit settings keep their meaning, and the review s
     config.operation_defaults["on-fail"] = "restart";
   }
   SECTION("a promotable clone") {
-    config.clones.push_back({"roles", config.groups.front().id, {{"promotable", "true"}}});
+    config.clones.push_back({"roles", resource.id, {{"promotable", "true"}}});
   }
   CHECK_FALSE(wants_retries(config, resource));
   CHECK(std::ranges::any_of(review_options(config), [](const Finding& one) {
