@@ -84,8 +84,8 @@ TEST_CASE_METHOD(FencedOnce, "fence history: a cleanup lasts, also on a node tha
 
 TEST_CASE_METHOD(FencedOnce, "a node that returns learns when its peer has joined", "[node]") {
   const WallTime wall{1'000'000};
-  CHECK(wall.unix_ms - node(n1).core->view(now, wall).peer_joined_unix_ms <= 3000);
-  CHECK(wall.unix_ms - node(n4).core->view(now, wall).peer_joined_unix_ms == Approx(34'000).margin(2000));
+  CHECK(wall.unix_ms - node(n1).core->view(now, wall).peer_joined_unix_ms == Approx(5000).margin(500));
+  CHECK(wall.unix_ms - node(n4).core->view(now, wall).peer_joined_unix_ms == Approx(38'000).margin(500));
 }
 
 }  // namespace duet::test

@@ -96,9 +96,12 @@ TEST_CASE("plugs: what ends the staleness, and what does not", "[node][S7]") {
     CHECK(pair.fences_lost_peer());
   }
   SECTION("an 'on' during a fencing") {
-    AdminRequest request;
-    request.body = ClusterAction{FenceNode{n4, FenceAction::off}};
-    pair.ask(n1, request);
+    pair.change(SetNodeAttributes{{n1}, {{"standby", "on"}}});
+    REQUIRE(pair.runs_on("haproxy") == n4);
+    pair.node(n4).always_exit["haproxy stop"] = 1;
+    pair.change(SetNodeAttributes{{n4}, {{"standby", "on"}}});
+    REQUIRE_FALSE(pair.node(n1).core->view(pair.now, {}).fencing.empty());
+    REQUIRE(pair.orders.empty());
     pair.outlets["a"] = 0;
     for (int i = 0; i < 150 && pair.orders.empty(); ++i) pair.advance(100ms);
     CHECK_FALSE(pair.orders.empty());
