@@ -1,6 +1,6 @@
 # R1, S1, S7: the link is cut for minutes, and no fence device answers. Both halves are quorate, and neither takes anything
 # over from the other one.
-seed 21
+seed 73
 small
 option safety_s 250
 fault 90.000s command n1 0.000s 0 move r1 n1

@@ -1,5 +1,5 @@
 # R4, S1: both nodes boot, and the link is cut between the moment of quorum and the first start.
-seed 21
+seed 2
 small
 option safety_s 100
 fault 100.000s power-loss-both both 1.000s 1

@@ -1,5 +1,5 @@
 # R13, S10: duetd is killed while an agent starts the service. The next one waits for the agent and adopts what it made.
-seed 21
+seed 8
 small
 option agent_ms 2000
 fault 90.000s command n1 0.000s 0 move r1 n1

@@ -1,5 +1,5 @@
 # R18, S3: a change was acknowledged, then both nodes lose power. It is still there: asking for it again restarts nothing.
-seed 21
+seed 1
 small
 option safety_s 100
 fault 90.000s command n1 0.000s 0 move r1 n1

@@ -1,5 +1,5 @@
 # R19, S3e: a node that has missed changes boots alone. It starts nothing before it has met the other one.
-seed 21
+seed 6
 small
 option safety_s 300
 fault 90.000s command n1 0.000s 0 move r1 n1

@@ -1,6 +1,6 @@
 # S3b, F44: a resource is disabled in an emergency. The disk of the other node is full when it comes back: the change stays
 # here until both can store it.
-seed 6
+seed 2
 small
 option rings 0
 option safety_s 160

@@ -1,6 +1,6 @@
 # S3b: what an administrator ordered in an emergency becomes a commit when that is possible, also when the other node is lost
 # again at the very moment at which it would have.
-seed 21
+seed 3
 small
 option rings 0
 option safety_s 200

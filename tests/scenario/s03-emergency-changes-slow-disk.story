@@ -1,6 +1,6 @@
 # S3b, F45: one emergency change has become a commit, another one is given before the slow disk has forgotten the first. It
 # outlives a restart of duetd. If the story changes, aim anew: n2's duetd dies right after "commit 3" of --explain.
-seed 38
+seed 15
 small
 option rings 0
 option safety_s 160

@@ -1,6 +1,6 @@
 # S3d: the configurations have forked, the link is cut, and n1's duetd starts anew. It cannot find the fork again, but its disk
 # tells of it: n1 does not switch off n2, which serves, to go on by its own configuration.
-seed 21
+seed 15
 small
 option rings 0
 option safety_s 360

@@ -1,6 +1,6 @@
 # S3d: the configurations have forked, so neither node may start anything. When the link is cut n1, which serves nothing, does
 # not switch off n2, which serves. (n2 cannot reach the fence host: n1 would win.)
-seed 21
+seed 15
 small
 option rings 0
 option safety_s 260

@@ -1,6 +1,6 @@
 # S20, F45: a join that waited for a slow disk does not take away the evidence that came after it. duetd is restarted: the
 # other node is still known to be down, and changes are possible.
-seed 7
+seed 3
 small
 option rings 0
 option safety_s 300
