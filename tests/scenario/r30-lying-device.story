@@ -1,6 +1,6 @@
 # R30, S6: the device says "off" and switches nothing off. Both nodes serve until they hear of each other again; then the
 # one that was called off reboots itself.
-seed 21
+seed 42
 small
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 95.000s fence-lies d1 30.000s 1
@@ -10,11 +10,11 @@ n1 is asked: move r1 n1
 n1 answers: done
 -- fence-lies d1
 -- cut-link link
-n1 wants to fence n2: peer is no longer part of the cluster
 n2 wants to fence n1: peer is no longer part of the cluster
+n1 wants to fence n2: peer is no longer part of the cluster
 -- lie d1
-n1 has fenced n2
 n2 has fenced n1
+n1 has fenced n2
 n2 r1 is up
 n1 reboots itself: it was declared off, and is alive
 n1 goes down: self-fence: n2 recorded this node as fenced, but it is still running

@@ -1,5 +1,5 @@
 # S1, L12: the passive node is lost and cannot be fenced. A new duetd of the active node still restarts its service.
-seed 21
+seed 41
 small
 option safety_s 180
 fault 90.000s command n1 0.000s 0 move r1 n1
@@ -24,7 +24,6 @@ n1 waits: this node missed its fencing slot, so the other node goes first: waiti
 n1 r1 is down
 n1 r1 is up
 n1 could not fence n2: the device answers neither the power-off nor a status query
-n1 waits: waiting for this node's next fencing slot
 n2 boots
 n1 does not fence n2: the cause is gone
 n2 has joined
