@@ -32,8 +32,10 @@ Result<UniqueFd> pipe_with(std::string_view password) {
   return out;
 }
 
-const char* reason_of(int code) {
-  switch (static_cast<Verdict>(code)) {
+const char* reason_of(const ProcessEnd& end) {
+  constexpr const char* no_verdict = "PAM gave no answer in time, or crashed";
+  if (end.how != Ending::exited) return no_verdict;
+  switch (static_cast<Verdict>(end.number)) {
     case Verdict::good:
       return "";
     case Verdict::wrong:
@@ -45,7 +47,7 @@ const char* reason_of(int code) {
     case Verdict::no_answer:
       return "PAM failed; see the system log";
   }
-  return "PAM gave no answer in time, or crashed";
+  return no_verdict;
 }
 
 /// The reason is for our log: duet-admind tells strangers none.
@@ -88,7 +90,7 @@ void PasswordCheck::take_end(const std::shared_ptr<Question>& question, const st
   const Done tell = done;
   std::erase(questions_, question);
   question->end.reset();
-  const std::string reason = end->how == Ending::exited ? reason_of(end->number) : "duet-checkpw " + ending_text(*end);
+  const std::string reason = reason_of(*end);
   log::write(reason.empty() ? log::Level::info : log::Level::warning,
              "password of " + escape_line(user, 64) + (reason.empty() ? " accepted" : " refused: " + reason));
   if (reason.empty()) return tell({});
