@@ -23,6 +23,17 @@ constexpr Duration watch_interval = 400ms;
 constexpr Duration watch_timeout = 2s;
 constexpr std::size_t watched_events = 20;
 
+/// A move that does not fit loses its origin and its duration first, so that its destination and its cause remain.
+std::string fitted_event(const std::string& head, const ClusterEvent& event, std::size_t columns) {
+  std::string line = escape_line(head + event.text, std::string::npos);
+  if (line.size() > columns && event.facts && event.facts->move) {
+    const MoveRecord& move = *event.facts->move;
+    const char* verb = move.started ? "moved to" : "failed to start on";
+    line = escape_line(fmt::format("{}{} {}: {}", head, verb, move.to, move.reason.text), std::string::npos);
+  }
+  return line.size() <= columns ? line : abridge_line(line, std::max<std::size_t>(columns, 20) - 3);
+}
+
 /// What duetd reported last.
 class Watched {
  public:
@@ -81,10 +92,10 @@ class Watched {
     for (std::size_t age = 0; age < std::min(events_.size(), fits ? size.rows - used : watched_events); ++age) {
       const ClusterEvent& event = events_[events_.size() - 1 - age];
       const std::string clock = iso_time(time_of_event(event));
-      const std::string line = fmt::format("  {}  {}{}{}", clock.size() < 19 ? clock : clock.substr(11, 8),
+      const std::string head = fmt::format("  {}  {}{}", clock.size() < 19 ? clock : clock.substr(11, 8),
                                            event.node ? view.effective.node_name(*event.node) + "  " : "",
-                                           event.subject.empty() ? "" : event.subject + "  ", event.text);
-      text += (fits ? abridge_line(line, std::max<std::size_t>(size.columns, 20) - 3) : escape_line(line)) + '\n';
+                                           event.subject.empty() ? "" : event.subject + "  ");
+      text += (fits ? fitted_event(head, event, size.columns) : escape_line(head + event.text)) + '\n';
     }
     return text;
   }
