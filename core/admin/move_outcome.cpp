@@ -40,7 +40,7 @@ class MoveTrial {
     Error error{
         Errc::refused,
         fmt::format("{} would not end up on {}, so nothing was moved", *missing, config_.node_name(move_.target)),
-        there.why.empty() ? decision.why.text : there.why.front().text, way_out().value_or("")};
+        there.why.empty() ? hindrance(plan, decision) : there.why.front().text, way_out().value_or("")};
     for (const ObjectId& id : travellers_) {
       const auto& verdicts = (plan.promotion.contains(id) ? plan.promotion : plan.placement).at(id).verdicts;
       const std::vector<Why>& bans = verdicts.at(move_.target).why;
@@ -55,6 +55,17 @@ class MoveTrial {
   }
 
  private:
+  /// If the target was chosen, the reason for that choice is the move itself, and what is missing is a step.
+  [[nodiscard]] std::string hindrance(const Plan& plan, const PlacementDecision& decision) const {
+    if (decision.why.reason != Reason::moved || decision.node != move_.target) return decision.why.text;
+    const auto held = std::ranges::find_if(plan.operations, [&](const PlannedOp& op) {
+      return !op.waits_for.empty() && std::ranges::count(travellers_, op.resource) > 0;
+    });
+    if (held == plan.operations.end()) return {};
+    return fmt::format("the {} of {} on {} has to wait: {}", to_string(held->action), held->resource,
+                       config_.node_name(held->node), held->waits_for.front().text);
+  }
+
   [[nodiscard]] ClusterState at_rest(const ClusterConfig& config, const ClusterState& state) const {
     constexpr std::size_t rounds_per_resource = 10;  // there and back, with both changes of role
     return forecast({config, state, quorate_, {}}, rounds_per_resource * config.primitives.size()).end;

@@ -112,7 +112,9 @@ TEST_CASE_METHOD(GuardedPair, "edits: what can never work needs --force, and the
   for (const char* option : {" --yes", " --dry-run"}) CHECK(run(line + option, {.rejected = "iflabel"}).code != 0);
   CHECK(requests.empty());
   CHECK(run(line + " --force").code == 0);
-  CHECK(run("resource update VIP arp_count=3", {.rejected = "iflabel"}).code == 0);
+  // The fixture's agent does not list iflabel, and an update checks the names of all stored parameters.
+  const std::string skip = line.ends_with("--skip-check=parameters") ? " --skip-check=parameters" : "";
+  CHECK(run("resource update VIP arp_count=3" + skip, {.rejected = "iflabel"}).code == 0);
 }
 
 TEST_CASE_METHOD(GuardedPair, "edits: other ways to an address on both nodes", "[cli][edits]") {
@@ -133,7 +135,19 @@ TEST_CASE_METHOD(GuardedPair, "edits: a command says what its effect waits for",
   SECTION("a fencing") {
     view.state.nodes[server1].membership = Membership::absent;
     view.state.nodes[server1].unclean = true;
-    CHECK_THAT(run("resource move hagroup server4").err, Contains("has to wait: server1"));
+    for (auto& [id, resource] : view.state.resources) resource.on[server1].activity = Activity::unknown;
+    const Printed done = run("resource move hagroup server4");
+    CHECK(done.code == 0);
+    CHECK_THAT(done.err, Contains(": server1 is unreachable"));
+  }
+  SECTION("a stop that cannot begin") {
+    REQUIRE(run("resource create D Dummy").code == 0);
+    run_on(view, "D", server1);
+    REQUIRE(run("constraint order hagroup then D").code == 0);
+    REQUIRE(run("resource unmanage D").code == 0);
+    const Printed done = run("resource move hagroup server4");
+    CHECK(done.code == 1);
+    CHECK_THAT(done.err, Contains("Why:  the stop of haproxy on server1 has to wait: ") && !Contains("it was moved"));
   }
   SECTION("the end of maintenance") {
     REQUIRE(run("property set maintenance-mode=true").err.empty());
