@@ -100,7 +100,11 @@ TEST_CASE("review: words are taken in any case, and have their effect", "[cli][r
     const Printed done = duet(daemon, line);
     CAPTURE(line);
     CHECK(done.code == 0);
-    CHECK(done.err.empty());
+    if (line.starts_with("resource meta")) {
+      CHECK_THAT(done.err, Catch::Matches("Warning: haproxy would stop: [^\n]*VIP[^\n]*\n"));
+    } else {
+      CHECK(done.err.empty());
+    }
   }
   const ClusterConfig& config = daemon.view.effective;
   CHECK(cluster_options(config).stonith_action == FenceAction::off);

@@ -191,6 +191,8 @@ TEST_CASE("crash-test: the node that stays must be able to take over", "[cli][dr
   };
   const ClusterView well = view;
   view.devices[1].known = false;  // that server1 can fence is no help
+  refused("fence device vmfence: checked 12s ago: server1; not yet: server4");
+  view.devices.erase(view.devices.begin() + 1);  // without any report, the health has no objection
   refused("server4 has not yet verified that it can fence server1");
   view = well;
   view.effective.primitives[1].meta["is-managed"] = "false";

@@ -43,8 +43,8 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
        "nothere ...\n"},
       {"resource group add hagroup hapoxy", 105, "  Fix:  did you mean 'haproxy'?\n"},
       {"resource create VIP ocf:heartbeat:IPaddr2 ip=10.9.0.101 cidr_netmask=24 op monitor interval=30s", 108,
-       "Error: VIP exists with other settings\n  ip: 192.168.122.100 (now)  10.9.0.101 (asked)\n  Fix:  duet resource "
-       "update VIP ip=10.9.0.101\n"},
+       "Error: VIP exists with other settings\n  ip: 192.168.122.100 (now)  10.9.0.101 (asked)\n  Fix:  choose another "
+       "id; or change it, which restarts it: duet resource update VIP ip=10.9.0.101\n"},
       {"resource create vmfence Dummy", 108, "Error: vmfence is already the id of a fence device\n"},
       {"resource create hagroup Dummy", 108, "Error: hagroup is already the id of a group\n"},
       {"stonith create f fence_xvm pcmk_host_map='server1:Node1;server4'", 64,

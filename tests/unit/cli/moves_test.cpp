@@ -39,7 +39,10 @@ TEST_CASE("resource ban: a lifetime is stored with it, said, and changed by anot
   CHECK(ban.err.find("not even if it is the last node; for 30min") != std::string::npos);
   CHECK(edit_of<AddLocation>(daemon).constraint.lifetime == 30min);
   CHECK(duet(daemon, "constraint").out.find("Node: server1 (score:-INFINITY) (for 30min)") != std::string::npos);
-  CHECK(duet(daemon, "resource ban hagroup server1 --lifetime=PT30M").err == "unchanged\n");
+  const ClusterView banned = daemon.view;
+  CHECK(duet(daemon, "resource ban hagroup server1 --lifetime=PT30M").err == ban.err);
+  CHECK(banned.committed.position < daemon.view.committed.position);  // the lifetime begins again
+  CHECK(daemon.view.effective == banned.effective);
   CHECK(duet(daemon, "resource ban hagroup server1 lifetime=P0Y0M0DT1H").code == 0);
   REQUIRE(daemon.view.effective.locations.size() == 1);
   CHECK(daemon.view.effective.locations.front().lifetime == 1h);

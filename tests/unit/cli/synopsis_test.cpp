@@ -417,18 +417,21 @@ TEST_CASE("synopsis: the commands of 'export cmd' make the same configuration, a
   FakeDaemon copy;
   copy.view = empty_view();
   for (const bool again : {false, true}) {
-    const auto commit = copy.view.committed.position;
     for (std::size_t at = 0; at < commands.size(); at = commands.find('\n', at) + 1) {
       const std::string line = commands.substr(at, commands.find('\n', at) - at);
       REQUIRE(line.starts_with("duet "));
+      const auto commit = copy.view.committed.position;
       const auto done =
           duet(copy, line.substr(5) + (line.starts_with("duet stonith create") ? " --no-proof" : ""), call);
       INFO(line << "\n" << done.err);
       CHECK(done.code == 0);
-      if (again) CHECK_THAT(done.err, Catch::Contains("unchanged"));
+      if (!again) continue;
+      // The one exception: a repeated ban begins its lifetime again.
+      const bool renews = line.starts_with("duet resource ban ") && line.find(" lifetime=") != std::string::npos;
+      CHECK((done.err.find("unchanged") == std::string::npos) == renews);
+      CHECK((copy.view.committed.position != commit) == renews);
     }
     CHECK(copy.view.effective == source.view.effective);
-    if (again) CHECK(copy.view.committed.position == commit);
   }
 }
 

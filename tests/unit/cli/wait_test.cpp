@@ -80,7 +80,8 @@ TEST_CASE("wait: ends with 124 and what is still under way", "[cli][wait]") {
   daemon.view = states().at("starting")();
   const auto late = duet(daemon, "resource meta hagroup priority=1 --wait=20");
   CHECK(late.code == 124);
-  CHECK(late.err.find("Error: not done after 20s\n  Why:  still VIP: starting on server1\n") != std::string::npos);
+  CHECK_THAT(late.err, Catch::Contains("Error: not done after 20s\n  The change stays in force as commit 15.\n"
+                                       "  Why:  still VIP: starting on server1\n"));
 }
 
 TEST_CASE("wait: ends at once with 1 and the reason when it is impossible", "[cli][wait]") {
@@ -88,7 +89,8 @@ TEST_CASE("wait: ends at once with 1 and the reason when it is impossible", "[cl
   daemon.view = states().at("nowhere")();
   const auto never = duet(daemon, "resource meta VIP priority=1 --wait");
   CHECK(never.code == 1);
-  CHECK(never.err.find("Error: resource 'VIP' is not running on any node\n  Why:  ") != std::string::npos);
+  CHECK_THAT(never.err, Catch::Contains("Error: resource 'VIP' is not running on any node\n"
+                                        "  The change stays in force as commit 15.\n  Why:  "));
   CHECK(never.err.find("Fix:  duet why VIP\n") != std::string::npos);
   CHECK(daemon.questions < 10);
 }
