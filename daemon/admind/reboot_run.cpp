@@ -45,11 +45,12 @@ std::optional<Finding> health_fault(const ClusterView& view, bool accepts_pinned
   return Finding{.text = plan.operations.front().resource + " is being started or stopped"};
 }
 
-std::set<ObjectId> stopped_without_peer(ClusterView view) {
+std::set<ObjectId> stopped_without_peer(const ClusterView& view) {
   const Plan with_peer = plan_of(view);
-  for (auto& [id, node] : view.state.nodes) node.leaving = id != view.self;
+  ClusterView alone = view;
+  for (auto& [id, node] : alone.state.nodes) node.leaving = id != view.self;
   std::set<ObjectId> stopped;
-  for (const auto& [id, placed] : plan_of(view).placement) {
+  for (const auto& [id, placed] : plan_of(alone).placement) {
     if (!placed.node && with_peer.placement.at(id).node) stopped.insert(id);
   }
   return stopped;
