@@ -142,10 +142,10 @@ def _top_folder(path: str) -> str:
 
 
 def _translation_units(root: Path, paths: list[str], folder_of: Callable[[str], str]) -> list[list[str]]:
-    """Groups the files by directory, the largest group first. A file with a main() gets a group of its own."""
+    """Groups the files by directory, the largest group first. A program or fuzz target is a group of its own."""
     units: dict[str, list[str]] = {}
     for path in paths:
-        is_program = b"\nint main(" in (root / path).read_bytes()
+        is_program = re.search(rb"int (main|LLVMFuzzerTestOneInput)\(", (root / path).read_bytes())
         units.setdefault(path if is_program else folder_of(path), []).append(path)
     return sorted(units.values(), key=len, reverse=True)
 
