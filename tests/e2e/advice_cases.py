@@ -270,7 +270,8 @@ REFUSALS = [
 ]
 
 SETTING_UP = [
-    Refusal("duet cluster auth server4 --token=AAAA", "duet pcsd status server4", fill={"CODE": token}),
+    Refusal("duet cluster auth server4 --token=AAAA", "duet pcsd status server4", choose=[],
+            by_hand=lambda c: c.duet("server1", f"cluster auth server4 --token={token(c)}")),
     Refusal("duet cluster setup Pair server1 server4 server5", "duet cluster config",
             undo="duet cluster destroy --all --yes"),
     Case("not_in_cluster", (), "corosync", fill={"NAME": "Pair", "PEER": "server4", "CODE": token}, choose=[0]),

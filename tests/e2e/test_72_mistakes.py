@@ -70,9 +70,9 @@ def test_network_restart_on_both(c):
         c.duet("server1", "resource create front ocf:heartbeat:IPaddr2 ip=10.78.0.100 cidr_netmask=24 --wait=10")
         first = c.where("front")
         for name in (first, c.other(first)):
-            c.sh(name, "ip address flush dev pub0; ip link set pub0 down; sleep 1; ip link set pub0 up; "
-                       f"ip address add {own[name]} dev pub0")
+            c.sh(name, "ip address flush dev pub0; ip link set pub0 down")
             c.wait_started("front", c.other(name), 10)
+            c.sh(name, f"ip link set pub0 up; ip address add {own[name]} dev pub0")
         c.wait_settled(10)
         c.duet("server1", "resource delete front")
     finally:
