@@ -233,8 +233,8 @@ def test_hostile_clients(c):
             c.duet("server1", "pcsd status", check=False)
             figure("duet pcsd status beside 1,000 hostile clients", time.monotonic() - began, 1)
     with Crowd(c.server1, "duetd.sock"):
-        held = int(c.sh("server1", f"ls /proc/{_pid(c, 'server1', 'duetd')}/fd | wc -l"))
-        expect(held >= 63, f"duetd has {held} descriptors: the crowd does not take all that it may")
+        descriptors = f"ls /proc/{_pid(c, 'server1', 'duetd')}/fd | wc -l"
+        c.wait(lambda: int(c.sh("server1", descriptors)) >= 63, 10, "the crowd has taken all that it may")
         for _ in range(10):
             began = time.monotonic()
             c.duet("server1", "status")
