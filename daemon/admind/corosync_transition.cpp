@@ -292,16 +292,6 @@ class Transition {
   std::size_t loaded_ = 0;           ///< the last step that corosync has loaded
 };
 
-/// A move of a link may have been interrupted between a file and its reload. The next steps build on that file.
-void load_interrupted_step(Nodes& nodes, const std::vector<std::string>& names, const ConfEntry& conf) {
-  ConfEntry finished = conf;
-  setup::drop_spare_link(finished);
-  const auto digest = [&](const std::string& name) { return digest_on(nodes, name, FileKind::corosync_conf); };
-  if (finished == conf || names.empty()) return;
-  if (const auto first = digest(names.front()); first && digest(names.back()) == *first)
-    static_cast<void>(reload_corosync());
-}
-
 /// `cluster sync` distributes a file that was edited here, so only the other node has the version for a rollback.
 std::vector<NodeFile> files_before_sync(Nodes& nodes, const std::vector<std::string>& names, const ConfEntry& own,
                                         std::vector<NodeFile> files) {
@@ -340,6 +330,16 @@ Result<void> check_reloadable(Nodes& nodes) {
   return check_against_ring(nodes, *names, *conf);
 }
 
+void reload_shared_files(Nodes& nodes) {
+  const auto is_shared = [&](FileKind kind) {
+    const auto own = digest_on(nodes, nodes.self(), kind);
+    return own && digest_on(nodes, nodes.peer(), kind) == *own;
+  };
+  if (is_shared(FileKind::corosync_conf) && is_shared(FileKind::corosync_key) && check_reloadable(nodes)) {
+    static_cast<void>(reload_corosync());
+  }
+}
+
 SetupResult change_and_reload(const Tools& tools, const std::vector<std::string>& names,
                               const std::vector<NodeFile>& present, const StageChange& wanted) {
   const auto before = setup::read_conf(present.front().content.view());
@@ -351,7 +351,10 @@ SetupResult change_and_reload(const Tools& tools, const std::vector<std::string>
   }
   if (const auto good = setup::check_startable(*after); !good) return failed(good.error());
   if (const auto good = check_against_ring(tools.nodes, names, *before); !good) return failed(good.error());
-  load_interrupted_step(tools.nodes, names, *before);
+  // A move of a link may have been interrupted between a file and its reload. The next steps build on that file.
+  ConfEntry without_spare = *before;
+  setup::drop_spare_link(without_spare);
+  if (without_spare != *before) reload_shared_files(tools.nodes);
   Transition transition{tools, names, *before, *after};
   if (const auto planned = transition.plan(); !planned) return failed(planned.error());
   // Do not roll back to the file of a node outside the ring: that file may be the reason why the node is outside.

@@ -8,6 +8,7 @@
 
 #include "core/setup/host_change.hpp"
 #include "daemon/admind/connected_nodes.hpp"
+#include "daemon/admind/corosync_transition.hpp"
 #include "daemon/admind/facts.hpp"
 #include "daemon/admind/peer_supply.hpp"
 #include "daemon/admind/roll_out.hpp"
@@ -158,6 +159,7 @@ Result<void> Daemon::watch_addresses() {
 }
 
 void Daemon::run() {
+  finish_corosync_change();
   listen_again();
   catch_up();
   supply_in(0s, true);
@@ -166,6 +168,17 @@ void Daemon::run() {
   loop_->run();
   // Less than TimeoutStopSec. What does not end by then is taken up again at the next start.
   if (!CommandService::finish(20s)) log::write(log::Level::warning, "exiting while a command is still running");
+}
+
+/// A repetition of the command would find the file as it wants it, and reload nothing. This runs before any request is
+/// served, so that no other change has reached only one of the nodes at the reload.
+void Daemon::finish_corosync_change() {
+  const auto last = local_.jobs().newest(PlannedJob::Kind::corosync_change);
+  if (!last || !last->is_own || last->is_event || last->job.state != PlannedJob::State::interrupted) return;
+  ConnectedNodes nodes = own_nodes();
+  nodes.follow_cluster();
+  changes_.catch_up(nodes);
+  reload_shared_files(nodes);
 }
 
 void Daemon::addresses_changed() {

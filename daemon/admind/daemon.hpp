@@ -41,6 +41,7 @@ class Daemon {
   /// Addresses, or the cluster's file, may have changed.
   void listen_again();
   void catch_up();
+  void finish_corosync_change();
   void supply_in(Duration delay, bool announce);
   void supply();
   void keep_up_jobs();

@@ -4,6 +4,7 @@
 import contextlib
 import json
 import subprocess
+from functools import partial
 
 from harness.runner import expect
 
@@ -134,19 +135,25 @@ def test_beside_a_crash_test(c):
     _ended(c, "crash-test", "lost")
 
 
+def _has_only_link_0(c, node, network):
+    links = c.sh(node, "corosync-cfgtool -n")
+    return links.count("LINK:") == 1 and f"LINK: 0 udp (10.{network}.0." in links
+
+
 def test_an_interrupted_move_of_a_link(c):
     """Wherever the move was interrupted, also between a file and its reload, the first repetition finishes it."""
     _ready(c)
     boots = c.boots()
-    for number, line in enumerate(("Adding the spare", "Deleting the old", "Adding the new"), 83):
+    steps = (("Adding the spare", "grep -q ring1_addr"), ("Deleting the old", "! grep -q ring0_addr"),
+             ("Adding the new", "grep -q ring0_addr"), ("Sending updated", "! grep -q ring1_addr"))
+    for number, (line, is_written) in enumerate(steps, 83):
         for node in c.nodes:
             c.sh(node, f"ip address add 10.{number}.0.1{node[-1]}/24 dev eth0")
         move = f"cluster link update 0 server1=10.{number}.0.11 server4=10.{number}.0.14"
         daemon = c.sh("server1", "systemctl show --value -p MainPID duet-admind")
-        _at_line(c, "server1", move, line,
-                 f"while [ /root/said -nt {CONF} ]; do :; done; kill -KILL {daemon}; wait $! || true")
+        _at_line(c, "server1", move, line, f"until {is_written} {CONF} || [ ! -e /proc/$!/exe ]; do :; done; "
+                                           f"kill -KILL {daemon}; wait $! || true")
         c.duet("server1", move)
         for node in c.nodes:
-            links = c.sh(node, "corosync-cfgtool -n")
-            expect(links.count("LINK:") == 1 and f"LINK: 0 udp (10.{number}.0." in links, f"after '{line}': {links}")
+            c.wait(partial(_has_only_link_0, c, node, number), 10, f"only the new link on {node} after '{line}'")
     expect(c.boots() == boots, "a node was fenced")
