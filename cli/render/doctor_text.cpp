@@ -122,7 +122,8 @@ std::string doctor_json(const std::vector<Check>& checks) {
                               {"text", check.text},
                               {"fix", check.fix},
                               {"code", to_string(check.code)},
-                              {"subject", check.subject}});
+                              {"subject", check.subject},
+                              {"passed", counts_as_passed(check)}});
   }
   return json_text(json);
 }

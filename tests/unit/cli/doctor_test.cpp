@@ -231,6 +231,17 @@ TEST_CASE("doctor: without daemons it says which one is missing", "[cli][doctor]
   CHECK(json["checks"][0]["area"] == "firewall");
 }
 
+TEST_CASE("doctor: a configuration that is not tested has not passed", "[cli][doctor]") {
+  const doctor::Check untested{{Code::configuration_untested, Severity::hint, "web", "server1", "web is not tested"},
+                               doctor::Area::services};
+  const doctor::Check tested{{Code::passed, Severity::ok, "", "server4", "web has passed"}, doctor::Area::services};
+  const auto json = nlohmann::json::parse(doctor_json({untested, tested}));
+  CHECK(json["checks"][0]["passed"] == false);
+  CHECK(json["checks"][1]["passed"] == true);
+  CHECK(json["passed"] == 1);
+  CHECK(json["warnings"] == 0);
+}
+
 TEST_CASE("doctor: a terminal gets whole words, and commands that can be copied", "[cli][doctor]") {
   const doctor::Check check{
       {Code::unit_stop_timeout, Severity::warning, "web", "both", "a slow stop of web has the node fenced",
