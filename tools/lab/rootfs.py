@@ -125,7 +125,7 @@ def _bootstrap(recipe, target, *options):
     command += [f"--dpkgopt=path-exclude={path}" for path in SKIPPED_PATHS]
     command += ["--dpkgopt=force-unsafe-io", suite, target, *distribution.sources_for(suite)]
     try:
-        done = procs.run(command, timeout=600, check=False)
+        done = procs.run(command, timeout=1800, check=False)  # running labs leave it little processor time
     except LabError as failed:  # its text begins with the whole command line
         raise LabError(f"{_FAILED} {str(failed).rpartition(': ')[2]}") from None
     if done.returncode != 0:
