@@ -115,3 +115,7 @@ def test_stale_plug(c):
     c.wait_online(60)
     c.duet("server4", "stonith delete site")
     c.sh("server4", "rm /run/says-off")
+
+
+# The pauses of the test before it lower the health for ten minutes once the token is short again.
+test_stale_plug.fresh = True
