@@ -130,7 +130,8 @@ the next command to run. Existing settings are kept unless an option overrides t
 	domain as shut off. A paused or crashed domain is powered off too. A container is suspended first, so that libvirt
 	kills it at once.
 
-	A domain whose emulator hangs is powered off even if a stuck call holds libvirt's job lock. libvirt takes about
+	A domain whose emulator hangs is powered off even if a stuck call holds libvirt's job lock. The exception is a
+	domain that came by migration and hangs during a job, because it looks as if it were still arriving. libvirt takes about
 	10 s to kill such an emulator. If it hangs in the final pause of a migration, the action fails, because the domain
 	may already run on the other host.
 

@@ -60,7 +60,8 @@ Error call_error(const Connection& connection, std::string what) {
   return error;
 }
 
-enum class JobLock : std::uint8_t { unknown, free, taken, stuck };
+/// For `stuck_in_job`, libvirt gives the age of the whole job, such as a migration, and not that of the call.
+enum class JobLock : std::uint8_t { unknown, free, taken, stuck, stuck_in_job };
 
 /// libvirt answers this without the lock.
 JobLock job_lock_of(const Connection& connection, const std::string& uuid) {
@@ -69,7 +70,14 @@ JobLock job_lock_of(const Connection& connection, const std::string& uuid) {
   if (!domain || virDomainGetControlInfo(domain.get(), &control, 0) != 0) return JobLock::unknown;
   if (control.state == VIR_DOMAIN_CONTROL_OK) return JobLock::free;
   const bool for_long = std::chrono::milliseconds{control.stateTime} >= job_patience - 100ms;
+  if (for_long && control.state == VIR_DOMAIN_CONTROL_JOB) return JobLock::stuck_in_job;
   return for_long || control.state == VIR_DOMAIN_CONTROL_ERROR ? JobLock::stuck : JobLock::taken;
+}
+
+/// What is known of a job without an answer.
+JobSeen unanswered(JobLock lock = JobLock::unknown) {
+  const bool in_job = lock == JobLock::stuck_in_job;
+  return {.error = VIR_ERR_OPERATION_TIMEOUT, .locked = in_job || lock == JobLock::stuck, .in_job = in_job};
 }
 
 /// Waits 30 s for the job lock, and without a limit for the emulator if there is a job.
@@ -396,24 +404,22 @@ std::size_t Libvirt::connected() const {
 /// Takes at most job_patience. A call to libvirt cannot be interrupted, so it is left to a thread, which ends with the
 /// domain at the latest.
 JobSeen Libvirt::ask_job(Link& link, const std::string& uuid) {
-  constexpr JobSeen unanswered{.error = VIR_ERR_OPERATION_TIMEOUT};
-  constexpr JobSeen locked{.error = VIR_ERR_OPERATION_TIMEOUT, .locked = true};
   auto to = lease(link);
-  if (!to) return unanswered;
+  if (!to) return unanswered();
   const JobLock lock = job_lock_of(**to, uuid);
-  if (lock == JobLock::stuck) return locked;
+  if (unanswered(lock).locked) return unanswered(lock);
   if (lock == JobLock::unknown) return job_of(**to, uuid);  // a driver without a monitor
   std::packaged_task<JobSeen()> question{[connection = **to, uuid] { return job_of(connection, uuid); }};
   auto answer = question.get_future();
   try {
     std::thread{std::move(question)}.detach();
   } catch (const std::system_error&) {
-    return unanswered;
+    return unanswered();
   }
   if (answer.wait_for(job_patience) == std::future_status::ready) return answer.get();
   to->abandon();
   const auto other = lease(link);
-  return other && job_lock_of(**other, uuid) == JobLock::stuck ? locked : unanswered;
+  return other ? unanswered(job_lock_of(**other, uuid)) : unanswered();
 }
 
 Result<Domain> Libvirt::ask_host(std::size_t host, const std::string& wanted, Detail detail) {

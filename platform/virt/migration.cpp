@@ -34,6 +34,8 @@ Migration judge_migration(int state, int reason, const JobSeen& job) {
     if (job.operation == VIR_DOMAIN_JOB_OPERATION_MIGRATION_IN) return Migration::incoming;
   }
   if (suspicious(state, reason)) return Migration::unclear;
+  // An arriving guest runs before its migration has ended. If it is destroyed then, its source resumes it.
+  if (job.in_job && state == VIR_DOMAIN_RUNNING && reason == VIR_DOMAIN_RUNNING_MIGRATED) return Migration::unclear;
   // The guest has not been handed over, or the state would show it; and libvirt needs the lock to hand it over.
   if (job.locked && !mutant::active("HM3")) return Migration::none;
   return job.error == 0 || has_no_jobs(job.error) ? Migration::none : Migration::unclear;

@@ -12,6 +12,7 @@ struct JobSeen {
   int type = 0;
   int operation = 0;
   bool locked = false;  ///< there is no answer, because a call that does not end holds the domain's job lock
+  bool in_job = false;  ///< that call is made during a job, and may in fact have just begun
 };
 
 /// `state`, `reason`: of an active domain, as virDomainGetState gives them. On the host to which a domain comes, QEMU's

@@ -229,7 +229,8 @@ def migration():
         coming = migrate("comes", 4)
         lab.wait(lambda: lab.state("comes", "b") == "paused (migrating)", "the migration")
         lab.ask("off", "comes", 0)
-        check(coming.wait(timeout=20) == 0, "the migration was waited for")
+        check(coming.wait(timeout=20) == 0,
+              f"the migration was not waited for: {coming.stdout.read()}; its source is {lab.state('comes')}")
         check(lab.state("comes") == "shut off (migrated)" and not lab.state("comes", "b"), "off on both")
 
         lab.serve("a")  # it knows only that the guest has left

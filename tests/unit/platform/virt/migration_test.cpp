@@ -55,4 +55,12 @@ TEST_CASE("migration: a job lock that is stuck is no sign of one, but the state 
   CHECK(judge_migration(VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_BOOTED, slow) == Migration::unclear);
 }
 
+TEST_CASE("migration: a guest that has just begun to run here may still be arriving", "[virt]") {
+  JobSeen job{.error = VIR_ERR_OPERATION_TIMEOUT, .locked = true};
+  CHECK(judge_migration(VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_MIGRATED, job) == Migration::none);
+  job.in_job = true;
+  CHECK(judge_migration(VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_MIGRATED, job) == Migration::unclear);
+  CHECK(judge_migration(VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_BOOTED, job) == Migration::none);
+}
+
 }  // namespace duet::virt
