@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <map>
 
+#include "cli/change/change.hpp"
+#include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/health/serving.hpp"
@@ -135,6 +137,20 @@ Outcome<void> guard_planned_step(Shell& shell, const Invocation& call, const Pla
   const bool is_renewed = means_to_stop || renew_readiness(shell, call);
   if (view = shell.view(); !view) return tl::unexpected(view.error());
   return raise_objections(shell, call, objections_to(**view, step, is_renewed, means_to_stop, call.has("safe")));
+}
+
+Outcome<void> guard_forced_leave(Shell& shell, const Invocation& call, const std::vector<std::string>& nodes,
+                                 bool all) {
+  if (!call.has("safe")) return {};
+  const auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  auto leaving = find_nodes(**view, nodes, all);
+  if (!leaving) return tl::unexpected(leaving.error());
+  // The fencing of a lost node is a repair.
+  std::erase_if(*leaving, [&](NodeId node) { return (*view)->state.node(node).membership != Membership::joined; });
+  if (leaving->empty()) return {};
+  const auto leave = [&](ClusterConfig& config, ClusterState& /*state*/) { config = as_if_left(config, *leaving); };
+  return guard_planned_step(shell, call, leave, leaving->size() > 1);
 }
 
 Outcome<void> raise_objections(Shell& shell, const Invocation& call, const std::vector<std::string>& objections) {

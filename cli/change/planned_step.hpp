@@ -25,6 +25,10 @@ using PlannedStep = std::function<void(ClusterConfig&, ClusterState&)>;
 [[nodiscard]] Outcome<void> guard_planned_step(Shell& shell, const Invocation& call, const PlannedStep& step,
                                                bool means_to_stop = false);
 
+/// For a command that takes `nodes` away by force. It is for emergencies, so only --safe waits for the checks.
+[[nodiscard]] Outcome<void> guard_forced_leave(Shell& shell, const Invocation& call,
+                                               const std::vector<std::string>& nodes, bool all = false);
+
 /// Whether a warning becomes a question: a person is at the terminal, and no option has answered it.
 [[nodiscard]] bool can_ask(Shell& shell, const Invocation& call);
 /// Fails with 107 unless the answer is "yes".

@@ -123,7 +123,7 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	Like *cluster node replace*, but start the node only with *--start*, and wait only with *--wait*.
 
 *duet cluster node clear* _NODE_
-	Clear the record of a removed machine that no longer responds.
+	Clear the record of a removed machine that no longer responds. For a member of the cluster, it needs *--force*.
 
 *duet cluster config*
 	Show the cluster name, nodes, links and options from corosync.conf.

@@ -89,6 +89,14 @@ Outcome<Exit> node_remove(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> node_clear(Shell& shell, const Invocation& call) {
   if (auto place = need_place(shell, call); !place) return tl::unexpected(place.error());
+  const auto view = shell.view();
+  const Node* node = view ? (*view)->effective.node(call.args[0]) : nullptr;
+  if (node != nullptr && (*view)->state.node(node->id).membership == Membership::joined && !shell.force) {
+    return failure({.code = Exit::dangerous,
+                    .what = fmt::format("{} is still a member of the cluster", node->name),
+                    .why = "without its key, no command could reach it any longer",
+                    .fix = "name a machine that is permanently lost, or add --force"});
+  }
   if (call.has("dry-run")) return only_shown(shell, fmt::format("Forget the key of {}\n", call.args[0]));
   return carry_out(shell, ForgetHosts{{call.args[0]}});
 }

@@ -7,6 +7,7 @@
 
 #include "cli/change/change.hpp"
 #include "cli/change/device_trial.hpp"
+#include "cli/change/planned_step.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/configuration/show.hpp"
@@ -112,6 +113,7 @@ void stop_waiting_for(Shell& shell, const std::string& name) {
 }  // namespace
 
 Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
+  if (auto good = guard_forced_leave(shell, call, {call.args[0]}); !good) return tl::unexpected(good.error());
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   auto target = find_node((*view)->effective, call.args[0]);

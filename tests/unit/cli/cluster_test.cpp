@@ -162,6 +162,24 @@ TEST_CASE("cluster enable, disable, kill, destroy", "[cli][cluster]") {
   CHECK(cluster.daemon.admind.requests.size() == 4);
 }
 
+TEST_CASE("--safe refuses to take the only node of a service away by force", "[cli][cluster]") {
+  Cluster cluster;
+  REQUIRE(cluster.run("node standby server4").code == 0);
+  const auto asked = cluster.daemon.admind.requests.size();
+  for (const std::string line : {"cluster kill", "cluster destroy --all --yes", "stonith fence server1"}) {
+    CAPTURE(line);
+    const auto refused = cluster.run(line + " --safe");
+    CHECK(refused.code == 107);
+    CHECK_THAT(refused.err, Catch::Contains("would stop"));
+    CHECK(cluster.run(line + " --dry-run").err.find("Warning") == std::string::npos);
+  }
+  CHECK(cluster.daemon.admind.requests.size() == asked);
+  SECTION("the fencing of a lost node is not held up") {
+    cluster.daemon.view.state.nodes.at(server1).membership = Membership::absent;
+    CHECK(cluster.run("stonith fence server1 --safe --dry-run").err.find("--safe") == std::string::npos);
+  }
+}
+
 TEST_CASE("errors of nodes: one in full, several in a list", "[cli][cluster]") {
   Cluster cluster;
   const Error error{Errc::not_running, "server4 does not answer", "connection refused", "start duet-admind there"};
@@ -307,6 +325,14 @@ TEST_CASE("cluster node: a machine is replaced in its place", "[cli][cluster]") 
   CHECK(setup_of<ControlNodes>(cluster.daemon, 2).units == std::vector<std::string>{"apache2.service"});
   CHECK(cluster.daemon.admind.requests.size() == 4);
   CHECK(cluster.run("cluster node clear server4").code == 0);
+}
+
+TEST_CASE("cluster node clear: a member keeps its key", "[cli][cluster]") {
+  Cluster cluster;
+  CHECK(cluster.run("cluster node clear server4").code == 107);
+  CHECK(cluster.run("cluster node clear server1").code == 107);
+  CHECK(cluster.daemon.admind.requests.empty());
+  CHECK(cluster.run("cluster node clear server4 --force").code == 0);
 }
 
 TEST_CASE("quorum: options, and going on without the other node", "[cli][quorum]") {
