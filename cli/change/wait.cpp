@@ -191,6 +191,9 @@ Failure unreachable(const ClusterView& view, const Goal& goal, const std::string
   } else if (goal.target) {
     what.what = fmt::format("resource '{}' is not {} on {}", goal.named, goal.promoted ? "promoted" : "running",
                             view.effective.node_name(*goal.target));
+  } else if (!goal.promoted &&
+             std::ranges::none_of(goal.ids, [&](const auto& id) { return serving_nodes(view, id).empty(); })) {
+    what.what = fmt::format("resource '{}' still runs where it should stop", goal.named);
   } else {
     what.what = fmt::format("resource '{}' is not running on any node", goal.named);
   }

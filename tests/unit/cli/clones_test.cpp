@@ -247,6 +247,15 @@ TEST_CASE("unclone: needs one instance to stop, but not the other to work", "[cl
     CHECK(duet(daemon, "resource unclone hagroup").code == 0);
     CHECK(daemon.view.effective.clones.empty());
   }
+  SECTION("the cluster may stop neither instance") {
+    const std::string hindrance = GENERATE("resource unmanage hagroup", "property set maintenance-mode=true");
+    REQUIRE(duet(daemon, hindrance).code == 0);
+    const ClusterConfig before = daemon.view.effective;
+    const Printed done = duet(daemon, "resource unclone hagroup --wait=5", {.clock_step = 1s});
+    CHECK(done.code == 1);
+    CHECK_THAT(done.err, Catch::Contains("VIP runs on both nodes, and the cluster would stop neither instance"));
+    CHECK(daemon.view.effective == before);
+  }
   SECTION("the second instance keeps running") {
     const Printed done = duet(daemon, "resource unclone hagroup --wait=5", {.clock_step = 1s});
     CHECK(done.code != 0);

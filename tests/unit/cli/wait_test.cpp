@@ -95,6 +95,15 @@ TEST_CASE("wait: ends at once with 1 and the reason when it is impossible", "[cl
   CHECK(daemon.questions < 10);
 }
 
+TEST_CASE("wait: a resource that cannot leave is not said to run nowhere", "[cli][wait]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  REQUIRE(duet(daemon, "resource unmanage hagroup").code == 0);
+  const auto stays = duet(daemon, "resource ban VIP server1 --wait");
+  CHECK(stays.code == 1);
+  CHECK_THAT(stays.err, Catch::Contains("Error: resource 'VIP' still runs where it should stop\n"));
+}
+
 TEST_CASE("wait: on a terminal one live line is redrawn and removed", "[cli][wait]") {
   FakeDaemon daemon;
   daemon.view = states().at("starting")();
