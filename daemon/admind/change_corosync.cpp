@@ -100,10 +100,7 @@ SetupResult distribute_fence_key(const Tools& tools, const DistributeFenceKey& w
   // What would keep the other node from getting the key shows now, not when the host has it.
   const auto names = names_or_cluster(tools.nodes, {}, true);
   if (!names) return failed(names.error());
-  for (const std::string& name : *names) {
-    if (tools.nodes.is_self(name) || tools.memory.find(name)) continue;
-    return failed({Errc::not_found, name + " is not paired with this node", "", "duet cluster auth " + name});
-  }
+  if (const auto paired = check_paired(tools, *names); !paired) return failed(paired.error());
   // Several hosts are separated by blanks, and so are their codes.
   std::vector<std::string> hosts;
   std::istringstream words{wanted.host};

@@ -40,6 +40,14 @@ Result<std::vector<std::string>> names_or_cluster(Nodes& nodes, const std::vecto
   return names_in(nodes, file->content.view());
 }
 
+Result<void> check_paired(const Tools& tools, const std::vector<std::string>& names) {
+  for (const std::string& name : names) {
+    if (tools.nodes.is_self(name) || tools.memory.find(name)) continue;
+    return fail(Errc::not_found, name + " is not paired with this node", "", "duet cluster auth " + name);
+  }
+  return {};
+}
+
 Result<std::string> peer_of(Nodes& nodes) {
   const auto names = names_or_cluster(nodes, {}, true);
   if (!names) return tl::unexpected{names.error()};

@@ -57,6 +57,8 @@ struct Tools {
 /// `names`; with `all` those of this machine's corosync.conf; else this machine.
 [[nodiscard]] Result<std::vector<std::string>> names_or_cluster(Nodes& nodes, const std::vector<std::string>& names,
                                                                 bool all);
+/// Error: not_found for the first of `names` that this node could not ask.
+[[nodiscard]] Result<void> check_paired(const Tools& tools, const std::vector<std::string>& names);
 /// The other node of this machine's corosync.conf.
 [[nodiscard]] Result<std::string> peer_of(Nodes& nodes);
 

@@ -58,6 +58,10 @@ const Wording& wording_of(ClusterVerb verb) {
 SetupResult control_nodes(const Tools& tools, const ControlNodes& wanted) {
   const auto names = names_or_cluster(tools.nodes, wanted.names, wanted.all);
   if (!names) return failed(names.error());
+  // Once this node has lost its corosync.conf, `--all` could not be repeated.
+  if (wanted.verb == ClusterVerb::destroy && names->size() > 1) {
+    if (const auto paired = check_paired(tools, *names); !paired) return failed(paired.error());
+  }
   const Wording& wording = wording_of(wanted.verb);
   if (wording.begins != nullptr) {
     for (const std::string& name : *names) tools.progress.say({name, wording.begins});

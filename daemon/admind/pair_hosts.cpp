@@ -164,14 +164,14 @@ SetupResult forget_hosts(const Tools& tools, const ForgetHosts& wanted) {
     for (const KnownNode& node : tools.memory.nodes()) names.push_back(node.name);
   }
   SetupResult result;
+  for (const std::string& name : names) {
+    if (!tools.memory.find(name)) return failed({Errc::not_found, name + " is not known here", "", "duet pcsd status"});
+  }
   const std::string own = tools.introducer.self().fingerprint;
   for (const std::string& name : names) {
     const auto node = tools.memory.find(name);
+    if (!node) continue;  // it was named twice
     NodeOutcome& outcome = result.nodes.emplace_back(NodeOutcome{name, {}, {}, {}});
-    if (!node) {
-      outcome.error = Error{Errc::not_found, name + " is not known here", "", "duet pcsd status"};
-      continue;
-    }
     if (node->fingerprint != own) {
       // It ends our session as soon as it has forgotten us, so there may be no answer.
       const NodeAnswer told = tools.nodes.ask(name, ForgetNode{own}, 5s);

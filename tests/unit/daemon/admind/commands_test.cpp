@@ -273,6 +273,22 @@ TEST_CASE("commands: a node that is forgotten forgets us, too", "[admind]") {
   CHECK(pair.run(ForgetHosts{{"server4"}}).error->code == Errc::not_found);
 }
 
+TEST_CASE("commands: an unknown name in the list forgets nobody, and a repeated one is no error", "[admind]") {
+  PairOfNodes pair;
+  CHECK(pair.run(ForgetHosts{{"server4", "servr1"}}).error);
+  CHECK(pair.server1.memory->find("server4"));
+  CHECK_FALSE(pair.run(ForgetHosts{{"server4", "server4"}}).error);
+  CHECK_FALSE(pair.server1.memory->find("server4"));
+}
+
+TEST_CASE("commands: no node is destroyed if the other one is not paired", "[admind]") {
+  PairOfNodes pair;
+  join(pair);
+  REQUIRE_FALSE(pair.run(ForgetHosts{{"server4"}}).error);
+  CHECK(pair.run(ControlNodes{ClusterVerb::destroy, {}, true}).error);
+  CHECK(pair.server1.machine.verbs.empty());
+}
+
 TEST_CASE("commands: a drill harms the named machine only, and tells why one refuses", "[admind][drill]") {
   PairOfNodes pair;
   REQUIRE_FALSE(pair.run(CauseFaultOn{"server4", {DrillFault::freeze, "", false, true}}).error);
