@@ -16,12 +16,14 @@ from .cluster import Failure
 from .drawn_commands import FLOATING, Drawer, is_allowed
 
 MEANS_TO_STOP = re.compile(r"^resource ((safe-)?disable|delete|remove|debug-stop) |target-role=[Ss]topped|"
-                           r"stop-all-resources=true")
+                           r"stop-all-resources=true|^node standby .*(--all|server1.* server4|server4.* server1)")
+MEANS_TO_FENCE = re.compile(r"# duet (stonith fence|cluster kill)")
 # These change more than the configuration, so no rollback undoes them.
 TAKES_APART = re.compile(r"^(stonith fence|node reboot (server|--all)|host deauth|"
                          r"cluster (kill|destroy|rename|link|node (remove|rename|replace)))")
 WARNS_OF_OUTAGE = re.compile(r"^Warning:.*(\n +.*)*\b(stop|down\b|nowhere|start|fail|serve|apart\b)", re.MULTILINE)
 WARNS_OF_FENCING = re.compile(r"^Warning:.*(\n +.*)*\bfenced\b", re.MULTILINE)
+CUT_OFF = (112, 137, 143)  # exit codes of a command whose own node is powered off or rebooted
 RETURNS_WITHIN = 30  # seconds
 
 
@@ -125,7 +127,7 @@ class Operator:
         before = self._configuration(node)
         self.typed += 1
         code, output = self._run(node, words)
-        if TAKES_APART.search(line) and (code in (0, 137) or code < 0) and "--dry-run" not in words:
+        if TAKES_APART.search(line) and (code in (0, *CUT_OFF) or code < 0) and "--dry-run" not in words:
             self.usable = False
             time.sleep(5)
             self._check_exclusive()
@@ -162,13 +164,20 @@ class Operator:
         for node in self.c.nodes:
             self.c.duet(node, "cluster start")
         self.c.wait_online(60)
+        self.c.duet("server1", "status wait 10", check=False)
         self._check_exclusive()
 
     def _roll_back(self):
-        code, _ = self._run("server1", ["rollback", str(self.commit), "--yes"])
+        rollback = ["rollback", str(self.commit), "--yes"]
+        code, output = self._run("server1", rollback)
+        if code != 0 and (advice := next(advised(output), None)):  # one instance of a clone has to stop first
+            self._run("server1", advice)
+            code, _ = self._run("server1", rollback)
         self.c.duet("server1", "status wait 30", check=False)
         if code != 0 or not self._serves(RETURNS_WITHIN):
             raise Harm("the rollback has not brought the service back")
+        if self.c.duet("server1", "pcsd status", check=False).returncode != 0:
+            raise Harm("the nodes are no longer paired")
         self._check_exclusive()
 
     def episode(self, seed):
@@ -189,7 +198,7 @@ class Operator:
         except (Failure, LabError) as failure:
             harm = str(failure)
             time.sleep(2)  # the fence host writes its log after the power-off
-        if self.c.fencings() != fencings and "# duet stonith fence" not in self.transcript[-1]:
+        if self.c.fencings() != fencings and not MEANS_TO_FENCE.search(self.transcript[-1].partition("\n")[0]):
             self.usable = False
             if not self.holders.doubled:
                 harm = None if WARNS_OF_FENCING.search("\n".join(self.transcript)) else "a node was fenced unannounced"
