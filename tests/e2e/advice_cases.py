@@ -31,7 +31,10 @@ APP = "duet resource create app systemd:app --disabled"
 NO_UNITS = f"both# rm -f {UNITS}/app* {UNITS}/*.wants/app*; systemctl daemon-reload"
 STOP_4, START_4 = "server4# duet cluster stop", "server4# duet cluster start"
 STOP_ALL, START_ALL = "duet cluster stop --all --yes", "duet cluster start --all --wait"
+# The finding of a service that is down quotes its cause, which then has no finding of its own.
+NO_SERVICE = "duet resource disable hagroup --wait"
 EXECD = "/usr/sbin/duet-execd"
+ATTRD = "/usr/libexec/duet/tools/attrd_updater"
 
 
 def edit(node, path, script):
@@ -95,6 +98,23 @@ def start_server4(c):
     c.server4.wait_booted()
 
 
+def delete_job_unseen(c):
+    """Each node runs alone in turn: server1 deletes the job, and server4 then starts it by its old configuration."""
+    stop_host(c)
+    for name, words in (("server1", "resource delete job"), ("server4", "status wait 30")):
+        other = c.other(name)
+        c.nodes[other].crash()
+        if not c.nodes[name].is_on():
+            start_server4(c)
+        c.wait(lambda: c.is_online(name, name) and c.node_state(other, name).get("unclean"), 30, f"{other} lost", 0.2)
+        c.duet(name, f"stonith confirm {other} --yes")
+        c.duet(name, words)
+    c.wait_started("job", "server4")
+    start_host(c)
+    c.server1.start()
+    c.wait_online(60)
+
+
 RESOURCES = [
     Case("resource_stopped", [f"both# {IN_JOB}echo 1 >start.exit", JOB + "; duet status wait 20"], by_hand=MEND_JOB),
     Case("resource_starting", "duet resource create job ocf:labtest:Puppet start_delay=5"),
@@ -137,6 +157,8 @@ RESOURCES = [
                                 f"chmod 755 {AGENTS}/Editor", "duet resource create editor ocf:labtest:Editor --wait"]),
     Case("node_red", "duet node attribute server4 '#health-disk=red'",
          by_hand="duet node attribute server4 '#health-disk='"),
+    Case("attributes_full", [f"for n in $(seq 250); do {ATTRD} -n {letter}$n -U 1 || true; done" for letter in "abcd"],
+         by_hand=f"for n in $(seq 9); do {ATTRD} -n a$n -D; done", undo=[STOP_ALL, START_ALL]),
 ]
 
 MACHINES = [
@@ -198,6 +220,7 @@ FENCING = [
     Case("resource_unknown", [JOB_ON_4, lose_server4], by_hand=start_host),
     Case("fencing_cancelled", [lose_server4, "duet stonith cancel server4"], by_hand=start_host),
     Case("emergency_override", [JOB_ON_1, lose_server4, "duet resource disable job"], by_hand=start_host),
+    Case("resource_orphaned", [JOB_ON_4, delete_job_unseen], by_hand=f"server4# {IN_JOB}rm running", asked="server4"),
     Case("resource_last_resort", [JOB_ON_4, f"server4# {IN_JOB}echo 1 >stop.exit; rm running",
                                   until("was fenced because of"), "duet resource ban job server1 --yes"]),
 ]
@@ -230,9 +253,9 @@ NODES = [
          undo=START_4),
     Case("executor_disconnected", f"server4# mount --bind /bin/false {EXECD}; systemctl kill -s KILL duet-execd",
          by_hand=f"server4# umount -l {EXECD}; systemctl reset-failed; systemctl restart duet-execd", asked="server4"),
-    Case("corosync_no_wait_for_all", [edit("both", CONF, "/two_node/a wait_for_all: 0"), boot_alone],
+    Case("corosync_no_wait_for_all", [NO_SERVICE, edit("both", CONF, "/two_node/a wait_for_all: 0"), boot_alone],
          by_hand=start_server4, choose=[], undo=[STOP_ALL, restore("both", CONF), START_ALL]),
-    Case("corosync_unencrypted", [STOP_ALL, edit("both", CONF, r"s/\(crypto_.*:\).*/\1 none/"), START_ALL],
+    Case("corosync_unencrypted", [NO_SERVICE, STOP_ALL, edit("both", CONF, r"s/\(crypto_.*:\).*/\1 none/"), START_ALL],
          by_hand=[STOP_ALL, restore("both", CONF), START_ALL], choose=[]),
     Case("link_down", [links.add_second, drop(links.LINKS[1])], by_hand=mend_network),
     Case("node_impaired", lambda c: c.fill_store("server4"),
@@ -306,10 +329,8 @@ UNTRIED = {
     "clocks_differ": "containers share this machine's clock",
     "panic_unreported": "only a virtual machine can have a panic device",
     "no_shared_network": "the lab has no router between the nodes, and the advice names no command",
-    "resource_orphaned": "each node must have run alone in turn; tests/unit/core/node/join_test.cpp follows the advice",
     "promoted_twice": "the cluster demotes both instances at once, and the advice only explains that",
     "role_flapping": "it lasts ten minutes, and its advice only shows the events",
-    "attributes_full": "it needs 1,000 attributes, and its advice only shows them",
     "commit_not_stored": "the disk must fill up between the two steps of a commit; node_impaired has the same remedy",
     "quorum_device_silent": "it needs a quorum device, and its advice only shows that device's state",
     **dict.fromkeys(("store_corrupt", "lone_start_blocked", "fence_notices_lost"),
