@@ -9,6 +9,7 @@
 #include "cli/change/change_review.hpp"
 #include "cli/change/declared.hpp"
 #include "cli/change/object_checks.hpp"
+#include "cli/change/planned_step.hpp"
 #include "cli/change/removal.hpp"
 #include "cli/change/undone_failures.hpp"
 #include "cli/commands/handlers.hpp"
@@ -74,11 +75,14 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   if (auto good = review_change(shell, call, now, asked); !good) return tl::unexpected(good.error());
   if (auto good = check_changed_objects(shell, call, **view, asked); !good) return tl::unexpected(good.error());
   Removal removal{{.body = std::move(*edits), .based_on = based_on, .reviewed = true}, to_stop(**view, asked), {}};
-  if (call.has("safe") && may_run(**view, removal.going)) {
-    std::erase_if(removal.going, [&](const std::string& id) { return !may_run(**view, {id}); });
-    return failure({.code = Exit::dangerous,
-                    .what = fmt::format("this would stop {}", join(removal.going, ", ")),
-                    .fix = "leave out --safe to proceed"});
+  std::vector<std::string> running = removal.going;
+  std::erase_if(running, [&](const std::string& id) { return !may_run(**view, {id}); });
+  const std::string stop = fmt::format("this would stop {}", join(running, ", "));
+  if (call.has("safe") && !running.empty())
+    return failure({.code = Exit::dangerous, .what = stop, .fix = "leave out --safe to proceed"});
+  // A number does not name what it deletes, and one wrong digit reaches back to before the first service.
+  if (!undone.empty() && !running.empty()) {
+    if (auto sure = raise_objections(shell, call, {stop}); !sure) return tl::unexpected(sure.error());
   }
   if (!undone.empty()) {
     removal.change.after_commit = [&](const ClusterView& before) {
