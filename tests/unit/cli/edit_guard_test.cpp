@@ -184,6 +184,19 @@ TEST_CASE_METHOD(GuardedPair, "edits: --safe --wait fails if a service ends up d
   if (expected != 0) CHECK_THAT(done.err, Contains("stays in force as commit"));
 }
 
+TEST_CASE_METHOD(GuardedPair, "edits: a rollback that deletes a running resource is questioned", "[cli][edits]") {
+  ClusterConfig empty = view.effective;
+  empty.primitives.clear();
+  empty.groups.clear();
+  history.items = {{{1, 1}, "", "", "", 1000, empty}, {{1, 2}, "", "", "", 2000, view.effective}};
+  CHECK_THAT(run("rollback 1 --dry-run").err, Contains("Warning: this would stop VIP, haproxy"));
+  const ClusterConfig before = view.effective;
+  Call terminal;
+  terminal.input_terminal = terminal.err_terminal = true;
+  CHECK(run("rollback 1", terminal).code == 107);
+  CHECK(view.effective == before);
+}
+
 TEST_CASE_METHOD(GuardedPair, "edits: a rollback cleans up only what the undone change caused", "[cli][edits]") {
   history.items = {{{1, 1}, "", "", "", 1000, view.effective}};
   view.effective.primitives.back().meta["priority"] = "1";
