@@ -172,11 +172,9 @@ class Operator:
         code, output = self._run("server1", rollback)
         if code != 0 and (advice := next(advised(output), None)):  # one instance of a clone has to stop first
             self._run("server1", advice)
-            code, output = self._run("server1", rollback)
+            code, _ = self._run("server1", rollback)
         self.c.duet("server1", "status wait 30", check=False)
-        # A refusal with advice, as for an unmanaged resource, does no harm while the service is up.
-        self.usable = code == 0
-        if not (self.usable or "Fix:" in output) or not self._serves(RETURNS_WITHIN):
+        if code != 0 or not self._serves(RETURNS_WITHIN):
             raise Harm("the rollback has not brought the service back")
         if self.c.duet("server1", "pcsd status", check=False).returncode != 0:
             raise Harm("the nodes are no longer paired")
