@@ -139,6 +139,11 @@ Outcome<void> guard_planned_step(Shell& shell, const Invocation& call, const Pla
   return raise_objections(shell, call, objections_to(**view, step, is_renewed, means_to_stop, call.has("safe")));
 }
 
+Outcome<void> guard_leave(Shell& shell, const Invocation& call, const std::vector<NodeId>& leaving) {
+  const auto leave = [&](ClusterConfig& config, ClusterState& /*state*/) { config = as_if_left(config, leaving); };
+  return guard_planned_step(shell, call, leave, leaving.size() > 1);
+}
+
 Outcome<void> guard_forced_leave(Shell& shell, const Invocation& call, const std::vector<std::string>& nodes,
                                  bool all) {
   if (!call.has("safe")) return {};
@@ -148,9 +153,7 @@ Outcome<void> guard_forced_leave(Shell& shell, const Invocation& call, const std
   if (!leaving) return tl::unexpected(leaving.error());
   // The fencing of a lost node is a repair.
   std::erase_if(*leaving, [&](NodeId node) { return (*view)->state.node(node).membership != Membership::joined; });
-  if (leaving->empty()) return {};
-  const auto leave = [&](ClusterConfig& config, ClusterState& /*state*/) { config = as_if_left(config, *leaving); };
-  return guard_planned_step(shell, call, leave, leaving->size() > 1);
+  return leaving->empty() ? Outcome<void>{} : guard_leave(shell, call, *leaving);
 }
 
 Outcome<void> raise_objections(Shell& shell, const Invocation& call, const std::vector<std::string>& objections) {

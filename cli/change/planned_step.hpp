@@ -25,6 +25,8 @@ using PlannedStep = std::function<void(ClusterConfig&, ClusterState&)>;
 [[nodiscard]] Outcome<void> guard_planned_step(Shell& shell, const Invocation& call, const PlannedStep& step,
                                                bool means_to_stop = false);
 
+/// guard_planned_step() for nodes that leave the cluster.
+[[nodiscard]] Outcome<void> guard_leave(Shell& shell, const Invocation& call, const std::vector<NodeId>& leaving);
 /// For a command that takes `nodes` away by force. It is for emergencies, so only --safe waits for the checks.
 [[nodiscard]] Outcome<void> guard_forced_leave(Shell& shell, const Invocation& call,
                                                const std::vector<std::string>& nodes, bool all = false);

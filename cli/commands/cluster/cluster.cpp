@@ -188,9 +188,7 @@ Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
     if (!call.has("dry-run")) {
       if (auto good = check_last_node(shell, **view, *leaving); !good) return tl::unexpected(good.error());
     }
-    const auto leave = [&](ClusterConfig& config, ClusterState& /*state*/) { config = as_if_left(config, *leaving); };
-    if (auto good = guard_planned_step(shell, call, leave, leaving->size() > 1); !good)
-      return tl::unexpected(good.error());
+    if (auto good = guard_leave(shell, call, *leaving); !good) return tl::unexpected(good.error());
   }
   if (call.has("dry-run")) {
     return only_shown(shell, preview + fmt::format("Stop duetd and corosync on {}\n", names_text(shell, *which)));
