@@ -81,23 +81,6 @@ std::string blocked_text(const Plan& plan, const std::string& id) {
              "  to resolve, with a stop on both: duet resource disable {0} --wait && duet resource enable {0}\n", id);
 }
 
-/// For a resource that is not disabled, and still is not started.
-std::string command_to_resume(const ClusterView& view, const Primitive& primitive, const ItemStatus& item) {
-  const ClusterConfig& config = view.effective;
-  if (item.managed) return "duet property unset stop-all-resources";
-  if (cluster_options(config).maintenance_mode) return "duet property set maintenance-mode=false";
-  const ResourceOptions options = resource_options(config, primitive);
-  if (!options.maintenance && options.managed) {
-    const auto node = std::ranges::find_if(
-        item.nodes, [&](const std::string& name) { return node_options(*config.node(name)).maintenance; });
-    if (node != item.nodes.end()) return "duet node unmaintenance " + *node;
-  }
-  const char* option = options.maintenance ? "maintenance" : "is-managed";
-  const Group* group = config.group_of(item.id);
-  const bool by_group = group != nullptr && group->meta.contains(option) && !primitive.meta.contains(option);
-  return fmt::format("duet resource meta {} {}={}", by_group ? group->id : item.id, option, !options.maintenance);
-}
-
 /// The last line for a resource that should run and does not; empty if no node is to be fenced.
 std::string fencing_outlook(const ClusterView& view, const Plan& plan, const std::string& id) {
   if (view.fencing.empty()) return "";
@@ -289,7 +272,10 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
                       ? ""
                       : fmt::format("  {}\n", escape_line(placed->second.why.text, sentence_length));
     }
-    if (!item.disabled) out.text += fmt::format("  to resolve: {}\n", command_to_resume(view, primitive, item));
+    if (!item.disabled) {
+      out.text += fmt::format("  to resolve: {}\n", item.managed ? "duet property unset stop-all-resources"
+                                                                 : command_to_manage(view, item.id));
+    }
     return out;
   }
   if (item.active() && item.nodes.size() == 1) {

@@ -9,34 +9,17 @@
 #include "cli/change/edit_guard.hpp"
 #include "cli/change/temporary_stop.hpp"
 #include "cli/change/wait.hpp"
+#include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
+#include "core/health/serving.hpp"
+#include "core/model/members.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/forecast.hpp"
 
 namespace duet::cli {
 
 namespace {
-
-/// Unmanaged and blocked resources do not stop, and neither do those that wait for them.
-Outcome<void> check_that_they_stop(ClusterView view, const Change& stopping) {
-  const auto is_in_flux = [](const auto& node) {
-    return node.second.unclean || node.second.membership == Membership::present;
-  };
-  if (std::ranges::any_of(view.state.nodes, is_in_flux)) return {};
-  view.effective =
-      apply_edits(view.effective, std::get<std::vector<ConfigEdit>>(stopping.body), true).value_or(view.effective);
-  Forecast rest = forecast({view.effective, view.state, view.quorate, {}});
-  view.state = std::move(rest.end);
-  for (const ObjectId& id : stopping.goal.ids) {
-    if (!rest.settled || !may_run(view, {id})) continue;
-    return failure({.what = fmt::format("resource '{}' would not stop, so nothing was changed", id),
-                    .why = "it is unmanaged, in maintenance or blocked, or waits for a resource that is",
-                    .fix = "duet why " + id,
-                    .subject = id});
-  }
-  return {};
-}
 
 /// Returns the configuration after the change.
 Outcome<ClusterConfig> check_removal(Shell& shell, const Invocation& call, const ClusterView& view,
@@ -59,7 +42,7 @@ Outcome<ClusterConfig> check_removal(Shell& shell, const Invocation& call, const
   const auto reply = shell.change(std::move(request));
   if (!reply) return tl::unexpected(reply.error());
   if (reply->error) return failure(to_failure(*reply->error));
-  if (auto good = check_that_they_stop(view, stopping); !good) return tl::unexpected(good.error());
+  if (auto good = check_that_they_stop(view, stopping, Staying::none); !good) return tl::unexpected(good.error());
   return std::move(*after);
 }
 
@@ -89,6 +72,29 @@ bool may_run(const ClusterView& view, const std::vector<ObjectId>& primitives) {
       return on.may_run || on.pending || on.activity == Activity::running || on.activity == Activity::failed;
     });
   });
+}
+
+Outcome<void> check_that_they_stop(ClusterView view, const Change& stopping, Staying staying) {
+  const auto is_in_flux = [](const auto& node) {
+    return node.second.unclean || node.second.membership == Membership::present;
+  };
+  if (std::ranges::any_of(view.state.nodes, is_in_flux)) return {};
+  view.effective =
+      apply_edits(view.effective, std::get<std::vector<ConfigEdit>>(stopping.body), true).value_or(view.effective);
+  Forecast rest = forecast({view.effective, view.state, view.quorate, {}});
+  if (!rest.settled) return {};
+  view.state = std::move(rest.end);
+  const bool one_stays = staying == Staying::one_instance;
+  for (const ObjectId& id : stopping.goal.ids) {
+    if (one_stays ? active_nodes(view, {id}).size() < 2 : !may_run(view, {id})) continue;
+    const std::string manage = command_to_manage(view, outermost(view.effective, id));
+    return failure({.what = fmt::format("{}resource '{}' would not stop, so nothing was changed",
+                                        one_stays ? "the second instance of " : "", id),
+                    .why = "it is unmanaged, in maintenance or blocked, or waits for a resource that is",
+                    .fix = manage.empty() ? "duet why " + id : manage + "; then repeat this command",
+                    .subject = id});
+  }
+  return {};
 }
 
 Outcome<Exit> submit_removal(Shell& shell, const Invocation& call, Removal removal) {

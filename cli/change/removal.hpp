@@ -12,6 +12,11 @@ namespace duet::cli {
 /// Whether any of `primitives` may be running or has a pending operation. duetd refuses to delete such a resource.
 [[nodiscard]] bool may_run(const ClusterView& view, const std::vector<ObjectId>& primitives);
 
+enum class Staying { none, one_instance };
+
+/// Refuses the edits of `stopping` if the resources of its goal would keep running, as unmanaged and blocked ones do.
+[[nodiscard]] Outcome<void> check_that_they_stop(ClusterView view, const Change& stopping, Staying staying);
+
 struct Removal {
   Change change;                       ///< its body must be a list of edits
   std::vector<ObjectId> going;         ///< the resources that must stop before the change is committed

@@ -302,6 +302,29 @@ std::string next_retry(const ClusterView& view, const ObjectId& id) {
   return {};
 }
 
+std::string command_to_manage(const ClusterView& view, const ObjectId& id) {
+  const ClusterConfig& config = view.effective;
+  const std::vector<ObjectId> members = primitives_of(config, id);
+  std::vector<std::string> commands;
+  if (cluster_options(config).maintenance_mode) commands.emplace_back("duet property set maintenance-mode=false");
+  for (const Node& node : config.nodes) {
+    const auto is_there = [&](const ObjectId& member) {
+      const ResourceOnNode* on = view.state.find(member, node.id);
+      return on != nullptr && (on->may_run || on->activity != Activity::stopped);
+    };
+    if (node_options(node).maintenance && std::ranges::any_of(members, is_there))
+      commands.push_back("duet node unmaintenance " + node.name);
+  }
+  for (const bool maintenance : {true, false}) {
+    const auto is_held = [&](const ObjectId& member) {
+      const ResourceOptions options = resource_options(config, *config.primitive(member));
+      return maintenance ? options.maintenance : !options.managed;
+    };
+    if (std::ranges::any_of(members, is_held)) commands.push_back(release_command(config, id, maintenance));
+  }
+  return join(commands, " && ");
+}
+
 std::set<ObjectId> unforeseeable(const ClusterConfig& config, const Plan& plan) {
   std::vector<ObjectId> ids;
   for (const Primitive& primitive : config.primitives) {

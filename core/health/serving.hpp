@@ -34,6 +34,9 @@ struct ServiceRisk {
 /// "retry on server1 in 12s", if a failed start of the resource or of one that it is tied to will be tried again.
 [[nodiscard]] std::string next_retry(const ClusterView& view, const ObjectId& id);
 
+/// The commands after which the cluster may start and stop the resource `id` again; empty if it may already.
+[[nodiscard]] std::string command_to_manage(const ClusterView& view, const ObjectId& id);
+
 /// Resources whose placement cannot be predicted, because it depends on an attribute that an agent writes later.
 [[nodiscard]] std::set<ObjectId> unforeseeable(const ClusterConfig& config, const Plan& plan);
 

@@ -80,11 +80,11 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   const std::string stop = fmt::format("this would stop {}", join(running, ", "));
   if (call.has("safe") && !running.empty())
     return failure({.code = Exit::dangerous, .what = stop, .fix = "leave out --safe to proceed"});
-  // A number does not name what it deletes, and one wrong digit reaches back to before the first service.
-  if (!undone.empty() && !running.empty()) {
-    if (auto sure = raise_objections(shell, call, {stop}); !sure) return tl::unexpected(sure.error());
-  }
   if (!undone.empty()) {
+    // A number does not name what it deletes, and one wrong digit reaches back to before the first service.
+    if (!running.empty()) {
+      if (auto sure = raise_objections(shell, call, {stop}); !sure) return tl::unexpected(sure.error());
+    }
     removal.change.after_commit = [&](const ClusterView& before) {
       return clear_undone_failures(shell, call, before, undone);
     };

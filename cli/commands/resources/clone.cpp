@@ -8,17 +8,16 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/change/change.hpp"
+#include "cli/change/removal.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/tags.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
-#include "core/health/status_parts.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/option_tables.hpp"
-#include "core/policy/plan.hpp"
 
 namespace duet::cli {
 
@@ -26,26 +25,6 @@ namespace {
 
 Goal goal_of_clone(const ClusterConfig& config, const ObjectId& child, const ObjectId& named) {
   return {.ids = primitives_of(config, child), .say_where = true, .named = named};
-}
-
-/// Refuses `fewer` if the cluster would leave both instances running, as it does with an unmanaged resource.
-Outcome<void> check_instance_stops(const ClusterView& view, const std::vector<ConfigEdit>& fewer, const Goal& goal) {
-  const ClusterConfig config = apply_edits(view.effective, fewer, true).value_or(view.effective);
-  const Plan plan = make_plan({config, view.state, view.quorate, {}, false});
-  const auto is_stopping = [&](const auto& place) {
-    return place.second.pending && place.second.pending->action == Action::stop;
-  };
-  for (const ObjectId& id : goal.ids) {
-    const auto stops = [&](const PlannedOp& op) { return op.resource == id && op.action == Action::stop; };
-    if (active_nodes(view, {id}).size() < 2 || std::ranges::any_of(plan.operations, stops) ||
-        std::ranges::any_of(view.state.resources.at(id).on, is_stopping))
-      continue;
-    return failure({.what = fmt::format("{} runs on both nodes, and the cluster would stop neither instance", id),
-                    .why = stopped_reason(view, plan, id),
-                    .fix = "duet why " + id,
-                    .subject = id});
-  }
-  return {};
 }
 
 Outcome<Exit> clone_existing(Shell& shell, const Invocation& call, const std::string& child,
@@ -184,10 +163,11 @@ Outcome<Exit> resource_unclone(Shell& shell, const Invocation& call) {
   }
   // One instance stops first. The other keeps running, and becomes the resource.
   std::vector<ConfigEdit> fewer{UpdateResource{clone->id, {}, {{"clone-max", "1"}}, {}}};
-  if (auto good = check_instance_stops(**view, fewer, goal); !good) return tl::unexpected(good.error());
   auto rest = apply_edits(config, removal, true);
   if (!rest) return failure(to_failure(rest.error()));
   Change first{.body = fewer, .goal = goal, .based_on = (*view)->committed.position, .then = std::move(*rest)};
+  if (auto good = check_that_they_stop(**view, first, Staying::one_instance); !good)
+    return tl::unexpected(good.error());
   if (call.has("dry-run")) return submit(shell, call, std::move(first));
   if (auto safe = check_safe(shell, call, first); !safe) return tl::unexpected(safe.error());
   const auto limit = wait_limit(call);

@@ -253,7 +253,7 @@ TEST_CASE("unclone: needs one instance to stop, but not the other to work", "[cl
     const ClusterConfig before = daemon.view.effective;
     const Printed done = duet(daemon, "resource unclone hagroup --wait=5", {.clock_step = 1s});
     CHECK(done.code == 1);
-    CHECK_THAT(done.err, Catch::Contains("VIP runs on both nodes, and the cluster would stop neither instance"));
+    CHECK_THAT(done.err, Catch::Contains("the second instance of resource 'VIP' would not stop"));
     CHECK(daemon.view.effective == before);
   }
   SECTION("the second instance keeps running") {

@@ -64,6 +64,22 @@ TEST_CASE("resource delete: a refusal comes before the stop, and in the dry run"
   CHECK(daemon.requests.empty());
 }
 
+TEST_CASE("resource delete: the refusal of a resource that would not stop names what holds it", "[cli][delete]") {
+  const auto [hold, release] = GENERATE(table<std::string, std::string>(
+      {{"resource unmanage VIP", "resource manage VIP"},
+       {"resource unmanage haproxy", "resource manage haproxy"},
+       {"resource meta hagroup maintenance=true", "resource meta hagroup maintenance="},
+       {"resource defaults update is-managed=false", "resource defaults update is-managed="},
+       {"node maintenance server1", "node unmaintenance server1"},
+       {"property set maintenance-mode=true", "property set maintenance-mode=false"}}));
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  REQUIRE(duet(daemon, hold).code == 0);
+  CHECK_THAT(duet(daemon, "resource delete VIP --yes").err, Catch::Contains("Fix:  duet " + release + "; then"));
+  REQUIRE(duet(daemon, release).code == 0);
+  CHECK(duet(daemon, "resource delete VIP --yes --dry-run").code == 0);
+}
+
 TEST_CASE("resource delete: an interrupt leaves the configuration as it was", "[cli][delete]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
