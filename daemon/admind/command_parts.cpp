@@ -42,8 +42,7 @@ Result<std::vector<std::string>> names_or_cluster(Nodes& nodes, const std::vecto
 
 Result<void> check_paired(const Tools& tools, const std::vector<std::string>& names) {
   for (const std::string& name : names) {
-    if (tools.nodes.is_self(name) || tools.memory.find(name)) continue;
-    return fail(Errc::not_found, name + " is not paired with this node", "", "duet cluster auth " + name);
+    if (!tools.nodes.is_self(name) && !tools.memory.find(name)) return not_paired(name);
   }
   return {};
 }

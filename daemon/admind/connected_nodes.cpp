@@ -60,10 +60,7 @@ std::string ConnectedNodes::name_at(const std::string& address) const {
 NodeAnswer ConnectedNodes::ask(const std::string& name, const NodeRequestBody& request, Duration limit) {
   if (is_self(name)) return local_.answer(*this, request);
   const auto node = memory_.find(name);
-  if (!node) {
-    return fail(Errc::not_found, name + " is not paired with this node", "",
-                "on " + name + ": duet token; here: duet cluster auth " + name + " --token CODE");
-  }
+  if (!node) return not_paired(name);
   return ask_other(*node, request, limit);
 }
 

@@ -55,4 +55,10 @@ class Memory {
   std::function<void(const std::string&)> distrusted_;
 };
 
+/// The error for a name that Memory::find() does not know.
+[[nodiscard]] inline tl::unexpected<Error> not_paired(const std::string& name) {
+  return fail(Errc::not_found, name + " is not paired with this node", "",
+              "on " + name + ": duet token; here: duet cluster auth " + name + " --token CODE");
+}
+
 }  // namespace duet::admind

@@ -285,7 +285,9 @@ TEST_CASE("commands: no node is destroyed if the other one is not paired", "[adm
   PairOfNodes pair;
   join(pair);
   REQUIRE_FALSE(pair.run(ForgetHosts{{"server4"}}).error);
-  CHECK(pair.run(ControlNodes{ClusterVerb::destroy, {}, true}).error);
+  const auto refused = pair.run(ControlNodes{ClusterVerb::destroy, {}, true});
+  REQUIRE(refused.error);
+  CHECK(refused.error->fix.starts_with("on server4: duet token;"));
   CHECK(pair.server1.machine.verbs.empty());
 }
 
