@@ -170,8 +170,9 @@ class Operator:
     def _roll_back(self):
         rollback = ["rollback", str(self.commit), "--yes"]
         code, output = self._run("server1", rollback)
-        if code != 0 and (advice := next(advised(output), None)):  # one instance of a clone has to stop first
-            self._run("server1", advice)
+        if code != 0:  # a resource has to be managed first, or one instance of a clone has to stop
+            for advice in advised(output):
+                self._run("server1", advice)
             code, _ = self._run("server1", rollback)
         self.c.duet("server1", "status wait 30", check=False)
         if code != 0 or not self._serves(RETURNS_WITHIN):
