@@ -6,7 +6,7 @@ import os
 import statistics
 import time
 
-from . import build, commands, example, procs
+from . import build, commands, debs, example, procs, released
 from .journal import Journal
 from .node import Node
 from .settings import NODES, VIP, LabError
@@ -45,9 +45,15 @@ class DuetPair:
     def __init__(self, lab):
         self.lab = lab
 
+    def packages(self) -> debs.Packages | None:
+        """The packages that the nodes and their host get in place of the build's."""
+        return None
+
     def up(self, journal, build_dir, database=False, two_hosts=False):
         """A new lab with the tutorial's group running; or with PostgreSQL installed and only the fence device."""
-        self.lab.up(journal, "database" if database else self.recipe, build_dir, files=files(), two_hosts=two_hosts)
+        packages = self.packages()
+        self.lab.up(journal, "database" if database else self.recipe, None if packages else build_dir, files=files(),
+                    packages=packages, two_hosts=two_hosts)
         self.lab.wait_corosync(40)
         node = self.lab.node("server1")
         wait_online(node, "duet")
@@ -77,6 +83,14 @@ class FastDuetPair(DuetPair):
         """The token is changed on the running cluster, as an administrator would do it."""
         super().up(journal, build_dir, database, two_hosts)
         self.lab.node("server1").run([self.tool, "cluster", "config", "update", "totem", "token=fast"])
+
+
+class ReleasedDuetPair(DuetPair):
+    """The last release. Its figures show whether a row has become worse."""
+
+    def packages(self) -> debs.Packages:
+        """The first call builds them from the history."""
+        return released.packages(released.RELEASES[-1])
 
 
 class PacemakerPair:
