@@ -225,7 +225,7 @@ TEST_CASE("commands: a fence host gets the key for a code of its own, and no oth
   REQUIRE_FALSE(other);
   CHECK_THAT(other.error().fix, Catch::Contains("duet stonith key distribute"));
   REQUIRE(pair.server1.memory->forget(pair.server4.fingerprint));
-  CHECK(pair.run(DistributeFenceKey{"hv1"}).error->fix == "duet cluster auth server4");
+  CHECK(pair.run(DistributeFenceKey{"hv1"}).error->fix.starts_with("on server4: duet token;"));
 }
 
 TEST_CASE("commands: a new fence key is offered first, the nodes have the old one until the host accepts",
