@@ -204,7 +204,7 @@ class Bench:
     def _served_since(self, moment):
         """Whether requests failed after `moment` and the last twenty were served."""
         with open(os.path.join(self.lab.settings.data, "client"), encoding="ascii") as lines:
-            words = [line.split() for line in lines.readlines()[:-1]]
+            words = [line.split() for line in lines.read().split("\n")[:-1]]
         after = [word for word in words if len(word) == 3 and float(word[0]) >= moment]
         moved = any(word[2] != "ok" for word in after) or time.time() - moment > 6
         return moved and len(after) > 20 and all(word[2] == "ok" for word in after[-20:])

@@ -77,8 +77,9 @@ class Writer:
         self.client.communicate(timeout=20)
 
     def _lines(self) -> list[list[str]]:
-        with open(self.path, encoding="ascii") as lines:
-            return [line.split() for line in lines if line.endswith("\n")]
+        # Iterating over a file that grows can yield the end of a line as a line of its own.
+        with open(self.path, encoding="ascii") as output:
+            return [line.split() for line in output.read().split("\n")[:-1]]
 
     def acknowledged(self) -> dict[int, float]:
         """When each row was acknowledged."""

@@ -120,7 +120,7 @@ class Watch:
 
     def _requests(self):
         with open(f"{self.folder}/client", encoding="ascii") as lines:
-            fields = [line[:-1].split(" ", 2) for line in lines if line.endswith("\n")]
+            fields = [line.split(" ", 2) for line in lines.read().split("\n")[:-1]]
         return sorted(((float(begin), float(end), word) for begin, end, word in fields), key=lambda entry: entry[1])
 
     def wait_served(self, timeout):
