@@ -13,6 +13,7 @@
 #include "core/health/status_parts.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/readiness.hpp"
+#include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
 
 namespace duet::cli {
@@ -48,7 +49,8 @@ bool has_effect_on_services(const ClusterView& view, const PlannedStep& step) {
   ClusterState state = view.state;
   step(config, state);
   const Plan plan = make_plan({config, state, view.quorate, {}, false});
-  return !plan.operations.empty() || !waiting_moves(view, state, plan).empty();
+  // What a lost node ran ends without any operation.
+  return state.joined() != view.state.joined() || !plan.operations.empty() || !waiting_moves(view, state, plan).empty();
 }
 
 /// The health status reports a differing file only after two minutes, but a move uses the target's copy immediately.
@@ -144,8 +146,8 @@ Outcome<void> guard_leave(Shell& shell, const Invocation& call, const std::vecto
   return guard_planned_step(shell, call, leave, leaving.size() > 1);
 }
 
-Outcome<void> guard_forced_leave(Shell& shell, const Invocation& call, const std::vector<std::string>& nodes,
-                                 bool all) {
+Outcome<void> guard_forced_leave(Shell& shell, const Invocation& call, NodeEnd end,
+                                 const std::vector<std::string>& nodes, bool all) {
   if (!call.has("safe")) return {};
   const auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
@@ -153,7 +155,11 @@ Outcome<void> guard_forced_leave(Shell& shell, const Invocation& call, const std
   if (!leaving) return tl::unexpected(leaving.error());
   // The fencing of a lost node is a repair.
   std::erase_if(*leaving, [&](NodeId node) { return (*view)->state.node(node).membership != Membership::joined; });
-  return leaving->empty() ? Outcome<void>{} : guard_leave(shell, call, *leaving);
+  if (leaving->empty()) return {};
+  if (end == NodeEnd::leave) return guard_leave(shell, call, *leaving);
+  return guard_planned_step(shell, call, [&](ClusterConfig& config, ClusterState& state) {
+    for (const NodeId node : *leaving) static_cast<void>(lose_node(config, state, node));
+  });
 }
 
 Outcome<void> raise_objections(Shell& shell, const Invocation& call, const std::vector<std::string>& objections) {

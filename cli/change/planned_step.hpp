@@ -27,8 +27,10 @@ using PlannedStep = std::function<void(ClusterConfig&, ClusterState&)>;
 
 /// guard_planned_step() for nodes that leave the cluster.
 [[nodiscard]] Outcome<void> guard_leave(Shell& shell, const Invocation& call, const std::vector<NodeId>& leaving);
+/// Unmanaged resources outlast a leave of their node, but not its loss.
+enum class NodeEnd { leave, loss };
 /// For a command that takes `nodes` away by force. It is for emergencies, so only --safe waits for the checks.
-[[nodiscard]] Outcome<void> guard_forced_leave(Shell& shell, const Invocation& call,
+[[nodiscard]] Outcome<void> guard_forced_leave(Shell& shell, const Invocation& call, NodeEnd end,
                                                const std::vector<std::string>& nodes, bool all = false);
 
 /// Whether a warning becomes a question: a person is at the terminal, and no option has answered it.

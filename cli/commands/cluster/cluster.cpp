@@ -206,7 +206,7 @@ Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> cluster_kill(Shell& shell, const Invocation& call) {
-  if (auto good = guard_forced_leave(shell, call, {}); !good) return tl::unexpected(good.error());
+  if (auto good = guard_forced_leave(shell, call, NodeEnd::loss, {}); !good) return tl::unexpected(good.error());
   return control(shell, call, ClusterVerb::kill, "Kill duetd and corosync");
 }
 Outcome<Exit> cluster_enable(Shell& shell, const Invocation& call) {
@@ -220,7 +220,8 @@ Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
   auto which = which_nodes(shell, call, ClusterVerb::destroy);
   if (!which) return tl::unexpected(which.error());
   if (auto good = check_dlm_stops(shell, *which); !good) return tl::unexpected(good.error());
-  if (auto good = guard_forced_leave(shell, call, which->names, which->all); !good) return tl::unexpected(good.error());
+  if (auto good = guard_forced_leave(shell, call, NodeEnd::leave, which->names, which->all); !good)
+    return tl::unexpected(good.error());
   const std::string names = names_text(shell, *which);
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Stop the cluster and remove its configuration on {}\n", names));

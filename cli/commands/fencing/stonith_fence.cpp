@@ -113,7 +113,8 @@ void stop_waiting_for(Shell& shell, const std::string& name) {
 }  // namespace
 
 Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
-  if (auto good = guard_forced_leave(shell, call, {call.args[0]}); !good) return tl::unexpected(good.error());
+  if (auto good = guard_forced_leave(shell, call, NodeEnd::loss, {call.args[0]}); !good)
+    return tl::unexpected(good.error());
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   auto target = find_node((*view)->effective, call.args[0]);

@@ -180,6 +180,16 @@ TEST_CASE("--safe refuses to take the only node of a service away by force", "[c
   }
 }
 
+TEST_CASE("--safe refuses the loss of a node whose service nothing would start elsewhere", "[cli][cluster]") {
+  Cluster cluster;
+  const std::string line = GENERATE("cluster kill --safe", "stonith fence server1 --safe");
+  CHECK_THAT(cluster.run(line + " --dry-run").err, !Catch::Contains("would stop"));
+  REQUIRE(cluster.run(GENERATE("resource unmanage hagroup", "property set maintenance-mode=true")).code == 0);
+  const auto refused = cluster.run(line);
+  CHECK(refused.code == 107);
+  CHECK_THAT(refused.err, Catch::Contains("VIP would stop") && !Catch::Contains("standby"));
+}
+
 TEST_CASE("errors of nodes: one in full, several in a list", "[cli][cluster]") {
   Cluster cluster;
   const Error error{Errc::not_running, "server4 does not answer", "connection refused", "start duet-admind there"};
