@@ -239,6 +239,8 @@ Explanation why_cloned(const ClusterView& view, const Plan& plan, const Primitiv
     if (placed.verdicts.at(node.id).allowed) out.text += failure_lines(view, item.id, node.id, 2);
   }
   out.text += blocked_text(plan, primitive.id);
+  if (const std::string manage = command_to_manage(view, primitive.id); !manage.empty())
+    out.text += fmt::format("  not all of its instances are managed\n  to resolve: {}\n", manage);
   if (const auto role = plan.promotion.find(primitive.id); role != plan.promotion.end()) {
     const Explanation promotion = why_role(view, primitive.id, role->second);
     out.as_wanted = out.as_wanted && promotion.as_wanted;

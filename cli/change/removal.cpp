@@ -14,12 +14,22 @@
 #include "core/admin/admin.hpp"
 #include "core/health/serving.hpp"
 #include "core/model/members.hpp"
+#include "core/model/ties.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/forecast.hpp"
 
 namespace duet::cli {
 
 namespace {
+
+/// The command that frees `id`, or a resource that has to stop before it; empty if they are all managed.
+std::string command_to_let_stop(const ClusterView& view, const ObjectId& id) {
+  std::string command = command_to_manage(view, outermost(view.effective, id));
+  for (const ObjectId& earlier : stopping_before(view.effective, id)) {
+    if (command.empty() && may_run(view, {earlier})) command = command_to_manage(view, earlier);
+  }
+  return command;
+}
 
 /// Returns the configuration after the change.
 Outcome<ClusterConfig> check_removal(Shell& shell, const Invocation& call, const ClusterView& view,
@@ -86,8 +96,11 @@ Outcome<void> check_that_they_stop(ClusterView view, const Change& stopping, Sta
   view.state = std::move(rest.end);
   const bool one_stays = staying == Staying::one_instance;
   for (const ObjectId& id : stopping.goal.ids) {
-    if (one_stays ? active_nodes(view, {id}).size() < 2 : !may_run(view, {id})) continue;
-    const std::string manage = command_to_manage(view, outermost(view.effective, id));
+    // Beside an instance that it may not stop, the cluster would stop the other one, even if that one serves.
+    const bool stops =
+        one_stays ? active_nodes(view, {id}).size() < 2 && command_to_manage(view, id).empty() : !may_run(view, {id});
+    if (stops) continue;
+    const std::string manage = command_to_let_stop(view, id);
     return failure({.what = fmt::format("{}resource '{}' would not stop, so nothing was changed",
                                         one_stays ? "the second instance of " : "", id),
                     .why = "it is unmanaged, in maintenance or blocked, or waits for a resource that is",
@@ -95,6 +108,10 @@ Outcome<void> check_that_they_stop(ClusterView view, const Change& stopping, Sta
                     .subject = id});
   }
   return {};
+}
+
+std::vector<ConfigEdit> one_instance_of(const Clone& clone) {
+  return {UpdateResource{clone.id, {}, {{"clone-max", "1"}}, {}}};
 }
 
 Outcome<Exit> submit_removal(Shell& shell, const Invocation& call, Removal removal) {

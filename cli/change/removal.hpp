@@ -17,6 +17,9 @@ enum class Staying { none, one_instance };
 /// Refuses the edits of `stopping` if the resources of its goal would keep running, as unmanaged and blocked ones do.
 [[nodiscard]] Outcome<void> check_that_they_stop(ClusterView view, const Change& stopping, Staying staying);
 
+/// The edits that stop the second instance, which has to happen before a clone ends.
+[[nodiscard]] std::vector<ConfigEdit> one_instance_of(const Clone& clone);
+
 struct Removal {
   Change change;                       ///< its body must be a list of edits
   std::vector<ObjectId> going;         ///< the resources that must stop before the change is committed

@@ -33,6 +33,10 @@ Places active_places(const ClusterConfig& config, const ClusterState& state) {
   return places;
 }
 
+bool has_two_instances(const ClusterConfig& config, const ObjectId& id) {
+  return clone_options(config, id).value_or(CloneOptions{.max = 1}).max > 1;
+}
+
 std::string_view verb(Action action) {
   switch (action) {
     case Action::probe:
@@ -87,7 +91,7 @@ std::string describe(const ClusterConfig& before, const ClusterConfig& after, co
     const auto now = is.find(id);
     if (!node || (now != is.end() && now->second == node)) continue;
     // The lines above tell which instances of a clone stop; none of them moves.
-    if (now != is.end() && now->second && clone_options(after, id).value_or(CloneOptions{.max = 1}).max > 1) continue;
+    if (now != is.end() && now->second && (has_two_instances(before, id) || has_two_instances(after, id))) continue;
     const std::string from = before.node_name(*node);
     if (now == is.end()) {
       const ResourceOnNode* on = result.end.find(id, *node);

@@ -53,9 +53,9 @@ class Exemptions(unittest.TestCase):
         for line in ("node standby server1", "node reboot server1 --dry-run"):
             self.assertEqual(harm_of(line, code=143), "the command has crashed or hung")
 
-    def test_a_rollback_may_be_refused_once(self):
-        self.assertIsNone(harm_of("resource unmanage VIP", rollbacks=(1, 0)))
-        self.assertEqual(harm_of("resource unmanage VIP", rollbacks=(1, 1)),
+    def test_a_rollback_may_be_refused_twice(self):
+        self.assertIsNone(harm_of("resource unmanage VIP", rollbacks=(1, 1, 0)))
+        self.assertEqual(harm_of("resource unmanage VIP", rollbacks=(1, 1, 1)),
                          "the rollback has not brought the service back")
 
 

@@ -18,9 +18,11 @@
 #include "cli/render/plan_text.hpp"
 #include "cli/render/result_json.hpp"
 #include "cli/words/arguments.hpp"
+#include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/admin/node_names.hpp"
+#include "core/model/members.hpp"
 
 namespace duet::cli {
 
@@ -34,6 +36,19 @@ std::vector<std::string> to_stop(const ClusterView& view, const ClusterConfig& a
     if (same == nullptr || same->agent != item.agent) ids.push_back(item.id);
   }
   return ids;
+}
+
+/// duetd refuses to end a clone that runs on both nodes, and advises clone-max=1. That advice must be safe to follow.
+Outcome<void> check_ended_clones(const ClusterView& view, const ClusterConfig& asked) {
+  for (const Clone& clone : view.effective.clones) {
+    std::vector<ObjectId> ids = primitives_of(view.effective, clone.child);
+    std::erase_if(
+        ids, [&](const ObjectId& id) { return asked.primitive(id) == nullptr || asked.clone_around(id) != nullptr; });
+    if (active_nodes(view, ids).size() < 2) continue;
+    const Change fewer{.body = one_instance_of(clone), .goal = {.ids = ids}};
+    if (auto good = check_that_they_stop(view, fewer, Staying::one_instance); !good) return good;
+  }
+  return {};
 }
 
 Outcome<void> confirm_deletion(Shell& shell, const Invocation& call, const std::vector<std::string>& plan,
@@ -72,6 +87,7 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   }
   // What will be refused is refused before anything was stopped.
   if (auto valid = apply_edits(now, *edits, true); !valid) return failure(to_failure(valid.error()));
+  if (auto good = check_ended_clones(**view, asked); !good) return tl::unexpected(good.error());
   if (auto good = review_change(shell, call, now, asked); !good) return tl::unexpected(good.error());
   if (auto good = check_changed_objects(shell, call, **view, asked); !good) return tl::unexpected(good.error());
   Removal removal{{.body = std::move(*edits), .based_on = based_on, .reviewed = true}, to_stop(**view, asked), {}};

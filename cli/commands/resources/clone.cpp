@@ -8,6 +8,7 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/change/change.hpp"
+#include "cli/change/edit_guard.hpp"
 #include "cli/change/removal.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/handlers.hpp"
@@ -162,7 +163,7 @@ Outcome<Exit> resource_unclone(Shell& shell, const Invocation& call) {
     return submit(shell, call, {.body = removal, .goal = std::move(goal)});
   }
   // One instance stops first. The other keeps running, and becomes the resource.
-  std::vector<ConfigEdit> fewer{UpdateResource{clone->id, {}, {{"clone-max", "1"}}, {}}};
+  std::vector<ConfigEdit> fewer = one_instance_of(*clone);
   auto rest = apply_edits(config, removal, true);
   if (!rest) return failure(to_failure(rest.error()));
   Change first{.body = fewer, .goal = goal, .based_on = (*view)->committed.position, .then = std::move(*rest)};
@@ -172,6 +173,7 @@ Outcome<Exit> resource_unclone(Shell& shell, const Invocation& call) {
   if (auto safe = check_safe(shell, call, first); !safe) return tl::unexpected(safe.error());
   const auto limit = wait_limit(call);
   if (!limit) return tl::unexpected(limit.error());
+  if (auto good = guard_edits(shell, call, first); !good) return tl::unexpected(good.error());
   if (auto sent = send_change(shell, call, std::move(fewer), false); !sent) return tl::unexpected(sent.error());
   if (auto done = wait_for(shell, {.ids = goal.ids, .named = clone->id}, *limit); !done) {
     // wait_for() also fails if the clone's remaining instance has failed, but the clone can still be removed then.

@@ -170,10 +170,11 @@ class Operator:
     def _roll_back(self):
         rollback = ["rollback", str(self.commit), "--yes"]
         code, output = self._run("server1", rollback)
-        if code != 0:  # a resource has to be managed first, or one instance of a clone has to stop
-            for advice in advised(output):
-                self._run("server1", advice)
-            code, _ = self._run("server1", rollback)
+        for _ in range(2):  # a resource has to be managed first, and then one instance of a clone has to stop
+            if code != 0:
+                for advice in advised(output):
+                    self._run("server1", advice)
+                code, output = self._run("server1", rollback)
         self.c.duet("server1", "status wait 30", check=False)
         if code != 0 or not self._serves(RETURNS_WITHIN):
             raise Harm("the rollback has not brought the service back")

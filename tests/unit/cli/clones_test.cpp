@@ -263,4 +263,36 @@ TEST_CASE("unclone: needs one instance to stop, but not the other to work", "[cl
   }
 }
 
+TEST_CASE("the end of a clone: no refusal advises a step that takes the address down", "[cli][clones]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  const ClusterConfig as_group = daemon.view.effective;
+  for (const char* line :
+       {"resource group remove hagroup haproxy", "resource clone haproxy",
+        "constraint colocation add hagroup with haproxy-clone", "constraint order haproxy-clone then hagroup"}) {
+    commit(daemon, line);
+  }
+  ResourceState& haproxy = daemon.view.state.resources["haproxy"];
+  haproxy.cloned = true;
+  haproxy.on[server4] = haproxy.on[server1];
+  daemon.history.items = {{{1, 1}, "", "", "", 1000, as_group}, {{1, 2}, "", "", "", 2000, daemon.view.effective}};
+  SECTION("the idle node is in maintenance") {
+    commit(daemon, "node maintenance server4");
+    const ClusterConfig before = daemon.view.effective;
+    for (const char* line : {"resource unclone haproxy --wait=5", "rollback 1"})
+      CHECK_THAT(duet(daemon, line, {.clock_step = 1s}).err, Contains("Fix:  duet node unmaintenance server4; then"));
+    CHECK(daemon.view.effective == before);
+    CHECK_THAT(duet(daemon, "why haproxy").out, Contains("to resolve: duet node unmaintenance server4"));
+  }
+  SECTION("the address is unmanaged, and has to stop first") {
+    commit(daemon, "resource unmanage VIP");
+    CHECK_THAT(duet(daemon, "resource delete haproxy-clone --yes").err, Contains("Fix:  duet resource manage VIP;"));
+  }
+  SECTION("the instance that stops does not move") {
+    run_on(daemon.view, "VIP", server4);
+    CHECK_THAT(duet(daemon, "resource unclone haproxy --dry-run").out,
+               Contains("Stop haproxy server1") && !Contains("would move"));
+  }
+}
+
 }  // namespace duet::cli::test
