@@ -94,9 +94,14 @@ std::optional<Error> LocalConfig::commit_obstacle() const {
           "it may lack the latest configuration, or has not stored the fencing",
           fmt::format("start {0}, or continue with this node's configuration: duet stonith confirm {0}", name)};
     }
+    const std::string first =
+        options_.maintenance_mode
+            ? fmt::format("bring {0} back, or fence it, which maintenance mode does not do: duet stonith fence {0};",
+                          name)
+            : "restore fencing,";
     return Error{Errc::no_quorum, fmt::format("{} is unreachable and not confirmed to be off", name),
                  "a change saved on one node only could be lost or conflict with a change on the other",
-                 fmt::format("restore fencing, or if {} is really off: duet stonith confirm {}", name, name)};
+                 fmt::format("{0} or if {1} is really off: duet stonith confirm {1}", first, name)};
   }
   return std::nullopt;
 }

@@ -22,4 +22,16 @@ TEST_CASE("local config: an override changes the effective configuration only", 
   CHECK_FALSE(config.commit_obstacle());
 }
 
+TEST_CASE("local config: in maintenance mode a refusal says that the lost node needs a fencing by hand", "[node]") {
+  Rig rig;
+  node::LocalConfig& config = rig.services.config;
+  rig.state.nodes[n4].membership = Membership::absent;
+  CHECK_THAT(config.commit_obstacle().value().fix, Catch::StartsWith("restore fencing"));
+  AdminRequest maintenance;
+  maintenance.body = std::vector<ConfigEdit>{SetAttributes{AttributeScope::properties, {{"maintenance-mode", "true"}}}};
+  config.add_override(maintenance);
+  config.refresh();
+  CHECK_THAT(config.commit_obstacle().value().fix, Catch::Contains("duet stonith fence "));
+}
+
 }  // namespace duet::test
