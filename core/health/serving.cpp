@@ -135,12 +135,10 @@ void add_left_alone(const ClusterView& view, const GroupStatus& group, const Ite
                        fmt::format("{} is in maintenance: it is neither monitored nor moved", name),
                        release_command(view.effective, name, /*maintenance=*/true)});
   } else if (!options.managed) {
-    const auto resource = view.state.resources.find(item.id);
-    const bool has_run = resource != view.state.resources.end() && resource->second.last_node && group.clone.empty();
-    if (!item.disabled && (item.failed || (has_run && item.role == RunState::stopped))) {
+    if (!item.disabled && (item.failed || (group.clone.empty() && item.role == RunState::stopped))) {
       reasons.push_back({Code::resource_not_recovered, Severity::error, item.id, item.first_node(),
                          fmt::format("{} {}, and is not recovered because it is unmanaged", item.id,
-                                     item.failed ? "failed" + where : "has stopped"),
+                                     item.failed ? "failed" + where : "is stopped"),
                          release_command(view.effective, name, /*maintenance=*/false)});
     }
     reasons.push_back({Code::resource_unmanaged, Severity::warning, name, "",

@@ -11,6 +11,8 @@ TEST_CASE_METHOD(ServedPair, "serving: each unmanaged resource is named, and a g
   CHECK(found() == Found{"resource_unmanaged both@"});
   set("db", a, Activity::failed);
   CHECK(found() == Found{"resource_not_recovered db@a", "resource_unmanaged both@"});
+  set("db", a, Activity::stopped);  // as after a reboot of its node, which leaves no record that it ran
+  CHECK(found() == Found{"resource_not_recovered db@", "resource_unmanaged both@"});
 }
 
 TEST_CASE_METHOD(ServedPair, "serving: the fix removes the option where it is set", "[health]") {
