@@ -191,9 +191,11 @@ void Operations::drop_process(Operation& operation) {
 
 void Operations::begin(Operation& operation) {
   hooks_.began(operation.order);
+  // On a busy machine its cgroup and files take longer than what was left of the order's time (S12).
+  if (is_late(operation.order)) return conclude(operation, voided_outcome("the request expired while it was prepared"));
+  hooks_.reply(RunBegun{operation.order.run});
   log::write(operation.order.interval > Duration{0} ? log::Level::debug : log::Level::info,
              title(operation.order) + " begins");
-  hooks_.reply(RunBegun{operation.order.run});
   if (operation.carrier == Carrier::unit) return begin_unit(operation);
   operation.began = boot_now();
   begin_agent(operation);

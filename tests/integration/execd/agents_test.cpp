@@ -328,6 +328,28 @@ TEST_CASE("execd: an order to start that comes too late is not begun", "[execd][
   CHECK(access(executor.scratch("ran").c_str(), F_OK) != 0);
 }
 
+TEST_CASE("execd: an order to start that expires while it is prepared is not begun", "[execd][S12]") {
+  Executor executor;
+  const std::string ran = executor.scratch("ran");
+  executor.install("ocf/test", "touch", "touch " + ran);
+  executor.start();
+  Client client{executor};
+  // The time left shrinks after each start and grows after each refusal, until it ends between the two.
+  Duration left = 1ms;
+  OpOutcome outcome;
+  for (std::uint64_t run = 1; run <= 1000 && !outcome.reason.ends_with("prepared"); ++run) {
+    unlink(ran.c_str());
+    RunAgent start = order(run, "touch", Action::start);
+    start.not_after = boot_now() + left;
+    outcome = client.run(start).outcome;
+    client.send(AckResult{run});
+    left = outcome.status == OpStatus::voided ? left * 5 / 4 : left * 4 / 5;
+  }
+  CHECK(outcome.reason.ends_with("prepared"));
+  CHECK(outcome.status == OpStatus::voided);
+  CHECK(access(ran.c_str(), F_OK) != 0);
+}
+
 TEST_CASE("execd: exit codes of init scripts are translated", "[execd]") {
   Executor executor;
   executor.install("init.d", "web", "[ \"$1\" = status ] && exit 3; exit 0");
