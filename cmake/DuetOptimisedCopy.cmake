@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # Without optimisation the simulator is ten times slower. The quick build therefore compiles the libraries in which it
 # spends its time a second time, for the simulator alone, so that the demo does not wait for the optimiser.
+# No installed program links these copies, so they have the mutants too.
 add_library(duet_optimisation INTERFACE)
 target_compile_options(duet_optimisation INTERFACE -O1)
+target_compile_definitions(duet_optimisation INTERFACE DUET_MUTANTS)
 if(DUET_PRECOMPILED_HEADERS)
   duet_make_precompiled_header(optimised OPTIONS duet_optimisation)
 endif()
@@ -39,6 +41,7 @@ function(duet_link_optimised)
   foreach(program IN LISTS ARG_PROGRAMS)
     get_property(links TARGET ${program} PROPERTY LINK_LIBRARIES)
     set_property(TARGET ${program} PROPERTY LINK_LIBRARIES ${copies} ${links})
+    target_compile_definitions(${program} PRIVATE DUET_MUTANTS)
     # An original can still be linked for the sake of an inline function. The copies come first, so their symbols win.
     target_link_options(${program} PRIVATE -Wl,--allow-multiple-definition)
   endforeach()

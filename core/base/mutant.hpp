@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Seeded mutants: known mistakes that the simulator must find (invariants.md section 9). In every normal build
-// active() is a constant false and the compiler removes the mistake; only -DDUET_MUTANTS=ON, which cannot be
-// installed or released, makes it a question.
+// active() is a constant false and the compiler removes the mistake; only DUET_MUTANTS, which no installed
+// program has, makes it a question.
 #pragma once
 
 #include <string_view>
@@ -17,12 +17,14 @@ void select(std::string_view name);
   return !active("");
 }
 #else
+inline namespace absent {  // other symbols, because the quick build's simulator links libraries of both kinds
 [[nodiscard]] constexpr bool any_active() {
   return false;
 }
 [[nodiscard]] constexpr bool active(std::string_view) {
   return false;
 }
+}  // namespace absent
 #endif
 
 }  // namespace duet::mutant

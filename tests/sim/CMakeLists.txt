@@ -46,7 +46,7 @@ add_test(NAME sim.triples COMMAND duet-sim --enumerate 3 --seeds 1..500 --self-c
 set_tests_properties(sim.enumeration sim.triples PROPERTIES LABELS sim TIMEOUT 900)
 add_test(NAME sim.stories COMMAND duet-sim --stories "${PROJECT_SOURCE_DIR}/tests/scenario")
 set_tests_properties(sim.stories PROPERTIES LABELS sim TIMEOUT 900)
-if(DUET_MUTANTS)
+if(DUET_MUTANTS AND NOT DUET_SANITIZE)
   find_package(Python3 REQUIRED COMPONENTS Interpreter)
   add_test(NAME sim.mutants
            COMMAND Python3::Interpreter "${CMAKE_CURRENT_SOURCE_DIR}/mutants.py" $<TARGET_FILE:duet-sim>)

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-# Runs every mutant of mutants.txt on a duet-sim that was built with -DDUET_MUTANTS=ON; each must be killed by a seed,
+# Runs every mutant of mutants.txt on a duet-sim that has them; each must be killed by a seed,
 # or by the plan of corpus or the test program that the list names, and that seed, plan or test must pass without the
 # mutant. Ends with 1 if one survives.
 import argparse
@@ -55,9 +55,9 @@ def by_plan(options, name, plan):
 
 
 def by_test(options, name, test):
-    """(killed, how, output). The programs are in the same build as the simulator."""
+    """(killed, how, output)"""
     program, _, tag = test.partition("[")
-    build = pathlib.Path(options.simulator).resolve().parents[2]
+    build = options.tests or pathlib.Path(options.simulator).resolve().parents[2]
     paths = [path for path in build.glob(f"tests/unit/**/{program}") if path.is_file()]
     if not paths:
         return False, f"{program} is not built", ""
@@ -78,6 +78,7 @@ def hunt(options, name, by):
 def main():
     arguments = argparse.ArgumentParser(description="run all seeded mutants")
     arguments.add_argument("simulator")
+    arguments.add_argument("--tests", type=pathlib.Path, help="the build of the unit tests (default: the simulator's)")
     arguments.add_argument("--list", default=str(HERE / "mutants.txt"))
     arguments.add_argument("--seconds", type=int, default=600, help="longest time for one mutant")
     arguments.add_argument("--jobs", default="2")

@@ -110,8 +110,10 @@ def _campaign(name: str, family: list[str], seconds: int) -> Part:
 
 _ALL = _build(BUILD, "gate")
 _PRODUCT = _build(PRODUCT, "gate", ["duet_product", "duet-check"])
-_RELEASE = _build("release build", "release", ["duet_product", "duet-sim"], ["-DDUET_WARNINGS_AS_ERRORS=ON"])
-_BUILDS = (BUILD, _RELEASE.name)  # the nodes get the release build, and the quick one has the checker of their traces
+# duet-check reads all traces of a lab after each test, which is slow without optimisation.
+_RELEASE = _build("release build", "release", ["duet_product", "duet-sim", "duet-check"],
+                  ["-DDUET_WARNINGS_AS_ERRORS=ON"])
+_BUILDS = (BUILD, _RELEASE.name)  # the nodes get the release build, and the test of the tutorial the quick one
 _NODE_ROOT = Part(NODE_ROOT, (), parts.node_root, uses=NODES)
 _UNIT, _SIMULATOR, _INTEGRATION = _remembered(_ctest("unit", (BUILD,), ["-L", "unit"]),
                                               _ctest("simulator", (BUILD,), ["-L", "sim"]),
@@ -153,7 +155,7 @@ def _gate(passes: Passes) -> list[Stage]:
 
 
 def _full(passes: Passes) -> list[Stage]:
-    sanitized, mutants = "sanitizer build", "mutants build"
+    sanitized = "sanitizer build"
     waiting = [_end_to_end(passes, "end to end", _BUILDS, "release", "beside", LABS),
                _end_to_end(passes, "end to end alone", _BUILDS, "release", "alone"),
                *_remembered(Part("soak", _BUILDS, partial(real_nodes.soak, "release"), uses=NODES)),
@@ -165,9 +167,8 @@ def _full(passes: Passes) -> list[Stage]:
         *_LINT,
         _RULES,
         _build(sanitized, "asan", ["duet_unit_tests", "duet-sim"]),
-        Part(mutants, (), parts.mutants_build),
         _SIMULATOR,
-        *_remembered(Part("mutants", (mutants,), parts.mutants),
+        *_remembered(Part("mutants", (BUILD, sanitized), parts.mutants),
                      Part("each fault", (BUILD,), partial(parts.enumerated, "each fault", 1)),
                      Part("pairs of faults", (BUILD,), partial(parts.enumerated, "pairs of faults", 2, PAIRS)),
                      Part("simulator with sanitizers", (_RELEASE.name, sanitized),

@@ -289,19 +289,11 @@ def _simulate(name, what, limit, corpus=None):
     return Count(seeds - failed, max(failed, 0 if ended.ok else 1), causes)
 
 
-def mutants_build():
-    """The programs that find mutants, with the switch that puts them in."""
-    folder = os.path.join(ROOT, "build", "mutants")
-    targets = ["duet-sim", "node_test", "process_test", "store_test"]
-    targets += ["fence_xvm_test", "fencehost_test", "fencing_test", "setup_test"]
-    targets += ["virt_test", "virtd_test", "xvm_test"]
-    return build("mutants build", "gate", targets, ["-DDUET_MUTANTS=ON"], folder)
-
-
 def mutants():
     """Every known mistake is found by the simulator; each is a test. tests/sim/mutants.py knows how."""
     runner = os.path.join(ROOT, "tests/sim/mutants.py")
-    ended = command.run("mutants", [sys.executable, runner, _simulator("mutants"), "--jobs", _cores()], 3600)
+    ended = command.run("mutants", [sys.executable, runner, _simulator("gate"), "--jobs", _cores(),
+                                    "--tests", os.path.join(ROOT, "build/asan")], 3600)
     verdicts = re.findall(r"^(ok  |FAIL) (\S+) (.*)$", ended.output, re.MULTILINE)
     survivors = [f"{name} survived: {how}" for verdict, name, how in verdicts if verdict == "FAIL"]
     if not ended.ok and not survivors:
