@@ -30,6 +30,9 @@ Bytes repaired(ByteView input) {
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const ByteView input{data, size};
   fuzz::try_decoding(input, decode_stream);
-  if (size >= stream_header_size) fuzz::try_decoding(repaired(input), decode_stream);
+  if (size < stream_header_size) return 0;
+  fuzz::try_decoding(repaired(input), decode_stream);
+  if (const auto proposal = decode_proposal(input.subspan(stream_header_size)))
+    DUET_INVARIANT(decode_proposal(encode_proposal(*proposal)).has_value());
   return 0;
 }
