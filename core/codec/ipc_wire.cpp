@@ -232,6 +232,8 @@ void put(ClusterView& wire, const duet::ClusterView& value) {
   wire.set_version(value.version);
   wire.set_own_minor(value.own_minor);
   wire.set_peer_minor(value.peer_minor);
+  wire.set_longest_heartbeat_gap_ms(value.longest_heartbeat_gap_ms);
+  wire.set_heartbeats_heard_ms(value.heartbeats_heard_ms);
   wire.set_peer_joined_unix_ms(value.peer_joined_unix_ms);
   wire.set_corosync_connected(value.corosync_connected);
   wire.set_executor_connected(value.executor_connected);
@@ -260,6 +262,9 @@ void take(Check& check, const ClusterView& wire, duet::ClusterView& value) {
   check.name_or_empty("version", wire.version(), value.version);
   check.number("own_minor", wire.own_minor(), 0, 65535, value.own_minor);
   check.number("peer_minor", wire.peer_minor(), 0, 65535, value.peer_minor);
+  check.number("longest_heartbeat_gap_ms", wire.longest_heartbeat_gap_ms(), 0, INT64_MAX,
+               value.longest_heartbeat_gap_ms);
+  check.number("heartbeats_heard_ms", wire.heartbeats_heard_ms(), 0, INT64_MAX, value.heartbeats_heard_ms);
   check.number("peer_joined_unix_ms", wire.peer_joined_unix_ms(), 0, INT64_MAX, value.peer_joined_unix_ms);
   value.corosync_connected = wire.corosync_connected();
   value.executor_connected = wire.executor_connected();

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/base/duration_text.hpp"
+#include "core/base/limits.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/doctor/membership.hpp"
 #include "core/model/fence_cover.hpp"
@@ -87,6 +89,21 @@ void suggest_consensus(const setup::ConfEntry& conf, Report& report) {
       {Code::corosync_slow_consensus}, Area::corosync,
       fmt::format("corosync's consensus timeout of {} ms delays a failover; two nodes need only {} ms", now, enough),
       fmt::format("duet cluster config update totem consensus={}", enough));
+}
+
+/// A heartbeat is late only by the part of a stall that follows its due time, so the margin to the fast token is wide.
+void report_heartbeat_gap(const ClusterView& view, Report& report) {
+  constexpr Duration harmless_delay = 300ms;
+  if (view.longest_heartbeat_gap_ms == 0) return;
+  const std::chrono::milliseconds gap{view.longest_heartbeat_gap_ms};
+  const char* verdict = "none was too long for token=fast";
+  if (view.heartbeats_heard_ms < std::chrono::days{1} / 1ms) verdict = "watch for a day before you choose token=fast";
+  if (gap > limits::tick_interval + harmless_delay) verdict = "with token=fast, such a stall can have a node fenced";
+  report.passed(
+      Area::corosync, view.node_name,
+      fmt::format("the longest gap between the peer's heartbeats was {:.2f}s in {:.1f} hours, and {} is normal: {}",
+                  std::chrono::duration<double>{gap}.count(), static_cast<double>(view.heartbeats_heard_ms) / 3.6e6,
+                  format_duration(limits::tick_interval), verdict));
 }
 
 void check_corosync_conf(const Facts& facts, bool absence_explained, Report& report) {
@@ -203,6 +220,7 @@ void check_cluster(const Facts& facts, Report& report) {
   }
   const ClusterView& view = *facts.view;
   check_fitness(view, report);
+  report_heartbeat_gap(view, report);
   add(view.unsafe, Area::corosync, "corosync traffic is encrypted", report);
   for (Finding warning : view.warnings) {
     if (warning.node.empty()) warning.node = view.node_name;

@@ -114,6 +114,8 @@ struct ClusterView {
   std::int64_t peer_joined_unix_ms = 0;  ///< by this node's clock; 0: the peer is not a member, or has not said it
   std::optional<PlannedJob> job = {};    ///< the one that is running
   std::vector<std::string> unequal_files = {};  ///< listed files that differ between the nodes; readers get no digests
+  std::int64_t longest_heartbeat_gap_ms = 0;    ///< of the peer, since this duetd started; 0: none was measured
+  std::int64_t heartbeats_heard_ms = 0;         ///< the sum of all measured gaps
 };
 
 struct HistoryItem {

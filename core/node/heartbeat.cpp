@@ -38,7 +38,16 @@ void Heartbeat::poll() {
 void Heartbeat::note_joins() {
   const auto has_joined = [this](NodeId node) { return state_.node(node).membership == Membership::joined; };
   joined_at_ = has_joined(self()) ? std::optional{joined_at_.value_or(now())} : std::nullopt;
-  if (const auto other = config_.peer(); !other || !has_joined(*other)) peer_joined_at_.reset();
+  const auto other = config_.peer();
+  const bool peer_has_joined = other && has_joined(*other);
+  if (!peer_has_joined) peer_joined_at_.reset();
+  if (!peer_has_joined || !joined_at_) peer_tick_at_.reset();
+}
+
+void Heartbeat::note_gap() {
+  const Duration gap = now() - std::exchange(peer_tick_at_, now()).value_or(now());
+  longest_gap_ = std::max(longest_gap_, gap);
+  sum_of_gaps_ += gap;
 }
 
 void Heartbeat::send_tick() {
@@ -98,6 +107,7 @@ void Heartbeat::apply(NodeId sender, const Tick& tick) {
       peer_joined_at_ = now() - std::min<std::int64_t>(tick.joined_for_ms, longest_membership / 1ms) * 1ms;
       step_.status_changed();
     }
+    note_gap();
     compare_digests(sender, tick);
     note_peer_position(tick);
     for (AppliedTick& named : ticks_) {

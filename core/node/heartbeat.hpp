@@ -63,6 +63,9 @@ class Heartbeat : public Component {
   [[nodiscard]] std::vector<std::string> alert_problems() const { return alert_problems_.current(state_); }
   /// For display: when the peer has joined, which may be before this process began.
   [[nodiscard]] std::optional<Instant> peer_joined_at() const { return peer_joined_at_; }
+  /// For display: the times between the peer's heartbeats. A gap that ended in the loss of the peer is not among them.
+  [[nodiscard]] Duration longest_gap() const { return longest_gap_; }
+  [[nodiscard]] Duration sum_of_gaps() const { return sum_of_gaps_; }
 
   void on_boot_known() override { send_now(); }
   void on_pause() override;
@@ -89,6 +92,7 @@ class Heartbeat : public Component {
   };
   void send_tick();
   void note_joins();
+  void note_gap();
   void note_peer_position(const Tick& tick);
   void drop_oldest_tick();
   [[nodiscard]] std::string describe_stall() const;
@@ -108,6 +112,9 @@ class Heartbeat : public Component {
   PeerPosition peer_position_;
   std::optional<Instant> joined_at_;
   std::optional<Instant> peer_joined_at_;
+  std::optional<Instant> peer_tick_at_;  ///< empty unless both nodes have stayed joined since
+  Duration longest_gap_{};
+  Duration sum_of_gaps_{};
   std::string stall_warning_;
   AlertProblems alert_problems_;
   Fitness fitness_;

@@ -273,6 +273,11 @@ void state_metrics(const Snapshot& snapshot, Exposition& out) {
   out.family("duet_cluster_info", "The names of the cluster and of this node; always 1.");
   out.sample({{"cluster_name", snapshot.model.cluster}, {"node", snapshot.model.from}}, 1);
   out.gauge("duet_config_commit", "The number of the last configuration change.", snapshot.model.commit.index);
+  if (snapshot.view.longest_heartbeat_gap_ms > 0) {
+    out.gauge("duet_longest_heartbeat_gap_seconds",
+              "The longest time between two heartbeats of the peer, since duetd started.",
+              in_seconds(snapshot.view.longest_heartbeat_gap_ms));
+  }
   if (!snapshot.view.state.joined().empty()) {
     out.family("duet_resource_down", "1 if the resource should run and does not.");
     std::map<std::string_view, std::pair<bool, bool>> resources;  // {any instance should run, any instance runs}

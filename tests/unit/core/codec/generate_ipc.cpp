@@ -29,6 +29,8 @@ ClusterView Generator::view() {
   out.own_minor = static_cast<std::uint16_t>(below(5));
   out.peer_minor = static_cast<std::uint16_t>(below(5));
   out.peer_joined_unix_ms = u32();
+  out.longest_heartbeat_gap_ms = u32();
+  out.heartbeats_heard_ms = u32();
   out.corosync_connected = flip();
   out.executor_connected = flip();
   out.quorate = flip();

@@ -8,6 +8,23 @@ TEST_CASE("cluster: nothing is said of a healthy pair", "[doctor]") {
   CHECK(findings(healthy_pair(), check_cluster).empty());
 }
 
+TEST_CASE("cluster: the longest heartbeat gap says whether the fast token fits", "[doctor]") {
+  const auto said = [](std::int64_t gap_ms, std::int64_t hours) {
+    Facts facts = healthy_pair();
+    facts.view->longest_heartbeat_gap_ms = gap_ms;
+    facts.view->heartbeats_heard_ms = hours * 3'600'000;
+    Report report;
+    check_cluster(facts, report);
+    std::string text;
+    for (const Check& check : report.checks({})) text += check.text;
+    return text;
+  };
+  CHECK_THAT(said(0, 0), !Catch::Contains("token=fast"));
+  CHECK_THAT(said(1040, 1), Catch::Contains("1.04s in 1.0 hours") && Catch::Contains("watch for a day"));
+  CHECK_THAT(said(1040, 30), Catch::Contains("none was too long"));
+  CHECK_THAT(said(1700, 1), Catch::Contains("can have a node fenced"));
+}
+
 TEST_CASE("cluster: a shorter consensus is suggested, without a warning", "[doctor]") {
   const auto hints = [](const std::string& totem) {
     Facts facts = healthy_pair();

@@ -117,6 +117,7 @@ TEST_CASE("webd metrics: names, labels and infinities are those of ha_cluster_ex
       cli::test::failure(Action::start, 0s, Score::infinite, 1, "")};
   visited.view.effective.nodes[0].attributes["rack"] = "a\"} 1\n\\";
   visited.view.effective.nodes[1].attributes["rack"] = "\xff";
+  visited.view.longest_heartbeat_gap_ms = 1250;
   visited.view.links_down = {{server4, 1, "198.51.100.1", "198.51.100.4"}};
   visited.update();
   const std::string metrics = visited.get("/metrics");
@@ -137,6 +138,7 @@ TEST_CASE("webd metrics: names, labels and infinities are those of ha_cluster_ex
           R"(ha_cluster_corosync_quorum_votes{type="total_votes"} 2)",
           R"(duet_fence_check_age_seconds{device="vmfence"} 12)",
           R"(duet_health{state="warning"} 1)",
+          R"(duet_longest_heartbeat_gap_seconds 1.25)",
       }) {
     CHECK_THAT(metrics, has_line(line));
   }
