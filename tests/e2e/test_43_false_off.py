@@ -101,6 +101,8 @@ def test_stale_plug(c):
     c.sh("server4", "touch /run/says-off")
     c.wait(lambda: all("the plug 'old' of site was reported as off" in c.text_status(name) for name in c.nodes), 30,
            "the stale plug in the health of both nodes", 0.5)
+    expect("cannot be fenced" in c.duet("server1", "simulate --down server1", check=False).stdout,
+           "the simulation promises a failover")
     with Watch(c) as watch:
         c.server1.unplug()
         _fencing_fails(c)

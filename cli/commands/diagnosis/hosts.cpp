@@ -50,7 +50,7 @@ void check_host_of(const ClusterView& view, const FenceAgents& agents, const Nod
       return std::ranges::none_of(level.steps, [&](const DeviceStep& step) { return ids.contains(step.device); });
     });
   };
-  std::set<ObjectId> unusable = failing_devices(view.effective, view.state, node);
+  std::set<ObjectId> unusable = failing_devices(view.effective, view, node);
   unusable.insert(lost.all.begin(), lost.all.end());
   const auto survives = first_without(unusable);
   if (const auto left = first_without(lost.all); left != levels.end() && survives == levels.end()) {
@@ -176,7 +176,8 @@ HostDevices devices_of_host(const ClusterConfig& config, const FenceAgents& agen
   return lost;
 }
 
-std::set<ObjectId> failing_devices(const ClusterConfig& config, const ClusterState& state, const Node& node) {
+std::set<ObjectId> failing_devices(const ClusterConfig& config, const ClusterView& view, const Node& node) {
+  const ClusterState& state = view.state;
   std::set<ObjectId> failing;
   for (const FenceDevice& device : config.devices) {
     const auto known = state.devices.find(device.id);
@@ -184,6 +185,11 @@ std::set<ObjectId> failing_devices(const ClusterConfig& config, const ClusterSta
     if (sbd::is_sbd_device(device) && !can_fence_through_sbd(config, state, node)) failing.insert(device.id);
     for (const auto& [by, seen] : known->second.seen) {
       if (by != node.id && !seen.healthy) failing.insert(device.id);
+    }
+    // A stale plug and an unanswered order are not in the shared state.
+    for (const DeviceHealth& health : view.devices) {
+      if (health.device == device.id && health.node != node.id && health.known && !health.healthy)
+        failing.insert(device.id);
     }
   }
   return failing;

@@ -46,7 +46,7 @@ struct HostDevices {
 [[nodiscard]] HostDevices devices_of_host(const ClusterConfig& config, const FenceAgents& agents, const Node& node);
 
 /// The devices of a node whose last check on the other node has failed.
-[[nodiscard]] std::set<ObjectId> failing_devices(const ClusterConfig& config, const ClusterState& state,
+[[nodiscard]] std::set<ObjectId> failing_devices(const ClusterConfig& config, const ClusterView& view,
                                                  const Node& node);
 
 /// "server1 and server4 both run on the host 10.0.0.1, so ..."

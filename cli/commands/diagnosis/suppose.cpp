@@ -59,7 +59,7 @@ class Supposition {
  private:
   /// A prediction for a CIB asks no device.
   [[nodiscard]] std::set<ObjectId> failing(NodeId node) const {
-    return call_.has("cib") ? std::set<ObjectId>{} : failing_devices(config_, view_.state, *config_.node(node));
+    return call_.has("cib") ? std::set<ObjectId>{} : failing_devices(config_, view_, *config_.node(node));
   }
 
   /// True: it is known to be off at once, and `state` is that.

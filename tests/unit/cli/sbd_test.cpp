@@ -177,7 +177,7 @@ TEST_CASE_METHOD(SbdCluster, "sbd: no prediction for a dead host counts on it un
   ClusterView& view = daemon.view;
   view.state.devices["disk"].seen[server4].healthy = true;
   const auto fails = [&] {
-    return failing_devices(view.effective, view.state, *view.effective.node(server1)).contains("disk");
+    return failing_devices(view.effective, view, *view.effective.node(server1)).contains("disk");
   };
   CHECK_FALSE(fails());
   view.state.nodes[GENERATE(true, false) ? server1 : server4].fitness.sbd.reset();
