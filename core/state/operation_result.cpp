@@ -9,6 +9,7 @@
 #include "core/base/mutant.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/model/members.hpp"
 #include "core/model/migration.hpp"
 #include "core/model/move.hpp"
@@ -112,6 +113,16 @@ void count_inconclusive_probe(Applied& at, const Circumstances& circumstances) {
     // The parameters work on the other node, so "not configured" describes this node.
     if (runs_elsewhere(at.resource, at.node) && std::exchange(meaning.fatal, false)) meaning.hard_ban = true;
   }
+}
+
+/// Network agents report a missing interface as "not configured". Parameters that have worked may work on the other
+/// node.
+void blame_missing_network_on_node(Applied& at) {
+  FailureEffect& meaning = at.effects.meaning;
+  if (!meaning.fatal || at.resource.unproven || !at.state.allows(Feature::healing)) return;
+  if (!is_address_or_route(agent_kind(at.config.primitive(at.result.resource)->agent))) return;
+  meaning.fatal = false;
+  meaning.hard_ban = true;
 }
 
 /// Where a probe times out, a stop would probably time out too, and have the node fenced. That risk is taken only if a
@@ -266,6 +277,7 @@ std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConf
   if (!meaning.applies) return std::nullopt;
   Applied at{state, config, node, result, outcome, found->second, on, {meaning, false, std::nullopt}};
   count_inconclusive_probe(at, circumstances);
+  blame_missing_network_on_node(at);
   if (should_probe_again(at)) {
     leave_unknown(at);
     after_probe(at);

@@ -50,6 +50,19 @@ TEST_CASE_METHOD(UnstartablePair, "start retries: the delay doubles up to 300 s,
   CHECK(node(n1).running["web"]);
 }
 
+TEST_CASE_METHOD(Serving, "start retries: an address that has run leaves a node where it is not configured", "[node]") {
+  const std::string agent = GENERATE("IPaddr2", "Dummy");
+  Primitive front = primitive("front");
+  front.agent = {"ocf", "heartbeat", agent};
+  REQUIRE_FALSE(edit(n1, {CreateResource{front, std::nullopt}}).error);
+  advance(11s);
+  const NodeId home = runs_on("front").value();
+  node(home).always_exit["front start"] = 6;
+  node(home).running["front"] = false;
+  advance(11s);
+  CHECK(runs_on("front") == (agent == "Dummy" ? std::nullopt : std::optional{home == n1 ? n4 : n1}));
+}
+
 TEST_CASE_METHOD(UnstartablePair, "start retries: a node that becomes ready is tried at once, and only once",
                  "[node]") {
   const NodeId ready = GENERATE(n1, n4);
