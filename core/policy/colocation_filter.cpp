@@ -128,14 +128,19 @@ class ColocationFilter {
     }
   }
 
+  /// If the leader or an earlier member of its group must not run, the constraint is not at fault.
+  [[nodiscard]] std::string way_out(std::size_t leader) const {
+    const auto is_cause = [&](std::size_t m) { return m == leader || board_.status(m).nowhere; };
+    const std::string& fix =
+        board_.status(first_of(board_.unit_of(leader).members, is_cause).value_or(leader)).nowhere_fix;
+    return board_.placed[leader].node || fix.empty() ? fmt::format("duet constraint delete {}", edge_.source->id) : fix;
+  }
+
   void apply(std::size_t leader, std::size_t node) {
     const std::optional<std::size_t> place = board_.placed[leader].node;
     const std::string& with = board_.resource(leader).name();
     NodeVerdict& verdict = board_.placed[follower_].verdicts[node];
-    const auto ban = [&](std::string text) {
-      forbid(verdict, {Reason::colocation, std::move(text)},
-             fmt::format("duet constraint delete {}", edge_.source->id));
-    };
+    const auto ban = [&](std::string text) { forbid(verdict, {Reason::colocation, std::move(text)}, way_out(leader)); };
     if (edge_.score.is_infinity()) {
       // An instance that cannot run keeps its node until the attempt ends, but must not attract followers.
       if (place == node && !(edge_.on && board_.cannot_run[leader])) return;
