@@ -16,6 +16,7 @@
 #include "core/message/ipc_compat.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
+#include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
 #include "core/model/move.hpp"
 #include "core/model/options.hpp"
@@ -151,13 +152,15 @@ NodeVerdict verdict_in_group(const ClusterView& view, const Plan& plan, const Ob
                              NodeVerdict own) {
   const Group* group = view.effective.group_of(id);
   if (group == nullptr || !own.allowed) return own;
-  for (const ObjectId& member : group->members) {
+  for (const ObjectId& member : chained_members(view.effective, *group)) {
     const auto placed = plan.placement.find(member);
     if (member == id || placed == plan.placement.end()) break;
     const auto there = placed->second.verdicts.find(node);
     if (there == placed->second.verdicts.end() || there->second.allowed || placed->second.includes(node)) continue;
     NodeVerdict earlier = there->second;
-    for (Why& why : earlier.why) why.text = fmt::format("{}, which starts before it, cannot: {}", member, why.text);
+    for (Why& why : earlier.why)
+      why.text = fmt::format("{}, which {} before it, cannot: {}", member, is_ordered(*group) ? "starts" : "is listed",
+                             why.text);
     return earlier;
   }
   return own;
@@ -346,7 +349,7 @@ Explanation why_members(const ClusterView& view, const Plan& plan, const std::st
     const Explanation one = why_primitive(view, plan, *primitive);
     if (one.as_wanted) continue;
     const ItemStatus item = primitive_status(view, plan, *primitive);
-    waiting = item.should_run && !item.active();
+    waiting = item.should_run && !item.active() && is_ordered(*group);
     out.text += one.text;
     out.as_wanted = false;
   }

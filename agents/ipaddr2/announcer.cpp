@@ -22,6 +22,8 @@ namespace duet::ipaddr2 {
 
 namespace {
 
+constexpr Duration event_pause = 100ms;
+
 bool is_held(const Target& target) {
   const auto network = net::read_network();
   return network && !find_holdings(*network, target).empty();
@@ -36,7 +38,13 @@ bool wait_while_held(net::AddressWatch& watch, const Target& target, Instant unt
     if (poll(&wait, 1, static_cast<int>(std::chrono::ceil<std::chrono::milliseconds>(rest).count())) <= 0) continue;
     const auto events = watch.read_events();
     if (!events) return false;
-    if (!events->empty() && !is_held(target)) return false;
+    const auto concerns_target = [&](const net::NetEvent& event) {
+      return !event.address || event.address == target.ip;
+    };
+    if (std::ranges::any_of(*events, concerns_target) && !is_held(target)) return false;
+    // When many addresses move, each of their announcers would otherwise wake for each of them.
+    const Duration pause = std::clamp<Duration>(until - boot_now(), 0ns, event_pause);
+    poll(nullptr, 0, static_cast<int>(pause / 1ms));
   }
 }
 

@@ -26,7 +26,7 @@ struct Repetition {
 /// the next round may succeed.
 bool announce_once(const Target& target);
 
-/// Announces at `times` after now, in the calling process. Ends at once when the address is removed.
+/// Announces at `times` after now, in the calling process. Ends when the address is removed.
 void announce_at(const Target& target, const std::vector<Duration>& times);
 
 /// As announce_at(), in a process of its own session without open files, which ends by itself. Returns false if it

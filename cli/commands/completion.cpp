@@ -245,9 +245,10 @@ class Completer {
     const auto view = shell_.view();
     if (view && (*view)->effective.clone(line_.args[0]) != nullptr) return offer_clone_meta();
     offer_attributes(known_meta_attributes());
-    if (is_about_fencing() || (view && (*view)->effective.group(line_.args[0]) != nullptr)) return;
+    if (is_about_fencing()) return;
+    const bool is_group = view && (*view)->effective.group(line_.args[0]) != nullptr;
     for (const MetaOption& option : meta_options()) {
-      if (option.is_of_primitive()) offer_attribute(option.info);
+      if (is_group ? option.scope == MetaScope::group : option.is_of_primitive()) offer_attribute(option.info);
     }
   }
 

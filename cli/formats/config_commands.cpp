@@ -10,6 +10,7 @@
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
 #include "core/model/text.hpp"
 
@@ -54,7 +55,7 @@ class CommandWriter {
     for (const auto& group : config_.groups) {
       if (!wanted(group.id)) continue;
       add(fmt::format("resource group add {} {}", group.id, join(group.members, " ")));
-      if (!group.meta.empty()) add(fmt::format("resource meta {}{}", group.id, pair_words(group.meta)));
+      if (!group.meta.empty()) add(fmt::format("resource meta {}{}", group.id, pair_words(typed_meta(group))));
     }
     for (const auto& clone : config_.clones) {
       if (wanted(clone.id))

@@ -12,6 +12,7 @@
 #include "core/health/slow_stops.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/group_order.hpp"
 #include "core/model/options.hpp"
 #include "core/policy/plan.hpp"
 
@@ -44,7 +45,7 @@ void add_resources(const ClusterView& view, const Plan& plan, StatusModel& model
     done.push_back(owner->id);
     GroupStatus group;
     group.id = owner->id;
-    for (const auto& member : owner->members) {
+    for (const auto& member : chained_members(view.effective, *owner)) {
       if (const Primitive* item = config.primitive(member)) group.items.push_back(primitive_status(view, plan, *item));
     }
     const auto all = [&](auto test) { return std::all_of(group.items.begin(), group.items.end(), test); };

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "core/model/dlm.hpp"
+#include "core/model/group_order.hpp"
 #include "core/model/lone_start.hpp"
 #include "core/model/meta_options.hpp"
 #include "core/model/node_health.hpp"
@@ -94,6 +95,7 @@ constexpr auto all_features = std::to_array<FeatureInfo>({
      OlderNode::keeps},
     {Feature::failback_delay, failback_delay_name, 5, has_meta_of<Feature::failback_delay>, OlderNode::keeps},
     {Feature::check_scripts, "check-script", 5, has_meta_of<Feature::check_scripts>, OlderNode::keeps},
+    {Feature::unordered_groups, "groups with ordered=false", 5, has_unordered_groups, OlderNode::keeps},
     {Feature::dlm, "DLM", 4, [](const ClusterConfig& config) { return dlm_resource(config) != nullptr; },
      OlderNode::keeps},
 });

@@ -55,6 +55,7 @@ enum class Feature : std::uint8_t {
   retry_settings,
   failback_delay,
   check_scripts,
+  unordered_groups,
   dlm,
 };
 

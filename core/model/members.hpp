@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/model/config.hpp"
+#include "core/model/group_order.hpp"
 
 namespace duet {
 
@@ -13,7 +14,7 @@ namespace duet {
 /// of a clone, those of its child. Empty if `id` is unknown.
 [[nodiscard]] inline std::vector<ObjectId> primitives_of(const ClusterConfig& config, std::string_view id) {
   if (const Clone* clone = config.clone(id); clone != nullptr) id = clone->child;
-  if (const Group* group = config.group(id); group != nullptr) return group->members;
+  if (const Group* group = config.group(id); group != nullptr) return chained_members(config, *group);
   if (config.primitive(id) != nullptr) return {ObjectId{id}};
   return {};
 }
@@ -21,7 +22,7 @@ namespace duet {
 /// The primitive `id` with all others of its group, in their order.
 [[nodiscard]] inline std::vector<ObjectId> with_its_group(const ClusterConfig& config, std::string_view id) {
   const Group* group = config.group_of(id);
-  return group != nullptr ? group->members : primitives_of(config, id);
+  return group != nullptr ? chained_members(config, *group) : primitives_of(config, id);
 }
 
 /// The clone or group that contains `id`, or `id` itself.

@@ -6,6 +6,7 @@
 #include <array>
 #include <vector>
 
+#include "core/model/group_order.hpp"
 #include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/tickle.hpp"
@@ -75,6 +76,10 @@ constexpr auto meta_rows = std::to_array<MetaOption>({
     {MetaScope::inherited,
      {"target-role", ValueKind::role, "Started",
       "Stopped: the resource does not run on any node. Unpromoted: no instance of the clone is promoted"}},
+    {MetaScope::group,
+     {members_ordered_name, ValueKind::boolean, "true",
+      "false: the members start and stop at the same time, and each restarts alone. Setting ordered on a group sets "
+      "this too"}},
     {MetaScope::clone,
      {"promotable", ValueKind::boolean, "false", "true: instances are promoted according to their scores"}},
     {MetaScope::clone, {"clone-max", ValueKind::count, "2", "Number of instances in the cluster"}},

@@ -16,6 +16,7 @@ namespace duet {
 /// Where an option has an effect. Each scope is a section of duet-options(7).
 enum class MetaScope : std::uint8_t {
   inherited,  ///< on a resource, group or clone, or in the defaults
+  group,
   clone,
   // The others have an effect only on the primitive that has them.
   check,

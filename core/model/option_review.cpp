@@ -11,6 +11,7 @@
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/finding_codes.hpp"
+#include "core/model/group_order.hpp"
 #include "core/model/meta_options.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/retry_options.hpp"
@@ -48,7 +49,7 @@ class OptionReview {
     constraints();
     operation_defaults();
     resource_meta("resource defaults", config_.resource_defaults);
-    for (const Group& group : config_.groups) resource_meta(group.id, group.meta);
+    for (const Group& group : config_.groups) group_meta(group);
     for (const Clone& clone : config_.clones) resource_meta(clone.id, clone.meta);
     for (const Primitive& primitive : config_.primitives) {
       resource_meta(primitive.id, primitive.meta);
@@ -84,13 +85,13 @@ class OptionReview {
       if (config_.device(item.resource) == nullptr) return;
       no_effect(item.id, "the location of a fence device", "each node uses a device to fence the other, never itself");
     };
-    const auto in_group = [&](const auto& item) {
-      if (repeats_group(config_, item)) no_effect(item.id, "the constraint", "it repeats what the group says");
+    const auto in_group = [&](const ObjectId& id, bool repeats) {
+      if (repeats) no_effect(id, "the constraint", "it repeats what the group says");
     };
     std::ranges::for_each(config_.locations, of_device);
     std::ranges::for_each(config_.rules, of_device);
-    std::ranges::for_each(config_.colocations, in_group);
-    std::ranges::for_each(config_.orders, in_group);
+    for (const ColocationConstraint& item : config_.colocations) in_group(item.id, repeats_group(config_, item));
+    for (const OrderConstraint& item : config_.orders) in_group(item.id, is_implied_by_group(config_, item));
   }
 
   void properties() {
@@ -148,6 +149,9 @@ class OptionReview {
 
   void clone_option(std::string_view owner, const std::string& name) {
     if (config_.clone(owner) != nullptr || owner == "resource defaults") return;
+    if (const Group* group = config_.group_of(owner); group != nullptr && name == "ordered")
+      return no_effect(owner, name, "it is an option of groups and clones",
+                       fmt::format("duet resource meta {} ordered=...", group->id));
     const Clone* clone = config_.clone_around(owner);
     no_effect(owner, fmt::format("meta attribute '{}'", name), "it is an option of clones",
               clone != nullptr ? fmt::format("duet resource meta {} {}=...", clone->id, name)
@@ -178,6 +182,8 @@ class OptionReview {
         if (name != temporary_stop_name) unknown_meta(owner, name);
       } else if (option->scope == MetaScope::clone) {
         clone_option(owner, name);
+      } else if (option->scope == MetaScope::group && option->allows(value) && config_.group(owner) == nullptr) {
+        no_effect(owner, name, "it is not inherited; set it on the group itself");
       } else if (option->is_of_primitive()) {
         primitive_option(owner, *option, value);
       } else if (name == "target-role" && parse_role(value) > ResourceRole::started && !is_promotable(config_, owner)) {
@@ -194,6 +200,27 @@ class OptionReview {
       } else if (name == failback_delay_name && clone_options(config_, owner)) {
         no_effect(owner, name, "clones and their roles do not wait; set it on the address or its group");
       }
+    }
+  }
+
+  void group_meta(const Group& group) {
+    Attributes meta = group.meta;
+    const auto ordered = meta.extract("ordered");
+    resource_meta(group.id, meta);
+    if (ordered && parse_bool(ordered.mapped()).value_or(true) != is_ordered(group)) {
+      no_effect(group.id, "ordered=" + ordered.mapped(),
+                fmt::format("in a stored configuration or a file, only {} counts", members_ordered_name),
+                fmt::format("duet resource meta {} ordered={}", group.id, !is_ordered(group)));
+    }
+    if (is_ordered(group) || group.members.size() < 2) return;
+    for (const ObjectId& id : group.members) {
+      const Primitive* member = config_.primitive(id);
+      if (member == nullptr || member->agent.address_parameter() != nullptr) continue;
+      found_.push_back({Code::config_doubtful, Severity::warning, group.id, "",
+                        fmt::format("{}: {} starts and stops together with the other members; if one needs another, a "
+                                    "start can fail, and a failed stop has the node fenced",
+                                    group.id, id),
+                        fmt::format("duet resource meta {} ordered=true", group.id)});
     }
   }
 

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "core/model/clone.hpp"
+#include "core/model/group_order.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/model/service_check.hpp"
@@ -46,7 +47,7 @@ std::set<ObjectId> followers_of_providers(const ClusterConfig& config) {
 /// The nearest earlier member of the group that may provide a device or an interface; empty if there is none.
 ObjectId provider_in_group(const ClusterConfig& config, const ObjectId& id) {
   const auto* group = config.group_of(id);
-  if (group == nullptr) return {};
+  if (group == nullptr || !is_ordered(*group)) return {};
   for (auto member = std::ranges::find(group->members, id); member != group->members.begin();) {
     const Primitive* earlier = config.primitive(*--member);
     if (earlier != nullptr && may_provide(*earlier)) return earlier->id;

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/model/clone.hpp"
+#include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
 
 namespace duet {
@@ -75,19 +76,24 @@ std::set<ObjectId> related_to_differences(const ClusterConfig& one, const Cluste
   return related_primitives(one, ids);
 }
 
-/// Returns the resources that are ordered after any resource in `firsts`, directly or indirectly. The order within a
-/// group always applies; an order constraint applies only if the predicate `counts` returns true for it.
+/// Returns the resources that are ordered after any resource in `firsts`, directly or indirectly. The order within an
+/// ordered group always applies; an order constraint applies only if the predicate `counts` returns true for it.
 std::set<ObjectId> ordered_after(const ClusterConfig& config, std::vector<ObjectId> firsts,
                                  bool (*counts)(const OrderConstraint&)) {
   std::multimap<ObjectId, ObjectId> next;
   for (const Group& group : config.groups) {
+    if (!is_ordered(group)) continue;
     for (std::size_t i = 1; i < group.members.size(); ++i) next.emplace(group.members[i - 1], group.members[i]);
   }
   for (const OrderConstraint& order : config.orders) {
     if (!counts(order)) continue;
-    const std::vector<ObjectId> first = primitives_of(config, order.first);
-    const std::vector<ObjectId> then = primitives_of(config, order.then);
-    if (!first.empty() && !then.empty()) next.emplace(first.back(), then.front());
+    if (is_implied_by_group(config, order)) continue;
+    const std::vector<ObjectId> thens = primitives_of(config, order.then);
+    for (const ObjectId& first : primitives_of(config, order.first)) {
+      for (const ObjectId& then : thens) {
+        if (first != then) next.emplace(first, then);
+      }
+    }
   }
   std::set<ObjectId> followers;
   while (!firsts.empty()) {

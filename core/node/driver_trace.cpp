@@ -10,6 +10,7 @@
 #include "core/message/run_event.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
 #include "core/model/without_effect.hpp"
@@ -135,6 +136,7 @@ TraceText clones_text(const ClusterConfig& config) {
 TraceText rules_text(const ClusterConfig& config) {
   std::string groups;
   for (const Group& group : config.groups) {
+    if (!is_ordered(group)) continue;
     for (const ObjectId& member : group.members) groups += member + ",";
     groups += ";";
   }
@@ -344,6 +346,11 @@ TraceEvent config_event(const ConfigEntry& entry) {
     if (one.score.is_infinity() && one.role == ResourceRole::started) together += each_pair(one);
     if (one.score.is_minus_infinity() && one.role == ResourceRole::started && one.with_role == ResourceRole::started)
       apart += each_pair(one);
+  }
+  for (const Group& group : config.groups) {
+    if (is_ordered(group)) continue;
+    const std::vector<ObjectId> members = chained_members(config, group);
+    for (std::size_t i = 1; i < members.size(); ++i) together += fmt::format("{}>{};", members[i], members[i - 1]);
   }
   std::string unmanaged;
   std::string fences;

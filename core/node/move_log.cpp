@@ -8,6 +8,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
 #include "core/node/move_reason.hpp"
 
@@ -70,7 +71,8 @@ void MoveLog::ordered(const Order& order) {
   if (!order.move && moves_.empty()) return;
   const ObjectId service = outermost(config_.committed(), order.resource);
   const bool arrives = is_arrival(order.resource, order.action);
-  if (order.move) moves_[service] = {*order.move, arrives ? std::optional{order.node} : std::nullopt};
+  if (order.move && (!arrives || moves_[service].to != order.node))
+    moves_[service] = {*order.move, arrives ? std::optional{order.node} : std::nullopt};
   const auto move = moves_.find(service);
   if (!arrives || move == moves_.end()) return;
   if (move->second.to != order.node) {
@@ -80,6 +82,17 @@ void MoveLog::ordered(const Order& order) {
   }
 }
 
+bool MoveLog::is_completed_by(const Move& move, const ObjectId& started) const {
+  const Group* group = config_.committed().group_of(started);
+  if (group == nullptr || is_ordered(*group)) return move.last == started;
+  for (const ObjectId& member : chained_members(config_.committed(), *group)) {
+    const ResourceOnNode* on = state_.find(member, *move.to);
+    if (on == nullptr || on->activity != Activity::running || on->pending) return false;
+    if (member == move.last) return true;
+  }
+  return false;
+}
+
 void MoveLog::ended(NodeId node, const OpResult& result) {
   const ResourceOnNode* on = state_.find(result.resource, node);
   if (on == nullptr || result.outcome.status == OpStatus::voided) return;
@@ -87,7 +100,7 @@ void MoveLog::ended(NodeId node, const OpResult& result) {
   if (move != moves_.end() && move->second.to == node && is_arrival(result.resource, result.action) &&
       result.outcome.status != OpStatus::cancelled) {
     const bool started = result.outcome.status == OpStatus::done && result.outcome.exit_code == 0;
-    if (!started || move->second.last == result.resource) {
+    if (!started || is_completed_by(move->second, result.resource)) {
       record(node, move->first, move->second.reason, result, started);
       moves_.erase(move);
     }

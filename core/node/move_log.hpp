@@ -44,6 +44,8 @@ class MoveLog : public Component {
   };
 
   [[nodiscard]] bool is_arrival(const ObjectId& resource, Action action) const;
+  /// In a group without order, a member before `last` may be the slowest.
+  [[nodiscard]] bool is_completed_by(const Move& move, const ObjectId& started) const;
   void learn_place(const ObjectId& id, const ResourceState& resource);
   void node_ended(NodeId node, const MoveReason& reason);
   void update_place(NodeId node, const OpResult& result, const ResourceOnNode& on);

@@ -13,7 +13,7 @@ namespace duet::node {
 
 namespace {
 
-constexpr std::size_t large_configuration = 128;
+constexpr std::size_t large_configuration = 32;
 constexpr std::size_t busy_operations = 16;
 constexpr Duration pause_per_resource = 250us;
 constexpr int exit_not_running = 7;

@@ -216,10 +216,15 @@ class EdgeFinder {
 
   void add_colocations(Vertex& vertex) const {
     const Resource& resource = picture_.resources[vertex.step.resource];
-    for (const std::size_t index : resource.colocations) {
-      const ColocationEdge& edge = picture_.colocations[index];
+    const auto await_leader = [&](const ColocationEdge& edge) {
       auto text = edge.binds(vertex.node) ? unsettled_leader(edge, vertex.node) : std::nullopt;
       if (text) vertex.edges.push_back({EdgeKind::colocation, {}, {Reason::colocation, std::move(*text)}});
+    };
+    for (const std::size_t index : resource.colocations) await_leader(picture_.colocations[index]);
+    // In an ordered group, the later members wait by waiting for the first.
+    if (resource.beside) {
+      for (const std::size_t index : resource.group_colocations) await_leader(picture_.colocations[index]);
+      await_leader({vertex.step.resource, *resource.beside, Score::infinity(), nullptr, {}});
     }
     // Of two resources that must not share a node, the one that leaves stops before the other starts.
     for (const std::size_t other : resource.apart) {

@@ -72,7 +72,8 @@ class GroupPlacer {
     if (board_.status(i).nowhere) return forbid_everywhere(i);
     Placed& placed = board_.placed[i];
     const std::string& before = board_.resource(*cut_).id();
-    placed.why = Why{Reason::group, fmt::format("it starts after {}, which is not running", before)};
+    placed.why =
+        Why{Reason::group, fmt::format("it {} {}, which is not running", board_.resource(i).follows(), before)};
     if (!manual_cut) return;
     // An unmanaged or blocked member stops no other member: the running members after it stay, together on one node.
     for (std::size_t n = 0; n < board_.nodes(); ++n) {
@@ -121,7 +122,7 @@ class GroupPlacer {
     for (const std::size_t i : chain_) {
       Placed& placed = board_.placed[i];
       if (missing) {
-        placed.why = Why{Reason::group, fmt::format("it starts after {}, which cannot run on {}",
+        placed.why = Why{Reason::group, fmt::format("it {} {}, which cannot run on {}", board_.resource(i).follows(),
                                                     board_.resource(*missing).id(), name)};
       } else if (board_.is_allowed(i, choice.node)) {
         put(i, choice.node, choice.why);
@@ -138,7 +139,8 @@ class GroupPlacer {
     board_.placed[first].why = Why{Reason::no_node, pin_ ? obstacle_at_pin(first) : obstacles_of(first)};
     for (std::size_t k = 1; k < chain_.size(); ++k) {
       board_.placed[chain_[k]].why =
-          Why{Reason::group, fmt::format("it starts after {}, which is not running", board_.resource(first).id())};
+          Why{Reason::group, fmt::format("it {} {}, which is not running", board_.resource(chain_[k]).follows(),
+                                         board_.resource(first).id())};
     }
   }
 

@@ -2,7 +2,7 @@
 // Resolves groups, clones and constraints to edges between the resources of the scheduler input (Picture).
 #include <algorithm>
 
-#include "core/model/without_effect.hpp"
+#include "core/model/group_order.hpp"
 #include "core/policy/picture.hpp"
 
 namespace duet::policy {
@@ -44,21 +44,26 @@ std::vector<Chain> Picture::chains(std::string_view id, bool promoted) const {
       result[chain++].push_back(i);
     }
   };
-  const auto group = groups_.find(id);
-  if (group == groups_.end()) {
+  const auto group = members_.find(id);
+  if (group == members_.end()) {
     add(id);
   } else {
-    std::ranges::for_each(group->second->members, add);
+    std::ranges::for_each(group->second, add);
   }
   return result;
 }
 
 void Picture::link_chains(const Chain& firsts, const Chain& thens, OrderEdge edge) {
   // The first member of a group starts first and stops last, so delaying the first action delays the whole group.
-  edge.then = edge.then_action == OrderAction::stop ? thens.back() : thens.front();
-  for (const std::size_t first : firsts) {
-    edge.first = first;
-    if (first != edge.then) orders.push_back(edge);
+  // In a group without order, each member has to wait by itself.
+  const std::size_t earliest = edge.then_action == OrderAction::stop ? thens.back() : thens.front();
+  for (const std::size_t then : thens) {
+    if (then != earliest && !resources[thens.back()].beside) continue;
+    edge.then = then;
+    for (const std::size_t first : firsts) {
+      edge.first = first;
+      if (first != then) orders.push_back(edge);
+    }
   }
 }
 
@@ -84,7 +89,7 @@ void Picture::add_order(const std::vector<Chain>& firsts, const std::vector<Chai
       const std::size_t added = orders.size();
       if (meet) link_chains(firsts[f], chain, local);
       for (std::size_t k = added; k < orders.size() && !interleaved; ++k) {
-        orders[k].substitute = firsts[(f + 1) % firsts.size()][k - added];
+        orders[k].substitute = firsts[(f + 1) % firsts.size()][(k - added) % firsts[f].size()];
       }
     }
   }
@@ -110,13 +115,19 @@ void Picture::add_clone_orders(const Clone& clone) {
 
 void Picture::add_orders() {
   for (const Unit& unit : units) {
+    const bool ordered =
+        unit.group == nullptr || is_ordered(*unit.group) || !input.state.allows(Feature::unordered_groups);
     for (std::size_t i = 1; i < unit.members.size(); ++i) {
-      orders.push_back({.first = unit.members[i - 1], .then = unit.members[i], .group = true});
+      if (ordered) {
+        orders.push_back({.first = unit.members[i - 1], .then = unit.members[i], .group = true});
+      } else {
+        resources[unit.members[i]].beside = unit.members[i - 1];
+      }
     }
   }
   for (const Clone& clone : input.config.clones) add_clone_orders(clone);
   for (const OrderConstraint& item : input.config.orders) {
-    if (repeats_group(input.config, item)) continue;
+    if (is_implied_by_group(input.config, item)) continue;
     const OrderEdge edge{.kind = item.kind,
                          .first_action = as_start_or_stop(item.first_action),
                          .then_action = as_start_or_stop(item.then_action),

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "core/model/fence_cover.hpp"
+#include "core/model/group_order.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/rule.hpp"
 #include "core/policy/instances.hpp"
@@ -82,7 +83,8 @@ void Picture::resolve_rules() {
 void Picture::add_resources() {
   std::map<std::string_view, const Group*> group_of;
   for (const Group& group : input.config.groups) {
-    groups_[group.id] = &group;
+    members_[group.id] =
+        input.state.allows(Feature::unordered_groups) ? chained_members(input.config, group) : group.members;
     for (const ObjectId& member : group.members) group_of.emplace(member, &group);
   }
   std::map<std::string_view, const Clone*> clone_of;
@@ -97,6 +99,7 @@ void Picture::add_resources() {
     resource.primitive = &primitive;
     const auto group = group_of.find(primitive.id);
     resource.group = group == group_of.end() ? nullptr : group->second;
+    resource.leads = resource.group == nullptr || members_.at(resource.group->id).front() == primitive.id;
     resource.options = resource_options(input.config, options, primitive, resource.group);
     if (!input.state.allows(Feature::live_changes)) resource.options.migrates = resource.options.reloads = false;
     resource.unmanaged = options.maintenance_mode || !resource.options.managed || resource.options.maintenance;

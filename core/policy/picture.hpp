@@ -74,6 +74,7 @@ struct Resource {
   const Primitive* primitive = nullptr;
   const Group* group = nullptr;
   std::size_t unit = 0;
+  bool leads = true;  ///< it is the first member of its group, or in none
   ResourceOptions options;
   const ResourceState* state = nullptr;              ///< never null
   std::vector<const ResourceOnNode*> on;             ///< per node, never null
@@ -81,6 +82,9 @@ struct Resource {
   std::vector<std::size_t> colocations;              ///< edges in which it follows
   /// Those of its group, if it is not the first member. They bind it where it does not simply go with that one.
   std::vector<std::size_t> group_colocations;
+  /// In a group without order: the member before it in chained_members(). It must be with that one, but does not wait
+  /// for it.
+  std::optional<std::size_t> beside;
   std::vector<std::size_t> followers;  ///< edges in which others follow it
   std::vector<std::size_t> before;     ///< order edges in which it is `then`
   std::vector<std::size_t> after;      ///< order edges in which it is `first`
@@ -96,6 +100,8 @@ struct Resource {
   [[nodiscard]] const ObjectId& id() const { return primitive->id; }
   /// For sentences about another resource.
   [[nodiscard]] const std::string& name() const { return is_role ? role_name : id(); }
+  /// For sentences about an earlier member of its group.
+  [[nodiscard]] const char* follows() const { return beside ? "is listed after" : "starts after"; }
   [[nodiscard]] bool may_be_on(std::size_t node) const { return !home || *home == node; }
 };
 
@@ -145,9 +151,9 @@ class Picture {
   [[nodiscard]] std::vector<Chain> chains(std::string_view id, bool promoted) const;
 
   std::deque<ResourceState> views_;
-  std::deque<LocationConstraint> from_rules_;      ///< one for each rule and each node on which it holds
-  std::map<std::string_view, std::size_t> index_;  ///< the first resource of each primitive
-  std::map<std::string_view, const Group*> groups_;
+  std::deque<LocationConstraint> from_rules_;                  ///< one for each rule and each node on which it holds
+  std::map<std::string_view, std::size_t> index_;              ///< the first resource of each primitive
+  std::map<std::string_view, std::vector<ObjectId>> members_;  ///< of each group
 };
 
 }  // namespace duet::policy

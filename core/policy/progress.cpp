@@ -105,7 +105,8 @@ void Progress::spread_doubt() {
     for (const std::size_t i : picture_.start_order) {
       const Resource& resource = picture_.resources[i];
       if (is_doubtful(i)) continue;
-      if (std::ranges::any_of(resource.before, by_order) || std::ranges::any_of(resource.colocations, by_colocation)) {
+      if (std::ranges::any_of(resource.before, by_order) || std::ranges::any_of(resource.colocations, by_colocation) ||
+          (resource.beside && is_doubtful(*resource.beside))) {
         resources_[i].doubtful = more = true;
       }
     }

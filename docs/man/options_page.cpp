@@ -80,6 +80,7 @@ int main() {
         "warning of the health, and a failover goes there all the same.",
         duet::MetaScope::readiness);
   table("FLOATING ADDRESSES", "A meta attribute of a single resource; it is not inherited.", duet::MetaScope::address);
+  table("META ATTRIBUTES OF GROUPS", "Only the group's own setting counts.", duet::MetaScope::group);
   table("META ATTRIBUTES OF CLONES",
         "Set in *duet resource clone* and *duet resource promotable*, or with *duet resource meta* _CLONE-ID_. A clone "
         "also takes the meta attributes of resources, and passes them on to what it contains.",

@@ -3,6 +3,7 @@
 #include "platform/net/netlink.hpp"
 
 #include <linux/netlink.h>
+#include <poll.h>
 #include <sys/socket.h>
 #include <sys/time.h>
 
@@ -18,7 +19,9 @@ constexpr std::size_t header_size = sizeof(nlmsghdr);
 constexpr std::size_t attribute_header = sizeof(nlattr);
 /// The kernel fills dump datagrams up to 32 KiB and never more (netlink_dump()).
 constexpr std::size_t receive_size = 32 * 1024;
-constexpr int dump_attempts = 5;
+/// Each change of a table interrupts its readers, and a hundred agents may change it at once. The pauses between the
+/// attempts grow by 1 ms each, to about 2 s in all.
+constexpr int dump_attempts = 64;
 
 constexpr std::size_t aligned(std::size_t size) {
   return (size + 3U) & ~std::size_t{3};
@@ -215,6 +218,7 @@ Result<void> NetlinkSocket::dump(NetlinkMessage& message, std::string_view what,
     const auto end = read_dump(what, each);
     if (!end) return tl::unexpected{end.error()};
     if (*end == DumpEnd::complete) return {};
+    poll(nullptr, 0, attempt);
   }
   return fail(Errc::try_again, std::string{what}, "the tables changed during each attempt to read them");
 }

@@ -104,3 +104,30 @@ def test_address_stays_while_the_preferred_instance_fails(c):
         expect(VIP not in changes, changes)
         c.sh("server1", f"sed -i /blance/d {CONFIG}")
         _wait_page(c, "server1")
+
+
+def test_addresses_without_order(c):
+    """A group of addresses with ordered=false loses only the deleted one, and follows a standby and a power cut."""
+    def held(name):
+        return c.sh(name, "ip -o address show to 10.77.0.192/26").count("inet ")
+
+    c.ready("server1")
+    c.sh("server1", "set -e; for n in $(seq 201 240); do duet resource create ip$n ocf:duet:IPaddr2 ip=10.77.0.$n "
+                    "cidr_netmask=24 --group many; done; duet resource meta many ordered=false;"
+                    "duet constraint colocation add many with hagroup", timeout=240)
+    c.wait(lambda: held("server1") == 40, 60, "all addresses are on server1", 0.3)
+    c.wait_settled()
+    stops = "journalctl -q -u duet-execd | grep -c 'stop of ip240'"
+    before = c.sh("server1", stops, check=False)
+    c.sh("server1", "ip address del 10.77.0.201/24 dev eth0")
+    c.wait(lambda: held("server1") == 40, 30, "the deleted address is back", 0.3)
+    expect(c.sh("server1", stops, check=False) == before, "a later member was restarted too")
+    c.duet("server1", "resource cleanup")
+    c.duet("server1", "node standby server1 --wait=60")
+    expect((held("server1"), held("server4")) == (0, 40), "the addresses have not all moved")
+    c.duet("server1", "node unstandby server1 --wait=60")
+    expect(not c.failed_actions(), "an agent has failed beside the others")
+    expect("the longest gap between the peer's heartbeats was" in c.duet("server1", "doctor --output-format json",
+                                                                         check=False).stdout, "doctor names no gap")
+    c.server4.crash()
+    c.wait(lambda: held("server1") == 40, 60, "server1 has taken all addresses over", 0.3)

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
 #include "core/model/without_effect.hpp"
 
@@ -23,9 +24,10 @@ class Collector {
 
   std::vector<Requirement> run() {
     for (const Group& group : config_.groups) {
-      for (std::size_t k = 1; k < group.members.size(); ++k) {
+      const std::vector<ObjectId> members = chained_members(config_, group);
+      for (std::size_t k = 1; k < members.size(); ++k) {
         for (const bool promoted : {false, true}) {
-          add(Kind::together, group.id, {group.members[k], promoted}, {group.members[k - 1], promoted});
+          add(Kind::together, group.id, {members[k], promoted}, {members[k - 1], promoted});
         }
       }
     }
@@ -50,7 +52,7 @@ class Collector {
 
   void add_order(const OrderConstraint& item) {
     const auto brings_up = [](OrderAction one) { return one == OrderAction::start || one == OrderAction::promote; };
-    if (item.kind != OrderKind::mandatory || repeats_group(config_, item)) return;
+    if (item.kind != OrderKind::mandatory || is_implied_by_group(config_, item)) return;
     if (!brings_up(item.first_action) || !brings_up(item.then_action)) return;
     const std::size_t begin = found_.size();
     add(Kind::after, item.id, {item.then, item.then_action == OrderAction::promote},
@@ -65,11 +67,14 @@ class Collector {
 
   void add(Kind kind, std::string_view source, Side follower, Side leader) {
     std::vector<ObjectId> following = primitives_of(config_, follower.id);
-    if (kind == Kind::after && !following.empty()) following.resize(1);  // the other members come after the first
+    const Group* group = following.empty() ? nullptr : config_.group_of(following.front());
+    if (kind == Kind::after && group != nullptr && is_ordered(*group))
+      following.resize(1);  // the other members come after the first
     for (const ObjectId& leading : primitives_of(config_, leader.id)) {
       const std::vector<std::size_t> leaders = indexes(leading, leader.promoted);
       if (leaders.empty()) continue;
       for (const ObjectId& id : following) {
+        if (id == leading && follower.promoted == leader.promoted) continue;  // a member and its own group
         for (const std::size_t i : indexes(id, follower.promoted)) found_.push_back({kind, source, i, leaders});
       }
     }

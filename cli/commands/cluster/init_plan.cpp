@@ -10,9 +10,11 @@
 #include "cli/commands/cluster/init_on_both.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/tickle.hpp"
+#include "core/model/ties.hpp"
 #include "core/xvm/address.hpp"
 
 namespace duet::cli {
@@ -160,6 +162,11 @@ class InitPlanner {
       return conflict(fmt::format("{} is in group {}, not in {}", known->id, group->id, group_),
                       "a second group needs an address and a service of its own");
     }
+    if (related_primitives(config_, {known->id}).size() > 1) {
+      return conflict(
+          fmt::format("{} is in no group, and init does not rearrange what constraints tie together", known->id),
+          "change the resources themselves; see: duet help resource");
+    }
     return conflict(fmt::format("{} exists, but is in no group", known->id),
                     fmt::format("first: duet resource group add {} {}", group_, known->id));
   }
@@ -262,9 +269,11 @@ class InitPlanner {
     if (auto good = check_conversion(view_, *group, service_id_); !good) return good;
     plan_.steps.push_back({{"resource", "group", "remove", group_, service_id_}, GroupRemove{group_, {service_id_}}});
     // The service has inherited the group's meta attributes so far.
+    Attributes meta = group->meta;
+    for (const char* not_inherited : {"ordered", members_ordered_name}) meta.erase(not_inherited);
     std::vector<std::string> words{"resource", "clone", service_id_};
-    for (const auto& [name, value] : group->meta) words.push_back(fmt::format("{}={}", name, value));
-    plan_.steps.push_back({std::move(words), CreateClone{Clone{service_id_ + "-clone", service_id_, group->meta}}});
+    for (const auto& [name, value] : meta) words.push_back(fmt::format("{}={}", name, value));
+    plan_.steps.push_back({std::move(words), CreateClone{Clone{service_id_ + "-clone", service_id_, meta}}});
     plan_.converted = service_id_;
     for (const ObjectId& id : group->members) {
       if (!is_address(id) || config_.primitive(id)->parameters.contains("drain_ms")) continue;

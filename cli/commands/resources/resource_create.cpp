@@ -22,6 +22,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
 
@@ -295,7 +296,8 @@ Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
   }
   std::vector<ConfigEdit> edits;
   if (primitive != nullptr) edits = replace_first(*primitive, words.operations, update->operations);
-  edits.emplace_back(UpdateResource{id, words.parameters, words.meta, std::move(update->operations)});
+  Attributes meta = config.group(id) != nullptr ? with_member_order(words.meta) : words.meta;
+  edits.emplace_back(UpdateResource{id, words.parameters, std::move(meta), std::move(update->operations)});
   return submit(shell, call, {.body = std::move(edits), .goal = goal_of(config, id)});
 }
 
@@ -306,6 +308,7 @@ Outcome<Exit> resource_meta(Shell& shell, const Invocation& call) {
   if (auto found = need((*view)->effective, id, Wanted::resource); !found) return tl::unexpected(found.error());
   auto meta = parse_attributes(call.args_from(1));
   if (!meta) return tl::unexpected(meta.error());
+  if ((*view)->effective.group(id) != nullptr) meta = with_member_order(*meta);
   std::vector<ConfigEdit> edits{UpdateResource{id, {}, std::move(*meta), {}}};
   return submit(shell, call, {.body = std::move(edits), .goal = goal_of((*view)->effective, id)});
 }

@@ -9,6 +9,7 @@
 #include "cli/words/tags.hpp"
 #include "cli/words/words.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/group_order.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/members.hpp"
 #include "core/model/option_tables.hpp"
@@ -100,12 +101,12 @@ Attributes cib_meta(CibReading& reading, const XmlElement& element) {
   };
   if (meta.contains("remote-node")) refuse("remote-node", "duet has no guest nodes");
   if (meta.contains("container")) refuse("container", "the failure of one resource cannot restart another");
-  for (const char* name : {"ordered", "collocated"}) {
-    if (element.name != "group" || !meta.contains(name)) continue;
-    if (parse_bool(meta[name]) == false) refuse(name, "a group is always ordered and on one node; use constraints");
-    meta.erase(name);
-  }
-  return meta;
+  if (element.name != "group") return meta;
+  if (parse_bool(meta["collocated"]) == false) refuse("collocated", "a group is always on one node; use constraints");
+  meta.erase("collocated");
+  if (parse_bool(meta["ordered"]) != false) meta.erase("ordered");
+  meta.erase(members_ordered_name);  // left by a hand-back; Pacemaker has followed `ordered` since
+  return with_member_order(std::move(meta));
 }
 
 /// Moves meta attributes out of the parameters, where Pacemaker 1.1 also accepts them.

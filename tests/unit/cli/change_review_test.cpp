@@ -64,7 +64,8 @@ TEST_CASE("review: a stored value that cannot be read blocks no other change", "
 
 TEST_CASE("review: an option without effect warns, also in a dry run", "[cli][review]") {
   for (const std::string line :
-       {"resource meta haproxy allow-migrate=true", "resource meta hagroup ordered=false",
+       {"resource meta haproxy allow-migrate=true", "resource meta VIP ordered=false",
+        "resource meta VIP members-ordered=false", "resource defaults update members-ordered=false",
         "resource meta VIP timeout=60", "resource meta VIP interleave=true", "resource op add VIP promote timeout=10s",
         "resource op add VIP stop enabled=false", "resource op add VIP start role=Stopped",
         "resource op add VIP monitor interval=7s interval-origin=02:00",

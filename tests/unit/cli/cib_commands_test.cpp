@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // import, simulate --cib, and the way of pcs scripts: cluster cib, -f, cib-push.
+#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "cli/commands/pacemaker/other_names.hpp"
 #include "cli/words/words.hpp"
+#include "core/model/group_order.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/cib_samples.hpp"
 #include "tests/unit/cli/fixture.hpp"
@@ -283,6 +285,32 @@ TEST_CASE("import: a rule does not matter for properties that have no effect", "
                              "' value='10s'/></cluster_property_set></crm_config>")};
   FakeDaemon daemon;
   CHECK(duet(daemon, "import " + file.path()).code == (name == "cluster-delay" ? 0 : 1));
+}
+
+TEST_CASE("group order: ordered=false counts if it is typed, but not if it was stored earlier", "[cli]") {
+  Script script;
+  const auto has_order = [&] { return is_ordered(*script.config().group("hagroup")); };
+  script.run("resource meta hagroup ordered=false members-ordered=");
+  script.run("resource meta hagroup priority=1");
+  CHECK(has_order());
+  CHECK(typed_meta(*script.config().group("hagroup")).at(members_ordered_name).empty());
+  const std::string command = GENERATE("resource meta hagroup", "resource update hagroup meta");
+  CHECK_THAT(script.run(command + " ordered=false").err, Catch::Contains("haproxy starts and stops together"));
+  CHECK_FALSE(has_order());
+  CHECK(duet(script.daemon, command + " ordered=flase").code == 64);
+  CHECK(script.run(command + " ordered=").err.empty());
+  CHECK(has_order());
+}
+
+TEST_CASE("import: a group keeps its ordered=false", "[cli][cib]") {
+  const std::string ordered = GENERATE("true", "false");
+  const PlanFile cib{cib_of("<crm_config>" + pair_xml("cluster_property_set", "stonith-enabled", "false") +
+                            "</crm_config><resources><group id='g'>" + dummy_xml("a") + dummy_xml("b") +
+                            pair_xml("meta_attributes", "ordered", ordered) + "</group></resources>")};
+  Script script;
+  script.run("import " + cib.path() + " " + script.copy.path());
+  const auto group = nlohmann::json::parse(std::ifstream{script.copy.path()})["groups"].at(0);
+  CHECK(group["meta"].value(members_ordered_name, "true") == ordered);
 }
 
 TEST_CASE("import: the guides' DLM clone carries over, unless fencing is disabled", "[cli][cib]") {

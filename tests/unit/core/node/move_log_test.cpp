@@ -170,4 +170,15 @@ TEST_CASE("move log: a start after a disable is no move, and a move that was giv
   }
 }
 
+TEST_CASE_METHOD(Moving, "moves: a group without order has arrived when its slowest member has", "[node]") {
+  change({UpdateResource{"hagroup", {}, {{"members-ordered", "false"}}, {}}});
+  node(other).hanging = {"VIP start"};
+  change({SetNodeAttributes{{active}, {{"standby", "on"}}}});
+  CHECK(runs_on("haproxy") == other);
+  CHECK(records(other).empty());
+  let_go(other);
+  advance(2s);
+  CHECK(records(other).size() == 1);
+}
+
 }  // namespace duet::test::moves

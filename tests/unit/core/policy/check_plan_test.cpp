@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "core/model/group_order.hpp"
 #include "core/policy/forecast.hpp"
 #include "tests/unit/core/policy/helpers.hpp"
 #include "tests/unit/core/policy/random_cluster.hpp"
@@ -112,13 +113,17 @@ TEST_CASE("check_plan: a leader that should make room is found", "[policy]") {
 TEST_CASE("check_plan: the plans of random clusters pass, and leave no operation waiting", "[policy][S14]") {
   const char* const asked = std::getenv("DUET_PLAN_CASES");
   const std::uint64_t cases = asked == nullptr ? 5000 : std::stoull(asked);
+  const bool unordered = GENERATE(false, true);
   std::uint64_t valid = 0;
   for (std::uint64_t seed = 1; seed <= cases; ++seed) {
     const RandomCluster cluster{seed};
     INFO("seed " << seed << "\n" << cluster.text());
-    const PolicyCase input = Scene::parse(cluster.text());
+    PolicyCase input = Scene::parse(cluster.text());
     if (std::ranges::any_of(validate(input.config), [](const auto& finding) { return finding.is_error(); })) continue;
     ++valid;
+    CAPTURE(unordered);
+    if (unordered && input.config.groups.empty()) continue;
+    if (unordered) input.config.groups.front().meta[members_ordered_name] = "false";
     CHECK(plan_faults(input) == std::vector<std::string>{});
     if (cluster.has_trouble()) continue;
     const ClusterState end = forecast({input.config, input.state, true, {}}).end;
