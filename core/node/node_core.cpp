@@ -234,6 +234,7 @@ void NodeCore::Impl::executor_replied(const ExecReply& reply) {
     resources.retries.checks_reported(*fitness);
     return members.fitness.executor_reported(*fitness);
   }
+  if (std::holds_alternative<RunBegun>(reply)) return members.fitness.executor_began_run();
   const auto* ended = std::get_if<RunEnded>(&reply);
   if (ended == nullptr) return;
   if (node::FenceRuns::is_fence_run(ended->run)) {

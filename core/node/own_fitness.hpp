@@ -27,6 +27,10 @@ class OwnFitness : public Component {
         dlm_{dlm} {}
 
   void executor_reported(const Fitness& fitness);
+  /// An executor that works through a long queue of operations reports late, but it is not silent.
+  void executor_began_run() {
+    if (executor_heard_) executor_heard_ = now();
+  }
   void disks_checked(const Fitness& fitness) { of_disks_ = fitness; }
   /// May end the process.
   void poll();

@@ -24,6 +24,17 @@ struct SickPair : Serving {
 
 }  // namespace
 
+TEST_CASE_METHOD(Serving, "fitness: an executor that keeps beginning operations is not silent", "[node]") {
+  step(active, ExecReplied{Fitness{}});
+  for (int second = 0; second < 6; ++second) {
+    advance(1s);
+    step(active, ExecReplied{RunBegun{1}});
+  }
+  CHECK_FALSE(state(other).node(active).fitness.lacks(Ability::execute));
+  advance(5s);
+  CHECK(state(other).node(active).fitness.lacks(Ability::execute));
+}
+
 TEST_CASE("fitness: nothing moves to an unfit node until it is fit, and nothing leaves one", "[node][PM29]") {
   SickPair pair;
   const DisksChecked full{{{{Ability::start, "/run is full", false, Shortage::space}}}};
