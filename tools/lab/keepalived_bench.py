@@ -23,7 +23,7 @@ CONF = """vrrp_instance web {{
     virtual_ipaddress {{
         {address}
     }}
-}}
+{instance}}}
 """
 
 
@@ -36,11 +36,12 @@ class KeepalivedPair:
     def __init__(self, lab: Lab) -> None:
         self.lab = lab
 
-    def up(self, journal: Journal, _build_dir: str) -> None:
-        """Starts a new lab with keepalived and no cluster manager."""
+    def up(self, journal: Journal, _build_dir: str, instance: str = "") -> None:
+        """Starts a new lab with keepalived and no cluster manager. `instance`: more lines for the VRRP instance."""
         self.lab.up(journal, "keepalived", None, cluster=False, files=example.files())
         for priority, node in zip((101, 100), self.lab.nodes.values()):
-            node.write("/etc/keepalived/keepalived.conf", CONF.format(priority=priority, address=f"{VIP}/{PREFIX}"))
+            node.write("/etc/keepalived/keepalived.conf",
+                       CONF.format(priority=priority, address=f"{VIP}/{PREFIX}", instance=instance))
             node.run(["systemctl", "enable", "--now", "haproxy", "keepalived"])
 
 
