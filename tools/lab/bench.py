@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The same service on the same two nodes under Duet and under Pacemaker, measured by the same client."""
 
+import collections
 import contextlib
 import os
 import statistics
@@ -149,11 +150,18 @@ class Bench:
     def __init__(self, lab, pair, progress):
         self.lab, self.pair, self.progress = lab, pair, progress
         self.results = {}
+        self.remarks = {}
 
     def note(self, name, value):
         """One measured value."""
         self.results.setdefault(name, []).append(value)
         self.progress.say(f"{self.pair.name}: {name}: {value:.3f}")
+
+    def remark(self, name: str, text: str) -> None:
+        """Counts an outcome that a value cannot tell."""
+        self.results.setdefault(name, [])
+        self.remarks.setdefault(name, collections.Counter())[text] += 1
+        self.progress.say(f"{self.pair.name}: {name}: {text}")
 
     def tool(self, node, *words, timeout=120):
         """duet or pcs on a node."""
@@ -485,4 +493,4 @@ class Bench:
 
 def medians(results):
     """{name: (median, worst, count)}."""
-    return {name: (statistics.median(values), max(values), len(values)) for name, values in results.items()}
+    return {name: (statistics.median(values), max(values), len(values)) for name, values in results.items() if values}
