@@ -92,7 +92,8 @@ def _create_group(node: Node) -> None:
     config["resources"] += members
     config["groups"].append({"id": "many", "members": [member["id"] for member in members], "meta": {}})
     node.write("/root/many.json", json.dumps(config))
-    node.sh("duet config restore /root/many.json --yes", timeout=LIMIT)
+    # The check for another holder would take a second for each address.
+    node.sh("duet config restore /root/many.json --yes --skip-check=address", timeout=LIMIT)
 
 
 def addresses(bench: Bench, journal: Journal, build_dir: str, rounds: int) -> None:
