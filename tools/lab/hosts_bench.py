@@ -1,12 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """The loss of the active node where each node has a host of its own, which stays up."""
 
+import json
 import os
 
 from . import fencehost
 from .bench import Bench
 from .journal import Journal
+from .lab import Lab
 from .node import Node
+from .settings import LabError
 
 FAULTS = {"power cut": Node.crash, "cable pulled": Node.unplug, "frozen": Node.freeze}
 DELAY = "5s"  # Duet's default
@@ -27,13 +30,29 @@ def _give_each_host_a_key(bench: Bench, journal: Journal) -> None:
     bench.tool("server1", "stonith", "delete", "vmfence")
 
 
+def shorten_delay(lab: Lab) -> str:
+    """Sets the fencing delay that a crash test of each node names, and returns it. The nodes must be paired."""
+    first, second = lab.nodes.values()
+    named = []
+    for observer, target in ((first, second), (second, first)):
+        observer.sh("duet status wait 60", timeout=90)
+        report = observer.sh(f"duet crash-test {target.name} --method=freeze --yes --output-format=json", timeout=180)
+        named.append(json.loads(report)["drills"][0]["shortest_safe_delay_ms"])
+    if not all(named):  # a delay of 0 would turn the slots off
+        raise LabError("a crash test has named no fencing delay")
+    delay = f"{max(named) // 1000}s"
+    second.sh(f"duet property set priority-fencing-delay={delay}")
+    return delay
+
+
 def _measure(bench: Bench, setting: str, rounds: int) -> None:
     for name, harm in list(FAULTS.items()) * rounds:
         bench.node_lost(f"two hosts, {setting}: {name}", harm)
 
 
 def two_hosts(bench: Bench, journal: Journal, build_dir: str, rounds: int) -> None:
-    """Measures each fault with Duet's fencing delay, and Pacemaker also without it: a split can then kill both."""
+    """Measures each fault with Duet's fencing delay, and Pacemaker also without it: a split can then kill both.
+    Duet is also measured with the delay that its crash test names."""
     bench.pair.up(journal, build_dir, two_hosts=True)
     _give_each_host_a_key(bench, journal)
     if bench.pair.tool == "pcs":
@@ -42,3 +61,6 @@ def two_hosts(bench: Bench, journal: Journal, build_dir: str, rounds: int) -> No
         bench.tool("server1", "resource", "meta", "hagroup", "priority=1")
         bench.tool("server1", "property", "set", f"priority-fencing-delay={DELAY}")
     _measure(bench, f"fencing delay {DELAY}", rounds)
+    if bench.pair.tool == "duet":
+        bench.settled()
+        _measure(bench, f"fencing delay {shorten_delay(bench.lab)}, as crash-test names it", rounds)

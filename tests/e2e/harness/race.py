@@ -72,6 +72,21 @@ def run(c, active, second_link=None, power_offs=None, may_lose=False):
     return result
 
 
+@contextlib.contextmanager
+def loaded(c, loops):
+    """Within the block, so many busy loops run as a service in each node. A node that is fenced boots without them."""
+    nodes = c.nodes.values() if loops else ()
+    for node in nodes:
+        node.run(["systemd-run", "--collect", "--unit=busy", "--property=RuntimeMaxSec=300", "sh", "-c",
+                  "while :; do :; done & " * loops + "wait"])
+    try:
+        yield
+    finally:
+        for node in nodes:
+            if node.is_on():
+                node.sh("systemctl stop busy", check=False)
+
+
 def _judge_lost(c, result, boots):
     """The active node was powered off, so the other one serves."""
     winner = c.other(result.active)
