@@ -4,8 +4,9 @@
 import time
 from pathlib import Path
 
-from harness.runner import expect
+from harness.runner import expect, figure
 from lab.build import ROOT
+from lab.settings import BACKENDS
 
 FRONT = "10.77.0.101"
 LIST = "/etc/duet/readiness.conf"
@@ -32,9 +33,7 @@ def _leave_server1(c):
     c.duet("server1", "resource clear front")
 
 
-def test_group_and_notify_scripts(c):
-    """virtual_ipaddress, vrrp_sync_group and virtual_routes move together. A failing notify script stops nothing."""
-    _create_front(c)
+def _install_notify_unit(c):
     for node in c.nodes.values():
         node.sh("mkdir -p /etc/keepalived; rm -f /run/notified")
         node.write("/etc/keepalived/notify.sh",
@@ -42,6 +41,12 @@ def test_group_and_notify_scripts(c):
         node.write("/etc/systemd/system/vip-notify.service",
                    Path(ROOT, "examples/from-keepalived/vip-notify.service").read_bytes())
         node.sh("systemctl daemon-reload")
+
+
+def test_group_and_notify_scripts(c):
+    """virtual_ipaddress, vrrp_sync_group and virtual_routes move together. A failing notify script stops nothing."""
+    _create_front(c)
+    _install_notify_unit(c)
     c.duet("server1", "resource group add public front")
     for member in ("front6 ocf:duet:IPaddr2 ip=fd77::101 cidr_netmask=128 nic=eth0",
                    "way ocf:heartbeat:Route destination=10.90.0.0/16 device=eth0", "notify systemd:vip-notify"):
@@ -54,6 +59,30 @@ def test_group_and_notify_scripts(c):
             expect((part in network) == (name == "server4"), f"{part} on {name}: {network}")
         expect(c.sh(name, "cat /run/notified") == calls, c.sh(name, "cat /run/notified"))
     expect(not c.failed_actions(), c.text_status("server1"))
+
+
+def test_fault_and_stop_are_told(c):
+    """notify_fault, notify_stop and smtp_alert: the unit stops, and an alert names the recipient and the event."""
+    def wait_told(calls, alert):
+        c.wait(lambda: c.sh("server1", "cut -d' ' -f1 /run/notified").split() == calls, 30, f"the calls {calls}", 0.3)
+        c.wait(lambda: any(f"ops@example.org {alert}" in c.sh(name, "cat ~duet-alert/told", check=False)
+                           for name in c.nodes), 30, f"the alert '{alert}'", 0.3)
+
+    _create_front(c)
+    _install_notify_unit(c)
+    for node in c.nodes.values():
+        node.write("/usr/local/bin/tell", "#!/bin/sh\necho $CRM_alert_recipient $CRM_alert_node $CRM_alert_rsc "
+                                          "$CRM_alert_task $CRM_alert_rc >>$HOME/told\n", 0o755)
+    for words in ("alert create id=tell path=/usr/local/bin/tell", "alert recipient add tell value=ops@example.org",
+                  "resource group add public front",
+                  "resource create notify systemd:vip-notify --group public --wait=30"):
+        c.duet("server1", words)
+    c.sh("server1", f"ip address del {FRONT}/32 dev eth0")
+    wait_told(["MASTER", "BACKUP", "MASTER"], "server1 front monitor 7")
+    c.duet("server1", "cluster stop --yes")
+    wait_told(["MASTER", "BACKUP"] * 2, "server4 front start 0")
+    c.duet("server1", "cluster start --wait=60")
+    c.duet("server4", "alert remove tell")
 
 
 def test_preemption(c):
@@ -72,7 +101,8 @@ def test_preemption(c):
 
 
 def test_tracked_script(c):
-    """vrrp_script: one that is unlisted or unsafe only warns; one that fails or hangs moves the address."""
+    """vrrp_script: one that is unlisted or unsafe only warns; one that fails or hangs moves the address.
+    script_user: it runs as root."""
     def wait_said(words):
         c.wait(lambda: words in c.text_status("server1"), 30, f"the status says '{words}'", 0.3)
 
@@ -86,7 +116,7 @@ def test_tracked_script(c):
     c.duet("server1", "constraint colocation add front with track-clone")
     wait_said("has no line 'test alive PROGRAM'")
     for name in c.nodes:
-        write_script(name, 'echo "$1"')
+        write_script(name, '[ "$(id -u)" = 0 ] && echo "$1"')
         c.sh(name, f"echo 'test alive /root/alive well' >>{LIST}")
     c.wait_settled()
     write_script("server1", "touch /run/unsafe", 0o777)
@@ -102,6 +132,26 @@ def test_tracked_script(c):
     _wait_held(c, None)
     for name in c.nodes:
         c.sh(name, f"sed -i '/^test alive/d' {LIST}")
+
+
+def test_tracked_url_and_rise(c):
+    """A vrrp_script that asks a URL, and rise: the instance that keeps failing is stopped. It returns after the
+    failure-timeout, and the address follows after the failback-delay."""
+    server = BACKENDS["web2"]
+    _create_front(c)
+    c.duet("server1", f"resource create ask ocf:heartbeat:Dummy op monitor interval=10s meta check-url=http://{server}/"
+                      " check-interval=500ms check-timeout=2s check-failures=2 check-start-period=0s clone --wait=30")
+    c.duet("server1", "constraint colocation add front with ask-clone 20")
+    c.duet("server1", "resource meta front failback-delay=5s")
+    c.wait_settled()
+    c.sh("server1", f"ip route add unreachable {server}")
+    _wait_held(c, "server4")
+    c.wait(lambda: "Stopped: [ server1 ]" in c.duet("server1", "status").stdout, 60, "the instance is stopped", 0.3)
+    c.sh("server1", f"ip route del unreachable {server}")
+    began = time.monotonic()
+    c.duet("server1", "resource meta ask-clone failure-timeout=2s")
+    _wait_held(c, "server1")
+    expect(time.monotonic() - began >= 5, "the address has returned early")
 
 
 def test_tracked_interface(c):
@@ -120,3 +170,23 @@ def test_tracked_interface(c):
     c.duet("server1", "resource delete back-clone")
     for name in c.nodes:
         c.sh(name, "ip link delete back0; rm /usr/sbin/arping")
+
+
+def test_heartbeat(c):
+    """unicast_src_ip and unicast_peer: the heartbeat uses the given addresses. advert_int: by default, a node is lost
+    after about three seconds of silence."""
+    for name, address in zip(c.nodes, ("10.78.0.1", "10.78.0.4")):
+        c.sh(name, f"ip address add {address}/24 dev eth0")
+    c.duet("server1", f"cluster auth server4 --token={c.duet('server4', 'token').stdout.strip()}")
+    c.duet("server1", "cluster setup Pair server1 addr=10.78.0.1 server4 addr=10.78.0.4 --start --wait")
+    c.wait_online()
+    cut = c.now()
+    c.sh("server4", "nft 'table ip cut { chain in { type filter hook input priority 0; "
+                    "ip saddr 10.78.0.1 ip daddr 10.78.0.4 drop; }; }'")
+    c.wait(lambda: " left: " in c.sh("server4", "journalctl -q -u corosync"), 30, "server1 is lost", 0.3)
+    silence = c.lost_member("server4", cut) - cut
+    expect(silence > 2.5, f"server1 was lost after {silence:.1f} s")
+    figure("silence until a node is lost", silence, 4)
+
+
+test_heartbeat.machines = True
