@@ -10,7 +10,7 @@ from unittest import mock
 
 from lab.build import ROOT
 from lab.settings import LabError
-from soaking import actions, disk, judges, kinds, schedule
+from soaking import actions, disk, judges, kinds, observer, schedule
 from soaking.record import Answer, Applied, Event, Record, Span
 
 
@@ -37,6 +37,11 @@ class Judges(unittest.TestCase):
         self.border("twice", dict(steps=[step("second-copy")], doubles={"haproxy": [Span(11, 99)]}), dict(steps=[]),
                     dict(doubles={"haproxy": [Span(11, 101)]}), dict(doubles={"haproxy": [Span(9, 99)]}),
                     dict(doubles={"10.77.0.100": [Span(11, 99)]}))
+
+    def test_only_haproxy_may_run_twice_and_only_as_a_clone(self):
+        always = ["10.77.0.100", "10.77.0.101", "10.88.0.100", "the primary"]
+        self.assertCountEqual(observer.exclusive(on_both=True), always)
+        self.assertCountEqual(observer.exclusive(on_both=False), [*always, "haproxy"])
 
     def test_rows_may_be_stored_without_acknowledgement_but_not_the_reverse(self):
         self.border("lost-write", dict(acknowledged=[1, 2], stored=[1, 2, 3]), dict(stored=[1, 3]), dict(stored=[]))
@@ -189,7 +194,7 @@ class Schedules(unittest.TestCase):
             self.assertEqual(schedule.parse(separator.join(map(str, drawn(3)))), drawn(3))
 
     def test_the_second_step_begins_while_the_first_lasts(self):
-        for _, (first, second) in drawn(4):
+        for _, (first, second), _ in drawn(4):
             self.assertLess(second.at, first.at + (first.seconds or 2))
 
     def test_each_fault_comes_early_and_each_command_in_time(self):
@@ -198,6 +203,10 @@ class Schedules(unittest.TestCase):
         rounds = [plan for plan in drawn(5) if plan.steps[-1].kind != "promise"]
         self.assertLessEqual(set(kinds.FAULTS), names(len(kinds.FAULTS)))
         self.assertEqual(set(kinds.FAULTS | kinds.COMMANDS | kinds.ROUTINE), names(500))
+
+    def test_both_arrangements_come_early(self):
+        for seed in range(50):
+            self.assertEqual({plan.on_both for plan in drawn(seed, 6)}, {False, True})
 
     def test_a_host_fails_only_where_there_are_two(self):
         drawn = {step.kind for one in itertools.islice(schedule.draw(1, True), 500) for step in one.steps}
@@ -209,7 +218,8 @@ class Schedules(unittest.TestCase):
     def test_mistakes_are_named(self):
         for text, words in (("", "no round"), ("web=primary", "no round"), ("0:move@primary", "no round"),
                             ("web=primary 0:move@server1", "no step"), ("web=primary 0:melt@primary", "unknown kind"),
-                            ("web=primary 0:cut@primary", "needs a duration"),
+                            ("web=primary 0:cut@primary", "needs a duration"), ("web=primary on-both", "no round"),
+                            ("web=primary on-both 0+5:second-copy@replica", "leave out on-both"),
                             ("web=primary 0+5:move@primary", "has no duration")):
             with self.subTest(text), self.assertRaisesRegex(schedule.ScheduleError, words):
                 schedule.parse(text)

@@ -96,22 +96,23 @@ class _Soak:
         self.folder.mkdir(parents=True)
         usable = False
         for number, plan in enumerate(rounds, 1):
-            if not usable:
-                self._build()
+            self._prepare(plan, usable)
             failed_by = self._round(number, plan)
             if failed_by and not keep_going:
                 return
             usable = not failed_by & {"recovery", "lost-write"}
 
-    def _build(self) -> None:
-        print("building the pair ...", flush=True)
+    def _prepare(self, plan: Round, usable: bool) -> None:
         began = time.time()
         try:
-            self.pair.build()
+            if not usable:
+                print("building the pair ...", flush=True)
+                self.pair.build()
+                self.seen["pairs built"] += 1
+            self.pair.arrange(plan.on_both)
         except LabError as error:
             self.pair.keep_evidence(self.folder / "set-up", began)
-            raise LabError(f"the pair could not be built: {error}; see {self.folder}/set-up") from error
-        self.seen["pairs built"] += 1
+            raise LabError(f"the pair could not be set up: {error}; see {self.folder}/set-up") from error
 
     def _round(self, number: int, plan: Round) -> set[str]:
         """Plays one round and returns the names of the judges that it failed."""
@@ -122,7 +123,7 @@ class _Soak:
         findings = judges.judge(record)
         self.seen.update({"steps": len(record.steps), "steps skipped": len(record.skipped),
                           "fencings": len(record.fenced), "rows acknowledged": len(record.acknowledged) - rows,
-                          "stalls of this machine": len(record.stalls)})
+                          "stalls of this machine": len(record.stalls), "rounds with on-both": int(plan.on_both)})
         lines = [f"{'FAIL' if findings else 'PASS'}  {number}: {plan}", _outline(record, began),
                  *(f"`{answer.command}`: {answer.text[:200] or 'no answer'}"
                    for answer in record.commands if answer.status != 0),

@@ -25,6 +25,7 @@ class Kind(NamedTuple):
     services: tuple[str, ...] = ("web", "front", "database")  # the services that need what the step impairs
     only_starts: bool = False  # the step does not impair a service that already runs on its node
     leaves: bool = False  # the step's node leaves the cluster
+    group_only: bool = False  # the step needs a node on which haproxy does not run
 
 
 _SICK = Kind(lasts=True, impairs=True, housekeeping=True)
@@ -32,16 +33,16 @@ _SICK_DISK = _SICK._replace(services=("database",))  # the database's agent stor
 _LOST = Kind(lasts=True, impairs=True, fence_after=2, delay=10)
 _BAD_LINK = Kind(lasts=True, impairs=True, fence_after=2, delay=30, place=Place.LINK)
 _WATCHDOG = 15  # WatchdogSec and TimeoutAbortSec of the daemons' units
+_DRIFT = Kind(lasts=True, impairs=True, services=("web", "front"))
 
 # These faults apply to the node that does not run the haproxy group.
-DRIFTS = dict.fromkeys(("break-config", "mask-unit", "take-port"),
-                       Kind(lasts=True, impairs=True, services=("web", "front")))
+DRIFTS = {"break-config": _DRIFT, "mask-unit": _DRIFT, "take-port": _DRIFT._replace(group_only=True)}
 FAULTS = {
     "kill-haproxy": Kind(),
     "stop-haproxy": Kind(lasts=True),
     "kill-postgres": Kind(impairs=True, services=("database",)),
     "delete-address": Kind(),
-    "second-copy": Kind(lasts=True),
+    "second-copy": Kind(lasts=True, group_only=True),
     "lose-carrier": Kind(lasts=True, impairs=True, services=("front",)),
     **DRIFTS,
     "kill-duetd": Kind(kills_duetd=True),

@@ -29,6 +29,11 @@ where exists (select from pg_stat_replication where sync_state = 'sync')
 and not exists (select from pg_stat_activity where wait_event = 'SyncRep') returning id) select count(*) from written"""
 
 
+def exclusive(on_both: bool) -> list[str]:
+    """What only one node may have in the arrangement."""
+    return [*_ADDRESSES.values(), "the primary", *([] if on_both else ["haproxy"])]
+
+
 class _Inside:
     """What the kernel shows of one node."""
 
@@ -149,11 +154,12 @@ class Observer:
                 self.record.went_down.append(Event(inside.node.name, at))
                 self.pair.disks[inside.node.name].thaw()
         active = [inside.active() for inside in insides]
-        both = active[0] & active[1]
+        watched = exclusive(self.pair.on_both)
+        both = active[0].intersection(active[1], watched)
         if both:  # a resource may have moved between the two samples, or its node may just have lost power
             alive = all(inside.init and procs.container_can_run(inside.init) for inside in insides)
             both &= insides[0].active() if alive else set()
-        for what in (*_ADDRESSES.values(), "haproxy", "the primary"):
+        for what in watched:
             self._note(self.record.doubles, what, at, what in both)
         reachable = any(FRONT_ADDRESS in found and inside.read("sys/class/net/svc0/carrier") == "1"
                         for inside, found in zip(insides, active))

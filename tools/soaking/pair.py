@@ -10,7 +10,7 @@ from lab import example, fencehost, procs
 from lab.database import Database
 from lab.lab import Lab
 from lab.node import Node
-from lab.settings import VIP, LabError
+from lab.settings import CLUSTER, PREFIX, VIP, LabError
 
 from . import disk
 from .software import Software
@@ -55,6 +55,7 @@ class Pair:
         self.disks = {node.name: disk.Disk(self.lab, node) for node in self.nodes}
         self.acknowledged: list[int] = []
         self.drifts: list[tuple[Node, str]] = []  # with the script that repairs each
+        self.on_both = False  # haproxy is a clone beside the group, instead of a member
 
     def build(self) -> None:
         """Builds the pair from scratch, replacing any existing nodes."""
@@ -72,9 +73,26 @@ class Pair:
             first.run(["duet", "cluster", "auth", second.name, f"--token={second.sh('duet token')}"])
         example.run(first, f"{example.IN_NODE}/cluster.sh", "duet")
         first.sh(_MORE_RESOURCES)
+        self.on_both = False
         self.database.set_up(synchronous=True)
         for node in self.nodes:
             node.sh("systemctl enable soak-rejoin duetd")
+        self._wait_healthy()
+
+    def arrange(self, on_both: bool) -> None:
+        """Changes the arrangement by creating its resources anew: a conversion would keep the address's agent."""
+        if on_both == self.on_both:
+            return
+        first, second = self.nodes
+        first.sh("duet resource delete hagroup --yes")
+        if on_both:
+            first.sh(f"duet init {CLUSTER} {second.name} --vip={VIP}/{PREFIX} --service=haproxy "
+                     "--check-url=http://127.0.0.2/alive --on-both --wait=40")
+        else:
+            first.sh("duet resource delete haproxy-clone --yes")
+            example.run(first, f"{example.IN_NODE}/cluster.sh", "duet")
+        first.sh(f"{_MORE_RESOURCES} --wait=40")
+        self.on_both = on_both
         self._wait_healthy()
 
     def down(self) -> None:

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Rounds of overlapping steps: drawn from a seed, printed as a line each, and read back."""
 
+import itertools
 import random
 import re
-from typing import Iterator, NamedTuple
+from typing import Collection, Iterator, NamedTuple
 
 from .judges import BOUNDS, OK_BEFORE_CUT
 from .kinds import COMMANDS, DRIFTS, FAULTS, HOST_FAULTS, KINDS, ROUTINE
@@ -11,6 +12,8 @@ from .kinds import COMMANDS, DRIFTS, FAULTS, HOST_FAULTS, KINDS, ROUTINE
 # Nodes are named by their database role when the round begins, so a round can be replayed without those before it.
 ROLES = ("primary", "replica")
 _NEED_THE_GROUP = ("kill-haproxy", "stop-haproxy", "delete-address", "restart-haproxy", "reload-haproxy")
+_ON_BOTH = "on-both"
+_FAULTS_IN_A_TURN = 2  # of one arrangement
 _STEP = re.compile(r"(\d{1,4})(?:\+(\d{1,4}))?:([a-z-]+)@(primary|replica)")
 
 
@@ -30,35 +33,51 @@ class Step(NamedTuple):
 
 
 class Round(NamedTuple):
-    """`web` is the node on which the haproxy group begins."""
+    """`web` is the node on which the haproxy group begins. With `on_both`, haproxy is a clone beside that group."""
     web: str
     steps: tuple[Step, ...]
+    on_both: bool = False
 
     def __str__(self) -> str:
-        return " ".join([f"web={self.web}", *map(str, self.steps)])
+        return " ".join([f"web={self.web}", *[_ON_BOTH] * self.on_both, *map(str, self.steps)])
 
 
 def draw(seed: int, two_hosts: bool = False) -> Iterator[Round]:
-    """Yields endless rounds of a fault and another step, in either order. All faults occur before one repeats.
-    Rounds in between test that a takeover works when the health is OK."""
+    """Yields endless rounds, in which the arrangements take turns. All faults occur before one repeats. Rounds in
+    between test that a takeover works when the health is OK."""
     dice = random.Random(seed)
     faults = FAULTS | HOST_FAULTS if two_hosts else FAULTS
-    while True:
-        for fault in dice.sample(sorted(faults), len(faults)):
+    next_faults = _shuffled(faults, dice)
+    for on_both in itertools.cycle(dice.sample([False, True], 2)):
+        for fault in itertools.islice(next_faults, _FAULTS_IN_A_TURN):
             others = ROUTINE if dice.random() < 0.25 else faults | COMMANDS
-            other = dice.choice([name for name in sorted(others) if not _conflict(name, fault)])
-            first, second = sorted(dice.sample([fault, other], 2), key=lambda name: not KINDS[name].lasts)
-            at = dice.randint(0, 6 if KINDS[first].lasts else 1)
-            # Only a fault that outlasts the bound shows whether the service returns without its repair.
-            beyond_bound = int(BOUNDS["web"] + KINDS[first].delay + KINDS[second].delay) + 5
-            overlap = beyond_bound if dice.random() < 0.4 else dice.randint(1, 12)
-            web, steps = dice.choice(ROLES), []
-            for begin, name in ((0, first), (at, second)):
-                seconds = at - begin + overlap + dice.randint(0, 3) if KINDS[name].lasts else 0
-                steps.append(Step(begin, seconds, name, _role_for(name, web, dice)))
-            yield Round(web, tuple(steps))
+            yield _fault_round(fault, others, on_both and not KINDS[fault].group_only, dice)
             if dice.random() < 0.25:
-                yield _promise_round(dice)
+                yield _promise_round(on_both, dice)
+
+
+def _shuffled(names: Collection[str], dice: random.Random) -> Iterator[str]:
+    while True:
+        yield from dice.sample(sorted(names), len(names))
+
+
+def _possible(names: Collection[str], on_both: bool) -> list[str]:
+    return [name for name in sorted(names) if not (on_both and KINDS[name].group_only)]
+
+
+def _fault_round(fault: str, others: Collection[str], on_both: bool, dice: random.Random) -> Round:
+    """A round of the fault and one of the other steps, in either order."""
+    other = dice.choice([name for name in _possible(others, on_both) if not _conflict(name, fault)])
+    first, second = sorted(dice.sample([fault, other], 2), key=lambda name: not KINDS[name].lasts)
+    at = dice.randint(0, 6 if KINDS[first].lasts else 1)
+    # Only a fault that outlasts the bound shows whether the service returns without its repair.
+    beyond_bound = int(BOUNDS["web"] + KINDS[first].delay + KINDS[second].delay) + 5
+    overlap = beyond_bound if dice.random() < 0.4 else dice.randint(1, 12)
+    web, steps = dice.choice(ROLES), []
+    for begin, name in ((0, first), (at, second)):
+        seconds = at - begin + overlap + dice.randint(0, 3) if KINDS[name].lasts else 0
+        steps.append(Step(begin, seconds, name, _role_for(name, web, dice)))
+    return Round(web, tuple(steps), on_both)
 
 
 def _role_for(kind: str, web: str, dice: random.Random) -> str:
@@ -67,12 +86,14 @@ def _role_for(kind: str, web: str, dice: random.Random) -> str:
     return web if kind in _NEED_THE_GROUP else dice.choice(ROLES)
 
 
-def _promise_round(dice: random.Random) -> Round:
+def _promise_round(on_both: bool, dice: random.Random) -> Round:
     """A round in which one fault lasts throughout. Either the health warns of it, or the takeover must work."""
     web, at = dice.choice(ROLES), dice.randint(1, 15)
-    kind = dice.choice([*DRIFTS, "lose-carrier", "hang-journal", "stop-helpers", "hang-dbus", "full-run", "full-disk"])
+    kind = dice.choice([*_possible(DRIFTS, on_both), "lose-carrier", "hang-journal", "stop-helpers", "hang-dbus",
+                        "full-run", "full-disk"])
     seconds = OK_BEFORE_CUT + int(BOUNDS["web"]) + 10
-    return Round(web, (Step(0, at + seconds, kind, _role_for(kind, web, dice)), Step(at, seconds, "promise", web)))
+    fault = Step(0, at + seconds, kind, _role_for(kind, web, dice))
+    return Round(web, (fault, Step(at, seconds, "promise", web)), on_both)
 
 
 def _conflict(one: str, other: str) -> bool:
@@ -88,12 +109,16 @@ def parse(text: str, two_hosts: bool = False) -> list[Round]:
     rounds = []
     for line in filter(str.strip, re.split(r"[;\n]", re.sub(r"#.*", "", text))):
         web, *steps = line.split()
+        if on_both := _ON_BOTH in steps:
+            steps.remove(_ON_BOTH)
         if web not in [f"web={role}" for role in ROLES] or not steps:
             raise ScheduleError(f"'{line.strip()}' is no round: write web=primary or web=replica, then the steps")
-        rounds.append(Round(web.removeprefix("web="), tuple(map(_parse_step, steps))))
+        rounds.append(Round(web.removeprefix("web="), tuple(map(_parse_step, steps)), on_both))
     if not rounds:
         raise ScheduleError("the schedule has no round; an example: web=primary 0:kill-haproxy@primary")
-    for step in (step for one in rounds for step in one.steps):
+    for step, on_both in ((step, one.on_both) for one in rounds for step in one.steps):
+        if on_both and KINDS[step.kind].group_only:
+            raise ScheduleError(f"'{step}' needs a node without haproxy; leave out {_ON_BOTH}")
         if step.kind in HOST_FAULTS and not two_hosts:
             raise ScheduleError(f"'{step}' needs a host for each node; add --two-hosts")
     return rounds
