@@ -22,6 +22,11 @@ def health(at, status=0):
     return [Answer("b", "duet status --check", at, at + 0.5, status, "")]
 
 
+def passing(kind, *others):
+    """A cause from 10 s to 40 s, after which a retry is due by 60 s."""
+    return dict(steps=[step(kind, end=40), *others], failed_starts=[Event("a", 11), Event("b", 12)])
+
+
 class Judges(unittest.TestCase):
     def border(self, judge, good, *changes):
         """Checks that the record `good` passes all judges, and that each change makes it fail only `judge`."""
@@ -138,6 +143,39 @@ class Judges(unittest.TestCase):
         self.border("promise", dict(steps=[*cut, step("mask-unit", "b", 16)], broken_promises=[Event("a", 60)]),
                     dict(steps=[*cut, step("mask-unit", "b", 15)]), dict(steps=cut))
 
+    def test_a_retry_is_due_by_the_documented_schedule(self):
+        for lasted, delay in ((4, 5), (5, 10), (14, 10), (15, 20), (34, 20), (35, 40), (314, 160), (315, 300),
+                              (9999, 300)):
+            self.assertEqual(judges.retry_due(step("no-name", end=10 + lasted)), 10 + lasted + delay)
+
+    def test_the_next_retry_must_bring_the_service_back(self):
+        for kind in kinds.PASSING:
+            self.border("retry", passing(kind, step("standby")) | dict(outages={"front": [Span(10, 70)]}),
+                        dict(outages={"front": [Span(10, 70.5)]}))
+
+    def test_a_retry_may_be_late_by_a_stall_or_the_delay_of_a_step(self):
+        for record in (passing("no-file", step("reloads")), passing("no-file") | dict(stalls=[Span(55, 70)])):
+            self.border("retry", record | dict(outages={"web": [Span(10, 80)]}), dict(outages={"web": [Span(10, 81)]}))
+
+    def test_a_retry_needs_a_fit_node(self):
+        unfit = passing("no-port", step("standby"), step("standby", "b"))
+        self.border("retry", unfit | dict(outages={"web": [Span(10, 140)]}), dict(outages={"web": [Span(10, 141)]}))
+
+    def test_a_passing_cause_excuses_only_its_own_outage(self):
+        self.border("outage", passing("no-interface") | dict(outages={"front": [Span(40, 62)]}),
+                    dict(outages={"front": [Span(41, 62)]}), dict(outages={"front": [Span(-11, 50)]}),
+                    dict(outages={"web": [Span(10, 31)]}),
+                    passing("no-name") | dict(outages={"database": [Span(10, 56)]}))
+
+    def test_a_passing_cause_excuses_neither_a_fencing_nor_an_ok(self):
+        for kind in kinds.PASSING:
+            self.border("fencing", passing(kind), dict(fenced=[Event("a", 15)]))
+            self.border("health", passing(kind) | dict(outages={"front": [Span(10, 50)]}), dict(health=health(45)))
+
+    def test_a_passing_cause_must_fail_a_start_on_both_nodes(self):
+        self.border("starts", passing("no-port"), *(dict(failed_starts=[Event("a", 11), second])
+                                                    for second in (Event("a", 12), Event("b", 9), Event("b", 41))))
+
     def test_overlapping_excuses_count_once(self):
         self.border("outage", dict(stalls=[Span(0, 6), Span(2, 4), Span(50, 60)], outages={"web": [Span(0, 25)]}),
                     dict(outages={"web": [Span(0, 27)]}))
@@ -200,13 +238,18 @@ class Schedules(unittest.TestCase):
     def test_each_fault_comes_early_and_each_command_in_time(self):
         def names(count):
             return {one.kind for plan in rounds[:count] for one in plan.steps}
-        rounds = [plan for plan in drawn(5) if plan.steps[-1].kind != "promise"]
+        rounds = [plan for plan in drawn(5, 900)
+                  if plan.steps[-1].kind != "promise" and plan.steps[0].kind not in kinds.PASSING]
         self.assertLessEqual(set(kinds.FAULTS), names(len(kinds.FAULTS)))
         self.assertEqual(set(kinds.FAULTS | kinds.COMMANDS | kinds.ROUTINE), names(500))
 
     def test_both_arrangements_come_early(self):
         for seed in range(50):
             self.assertEqual({plan.on_both for plan in drawn(seed, 6)}, {False, True})
+
+    def test_each_passing_cause_meets_each_arrangement_before_one_repeats(self):
+        met = [(plan.steps[0].kind, plan.on_both) for plan in drawn(6, 40) if plan.steps[0].kind in kinds.PASSING]
+        self.assertCountEqual(met[:8], itertools.product(kinds.PASSING, (False, True)))
 
     def test_a_host_fails_only_where_there_are_two(self):
         drawn = {step.kind for one in itertools.islice(schedule.draw(1, True), 500) for step in one.steps}

@@ -17,12 +17,11 @@ from lab.settings import PREFIX, VIP, LabError
 
 from .judges import BOUNDS, OK_BEFORE_CUT
 from .observer import Observer
-from .pair import PACKAGE, holds
+from .pair import ADD_INTERFACE, ADD_NAME, BACKEND_NAME, ERROR_PAGE, HAPROXY_CFG, PACKAGE, holds
 from .record import Applied, Event
 
 _ANSWER_WITHIN = 40  # seconds; Duet promises 30
 _HELPERS = "duet-admind duet-alertd duet-webd"
-_HAPROXY_CFG = "/etc/haproxy/haproxy.cfg"
 
 
 class Target:
@@ -42,13 +41,14 @@ class Target:
         """The seconds until the step is undone."""
         return self._end - time.monotonic()
 
-    def undo_in_this_boot(self, repair: Callable[[], object]) -> None:
+    def undo_in_this_boot(self, repair: Callable[[], object], node: Node | None = None) -> None:
         """Registers `repair` for a fault that a reboot ends. A failed repair shows when the pair does not recover."""
-        init = self.node.init()
+        faulty = node or self.node
+        init = faulty.init()
 
         def attempt() -> None:
             with contextlib.suppress(LabError):
-                if self.node.init() == init:
+                if faulty.init() == init:
                     repair()
         self.undo.callback(attempt)
 
@@ -62,6 +62,12 @@ class Target:
         if repair:
             self.undo_in_this_boot(partial(self.node.sh, repair))
         self.node.sh(script)
+
+    def change_files(self, node: Node, script: str, repair: str) -> None:
+        """Like shell(), for a fault that a reboot does not undo."""
+        node.sh(script)
+        self.pair.drifts.append((node, repair))
+        self.undo.callback(self.pair.end_drift, node, repair)
 
     def command(self, text: str, node: Node | None = None) -> bool:
         """Runs an administrator's command, which may be refused. Returns whether it succeeded."""
@@ -107,12 +113,10 @@ def _second_copy(target: Target) -> None:
 
 
 def _drift(script: str, repair: str, target: Target) -> None:
-    """Changes files on the idle node. A reboot does not undo this fault."""
+    """Changes files on the idle node."""
     if holds(target.node, VIP):
         raise LabError("the haproxy group runs there")
-    target.node.sh(script)
-    target.pair.drifts.append((target.node, repair))
-    target.undo.callback(target.pair.end_drift, target.node, repair)
+    target.change_files(target.node, script, repair)
 
 
 def _take_port(target: Target) -> None:
@@ -120,6 +124,30 @@ def _take_port(target: Target) -> None:
         raise LabError("the haproxy group runs there")
     listen = "import socket, time; held = socket.create_server(('', 80)); time.sleep(9999)"
     target.shell(f'systemd-run -q --collect -u squatter python3 -c "{listen}"', "systemctl stop squatter")
+
+
+def _on_both_nodes(script: str, repair: str, target: Target) -> None:
+    for node in (target.peer, target.node):
+        target.undo_in_this_boot(partial(node.sh, repair), node)
+        node.sh(script)
+
+
+def _deprive_haproxy(script: str, repair: str, target: Target) -> None:
+    """Changes files on both nodes. haproxy reads them only when it starts, so it is killed."""
+    for node in (target.peer, target.node):
+        target.change_files(node, script, repair)
+        node.sh("kill -KILL $(pidof haproxy); true")
+
+
+def note_failed_starts(resource: str, target: Target) -> None:
+    """Records the nodes on which a start of the resource fails before the step ends."""
+    observer, awaited = target.observer, {node.name for node in target.pair.nodes}
+    while awaited and target.hold(1):
+        with contextlib.suppress(LabError):
+            counts = observer.ask(target.node, f"duet resource failcount show {resource}", 3).text
+            for name in [name for name in awaited if f"{name}: INFINITY" in counts]:
+                observer.record.failed_starts.append(Event(name, observer.now()))
+                awaited.remove(name)
 
 
 def _promise(target: Target) -> None:
@@ -261,10 +289,15 @@ ACTIONS: dict[str, Callable[[Target], object]] = {
     "delete-address": lambda target: target.shell(f"ip address delete {VIP}/{PREFIX} dev eth0"),
     "second-copy": _second_copy,
     "lose-carrier": lambda target: target.shell("ip link set switch0 down", "ip link set switch0 up"),
-    "break-config": partial(_drift, f"echo '  blance roundrobin' >>{_HAPROXY_CFG}",
-                            f"sed -i /blance/d {_HAPROXY_CFG}"),
+    "break-config": partial(_drift, f"echo '  blance roundrobin' >>{HAPROXY_CFG}",
+                            f"sed -i /blance/d {HAPROXY_CFG}"),
     "mask-unit": partial(_drift, "systemctl mask haproxy", "systemctl unmask haproxy"),
     "take-port": _take_port,
+    "no-name": partial(_deprive_haproxy, f"sed -i /{BACKEND_NAME}/d /etc/hosts", ADD_NAME),
+    "no-file": partial(_deprive_haproxy, f"mv {ERROR_PAGE} {ERROR_PAGE}.away", f"mv {ERROR_PAGE}.away {ERROR_PAGE}"),
+    "no-port": partial(_on_both_nodes, "systemd-run -q --collect -u seizer -p Type=forking soak-seize-port",
+                       "systemctl stop seizer"),
+    "no-interface": partial(_on_both_nodes, "ip link delete svc0", ADD_INTERFACE),
     "promise": _promise,
     "kill-duetd": partial(_kill, "duetd"),
     "stop-duetd": partial(_stop, "duetd"),

@@ -4,7 +4,7 @@
 from itertools import combinations
 from typing import Iterable, Iterator
 
-from .kinds import KINDS, Place
+from .kinds import KINDS, PASSING, Place
 from .record import Applied, Event, Record, Span
 
 BOUNDS = {"web": 20.0, "front": 20.0, "database": 45.0}  # the longest allowed outage, without the steps' delays
@@ -16,6 +16,8 @@ OK_BEFORE_CUT = 45  # how long both nodes must report OK before the step `promis
 LEAVE = 5  # seconds that `cluster stop` may need to move the resources
 AFTERMATH = 30.0  # after a step has been undone, a fencing may still be under way, or the node may be booting
 AFTER_STALL = 15.0  # a stall can break the ring; the fencing follows within this time
+FIRST_RETRY, LONGEST_RETRY = 5, 300  # the delays double in between; see "Retries" in docs/resources.md
+SERVED_AFTER_RETRY = 10.0
 # These steps neither stop a resource nor delay a fencing. A hung journal does: corosync stalls when it logs a loss.
 _BYSTANDERS = ("kill-helpers", "stop-helpers", "hang-dbus", "full-run", "full-disk", "changes", "daemon-reload",
                "promise", "reload-haproxy", "rename-host")
@@ -111,13 +113,51 @@ def _no_fit_node(record: Record, service: str) -> Iterator[Span]:
             yield Span(max(one.begin, other.begin), min(one.end, other.end) + AFTERMATH)
 
 
-def back_in_time(record: Record) -> Iterator[str]:
-    """An outage ends within its bound, not counting the time without a fit node."""
+def retry_due(cause: Applied) -> float:
+    """The latest time of the first retry after a passing cause. A start may have failed at its very end, and is then
+    followed by the longest delay that the schedule can have reached."""
+    delay, waited = FIRST_RETRY, 0
+    while (waited := waited + delay) <= cause.end - cause.begin:
+        delay = min(2 * delay, LONGEST_RETRY)
+    return cause.end + delay
+
+
+def _delays(record: Record, outage: Span) -> float:
+    return sum(KINDS[step.kind].delay for step in record.steps if step.begin <= outage.end)
+
+
+def _awaiting_retry(record: Record, service: str, outage: Span) -> list[Span]:
+    """A service that fails again after its cause is gone waits for no retry."""
+    return [Span(cause.begin, retry_due(cause)) for cause in record.steps
+            if cause.kind in PASSING and service in PASSING[cause.kind].services
+            and outage.begin <= cause.end and cause.begin <= outage.end]
+
+
+def back_by_retry(record: Record) -> Iterator[str]:
+    """After a passing cause, the next retry brings the service back. The repair comes too late to hide a failure."""
     for service, outages in record.outages.items():
         excused = [*record.stalls, *_no_fit_node(record, service)]
         for outage in outages:
-            bound = BOUNDS[service] + sum(KINDS[step.kind].delay for step in record.steps if step.begin <= outage.end)
-            if (counted := _without(outage, excused)) > bound:
+            due = max((span.end for span in _awaiting_retry(record, service, outage)), default=outage.end)
+            if _without(Span(due, outage.end), excused) > SERVED_AFTER_RETRY + _delays(record, outage):
+                yield f"{service} was unserved until {outage.end:.1f} s, although a retry was due by {due:.1f} s"
+
+
+def starts_failed(record: Record) -> Iterator[str]:
+    """A passing cause tests the retries only if it fails a start on both nodes."""
+    for cause in (step for step in record.steps if step.kind in PASSING):
+        nodes = {node for node, at in record.failed_starts if cause.begin <= at <= cause.end}
+        if len(nodes) < 2:
+            yield f"{cause.kind} made a start fail on {len(nodes)} of the 2 nodes"
+
+
+def back_in_time(record: Record) -> Iterator[str]:
+    """An outage ends within its bound, not counting the time without a fit node or until a retry is due."""
+    for service, outages in record.outages.items():
+        excused = [*record.stalls, *_no_fit_node(record, service)]
+        for outage in outages:
+            bound = BOUNDS[service] + _delays(record, outage)
+            if (counted := _without(outage, excused + _awaiting_retry(record, service, outage))) > bound:
                 yield (f"{service} was unserved from {outage.begin:.1f} s to {outage.end:.1f} s; "
                        f"{counted:.1f} s of that count, and the bound is {bound:.0f} s")
 
@@ -167,7 +207,8 @@ def recovered(record: Record) -> Iterator[str]:
 
 
 JUDGES = {"twice": never_twice, "lost-write": no_write_lost, "fencing": fenced_with_cause, "outage": back_in_time,
-          "health": honest_health, "promise": promise_kept, "command": commands_answered, "recovery": recovered}
+          "retry": back_by_retry, "starts": starts_failed, "health": honest_health, "promise": promise_kept,
+          "command": commands_answered, "recovery": recovered}
 
 
 def judge(record: Record) -> list[tuple[str, str]]:

@@ -26,6 +26,7 @@ class Kind(NamedTuple):
     only_starts: bool = False  # the step does not impair a service that already runs on its node
     leaves: bool = False  # the step's node leaves the cluster
     group_only: bool = False  # the step needs a node on which haproxy does not run
+    fails_starts: str = ""  # the resource that can start on neither node while the step lasts
 
 
 _SICK = Kind(lasts=True, impairs=True, housekeeping=True)
@@ -101,4 +102,10 @@ ROUTINE = {
     "restart-units": Kind(impairs=True, leaves=True),
     "stop-units": Kind(lasts=True, impairs=True, leaves=True),
 }
-KINDS = FAULTS | HOST_FAULTS | COMMANDS | ROUTINE | {"promise": Kind(lasts=True)}
+# Passing causes apply to both nodes. The second address starts after haproxy, so it needs haproxy too.
+PASSING = {
+    **dict.fromkeys(("no-name", "no-port", "no-file"),
+                    Kind(lasts=True, fails_starts="haproxy", services=("web", "front"))),
+    "no-interface": Kind(lasts=True, fails_starts="front", services=("front",)),
+}
+KINDS = FAULTS | HOST_FAULTS | PASSING | COMMANDS | ROUTINE | {"promise": Kind(lasts=True)}

@@ -18,19 +18,26 @@ from .software import Software
 DATABASE_ADDRESS = "10.77.0.101"
 FRONT_ADDRESS = "10.88.0.100"  # on an interface that can lose its carrier while corosync's link lives
 PACKAGE = "/root/duet.deb"  # in the nodes
+# What the passing causes take away, as scripts and a path in the nodes.
+ADD_INTERFACE = ("ip link add svc0 type veth peer name switch0 && ip address add 10.88.0.1/24 dev svc0 && "
+                 "ip link set svc0 up && ip link set switch0 up")
+BACKEND_NAME = "backend.test"
+ADD_NAME = f"echo 10.77.0.2 {BACKEND_NAME} >>/etc/hosts"
+ERROR_PAGE = "/etc/haproxy/errors/503.http"
+HAPROXY_CFG = "/etc/haproxy/haproxy.cfg"
+_BACKEND = f"backend named\n    errorfile 503 {ERROR_PAGE}\n    server web1 {BACKEND_NAME}:80"
 _HEALTHY_WITHIN = 60  # seconds
 _STREAMS_WITHIN = 15
 _HERE = Path(__file__).resolve().parent
 _FILES = {"/usr/lib/ocf/resource.d/lab/login": (str(_HERE / "node/login"), 0o755),
+          "/usr/local/sbin/soak-seize-port": (str(_HERE / "node/seize-port"), 0o755),
           "/usr/local/sbin/soak-rejoin": (str(_HERE / "node/rejoin"), 0o755)}
 _AT_BOOT = ("[Unit]\nBefore=duetd.service\n[Install]\nWantedBy=multi-user.target\n"
             "[Service]\nType=oneshot\nRemainAfterExit=yes\n")
 _UNITS = {
     "late": "[Unit]\nAfter=multi-user.target\n[Service]\nExecStart=sleep infinity\n",
     "soak-rejoin": _AT_BOOT + f"Environment=ip={DATABASE_ADDRESS}\nExecStart=/usr/local/sbin/soak-rejoin\n",
-    "soak-front": _AT_BOOT + "".join(f"ExecStart=ip {words}\n" for words in (
-        "link add svc0 type veth peer name switch0", "address add 10.88.0.1/24 dev svc0", "link set svc0 up",
-        "link set switch0 up")),
+    "soak-front": _AT_BOOT + f"ExecStart=sh -c '{ADD_INTERFACE}'\n",
 }
 _MORE_RESOURCES = f"""set -e
 duet resource create front ocf:heartbeat:IPaddr2 ip={FRONT_ADDRESS} cidr_netmask=24 op monitor interval=30s \
@@ -68,6 +75,7 @@ class Pair:
             for name, text in _UNITS.items():
                 node.write(f"/etc/systemd/system/{name}.service", text)
             node.sh("systemctl enable --now soak-front duet-webd")
+            node.sh(f"{ADD_NAME} && echo '{_BACKEND}' >>{HAPROXY_CFG}")
         self._bring_online()
         if first.run(["duet", "pcsd", "status"], check=False).returncode != 0:
             first.run(["duet", "cluster", "auth", second.name, f"--token={second.sh('duet token')}"])

@@ -10,8 +10,8 @@ from lab.node import Node
 from lab.settings import LabError
 
 from . import judges
-from .actions import ACTIONS, Target
-from .kinds import KINDS
+from .actions import ACTIONS, Target, note_failed_starts
+from .kinds import KINDS, PASSING
 from .observer import Observer
 from .pair import Pair
 from .record import Applied, Record
@@ -74,6 +74,8 @@ def _apply(observer: Observer, step: Step, node: Node, cancelled: threading.Even
         except (LabError, OSError) as error:  # the other step may have taken its node or its process away
             observer.record.skipped.append(f"{step}: {str(error).rpartition(': exit ')[2]}")
             return
+        if resource := KINDS[step.kind].fails_starts:
+            note_failed_starts(resource, target)
         target.hold()
     observer.record.steps.append(Applied(step.kind, node.name, begin, observer.now()))
 
@@ -81,7 +83,8 @@ def _apply(observer: Observer, step: Step, node: Node, cancelled: threading.Even
 def _wait_served(observer: Observer) -> None:
     """Waits without intervening until the services are back or every bound has passed."""
     record, calm_since = observer.record, observer.now()
-    end = calm_since + judges.AFTERMATH + max(judges.BOUNDS.values()) + _CALM
+    end = max([calm_since, *(judges.retry_due(step) for step in record.steps if step.kind in PASSING)])
+    end += judges.AFTERMATH + max(judges.BOUNDS.values()) + _CALM
     end += sum(KINDS[step.kind].delay for step in record.steps)
     while observer.now() < min(end, calm_since + _CALM):
         time.sleep(0.5)

@@ -47,6 +47,7 @@ class Record:
     fenced: list[Event] = field(default_factory=list)  # the host powered off a running node
     went_down: list[Event] = field(default_factory=list)  # for any reason
     broken_promises: list[Event] = field(default_factory=list)  # power cuts at OK after which the peer did not serve
+    failed_starts: list[Event] = field(default_factory=list)  # when a passing cause was seen to work on a node
     homes: dict[str, str] = field(default_factory=dict)  # by service: its node when the round began
     stalls: list[Span] = field(default_factory=list)  # of the machine that runs the soak
     acknowledged: list[int] = field(default_factory=list)  # rows, since the pair was built

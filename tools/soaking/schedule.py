@@ -7,13 +7,16 @@ import re
 from typing import Collection, Iterator, NamedTuple
 
 from .judges import BOUNDS, OK_BEFORE_CUT
-from .kinds import COMMANDS, DRIFTS, FAULTS, HOST_FAULTS, KINDS, ROUTINE
+from .kinds import COMMANDS, DRIFTS, FAULTS, HOST_FAULTS, KINDS, PASSING, ROUTINE
 
 # Nodes are named by their database role when the round begins, so a round can be replayed without those before it.
 ROLES = ("primary", "replica")
 _NEED_THE_GROUP = ("kill-haproxy", "stop-haproxy", "delete-address", "restart-haproxy", "reload-haproxy")
 _ON_BOTH = "on-both"
 _FAULTS_IN_A_TURN = 2  # of one arrangement
+# None of these is a cleanup, or kills a start, which would end the retries.
+_BESIDE_A_PASSING_CAUSE = ("kill-duetd", "kill-helpers", "hang-journal", "full-disk", "power-cut", "standby",
+                           "switchover", "changes", "reloads", "daemon-reload", "upgrade")
 _STEP = re.compile(r"(\d{1,4})(?:\+(\d{1,4}))?:([a-z-]+)@(primary|replica)")
 
 
@@ -44,11 +47,14 @@ class Round(NamedTuple):
 
 def draw(seed: int, two_hosts: bool = False) -> Iterator[Round]:
     """Yields endless rounds, in which the arrangements take turns. All faults occur before one repeats. Rounds in
-    between test that a takeover works when the health is OK."""
+    between test that a takeover works when the health is OK, and each turn begins with a passing cause."""
     dice = random.Random(seed)
     faults = FAULTS | HOST_FAULTS if two_hosts else FAULTS
     next_faults = _shuffled(faults, dice)
-    for on_both in itertools.cycle(dice.sample([False, True], 2)):
+    causes = dice.sample(sorted(PASSING), len(PASSING))
+    # The number of causes is even, so on the way back each meets the other arrangement.
+    for on_both, cause in zip(itertools.cycle(dice.sample([False, True], 2)), itertools.cycle(causes + causes[::-1])):
+        yield _passing_round(cause, on_both, dice)
         for fault in itertools.islice(next_faults, _FAULTS_IN_A_TURN):
             others = ROUTINE if dice.random() < 0.25 else faults | COMMANDS
             yield _fault_round(fault, others, on_both and not KINDS[fault].group_only, dice)
@@ -94,6 +100,13 @@ def _promise_round(on_both: bool, dice: random.Random) -> Round:
     seconds = OK_BEFORE_CUT + int(BOUNDS["web"]) + 10
     fault = Step(0, at + seconds, kind, _role_for(kind, web, dice))
     return Round(web, (fault, Step(at, seconds, "promise", web)), on_both)
+
+
+def _passing_round(cause: str, on_both: bool, dice: random.Random) -> Round:
+    """The other step begins when the starts have had time to fail, and may outlast the cause."""
+    web, at, other = dice.choice(ROLES), dice.randint(12, 16), dice.choice(_BESIDE_A_PASSING_CAUSE)
+    beside = Step(at, dice.randint(5, 30) if KINDS[other].lasts else 0, other, dice.choice(ROLES))
+    return Round(web, (Step(0, at + dice.randint(1, 25), cause, web), beside), on_both)
 
 
 def _conflict(one: str, other: str) -> bool:
