@@ -26,8 +26,8 @@ INTERVAL = 0.02
 def read(path):
     """Content of a small file; empty when it is not there."""
     try:
-        with open(path, encoding="utf-8") as file:
-            return file.read()
+        with open(path, "rb", buffering=0) as file:  # a text file costs several times as much, 400 times a second
+            return file.read(4096).decode()
     except OSError:
         return ""
 
