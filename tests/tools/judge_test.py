@@ -31,10 +31,13 @@ def harm_of(line, *, code=0, output="", serves=True, fences=False, rollbacks=(0,
 
 
 class Exemptions(unittest.TestCase):
-    def test_only_a_standby_of_all_nodes_means_an_outage(self):
-        for line in ("node standby --all", "node standby server1 server4"):
-            self.assertIsNone(harm_of(line, serves=False))
-        self.assertEqual(harm_of("node standby server1", serves=False), "the service stays down without a warning")
+    def test_only_a_standby_or_stop_of_all_nodes_means_an_outage(self):
+        for command in ("node standby", "cluster stop"):
+            for nodes in ("--all", "server1 server4"):
+                self.assertIsNone(harm_of(f"{command} {nodes}", serves=False))
+            for nodes in ("server1", "server1 server1"):
+                self.assertEqual(harm_of(f"{command} {nodes}", serves=False),
+                                 "the service stays down without a warning")
 
     def test_a_warning_excuses_no_outage_after_a_safe_command(self):
         warning = "Warning: VIP would stop\n"

@@ -15,8 +15,9 @@ from lab.settings import NODES, VIP, LabError
 from .cluster import Failure
 from .drawn_commands import FLOATING, Drawer, is_allowed
 
+ALL_NODES = "(--all|server1.* server4|server4.* server1)"
 MEANS_TO_STOP = re.compile(r"^resource ((safe-)?disable|delete|remove|debug-stop) |target-role=[Ss]topped|"
-                           r"stop-all-resources=true|^node standby .*(--all|server1.* server4|server4.* server1)")
+                           r"stop-all-resources=true|^node standby .*" + ALL_NODES)
 MEANS_TO_FENCE = re.compile(r"# duet (stonith fence|cluster kill)")
 # These change more than the configuration, so no rollback undoes them.
 TAKES_APART = re.compile(r"^(stonith fence|node reboot (server|--all)|host deauth|"
@@ -158,8 +159,8 @@ class Operator:
 
     def _start_again(self, line, output):
         """Judges a `cluster stop` and undoes it, which no rollback does. A new lab would take much longer."""
-        stays = self.serving and "--all" not in line and not re.search(r"Warning|will stop|--yes", output + line)
-        if stays and not self._serves(RETURNS_WITHIN):
+        excused = re.search(ALL_NODES, line) or re.search(r"Warning|will stop|--yes", output + line)
+        if self.serving and not excused and not self._serves(RETURNS_WITHIN):
             raise Harm("the service stays down without a warning")
         for node in self.c.nodes:
             self.c.duet(node, "cluster start")
