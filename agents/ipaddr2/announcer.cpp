@@ -41,7 +41,10 @@ bool wait_while_held(net::AddressWatch& watch, const Target& target, Instant unt
     const auto concerns_target = [&](const net::NetEvent& event) {
       return !event.address || event.address == target.ip;
     };
-    if (std::ranges::any_of(*events, concerns_target) && !is_held(target)) return false;
+    if (std::ranges::any_of(*events, concerns_target)) {
+      if (!is_held(target)) return false;
+      continue;
+    }
     // When many addresses move, each of their announcers would otherwise wake for each of them.
     const Duration pause = std::clamp<Duration>(until - boot_now(), 0ns, event_pause);
     poll(nullptr, 0, static_cast<int>(pause / 1ms));
