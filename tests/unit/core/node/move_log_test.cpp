@@ -176,6 +176,7 @@ TEST_CASE_METHOD(Moving, "moves: a group without order has arrived when its slow
   change({SetNodeAttributes{{active}, {{"standby", "on"}}}});
   CHECK(runs_on("haproxy") == other);
   CHECK(records(other).empty());
+  node(other).hanging.clear();
   let_go(other);
   advance(2s);
   CHECK(records(other).size() == 1);
