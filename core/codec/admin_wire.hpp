@@ -8,17 +8,10 @@
 
 namespace duet::v1 {
 
-void put(Error& wire, const duet::Error& value);
-void take(Check& check, const Error& wire, duet::Error& value);
-void put(ConfigEdit& wire, const duet::ConfigEdit& value);
-void take(Check& check, const ConfigEdit& wire, duet::ConfigEdit& value);
-void put(ClusterAction& wire, const duet::ClusterAction& value);
-void take(Check& check, const ClusterAction& wire, duet::ClusterAction& value);
-void put(AdminRequest& wire, const duet::AdminRequest& value);
-void take(Check& check, const AdminRequest& wire, duet::AdminRequest& value);
-void put(TrialFinding& wire, const duet::TrialFinding& value);
-void take(Check& check, const TrialFinding& wire, duet::TrialFinding& value);
-void put(AdminReply& wire, const duet::AdminReply& value);
-void take(Check& check, const AdminReply& wire, duet::AdminReply& value);
+DUET_DECLARE_MESSAGE(Error);
+DUET_DECLARE_MESSAGE(ConfigEdit);
+DUET_DECLARE_MESSAGE(AdminRequest);
+DUET_DECLARE_MESSAGE(TrialFinding);
+DUET_DECLARE_MESSAGE(AdminReply);
 
 }  // namespace duet::v1

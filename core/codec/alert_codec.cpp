@@ -11,60 +11,38 @@ namespace duet {
 
 namespace v1 {
 
-void put(AlertResult& wire, const duet::AlertResult& value) {
-  wire.set_destination(value.destination);
-  wire.set_error(display_text(value.error, limits::reason_length));
+DUET_MESSAGE(TestAlert) {
+  DUET_FIELD(id, as::or_empty(as::id));
 }
 
-void take(Check& check, const AlertResult& wire, duet::AlertResult& value) {
-  if (!wire.destination().empty()) check.id("destination", wire.destination(), value.destination);
-  check.text("error", wire.error(), limits::reason_length, value.error);
+DUET_MESSAGE(CheckAlertAgent) {
+  DUET_FIELD(path, as::ExactText{limits::text_length});
 }
 
-void take(Check& check, const AlertReply& wire, duet::AlertReply& value) {
-  take_list(check, "results", wire.results(), limits::alerts * (limits::alert_recipients + 2), value.results);
+DUET_MESSAGE(RunAlertAgent) {
+  DUET_FIELD(path, as::ExactText{limits::text_length});
+  DUET_FIELD(environment);
+  DUET_TIME(timeout);
 }
 
-void take(Check& check, const AlertRequest& wire, duet::AlertRequest& value) {
-  switch (wire.body_case()) {
-    case AlertRequest::kWatch:
-      value = duet::WatchAlerts{};
-      return;
-    case AlertRequest::kTest: {
-      auto& test = value.emplace<duet::TestAlert>();
-      if (!wire.test().id().empty()) check.id("id", wire.test().id(), test.id);
-      return;
-    }
-    case AlertRequest::kCheck:
-      return check.text("path", wire.check().path(), limits::text_length, value.emplace<duet::CheckAlertAgent>().path);
-    case AlertRequest::kRun: {
-      auto& run = value.emplace<duet::RunAlertAgent>();
-      check.text("path", wire.run().path(), limits::text_length, run.path);
-      take_attributes(check, "environment", wire.run().environment(), run.environment);
-      return check.duration("timeout", wire.run().timeout_ns(), run.timeout);
-    }
-    case AlertRequest::BODY_NOT_SET:
-      return check.refuse("body", {}, "a request that is known here");
-  }
+DUET_MESSAGE(AlertRequest) {
+  one_of<pass>(check, wire, value, "body", "a request that is known here", DUET_CASE(watch, WatchAlerts),
+               DUET_CASE(test, TestAlert), DUET_CASE(check, CheckAlertAgent), DUET_CASE(run, RunAlertAgent));
+}
+
+DUET_MESSAGE(AlertResult) {
+  DUET_FIELD(destination, as::or_empty(as::id));
+  DUET_FIELD(error, as::Text{limits::reason_length});
+}
+
+DUET_MESSAGE(AlertReply) {
+  DUET_FIELD(results, as::List{limits::alerts * (limits::alert_recipients + 2)});
 }
 
 }  // namespace v1
 
 Bytes encode(const AlertRequest& request) {
-  v1::AlertRequest wire;
-  if (const auto* test = std::get_if<TestAlert>(&request)) {
-    wire.mutable_test()->set_id(test->id);
-  } else if (const auto* check = std::get_if<CheckAlertAgent>(&request)) {
-    wire.mutable_check()->set_path(check->path);
-  } else if (const auto* run = std::get_if<RunAlertAgent>(&request)) {
-    v1::RunAlertAgent& out = *wire.mutable_run();
-    out.set_path(run->path);
-    v1::put_attributes(*out.mutable_environment(), run->environment);
-    out.set_timeout_ns(run->timeout.count());
-  } else {
-    wire.mutable_watch();
-  }
-  return v1::seal(v1::Kind::alert_request, wire);
+  return v1::seal<v1::AlertRequest>(v1::Kind::alert_request, request);
 }
 
 Result<AlertRequest> decode_alert_request(ByteView bytes) {
@@ -72,9 +50,7 @@ Result<AlertRequest> decode_alert_request(ByteView bytes) {
 }
 
 Bytes encode(const AlertReply& reply) {
-  v1::AlertReply wire;
-  v1::put_list(*wire.mutable_results(), reply.results);
-  return v1::seal(v1::Kind::alert_reply, wire);
+  return v1::seal<v1::AlertReply>(v1::Kind::alert_reply, reply);
 }
 
 Result<AlertReply> decode_alert_reply(ByteView bytes) {

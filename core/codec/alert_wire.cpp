@@ -32,20 +32,12 @@ std::optional<duet::Alert> alert_in_property(const std::string& name, const std:
 
 }  // namespace
 
-void put(AlertRecipient& wire, const duet::AlertRecipient& value) {
-  put_fields(wire, value);
+DUET_MESSAGE(AlertRecipient) {
+  listed_fields<pass>(check, wire, value);
 }
 
-void take(Check& check, const AlertRecipient& wire, duet::AlertRecipient& value) {
-  take_fields(check, wire, value);
-}
-
-void put(Alert& wire, const duet::Alert& value) {
-  put_fields(wire, value);
-}
-
-void take(Check& check, const Alert& wire, duet::Alert& value) {
-  take_fields(check, wire, value);
+DUET_MESSAGE(Alert) {
+  listed_fields<pass>(check, wire, value);
 }
 
 duet::Attributes properties_with_alerts(const duet::ClusterConfig& config) {

@@ -8,10 +8,7 @@
 
 namespace duet::v1 {
 
-void put(AlertRecipient& wire, const duet::AlertRecipient& value);
-void take(Check& check, const AlertRecipient& wire, duet::AlertRecipient& value);
-void put(Alert& wire, const duet::Alert& value);
-void take(Check& check, const Alert& wire, duet::Alert& value);
+DUET_DECLARE_MESSAGE(Alert);
 
 /// The cluster properties plus one property for each alert. The first release keeps unknown properties, whereas it
 /// would drop an unknown field, compute a different hash and treat the commit as corrupt.

@@ -30,9 +30,7 @@ Bytes body_of(const ClusterConfig& config) {
 }  // namespace
 
 Bytes encode(const ClusterConfig& config) {
-  v1::ClusterConfig wire;
-  put(wire, config);
-  return v1::seal(v1::Kind::config, wire);
+  return v1::seal<v1::ClusterConfig>(v1::Kind::config, config);
 }
 
 Result<ClusterConfig> decode_config(ByteView bytes) {
@@ -40,9 +38,7 @@ Result<ClusterConfig> decode_config(ByteView bytes) {
 }
 
 Bytes encode(const ConfigEntry& entry) {
-  v1::ConfigEntry wire;
-  put(wire, entry);
-  return v1::seal(v1::Kind::entry, wire);
+  return v1::seal<v1::ConfigEntry>(v1::Kind::entry, entry);
 }
 
 Result<ConfigEntry> decode_entry(ByteView bytes) {

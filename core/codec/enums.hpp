@@ -4,7 +4,7 @@
 #pragma once
 
 #include "core/base/error.hpp"
-#include "core/codec/check.hpp"
+#include "core/codec/describe.hpp"
 #include "core/message/admin.hpp"
 #include "core/model/state.hpp"
 #include "proto/admin.pb.h"
@@ -57,7 +57,7 @@ template <class Enum>
 }
 
 template <class Enum>
-void take_enum(Check& check, const char* field, typename WireOf<Enum>::Type wire, Enum& out) {
+void take_value(Check& check, const char* field, typename WireOf<Enum>::Type wire, Enum& out) {
   const int number = wire;
   if (number < 1 || number > WireOf<Enum>::highest) {
     return check.refuse(field, std::to_string(number), "a known value of this enumeration");
@@ -69,11 +69,17 @@ void take_enum(Check& check, const char* field, typename WireOf<Enum>::Type wire
 [[nodiscard]] constexpr EvidenceKind to_wire(duet::EvidenceKind value) {
   return static_cast<EvidenceKind>(value);
 }
-inline void take_enum(Check& check, const char* field, EvidenceKind wire, duet::EvidenceKind& out) {
+inline void take_value(Check& check, const char* field, EvidenceKind wire, duet::EvidenceKind& out) {
   if (wire == EVIDENCE_KIND_UNSPECIFIED || !EvidenceKind_IsValid(wire)) {
     return check.refuse(field, std::to_string(static_cast<int>(wire)), "a known value of this enumeration");
   }
   out = static_cast<duet::EvidenceKind>(wire);
+}
+
+template <class Wire, class Enum>
+requires std::is_enum_v<Wire>
+void put_value(Wire& wire, Enum value) {
+  wire = to_wire(value);
 }
 
 static_assert(to_wire(duet::OnFail::ignore) == ON_FAIL_IGNORE && to_wire(duet::OnFail::restart) == ON_FAIL_RESTART &&

@@ -13,7 +13,7 @@
 
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
-#include "core/codec/parts.hpp"
+#include "core/codec/describe.hpp"
 
 namespace duet::v1 {
 
@@ -50,17 +50,20 @@ inline constexpr std::uint8_t envelope_minor = 0;
 void write_envelope(Kind kind, std::size_t body_size, std::uint8_t* out);
 
 /// Envelope and serialised message.
-template <class Wire>
-[[nodiscard]] Bytes seal(Kind kind, const Wire& wire) {
+template <class Wire, class Value>
+[[nodiscard]] Bytes seal(Kind kind, const Value& value) {
+  Wire wire;
+  put(wire, value);
   const std::size_t size = wire.ByteSizeLong();
   Bytes out(envelope_size + size);
   write_envelope(kind, size, out.data());
   wire.SerializeWithCachedSizesToArray(out.data() + envelope_size);
+  if constexpr (HasSecrets<Wire>) wipe(wire);
   return out;
 }
 
 /// The value in an envelope, every field checked. `refused_value` is the code for a value that is not allowed; bytes
-/// that are no such message are Errc::malformed. A message with secrets has an overload of wipe(Wire&).
+/// that are no such message are Errc::malformed.
 template <class Wire, class Value>
 [[nodiscard]] Result<Value> unseal(Kind kind, ByteView bytes, std::size_t limit, std::string_view subject,
                                    Errc refused_value = Errc::malformed) {
@@ -75,7 +78,7 @@ template <class Wire, class Value>
   }
   Value value;
   take(check, wire, value);
-  if constexpr (requires { wipe(wire); }) wipe(wire);
+  if constexpr (HasSecrets<Wire>) wipe(wire);
   if (!check.ok()) return tl::unexpected<duet::Error>{check.error(subject)};
   return value;
 }

@@ -37,9 +37,7 @@ std::optional<ClusterEvent> take_event_record(ByteView& bytes) {
 Bytes encode_event_records(std::span<const ClusterEvent> events) {
   ByteWriter out;
   for (const ClusterEvent& event : events) {
-    v1::ClusterEvent wire;
-    v1::put(wire, event);
-    const Bytes sealed = v1::seal(v1::Kind::event, wire);
+    const Bytes sealed = v1::seal<v1::ClusterEvent>(v1::Kind::event, event);
     out.put(sealed);
     out.put_le(crc32c(sealed));
   }

@@ -8,9 +8,7 @@
 namespace duet {
 
 Bytes encode(const ExecRequest& request) {
-  v1::ExecRequest wire;
-  v1::put(wire, request);
-  return v1::seal(v1::Kind::exec_request, wire);
+  return v1::seal<v1::ExecRequest>(v1::Kind::exec_request, request);
 }
 
 Result<ExecRequest> decode_exec_request(ByteView bytes) {
@@ -29,9 +27,7 @@ std::optional<std::uint64_t> run_of_refused(ByteView bytes) {
 }
 
 Bytes encode(const ExecReply& reply) {
-  v1::ExecReply wire;
-  v1::put(wire, reply);
-  return v1::seal(v1::Kind::exec_reply, wire);
+  return v1::seal<v1::ExecReply>(v1::Kind::exec_reply, reply);
 }
 
 Result<ExecReply> decode_exec_reply(ByteView bytes) {

@@ -8,13 +8,7 @@
 
 namespace duet::v1 {
 
-void put(ExecRequest& wire, const duet::ExecRequest& value);
-void take(Check& check, const ExecRequest& wire, duet::ExecRequest& value);
-void put(ReadinessSubject& wire, const duet::ReadinessSubject& value);
-void take(Check& check, const ReadinessSubject& wire, duet::ReadinessSubject& value);
-void put(KeptRun& wire, const duet::KeptRun& value);
-void take(Check& check, const KeptRun& wire, duet::KeptRun& value);
-void put(ExecReply& wire, const duet::ExecReply& value);
-void take(Check& check, const ExecReply& wire, duet::ExecReply& value);
+DUET_DECLARE_MESSAGE(ExecRequest);
+DUET_DECLARE_MESSAGE(ExecReply);
 
 }  // namespace duet::v1

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// put() and take() for every struct that has a list in core/model/config_fields.hpp.
+// The description of every struct that has a list in core/model/config_fields.hpp.
 #pragma once
 
 #include <type_traits>
 
 #include "core/codec/config_wire.hpp"
-#include "core/codec/enums.hpp"
-#include "core/codec/roles_wire.hpp"
 #include "core/model/config_fields.hpp"
 #include "core/model/text.hpp"
 
@@ -28,14 +26,12 @@ void put_field(const Field& of, Wire& wire, const Value& value) {
     of.wire(field::Set{}, wire, to_wire(value));
   } else if constexpr (is_format<Format, field::LaterWord>) {
     of.wire(field::Set{}, wire, static_cast<std::uint32_t>(value));
-  } else if constexpr (is_format<Format, field::Agent>) {
-    put(of.wire(field::Mutable{}, wire), value);
+  } else if constexpr (is_format<Format, field::Agent, field::Pairs>) {
+    put_value(of.wire(field::Mutable{}, wire), value);
   } else if constexpr (is_format<Format, field::Ids>) {
-    put_ids(of.wire(field::Mutable{}, wire), value);
-  } else if constexpr (is_format<Format, field::Pairs>) {
-    put_attributes(of.wire(field::Mutable{}, wire), value);
+    put_value(of.wire(field::Mutable{}, wire), value, as::List{}, as::id);
   } else if constexpr (is_format<Format, field::List>) {
-    put_list(of.wire(field::Mutable{}, wire), value);
+    put_value(of.wire(field::Mutable{}, wire), value, as::List{});
   } else {
     of.wire(field::Set{}, wire, value);
   }
@@ -49,47 +45,39 @@ void take_field(Check& check, const char* name, [[maybe_unused]] Format format, 
     check.constraint_id(name, wire, out);
   } else if constexpr (is_format<Format, field::NodeName>) {
     check.node_name(name, wire, out);
-  } else if constexpr (is_format<Format, field::NodeNumber, field::NodeReference>) {
-    check.node(name, wire, out);
   } else if constexpr (is_format<Format, field::FenceAgentName>) {
     take_agent_name(check, name, wire, out);
-  } else if constexpr (is_format<Format, field::Agent>) {
-    take_part(check, name, wire, out);
   } else if constexpr (is_format<Format, field::Text>) {
     check.text(name, wire, limits::parameter_value_length, out);
   } else if constexpr (is_format<Format, field::Points>) {
     std::int32_t points = 0;
     check.number(name, wire, -duet::Score::infinite, duet::Score::infinite, points);
     out = duet::Score{points};
-  } else if constexpr (is_format<Format, field::Time>) {
-    check.duration(name, wire, out);
-  } else if constexpr (is_format<Format, field::Word>) {
-    take_enum(check, name, wire, out);
   } else if constexpr (is_format<Format, field::LaterWord>) {
-    take_choice(check, name, wire, enum_values<Value>.back(), out);
+    take_value(check, name, wire, out, as::Choice{enum_values<Value>.back()});
   } else if constexpr (is_format<Format, field::Number>) {
     check.number(name, wire, format.lowest, format.highest, out);
   } else if constexpr (is_format<Format, field::Ids>) {
-    take_ids(check, name, wire, limits::resources, out);
-  } else if constexpr (is_format<Format, field::Pairs>) {
-    take_attributes(check, name, wire, out);
+    take_value(check, name, wire, out, as::List{limits::resources}, as::id);
   } else if constexpr (is_format<Format, field::List>) {
-    take_list(check, name, wire, format.limit, out);
+    take_value(check, name, wire, out, as::List{format.limit});
   } else {
-    static_assert(is_format<Format, field::Flag>, "a new format needs its check");
-    out = wire;
+    static_assert(is_format<Format, field::NodeNumber, field::NodeReference, field::Agent, field::Time, field::Word,
+                            field::Pairs, field::Flag>,
+                  "a new format needs its check");
+    take_value(check, name, wire, out);
   }
 }
 
-template <class Wire, field::Listed Struct>
-void put_fields(Wire& wire, const Struct& value) {
-  field::for_each<Struct>([&](const auto& of) { put_field(of, wire, value.*of.member); });
-}
-
-template <class Wire, field::Listed Struct>
-void take_fields(Check& check, const Wire& wire, Struct& value) {
-  field::for_each<Struct>(
-      [&](const auto& of) { take_field(check, of.name, of.format, of.wire(field::Get{}, wire), value.*of.member); });
+template <Pass pass, class Struct>
+void listed_fields([[maybe_unused]] auto& check, auto& wire, Struct& value) {
+  field::for_each<std::remove_const_t<Struct>>([&](const auto& of) {
+    if constexpr (pass == Pass::put) {
+      put_field(of, wire, value.*of.member);
+    } else {
+      take_field(check, of.name, of.format, of.wire(field::Get{}, wire), value.*of.member);
+    }
+  });
 }
 
 }  // namespace duet::v1

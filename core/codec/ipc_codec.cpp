@@ -8,9 +8,7 @@
 namespace duet {
 
 Bytes encode(const IpcRequest& request) {
-  v1::IpcRequest wire;
-  v1::put(wire, request);
-  return v1::seal(v1::Kind::ipc_request, wire);
+  return v1::seal<v1::IpcRequest>(v1::Kind::ipc_request, request);
 }
 
 Result<IpcRequest> decode_ipc_request(ByteView bytes) {
@@ -26,9 +24,7 @@ std::uint64_t ipc_request_number(ByteView bytes) {
 }
 
 Bytes encode(const IpcReply& reply) {
-  v1::IpcReply wire;
-  v1::put(wire, reply);
-  return v1::seal(v1::Kind::ipc_reply, wire);
+  return v1::seal<v1::IpcReply>(v1::Kind::ipc_reply, reply);
 }
 
 Result<IpcReply> decode_ipc_reply(ByteView bytes) {

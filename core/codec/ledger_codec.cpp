@@ -16,123 +16,70 @@ namespace duet {
 
 namespace v1 {
 
+DUET_MESSAGE(StoreEntry) {
+  DUET_FIELD(entry);
+}
+
+DUET_MESSAGE(StoreCommitted) {
+  DUET_FIELD(position);
+}
+
+DUET_MESSAGE(StoreAbandon) {
+  DUET_FIELD(above);
+}
+
+DUET_MESSAGE(StoreJoin) {
+  DUET_FIELD(node);
+  DUET_FIELD(incarnation);
+}
+
+DUET_MESSAGE(StoreEvidence) {
+  DUET_FIELD(evidence);
+}
+
+DUET_MESSAGE(StoreSolo) {
+  DUET_FIELD(epoch);
+  DUET_FIELD(base);
+  DUET_FIELD(boot);
+  DUET_FIELD(evidence, as::or_empty(as::name));
+}
+
+DUET_MESSAGE(StoreStopFailed) {
+  DUET_FIELD(resource, as::id);
+  DUET_FIELD(boot);
+  DUET_FIELD(failed);
+}
+
+DUET_MESSAGE(StoreOverride) {
+  DUET_FIELD(request);
+}
+
+DUET_MESSAGE(StoreFenceEvent) {
+  DUET_FIELD(event);
+  DUET_FIELD(listing, as::Choice{FenceListing::cleared});
+}
+
+DUET_MESSAGE(StoreDevice) {
+  DUET_FIELD(device, as::id);
+  DUET_FIELD(verified);
+}
+
+DUET_MESSAGE(StoreFork) {
+  DUET_FIELD(text, as::Text{});
+}
+
+DUET_MESSAGE(StoreCausedFencing) {
+  DUET_FIELD(resource, as::id);
+  DUET_FIELD(node);
+  DUET_FIELD(set);
+}
+
+DUET_MESSAGE(StoreAttribute) {
+  DUET_FIELD(write);
+  DUET_FIELD(keep);
+}
+
 namespace {
-
-void put(StoreEntry& wire, const duet::StoreEntry& value) {
-  put(*wire.mutable_entry(), value.entry);
-}
-void take(Check& check, const StoreEntry& wire, duet::StoreEntry& value) {
-  take_part(check, "entry", wire.entry(), value.entry);
-}
-
-void put(StoreCommitted& wire, const duet::StoreCommitted& value) {
-  put(*wire.mutable_position(), value.position);
-}
-void take(Check& check, const StoreCommitted& wire, duet::StoreCommitted& value) {
-  take_part(check, "position", wire.position(), value.position);
-}
-
-void put(StoreAbandon& wire, const duet::StoreAbandon& value) {
-  put(*wire.mutable_above(), value.above);
-}
-void take(Check& check, const StoreAbandon& wire, duet::StoreAbandon& value) {
-  take_part(check, "above", wire.above(), value.above);
-}
-
-void put(StoreJoin& wire, const duet::StoreJoin& value) {
-  wire.set_node(value.node.get());
-  put(*wire.mutable_incarnation(), value.incarnation);
-}
-void take(Check& check, const StoreJoin& wire, duet::StoreJoin& value) {
-  check.node("node", wire.node(), value.node);
-  take_part(check, "incarnation", wire.incarnation(), value.incarnation);
-}
-
-void put(StoreEvidence& wire, const duet::StoreEvidence& value) {
-  put(*wire.mutable_evidence(), value.evidence);
-}
-void take(Check& check, const StoreEvidence& wire, duet::StoreEvidence& value) {
-  take_part(check, "evidence", wire.evidence(), value.evidence);
-}
-
-void put(StoreSolo& wire, const duet::StoreSolo& value) {
-  wire.set_epoch(value.epoch);
-  put(*wire.mutable_base(), value.base);
-  wire.set_boot(value.boot.get());
-  wire.set_evidence(value.evidence);
-}
-void take(Check& check, const StoreSolo& wire, duet::StoreSolo& value) {
-  value.epoch = wire.epoch();
-  take_part(check, "base", wire.base(), value.base);
-  check.boot("boot", wire.boot(), value.boot);
-  check.name_or_empty("evidence", wire.evidence(), value.evidence);
-}
-
-void put(StoreStopFailed& wire, const duet::StoreStopFailed& value) {
-  wire.set_resource(value.resource);
-  wire.set_boot(value.boot.get());
-  wire.set_failed(value.failed);
-}
-void take(Check& check, const StoreStopFailed& wire, duet::StoreStopFailed& value) {
-  check.id("resource", wire.resource(), value.resource);
-  check.boot("boot", wire.boot(), value.boot);
-  value.failed = wire.failed();
-}
-
-void put(StoreOverride& wire, const duet::StoreOverride& value) {
-  put(*wire.mutable_request(), value.request);
-}
-void take(Check& check, const StoreOverride& wire, duet::StoreOverride& value) {
-  take_part(check, "request", wire.request(), value.request);
-}
-
-void put(StoreClearOverrides& /*wire*/, const duet::StoreClearOverrides& /*value*/) {}
-void take(Check& /*check*/, const StoreClearOverrides& /*wire*/, duet::StoreClearOverrides& /*value*/) {}
-
-void put(StoreFenceEvent& wire, const duet::StoreFenceEvent& value) {
-  put(*wire.mutable_event(), value.event);
-  wire.set_listing(static_cast<std::uint32_t>(value.listing));
-}
-void take(Check& check, const StoreFenceEvent& wire, duet::StoreFenceEvent& value) {
-  take_part(check, "event", wire.event(), value.event);
-  check.number("listing", wire.listing(), 0, static_cast<std::int64_t>(FenceListing::cleared), value.listing);
-}
-
-void put(StoreDevice& wire, const duet::StoreDevice& value) {
-  wire.set_device(value.device);
-  wire.set_verified(value.verified);
-}
-void take(Check& check, const StoreDevice& wire, duet::StoreDevice& value) {
-  check.id("device", wire.device(), value.device);
-  value.verified = wire.verified();
-}
-
-void put(StoreFork& wire, const duet::StoreFork& value) {
-  if (value.text) wire.set_text(display_text(*value.text, limits::text_length));
-}
-void take(Check& check, const StoreFork& wire, duet::StoreFork& value) {
-  if (wire.has_text()) check.text("text", wire.text(), limits::text_length, value.text.emplace());
-}
-
-void put(StoreCausedFencing& wire, const duet::StoreCausedFencing& value) {
-  wire.set_resource(value.resource);
-  wire.set_node(value.node.get());
-  wire.set_set(value.set);
-}
-void take(Check& check, const StoreCausedFencing& wire, duet::StoreCausedFencing& value) {
-  check.id("resource", wire.resource(), value.resource);
-  check.node("node", wire.node(), value.node);
-  value.set = wire.set();
-}
-
-void put(StoreAttribute& wire, const duet::StoreAttribute& value) {
-  put(*wire.mutable_write(), value.write);
-  wire.set_keep(value.keep);
-}
-void take(Check& check, const StoreAttribute& wire, duet::StoreAttribute& value) {
-  take_part(check, "write", wire.write(), value.write);
-  value.keep = wire.keep();
-}
 
 template <RecordType type, class WireMessage>
 struct NumberedRecord {
@@ -192,9 +139,7 @@ bool take_any_record(Check& check, std::uint16_t type, ByteView body, std::varia
 
 template <class Record>
 Bytes seal_record(const Record& record) {
-  typename RecordOf<Record>::Wire wire;
-  put(wire, record);
-  return seal(Kind::record, wire);
+  return seal<typename RecordOf<Record>::Wire>(Kind::record, record);
 }
 
 }  // namespace

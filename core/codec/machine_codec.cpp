@@ -8,11 +8,7 @@
 namespace duet {
 
 Bytes encode(const MachineOrder& order) {
-  v1::MachineOrder wire;
-  v1::put(wire, order);
-  Bytes bytes = v1::seal(v1::Kind::machine_order, wire);
-  v1::wipe(wire);
-  return bytes;
+  return v1::seal<v1::MachineOrder>(v1::Kind::machine_order, order);
 }
 
 Result<MachineOrder> decode_machine_order(ByteView bytes) {
@@ -29,11 +25,7 @@ std::uint64_t machine_order_number(ByteView bytes) {
 }
 
 Bytes encode(const MachineReply& reply) {
-  v1::MachineReply wire;
-  v1::put(wire, reply);
-  Bytes bytes = v1::seal(v1::Kind::machine_reply, wire);
-  v1::wipe(wire);
-  return bytes;
+  return v1::seal<v1::MachineReply>(v1::Kind::machine_reply, reply);
 }
 
 Result<MachineReply> decode_machine_reply(ByteView bytes) {

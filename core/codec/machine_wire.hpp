@@ -3,7 +3,6 @@
 #pragma once
 
 #include "core/codec/admin_wire.hpp"
-#include "core/codec/enums.hpp"
 #include "core/codec/planned_work_wire.hpp"
 #include "core/message/machine.hpp"
 #include "proto/machine.pb.h"
@@ -19,35 +18,23 @@ struct WireOf<duet::DrillFault> : WireEnum<DrillFault, duet::DrillFault::resourc
 template <>
 struct WireOf<duet::SbdVerb> : WireEnum<SbdVerb, duet::SbdVerb::report> {};
 
-/// Id of a change: 32 lower-case hexadecimal digits.
-void take_change(Check& check, const std::string& wire, std::string& out);
-/// 1 .. 3 files, each kind at most once.
-void take_files(Check& check, const Repeated<NodeFile>& wire, std::vector<duet::NodeFile>& out);
+DUET_DECLARE_SECRET_MESSAGE(NodeFile);
+DUET_DECLARE_MESSAGE(ReadFile);
+DUET_DECLARE_MESSAGE(ControlCluster);
+DUET_DECLARE_SECRET_MESSAGE(AddSecrets);
+DUET_DECLARE_MESSAGE(CauseFault);
+DUET_DECLARE_MESSAGE(ControlSbd);
+DUET_DECLARE_SECRET_MESSAGE(FileState);
+DUET_DECLARE_SECRET_MESSAGE(MachineOrder);
+DUET_DECLARE_SECRET_MESSAGE(MachineReply);
 
-/// Without another copy in between.
-void put_secret(std::string& wire, const SecretText& value);
+/// Refuses a list that is empty or has a kind twice.
+void check_files(Check& check, const std::vector<duet::NodeFile>& files);
+inline constexpr as::List file_list{3};
 
-void put(NodeFile& wire, const duet::NodeFile& value);
-void take(Check& check, const NodeFile& wire, duet::NodeFile& value);
-void put(ReadFile& wire, const duet::ReadFile& value);
-void take(Check& check, const ReadFile& wire, duet::ReadFile& value);
-void take_units(Check& check, const Repeated<std::string>& wire, duet::ClusterVerb verb, std::vector<std::string>& out);
-void put(ControlCluster& wire, const duet::ControlCluster& value);
-void take(Check& check, const ControlCluster& wire, duet::ControlCluster& value);
-void put(AddSecrets& wire, const duet::AddSecrets& value);
-void take(Check& check, const AddSecrets& wire, duet::AddSecrets& value);
-void put(CauseFault& wire, const duet::CauseFault& value);
-void take(Check& check, const CauseFault& wire, duet::CauseFault& value);
-void put(ControlSbd& wire, const duet::ControlSbd& value);
-void take(Check& check, const ControlSbd& wire, duet::ControlSbd& value);
-void put(FileState& wire, const duet::FileState& value);
-void take(Check& check, const FileState& wire, duet::FileState& value);
-void put(MachineOrder& wire, const duet::MachineOrder& value);
-void take(Check& check, const MachineOrder& wire, duet::MachineOrder& value);
-/// Overwrites passwords and keys.
-void wipe(MachineOrder& wire);
-void wipe(MachineReply& wire);
-void put(MachineReply& wire, const duet::MachineReply& value);
-void take(Check& check, const MachineReply& wire, duet::MachineReply& value);
+/// Only `destroy` names units.
+constexpr as::List unit_list(duet::ClusterVerb verb) {
+  return {verb == duet::ClusterVerb::destroy ? limits::resources : 0};
+}
 
 }  // namespace duet::v1

@@ -8,11 +8,7 @@
 namespace duet {
 
 Bytes encode(const NodeRequest& request) {
-  v1::NodeRequest wire;
-  v1::put(wire, request);
-  Bytes bytes = v1::seal(v1::Kind::node_request, wire);
-  v1::wipe(wire);
-  return bytes;
+  return v1::seal<v1::NodeRequest>(v1::Kind::node_request, request);
 }
 
 Result<NodeRequest> decode_node_request(ByteView bytes) {
@@ -21,11 +17,7 @@ Result<NodeRequest> decode_node_request(ByteView bytes) {
 }
 
 Bytes encode(const NodeReply& reply) {
-  v1::NodeReply wire;
-  v1::put(wire, reply);
-  Bytes bytes = v1::seal(v1::Kind::node_reply, wire);
-  v1::wipe(wire);
-  return bytes;
+  return v1::seal<v1::NodeReply>(v1::Kind::node_reply, reply);
 }
 
 Result<NodeReply> decode_node_reply(ByteView bytes) {
@@ -33,9 +25,7 @@ Result<NodeReply> decode_node_reply(ByteView bytes) {
 }
 
 Bytes encode(const AdmindState& state) {
-  v1::AdmindState wire;
-  v1::put(wire, state);
-  return v1::seal(v1::Kind::admind_state, wire);
+  return v1::seal<v1::AdmindState>(v1::Kind::admind_state, state);
 }
 
 Result<AdmindState> decode_admind_state(ByteView bytes) {

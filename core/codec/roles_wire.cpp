@@ -6,125 +6,72 @@
 
 namespace duet::v1 {
 
-namespace {
-
-void put_node_list(google::protobuf::RepeatedField<std::uint32_t>& wire, const NodeList& nodes) {
-  for (const NodeId node : nodes) wire.Add(node.get());
+DUET_MESSAGE(RoleStep) {
+  DUET_FIELD_AS(active, value.lists.active, as::List{limits::nodes});
+  DUET_FIELD_AS(promoted, value.lists.promoted, as::List{limits::nodes});
+  DUET_FIELD_AS(demote, value.lists.of(Phase::demote), as::List{limits::nodes});
+  DUET_FIELD_AS(stop, value.lists.of(Phase::stop), as::List{limits::nodes});
+  DUET_FIELD_AS(start, value.lists.of(Phase::start), as::List{limits::nodes});
+  DUET_FIELD_AS(promote, value.lists.of(Phase::promote), as::List{limits::nodes});
+  DUET_FIELD(phase, as::Choice{Phase::promote});
+  DUET_FIELD(stage, as::Choice{Stage::post});
 }
 
-}  // namespace
-
-void put(RoleStep& wire, const duet::RoleStep& value) {
-  put_node_list(*wire.mutable_active(), value.lists.active);
-  put_node_list(*wire.mutable_promoted(), value.lists.promoted);
-  put_node_list(*wire.mutable_demote(), value.lists.of(Phase::demote));
-  put_node_list(*wire.mutable_stop(), value.lists.of(Phase::stop));
-  put_node_list(*wire.mutable_start(), value.lists.of(Phase::start));
-  put_node_list(*wire.mutable_promote(), value.lists.of(Phase::promote));
-  wire.set_phase(static_cast<std::uint32_t>(value.phase));
-  wire.set_stage(static_cast<std::uint32_t>(value.stage));
+DUET_MESSAGE(RoleChange) {
+  DUET_FIELD(step);
+  DUET_FIELD(ordered, as::List{limits::nodes});
 }
 
-void take(Check& check, const RoleStep& wire, duet::RoleStep& value) {
-  take_nodes(check, "active", wire.active(), limits::nodes, value.lists.active);
-  take_nodes(check, "promoted", wire.promoted(), limits::nodes, value.lists.promoted);
-  take_nodes(check, "demote", wire.demote(), limits::nodes, value.lists.of(Phase::demote));
-  take_nodes(check, "stop", wire.stop(), limits::nodes, value.lists.of(Phase::stop));
-  take_nodes(check, "start", wire.start(), limits::nodes, value.lists.of(Phase::start));
-  take_nodes(check, "promote", wire.promote(), limits::nodes, value.lists.of(Phase::promote));
-  take_choice(check, "phase", wire.phase(), Phase::promote, value.phase);
-  take_choice(check, "stage", wire.stage(), Stage::post, value.stage);
+DUET_MESSAGE(RoleChangeEnd) {
+  DUET_FIELD(resource, as::id);
+  DUET_FIELD(reported, as::List{limits::nodes});
 }
 
-void put(RoleChange& wire, const duet::RoleChange& value) {
-  put(*wire.mutable_step(), value.step);
-  put_node_list(*wire.mutable_ordered(), value.ordered);
-}
-
-void take(Check& check, const RoleChange& wire, duet::RoleChange& value) {
-  take_part(check, "step", wire.step(), value.step);
-  take_nodes(check, "ordered", wire.ordered(), limits::nodes, value.ordered);
-}
-
-void put(RoleChangeEnd& wire, const duet::RoleChangeEnd& value) {
-  wire.set_resource(value.resource);
-  put_node_list(*wire.mutable_reported(), value.reported);
-}
-
-void take(Check& check, const RoleChangeEnd& wire, duet::RoleChangeEnd& value) {
-  check.id("resource", wire.resource(), value.resource);
-  take_nodes(check, "reported", wire.reported(), limits::nodes, value.reported);
-}
-
-void put(AttributeKey& wire, const duet::AttributeKey& value) {
-  wire.set_kind(static_cast<std::uint32_t>(value.kind));
-  wire.set_node(value.node.get());
-  wire.set_name(value.name);
-}
-
-void take(Check& check, const AttributeKey& wire, duet::AttributeKey& value) {
-  take_choice(check, "kind", wire.kind(), AttributeKind::cluster, value.kind);
-  if (value.kind != AttributeKind::cluster) {
-    check.node("node", wire.node(), value.node);
-  } else if (wire.node() != 0) {
-    check.refuse("node", std::to_string(wire.node()), "0, as it must be for an attribute of the cluster");
+DUET_MESSAGE(AttributeKey) {
+  DUET_FIELD(kind, as::Choice{AttributeKind::cluster});
+  if (pass == Pass::put || value.kind != AttributeKind::cluster) {
+    DUET_FIELD(node);
+  } else if constexpr (pass == Pass::take) {
+    if (wire.node() != 0)
+      check.refuse("node", std::to_string(wire.node()), "0, as it must be for an attribute of the cluster");
   }
-  check.name("name", wire.name(), value.name);
+  DUET_FIELD(name, as::name);
 }
 
-void put(AttributeStamp& wire, const duet::AttributeStamp& value) {
-  wire.set_epoch(value.epoch);
-  wire.set_clock(value.clock);
-  wire.set_writer(value.writer.get());
+DUET_MESSAGE(AttributeStamp) {
+  DUET_FIELD(epoch);
+  DUET_FIELD(clock);
+  DUET_FIELD(writer);
 }
 
-void take(Check& check, const AttributeStamp& wire, duet::AttributeStamp& value) {
-  value.epoch = wire.epoch();
-  value.clock = wire.clock();
-  check.node("writer", wire.writer(), value.writer);
+DUET_MESSAGE(AttributeWrite) {
+  DUET_FIELD(key);
+  DUET_FIELD(value, as::ExactText{limits::attribute_value_length});
+  DUET_FIELD(stamp);
+  DUET_FIELD(boot);
+  DUET_TIME(delay);
 }
 
-void put(AttributeWrite& wire, const duet::AttributeWrite& value) {
-  put(*wire.mutable_key(), value.key);
-  if (value.value) wire.set_value(*value.value);
-  put(*wire.mutable_stamp(), value.stamp);
-  wire.set_boot(value.boot.get());
-  wire.set_delay_ns(value.delay.count());
+DUET_MESSAGE(AttributeState) {
+  DUET_FIELD(newest);
+  DUET_FIELD(in_force, as::ExactText{limits::attribute_value_length});
 }
 
-void take(Check& check, const AttributeWrite& wire, duet::AttributeWrite& value) {
-  take_part(check, "key", wire.key(), value.key);
-  if (wire.has_value()) check.text("value", wire.value(), limits::attribute_value_length, value.value.emplace());
-  take_part(check, "stamp", wire.stamp(), value.stamp);
-  check.boot("boot", wire.boot(), value.boot);
-  check.duration("delay", wire.delay_ns(), value.delay);
+void put_value(Repeated<AttributeState>& wire, const AttributeTable& values) {
+  for (const auto& [key, attribute] : values) put(*wire.Add(), attribute);
 }
 
-void put_attribute_table(Repeated<AttributeState>& wire, const AttributeTable& values) {
-  for (const auto& [key, attribute] : values) {
-    AttributeState& element = *wire.Add();
-    put(*element.mutable_newest(), attribute.newest);
-    if (attribute.in_force) element.set_in_force(*attribute.in_force);
-  }
-}
-
-void take_attribute_table(Check& check, const Repeated<AttributeState>& wire, AttributeTable& out) {
-  const auto size = static_cast<std::size_t>(wire.size());
+void take_value(Check& check, const char* field, const Repeated<AttributeState>& wire, AttributeTable& out) {
+  std::vector<duet::AttributeState> attributes;
   // Allow twice the limit, because each node may have reached it during a partition.
-  if (!check.within("attributes", size, 2 * limits::attributes)) return;
-  for (std::size_t i = 0; i < size; ++i) {
-    const Check::Scope scope{check, "attributes", i};
-    const AttributeState& element = wire.Get(static_cast<int>(i));
-    duet::AttributeState attribute;
-    take_part(check, "newest", element.newest(), attribute.newest);
-    if (element.has_in_force()) {
-      check.text("in_force", element.in_force(), limits::attribute_value_length, attribute.in_force.emplace());
-    }
-    const duet::AttributeKey key = attribute.newest.key;
+  take_value(check, field, wire, attributes, as::List{2 * limits::attributes});
+  for (std::size_t i = 0; i < attributes.size(); ++i) {
+    const Check::Scope scope{check, field, i};
+    const duet::AttributeKey key = attributes[i].newest.key;
     if (!out.empty() && key <= out.rbegin()->first) {
       check.refuse("key", key.name, "after the key before it: elements are ascending");
     }
-    out.emplace_hint(out.end(), key, std::move(attribute));
+    out.emplace_hint(out.end(), key, std::move(attributes[i]));
   }
 }
 

@@ -8,11 +8,7 @@
 namespace duet {
 
 Bytes encode(const SetupRequest& request) {
-  v1::SetupRequest wire;
-  v1::put(wire, request);
-  Bytes bytes = v1::seal(v1::Kind::setup_request, wire);
-  v1::wipe(wire);
-  return bytes;
+  return v1::seal<v1::SetupRequest>(v1::Kind::setup_request, request);
 }
 
 Result<SetupRequest> decode_setup_request(ByteView bytes) {
@@ -29,9 +25,7 @@ std::uint64_t setup_request_number(ByteView bytes) {
 }
 
 Bytes encode(const SetupReply& reply) {
-  v1::SetupReply wire;
-  v1::put(wire, reply);
-  return v1::seal(v1::Kind::setup_reply, wire);
+  return v1::seal<v1::SetupReply>(v1::Kind::setup_reply, reply);
 }
 
 Result<SetupReply> decode_setup_reply(ByteView bytes) {

@@ -9,9 +9,7 @@
 namespace duet {
 
 Bytes encode(const Snapshot& snapshot) {
-  v1::Snapshot wire;
-  put(wire, snapshot);
-  return v1::seal(v1::Kind::snapshot, wire);
+  return v1::seal<v1::Snapshot>(v1::Kind::snapshot, snapshot);
 }
 
 Result<Snapshot> decode_snapshot(ByteView bytes) {

@@ -10,39 +10,24 @@
 
 namespace duet::v1 {
 
-void put(Incarnation& wire, const duet::Incarnation& value);
-void take(Check& check, const Incarnation& wire, duet::Incarnation& value);
-void put(OpId& wire, const duet::OpId& value);
-void take(Check& check, const OpId& wire, duet::OpId& value);
-void put(OpOutcome& wire, const duet::OpOutcome& value);
-void take(Check& check, const OpOutcome& wire, duet::OpOutcome& value);
-void put(FailureRecord& wire, const duet::FailureRecord& value);
-void take(Check& check, const FailureRecord& wire, duet::FailureRecord& value);
-void put(Evidence& wire, const duet::Evidence& value);
-void take(Check& check, const Evidence& wire, duet::Evidence& value);
-void put(FenceEvent& wire, const duet::FenceEvent& value);
-void take(Check& check, const FenceEvent& wire, duet::FenceEvent& value);
-void put(DeviceSeen& wire, const duet::DeviceSeen& value);
-void take(Check& check, const DeviceSeen& wire, duet::DeviceSeen& value);
-void put(ServiceNote& wire, const duet::ServiceNote& value);
-void take(Check& check, const ServiceNote& wire, duet::ServiceNote& value);
-void put(FileDigest& wire, const duet::FileDigest& value);
-void take(Check& check, const FileDigest& wire, duet::FileDigest& value);
-void put(Readiness& wire, const duet::Readiness& value);
-void take(Check& check, const Readiness& wire, duet::Readiness& value);
-void put(SbdReport& wire, const duet::SbdReport& value);
-void take(Check& check, const SbdReport& wire, duet::SbdReport& value);
-void put(Fitness& wire, const duet::Fitness& value);
-void take(Check& check, const Fitness& wire, duet::Fitness& value);
-void put(ClusterState& wire, const duet::ClusterState& value);
-void take(Check& check, const ClusterState& wire, duet::ClusterState& value);
+DUET_DECLARE_MESSAGE(Incarnation);
+DUET_DECLARE_MESSAGE(OpId);
+DUET_DECLARE_MESSAGE(OpOutcome);
+DUET_DECLARE_MESSAGE(FailureRecord);
+DUET_DECLARE_MESSAGE(Evidence);
+DUET_DECLARE_MESSAGE(FenceEvent);
+DUET_DECLARE_MESSAGE(DeviceSeen);
+DUET_DECLARE_MESSAGE(SbdReport);
+DUET_DECLARE_MESSAGE(Fitness);
+DUET_DECLARE_MESSAGE(ClusterState);
+DUET_DECLARE_MESSAGE(MoveReason);
+DUET_DECLARE_MESSAGE(MoveRecord);
 
+namespace as {
 /// An operation id that must be one (sequence not 0, giver not 0).
-void take_valid_op(Check& check, const char* field, const OpId& wire, duet::OpId& value);
-
-void put(MoveReason& wire, const duet::MoveReason& value);
-void take(Check& check, const MoveReason& wire, duet::MoveReason& value);
-void put(MoveRecord& wire, const duet::MoveRecord& value);
-void take(Check& check, const MoveRecord& wire, duet::MoveRecord& value);
+struct ValidOp {};
+}  // namespace as
+void put_value(OpId& wire, const duet::OpId& value, as::ValidOp);
+void take_value(Check& check, const char* field, const OpId& wire, duet::OpId& value, as::ValidOp);
 
 }  // namespace duet::v1

@@ -65,7 +65,7 @@ constexpr Field<Member, Format, Wire> make(const char* name, Member member, Wire
 
 /// The member, its field in config.proto, its format and optionally Field::omitted. Protobuf's lite runtime has no
 /// reflection, so the accessors are named by a macro.
-#define DUET_FIELD(member, proto, ...)                                                             \
+#define DUET_CONFIG_FIELD(member, proto, ...)                                                      \
   make(                                                                                            \
       #member, &Of::member,                                                                        \
       []<class Use>(Use, auto& message, [[maybe_unused]] const auto&... value) -> decltype(auto) { \
@@ -88,135 +88,135 @@ template <>
 struct Fields<Node> {
   using Of = Node;
   static constexpr std::tuple list{
-      DUET_FIELD(id, id, NodeNumber{}),
-      DUET_FIELD(name, name, NodeName{}),
-      DUET_FIELD(attributes, attributes, Pairs{})};
+      DUET_CONFIG_FIELD(id, id, NodeNumber{}),
+      DUET_CONFIG_FIELD(name, name, NodeName{}),
+      DUET_CONFIG_FIELD(attributes, attributes, Pairs{})};
 };
 
 template <>
 struct Fields<Primitive> {
   using Of = Primitive;
   static constexpr std::tuple list{
-      DUET_FIELD(id, id, Id{}),
-      DUET_FIELD(agent, agent, Agent{}),
-      DUET_FIELD(parameters, parameters, Pairs{true}),
-      DUET_FIELD(meta, meta, Pairs{}),
-      DUET_FIELD(operations, operations, List{limits::operations_per_resource})};
+      DUET_CONFIG_FIELD(id, id, Id{}),
+      DUET_CONFIG_FIELD(agent, agent, Agent{}),
+      DUET_CONFIG_FIELD(parameters, parameters, Pairs{true}),
+      DUET_CONFIG_FIELD(meta, meta, Pairs{}),
+      DUET_CONFIG_FIELD(operations, operations, List{limits::operations_per_resource})};
 };
 
 template <>
 struct Fields<Group> {
   using Of = Group;
   static constexpr std::tuple list{
-      DUET_FIELD(id, id, Id{}),
-      DUET_FIELD(members, members, Ids{}),
-      DUET_FIELD(meta, meta, Pairs{})};
+      DUET_CONFIG_FIELD(id, id, Id{}),
+      DUET_CONFIG_FIELD(members, members, Ids{}),
+      DUET_CONFIG_FIELD(meta, meta, Pairs{})};
 };
 
 template <>
 struct Fields<Clone> {
   using Of = Clone;
   static constexpr std::tuple list{
-      DUET_FIELD(id, id, Id{}),
-      DUET_FIELD(child, child, Id{}),
-      DUET_FIELD(meta, meta, Pairs{})};
+      DUET_CONFIG_FIELD(id, id, Id{}),
+      DUET_CONFIG_FIELD(child, child, Id{}),
+      DUET_CONFIG_FIELD(meta, meta, Pairs{})};
 };
 
 template <>
 struct Fields<LocationRule> {
   using Of = LocationRule;
   static constexpr std::tuple list{
-      DUET_FIELD(id, id, ConstraintId{}),
-      DUET_FIELD(resource, resource, Id{}),
-      DUET_FIELD(expression, expression, Text{}),
-      DUET_FIELD(score, score, Points{}, "INFINITY"),
-      DUET_FIELD(score_attribute, score_attribute, Text{}, ""),
-      DUET_FIELD(role, role, LaterWord{}, "Started")};
+      DUET_CONFIG_FIELD(id, id, ConstraintId{}),
+      DUET_CONFIG_FIELD(resource, resource, Id{}),
+      DUET_CONFIG_FIELD(expression, expression, Text{}),
+      DUET_CONFIG_FIELD(score, score, Points{}, "INFINITY"),
+      DUET_CONFIG_FIELD(score_attribute, score_attribute, Text{}, ""),
+      DUET_CONFIG_FIELD(role, role, LaterWord{}, "Started")};
 };
 
 template <>
 struct Fields<LocationConstraint> {
   using Of = LocationConstraint;
   static constexpr std::tuple list{
-      DUET_FIELD(id, id, ConstraintId{}),
-      DUET_FIELD(resource, resource, Id{}),
-      DUET_FIELD(node, node, NodeReference{}),
-      DUET_FIELD(score, score, Points{}),
-      DUET_FIELD(lifetime, lifetime_ns, Time{}, "0"),
-      DUET_FIELD(role, role, LaterWord{}, "Started")};
+      DUET_CONFIG_FIELD(id, id, ConstraintId{}),
+      DUET_CONFIG_FIELD(resource, resource, Id{}),
+      DUET_CONFIG_FIELD(node, node, NodeReference{}),
+      DUET_CONFIG_FIELD(score, score, Points{}),
+      DUET_CONFIG_FIELD(lifetime, lifetime_ns, Time{}, "0"),
+      DUET_CONFIG_FIELD(role, role, LaterWord{}, "Started")};
 };
 
 template <>
 struct Fields<ColocationConstraint> {
   using Of = ColocationConstraint;
   static constexpr std::tuple list{
-      DUET_FIELD(id, id, ConstraintId{}),
-      DUET_FIELD(resource, resource, Id{}),
-      DUET_FIELD(with, with, Id{}),
-      DUET_FIELD(score, score, Points{}, "INFINITY"),
-      DUET_FIELD(role, role, LaterWord{}, "Started"),
-      DUET_FIELD(with_role, with_role, LaterWord{}, "Started")};
+      DUET_CONFIG_FIELD(id, id, ConstraintId{}),
+      DUET_CONFIG_FIELD(resource, resource, Id{}),
+      DUET_CONFIG_FIELD(with, with, Id{}),
+      DUET_CONFIG_FIELD(score, score, Points{}, "INFINITY"),
+      DUET_CONFIG_FIELD(role, role, LaterWord{}, "Started"),
+      DUET_CONFIG_FIELD(with_role, with_role, LaterWord{}, "Started")};
 };
 
 template <>
 struct Fields<OrderConstraint> {
   using Of = OrderConstraint;
   static constexpr std::tuple list{
-      DUET_FIELD(id, id, ConstraintId{}),
-      DUET_FIELD(first, first, Id{}),
-      DUET_FIELD(first_action, first_action, Word{}, "start"),
-      DUET_FIELD(then, then, Id{}),
-      DUET_FIELD(then_action, then_action, Word{}, "start"),
-      DUET_FIELD(kind, kind, Word{}, "Mandatory"),
-      DUET_FIELD(symmetrical, symmetrical, Flag{}, "true")};
+      DUET_CONFIG_FIELD(id, id, ConstraintId{}),
+      DUET_CONFIG_FIELD(first, first, Id{}),
+      DUET_CONFIG_FIELD(first_action, first_action, Word{}, "start"),
+      DUET_CONFIG_FIELD(then, then, Id{}),
+      DUET_CONFIG_FIELD(then_action, then_action, Word{}, "start"),
+      DUET_CONFIG_FIELD(kind, kind, Word{}, "Mandatory"),
+      DUET_CONFIG_FIELD(symmetrical, symmetrical, Flag{}, "true")};
 };
 
 template <>
 struct Fields<FenceDevice> {
   using Of = FenceDevice;
   static constexpr std::tuple list{
-      DUET_FIELD(id, id, Id{}),
-      DUET_FIELD(agent, agent, FenceAgentName{}),
-      DUET_FIELD(parameters, parameters, Pairs{true}),
-      DUET_FIELD(meta, meta, Pairs{}),
-      DUET_FIELD(operations, operations, List{limits::operations_per_resource})};
+      DUET_CONFIG_FIELD(id, id, Id{}),
+      DUET_CONFIG_FIELD(agent, agent, FenceAgentName{}),
+      DUET_CONFIG_FIELD(parameters, parameters, Pairs{true}),
+      DUET_CONFIG_FIELD(meta, meta, Pairs{}),
+      DUET_CONFIG_FIELD(operations, operations, List{limits::operations_per_resource})};
 };
 
 template <>
 struct Fields<FenceLevel> {
   using Of = FenceLevel;
   static constexpr std::tuple list{
-      DUET_FIELD(target, target, NodeReference{}),
-      DUET_FIELD(level, level, Number{1, 9}),
-      DUET_FIELD(devices, devices, Ids{})};
+      DUET_CONFIG_FIELD(target, target, NodeReference{}),
+      DUET_CONFIG_FIELD(level, level, Number{1, 9}),
+      DUET_CONFIG_FIELD(devices, devices, Ids{})};
 };
 
 template <>
 struct Fields<AlertRecipient> {
   using Of = AlertRecipient;
   static constexpr std::tuple list{
-      DUET_FIELD(id, id, Id{}),
-      DUET_FIELD(value, value, Text{}),
-      DUET_FIELD(description, description, Text{}, ""),
-      DUET_FIELD(options, options, Pairs{true}),
-      DUET_FIELD(meta, meta, Pairs{})};
+      DUET_CONFIG_FIELD(id, id, Id{}),
+      DUET_CONFIG_FIELD(value, value, Text{}),
+      DUET_CONFIG_FIELD(description, description, Text{}, ""),
+      DUET_CONFIG_FIELD(options, options, Pairs{true}),
+      DUET_CONFIG_FIELD(meta, meta, Pairs{})};
 };
 
 template <>
 struct Fields<Alert> {
   using Of = Alert;
   static constexpr std::tuple list{
-      DUET_FIELD(id, id, Id{}),
-      DUET_FIELD(path, path, Text{}, ""),
-      DUET_FIELD(description, description, Text{}, ""),
-      DUET_FIELD(options, options, Pairs{true}),
-      DUET_FIELD(meta, meta, Pairs{}),
+      DUET_CONFIG_FIELD(id, id, Id{}),
+      DUET_CONFIG_FIELD(path, path, Text{}, ""),
+      DUET_CONFIG_FIELD(description, description, Text{}, ""),
+      DUET_CONFIG_FIELD(options, options, Pairs{true}),
+      DUET_CONFIG_FIELD(meta, meta, Pairs{}),
       // The bound exceeds the real limit, so that validation can explain the refusal.
-      DUET_FIELD(recipients, recipients, List{2 * limits::alert_recipients})};
+      DUET_CONFIG_FIELD(recipients, recipients, List{2 * limits::alert_recipients})};
 };
 // clang-format on
 
-#undef DUET_FIELD
+#undef DUET_CONFIG_FIELD
 
 template <class Struct>
 concept Listed = requires {
