@@ -71,24 +71,6 @@ Result<void> verify_entry(const ConfigEntry& entry) {
               "hash: it does not fit the content");
 }
 
-Result<void> verify_chain(std::span<const ConfigEntry> entries) {
-  for (std::size_t i = 0; i < entries.size(); ++i) {
-    if (Result<void> own = verify_entry(entries[i]); !own) return own;
-    if (i == 0) continue;
-    const ConfigEntry& before = entries[i - 1];
-    const auto subject = [&] {
-      return fmt::format("commit {}.{} refused", entries[i].position.epoch, entries[i].position.index);
-    };
-    if (entries[i].position <= before.position) {
-      return fail(Errc::malformed, subject(), "position: not after the commit before it");
-    }
-    if (entries[i].previous_hash != before.hash) {
-      return fail(Errc::malformed, subject(), "previous_hash: not the hash of the commit before it");
-    }
-  }
-  return {};
-}
-
 PackedEntry packed(const ConfigEntry& entry) {
   return {{entry.position, entry.previous_hash, entry.hash, entry.author, entry.command, entry.unix_ms, {}},
           encode(entry)};

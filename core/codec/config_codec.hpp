@@ -28,8 +28,5 @@ namespace duet {
 [[nodiscard]] std::string entry_hash(const ConfigEntry& entry);
 /// Error Errc::malformed if `hash` is not entry_hash(entry).
 [[nodiscard]] Result<void> verify_entry(const ConfigEntry& entry);
-/// Each entry verified, positions strictly ascending, each `previous_hash` the hash of the one before. The first one's
-/// predecessor is the caller's to compare.
-[[nodiscard]] Result<void> verify_chain(std::span<const ConfigEntry> entries);
 
 }  // namespace duet

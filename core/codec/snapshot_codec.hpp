@@ -10,7 +10,7 @@ namespace duet {
 
 /// Equal snapshots give equal bytes.
 [[nodiscard]] Bytes encode(const Snapshot& snapshot);
-/// At most limits::snapshot_total bytes. The chain of `entries` is not verified here: see verify_chain().
+/// At most limits::snapshot_total bytes. The store verifies the chain of `entries` when it loads them.
 /// Errors: Errc::malformed, Errc::limit; `why` names the field.
 [[nodiscard]] Result<Snapshot> decode_snapshot(ByteView bytes);
 

@@ -16,18 +16,6 @@ ConfigEntry hashed(ConfigEntry entry) {
 }
 
 /// A right chain of `size` commits.
-std::vector<ConfigEntry> chain(std::size_t size) {
-  std::vector<ConfigEntry> out;
-  for (std::size_t i = 0; i < size; ++i) {
-    ConfigEntry entry = sample_entry();
-    entry.position = {1, i + 1};
-    entry.previous_hash = out.empty() ? "" : out.back().hash;
-    entry.config.properties["step"] = std::to_string(i);
-    out.push_back(hashed(entry));
-  }
-  return out;
-}
-
 }  // namespace
 
 TEST_CASE("config codec: every configuration and commit comes back as it was", "[codec]") {
@@ -85,20 +73,11 @@ TEST_CASE("config codec: the hash depends on every field but itself", "[codec]")
   }));
 }
 
-TEST_CASE("config codec: a chain with a gap, a change or a wrong order is refused", "[codec]") {
-  const std::vector<ConfigEntry> good = chain(4);
-  CHECK(verify_chain(good));
-  CHECK(verify_chain({}));
-  auto entries = good;
-  entries[2].config.name = "changed";
-  CHECK(refusal(verify_chain(entries)) == "hash: it does not fit the content");
-  entries = good;
-  entries.erase(entries.begin() + 1);
-  CHECK(refusal(verify_chain(entries)) == "previous_hash: not the hash of the commit before it");
-  entries = good;
-  entries[3].position = entries[2].position;
-  entries[3] = hashed(entries[3]);
-  CHECK(refusal(verify_chain(entries)) == "position: not after the commit before it");
+TEST_CASE("config codec: a changed commit is refused", "[codec]") {
+  ConfigEntry entry = hashed(sample_entry());
+  CHECK(verify_entry(entry));
+  entry.config.name = "changed";
+  CHECK(refusal(verify_entry(entry)) == "hash: it does not fit the content");
 }
 
 TEST_CASE("config codec: nodes out of order are refused", "[codec]") {
