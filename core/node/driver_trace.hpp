@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "core/node/events.hpp"
+#include "core/node/services/events.hpp"
 
 namespace duet {
 

@@ -10,23 +10,12 @@
 #include <vector>
 
 #include "core/message/handover.hpp"
-#include "core/node/events.hpp"
+#include "core/node/services/events.hpp"
 
 namespace duet {
 
 struct Plan;
 struct PolicyInput;
-
-/// What a node knows about itself when duetd starts. Boot id and start counter come with ExecConnected: before that
-/// nothing is sent and nothing decided.
-struct NodeIdentity {
-  NodeId id;
-  std::string name;
-  std::string cluster_name;
-  std::vector<Node> nodes;  ///< corosync's node list: becomes the first configuration of a new cluster
-  std::string version;
-  std::uint16_t minor = stream_minor;  ///< the simulator lowers it, for a node that behaves like an earlier release
-};
 
 /// Reads no clock, random source, file, socket or environment; owns no thread. Equal events give equal commands (S16).
 class NodeCore {

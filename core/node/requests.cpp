@@ -11,9 +11,9 @@
 #include "core/codec/config_codec.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
-#include "core/node/large_proposals.hpp"
-#include "core/node/older_peer.hpp"
-#include "core/node/provisional_standby.hpp"
+#include "core/node/config/large_proposals.hpp"
+#include "core/node/config/provisional_standby.hpp"
+#include "core/node/services/older_peer.hpp"
 
 namespace duet::node {
 

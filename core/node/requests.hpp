@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/node/emergency.hpp"
-#include "core/node/trials.hpp"
+#include "core/node/fencing/trials.hpp"
+#include "core/node/members/emergency.hpp"
 
 namespace duet::node {
 

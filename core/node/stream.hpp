@@ -4,9 +4,9 @@
 
 #include <functional>
 
-#include "core/node/members.hpp"
-#include "core/node/notices.hpp"
-#include "core/node/solo_watch.hpp"
+#include "core/node/base/solo_watch.hpp"
+#include "core/node/fencing/notices.hpp"
+#include "core/node/members/members.hpp"
 
 namespace duet::node {
 

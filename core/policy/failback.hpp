@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// failback-delay: which moves wait for it. The coordinator measures the time (core/node/failback_timers.hpp).
+// failback-delay: which moves wait for it. The coordinator measures the time (core/node/resources/failback_timers.hpp).
 #pragma once
 
 #include <optional>

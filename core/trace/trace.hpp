@@ -100,7 +100,7 @@ class TraceText {
 ///   decision:          rule, what, why; rule=device_answered: device, run (its first good check, or after a bad one)
 ///   exec_begin/end:    the executor's truth: an agent really began, ended: resource, action, op, run, status, rc
 ///   exec_drop:         duet-execd keeps the result of this stop no longer: as exec_end
-///   resource_use:      lengths of what duetd keeps (core/node/observer.hpp); rest: nothing is under way
+///   resource_use:      lengths of what duetd keeps (core/node/services/observer.hpp); rest: nothing is under way
 ///   msg_send/recv:     body (order | op_result | snapshot | evidence), sender, sender_boot, ring, resource, action,
 ///                      target, op, highest, status, rc
 ///   commit_durable:    also step (entry | committed | solo): the transaction is on this node's disk; of an entry

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// See agent_facts.hpp. The search order is that of daemon/execd/agent_command.cpp.
+// See agent_facts.hpp. The search order is that of daemon/execd/runs/agent_command.cpp.
 #include "daemon/admind/agent_facts.hpp"
 
 #include <unistd.h>

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # daemon/duetd: drives NodeCore. The parts are a library, so that tests can use them.
 configure_file(version.hpp.in "${PROJECT_BINARY_DIR}/generated/daemon/duetd/version.hpp" @ONLY)
-duet_library(duetd_parts LAYER 7
+duet_library(duetd_parts LAYER 11
   SOURCES cluster_check.cpp daemon.cpp driver.cpp end_limit.cpp ipc_service.cpp notice_listener.cpp
           options.cpp reader_view.cpp stored_view.cpp tracer.cpp alert_watch.cpp disk_watch.cpp
           crash_loop.cpp run_record.cpp

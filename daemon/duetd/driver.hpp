@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "core/node/node_core.hpp"
-#include "core/node/timeline.hpp"
+#include "core/node/services/timeline.hpp"
 #include "daemon/duetd/alert_watch.hpp"
 #include "daemon/duetd/crash_loop.hpp"
 #include "daemon/duetd/disk_watch.hpp"

@@ -18,7 +18,7 @@
 #include <cstring>
 #include <vector>
 
-#include "daemon/execd/check_password.hpp"
+#include "daemon/execd/machine/check_password.hpp"
 
 namespace {
 

@@ -27,7 +27,7 @@
 #include <cstring>
 #include <ctime>
 
-#include "daemon/execd/run_protocol.hpp"
+#include "daemon/execd/runs/run_protocol.hpp"
 
 namespace {
 

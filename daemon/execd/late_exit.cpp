@@ -2,7 +2,7 @@
 // See late_exit.hpp.
 #include "daemon/execd/late_exit.hpp"
 
-#include "daemon/execd/settings.hpp"
+#include "daemon/execd/common/settings.hpp"
 
 namespace duet::execd {
 

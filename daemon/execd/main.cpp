@@ -13,10 +13,10 @@
 #include <string>
 #include <vector>
 
+#include "daemon/execd/common/settings.hpp"
 #include "daemon/execd/late_exit.hpp"
 #include "daemon/execd/machine_service.hpp"
 #include "daemon/execd/service.hpp"
-#include "daemon/execd/settings.hpp"
 #include "platform/log/log.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/process/child.hpp"

@@ -1,15 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # tests/sim: the deterministic simulator.
-if(TARGET duet_node)
-  set(core_library node)
-endif()
-duet_library(sim LAYER 9
+duet_library(sim LAYER 11
   SOURCES versions.cpp
           admin.cpp by_hand.cpp changes.cpp corosync.cpp course.cpp coverage.cpp disk.cpp driver.cpp enumerate.cpp
           exec.cpp expectations.cpp experiments.cpp farm.cpp faults.cpp fence.cpp keys.cpp node.cpp notices.cpp plan.cpp
           recorder.cpp requests.cpp run.cpp scenario.cpp scheduler.cpp shortages.cpp story.cpp unreadable.cpp words.cpp
           world.cpp fingerprint.cpp fitness.cpp host_holds.cpp quorum.cpp sbd.cpp dlm.cpp
-  DEPENDS checker plancheck ${core_library} policy fencehost setup codec message model trace xvm base)
+  DEPENDS checker plancheck node policy fencehost setup codec message model trace xvm base)
 
 # In batches only where the core is: in `dev` one file is changed at a time.
 set_property(TARGET duet_sim PROPERTY UNITY_BUILD "$CACHE{CMAKE_UNITY_BUILD}")
@@ -28,7 +25,8 @@ duet_test(sim_test LABEL sim
   SOURCES enumerate_test.cpp fingerprint_test.cpp plan_test.cpp requests_test.cpp run_test.cpp shrink_test.cpp
   DEPENDS sim)
 duet_link_optimised(PROGRAMS duet-sim sim_test
-  LIBRARIES sim checker node state policy fencing executor replica codec model trace proto base)
+  LIBRARIES sim checker node node_members node_resources node_fencing node_config node_base node_services
+            state policy fencing executor replica codec model trace proto base)
 
 # A fixed slice on every build; `tools/test full` runs more.
 add_test(NAME sim.seeds COMMAND duet-sim --seeds 1..60 --self-check)

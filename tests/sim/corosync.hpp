@@ -23,7 +23,7 @@
 #include <memory>
 #include <optional>
 
-#include "core/node/events.hpp"
+#include "core/node/services/events.hpp"
 #include "tests/sim/plan.hpp"
 #include "tests/sim/rng.hpp"
 #include "tests/sim/scheduler.hpp"

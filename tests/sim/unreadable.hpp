@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "core/node/events.hpp"
+#include "core/node/services/events.hpp"
 
 namespace duet::sim {
 

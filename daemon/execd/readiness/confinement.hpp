@@ -3,7 +3,7 @@
 // running server's directories to another user, and listens on its ports.
 #pragma once
 
-#include "daemon/execd/service_test.hpp"
+#include "daemon/execd/readiness/service_test.hpp"
 
 namespace duet::execd {
 

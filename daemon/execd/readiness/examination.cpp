@@ -18,12 +18,12 @@
 #include "core/model/known_agents.hpp"
 #include "core/model/service_check.hpp"
 #include "daemon/execd/readiness/dlm.hpp"
+#include "daemon/execd/readiness/haproxy_binds.hpp"
 #include "daemon/execd/readiness/list.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/readiness/storage.hpp"
 #include "daemon/execd/readiness/unit_needs.hpp"
 #include "daemon/execd/readiness/volume_group.hpp"
-#include "daemon/execd/rollout/haproxy_binds.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/model/readiness.hpp"
-#include "daemon/execd/service_test.hpp"
+#include "daemon/execd/readiness/service_test.hpp"
 #include "platform/units/inspection.hpp"
 
 namespace duet::execd {

@@ -7,8 +7,8 @@
 #include <optional>
 
 #include "core/message/exec.hpp"
-#include "daemon/execd/last_starts.hpp"
-#include "daemon/execd/settings.hpp"
+#include "daemon/execd/common/last_starts.hpp"
+#include "daemon/execd/common/settings.hpp"
 #include "platform/loop/loop.hpp"
 
 namespace duet::execd {

@@ -11,13 +11,13 @@
 #include <thread>
 
 #include "core/agentapi/agent_name.hpp"
-#include "daemon/execd/checker.hpp"
 #include "daemon/execd/readiness/examination.hpp"
+#include "daemon/execd/readiness/haproxy_binds.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/rollout/file_swap.hpp"
-#include "daemon/execd/rollout/haproxy_binds.hpp"
 #include "daemon/execd/rollout/key_pairs.hpp"
 #include "daemon/execd/rollout/load_evidence.hpp"
+#include "daemon/execd/watches/checker.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/run.hpp"

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "core/model/readiness.hpp"
+#include "daemon/execd/common/settings.hpp"
 #include "daemon/execd/rollout/file_steps.hpp"
-#include "daemon/execd/settings.hpp"
 
 namespace duet::execd {
 

@@ -4,7 +4,7 @@
 
 #include <functional>
 
-#include "daemon/execd/errand_file.hpp"
+#include "daemon/execd/common/errand_file.hpp"
 #include "daemon/execd/readiness/watch.hpp"
 #include "daemon/execd/rollout/managed_users.hpp"
 

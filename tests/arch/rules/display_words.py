@@ -14,7 +14,7 @@ _READERS = {
     "cli/change/agent_check.cpp": "Started", "cli/change/temporary_stop.cpp": "Stopped",
     "cli/commands/resources/resource_change.cpp": "Stopped", "cli/formats/cib/status.cpp": "online",
     "cli/words/arguments.cpp": "Stopped", "core/model/fence_cover.cpp": "Stopped",
-    "core/node/overrides.cpp": "Stopped", "core/node/unconfirmed.cpp": "Stopped",
+    "core/node/config/overrides.cpp": "Stopped", "core/node/config/unconfirmed.cpp": "Stopped",
 }
 
 

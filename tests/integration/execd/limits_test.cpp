@@ -9,7 +9,7 @@
 #include <fstream>
 #include <memory>
 
-#include "daemon/execd/agent_limits.hpp"
+#include "daemon/execd/runs/agent_limits.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"

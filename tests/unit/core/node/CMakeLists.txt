@@ -1,25 +1,27 @@
 # SPDX-License-Identifier: Apache-2.0
 # Unit tests of core/node: one rule at a time on a pair of cores; the simulator does the rest.
 duet_test(node_test LABEL unit
-  SOURCES pair.cpp cluster_view_test.cpp commits_test.cpp devices_test.cpp driver_trace_test.cpp emergency_test.cpp
-          evidence_test.cpp fencing_test.cpp join_test.cpp leave_test.cpp lifetimes_test.cpp members_test.cpp
-          node_core_test.cpp notices_test.cpp operations_test.cpp overrides_test.cpp requests_test.cpp
-          resource_use_test.cpp story_test.cpp stream_test.cpp
-          timeline_test.cpp trials_test.cpp trust_test.cpp turns_test.cpp unconfirmed_test.cpp writes_test.cpp
-          unfencing_test.cpp component_test.cpp older_peer_test.cpp
-          fencing_causes_test.cpp retries_test.cpp results_test.cpp common_host_test.cpp overdue_peer_test.cpp
-          alert_problems_test.cpp
-          agent_catalog_test.cpp corosync_view_test.cpp failed_stops_test.cpp failure_expiry_test.cpp
-          fence_facts_test.cpp fence_history_test.cpp group_channel_test.cpp heartbeat_test.cpp join_report_test.cpp
-          local_config_test.cpp local_resources_test.cpp monitor_scheduler_test.cpp
-          orders_test.cpp planner_test.cpp request_table_test.cpp self_fence_test.cpp snapshots_test.cpp
-          solo_watch_test.cpp step_context_test.cpp transport_guard_test.cpp
-          attributes_test.cpp dampening_test.cpp clones_test.cpp roles_test.cpp notifications_test.cpp
-          refuted_devices_test.cpp plug_check_test.cpp
-          own_fitness_test.cpp provisional_standby_test.cpp
-          peer_hardware_test.cpp
-          live_changes_test.cpp lone_start_test.cpp large_proposals_test.cpp tied_resources_test.cpp
-          role_flaps_test.cpp sbd_guard_test.cpp abandoned_stops_test.cpp own_readiness_test.cpp
-          succession_test.cpp move_log_test.cpp move_reason_test.cpp dlm_requests_test.cpp
-          start_retries_test.cpp failback_timers_test.cpp
+  SOURCES clones_test.cpp cluster_view_test.cpp driver_trace_test.cpp live_changes_test.cpp node_core_test.cpp
+          notifications_test.cpp pair.cpp requests_test.cpp resource_use_test.cpp results_test.cpp roles_test.cpp
+          stream_test.cpp tied_resources_test.cpp base/alert_problems_test.cpp base/heartbeat_test.cpp
+          base/planner_test.cpp base/self_fence_test.cpp base/solo_watch_test.cpp base/transport_guard_test.cpp
+          base/trust_test.cpp base/turns_test.cpp config/abandoned_stops_test.cpp config/attributes_test.cpp
+          config/commits_test.cpp config/dampening_test.cpp config/failed_stops_test.cpp config/large_proposals_test.cpp
+          config/lifetimes_test.cpp config/local_resources_test.cpp config/overrides_test.cpp
+          config/provisional_standby_test.cpp config/request_table_test.cpp config/unconfirmed_test.cpp
+          fencing/agent_catalog_test.cpp fencing/common_host_test.cpp fencing/devices_test.cpp
+          fencing/dlm_requests_test.cpp fencing/evidence_test.cpp fencing/fence_history_test.cpp
+          fencing/fencing_causes_test.cpp fencing/notices_test.cpp fencing/overdue_peer_test.cpp
+          fencing/plug_check_test.cpp fencing/refuted_devices_test.cpp fencing/sbd_guard_test.cpp
+          fencing/trials_test.cpp fencing/unfencing_test.cpp members/emergency_test.cpp members/fence_facts_test.cpp
+          members/fencing_test.cpp members/join_report_test.cpp members/join_test.cpp members/leave_test.cpp
+          members/lone_start_test.cpp members/members_test.cpp members/own_fitness_test.cpp
+          members/own_readiness_test.cpp members/snapshots_test.cpp members/succession_test.cpp
+          resources/failback_timers_test.cpp resources/failure_expiry_test.cpp resources/monitor_scheduler_test.cpp
+          resources/move_log_test.cpp resources/move_reason_test.cpp resources/operations_test.cpp
+          resources/orders_test.cpp resources/peer_hardware_test.cpp resources/retries_test.cpp
+          resources/role_flaps_test.cpp resources/start_retries_test.cpp services/component_test.cpp
+          services/corosync_view_test.cpp services/group_channel_test.cpp services/local_config_test.cpp
+          services/older_peer_test.cpp services/step_context_test.cpp services/story_test.cpp services/timeline_test.cpp
+          services/writes_test.cpp
   DEPENDS node)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // How much of an agent's output reaches the log.
-#include "daemon/execd/agent_log.hpp"
+#include "daemon/execd/runs/agent_log.hpp"
 
 #include <vector>
 

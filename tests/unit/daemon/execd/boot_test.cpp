@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // By which UUID the hypervisor knows this machine.
-#include "daemon/execd/boot.hpp"
+#include "daemon/execd/common/boot.hpp"
 
 #include "tests/catch.hpp"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Starting and stopping the cluster, against a systemd that says what the test wants.
-#include "daemon/execd/cluster_control.hpp"
+#include "daemon/execd/machine/cluster_control.hpp"
 
 #include <optional>
 

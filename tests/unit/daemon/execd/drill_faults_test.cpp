@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Drills that leave the machine up, against a systemd that only notes what it is told: what is done, and that it is
 // undone. Those that end the machine are never ordered here, but to see them refused.
-#include "daemon/execd/drill_faults.hpp"
+#include "daemon/execd/machine/drill_faults.hpp"
 
 #include <fcntl.h>
 
 #include <algorithm>
 #include <filesystem>
 
-#include "daemon/execd/boot.hpp"
+#include "daemon/execd/common/boot.hpp"
 #include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/daemon/execd/fake_systemd.hpp"

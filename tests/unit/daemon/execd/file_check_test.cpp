@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Contents that may become a file of the machine, and those that may not.
-#include "daemon/execd/file_check.hpp"
+#include "daemon/execd/common/file_check.hpp"
 
 #include "tests/catch.hpp"
 

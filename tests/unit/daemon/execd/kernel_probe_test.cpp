@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the kernel's answer proves. The test only reads, and relies on the loopback address and its route.
-#include "daemon/execd/kernel_probe.hpp"
+#include "daemon/execd/runs/kernel_probe.hpp"
 
 #include "tests/catch.hpp"
 

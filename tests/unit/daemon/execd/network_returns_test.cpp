@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // When an address that has failed is worth another try.
-#include "daemon/execd/network_returns.hpp"
+#include "daemon/execd/watches/network_returns.hpp"
 
 #include <vector>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Files of a change: all or none, wherever the process is killed. The states that a kill leaves are made by hand.
-#include "daemon/execd/node_files.hpp"
+#include "daemon/execd/common/node_files.hpp"
 
 #include <sys/stat.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What duetd gets to know of the fence key.
-#include "daemon/execd/notice_key.hpp"
+#include "daemon/execd/runs/notice_key.hpp"
 
 #include <sys/stat.h>
 #include <unistd.h>

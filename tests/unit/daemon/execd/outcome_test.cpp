@@ -2,7 +2,7 @@
 // From the end of an agent to an outcome, from an order to its carrier, and duet-run's result file.
 #include <cerrno>
 
-#include "daemon/execd/agent_command.hpp"
+#include "daemon/execd/runs/agent_command.hpp"
 #include "tests/catch.hpp"
 
 namespace duet::execd {

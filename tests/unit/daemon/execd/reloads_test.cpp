@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which changes of parameters an agent can reload.
-#include "daemon/execd/reloads.hpp"
+#include "daemon/execd/runs/reloads.hpp"
 
 #include "tests/catch.hpp"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What duet-execd traces of its runs: each begin once, each end that was one.
-#include "daemon/execd/run_trace.hpp"
+#include "daemon/execd/runs/run_trace.hpp"
 
 #include <filesystem>
 #include <fstream>

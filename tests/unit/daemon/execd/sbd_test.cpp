@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "daemon/execd/sbd_calls.hpp"
-#include "daemon/execd/sbd_reliance.hpp"
+#include "daemon/execd/sbd/sbd_calls.hpp"
+#include "daemon/execd/sbd/sbd_reliance.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/sbd/samples.hpp"
 #include "tests/waiting.hpp"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What agents do not see: failed checks, lost carriers and stray units.
-#include "daemon/execd/service_checks.hpp"
+#include "daemon/execd/watches/service_checks.hpp"
 
-#include "daemon/execd/lost_carriers.hpp"
-#include "daemon/execd/stray_addresses.hpp"
-#include "daemon/execd/stray_units.hpp"
+#include "daemon/execd/watches/lost_carriers.hpp"
+#include "daemon/execd/watches/stray_addresses.hpp"
+#include "daemon/execd/watches/stray_units.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/daemon/execd/fake_systemd.hpp"
 #include "tests/waiting.hpp"

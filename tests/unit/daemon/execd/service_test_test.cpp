@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a service says of a bad configuration, in one line.
-#include "daemon/execd/service_test.hpp"
+#include "daemon/execd/readiness/service_test.hpp"
 
 #include <sched.h>
 #include <sys/stat.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Packets leave only from an address that a start has just added.
-#include "daemon/execd/tickler.hpp"
+#include "daemon/execd/watches/tickler.hpp"
 
 #include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Orders for units, against a systemd that says what the test wants: what counts as stopped, and as started.
-#include "daemon/execd/unit_operation.hpp"
+#include "daemon/execd/runs/unit_operation.hpp"
 
 #include <filesystem>
 #include <optional>

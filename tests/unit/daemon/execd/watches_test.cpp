@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What is worth a hint: what was there and has gone by itself, nothing else.
-#include "daemon/execd/watches.hpp"
+#include "daemon/execd/watches/watches.hpp"
 
 #include <fcntl.h>
 #include <sched.h>

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// See alert_problems.hpp.
+#include "core/node/base/alert_problems.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/limits.hpp"
+
+namespace duet {
+
+bool AlertProblems::set_own(std::vector<std::string> problems) {
+  if (problems.size() > limits::alert_problems) {
+    const std::size_t more = problems.size() - limits::alert_problems + 1;
+    problems.resize(limits::alert_problems);
+    problems.back() = fmt::format("{} more alerts fail; to list them: duet alert test", more);
+  }
+  return std::exchange(own_, problems) != problems;
+}
+
+bool AlertProblems::set_peer(NodeId peer, const std::vector<std::string>& problems) {
+  peer_ = peer;
+  return std::exchange(of_peer_, problems) != problems;
+}
+
+std::vector<std::string> AlertProblems::current(const ClusterState& state) const {
+  std::vector<std::string> all = own_;
+  if (!of_peer_.empty() && std::ranges::count(state.joined(), peer_) > 0)
+    all.insert(all.end(), of_peer_.begin(), of_peer_.end());
+  return all;
+}
+
+}  // namespace duet

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+// See own_readiness.hpp.
+#include "core/node/members/own_readiness.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+namespace duet::node {
+
+namespace {
+
+/// The delay from a change to the examination, so that it does not compete with a failover and covers many changes.
+constexpr Duration examination_delay = 1s;
+/// Time for an administrator, or a tool, to copy a file to the second node.
+constexpr Duration file_grace = 2min;
+
+}  // namespace
+
+void OwnReadiness::renew() {
+  ++round_;
+  ask_at_ = now();
+}
+
+void OwnReadiness::reported(const std::optional<Readiness>& readiness) {
+  if (readiness) of_executor_ = readiness;
+}
+
+/// The last report stays until the new duet-execd has made one.
+void OwnReadiness::on_executor_connected(const ExecWelcome& welcome) {
+  is_examined_ = welcome.examines_readiness;
+  asked_.reset();
+  ask_at_ = now();
+  if (!is_examined_) of_executor_.reset();
+  if (is_examined_ && !of_executor_) of_executor_.emplace();
+}
+
+void OwnReadiness::poll() {
+  if (!is_examined_) return;
+  compare_files();
+  if (plan_status_.is_new() && !ask_at_) ask_at_ = now() + examination_delay;
+  if (!ask_at_) return;
+  if (now() < *ask_at_) return step_.wake_at(*ask_at_);
+  ask_at_.reset();
+  // Before the probes of its join, a node does not know what it runs.
+  if (state_.node(self()).membership != Membership::joined) return;
+  ExamineReadiness wanted{round_, readiness_subjects(config_.effective(), state_, self())};
+  if (wanted == asked_) return;
+  step_.execute(wanted);
+  asked_ = std::move(wanted);
+}
+
+void OwnReadiness::compare_files() {
+  const auto other = config_.peer();
+  std::map<std::pair<ObjectId, std::string>, Instant> since;
+  if (other && state_.node(*other).fitness.readiness) {
+    for (const FileDigest& file : differing_files(*of_executor_, *state_.node(*other).fitness.readiness)) {
+      if (file.name.empty()) continue;
+      const auto known = differs_since_.find({file.resource, file.name});
+      since.emplace(std::pair{file.resource, file.name}, known == differs_since_.end() ? now() : known->second);
+    }
+  }
+  differs_since_ = std::move(since);
+}
+
+/// If only one node runs a resource, that node's file is the reference, and only the other node reports a fault.
+std::optional<Readiness> OwnReadiness::report() const {
+  const auto runs_on = [this](const ObjectId& resource, NodeId node) {
+    const ResourceOnNode* on = state_.find(resource, node);
+    return on != nullptr && on->may_run;
+  };
+  std::optional<Readiness> report = of_executor_;
+  for (const auto& [file, since] : differs_since_) {
+    if (!report || now() - since < file_grace || report->faults.size() >= Readiness::faults_max) continue;
+    if (runs_on(file.first, self()) && !runs_on(file.first, *config_.peer())) continue;
+    report->faults.push_back(
+        {file.first, fmt::format("the file {} differs from that on {}", file.second, name_of(*config_.peer()))});
+  }
+  return report;
+}
+
+}  // namespace duet::node

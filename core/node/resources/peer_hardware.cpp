@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// See peer_hardware.hpp.
+#include "core/node/resources/peer_hardware.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "core/fencing/device_use.hpp"
+
+namespace duet::node {
+
+namespace {
+
+/// After fabric fencing the machine still runs. After an administrator's word, and without fencing, nothing has been
+/// verified, so an answer from the machine is the last sign of a mistake.
+bool shows_addresses_gone(const Evidence& evidence, const ClusterConfig& config, const ClusterState& state,
+                          const FenceAgents& agents) {
+  if (evidence.kind != EvidenceKind::fenced)
+    return evidence.kind == EvidenceKind::clean_leave || evidence.kind == EvidenceKind::new_boot;
+  const auto ends_machine = [&](const FenceDevice& device) {
+    return !is_fabric(device, find_agent(agents, device.agent));
+  };
+  return std::ranges::all_of(config.devices, ends_machine) ||
+         std::ranges::any_of(state.fencing, [&](const FenceEvent& event) {
+           const FenceDevice* device = config.device(event.device);
+           return event.boot == evidence.boot && event.outcome == FenceOutcome::succeeded && device != nullptr &&
+                  ends_machine(*device);
+         });
+}
+
+}  // namespace
+
+void PeerHardware::remember(const NodeState& peer) {
+  for (const std::uint64_t address : peer.fitness.addresses.hardware) {
+    if (std::ranges::count(known_, address) > 0) continue;
+    if (known_.size() == 2 * AddressReport::hardware_max) known_.erase(known_.begin());
+    known_.push_back(address);
+  }
+}
+
+std::string PeerHardware::harmless_for(const ObjectId& resource, NodeId peer, const ClusterConfig& config,
+                                       const ClusterState& state, const FenceAgents& agents) const {
+  const NodeState& node = state.node(peer);
+  const ResourceOnNode* there = state.find(resource, peer);
+  if ((there != nullptr && there->may_run) || node.fitness.lacks(Ability::keep_stopped)) return {};
+  if (node.evidence && !shows_addresses_gone(*node.evidence, config, state, agents)) return {};
+  return fmt::format("{:012x}", fmt::join(known_, " "));
+}
+
+}  // namespace duet::node

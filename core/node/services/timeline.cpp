@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// A bounded history of events; their numbers go on when old ones are dropped.
+#include "core/node/services/timeline.hpp"
+
+#include <algorithm>
+#include <numeric>
+
+#include "core/base/escape.hpp"
+#include "core/base/limits.hpp"
+#include "core/base/url_text.hpp"
+
+namespace duet {
+
+namespace {
+
+enum Sort : std::uint8_t {
+  fencing_sort,   ///< the steps of a fencing, and the event that caused it
+  takeover_sort,  ///< operations that follow directly from a fencing; a resource that then fails is the cause of its
+                  ///< own
+  cluster_sort,   ///< nodes, quorum, configuration
+  resource_sort,
+  move_sort,
+};
+/// A fencing has up to ten events, and its takeover one for each resource.
+constexpr std::array<std::size_t, 5> sort_shares{250, 300, 150, 200, MoveRecord::kept};
+static_assert(std::accumulate(sort_shares.begin(), sort_shares.end(), std::size_t{0}) == limits::events);
+
+void cut_text(std::string& text, std::size_t limit) {
+  if (text.size() > limit) text = escape_line(text, limit);
+}
+
+}  // namespace
+
+Timeline::Timeline(std::vector<ClusterEvent> earlier) {
+  for (ClusterEvent& event : earlier) {
+    // An older version may have stored it.
+    event.text = hide_webhook_paths(event.text);
+    if (event.facts) event.facts->detail = hide_webhook_paths(event.facts->detail);
+    keep(std::move(event));
+  }
+}
+
+std::uint64_t Timeline::add(ClusterEvent event) {
+  event.number = last_ + 1;
+  cut_text(event.text, limits::reason_length);
+  if (event.facts) cut_text(event.facts->detail, limits::event_detail_length);
+  keep(std::move(event));
+  return last_;
+}
+
+void Timeline::keep(ClusterEvent event) {
+  last_ = event.number;
+  const auto cause = events_.find(event.cause);
+  const bool after_fencing = cause != events_.end() && cause->second.kind == EventKind::fencing;
+  Sort sort = cluster_sort;
+  if (event.kind == EventKind::resource) sort = after_fencing ? takeover_sort : resource_sort;
+  if (event.facts && event.facts->move) sort = move_sort;
+  if (event.kind == EventKind::fencing) {
+    sort = fencing_sort;
+    for (auto& numbers : sorts_) {
+      if (numbers.erase(event.cause) > 0) sorts_[fencing_sort].insert(event.cause);
+    }
+  }
+  sorts_[sort].insert(last_);
+  events_.emplace(last_, std::move(event));
+  if (events_.size() > limits::events) drop_one();
+}
+
+/// The oldest event of a sort that exceeds its share. There is such a sort, because the shares add up to the limit.
+void Timeline::drop_one() {
+  std::uint64_t oldest = last_;
+  for (std::size_t sort = 0; sort < sorts_.size(); ++sort) {
+    if (sorts_[sort].size() > sort_shares[sort]) oldest = std::min(oldest, *sorts_[sort].begin());
+  }
+  for (auto& numbers : sorts_) numbers.erase(oldest);
+  events_.erase(oldest);
+}
+
+bool Timeline::has(const ClusterEvent& event) const {
+  return std::any_of(events_.upper_bound(event.cause), events_.end(), [&](const auto& item) {
+    const ClusterEvent& other = item.second;
+    return other.cause == event.cause && other.node == event.node && other.subject == event.subject &&
+           other.text == event.text;
+  });
+}
+
+std::vector<ClusterEvent> Timeline::after(std::uint64_t number) const {
+  std::vector<ClusterEvent> newer;
+  for (auto item = events_.upper_bound(number); item != events_.end(); ++item) newer.push_back(item->second);
+  return newer;
+}
+
+const ClusterEvent* Timeline::find(std::uint64_t number) const {
+  const auto found = events_.find(number);
+  return found == events_.end() ? nullptr : &found->second;
+}
+
+std::vector<const MoveRecord*> Timeline::moves() const {
+  std::vector<const MoveRecord*> records;
+  for (const std::uint64_t number : sorts_[move_sort]) records.push_back(&*events_.at(number).facts->move);
+  return records;
+}
+
+}  // namespace duet

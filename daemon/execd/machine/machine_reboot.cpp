@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// See machine_reboot.hpp.
+#include "daemon/execd/machine/machine_reboot.hpp"
+
+#include <fmt/core.h>
+
+#include "daemon/execd/common/boot.hpp"
+#include "platform/loop/worker_pool.hpp"
+#include "platform/process/unit_files.hpp"
+#include "platform/units/shutdown_locks.hpp"
+
+namespace duet::execd {
+
+namespace {
+
+Result<void> check_reboot(const RebootMachine& order, const Settings& settings) {
+  if (!settings.is_service)
+    return fail(Errc::refused, "this duet-execd reboots no machine", "it was not started by systemd");
+  if (read_boot_id() != order.boot)
+    return fail(Errc::refused, "the request is for another machine or an earlier boot of this one", "", "duet status");
+  // A link below /run is gone after the reboot.
+  const std::vector<std::string> lasting{settings.etc_directory + "/systemd/system"};
+  if (!unit_enabled(lasting, duetd_unit))
+    return fail(Errc::refused, "the cluster does not start at boot", "", "duet cluster enable --all");
+  if (!unit_enabled(lasting, "duet-admind.service") && !unit_enabled(lasting, "pcsd.service"))
+    return fail(Errc::refused, "duet-admind does not start at boot", "", "on that node: systemctl enable duet-admind");
+  return {};
+}
+
+/// A logind that does not run has no locks, and a question would start it.
+void ask_logind(Loop& loop, units::UnitManager& units, const ClusterControl::Done& done) {
+  units.query("systemd-logind.service", [&loop, done](const Result<units::UnitState>& logind) {
+    if (!logind && logind.error().code != Errc::not_found) return done(tl::unexpected{logind.error()});
+    if (!logind || logind->active_state == "inactive" || logind->active_state == "failed") return done({});
+    const bool taken =
+        start_detached([&loop, done] { loop.post([done, free = units::check_shutdown_locks()] { done(free); }); });
+    if (!taken) done(fail(Errc::busy, "duet-execd has no thread left", "", "try again"));
+  });
+}
+
+void reboot_without_duetd(units::UnitManager& units, const ClusterControl::Done& done) {
+  units.query(duetd_unit, [&units, done](const Result<units::UnitState>& duetd) {
+    if (!duetd) return done(tl::unexpected{duetd.error()});
+    if (duetd->has_job || (duetd->active_state != "inactive" && duetd->active_state != "failed"))
+      return done(fail(Errc::refused, "the cluster has been started again on this node"));
+    units.begin_job(units::JobKind::start_for_good, "reboot.target",
+                    [done](const Result<std::string>& job) { done(job.map([](const std::string&) {})); });
+  });
+}
+
+}  // namespace
+
+void take_reboot_step(Loop& loop, const RebootMachine& order, const Settings& settings, units::UnitManager& units,
+                      ClusterControl& control, const ClusterControl::Done& done) {
+  if (const auto good = check_reboot(order, settings); !good) return done(good);
+  ask_logind(loop, units, [step = order.step, &units, &control, done](const Result<void>& unlocked) {
+    if (!unlocked || step == RebootStep::check) return done(unlocked);
+    step == RebootStep::leave ? control.carry_out(ClusterVerb::stop, done) : reboot_without_duetd(units, done);
+  });
+}
+
+}  // namespace duet::execd

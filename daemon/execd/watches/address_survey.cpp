@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+// See address_survey.hpp.
+#include "daemon/execd/watches/address_survey.hpp"
+
+#include <algorithm>
+
+#include "core/agentapi/ocf_agent.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/known_agents.hpp"
+#include "platform/loop/worker_pool.hpp"
+#include "platform/net/announce.hpp"
+#include "platform/process/run.hpp"
+
+namespace duet::execd {
+
+namespace {
+
+constexpr const char* address_check_program = "/usr/libexec/duet/duet-address-check";
+constexpr Duration survey_interval = 20s;
+constexpr Duration survey_in_conflict = 3s;      ///< so that the warning ends soon after the repair
+constexpr Duration survey_report_delay = 200ms;  ///< gathers the changes of a group
+
+/// The ports of containers come and go, and have only link-local addresses.
+std::vector<std::uint64_t> own_hardware() {
+  std::vector<std::uint64_t> numbers;
+  const net::Network network = net::read_network().value_or(net::Network{});
+  for (const net::Address& held : network.addresses) {
+    const net::Link* link = network.find_link(held.link_index);
+    if (link == nullptr || !net::can_announce(*link) || held.address->is_link_local()) continue;
+    const std::uint64_t number = net::to_number(link->mac);
+    if (numbers.size() < AddressReport::hardware_max && std::ranges::count(numbers, number) == 0)
+      numbers.push_back(number);
+  }
+  return numbers;
+}
+
+}  // namespace
+
+AddressSurvey::AddressSurvey(Loop& loop, Report report)
+    : loop_{loop}, report_{std::move(report)}, next_question_{loop, [this] { ask(); }}, next_report_{loop, [this] {
+                                                                                                       publish();
+                                                                                                     }} {
+  next_question_.arm(Instant{});
+}
+
+void AddressSurvey::watch(const WatchResource& request) {
+  unwatch(request.resource);
+  const AgentTraits& traits = traits_of(request.agent);
+  if (request.stopped || traits.kind != AgentKind::address) return;
+  Attributes parameters = request.parameters;
+  const auto address = net::IpAddress::parse(parameters[traits.parameter]);
+  if (!address || !parse_ocf_boolean(parameters["duplicate_check"]).value_or(true)) return;
+  running_.emplace(request.resource, address->to_string());
+  next_report_.arm_in(survey_report_delay);
+}
+
+void AddressSurvey::unwatch(const ObjectId& resource) {
+  if (running_.erase(resource) > 0) next_report_.arm_in(survey_report_delay);
+}
+
+void AddressSurvey::clear() {
+  running_.clear();
+  next_report_.arm_in(survey_report_delay);
+}
+
+void AddressSurvey::ask() {
+  static auto* const worker = new WorkerPool{1, 1};
+  next_question_.arm_in(survey_interval);
+  if (running_.empty()) {
+    rivals_.clear();
+    return publish();
+  }
+  ProgramRun check{.command = {address_check_program}};
+  for (const auto& [resource, address] : running_) check.command.push_back(address);
+  // A later round makes up for one that finds no thread.
+  static_cast<void>(worker->run([this, &loop = loop_, check, alive = std::weak_ptr{alive_}] {
+    const auto finished = run_to_end(check);
+    if (!finished || alive.expired()) return;
+    loop.post([this, alive, lines = '\n' + finished->output] {
+      if (alive.expired()) return;
+      rivals_ = lines;
+      publish();
+      if (!rivals_.empty()) next_question_.arm_in(survey_in_conflict);
+    });
+  }));
+}
+
+void AddressSurvey::publish() {
+  AddressReport report{own_hardware()};
+  // Other lines are dropped: the peer that took an address over during the question is no rival when it returns.
+  std::string current;
+  for (const auto& [resource, address] : running_) {
+    const std::size_t found = rivals_.find('\n' + address + ' ');
+    if (found == std::string::npos || report.conflicts.size() == AddressReport::conflicts_max) continue;
+    const std::string line = rivals_.substr(found + 1, rivals_.find('\n', found + 1) - found - 1);
+    report.conflicts.push_back({resource, escape_line(line, ServiceNote::text_length - 3)});  // "..." may follow
+    current += '\n' + line;
+  }
+  rivals_ = std::move(current);
+  report_(report);
+}
+
+}  // namespace duet::execd

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+// See checker.hpp.
+#include "daemon/execd/watches/checker.hpp"
+
+#include <fcntl.h>
+#include <fmt/core.h>
+#include <unistd.h>
+
+#include <array>
+#include <csignal>
+#include <cstring>
+
+#include "core/base/escape.hpp"
+#include "core/model/readiness.hpp"
+#include "daemon/execd/readiness/list.hpp"
+#include "platform/clock/clock.hpp"
+
+namespace duet::execd {
+
+namespace {
+
+constexpr Duration checker_pause = 1s;
+constexpr Duration checker_slack = 3s;  ///< for loading libcurl on a busy machine
+
+}  // namespace
+
+Result<std::vector<std::string>> check_command(const std::string& program, const Attributes& settings) {
+  const auto check = parse_check(settings);
+  if (!check) return tl::unexpected{check.error()};
+  std::vector<std::string> command{program};
+  for (const auto& [name, value] : settings) command.push_back(fmt::format("{}={}", name, value));
+  if (!check->is_script()) return command;
+  const auto list = read_readiness_list(readiness_list_path);
+  if (!list && list.error().code != Errc::not_found) return tl::unexpected{list.error()};
+  if (!list || !list->tests.contains(check->script))
+    return fail(Errc::not_found, fmt::format("{} has no line 'test {} PROGRAM'", readiness_list_path, check->script));
+  const std::vector<std::string>& script = list->tests.at(check->script);
+  command.emplace_back("--");
+  command.insert(command.end(), script.begin(), script.end());
+  return command;
+}
+
+void CheckTally::take(const CheckReport& report) {
+  if (report.verdict != CheckVerdict::impossible) {
+    obstacle_.clear();
+  } else if (obstacle_.empty()) {
+    obstacle_ = report.why;
+  }
+  has_passed_ = has_passed_ || report.verdict == CheckVerdict::passed;
+  if (report.verdict != CheckVerdict::failed && report.verdict != CheckVerdict::refused) {
+    in_a_row_ = unanswered_ = 0;
+    failure_.clear();
+    not_ready_.clear();
+    return;
+  }
+  if (unanswered_ < limit_) ++unanswered_;
+  if (!has_passed_ && not_ready_.empty()) not_ready_ = fmt::format("{}: {}", escape_line(subject_, 120), report.why);
+  if ((has_passed_ || report.began >= counts_from_) && failure_.empty() && ++in_a_row_ >= limit_) {
+    failure_ = fmt::format("check of {} failed{}: {}", escape_line(subject_, 120),
+                           limit_ > 1 ? fmt::format(" {} times", limit_) : "", report.why);
+  }
+}
+
+Checker::Checker(Loop& loop, std::string program, const Attributes& settings, Hooks hooks)
+    : loop_{loop},
+      hooks_{std::move(hooks)},
+      program_{std::move(program)},
+      settings_{settings},
+      check_{parse_check(settings)},
+      tally_{check_.value_or(ServiceCheck{}), boot_now()},
+      begin_{loop, [this] { begin_process(); }},
+      silence_{loop, [this] { notice_silence(); }} {
+  begin_.arm_in(Duration{0});
+}
+
+void Checker::begin_process() {
+  if (!check_) return take({CheckVerdict::impossible, {}, {}, check_.error().what});
+  auto command = check_command(program_, settings_);
+  if (!command) return retry_later(command.error().what);
+  command_ = std::move(*command);
+  std::array<int, 2> ends{};
+  if (pipe2(ends.data(), O_CLOEXEC | O_NONBLOCK) != 0) return retry_later(std::strerror(errno));
+  output_ = UniqueFd{ends[0]};
+  const UniqueFd input{ends[1]};
+  auto child = spawn({command_.front(), command_, {}, {{1, input.get()}, {2, input.get()}}});
+  if (!child) return retry_later(child.error().what);
+  process_ = std::move(child->pidfd);
+  auto watch = loop_.watch(output_.get(), POLLIN, [this](short) { read_reports(); });
+  if (!watch) return retry_later(watch.error().what);
+  readable_ = std::move(*watch);
+  expect_report();
+}
+
+void Checker::end_process() {
+  silence_.cancel();
+  readable_.reset();
+  output_.reset();
+  unread_.clear();
+  if (!process_) return;
+  static_cast<void>(send_signal(process_, SIGKILL));
+  hooks_.killed(std::exchange(process_, {}));
+}
+
+void Checker::read_reports() {
+  std::array<char, 4096> buffer{};
+  const ssize_t size = read(output_.get(), buffer.data(), buffer.size());
+  if (size < 0 && (errno == EAGAIN || errno == EINTR)) return;
+  if (size <= 0) return retry_later("duet-service-check has exited");
+  unread_.append(buffer.data(), static_cast<std::size_t>(size));
+  while (const auto report = take_check_report(unread_)) {
+    expect_report();
+    take(*report);
+  }
+  if (!check_->is_script() || check_command(program_, settings_) == command_) return;
+  end_process();  // the list has changed
+  begin_.arm_in(Duration{0});
+}
+
+void Checker::take(const CheckReport& report) {
+  const CheckTally before = tally_;
+  tally_.take(report);
+  // Report the warning before the verdict, so that duetd knows whether the check ever passed when the monitor fails.
+  if (tally_.obstacle() != before.obstacle() || tally_.not_ready() != before.not_ready() ||
+      tally_.has_passed() != before.has_passed() || tally_.is_mute() != before.is_mute() ||
+      tally_.failure() != before.failure())
+    hooks_.warning_changed();
+  if (tally_.failure() != before.failure()) hooks_.verdict_changed();
+}
+
+void Checker::expect_report() {
+  overdue_ = false;
+  silence_.arm_in(check_->interval + check_->timeout);
+}
+
+/// The timeout has two stages, because the whole machine may have been paused during the first.
+void Checker::notice_silence() {
+  if (std::exchange(overdue_, true)) return retry_later("duet-service-check reports nothing");
+  silence_.arm_in(checker_slack);
+}
+
+void Checker::retry_later(const std::string& why) {
+  end_process();
+  begin_.arm_in(checker_pause);
+  take({CheckVerdict::impossible, {}, {}, why});
+}
+
+}  // namespace duet::execd
