@@ -2,5 +2,5 @@
 # core/doctor: the checks of `duet doctor`.
 duet_library(doctor LAYER 6
   SOURCES cluster.cpp firewall.cpp machines.cpp network.cpp report.cpp sbd.cpp services.cpp
-          membership.cpp
-  DEPENDS agentapi sbd setup message model xvm base)
+          hosts.cpp membership.cpp
+  DEPENDS agentapi fencing sbd setup message model xvm base)

@@ -89,7 +89,7 @@ std::vector<doctor::Machine> ask_machines(Shell& shell, const doctor::Facts& fac
 
 /// Both nodes ask each device for the power state of each machine: multicast there and back, key, map, hypervisor.
 void try_devices(Shell& shell, const Invocation& call, const ClusterView& view, doctor::Report& report) {
-  NodeHosts hosts;
+  doctor::NodeHosts hosts;
   for (const FenceDevice& device : view.effective.devices) {
     const auto findings = ask_nodes(shell, call, device);
     if (findings) hosts.learn(view.effective, device, *findings);
@@ -103,7 +103,8 @@ void try_devices(Shell& shell, const Invocation& call, const ClusterView& view, 
     report.error({Code::fence_device_failing, device.id}, Area::fence, "",
                  failure.why.empty() ? failure.what : failure.what + ": " + failure.why, failure.fix);
   }
-  check_hosts(shell, view, hosts, report);
+  const auto events = [&] { return events_of_both_nodes(shell, view); };
+  doctor::check_hosts(view, installed_fence_agents(shell, view.effective), hosts, events, report);
 }
 
 /// This node's agents, as far as its duet-admind has not reported on them.

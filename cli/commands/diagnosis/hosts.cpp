@@ -2,111 +2,10 @@
 // See hosts.hpp.
 #include "cli/commands/diagnosis/hosts.hpp"
 
-#include <fmt/core.h>
-
-#include <algorithm>
-
 #include "cli/change/device_trial.hpp"
-#include "cli/words/words.hpp"
-#include "core/base/duration_text.hpp"
-#include "core/base/escape.hpp"
 #include "core/codec/ipc_codec.hpp"
-#include "core/fencing/device_use.hpp"
-#include "core/fencing/off_time.hpp"
-#include "core/fencing/race.hpp"
-#include "core/fencing/trial.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/virt_agent.hpp"
-#include "core/sbd/judgement.hpp"
 
 namespace duet::cli {
-
-namespace {
-
-bool logs_in_to_host(const FenceDevice& device) {
-  return device.agent == "fence_virsh" || device.agent == "fence_vbox";
-}
-
-/// Whether the device's agent talks to the hypervisor that runs the machine, rather than to a manager elsewhere.
-bool runs_on_host(const FenceDevice& device) {
-  return is_virt_agent(device.agent) || logs_in_to_host(device);
-}
-
-std::string device_names_of(const DeviceLevel& level) {
-  std::vector<std::string> names;
-  for (const DeviceStep& step : level.steps) {
-    if (std::ranges::count(names, step.device) == 0) names.push_back(step.device);
-  }
-  return join(names, ",");
-}
-
-void check_host_of(const ClusterView& view, const FenceAgents& agents, const Node& node, doctor::Report& report) {
-  const auto levels = device_levels(view.effective, node, {}, view.state, agents);
-  if (levels.empty()) return;  // reported as a node that no device covers
-  const HostDevices lost = devices_of_host(view.effective, agents, node);
-  const auto first_without = [&](const std::set<ObjectId>& ids) {
-    return std::ranges::find_if(levels, [&](const DeviceLevel& level) {
-      return std::ranges::none_of(level.steps, [&](const DeviceStep& step) { return ids.contains(step.device); });
-    });
-  };
-  std::set<ObjectId> unusable = failing_devices(view.effective, view, node);
-  unusable.insert(lost.all.begin(), lost.all.end());
-  const auto survives = first_without(unusable);
-  if (const auto left = first_without(lost.all); left != levels.end() && survives == levels.end()) {
-    return report.warning({Code::host_loss_uncovered, node.name}, doctor::Area::fence, "",
-                          fmt::format("if the host of {} dies, nothing is taken over, because {} fails", node.name,
-                                      device_names_of(*left)),
-                          "duet stonith status");
-  }
-  if (survives != levels.end()) {
-    return report.passed(doctor::Area::fence, "",
-                         fmt::format("if the host of {} dies, the other node fences it through {} and takes over",
-                                     node.name, device_names_of(*survives)));
-  }
-  const std::vector<std::string> controllers{lost.controllers.begin(), lost.controllers.end()};
-  const std::string unless =
-      controllers.empty() ? "" : fmt::format(", unless {} keeps its power", join(controllers, ","));
-  // This is only a hint: the cluster is as safe as before, so its monitoring must not start to raise warnings.
-  report.hint({Code::host_loss_uncovered, node.name}, doctor::Area::fence,
-              fmt::format("if the host of {0} loses power, its fence devices die with it, and nothing is taken over "
-                          "until 'duet stonith confirm {0}'{1}",
-                          node.name, unless),
-              "add a fencing level that does not need that host, such as fence_sbd or a power switch");
-}
-
-void check_off_times(Shell& shell, const ClusterView& view, const FenceAgents& agents, doctor::Report& report) {
-  const auto slowest = slowest_level(view.effective, agents, events_of_both_nodes(shell, view));
-  const Duration delay = fence_delay(cluster_options(view.effective));
-  if (!slowest || delay == Duration{0}) return;  // without slots, the devices' own delays separate the nodes
-  const Duration safe = shortest_safe_delay(slowest->took);
-  if (2 * slowest->took <= delay) {
-    return report.passed(doctor::Area::fence, "",
-                         fmt::format("{}; the fencing delay of {} is enough", slowest->text(), format_duration(delay)));
-  }
-  report.warning({Code::fence_delay_short}, doctor::Area::fence, "",
-                 fmt::format("{}; with a fencing delay of {}, a network split can power both nodes off",
-                             slowest->text(), format_duration(delay)),
-                 fmt::format("duet property set priority-fencing-delay={}s", safe / 1s));
-}
-
-/// A single duet-virtd lets only one node win a fence race, however slow the power-off, unless a device bypasses it.
-bool host_decides_alone(const ClusterConfig& config, const NodeHosts& hosts) {
-  return hosts.common() && std::ranges::all_of(config.devices, [](const FenceDevice& device) {
-           return !device_enabled(device) || sends_notices(device);
-         });
-}
-
-/// Uses the nodes' sbd reports, because fence_sbd passes its check even if no sbd daemon reads the disks.
-bool can_fence_through_sbd(const ClusterConfig& config, const ClusterState& state, const Node& target) {
-  const SbdReport theirs = state.node(target.id).fitness.sbd.value_or(SbdReport{});
-  return std::ranges::all_of(config.nodes, [&](const Node& node) {
-    const auto& report = state.node(node.id).fitness.sbd;
-    return report && sbd::flaw(config, node, *report).empty() && sbd::share_enough_disks(*report, theirs);
-  });
-}
-
-}  // namespace
 
 FenceAgents installed_fence_agents(Shell& shell, const ClusterConfig& config) {
   FenceAgents agents;
@@ -131,90 +30,13 @@ std::vector<ClusterEvent> events_of_both_nodes(Shell& shell, const ClusterView& 
   return all;
 }
 
-void NodeHosts::learn(const ClusterConfig& config, const FenceDevice& device,
-                      const std::vector<TrialFinding>& findings) {
-  const std::string login{logs_in_to_host(device) ? device_parameter(device, "ip", device_parameter(device, "ipaddr"))
-                                                  : ""};
-  for (const TrialFinding& finding : findings) {
-    for (const TrialStep& step : trial_steps(finding)) {
-      const std::string& address = step.host.empty() ? login : step.host;
-      if (address.empty() || step.plug.empty() || step.off) continue;
-      for (const Node& node : config.nodes) {
-        if (device_covers(device, node) && std::ranges::count(device_plugs(device, node), step.plug) > 0) {
-          addresses_[node.id].insert(address);
-        }
-      }
-    }
-  }
-}
-
-std::optional<std::string> NodeHosts::common() const {
-  if (addresses_.size() < 2) return std::nullopt;
-  for (const std::string& address : addresses_.begin()->second) {
-    if (addresses_.rbegin()->second.contains(address)) return address;
-  }
-  return std::nullopt;
-}
-
-NodeHosts ask_for_hosts(Shell& shell, const Invocation& call, const ClusterConfig& config) {
-  NodeHosts hosts;
+doctor::NodeHosts ask_for_hosts(Shell& shell, const Invocation& call, const ClusterConfig& config) {
+  doctor::NodeHosts hosts;
   for (const FenceDevice& device : config.devices) {
-    if (!runs_on_host(device)) continue;
+    if (!doctor::runs_on_host(device)) continue;
     if (const auto findings = ask_nodes(shell, call, device)) hosts.learn(config, device, *findings);
   }
   return hosts;
-}
-
-HostDevices devices_of_host(const ClusterConfig& config, const FenceAgents& agents, const Node& node) {
-  HostDevices lost;
-  for (const FenceDevice& device : config.devices) {
-    if (!device_covers(device, node)) continue;
-    const bool is_controller = controls_one_machine(device, find_agent(agents, device.agent));
-    if (is_controller) lost.controllers.insert(device.id);
-    if (is_controller || runs_on_host(device)) lost.all.insert(device.id);
-  }
-  return lost;
-}
-
-std::set<ObjectId> failing_devices(const ClusterConfig& config, const ClusterView& view, const Node& node) {
-  const ClusterState& state = view.state;
-  std::set<ObjectId> failing;
-  for (const FenceDevice& device : config.devices) {
-    const auto known = state.devices.find(device.id);
-    if (known == state.devices.end() || !device_enabled(device) || !device_covers(device, node)) continue;
-    if (sbd::is_sbd_device(device) && !can_fence_through_sbd(config, state, node)) failing.insert(device.id);
-    for (const auto& [by, seen] : known->second.seen) {
-      if (by != node.id && !seen.healthy) failing.insert(device.id);
-    }
-    // A stale plug and an unanswered order are not in the shared state.
-    for (const DeviceHealth& health : view.devices) {
-      if (health.device == device.id && health.node != node.id && health.known && !health.healthy)
-        failing.insert(device.id);
-    }
-  }
-  return failing;
-}
-
-std::string common_host_text(const ClusterConfig& config, const std::string& address) {
-  std::vector<std::string> names;
-  names.reserve(config.nodes.size());
-  for (const Node& node : config.nodes) names.push_back(node.name);
-  return fmt::format("{} both run on the host {}: if it dies, no node is left to take over", join(names, " and "),
-                     escape_line(address, 64));
-}
-
-void check_hosts(Shell& shell, const ClusterView& view, const NodeHosts& hosts, doctor::Report& report) {
-  const ClusterConfig& config = view.effective;
-  if (!cluster_options(config).stonith_enabled || config.devices.empty()) return;
-  const FenceAgents agents = installed_fence_agents(shell, config);
-  if (const auto address = hosts.common()) {
-    report.hint({Code::host_shared}, doctor::Area::fence, common_host_text(config, *address),
-                "move one node to another host");
-  } else {
-    if (hosts.are_separate()) report.passed(doctor::Area::fence, "", "the nodes run on different hosts");
-    for (const Node& node : config.nodes) check_host_of(view, agents, node, report);
-  }
-  if (!host_decides_alone(config, hosts)) check_off_times(shell, view, agents, report);
 }
 
 }  // namespace duet::cli

@@ -1,17 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which hosts run the nodes, and which fence devices die with a host: for `doctor` and `simulate`.
+// Asks the nodes for the facts that core/doctor/hosts.hpp judges.
 #pragma once
 
-#include <map>
-#include <optional>
-#include <set>
-#include <string>
 #include <vector>
 
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
-#include "core/doctor/report.hpp"
-#include "core/fencing/agent.hpp"
+#include "core/doctor/hosts.hpp"
 
 namespace duet::cli {
 
@@ -21,38 +16,7 @@ namespace duet::cli {
 /// Each node's event log holds the power-offs that it requested. A node that does not answer is skipped.
 [[nodiscard]] std::vector<ClusterEvent> events_of_both_nodes(Shell& shell, const ClusterView& view);
 
-/// The hosts that have answered for each node's machine. A host with several networks can have several addresses.
-class NodeHosts {
- public:
-  /// Records the host addresses that a test of the device has found.
-  void learn(const ClusterConfig& config, const FenceDevice& device, const std::vector<TrialFinding>& findings);
-  /// The address of the host that runs both nodes.
-  [[nodiscard]] std::optional<std::string> common() const;
-  /// Whether the hosts of both nodes are known and differ.
-  [[nodiscard]] bool are_separate() const { return addresses_.size() > 1 && !common(); }
-
- private:
-  std::map<NodeId, std::set<std::string>> addresses_;
-};
-
 /// Tests the devices that run on a host. One that cannot be tested adds nothing.
-[[nodiscard]] NodeHosts ask_for_hosts(Shell& shell, const Invocation& call, const ClusterConfig& config);
-
-/// The devices of a node that have no power when its host, or the physical node itself, has none.
-struct HostDevices {
-  std::set<ObjectId> all;
-  std::set<ObjectId> controllers;  ///< the management controllers in `all`, which may have their own power supply
-};
-[[nodiscard]] HostDevices devices_of_host(const ClusterConfig& config, const FenceAgents& agents, const Node& node);
-
-/// The devices of a node whose last check on the other node has failed.
-[[nodiscard]] std::set<ObjectId> failing_devices(const ClusterConfig& config, const ClusterView& view,
-                                                 const Node& node);
-
-/// "server1 and server4 both run on the host 10.0.0.1, so ..."
-[[nodiscard]] std::string common_host_text(const ClusterConfig& config, const std::string& address);
-
-/// Reports what happens when a host dies, and whether the fencing delay is long enough for the devices.
-void check_hosts(Shell& shell, const ClusterView& view, const NodeHosts& hosts, doctor::Report& report);
+[[nodiscard]] doctor::NodeHosts ask_for_hosts(Shell& shell, const Invocation& call, const ClusterConfig& config);
 
 }  // namespace duet::cli

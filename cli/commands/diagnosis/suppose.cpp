@@ -59,7 +59,7 @@ class Supposition {
  private:
   /// A prediction for a CIB asks no device.
   [[nodiscard]] std::set<ObjectId> failing(NodeId node) const {
-    return call_.has("cib") ? std::set<ObjectId>{} : failing_devices(config_, view_, *config_.node(node));
+    return call_.has("cib") ? std::set<ObjectId>{} : doctor::failing_devices(config_, view_, *config_.node(node));
   }
 
   /// True: it is known to be off at once, and `state` is that.
@@ -80,16 +80,17 @@ class Supposition {
       if (option != "host-down") continue;
       const auto node = find_node(config_, value);
       if (!node) return tl::unexpected(node.error());
-      const HostDevices lost = devices_of_host(config_, agents, *config_.node(*node));
+      const doctor::HostDevices lost = doctor::devices_of_host(config_, agents, *config_.node(*node));
       if (!lost_with_host_.try_emplace(*node, lost.all).second) continue;
       for (const ObjectId& id : lost.all) {
         const char* unless = lost.controllers.contains(id) ? ", unless it has a power supply of its own" : "";
         simulation_.notes.push_back(fmt::format("{} cannot fence {} without that host{}", id, value, unless));
       }
     }
-    const NodeHosts hosts = call_.has("cib") ? NodeHosts{} : ask_for_hosts(shell_, call_, view_.effective);
+    const doctor::NodeHosts hosts =
+        call_.has("cib") ? doctor::NodeHosts{} : ask_for_hosts(shell_, call_, view_.effective);
     if (const auto address = hosts.common()) {
-      simulation_.notes.push_back(common_host_text(config_, *address));
+      simulation_.notes.push_back(doctor::common_host_text(config_, *address));
     } else if (!hosts.are_separate()) {
       simulation_.notes.emplace_back("no fence device tells where the nodes run; the prediction assumes two hosts");
     }

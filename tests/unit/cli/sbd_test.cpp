@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith sbd, and changes and imports that concern sbd. Real disks are in tests/e2e/test_94_sbd.py.
-#include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/commands/pacemaker/inherited_sbd.hpp"
 #include "cli/formats/cib/cib.hpp"
 #include "cli/words/words.hpp"
+#include "core/doctor/hosts.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/cib_samples.hpp"
 #include "tests/unit/cli/fixture.hpp"
@@ -177,7 +177,7 @@ TEST_CASE_METHOD(SbdCluster, "sbd: no prediction for a dead host counts on it un
   ClusterView& view = daemon.view;
   view.state.devices["disk"].seen[server4].healthy = true;
   const auto fails = [&] {
-    return failing_devices(view.effective, view, *view.effective.node(server1)).contains("disk");
+    return doctor::failing_devices(view.effective, view, *view.effective.node(server1)).contains("disk");
   };
   CHECK_FALSE(fails());
   view.state.nodes[GENERATE(true, false) ? server1 : server4].fitness.sbd.reset();
