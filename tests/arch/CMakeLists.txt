@@ -4,7 +4,7 @@
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(rules layers borders order sizes fields comments mirror words banned agents
           protos wire format links citations pages
-          states)
+          states parts)
 if(NOT DUET_SANITIZE)
   list(APPEND rules purity)
 endif()

@@ -24,6 +24,7 @@ What each rule protects:
   links      documents point to files that exist
   citations  every cited page, section, decision and id can be looked up in docs/
   pages      no page for users has more than 3,000 words
+  parts      the diagram of a node agrees with parts.hpp and with the folders, none of which is crowded
 """
 import argparse
 import pathlib
@@ -34,7 +35,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
 from rules import banned, citations, display_words, documents, fields, formatting, includes, mirror  # noqa: E402
-from rules import pages, protos, purity, sizes, state, wire  # noqa: E402
+from rules import pages, parts, protos, purity, sizes, state, wire  # noqa: E402
 from rules.tree import Tree  # noqa: E402
 
 RULES = {
@@ -56,6 +57,7 @@ RULES = {
     "links": documents.Links(),
     "citations": citations.Citations(),
     "pages": pages.Pages(),
+    "parts": parts.Parts(),
 }
 
 
