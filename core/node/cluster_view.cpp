@@ -78,8 +78,8 @@ ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
   view.now_unix_ms = wall.unix_ms;
   if (const auto joined = parts.base.heartbeat.peer_joined_at())
     view.peer_joined_unix_ms = std::max<std::int64_t>(wall.unix_ms - (now - *joined) / 1ms, 0);
-  view.longest_heartbeat_gap_ms = parts.base.heartbeat.longest_gap() / 1ms;
-  view.heartbeats_heard_ms = parts.base.heartbeat.sum_of_gaps() / 1ms;
+  view.longest_heartbeat_gap_ms = parts.base.heartbeat.peer_gaps().longest / 1ms;
+  view.heartbeats_heard_ms = parts.base.heartbeat.peer_gaps().sum / 1ms;
   view.committed = services.config.entry();
   view.state = services.state;
   parts.config.attributes.add_unpublished(view.state);

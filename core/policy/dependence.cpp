@@ -52,13 +52,13 @@ std::optional<Why> dependence(const Assessment& facts, std::size_t i, std::optio
                               const Down& down) {
   if (auto why = unmet_order(facts, i, node, down)) return why;
   const Picture& picture = facts.picture;
-  if (const auto earlier = picture.resources[i].beside; earlier && down(*earlier)) {
+  if (const auto earlier = picture.resources[i].member.beside; earlier && down(*earlier)) {
     const bool stays = facts.resources[i].is_active && facts.resources[*earlier].is_manual;
     if (!stays)
       return Why{Reason::group,
                  fmt::format("it is listed after {}, which is not running", picture.resources[*earlier].name())};
   }
-  for (const auto* edges : {&picture.resources[i].colocations, &picture.resources[i].group_colocations}) {
+  for (const auto* edges : {&picture.resources[i].colocations, &picture.resources[i].member.colocations}) {
     for (const std::size_t index : *edges) {
       const ColocationEdge& edge = picture.colocations[index];
       if (!edge.score.is_infinity() || !edge.binds(node)) continue;

@@ -222,9 +222,9 @@ class EdgeFinder {
     };
     for (const std::size_t index : resource.colocations) await_leader(picture_.colocations[index]);
     // In an ordered group, the later members wait by waiting for the first.
-    if (resource.beside) {
-      for (const std::size_t index : resource.group_colocations) await_leader(picture_.colocations[index]);
-      await_leader({vertex.step.resource, *resource.beside, Score::infinity(), nullptr, {}});
+    if (resource.member.beside) {
+      for (const std::size_t index : resource.member.colocations) await_leader(picture_.colocations[index]);
+      await_leader({vertex.step.resource, *resource.member.beside, Score::infinity(), nullptr, {}});
     }
     // Of two resources that must not share a node, the one that leaves stops before the other starts.
     for (const std::size_t other : resource.apart) {

@@ -64,7 +64,7 @@ class GroupPlacer {
 
   /// A group's colocations apply to its first member. If that member is not managed, they apply to the first managed
   /// member instead, and to each later member that stays in place.
-  void follow_for_group(std::size_t i) { apply_colocations(board_, i, board_.resource(i).group_colocations); }
+  void follow_for_group(std::size_t i) { apply_colocations(board_, i, board_.resource(i).member.colocations); }
 
   void place_behind_cut(std::size_t i) {
     const bool manual_cut = !board_.status(*cut_).nowhere;

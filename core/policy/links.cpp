@@ -58,7 +58,7 @@ void Picture::link_chains(const Chain& firsts, const Chain& thens, OrderEdge edg
   // In a group without order, each member has to wait by itself.
   const std::size_t earliest = edge.then_action == OrderAction::stop ? thens.back() : thens.front();
   for (const std::size_t then : thens) {
-    if (then != earliest && !resources[thens.back()].beside) continue;
+    if (then != earliest && !resources[thens.back()].member.beside) continue;
     edge.then = then;
     for (const std::size_t first : firsts) {
       edge.first = first;
@@ -121,7 +121,7 @@ void Picture::add_orders() {
       if (ordered) {
         orders.push_back({.first = unit.members[i - 1], .then = unit.members[i], .group = true});
       } else {
-        resources[unit.members[i]].beside = unit.members[i - 1];
+        resources[unit.members[i]].member.beside = unit.members[i - 1];
       }
     }
   }
@@ -162,7 +162,7 @@ void Picture::add_colocation(const Chain& followers, const Chain& leaders, Score
   }
   first.colocations.push_back(colocations.size());
   for (std::size_t k = 1; k < followers.size(); ++k) {
-    resources[followers[k]].group_colocations.push_back(colocations.size());
+    resources[followers[k]].member.colocations.push_back(colocations.size());
   }
   resources[with].followers.push_back(colocations.size());
   colocations.push_back(

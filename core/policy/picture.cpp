@@ -99,7 +99,7 @@ void Picture::add_resources() {
     resource.primitive = &primitive;
     const auto group = group_of.find(primitive.id);
     resource.group = group == group_of.end() ? nullptr : group->second;
-    resource.leads = resource.group == nullptr || members_.at(resource.group->id).front() == primitive.id;
+    resource.member.leads = resource.group == nullptr || members_.at(resource.group->id).front() == primitive.id;
     resource.options = resource_options(input.config, options, primitive, resource.group);
     if (!input.state.allows(Feature::live_changes)) resource.options.migrates = resource.options.reloads = false;
     resource.unmanaged = options.maintenance_mode || !resource.options.managed || resource.options.maintenance;

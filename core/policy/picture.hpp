@@ -69,27 +69,31 @@ struct ColocationEdge {
   [[nodiscard]] bool binds(std::optional<std::size_t> node) const { return !on || on == node; }
 };
 
+struct PlaceInGroup {
+  bool leads = true;  ///< it is the first member of its group, or in none
+  /// Those of its group, if it is not the first member. They bind it where it does not simply go with that one.
+  std::vector<std::size_t> colocations;
+  /// In a group without order: the member before it in chained_members(). It must be with that one, but does not wait
+  /// for it.
+  std::optional<std::size_t> beside;
+};
+
 /// What is placed: a primitive, or an instance or the promoted role of a cloned one (instances.hpp).
 struct Resource {
   const Primitive* primitive = nullptr;
   const Group* group = nullptr;
   std::size_t unit = 0;
-  bool leads = true;  ///< it is the first member of its group, or in none
+  PlaceInGroup member;
   ResourceOptions options;
   const ResourceState* state = nullptr;              ///< never null
   std::vector<const ResourceOnNode*> on;             ///< per node, never null
   std::vector<const LocationConstraint*> locations;  ///< its own, its group's and its clone's
   std::vector<std::size_t> colocations;              ///< edges in which it follows
-  /// Those of its group, if it is not the first member. They bind it where it does not simply go with that one.
-  std::vector<std::size_t> group_colocations;
-  /// In a group without order: the member before it in chained_members(). It must be with that one, but does not wait
-  /// for it.
-  std::optional<std::size_t> beside;
-  std::vector<std::size_t> followers;  ///< edges in which others follow it
-  std::vector<std::size_t> before;     ///< order edges in which it is `then`
-  std::vector<std::size_t> after;      ///< order edges in which it is `first`
-  std::vector<std::size_t> apart;      ///< resources with which it must not share a node, whichever of them follows
-  bool unmanaged = false;              ///< everywhere: is-managed, maintenance of resource or cluster
+  std::vector<std::size_t> followers;                ///< edges in which others follow it
+  std::vector<std::size_t> before;                   ///< order edges in which it is `then`
+  std::vector<std::size_t> after;                    ///< order edges in which it is `first`
+  std::vector<std::size_t> apart;  ///< resources with which it must not share a node, whichever of them follows
+  bool unmanaged = false;          ///< everywhere: is-managed, maintenance of resource or cluster
   std::optional<CloneOptions> clone;
   const ResourceState* actual = nullptr;  ///< of the primitive, where `state` is a view; never null
   std::optional<std::size_t> home;        ///< its only node; empty if it may run on either, one at a time
@@ -101,7 +105,7 @@ struct Resource {
   /// For sentences about another resource.
   [[nodiscard]] const std::string& name() const { return is_role ? role_name : id(); }
   /// For sentences about an earlier member of its group.
-  [[nodiscard]] const char* follows() const { return beside ? "is listed after" : "starts after"; }
+  [[nodiscard]] const char* follows() const { return member.beside ? "is listed after" : "starts after"; }
   [[nodiscard]] bool may_be_on(std::size_t node) const { return !home || *home == node; }
 };
 

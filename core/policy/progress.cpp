@@ -106,7 +106,7 @@ void Progress::spread_doubt() {
       const Resource& resource = picture_.resources[i];
       if (is_doubtful(i)) continue;
       if (std::ranges::any_of(resource.before, by_order) || std::ranges::any_of(resource.colocations, by_colocation) ||
-          (resource.beside && is_doubtful(*resource.beside))) {
+          (resource.member.beside && is_doubtful(*resource.member.beside))) {
         resources_[i].doubtful = more = true;
       }
     }

@@ -112,7 +112,7 @@ void forbid_by_location(const Picture& picture, const LocationConstraint& constr
 /// A wish for a group counts once, with its first member; stickiness adds up over the members.
 bool counts_here(const Resource& resource, const LocationConstraint& constraint) {
   const bool of_group = resource.group != nullptr && constraint.resource != resource.id();
-  return !of_group || resource.leads;
+  return !of_group || resource.member.leads;
 }
 
 void add_node_health(const Resource& resource, const NodeInfo& node, NodeVerdict& verdict) {
@@ -120,7 +120,7 @@ void add_node_health(const Resource& resource, const NodeInfo& node, NodeVerdict
   if (resource.is_role || (score < Score{} && resource.options.allows_unhealthy_nodes)) return;
   if (score.is_minus_infinity()) {
     forbid(verdict, {Reason::unhealthy, fmt::format("{} on {}", node.health.worst, node.name)});
-  } else if (resource.leads) {
+  } else if (resource.member.leads) {
     verdict.score = verdict.score + score;
   }
 }

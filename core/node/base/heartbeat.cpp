@@ -41,13 +41,13 @@ void Heartbeat::note_joins() {
   const auto other = config_.peer();
   const bool peer_has_joined = other && has_joined(*other);
   if (!peer_has_joined) peer_joined_at_.reset();
-  if (!peer_has_joined || !joined_at_) peer_tick_at_.reset();
+  if (!peer_has_joined || !joined_at_) peer_gaps_.last_tick.reset();
 }
 
-void Heartbeat::note_gap() {
-  const Duration gap = now() - std::exchange(peer_tick_at_, now()).value_or(now());
-  longest_gap_ = std::max(longest_gap_, gap);
-  sum_of_gaps_ += gap;
+void TickGaps::note_tick(Instant now) {
+  const Duration gap = now - std::exchange(last_tick, now).value_or(now);
+  longest = std::max(longest, gap);
+  sum += gap;
 }
 
 void Heartbeat::send_tick() {
@@ -107,7 +107,7 @@ void Heartbeat::apply(NodeId sender, const Tick& tick) {
       peer_joined_at_ = now() - std::min<std::int64_t>(tick.joined_for_ms, longest_membership / 1ms) * 1ms;
       step_.status_changed();
     }
-    note_gap();
+    peer_gaps_.note_tick(now());
     compare_digests(sender, tick);
     note_peer_position(tick);
     for (AppliedTick& named : ticks_) {

@@ -13,6 +13,15 @@
 
 namespace duet::node {
 
+/// For display: the times between the peer's heartbeats. A gap that ended in the loss of the peer is not among them.
+struct TickGaps {
+  std::optional<Instant> last_tick;  ///< empty unless both nodes have stayed joined since
+  Duration longest{};
+  Duration sum{};
+
+  void note_tick(Instant now);
+};
+
 class Heartbeat : public Component {
  public:
   Heartbeat(Services& services, Planner& planner) : Component{services}, planner_{planner} {}
@@ -63,9 +72,7 @@ class Heartbeat : public Component {
   [[nodiscard]] std::vector<std::string> alert_problems() const { return alert_problems_.current(state_); }
   /// For display: when the peer has joined, which may be before this process began.
   [[nodiscard]] std::optional<Instant> peer_joined_at() const { return peer_joined_at_; }
-  /// For display: the times between the peer's heartbeats. A gap that ended in the loss of the peer is not among them.
-  [[nodiscard]] Duration longest_gap() const { return longest_gap_; }
-  [[nodiscard]] Duration sum_of_gaps() const { return sum_of_gaps_; }
+  [[nodiscard]] const TickGaps& peer_gaps() const { return peer_gaps_; }
 
   void on_boot_known() override { send_now(); }
   void on_pause() override;
@@ -92,7 +99,6 @@ class Heartbeat : public Component {
   };
   void send_tick();
   void note_joins();
-  void note_gap();
   void note_peer_position(const Tick& tick);
   void drop_oldest_tick();
   [[nodiscard]] std::string describe_stall() const;
@@ -112,9 +118,7 @@ class Heartbeat : public Component {
   PeerPosition peer_position_;
   std::optional<Instant> joined_at_;
   std::optional<Instant> peer_joined_at_;
-  std::optional<Instant> peer_tick_at_;  ///< empty unless both nodes have stayed joined since
-  Duration longest_gap_{};
-  Duration sum_of_gaps_{};
+  TickGaps peer_gaps_;
   std::string stall_warning_;
   AlertProblems alert_problems_;
   Fitness fitness_;
