@@ -10,6 +10,7 @@ namespace duet::v1 {
 
 DUET_DECLARE_MESSAGE(Error);
 DUET_DECLARE_MESSAGE(ConfigEdit);
+DUET_DECLARE_MESSAGE(ClusterAction);
 DUET_DECLARE_MESSAGE(AdminRequest);
 DUET_DECLARE_MESSAGE(TrialFinding);
 DUET_DECLARE_MESSAGE(AdminReply);

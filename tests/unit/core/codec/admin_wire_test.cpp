@@ -55,7 +55,7 @@ TEST_CASE("admin wire: more edits than one commit may have are refused", "[codec
   }
   CHECK(why_refused<AdminRequest>(wire).empty());
   wire.mutable_edits()->add_edits()->mutable_delete_constraints();
-  CHECK(why_refused<AdminRequest>(wire) == "edits: 120001 is above the limit of 120000");
+  CHECK(why_refused<AdminRequest>(wire) == "edits.edits: 120001 is above the limit of 120000");
 }
 
 TEST_CASE("admin wire: a typed command that is too long is cut, not refused", "[codec]") {

@@ -21,5 +21,5 @@ TEST_CASE("alert codec: every request and reply comes back as it was, and only a
 
 TEST_CASE("alert codec: an environment with a NUL is refused", "[codec]") {
   const AlertRequest request = RunAlertAgent{"/bin/x", {{"a", std::string{"b\0c", 3}}}, 30s};
-  CHECK(refusal(decode_alert_request(encode(request))).starts_with("environment[0].value: "));
+  CHECK(refusal(decode_alert_request(encode(request))).starts_with("run.environment[0].value: "));
 }

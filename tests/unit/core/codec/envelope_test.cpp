@@ -13,9 +13,7 @@ using v1::Kind;
 namespace {
 
 Bytes sealed() {
-  v1::ConfigPosition wire;
-  wire.set_epoch(3);
-  return v1::seal(Kind::entry, wire);
+  return v1::seal<v1::ConfigPosition>(Kind::entry, ConfigPosition{.epoch = 3});
 }
 
 std::string why_unopened(const Bytes& bytes, Kind kind = Kind::entry, std::size_t limit = 100) {

@@ -42,3 +42,23 @@ TEST_CASE("node wire: a fence key is at most as long as its file", "[codec]") {
   const NodeReply reply{1, {}, FenceKey{std::string(32, 'p'), std::string(4097, 'k')}};
   CHECK(refusal(decode_node_reply(encode(reply))) == "fence_key.key: 4097 is above the limit of 4096");
 }
+
+TEST_CASE("node wire: wiping reaches each secret, and nothing else", "[codec]") {
+  const NodeFile key{FileKind::fence_key, "hidden"};
+  v1::NodeRequest request;
+  StageChange change;
+  change.files = {key, key};
+  v1::put(request, NodeRequest{1, "kept", change});
+  v1::NodeReply reply;
+  FileState file;
+  file.content = "hidden";
+  file.sha256 = "kept";
+  v1::put(reply, NodeReply{1, {}, file});
+  const auto check_wiping = [](auto& wire) {
+    CHECK_THAT(wire.SerializeAsString(), Catch::Contains("hidden"));
+    v1::wipe(wire);
+    CHECK_THAT(wire.SerializeAsString(), Catch::Contains("kept") && !Catch::Contains("hidden"));
+  };
+  check_wiping(request);
+  check_wiping(reply);
+}

@@ -22,8 +22,8 @@ TEST_CASE("setup wire: a request is refused by the field that is wrong", "[codec
   CHECK(why_invalid(ChangeCorosync{std::string(64 * 1024 + 1, 'x'), "", false}) ==
         "change_corosync.conf: 65537 is above the limit of 65536");
   CHECK(why_invalid(ControlNodes{ClusterVerb::stop, {}, false, {"a.service"}}).starts_with("control_nodes.units: "));
-  CHECK(
-      why_invalid(ControlNodes{ClusterVerb::destroy, {}, false, {"/a.service"}}).starts_with("control_nodes.units: "));
+  CHECK(why_invalid(ControlNodes{ClusterVerb::destroy, {}, false, {"/a.service"}})
+            .starts_with("control_nodes.units[0]: "));
   CHECK(why_invalid(ChangeCorosync{"", "short", false}).starts_with("change_corosync.based_on: "));
   SetUpCluster set_up;
   set_up.name = "TestCluster";
