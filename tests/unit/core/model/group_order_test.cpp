@@ -17,7 +17,9 @@ TEST_CASE("group order: a stored ordered=false has no effect until it is typed a
 
 TEST_CASE("group order: without order, no member comes after a disabled one", "[model]") {
   ClusterConfig config;
-  config.primitives.push_back({"a", {}, {}, {{"target-role", "Stopped"}}, {}});
+  Primitive& first = config.primitives.emplace_back();
+  first.id = "a";
+  first.meta["target-role"] = "Stopped";
   Group group{"many", {"a", "b"}, {}};
   CHECK(chained_members(config, group) == std::vector<ObjectId>{"a", "b"});
   group.meta = with_member_order({{"ordered", "false"}});

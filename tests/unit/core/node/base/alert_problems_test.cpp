@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Alerts in a pair: a node's delivery problems show on both, and a peer of the first release gets no edit of alerts.
 #include "core/base/limits.hpp"
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

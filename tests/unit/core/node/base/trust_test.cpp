@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Corosync without encryption or without wait_for_all, and a peer whose messages cannot be understood.
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

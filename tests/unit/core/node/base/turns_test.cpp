@@ -2,8 +2,8 @@
 // Whatever holds a node up, it does not shoot in the other one's turn (S5).
 #include <algorithm>
 
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Commits: acknowledged only when both have it on disk; what is possible while the peer is lost (S3).
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

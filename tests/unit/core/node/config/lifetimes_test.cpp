@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Bans that end by themselves.
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Emergency changes: what was acknowledged on one node becomes a commit, and nothing overtakes it (S3b, S21).
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

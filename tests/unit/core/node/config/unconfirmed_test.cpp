@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Changes on trial: they go back by themselves, on both nodes, unless somebody confirms them.
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

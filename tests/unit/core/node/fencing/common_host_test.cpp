@@ -2,8 +2,8 @@
 // The node that is not the preferred survivor shortens its wait only with proof that one host arbitrates (S5).
 #include <algorithm>
 
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -2,8 +2,8 @@
 // Health of fence devices: when they are checked, what both nodes know of it, and that nothing starts before one
 // answered.
 #include "core/model/fence_cover.hpp"
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/policy/plan.hpp"
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -2,8 +2,8 @@
 // Notices of the host (S4(g)): they make a node ask, and nothing but "off" makes it act.
 #include <algorithm>
 
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -2,8 +2,8 @@
 // An overdue heartbeat makes a node ask the fence device, within a budget, and only "off" makes it act (S4(g)).
 #include <algorithm>
 
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

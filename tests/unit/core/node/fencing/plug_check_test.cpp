@@ -2,8 +2,8 @@
 // A power device proves itself for each boot of the peer, and a stale plug is no evidence (S7).
 #include <algorithm>
 
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 namespace duet::test {
 

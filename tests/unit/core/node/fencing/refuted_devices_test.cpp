@@ -2,8 +2,8 @@
 // Which devices' "off" is believed before a power-off, and what follows when it turns out to be wrong (S4(g), S5).
 #include <algorithm>
 
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 namespace duet::test {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Trials of fence devices: both nodes ask, nobody is changed, and the administrator is answered in bounded time.
 #include "core/fencing/trial.hpp"
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -2,8 +2,8 @@
 // Fabric devices: a fenced boot stays cut off, and a node opens its own port before it starts anything.
 #include <algorithm>
 
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Words to one node while the other is in doubt: leave it alone, its configuration is the right one.
 #include "core/replica/chain.hpp"
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

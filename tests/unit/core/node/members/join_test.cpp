@@ -5,8 +5,8 @@
 #include "core/base/limits.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "core/replica/chain.hpp"
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

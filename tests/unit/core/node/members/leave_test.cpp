@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Clean shutdown: resources move first, the peer knows, nobody is fenced (L11, F59).
 #include "core/replica/membership.hpp"
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

@@ -2,8 +2,8 @@
 // A node that boots without its peer, with and without the property lone-start.
 #include <algorithm>
 
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 namespace duet::test {
 

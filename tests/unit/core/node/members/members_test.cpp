@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Views and quorum: what a loss means and what it never means.
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

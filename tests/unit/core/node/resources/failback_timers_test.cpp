@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The time that a fail-back waits.
-#include "pair.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 namespace duet::test {
 

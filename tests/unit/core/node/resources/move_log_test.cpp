@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <random>
 
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 namespace duet::test::moves {
 

@@ -2,8 +2,8 @@
 // Which event may explain a move.
 #include "core/node/resources/move_reason.hpp"
 
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 namespace duet::test {
 

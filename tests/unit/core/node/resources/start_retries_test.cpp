@@ -2,7 +2,7 @@
 // When failed starts are tried again.
 #include <algorithm>
 
-#include "pair.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 namespace duet::test {
 

@@ -4,8 +4,8 @@
 
 #include "core/base/limits.hpp"
 #include "core/message/ipc_compat.hpp"
-#include "pair.hpp"
 #include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;

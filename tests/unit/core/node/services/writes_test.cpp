@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What must reach the disk is written again until it is there, in the order in which it was owed.
-#include "pair.hpp"
+#include "tests/unit/core/node/pair.hpp"
 
 using namespace duet;
 using namespace duet::test;
