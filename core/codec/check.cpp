@@ -164,16 +164,6 @@ void Check::digest(const char* field, const std::string& wire, std::string& out)
   out = wire;
 }
 
-void Check::digest_or_empty(const char* field, const std::string& wire, std::string& out) {
-  if (!wire.empty()) digest(field, wire, out);
-}
-
-void Check::boot(const char* field, const std::string& wire, BootId& out) {
-  if (wire.empty()) return;
-  if (!is_digest(wire)) return refuse(field, wire, "64 lower-case hexadecimal digits");
-  out = BootId{wire};
-}
-
 void Check::duration(const char* field, std::int64_t wire, Duration& out) {
   if (in_range(field, wire, 0, limits::duration_max.count())) out = Duration{wire};
 }

@@ -57,8 +57,6 @@ class Check {
   void text(const char* field, const std::string& wire, std::size_t limit, std::string& out);
   /// 64 lower-case hexadecimal digits.
   void digest(const char* field, const std::string& wire, std::string& out);
-  void digest_or_empty(const char* field, const std::string& wire, std::string& out);
-  void boot(const char* field, const std::string& wire, BootId& out);
   /// 0 .. limits::duration_max, from nanoseconds.
   void duration(const char* field, std::int64_t wire, Duration& out);
   /// 0 .. limits::duration_max, in milliseconds.

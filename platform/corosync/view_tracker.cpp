@@ -36,14 +36,6 @@ bool ViewTracker::counts(Member sender) const {
   return found != counting_.end() && found->second == sender.pid;
 }
 
-std::vector<NodeId> ViewTracker::doubled() const {
-  std::vector<NodeId> nodes;
-  for (const Member& member : present_) {
-    if (!counts(member) && (nodes.empty() || nodes.back() != member.node)) nodes.push_back(member.node);
-  }
-  return nodes;
-}
-
 void ViewTracker::apply(const GroupChange& change) {
   for (const GroupChange::Left& left : change.left) {
     present_.erase(left.member);

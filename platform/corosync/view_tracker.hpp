@@ -64,8 +64,6 @@ class ViewTracker {
   [[nodiscard]] bool counts(Member sender) const;
   /// True once a change said that this process is no longer in the group.
   [[nodiscard]] bool expelled() const { return expelled_; }
-  /// Nodes that have more than one process in the group.
-  [[nodiscard]] std::vector<NodeId> doubled() const;
 
  private:
   void apply(const GroupChange& change);

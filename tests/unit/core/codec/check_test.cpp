@@ -75,7 +75,6 @@ TEST_CASE("check: digests are 64 lower-case hexadecimal digits", "[codec]") {
   CHECK(refused(std::string(63, 'a')));
   CHECK(refused(std::string(65, 'a')));
   CHECK(refused(""));
-  CHECK(why<std::string, const std::string&>(&Check::digest_or_empty, "").empty());
   CHECK(why<BootId, const std::string&>(&Check::boot, "").empty());
   CHECK_FALSE(why<BootId, const std::string&>(&Check::boot, "x").empty());
 }

@@ -86,10 +86,9 @@ TEST_CASE("view: a second process of a node does not count", "[corosync][A11]") 
   const Member second{NodeId{2}, 999};
   CHECK_FALSE(tracker.change({{n1, n2, second}, {}, {second}, false}));
   CHECK_FALSE(tracker.counts(second));
-  CHECK(tracker.doubled() == std::vector{NodeId{2}});
   SECTION("its departure is none of the node") {
     CHECK_FALSE(tracker.change({{n1, n2}, {{second, Departure::leave}}, {}, false}));
-    CHECK(tracker.doubled().empty());
+    CHECK(tracker.counts(n2));
   }
   SECTION("it counts when the first has gone") {
     const auto view = tracker.change({{n1, second}, {{n2, Departure::process_down}}, {}, false});
