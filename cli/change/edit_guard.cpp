@@ -17,6 +17,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/ties.hpp"
 
 namespace duet::cli {
 
@@ -53,6 +54,12 @@ class EditExamination {
     for (const std::string& loss : std::exchange(found_, {})) shell_.warn(loss);
   }
 
+  /// A failed start also moves or stops the running resources that are tied to this one.
+  [[nodiscard]] bool is_risky_start(const ObjectId& id) const {
+    const auto serves = [&](const ObjectId& other) { return !serving_nodes(view_, other).empty(); };
+    return !prospect_.stops.empty() || std::ranges::any_of(related_primitives(after_, {id}), serves);
+  }
+
   void examine_machines() {
     std::set<ObjectId> ids;
     for (const ResourceAt& start : prospect_.stops.empty() ? std::set<ResourceAt>{} : prospect_.starts)
@@ -69,7 +76,7 @@ class EditExamination {
       const auto& [id, node] = place;
       const std::string text = fmt::format("{} could not start on {}: {}", id, after_.node_name(node), why);
       const bool runs_there = std::ranges::count(serving_nodes(view_, id), node) > 0;
-      if (prospect_.starts.contains(place) ? !prospect_.stops.empty() : runs_there && !prospect_.stops.contains(id)) {
+      if (prospect_.starts.contains(place) ? is_risky_start(id) : runs_there && !prospect_.stops.contains(id)) {
         found_.push_back(text);
         explained_.insert(id);
       } else {

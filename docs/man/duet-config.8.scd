@@ -41,7 +41,8 @@ examples, add *--help* to a command.
 	Print the whole configuration: as a file for *duet apply*, or as commands. Secrets are printed as <hidden>.
 
 *duet apply* -f _FILE_|- [--prune]
-	Apply a configuration file in one commit. First shows what will be added (+), changed (~) and deleted (-). Applying
+	Apply a configuration file in one commit; a running resource that it deletes is disabled by a commit before that.
+	First shows what will be added (+), changed (~) and deleted (-). Applying
 	the same file again changes nothing. Each object in the file replaces the object with the same id. Objects that are
 	not in the file are kept unless *--prune* is given, which needs *--yes*. Secrets that appear as <hidden> in the file
 	keep their values. A running resource is stopped before it is deleted.

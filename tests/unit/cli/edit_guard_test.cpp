@@ -77,6 +77,9 @@ TEST_CASE_METHOD(GuardedPair, "edits: one that endangers a service is treated li
     check_objection("resource update VIP arp_count=3", "haproxy could not start on server1: unknown keyword");
     CHECK(run("resource restart haproxy --safe").code == 107);
   }
+  SECTION("a new member, whose failed start would move or stop its group") {
+    check_objection("resource create B IPaddr2 ip=192.168.122.9 nic=ens3 --group hagroup", "no interface ens3");
+  }
   SECTION("in maintenance") {
     view.effective.properties["maintenance-mode"] = "true";
     check_objection("resource update VIP nic=ens3", "no interface ens3");
