@@ -82,6 +82,19 @@ void add_storage_faults(const ClusterView& view, const Plan& plan, std::vector<s
   }
 }
 
+/// The new node meets the machine that has taken the address too, and its agent may refuse to start beside that.
+void add_address_conflicts(const ClusterView& view, const Plan& plan, std::vector<std::string>& objections) {
+  for (const NodeId node : view.state.joined()) {
+    for (const ServiceNote& conflict : view.state.node(node).fitness.addresses.conflicts) {
+      for (const PlannedOp& op : plan.operations) {
+        if (op.resource != conflict.resource || op.action != Action::start) continue;
+        objections.push_back(escape_line(
+            op.resource + " may not start on " + view.effective.node_name(op.node) + ": " + conflict.text, 400));
+      }
+    }
+  }
+}
+
 std::vector<std::string> objections_to(const ClusterView& view, const PlannedStep& step, bool is_renewed,
                                        bool means_to_stop, bool is_safe) {
   ClusterConfig config = view.effective;
@@ -99,6 +112,7 @@ std::vector<std::string> objections_to(const ClusterView& view, const PlannedSte
   }
   add_differing_files(view, plan, objections);
   add_storage_faults(view, plan, objections);
+  add_address_conflicts(view, plan, objections);
   if (view.job && view.job->kind == PlannedJob::Kind::reboot)
     objections.push_back(escape_line("the " + view.job->title + " is in progress, and moves services too", 400));
   if (!is_renewed)

@@ -40,7 +40,11 @@ class MoveTrial {
     Error error{
         Errc::refused,
         fmt::format("{} would not end up on {}, so nothing was moved", *missing, config_.node_name(move_.target)),
-        there.why.empty() ? hindrance(plan, decision) : there.why.front().text, way_out().value_or("")};
+        there.why.empty() ? hindrance(plan, decision) : there.why.front().text,
+        {}};
+    // A ban would achieve the move, to an instance that does not serve.
+    const bool awaits_instance = there.why.empty() && decision.why.reason == Reason::awaits_instance;
+    error.fix = awaits_instance ? "repair that first; see: duet status" : way_out().value_or("");
     for (const ObjectId& id : travellers_) {
       const auto& verdicts = (plan.promotion.contains(id) ? plan.promotion : plan.placement).at(id).verdicts;
       const std::vector<Why>& bans = verdicts.at(move_.target).why;

@@ -165,6 +165,10 @@ TEST_CASE_METHOD(ExaminedCluster, "planned steps: --safe needs an instance that 
     mask_haproxy();
     objection = "server4 is not ready for haproxy";
   }
+  SECTION("a third machine has the address") {
+    fitness(server1).addresses.conflicts = {{"VIP", "it is also in use by 02:00:00:00:00:09"}};
+    objection = "VIP may not start on server4: it is also in use";
+  }
   SECTION("the instance has another file") {
     fitness(server1).readiness->files = {{"haproxy", "cfg", "new"}};
     fitness(server4).readiness->files = {{"haproxy", "cfg", "old"}};
@@ -174,6 +178,13 @@ TEST_CASE_METHOD(ExaminedCluster, "planned steps: --safe needs an instance that 
   CHECK(refused.code == 107);
   CHECK_THAT(refused.err, Catch::Contains(objection));
   CHECK_FALSE(has_changed());
+}
+
+TEST_CASE_METHOD(ExaminedCluster, "move: no advice forces the address to a mute instance", "[cli][move]") {
+  clone_haproxy();
+  fitness(server4).mute = {"haproxy"};
+  const Printed refused = run("resource move VIP server4 --dry-run");
+  CHECK_THAT(refused.err, Catch::Contains("does not answer there") && !Catch::Contains("resource ban"));
 }
 
 TEST_CASE_METHOD(ExaminedCluster, "health: the next retry is named only if it will happen", "[cli][status]") {
