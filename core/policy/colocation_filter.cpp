@@ -128,12 +128,13 @@ class ColocationFilter {
     }
   }
 
-  /// If the leader or an earlier member of its group must not run, the constraint is not at fault.
+  /// If the leader does not run, the constraint is not at fault. The cause may be an earlier member of its group.
   [[nodiscard]] std::string way_out(std::size_t leader) const {
+    if (board_.placed[leader].node) return fmt::format("duet constraint delete {}", edge_.source->id);
     const auto is_cause = [&](std::size_t m) { return m == leader || board_.status(m).nowhere; };
     const std::string& fix =
         board_.status(first_of(board_.unit_of(leader).members, is_cause).value_or(leader)).nowhere_fix;
-    return board_.placed[leader].node || fix.empty() ? fmt::format("duet constraint delete {}", edge_.source->id) : fix;
+    return fix.empty() ? "duet why " + board_.resource(leader).id() : fix;
   }
 
   void apply(std::size_t leader, std::size_t node) {

@@ -225,6 +225,7 @@ class EdgeFinder {
     if (resource.member.beside) {
       for (const std::size_t index : resource.member.colocations) await_leader(picture_.colocations[index]);
       await_leader({vertex.step.resource, *resource.member.beside, Score::infinity(), nullptr, {}});
+      await_retried_member(vertex);
     }
     // Of two resources that must not share a node, the one that leaves stops before the other starts.
     for (const std::size_t other : resource.apart) {
@@ -235,6 +236,18 @@ class EdgeFinder {
            {Reason::colocation, fmt::format("it is anti-colocated with {}, which must be stopped on {} first",
                                             id(other), name(vertex.node))},
            vertex.node});
+    }
+  }
+
+  /// In a group without order, the later members would otherwise come and go with each retry of an earlier one.
+  void await_retried_member(Vertex& vertex) const {
+    const auto before = [this](std::size_t i) { return picture_.resources[i].member.beside; };
+    for (auto earlier = before(vertex.step.resource); earlier; earlier = before(*earlier)) {
+      const Copy& copy = facts_.at(*earlier, vertex.node);
+      if (copy.serves || copy.state->retries == 0) continue;
+      const std::string text = fmt::format("it is listed after {}, whose failed start is being retried", id(*earlier));
+      return vertex.edges.push_back(
+          {EdgeKind::colocation, Step{*earlier, Action::start}, {Reason::group, text}, vertex.node});
     }
   }
 

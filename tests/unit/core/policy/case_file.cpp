@@ -280,6 +280,8 @@ class Reader {
         resource.last_promoted = at.id;
       } else if (word == "may-run") {
         item.may_run = MayRun{boot, {}};
+      } else if (word == "retried") {
+        item.retries = 1;
       } else if (word == "needs-stop") {
         item.needs_stop = true;
       } else if (word == "stop-failed") {
