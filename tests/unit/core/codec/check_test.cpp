@@ -4,6 +4,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "core/codec/parts.hpp"
 #include "tests/catch.hpp"
 
 using namespace duet;
@@ -75,8 +76,12 @@ TEST_CASE("check: digests are 64 lower-case hexadecimal digits", "[codec]") {
   CHECK(refused(std::string(63, 'a')));
   CHECK(refused(std::string(65, 'a')));
   CHECK(refused(""));
-  CHECK(why<BootId, const std::string&>(&Check::boot, "").empty());
-  CHECK_FALSE(why<BootId, const std::string&>(&Check::boot, "x").empty());
+  Check check;
+  BootId boot;
+  v1::take_value(check, "boot", "", boot);
+  CHECK(check.ok());
+  v1::take_value(check, "boot", "x", boot);
+  CHECK_FALSE(check.ok());
 }
 
 TEST_CASE("check: numbers are within their ranges", "[codec]") {
