@@ -64,3 +64,4 @@ def test_fence_ipmilan(c):
 
 
 test_fence_ipmilan.fresh = True
+test_fence_ipmilan.alone = True  # beside other labs, a power-off can outlast its slot, and the other node then wins
