@@ -61,7 +61,7 @@ def by_test(options, name, test):
     paths = [path for path in build.glob(f"tests/unit/**/{program}") if path.is_file()]
     if not paths:
         return False, f"{program} is not built", ""
-    command = [str(paths[0]), "[" + tag]
+    command = [str(paths[0]), "--abort", "[" + tag]  # the first failure is enough, and some take minutes to reach
     if run(command, options.seconds)[0] != 0:
         return False, f"{test} fails without it", ""
     killed = run(command, options.seconds, name)[0] not in (0, None)
