@@ -159,15 +159,13 @@ def _full(passes: Passes) -> list[Stage]:
     waiting = [_end_to_end(passes, "end to end", _BUILDS, "release", "beside", LABS),
                _end_to_end(passes, "end to end alone", _BUILDS, "release", "alone"),
                *_remembered(Part("soak", _BUILDS, partial(real_nodes.soak, "release"), uses=NODES)),
-               _UNIT,
-               _INTEGRATION,
-               # The corpus of the fuzz targets is replayed by tests of the label `unit`.
-               *_remembered(_ctest("unit with sanitizers", (sanitized,), ["-L", "unit"], "asan"))]
+               _INTEGRATION]
+    # Parts beside the labs can starve for half an hour, so those with short time limits have a stage of their own.
     computing = [
-        *_LINT,
-        _RULES,
-        _build(sanitized, "asan", ["duet_unit_tests", "duet-sim"]),
+        _UNIT,
         _SIMULATOR,
+        # The corpus of the fuzz targets is replayed by tests of the label `unit`.
+        *_remembered(_ctest("unit with sanitizers", (sanitized,), ["-L", "unit"], "asan")),
         *_remembered(Part("mutants", (BUILD, sanitized), parts.mutants),
                      Part("each fault", (BUILD,), partial(parts.enumerated, "each fault", 1)),
                      Part("pairs of faults", (BUILD,), partial(parts.enumerated, "pairs of faults", 2, PAIRS)),
@@ -176,7 +174,9 @@ def _full(passes: Passes) -> list[Stage]:
                      _seeds(FULL_SEEDS),
                      _seeds(FULL_SEEDS, "fixed clone seeds", ["--clones"])),
     ]
-    return [Stage([_ALL, _RELEASE], [_NODE_ROOT]), Stage(waiting, computing)]
+    return [Stage([_ALL, _RELEASE], [_NODE_ROOT]),
+            Stage(waiting, [*_LINT, _RULES, _build(sanitized, "asan", ["duet_unit_tests", "duet-sim"])]),
+            Stage(computing)]
 
 
 def _vm(passes: Passes) -> list[Stage]:
