@@ -33,10 +33,6 @@ Bytes encode(const ClusterConfig& config) {
   return v1::seal<v1::ClusterConfig>(v1::Kind::config, config);
 }
 
-Result<ClusterConfig> decode_config(ByteView bytes) {
-  return v1::unseal<v1::ClusterConfig, ClusterConfig>(v1::Kind::config, bytes, limits::snapshot_total, "configuration");
-}
-
 Bytes encode(const ConfigEntry& entry) {
   return v1::seal<v1::ConfigEntry>(v1::Kind::entry, entry);
 }

@@ -14,12 +14,10 @@
 namespace duet {
 
 [[nodiscard]] Bytes encode(const ClusterConfig& config);
-/// Checks syntax, lengths, counts, ranges; not what the objects mean to each other (that is validate()).
-/// Errors: Errc::malformed, Errc::limit; `why` names the field.
-[[nodiscard]] Result<ClusterConfig> decode_config(ByteView bytes);
 
 [[nodiscard]] Bytes encode(const ConfigEntry& entry);
-/// As decode_config(). The hash is checked for its form only: see verify_entry().
+/// Checks syntax, lengths, counts, ranges; not what the objects mean to each other (that is validate()). The hash is
+/// checked for its form only: see verify_entry(). Errors: Errc::malformed, Errc::limit; `why` names the field.
 [[nodiscard]] Result<ConfigEntry> decode_entry(ByteView bytes);
 
 [[nodiscard]] PackedEntry packed(const ConfigEntry& entry);

@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/admin_wire.hpp"
 #include "core/codec/envelope.hpp"
@@ -145,44 +144,6 @@ Bytes seal_record(const Record& record) {
 }  // namespace
 
 }  // namespace v1
-
-RecordType record_type(const StoreRecord& record) {
-  return std::visit([](const auto& value) { return v1::RecordOf<std::decay_t<decltype(value)>>::number; }, record);
-}
-
-std::string_view to_string(RecordType type) {
-  switch (type) {
-    case RecordType::entry:
-      return "entry";
-    case RecordType::committed:
-      return "committed";
-    case RecordType::abandon:
-      return "abandon";
-    case RecordType::join:
-      return "join";
-    case RecordType::evidence:
-      return "evidence";
-    case RecordType::solo:
-      return "solo";
-    case RecordType::stop_failed:
-      return "stop-failed";
-    case RecordType::override_request:
-      return "override";
-    case RecordType::clear_overrides:
-      return "clear-overrides";
-    case RecordType::fence_event:
-      return "fence-event";
-    case RecordType::device:
-      return "device";
-    case RecordType::fork:
-      return "fork";
-    case RecordType::caused_fencing:
-      return "caused-fencing";
-    case RecordType::attribute:
-      return "attribute";
-  }
-  invariant_failed("RecordType out of range", __FILE__, __LINE__);
-}
 
 Bytes encode(const StoreRecord& record) {
   return std::visit([](const auto& value) { return v1::seal_record(value); }, record);

@@ -12,7 +12,7 @@
 
 namespace duet {
 
-/// Numbers on disk; never reused.
+/// Numbers on disk; never reused. They count the alternatives of StoreRecord from 1.
 enum class RecordType : std::uint16_t {
   entry = 1,
   committed = 2,
@@ -29,10 +29,6 @@ enum class RecordType : std::uint16_t {
   caused_fencing = 13,
   attribute = 14,
 };
-
-[[nodiscard]] RecordType record_type(const StoreRecord& record);
-/// For logs and tools.
-[[nodiscard]] std::string_view to_string(RecordType type);
 
 /// The record without its type number, which is kept beside it.
 [[nodiscard]] Bytes encode(const StoreRecord& record);

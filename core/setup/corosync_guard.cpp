@@ -84,10 +84,4 @@ Result<void> check_installable(const ConfEntry& conf) {
   return result ? check_nodes(conf) : result;
 }
 
-Result<void> check_installable(std::string_view text) {
-  const auto conf = read_conf(text);
-  if (!conf) return tl::unexpected{conf.error()};
-  return check_installable(*conf);
-}
-
 }  // namespace duet::setup

@@ -12,7 +12,5 @@ namespace duet::setup {
 /// One or two nodes, each with name, id and the same links; logs below /var/log, key and state where corosync has them,
 /// no commands. Error: invalid_config with the line.
 [[nodiscard]] Result<void> check_installable(const ConfEntry& conf);
-/// The same for the text of the file.
-[[nodiscard]] Result<void> check_installable(std::string_view text);
 
 }  // namespace duet::setup

@@ -12,9 +12,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const auto record = [type = std::uint16_t{data[0]}](ByteView bytes) { return decode_record(type, bytes); };
   fuzz::try_decoding(input, record);
   fuzz::try_decoding(input, decode_entry);
-  fuzz::try_decoding(input, decode_config);
   fuzz::try_decoding(input, decode_snapshot);
-  fuzz::try_decoding(fuzz::with_envelope(0xD001, input), decode_config);
   fuzz::try_decoding(fuzz::with_envelope(0xD002, input), decode_entry);
   fuzz::try_decoding(fuzz::with_envelope(0xD003, input), decode_snapshot);
   fuzz::try_decoding(fuzz::with_envelope(0xD004, input), record);

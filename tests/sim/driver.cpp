@@ -38,7 +38,7 @@ StreamMessage through_codec(const StreamMessage& message) {
   return accepted(decode_stream(encode(message)));
 }
 StoreRecord through_codec(const StoreRecord& record) {
-  return accepted(decode_record(static_cast<std::uint16_t>(record_type(record)), encode(record)));
+  return accepted(decode_record(static_cast<std::uint16_t>(record.index() + 1), encode(record)));
 }
 ExecRequest through_codec(const ExecRequest& request) {
   return accepted(decode_exec_request(encode(request)));

@@ -9,6 +9,16 @@
 
 using namespace duet;
 
+namespace {
+
+ClusterConfig stored_and_read(const ClusterConfig& config) {
+  ConfigEntry entry;
+  entry.config = config;
+  return decode_entry(encode(entry)).value().config;
+}
+
+}  // namespace
+
 TEST_CASE("alert wire: an alert is stored as a property, and the first release's hash is the same", "[codec][S17]") {
   ConfigEntry now;
   now.config.properties = {{"stonith-timeout", "40s"}};
@@ -25,7 +35,7 @@ TEST_CASE("alert wire: a property that is not the stored form of an alert stays 
     CAPTURE(value);
     ClusterConfig config;
     config.properties["#alert.a"] = value;
-    CHECK(*decode_config(encode(config)) == config);
+    CHECK(stored_and_read(config) == config);
   }
 }
 
@@ -43,5 +53,5 @@ TEST_CASE("alert wire: the largest alert that validates can be stored", "[codec]
     }
   }
   REQUIRE_FALSE(config.alerts[0].recipients.empty());
-  CHECK(decode_config(encode(config)).value_or(ClusterConfig{}) == config);
+  CHECK(stored_and_read(config) == config);
 }

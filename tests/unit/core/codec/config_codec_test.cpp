@@ -2,6 +2,8 @@
 // Configurations and commits: equal ones have equal bytes, and a changed one has another hash.
 #include "core/codec/config_codec.hpp"
 
+#include "core/codec/config_wire.hpp"
+#include "core/codec/envelope.hpp"
 #include "tests/unit/core/codec/exchange.hpp"
 #include "tests/unit/core/codec/samples.hpp"
 
@@ -15,7 +17,11 @@ ConfigEntry hashed(ConfigEntry entry) {
   return entry;
 }
 
-/// A right chain of `size` commits.
+/// The product reads a configuration only as a part of another message.
+Result<ClusterConfig> decode_config(ByteView bytes) {
+  return v1::unseal<v1::ClusterConfig, ClusterConfig>(v1::Kind::config, bytes, limits::snapshot_total, "configuration");
+}
+
 }  // namespace
 
 TEST_CASE("config codec: every configuration and commit comes back as it was", "[codec]") {

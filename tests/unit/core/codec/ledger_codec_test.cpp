@@ -13,8 +13,7 @@ using namespace duet::test;
 namespace {
 
 auto decoder(const StoreRecord& record) {
-  return
-      [type = static_cast<std::uint16_t>(record_type(record))](ByteView bytes) { return decode_record(type, bytes); };
+  return [type = static_cast<std::uint16_t>(record.index() + 1)](ByteView bytes) { return decode_record(type, bytes); };
 }
 
 }  // namespace
@@ -33,15 +32,14 @@ TEST_CASE("ledger codec: every record comes back as it was", "[codec]") {
   CHECK(variation.never_varied() == std::vector<std::string>{});
 }
 
-TEST_CASE("ledger codec: lengths, numbers, names and bytes of every record", "[codec]") {
-  std::set<RecordType> types;
+TEST_CASE("ledger codec: lengths, numbers and bytes of every record", "[codec]") {
+  std::set<std::size_t> types;
   for (const auto& [name, record] : sample_records()) {
     CAPTURE(name);
     const Bytes bytes = round_trip(record, decoder(record));
     refuses_other_lengths(bytes, decoder(record));
     check_vector("ledger.hex", name, bytes);
-    CHECK(to_string(record_type(record)) == name);
-    types.insert(record_type(record));
+    types.insert(record.index());
     if (const auto* fencing = std::get_if<StoreFenceEvent>(&record)) {
       const StoreRecord cleared = StoreFenceEvent{fencing->event, FenceListing::cleared};
       check_vector("ledger.hex", "fence-event-cleared", round_trip(cleared, decoder(cleared)));

@@ -31,15 +31,14 @@ TEST_CASE("corosync_guard: paths and commands of a peer are refused", "[setup][V
   CAPTURE(row.path, row.value);
   auto conf = sample();
   set_option(conf, row.path, row.value);
-  const auto checked = check_installable(write_conf(conf).value());
+  const auto checked = check_installable(read_conf(write_conf(conf).value()).value());
   CHECK(checked.has_value() == row.good);
   if (!checked) CHECK_THAT(checked.error().what, Catch::Contains(row.value) && Catch::Contains("line"));
 }
 
 TEST_CASE("corosync_guard: it must describe one or two nodes that can tell each other apart", "[setup]") {
-  CHECK(check_installable(sample_conf));
-  CHECK_FALSE(check_installable(""));
-  CHECK_FALSE(check_installable("nonsense"));
+  CHECK(check_installable(sample()));
+  CHECK_FALSE(check_installable(ConfEntry{}));
   const auto changed = [](auto edit) {
     ConfEntry conf = sample();
     edit(conf, *find_sections(conf, "nodelist").front());

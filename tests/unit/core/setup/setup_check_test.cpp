@@ -77,7 +77,7 @@ logging {
 }
 
 )");
-  CHECK(check_installable(plan.corosync_conf));
+  CHECK(check_installable(read_conf(plan.corosync_conf).value()));
   CHECK_FALSE(plan.overwrite);
   CHECK(plan.destroyed.empty());
 }
