@@ -59,6 +59,16 @@ void look_again(ClusterState& state, NodeId id, ResourceOnNode& on) {
   }
 }
 
+/// Whether the node would be fenced only for what a monitor or probe has seen. A failed stop is a reason of its own.
+bool is_fenced_for_a_check(const ClusterConfig& config, const Primitive& primitive, const ResourceOnNode& on) {
+  const auto fences = [&](const FailureRecord& failure) {
+    return (failure.action == Action::monitor || failure.action == Action::probe) &&
+           on_fail(config, primitive, "monitor", failure.interval) == OnFail::fence;
+  };
+  return std::ranges::any_of(on.failures, fences) &&
+         std::ranges::count(on.failures, Action::stop, &FailureRecord::action) == 0;
+}
+
 /// A move to a node that has gone is over: it would take place when the node is back, unexpectedly.
 void give_up_moves(ClusterState& state, NodeId target) {
   for (auto& [id, resource] : state.resources) {
@@ -121,7 +131,14 @@ void look_after_maintenance(ClusterState& state, const ClusterConfig& before, co
               (in_maintenance(before, options_before, place.first) && !in_maintenance(now, options_now, place.first)));
     });
     if (!ended) continue;
-    for (auto& [id, on] : places) look_again(state, id, on);
+    for (auto& [id, on] : places) {
+      look_again(state, id, on);
+      // An administrator may have repaired the resource, so the probe decides.
+      if (state.allows(Feature::healing) && is_left_alone(before, options_before, primitive.id, id) &&
+          is_fenced_for_a_check(now, primitive, on)) {
+        resource->second.forget_failures(id);
+      }
+    }
   }
 }
 

@@ -122,6 +122,21 @@ def test_maintenance_leaves_services_alone(c):
     c.wait(lambda: c.sh("server1", "systemctl is-active haproxy", check=False) == "active", 15, "haproxy active again")
 
 
+def test_a_repair_in_maintenance_costs_no_fencing(c):
+    """A monitor with on-fail=fence fails while the resource is unmanaged, and the resource is repaired by hand."""
+    c.ready("server1")
+    before = c.boots(), c.fencings()
+    c.duet("server1", "resource create job ocf:labtest:Puppet op monitor interval=1s on-fail=fence --group hagroup "
+                      "--wait=20")
+    c.duet("server1", "resource unmanage job")
+    c.sh("server1", "echo 1 >/run/puppet/job/monitor.exit")
+    c.wait(c.failed_actions, 10, "the monitor has failed")
+    c.sh("server1", "rm /run/puppet/job/monitor.exit")
+    c.duet("server1", "resource manage job")
+    c.wait_settled()
+    expect(c.where("job") == "server1" and (c.boots(), c.fencings()) == before, c.text_status("server4"))
+
+
 def test_clean_stop_of_a_node(c):
     """`systemctl stop duetd` on the active node is a clean leave: the group moves, nobody is fenced."""
     c.ready("server1")
