@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
 
 namespace duet::node {
@@ -18,6 +19,10 @@ constexpr std::string_view stale_prefix = "stale-plug-";
 
 ObjectId stale_record(std::uint64_t outlet, std::uint64_t boot) {
   return fmt::format("{}{:016x}-{:016x}", stale_prefix, outlet, boot);
+}
+
+ObjectId refuted_record(std::uint64_t digest) {
+  return fmt::format("{}{:016x}", refuted_prefix, digest);
 }
 
 void read_stale_record(std::string_view id, StaleOutlets& stale) {
@@ -34,8 +39,20 @@ bool RefutedDevices::is_record(std::string_view id) {
   return id.starts_with(refuted_prefix) || id.starts_with(stale_prefix);
 }
 
+/// The record names the machines that the device acts on, but no node, because a rename repairs no device.
 ObjectId RefutedDevices::record_of(const FenceDevice& device) const {
-  return fmt::format("{}{:016x}", refuted_prefix, device_fingerprint(config_.effective(), device));
+  FenceDevice nameless = device;
+  for (const char* name : {"pcmk_host_map", "pcmk_host_list", "pcmk_host_check", "pcmk_delay_base"})
+    nameless.parameters.erase(name);
+  QuickDigest digest;
+  digest.add(device_fingerprint(config_.effective(), nameless));
+  for (const Node& node : config_.effective().nodes) {
+    if (!device_covers(device, node)) continue;
+    digest.add(std::uint64_t{node.id.get()});
+    if (device_parameter(device, "pcmk_host_argument") == "none") continue;  // its plug would be the name
+    for (const std::string& plug : device_plugs(device, node)) digest.add(plug);
+  }
+  return refuted_record(digest.value());
 }
 
 void RefutedDevices::load(const StoreImage& stored) {
@@ -51,6 +68,9 @@ void RefutedDevices::load(const StoreImage& stored) {
       claims_[event.device] = {event.boot, Instant{}, 1};
   }
   for (const FenceDevice& device : config_.effective().devices) {
+    // Up to version 0.4.0, the record was the whole fingerprint. The next change replaces it on the disk.
+    if (records_.contains(refuted_record(device_fingerprint(config_.effective(), device))))
+      records_.insert(record_of(device));
     if (records_.contains(record_of(device))) devices_.insert(device.id);
   }
   states_.distrust(devices_);
@@ -149,9 +169,12 @@ void RefutedDevices::on_config_changed() {
     if (records_.contains(record)) devices_.insert(device.id);
     outdated.erase(record);
   }
-  for (const ObjectId& record : outdated) {
-    records_.erase(record);
-    writes_.enqueue({StoreDevice{record, false}});
+  if (!outdated.empty()) {
+    std::vector<StoreRecord> all;
+    all.reserve(records_.size());
+    for (const ObjectId& record : records_) all.emplace_back(StoreDevice{record, !outdated.contains(record)});
+    writes_.enqueue(std::move(all));
+    for (const ObjectId& record : outdated) records_.erase(record);
   }
   states_.distrust(devices_);
 }

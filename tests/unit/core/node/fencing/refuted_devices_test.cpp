@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which devices' "off" is believed before a power-off, and what follows when it turns out to be wrong (S4(g), S5).
+#include <fmt/core.h>
+
 #include <algorithm>
 
+#include "core/fencing/device.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/node/pair.hpp"
 
@@ -115,6 +118,29 @@ TEST_CASE("false off: both nodes remember a refuted device until it is changed",
   CHECK_FALSE((pair.warns(n1) || pair.warns(n4)));
   pair.pause();
   CHECK(pair.called("status"));
+}
+
+TEST_CASE("false off: a device stays refuted after a rename and a restart, also by a record of 0.4.0", "[node][S4]") {
+  FalseOff pair{"fence_pve"};
+  ClusterConfig config = pair.node(n1).core->view(pair.now, {}).effective;
+  const auto restart_both = [&] {
+    pair.separate();
+    pair.restart(n1);
+    pair.restart(n4);
+    pair.meet();
+    pair.advance(3s);
+  };
+  const std::uint64_t fingerprint = device_fingerprint(config, *config.device("console"));
+  pair.node(n1).disk.verified_devices.push_back(fmt::format("refuted-off-{:016x}", fingerprint));
+  restart_both();
+  REQUIRE(pair.warns(n1));
+  config.nodes[1].name = "beta";
+  REQUIRE_FALSE(pair.edit(n1, {InitCluster{config.name, config.nodes}}).error);
+  CHECK(pair.warns(n1));
+  restart_both();
+  CHECK(pair.warns(n1));
+  pair.change(UpdateResource{"console", {{"pcmk_host_map", "server1:vm1;beta:vm5;server4:vm5"}}, {}, {}});
+  CHECK_FALSE(pair.warns(n1));
 }
 
 TEST_CASE("false off: a test refutes the configured device, and a test of other parameters does not", "[node]") {
