@@ -89,11 +89,12 @@ def test_no_temporary_space(c):
     c.ready("server1")
     served = c.unit_start("server1")
     with _fault(c, "server1", "mount -t tmpfs -o nr_inodes=1 none /tmp && mount -t tmpfs -o ro none /var/tmp",
-                "umount -l /tmp /var/tmp"):
+                "umount -l /tmp /var/tmp; systemctl stop duet-webd duet-alertd"):
         c.sh("server1", "systemctl reset-failed duetd")
         for unit in ("duet-execd", "duetd"):
             _kill_and_await(c, unit)
             c.wait_online()
+        c.sh("server1", "systemctl restart duet-admind duet-alertd duet-webd")
     expect(c.unit_start("server1") == served, "haproxy was restarted")
 
 
