@@ -99,11 +99,10 @@ void report_heartbeat_gap(const ClusterView& view, Report& report) {
   const char* verdict = "none was too long for token=fast";
   if (view.heartbeats_heard_ms < std::chrono::days{1} / 1ms) verdict = "watch for a day before you choose token=fast";
   if (gap > limits::tick_interval + harmless_delay) verdict = "with token=fast, such a stall can have a node fenced";
-  report.passed(
-      Area::corosync, view.node_name,
-      fmt::format("the longest gap between the peer's heartbeats was {:.2f}s in {:.1f} hours, and {} is normal: {}",
-                  std::chrono::duration<double>{gap}.count(), static_cast<double>(view.heartbeats_heard_ms) / 3.6e6,
-                  format_duration(limits::tick_interval), verdict));
+  report.passed(Area::corosync, view.node_name,
+                fmt::format("the longest gap between the peer's heartbeats was {:.2f}s in {}, and {} is normal: {}",
+                            std::chrono::duration<double>{gap}.count(), age_text(view.heartbeats_heard_ms),
+                            format_duration(limits::tick_interval), verdict));
 }
 
 void check_corosync_conf(const Facts& facts, bool absence_explained, Report& report) {

@@ -20,7 +20,7 @@ TEST_CASE("cluster: the longest heartbeat gap says whether the fast token fits",
     return text;
   };
   CHECK_THAT(said(0, 0), !Catch::Contains("token=fast"));
-  CHECK_THAT(said(1040, 1), Catch::Contains("1.04s in 1.0 hours") && Catch::Contains("watch for a day"));
+  CHECK_THAT(said(1040, 1), Catch::Contains("1.04s in 60min") && Catch::Contains("watch for a day"));
   CHECK_THAT(said(1040, 30), Catch::Contains("none was too long"));
   CHECK_THAT(said(1700, 1), Catch::Contains("can have a node fenced"));
 }
