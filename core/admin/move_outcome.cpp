@@ -42,6 +42,14 @@ class MoveTrial {
         fmt::format("{} would not end up on {}, so nothing was moved", *missing, config_.node_name(move_.target)),
         there.why.empty() ? hindrance(plan, decision) : there.why.front().text,
         {}};
+    for (const ObjectId& id : travellers_) {
+      const Why& why = plan.placement.at(id).why;
+      const bool is_left_alone = why.reason == Reason::unmanaged || why.reason == Reason::maintenance;
+      if (!is_left_alone || is_in_place(config_, end, id, move_.target)) continue;
+      error.why = why.text;
+      error.fix = "duet why " + id;
+      return error;
+    }
     // A ban would achieve the move, to an instance that does not serve.
     const bool awaits_instance = there.why.empty() && decision.why.reason == Reason::awaits_instance;
     error.fix = awaits_instance ? "repair that first; see: duet status" : way_out().value_or("");

@@ -35,6 +35,7 @@ class GroupPlacer {
   void sort_member(std::size_t i) {
     const ResourceStatus& status = board_.status(i);
     if (status.pinned && !is_only_held(i)) {
+      if (!pin_) pinned_member_ = i;
       if (!pin_) pin_ = status.pinned;
       put(i, *status.pinned, pinned_why(i, *status.pinned));
     } else if (cut_) {
@@ -146,7 +147,7 @@ class GroupPlacer {
 
   [[nodiscard]] std::string obstacle_at_pin(std::size_t i) const {
     const NodeVerdict& verdict = board_.placed[i].verdicts[*pin_];
-    return fmt::format("its group is pinned to {}{}", board_.node_name(*pin_),
+    return fmt::format("{} pins its group to {}{}", board_.resource(pinned_member_).id(), board_.node_name(*pin_),
                        verdict.why.empty() ? "" : ": " + verdict.why.front().text);
   }
 
@@ -166,6 +167,7 @@ class GroupPlacer {
   const Unit& unit_;
   Chain chain_;
   std::optional<std::size_t> pin_;            ///< the node of the first pinned member; the chain can only go there
+  std::size_t pinned_member_ = 0;             ///< that member
   std::optional<std::size_t> cut_;            ///< the member that cuts the group
   std::optional<std::size_t> behind_cut_on_;  ///< the node of the members that keep running after the cut
 };
