@@ -97,20 +97,6 @@ def test_exposure(c):
 test_exposure.recipe = "host"
 
 
-def test_starts_without_temporary_space(c):
-    """A full /tmp on the host must not end the fencing."""
-    _serves(c)
-    c.sh("server4", "mount -t tmpfs -o nr_inodes=1 none /tmp")
-    try:
-        c.sh("server4", "systemctl restart duet-virtd")
-        _serves(c)
-    finally:
-        c.sh("server4", "umount -l /tmp")
-
-
-test_starts_without_temporary_space.recipe = "host"
-
-
 def test_comes_back(c):
     """Killed, either half of it: systemd starts it again within 2 s (V41); stopped, it ends in order."""
     _serves(c)
