@@ -81,7 +81,7 @@ class Modes(unittest.TestCase):
     def test_single_parts_come_with_what_they_need(self):
         stages = modes.MODES["full"].stages(NO_PASSES)
         chosen = [part.name for stage in modes.only(stages, ["mutants", "unit"]) for row in stage for part in row]
-        self.assertEqual(chosen, ["build", "sanitizer build", "unit", "mutants"])
+        self.assertEqual(chosen, ["build", "unit", "sanitizer build", "mutants"])
         self.assertRaisesRegex(modes.LabError, "no part 'mutant'.* mutants", modes.only, stages, ["mutant"])
 
     def run_stage(self, build):

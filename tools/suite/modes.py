@@ -156,27 +156,23 @@ def _gate(passes: Passes) -> list[Stage]:
 
 def _full(passes: Passes) -> list[Stage]:
     sanitized = "sanitizer build"
-    waiting = [_end_to_end(passes, "end to end", _BUILDS, "release", "beside", LABS),
-               _end_to_end(passes, "end to end alone", _BUILDS, "release", "alone"),
+    waiting = [_end_to_end(passes, "end to end alone", _BUILDS, "release", "alone"),
                *_remembered(Part("soak", _BUILDS, partial(real_nodes.soak, "release"), uses=NODES)),
                _INTEGRATION]
-    # Parts beside the labs can starve for half an hour, so those with short time limits have a stage of their own.
-    computing = [
-        _UNIT,
-        _SIMULATOR,
-        # The corpus of the fuzz targets is replayed by tests of the label `unit`.
-        *_remembered(_ctest("unit with sanitizers", (sanitized,), ["-L", "unit"], "asan")),
-        *_remembered(Part("mutants", (BUILD, sanitized), parts.mutants),
-                     Part("each fault", (BUILD,), partial(parts.enumerated, "each fault", 1)),
-                     Part("pairs of faults", (BUILD,), partial(parts.enumerated, "pairs of faults", 2, PAIRS)),
-                     Part("simulator with sanitizers", (_RELEASE.name, sanitized),
-                          partial(parts.sanitized_seeds, SANITIZED_SEEDS, SANITIZED_STORMS)),
-                     _seeds(FULL_SEEDS),
-                     _seeds(FULL_SEEDS, "fixed clone seeds", ["--clones"])),
-    ]
-    return [Stage([_ALL, _RELEASE], [_NODE_ROOT]),
-            Stage(waiting, [*_LINT, _RULES, _build(sanitized, "asan", ["duet_unit_tests", "duet-sim"])]),
-            Stage(computing)]
+    simulated = _remembered(Part("each fault", (BUILD,), partial(parts.enumerated, "each fault", 1)),
+                            Part("pairs of faults", (BUILD,), partial(parts.enumerated, "pairs of faults", 2, PAIRS)),
+                            _seeds(FULL_SEEDS),
+                            _seeds(FULL_SEEDS, "fixed clone seeds", ["--clones"]),
+                            Part("simulator with sanitizers", (_RELEASE.name, sanitized),
+                                 partial(parts.sanitized_seeds, SANITIZED_SEEDS, SANITIZED_STORMS)))
+    # A part can starve for half an hour beside several labs, so tests with time limits of their own run beside none.
+    return [Stage([_ALL, _UNIT, _SIMULATOR, _RELEASE], [_NODE_ROOT]),
+            Stage([_end_to_end(passes, "end to end", _BUILDS, "release", "beside", LABS)],
+                  [*_LINT, _RULES, _build(sanitized, "asan", ["duet_unit_tests", "duet-sim"])]),
+            Stage(waiting, simulated),
+            # The corpus of the fuzz targets is replayed by tests of the label `unit`.
+            Stage(_remembered(_ctest("unit with sanitizers", (sanitized,), ["-L", "unit"], "asan"),
+                              Part("mutants", (BUILD, sanitized), parts.mutants)))]
 
 
 def _vm(passes: Passes) -> list[Stage]:
