@@ -65,7 +65,7 @@ bool is_fenced_for_a_check(const ClusterConfig& config, const Primitive& primiti
     return (failure.action == Action::monitor || failure.action == Action::probe) &&
            on_fail(config, primitive, "monitor", failure.interval) == OnFail::fence;
   };
-  return std::ranges::any_of(on.failures, fences) &&
+  return std::ranges::any_of(on.failures, fences) && !on.stop_failed &&
          std::ranges::count(on.failures, Action::stop, &FailureRecord::action) == 0;
 }
 
@@ -124,20 +124,22 @@ void look_after_maintenance(ClusterState& state, const ClusterConfig& before, co
     const auto resource = state.resources.find(primitive.id);
     if (resource == state.resources.end()) continue;
     auto& places = resource->second.on;
+    const auto is_managed_again = [&](NodeId id) {
+      return is_left_alone(before, options_before, primitive.id, id) &&
+             !is_left_alone(now, options_now, primitive.id, id);
+    };
     // What stays unmanaged may have been moved in a maintenance, too, and others depend on it.
     const bool ended = std::any_of(places.begin(), places.end(), [&](const auto& place) {
-      return is_left_alone(before, options_before, primitive.id, place.first) &&
-             (!is_left_alone(now, options_now, primitive.id, place.first) ||
-              (in_maintenance(before, options_before, place.first) && !in_maintenance(now, options_now, place.first)));
+      return is_managed_again(place.first) ||
+             (is_left_alone(before, options_before, primitive.id, place.first) &&
+              in_maintenance(before, options_before, place.first) && !in_maintenance(now, options_now, place.first));
     });
     if (!ended) continue;
     for (auto& [id, on] : places) {
       look_again(state, id, on);
       // An administrator may have repaired the resource, so the probe decides.
-      if (state.allows(Feature::healing) && is_left_alone(before, options_before, primitive.id, id) &&
-          is_fenced_for_a_check(now, primitive, on)) {
+      if (state.allows(Feature::healing) && is_managed_again(id) && is_fenced_for_a_check(now, primitive, on))
         resource->second.forget_failures(id);
-      }
     }
   }
 }

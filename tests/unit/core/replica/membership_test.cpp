@@ -385,3 +385,19 @@ TEST_CASE("membership: a monitor's failure has no node fenced when the maintenan
   CHECK(bench.vip(n1).failures.empty() == is_forgotten);
   CHECK(bench.state.resources["VIP"].fatal != is_forgotten);
 }
+
+TEST_CASE("membership: the end of a maintenance keeps failures that no repair has settled", "[replica][S2]") {
+  Bench bench;
+  bench.config.primitives[0].operations = {{"monitor", 10s, {}, OnFail::fence, true, 0s, {}}};
+  bench.vip(n1).failures = {{Action::monitor, 10s, 1, {}}};
+  ClusterConfig resting = bench.config;
+  resting.properties["maintenance-mode"] = "true";
+  SECTION("a stop has failed, and a cleanup has removed its record") {
+    bench.vip(n1).stop_failed = true;
+  }
+  SECTION("the resource stays unmanaged") {
+    resting.primitives[0].meta["is-managed"] = bench.config.primitives[0].meta["is-managed"] = "false";
+  }
+  look_after_maintenance(bench.state, resting, bench.config);
+  CHECK_FALSE(bench.vip(n1).failures.empty());
+}
