@@ -135,6 +135,7 @@ def test_a_repair_in_maintenance_costs_no_fencing(c):
     c.duet("server1", "resource manage job")
     c.wait_settled()
     expect(c.where("job") == "server1" and (c.boots(), c.fencings()) == before, c.text_status("server4"))
+    c.duet("server1", "resource delete job")  # ready() removes its state, which would have the node fenced
 
 
 def test_clean_stop_of_a_node(c):
