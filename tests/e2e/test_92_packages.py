@@ -141,6 +141,17 @@ def test_owners_and_modes(c):
                    f"{node}: {line}; the manifest says {'/'.join(entry[0])} {entry[1]}")
 
 
+def test_frequent_programs_load_few_libraries(c):
+    """Loading a large library takes longer than the work of an agent. The quick build does not keep to this."""
+    c.ready("server1")
+    for program, unwanted in {"libexec/duet/fence_xvm": "libcrypto|libstdc",
+                              "libexec/duet/fence_virt": "libcrypto|libstdc",
+                              "lib/ocf/resource.d/duet/IPaddr2": "libcrypto|libstdc",
+                              "libexec/duet/tools/crm_attribute": "libcrypto"}.items():
+        loaded = c.sh("server1", f"ldd /usr/{program}")
+        expect("libc.so" in loaded and not re.search(unwanted, loaded), f"{program} loads:\n{loaded}")
+
+
 def test_remove_moves_the_group_first(c):
     """dpkg -r on the active node: the group moves in order, nobody is fenced, configuration and state stay; installed
     again, the node is what it was."""
