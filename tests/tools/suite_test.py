@@ -40,6 +40,9 @@ class Modes(unittest.TestCase):
         self.assertEqual({part.run.args[1] for part in end_to_end_parts("full")}, {"release"})
         self.assertIn("-DDUET_WARNINGS_AS_ERRORS=ON", modes._RELEASE.run.args[3])
 
+    def test_full_builds_its_checker_after_tools_package(self):
+        self.assertIn("-DBUILD_TESTING=ON", modes._RELEASE.run.args[3])
+
     def test_full_has_all_of_the_gate(self):
         self.assertEqual(set(names("gate")) - set(names("full")), {modes.PRODUCT, modes.TESTS})
 

@@ -110,9 +110,10 @@ def _campaign(name: str, family: list[str], seconds: int) -> Part:
 
 _ALL = _build(BUILD, "gate")
 _PRODUCT = _build(PRODUCT, "gate", ["duet_product", "duet-check"])
-# duet-check reads all traces of a lab after each test, which is slow without optimisation.
+# duet-check reads all traces of a lab after each test, which is slow without optimisation. tools/package
+# turns the tests off in the same folder.
 _RELEASE = _build("release build", "release", ["duet_product", "duet-sim", "duet-check"],
-                  ["-DDUET_WARNINGS_AS_ERRORS=ON"])
+                  ["-DDUET_WARNINGS_AS_ERRORS=ON", "-DBUILD_TESTING=ON"])
 _BUILDS = (BUILD, _RELEASE.name)  # the nodes get the release build, and the test of the tutorial the quick one
 _NODE_ROOT = Part(NODE_ROOT, (), parts.node_root, uses=NODES)
 _UNIT, _SIMULATOR, _INTEGRATION = _remembered(_ctest("unit", (BUILD,), ["-L", "unit"]),
