@@ -26,8 +26,11 @@ if(BUILD_TESTING)
   find_package(Catch2 REQUIRED)
 endif()
 
-# For programs that start often and use only the plain SHA functions.
+# For programs that start often and use only the plain digest functions. The linker searches the archive before
+# core/base needs them, hence -u.
 find_library(DUET_CRYPTO_ARCHIVE NAMES libcrypto.a)
-if(NOT DUET_CRYPTO_ARCHIVE)
+if(DUET_CRYPTO_ARCHIVE)
+  set(DUET_CRYPTO_ARCHIVE -Wl,-u,SHA256_Init,-u,MD5_Init "${DUET_CRYPTO_ARCHIVE}")
+else()
   set(DUET_CRYPTO_ARCHIVE "")
 endif()

@@ -6,9 +6,8 @@ duet_library(tools LAYER 6
   LINKS fmt::fmt)
 duet_program(duet-agent-tool DESTINATION libexec/duet/tools SOURCES main.cpp
              DEPENDS tools agentapi codec clock ipc process LINKS ${DUET_CRYPTO_ARCHIVE})
-# Agents call it several times in each operation, so it loads no library that it does not use. The archive is
-# searched before the library that needs the digests, hence -u.
-target_link_options(duet-agent-tool PRIVATE -Wl,--as-needed,--gc-sections,-u,SHA256_Init,-u,MD5_Init)
+# Agents call it several times in each operation, so it loads no library that it does not use.
+target_link_options(duet-agent-tool PRIVATE -Wl,--as-needed,--gc-sections)
 foreach(name IN ITEMS attrd_updater cibadmin crm_attribute crm_master crm_mon crm_node crm_resource pacemakerd
                       duet-fence-peer duet-unfence-peer dlm_stonith duet-controld
                       # These only refuse, so that the health shows the call.
