@@ -139,7 +139,6 @@ def test_last_resort_instance(c):
     expect("twin runs on server4 although it has had that node fenced" in why, why)
     c.duet("server1", "resource cleanup twin")
     c.wait_settled()
-    c.duet("server1", "resource delete twin-clone")  # ready() removes its state, which would have a node fenced
 
 
 def test_haproxy_as_a_clone(c):

@@ -228,14 +228,17 @@ class Cluster:
                     self.sh(name, f"systemctl reset-failed {unit}; systemctl start {unit}", check=False)
         fencehost.start(self.lab.settings, self.journal)
         self.wait_online(40)
+        # The test agent keeps its state until its resources are deleted, or their monitors would fail.
         for name in self.nodes:
-            self.sh(name, "rm -rf /run/puppet /var/log/puppet.log; mkdir -p /run/puppet")
+            self.sh(name, "rm -f /run/puppet/*/*.delay /run/puppet/*/*.exit /run/puppet/*/*.hang")
         if self.resource("haproxy") is None:
             self.tutorial(where)
-            return
-        self._tidy(where)
-        self.wait_served(where)
-        self.wait_settled()
+        else:
+            self._tidy(where)
+            self.wait_served(where)
+            self.wait_settled()
+        for name in self.nodes:
+            self.sh(name, "rm -rf /run/puppet /var/log/puppet.log; mkdir -p /run/puppet")
 
     def pair(self):
         """The nodes know each other: those of the lab begin with a corosync.conf but no pairing."""
@@ -251,8 +254,9 @@ class Cluster:
             if self.node_state(name, status=status).get("standby"):
                 self.duet(where, f"node unstandby {name}")
         for entry in status["resources"]:
-            if entry["id"] not in keep:
-                self.duet(where, f"resource delete {entry['id']}", timeout=120)
+            for part in reversed(entry["members"]) if entry["id"] == "hagroup" else [entry]:
+                if part["id"] not in keep:
+                    self.duet(where, f"resource delete {part['id']}", timeout=120)
         for rid in ("hagroup", *self.group):
             self.duet(where, f"resource clear {rid}", check=False)
         self.duet(where, "resource cleanup", check=False)
