@@ -135,7 +135,27 @@ def test_a_repair_in_maintenance_costs_no_fencing(c):
     c.duet("server1", "resource manage job")
     c.wait_settled()
     expect(c.where("job") == "server1" and (c.boots(), c.fencings()) == before, c.text_status("server4"))
-    c.duet("server1", "resource delete job")  # ready() removes its state, which would have the node fenced
+
+
+def test_a_repair_in_maintenance_beside_a_returning_peer(c):
+    """The same for a clone and the whole cluster's maintenance, during which the peer is fenced and returns."""
+    c.ready("server1")
+    c.duet("server1", "resource create job ocf:labtest:Puppet op monitor interval=1s on-fail=fence clone --wait=20")
+    c.duet("server1", "resource unmanage job-clone")
+    c.sh("server1", "echo 1 >/run/puppet/job/monitor.exit")
+    c.wait(c.failed_actions, 10, "the monitor has failed")
+    c.duet("server1", "property set maintenance-mode=true")
+    c.duet("server1", "resource manage job-clone")
+    c.duet("server1", "stonith fence server4 --off --yes")
+    c.sh("server1", "rm /run/puppet/job/monitor.exit")
+    c.server4.start()
+    c.server4.wait_booted()
+    c.wait_online(40)
+    before = c.boots(), c.fencings()
+    c.duet("server4", "property set maintenance-mode=false")
+    c.wait(lambda: c.sh("server4", "ls /run/puppet/job/running", check=False), 20, "the instance on server4")
+    c.wait_settled()
+    expect((c.boots(), c.fencings()) == before, c.text_status("server4"))
 
 
 def test_clean_stop_of_a_node(c):

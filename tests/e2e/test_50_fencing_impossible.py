@@ -107,6 +107,9 @@ def test_own_node_and_device_while_the_peer_is_unclean(c):
 
     c.duet("server4", "node standby server4")
     c.wait(lambda: not runs("local2"), 10, "local2 stopped by standby")
+    c.duet("server4", "node unstandby server4")
+    c.wait(lambda: not c.node_state("server4", "server4").get("standby"), 5, "standby over")
+    c.duet("server4", "node standby server4")
     _nothing_taken_over(c)
 
     c.duet("server4", ["stonith", "update", "vmfence", "pcmk_host_map=server1:Node1;server4:Node4"])
