@@ -87,7 +87,7 @@ def test_killed_service_is_seen_at_once(c):
         took.append(float(c.sh("server1", f"python3 -c '{_KILL_AND_LOOK}'")))
         c.wait(lambda: c.resource("haproxy")["fail_count"].get("server1", 0) >= 1, 10, "failure counted")
         c.wait_served("server1", 10)
-        c.duet("server1", "resource cleanup haproxy")
+        c.clean_up("server1", "haproxy")
         c.wait(lambda: not c.resource("haproxy")["fail_count"], 10, "failure forgotten")
         c.wait_served("server1", 10)
     figure("killed service seen", sorted(took)[2] / 1000, 0.02)

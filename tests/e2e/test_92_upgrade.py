@@ -87,7 +87,7 @@ def _failures(c, node):
 def _upgrade_unnoticed(c, node):
     """Under requests and commits, nothing is restarted or fenced, and no request, commit or failure count is lost."""
     c.wait_started("extra", "server4")
-    c.duet("server1", "resource cleanup extra")
+    c.clean_up("server1", "extra")
     c.wait_settled()
     c.sh("server4", "rm /run/puppet/extra/running")
     c.wait(lambda: c.failed_actions() and c.where("extra") == "server4", 10, "extra has failed and runs again")

@@ -259,9 +259,14 @@ class Cluster:
                     self.duet(where, f"resource delete {part['id']}", timeout=120)
         for rid in ("hagroup", *self.group):
             self.duet(where, f"resource clear {rid}", check=False)
-        self.duet(where, "resource cleanup", check=False)
+        self.clean_up(where, check=False)
         if self.where("haproxy", where) != where:
             self.duet(where, f"resource move hagroup {where} --wait=30")
+
+    def clean_up(self, node, rid="", check=True):
+        """`resource cleanup` and its probes. A fault before them is found by a probe, and counts as no failure."""
+        self.duet(node, f"resource cleanup {rid}", check=check)
+        self.duet(node, "status wait 20", check=check)
 
     def fill_store(self, node):
         """Puts the node's store on a small file system and fills that; /var/lib/duet/filler is what to remove."""
