@@ -5,6 +5,7 @@ import itertools
 import json
 import re
 import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from harness.roles import wait_promoted
@@ -204,6 +205,26 @@ def test_abandoned_hand_back(c):
     expect(note == "new", note)
 
 
+def test_hand_back_is_repeated_while_duetd_ends(c):
+    """A repeated hand-back has reached duetd, which the interrupted one then stops. The question holds it that long."""
+    _pacemaker_pair(c)
+    c.sh("server1", "pcs property set dc-deadtime=3s")
+    _install_duet(c)
+    _take_over(c)
+    for name, node in c.nodes.items():
+        node.write("/run/systemd/system/duetd.service.d/slow.conf", "[Service]\nExecStopPost=/bin/sleep 5\n")
+        c.sh(name, "systemctl daemon-reload")
+    answer = "until systemctl show -P SubState duetd | grep -q stop-post; do sleep 0.1; done; echo pacemaker"
+    with ThreadPoolExecutor(1) as beside:
+        repeated = beside.submit(c.sh, "server4", f"({answer}) | script -qfec 'duet cluster hand-back' /run/asked",
+                                 timeout=400)
+        c.wait(lambda: c.sh("server4", "grep 'gives the resources back' /run/asked", check=False), 30, "the question")
+        _interrupt(c, "hand-back", "Stopping duetd")
+        repeated.result()
+    _expect_in_charge(c, "pacemaker", "duetd")
+    _expect_one_manager_at_a_time(c)
+
+
 def test_dlm_is_imported_and_named_at_the_hand_back(c):
     """Duet takes over a DLM clone that pcs has created. The clone is disabled, because containers have no DLM."""
     _pacemaker_pair(c)
@@ -268,5 +289,5 @@ def test_removal_of_pacemaker(c):
 
 for _test in (test_haproxy_group, test_duetd_cannot_start, test_postgresql, test_interruptions,
               test_abandoned_hand_back, test_dry_run_knows_the_alert_user, test_removal_of_pacemaker,
-              test_dlm_is_imported_and_named_at_the_hand_back):
+              test_hand_back_is_repeated_while_duetd_ends, test_dlm_is_imported_and_named_at_the_hand_back):
     _test.own_lab = _test.slow = True

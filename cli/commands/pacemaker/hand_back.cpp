@@ -28,22 +28,32 @@ std::vector<std::string> enabled_at_boot(const std::vector<Managers>& managers,
   return nodes;
 }
 
-/// Stops duetd on both nodes. If it had a configuration, `handover` gets what its agents have written.
+/// If duetd has a configuration, puts it into maintenance, and `handover` gets what its agents have written.
+Outcome<void> suspend_duetd(Shell& shell, const Invocation& call, const std::vector<Managers>& managers,
+                            std::optional<Handover>& handover) {
+  auto view = shell.refresh(Duration{0});
+  if (!view && has_duet_state(shell)) return tl::unexpected(view.error());
+  if (!view || (*view)->effective.primitives.empty()) return {};
+  // The attributes of a node end when it leaves, so this view must not replace what an earlier attempt has recorded.
+  const auto leaves = [](const auto& node) { return node.second.leaving; };
+  if (std::ranges::any_of((*view)->state.nodes, leaves) && duetd_ends(shell)) return {};
+  // Only a commit keeps the duetd of the other node from stopping its resources.
+  if (auto held = set_maintenance(shell, call, true); !held) return held;
+  view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  Pacemaker pacemaker{shell};
+  const auto cib = pacemaker.last_cib();
+  if (!cib) return tl::unexpected(cib.error());
+  handover = Handover{enabled_at_boot(managers, recorded_handover(*cib)), agent_values(**view)};
+  return store_handover(pacemaker, *cib, *handover, (*view)->committed.position.index);
+}
+
+/// Stops duetd on both nodes. The order of an interrupted attempt may still be stopping it, and end it at any step.
 Outcome<void> retire_duetd(Shell& shell, const Invocation& call, const std::vector<Managers>& managers,
                            std::optional<Handover>& handover) {
-  if (std::ranges::any_of(managers, [](const Managers& one) { return one.duetd.active; })) {
-    // Only a commit keeps the duetd of the other node from stopping its resources.
-    auto view = shell.refresh(Duration{0});
-    if (!view && has_duet_state(shell)) return tl::unexpected(view.error());
-    if (view && !(*view)->effective.primitives.empty()) {
-      if (auto held = set_maintenance(shell, call, true); !held) return held;
-      view = shell.view();
-      if (!view) return tl::unexpected(view.error());
-      Pacemaker pacemaker{shell};
-      const auto cib = pacemaker.last_cib();
-      if (!cib) return tl::unexpected(cib.error());
-      handover = Handover{enabled_at_boot(managers, recorded_handover(*cib)), agent_values(**view)};
-      if (auto kept = store_handover(pacemaker, *cib, *handover, (*view)->committed.position.index); !kept) return kept;
+  if (std::ranges::any_of(managers, &Managers::has_duetd)) {
+    if (auto suspended = suspend_duetd(shell, call, managers, handover); !suspended && !duetd_ends(shell)) {
+      return suspended;
     }
   }
   return control_managers(shell, ClusterVerb::stop_duetd);

@@ -71,6 +71,14 @@ Outcome<std::vector<Managers>> find_managers(Shell& shell) {
   return found;
 }
 
+bool duetd_ends(Shell& shell) {
+  for (Waiting wait{shell, agreement_patience, 1s}; wait.again();) {
+    const auto found = managers_now(shell);
+    if (found && std::ranges::none_of(*found, &Managers::has_duetd)) return true;
+  }
+  return false;
+}
+
 std::optional<std::string> cib_property(const XmlElement& root, std::string_view name) {
   for (const XmlElement& set : root.child("configuration").child("crm_config").children) {
     for (const XmlElement& pair : set.children) {

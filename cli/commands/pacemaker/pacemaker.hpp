@@ -20,10 +20,13 @@ struct Managers {
   UnitFact pacemaker;
   UnitFact duetd;
 
+  [[nodiscard]] bool has_duetd() const { return duetd.active; }
   [[nodiscard]] bool has_only_pacemaker() const { return pacemaker.active && !duetd.active; }
 };
 /// The cluster managers of both nodes. Waits briefly while duetd runs on only one. Fails if a node does not answer.
 [[nodiscard]] Outcome<std::vector<Managers>> find_managers(Shell& shell);
+/// Waits briefly until duetd runs on neither node, and returns whether that has happened.
+[[nodiscard]] bool duetd_ends(Shell& shell);
 
 /// A value that an agent has written. `node` is empty for a cluster property.
 struct AgentValue {
