@@ -109,6 +109,8 @@ def test_own_node_and_device_while_the_peer_is_unclean(c):
     c.wait(lambda: not runs("local2"), 10, "local2 stopped by standby")
     c.duet("server4", "node unstandby server4")
     c.wait(lambda: not c.node_state("server4", "server4").get("standby"), 5, "standby over")
+    time.sleep(2)  # long enough for a wrong start of the address
+    _nothing_taken_over(c)
     c.duet("server4", "node standby server4")
     _nothing_taken_over(c)
 
