@@ -37,7 +37,7 @@ TEST_CASE_METHOD(Serving, "heartbeat: a stall is the longest gap, and the absenc
   CHECK(longest() == 1000);
   advance(1500ms, 1500ms);
   advance(5s);
-  CHECK(longest() == Approx(2000).margin(500));
+  CHECK_THAT(static_cast<double>(longest()), Catch::Matchers::WithinAbs(2000, 500));
 }
 
 }  // namespace duet::test

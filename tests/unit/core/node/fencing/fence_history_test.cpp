@@ -84,8 +84,11 @@ TEST_CASE_METHOD(FencedOnce, "fence history: a cleanup lasts, also on a node tha
 
 TEST_CASE_METHOD(FencedOnce, "a node that returns learns when its peer has joined", "[node]") {
   const WallTime wall{1'000'000};
-  CHECK(wall.unix_ms - node(n1).core->view(now, wall).peer_joined_unix_ms == Approx(5000).margin(500));
-  CHECK(wall.unix_ms - node(n4).core->view(now, wall).peer_joined_unix_ms == Approx(38'000).margin(500));
+  const auto since_join = [&](NodeId id) {
+    return static_cast<double>(wall.unix_ms - node(id).core->view(now, wall).peer_joined_unix_ms);
+  };
+  CHECK_THAT(since_join(n1), Catch::Matchers::WithinAbs(5000, 500));
+  CHECK_THAT(since_join(n4), Catch::Matchers::WithinAbs(38'000, 500));
 }
 
 }  // namespace duet::test
