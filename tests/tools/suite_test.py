@@ -104,6 +104,21 @@ class Modes(unittest.TestCase):
         self.assertEqual(self.run_stage(lambda: parts.Count(0, 1)), {"build", "test"})
         self.assertRaises(ZeroDivisionError, self.run_stage, lambda: 1 / 0)
 
+    def test_an_interruption_ends_the_other_row_without_counting_failures(self):
+        logs, results = self.enterContext(tempfile.TemporaryDirectory()), {}
+
+        def interrupt():
+            raise KeyboardInterrupt
+
+        for start in (lambda: command.run("sleep", ["sleep", "60"], 60).status,
+                      lambda: command.capture(["sleep", "60"], logs, 60)[0]):
+            beside = [modes.Part(name, (), lambda: parts.Count(0, int(start() != 0))) for name in ("ended", "next")]
+            stage = modes.Stage([modes.Part("interrupted", (), interrupt)], beside)
+            with contextlib.redirect_stdout(io.StringIO()), \
+                    mock.patch.multiple(command, _ending=threading.Event(), LOGS=logs):
+                self.assertRaises(KeyboardInterrupt, run._run_stages, [stage], NO_PASSES, results, {})
+            self.assertEqual(results, {})
+
     def test_each_release_has_fixtures_and_an_upgrade_test(self):
         versions = {release.version for release in released.RELEASES}
         self.assertEqual({path.name for path in (ROOT / "tests/releases").iterdir() if path.is_dir()}, versions)

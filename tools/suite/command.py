@@ -59,6 +59,12 @@ def end_all():
         _kill_group(child)
 
 
+def _stop_if_ending() -> None:
+    """A command that end_all() has killed has no result, so its thread stops, too."""
+    if _ending.is_set():
+        raise KeyboardInterrupt
+
+
 def _yield_to_others(child):
     """The kernel shares the processors between sessions first: a low priority of the process alone changes nothing."""
     with contextlib.suppress(OSError), open(f"/proc/{child.pid}/autogroup", "w", encoding="ascii") as group:
@@ -92,6 +98,7 @@ def capture(argv: list[str], cwd: str, timeout: float) -> tuple[int, str]:
             raise
         finally:
             _running.discard(child)
+    _stop_if_ending()
     return child.returncode, output
 
 
@@ -132,4 +139,5 @@ def run(name, argv, timeout):
         if killed.is_set():
             output.append(f"killed: not ended after {timeout} s\n")
             log.write(output[-1])
+    _stop_if_ending()
     return Ended(None if killed.is_set() else child.returncode, "".join(output), os.path.relpath(log_path, ROOT))
