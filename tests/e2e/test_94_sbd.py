@@ -2,6 +2,7 @@
 """examples/production-pair on virtual machines with a host each: Debian's sbd and fence_sbd, softdog, and three iSCSI
 disks. sbd resets the kernel that it runs on, so none of this may ever run in a container."""
 
+import contextlib
 import json
 import pathlib
 import time
@@ -120,6 +121,17 @@ def _ready(c):
 def _leave_only_sbd(c):
     c.duet("server1", "stonith level clear")
     c.duet("server1", "stonith disable vmfence")
+
+
+@contextlib.contextmanager
+def _late_corosync(c, node):
+    """The drop-in of docs/sbd.md. Without it, a fast machine is back within msgwait, which cancels its fencing."""
+    drop_in = "/etc/systemd/system/corosync.service.d/late.conf"
+    c.nodes[node].write(drop_in, f"[Service]\nExecStartPre=/bin/sleep {MSGWAIT}\n")
+    c.sh(node, "systemctl daemon-reload; sync")
+    yield
+    _ready(c)
+    c.sh(node, f"rm {drop_in}; systemctl daemon-reload; sync")
 
 
 def _host_of(c, node):
@@ -264,10 +276,10 @@ def test_cluster_kill(c):
     """sbd outlives `cluster kill`, so it resets the node before the takeover."""
     victim, _ = _ready(c)
     _leave_only_sbd(c)
-    with Lives(c) as lives:
+    with _late_corosync(c, victim), Lives(c) as lives:
         time.sleep(1)
         began = c.now()
-        c.sh(victim, "sync; systemd-run -q duet cluster kill --yes")
+        c.sh(victim, "systemd-run -q duet cluster kill --yes")
         _, after = _taken_over(c, lives, victim)
     expect(began < _last_reset(c, victim) < after.first, f"{victim} did not reset before the takeover")
 
@@ -281,9 +293,8 @@ def test_crash_test(c):
     c.duet(heir, f"stonith update disk {timeouts} --no-proof")
     c.wait_settled(60)
     c.wait(lambda: "not yet" not in c.duet(heir, "status --full").stdout, 30, "both nodes have checked the device", 3)
-    with Lives(c) as lives:
+    with _late_corosync(c, victim), Lives(c) as lives:
         time.sleep(1)
-        c.sh(victim, "sync")
         said = c.duet(heir, f"crash-test {victim} --method=freeze --yes", timeout=600).stdout
         _taken_over(c, lives, victim)
     expect("PASS" in said and f"fenced: {victim}" in said, said)

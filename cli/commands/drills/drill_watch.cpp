@@ -123,11 +123,25 @@ void DrillWatch::see(const ClusterView& view, const std::vector<ClusterEvent>& n
   }
 }
 
+bool DrillWatch::saw(EventAction action, EventResult result) const {
+  return std::ranges::any_of(report_.events, [&](const ClusterEvent& event) {
+    return event.node == target_ && event.facts && event.facts->action == action && event.facts->result == result;
+  });
+}
+
 void DrillWatch::judge_fencing() {
   const auto times = std::count(report_.fenced.begin(), report_.fenced.end(), report_.target);
   const auto others = static_cast<std::ptrdiff_t>(report_.fenced.size()) - times;
   if (others > 0) report_.complaints.push_back(fmt::format("{} was fenced", report_.observer));
-  if (method_.fenced && times == 0) report_.complaints.push_back(fmt::format("{} was not fenced", report_.target));
+  if (method_.fenced && times == 0) {
+    report_.complaints.push_back(fmt::format("{} was not fenced", report_.target));
+    if (saw(EventAction::fence, EventResult::cancelled) && saw(EventAction::boot, EventResult::ok)) {
+      report_.complaints.push_back(
+          fmt::format("{} rebooted before the fence device had confirmed, so no takeover was tested; delay the start "
+                      "of corosync at its boot (with sbd, by msgwait), and repeat the test",
+                      report_.target));
+    }
+  }
   if (!method_.fenced && times > 0) {
     report_.complaints.push_back(
         fmt::format("{} was fenced, although this fault should not cause fencing", report_.target));

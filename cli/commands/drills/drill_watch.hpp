@@ -74,6 +74,8 @@ class DrillWatch {
 
  private:
   void take(const ClusterEvent& event);
+  /// Whether the target had such an event since the fault.
+  [[nodiscard]] bool saw(EventAction action, EventResult result) const;
   void judge_fencing();
   void judge_service();
 

@@ -331,6 +331,26 @@ TEST_CASE("crash-test: a fault that is not answered as it should be is a FAIL", 
   CHECK_THAT(done.out, Contains("FAIL  server1 was not fenced\n"));
 }
 
+TEST_CASE("crash-test: a node that reboots before its fencing is confirmed fails with advice", "[cli][drill]") {
+  const bool cancelled = GENERATE(false, true);
+  const bool rebooted = GENERATE(false, true);
+  std::vector<ClusterEvent> events;
+  const auto tell = [&](EventAction action, EventResult result) {
+    ClusterEvent& event = events.emplace_back();
+    event.node = server1;
+    event.facts = EventFacts{action, result};
+  };
+  if (cancelled) tell(EventAction::fence, EventResult::cancelled);
+  if (rebooted) tell(EventAction::boot, EventResult::ok);
+  const ClusterView view = tutorial_view();
+  DrillWatch watch{*find_drill_method("freeze"), view, server1, ""};
+  watch.see(view, events);
+  const std::vector<std::string> complaints = watch.end({}, {}).complaints;
+  REQUIRE(complaints.size() > 1);
+  CHECK(complaints[0] == "server1 was not fenced");
+  CHECK(complaints[1].starts_with("server1 rebooted before the fence device had confirmed") == (cancelled && rebooted));
+}
+
 TEST_CASE("drill: what only duetd is to notice may interrupt nothing and fence nobody", "[cli][drill]") {
   ClusterView view = tutorial_view();
   const auto complaints = [&](const std::vector<ClusterEvent>& events, const ProbeFinding& probe) {
