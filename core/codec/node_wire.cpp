@@ -158,7 +158,9 @@ DUET_SECRET_MESSAGE(NodeReply) {
   if constexpr (pass == Pass::put) {
     if (const auto* fate = std::get_if<duet::ChangeFate>(&value.body)) wire.set_fate(to_wire(*fate));
   } else if constexpr (pass == Pass::take) {
-    if (wire.has_fate()) take_value(check, "fate", wire.fate(), value.body.template emplace<duet::ChangeFate>());
+    if (wire.body_case() == NodeReply::kFate) {  // protobuf 3.14 has no has_fate()
+      take_value(check, "fate", wire.fate(), value.body.template emplace<duet::ChangeFate>());
+    }
   }
 }
 
