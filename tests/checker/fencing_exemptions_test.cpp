@@ -201,7 +201,7 @@ TEST_CASE("fencing exemptions: orders that keep to no slot", "[checker][S5]") {
               "lost");
 }
 
-TEST_CASE("fencing exemptions: a retry has no lead over a node that was paused at the loss", "[checker][S5]") {
+TEST_CASE("fencing exemptions: a retry has no lead over a node that stood still at the loss", "[checker][S5]") {
   const std::string lost = loses_b("250") + fences_b("255", "lost");
   const std::string woke = "260 n2/b resume\n265 n2/b fence_cause cause_kind=lost target=1 target_boot=a\n";
   const std::string failed = against_b("270", "fence_done result=failed");
@@ -210,6 +210,13 @@ TEST_CASE("fencing exemptions: a retry has no lead over a node that was paused a
   const std::string asleep = "249 n2/b pause\n" + lost;
   check_limit("S5", asleep + "@" + race, woke + failed, against_b("259", "fence_done result=failed") + woke);
   check_limit("S5", asleep + woke + failed + "280 n1/a view members=@\n" + race, "1", "1,2");
+  const std::string rest = "\n" + lost + woke + failed + race;
+  for (const std::string stall : {"249 -- fault fault=stall-corosync", "249 -- fault fault=stall-duetd"}) {
+    check_limit("S5", (stall + " target=n2 length_ms=@").append(rest), "1100", "900");
+    check_limit("S5", (stall + " length_ms=9000 target=@").append(rest), "n2", "n1");
+  }
+  check_limit("S5", "249 -- fault target=n2 length_ms=9000 fault=@" + rest, "stall-duetd", "disk-slow");
+  check_limit("S5", "@ -- fault target=n2 length_ms=20000 fault=stall-duetd" + rest, "240.1", "239.9");
 }
 
 TEST_CASE("fencing exemptions: a false off excuses a race only if it is trusted", "[checker][S5]") {

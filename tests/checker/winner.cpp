@@ -12,6 +12,7 @@ namespace duet::checker {
 namespace {
 
 constexpr Duration longest_power_off = 2500ms;  // F_max
+constexpr Duration duetd_watchdog = 10s;
 
 class OneWinner final : public Checker {
  public:
@@ -27,7 +28,9 @@ class OneWinner final : public Checker {
         boots_[event.boot].split.has_cause = true;
         return;
       case TraceKind::view:
-        return viewed(event);
+        return viewed(now, event);
+      case TraceKind::fault:
+        return note_stall(now, event);
       case TraceKind::fence_done:
         if (event.get("result") == "failed") attempt_failed(event);
         return;
@@ -60,7 +63,7 @@ class OneWinner final : public Checker {
   /// What has happened since this boot last saw both nodes as members.
   struct Split {
     bool has_cause = false;
-    bool peer_is_late = false;  ///< the peer was paused when this boot lost it
+    bool peer_is_late = false;  ///< the peer was paused or stalled when this boot lost it
     bool has_no_lead = false;   ///< an attempt has failed after the late peer had begun to count its own slots
   };
   struct Boot {
@@ -68,6 +71,7 @@ class OneWinner final : public Checker {
     std::vector<Order> orders;
     Request request;
     std::string asleep_at_start;  ///< the boot of the peer, if that was paused when this duetd started
+    Duration stalled_until{0};    ///< corosync or duetd stands still, so a loss is noticed only then
     std::string killer;
     Order fatal;  ///< the killer's order
   };
@@ -77,10 +81,20 @@ class OneWinner final : public Checker {
     boots_[event.boot].asleep_at_start = peer.paused ? peer.boot : "";
   }
 
-  void viewed(const TraceEvent& event) {
+  void note_stall(Duration now, const TraceEvent& fault) {
+    const bool is_duetd = fault.get("fault") == "stall-duetd";
+    if (!is_duetd && fault.get("fault") != "stall-corosync") return;
+    const Duration end = is_duetd ? std::min(fault_end(now, fault), now + duetd_watchdog) : fault_end(now, fault);
+    Duration& until = boots_[model_.node(fault.get("target") == "n2" ? 2 : 1).boot].stalled_until;
+    until = std::max(until, end);
+  }
+
+  void viewed(Duration now, const TraceEvent& event) {
     Split& split = boots_[event.boot].split;
     if (event.get("members") == "1,2") split = {};
-    if (!event.get("left").empty() && model_.node(3 - event.node).paused) split.peer_is_late = true;
+    if (event.get("left").empty()) return;
+    const NodeModel& peer = model_.node(3 - event.node);
+    if (peer.paused || now < boots_[peer.boot].stalled_until) split.peer_is_late = true;
   }
 
   void attempt_failed(const TraceEvent& event) {
