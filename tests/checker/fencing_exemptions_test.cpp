@@ -225,6 +225,9 @@ TEST_CASE("fencing exemptions: a false off excuses a race only if it is trusted"
   for (const char* outside :
        {"", "lie=yes exact=no", "lie=yes\n298.5 n1/a dev_result action=status rc=0", "lie=yes\n298.5 n1/a fence_cause"})
     check_limit("S5", trace, "lie=yes", outside);
+  const std::string raised = "\n298.5 n1/a fence_cause cause_kind=";
+  check_limit("S5", trace, "lie=yes" + raised + "notice", "lie=yes" + raised + "lost");
+  check_limit("S5", trace, "lie=yes" + raised + "notice", raised + "notice");
 }
 
 TEST_CASE("fencing exemptions: a false off excuses only that this boot still runs", "[checker][S7][S8]") {

@@ -24,9 +24,7 @@ class OneWinner final : public Checker {
         if (event.get("process") == "duetd") started(event);
         return;
       case TraceKind::fence_cause:
-        boots_[event.boot].request = {};
-        boots_[event.boot].split.has_cause = true;
-        return;
+        return raised(event);
       case TraceKind::view:
         return viewed(now, event);
       case TraceKind::fault:
@@ -79,6 +77,13 @@ class OneWinner final : public Checker {
   void started(const TraceEvent& event) {
     const NodeModel& peer = model_.node(3 - event.node);
     boots_[event.boot].asleep_at_start = peer.paused ? peer.boot : "";
+  }
+
+  /// Only a notice is raised by the answer before it.
+  void raised(const TraceEvent& cause) {
+    Boot& self = boots_[cause.boot];
+    self.request = {.misled = self.request.misled && cause.get("cause_kind") == "notice"};
+    self.split.has_cause = true;
   }
 
   void note_stall(Duration now, const TraceEvent& fault) {
