@@ -16,8 +16,6 @@ namespace duet {
 namespace {
 
 constexpr int usual_answers_missed = 3;
-/// The answer time of a device that has not answered this duetd yet.
-constexpr Duration assumed_answer_time = 3s;
 
 struct QueryBudget {
   Duration spacing{0};
@@ -106,9 +104,8 @@ void PowerStates::know_answer_time(const ObjectId& device, Duration took) {
 }
 
 Duration PowerStates::answer_limit(const ObjectId& device) const {
-  if (mutant::active("TM5")) return Duration{0};
   const auto known = answer_times_.find(device);
-  return usual_answers_missed * (known == answer_times_.end() ? assumed_answer_time : known->second);
+  return known == answer_times_.end() || mutant::active("TM5") ? Duration{0} : usual_answers_missed * known->second;
 }
 
 bool PowerStates::is_refuted(const DeviceLevel& level) const {

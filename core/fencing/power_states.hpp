@@ -56,7 +56,8 @@ class PowerStates {
 
   /// Records a health check's duration. The minimum is kept, because an outage may have delayed the agent.
   void know_answer_time(const ObjectId& device, Duration took);
-  /// The time after which an unanswered status query shows that the device is dead.
+  /// The time after which an unanswered status query shows that the device is dead. It is 0 until a health check has
+  /// passed: such a device is more likely down than slow, and its order must not last into the peer's window (S5).
   [[nodiscard]] Duration answer_limit(const ObjectId& device) const;
 
   /// Sets the devices that have reported a running machine as off.

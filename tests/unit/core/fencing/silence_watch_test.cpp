@@ -227,7 +227,7 @@ TEST_CASE("fencer silence: a query does not keep the order from a device with on
 
 TEST_CASE("fencer silence: no health check lets an order last into the window of the peer", "[fencing][S5]") {
   const auto [checks, ends] = GENERATE(values<std::pair<std::vector<Duration>, Duration>>(
-      {{{300ms, 9s}, 2500ms}, {{1s}, 4s}, {{9s}, 4500ms}, {{}, 4500ms}}));
+      {{{300ms, 9s}, 2500ms}, {{1s}, 4s}, {{9s}, 4500ms}, {{}, 2500ms}}));
   FencerBench bench;
   for (const Duration took : checks) bench.fencer.power_states().know_answer_time("vmfence", took);
   bench.lose({.favoured = true});
