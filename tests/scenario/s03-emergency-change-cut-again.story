@@ -27,8 +27,9 @@ n2 wants to fence n1: peer is no longer part of the cluster
 n1 waits: the other node may be the preferred survivor: waiting 10s
 n2 waits: the other node may be the preferred survivor: waiting 15s
 n1 could not fence n2: the device answers neither the power-off nor a status query
-n2 does not fence n1: the cause is gone
+n2 could not fence n1: the device answers neither the power-off nor a status query
 n1 does not fence n2: the cause is gone
+n2 does not fence n1: the cause is gone
 n2 has joined
 
 in the end r1 runs on no node
