@@ -45,11 +45,28 @@ FenceJob::FenceJob(FenceContext& context, PowerRestorer& restorer, FenceRequest 
   } else if (mutant::active("M23")) {
     turn_.proof = RaceProof::off;
   } else if (!levels_.empty()) {
-    const auto is_trusted = [this](const DeviceStep& one) { return context_.power.trusts_off(one, true); };
-    told.asked = levels_[0].steps.size();
-    told.trusts_off = std::ranges::all_of(levels_[0].steps, is_trusted);
-    wait_.begin(For::first_window, now + delay, true);
+    const bool asks = asks_in_first_wait();
+    told.asked = asks ? levels_[0].steps.size() : 0;
+    told.trusts_off = trusts_off(levels_[0]);
+    wait_.begin(For::first_window, now + delay, asks);
+    if (!asks) announce_wait();
   }
+}
+
+bool FenceJob::trusts_off(const DeviceLevel& level) const {
+  return std::ranges::all_of(level.steps,
+                             [this](const DeviceStep& one) { return context_.power.trusts_off(one, true); });
+}
+
+/// A member is not off, so an untrusted "off" could only make the level stale. That would give the other node the task
+/// of fencing for DLM, and the two could pass it back and forth for ever.
+bool FenceJob::asks_in_first_wait() const {
+  return peer_goes_first() && (first_.race.contest != Contest::both_failed || trusts_off(levels_[level_]));
+}
+
+void FenceJob::announce_wait() {
+  const Duration delay = wait_.until() - first_.raised;
+  note(Kind::delay, concat(wait_text(), ": waiting ", format_duration(delay))).delay = delay;
 }
 
 bool FenceJob::is_between_calls() const {
@@ -121,7 +138,7 @@ void FenceJob::wait_for_window(Instant now) {
   if (turn_.after == After::wait) turn_.since = now;
   const Instant opens = window(turn_).earliest;
   if (opens <= now) return;
-  if (turn_.after == After::cause) return wait_.begin(For::first_window, opens, peer_goes_first());
+  if (turn_.after == After::cause) return wait_.begin(For::first_window, opens, asks_in_first_wait());
   run_.reset();
   const DeviceStep& step = *supply();
   const bool tells = context_.offers(step.agent, "status") && !step.resets && context_.power.trusts_off(step, true);
@@ -173,8 +190,7 @@ void FenceJob::state_read(Reading reading, const OpOutcome& outcome, Instant now
     turn_ = {After::wait, now, RaceProof::off};
     wait_.end();
   } else if (first_answer && !trusted) {
-    const Duration delay = wait_.until() - first_.raised;
-    note(Kind::delay, concat(wait_text(), ": waiting ", format_duration(delay))).delay = delay;
+    announce_wait();
   }
 }
 

@@ -140,4 +140,23 @@ TEST_CASE("fencer slots: a device that is added after the first slot waits for t
   CHECK(node.now == node.lost + 10s);
 }
 
+TEST_CASE("fence job: only a trusted device is asked about a member during the wait", "[fencing][L9]") {
+  const bool trusted = GENERATE(true, false);
+  FencerBench bench;
+  if (!trusted) bench.levels[0].steps[0].off_trust = OffTrust::none;
+  bench.request.cause = CauseKind::dlm;
+  bench.request.race = {.delay = 5s, .is_coordinator = true, .contest = Contest::both_failed};
+  const Instant raised = bench.now;
+  bench.want();
+  if (trusted) {
+    bench.end(bench.call(), 0);
+  } else {
+    REQUIRE(bench.advance().empty());
+    REQUIRE(bench.advance(4s).empty());
+  }
+  CHECK(bench.fencer.progress(bench.now)->step == "delayed because the other node may be fencing this one");
+  static_cast<void>(bench.next_off());
+  CHECK(bench.now == raised + 5s);
+}
+
 }  // namespace duet::test
