@@ -309,12 +309,8 @@ class Aimed final : public Checker {
   explicit Aimed(const ClusterModel& model) : Checker{"S8"}, model_{model} {}
 
   void on(Duration now, const TraceEvent& event) override {
-    if (event.kind == TraceKind::clean_leave) left_[event.boot].clear();
-    if (event.kind == TraceKind::join && event.get("step") == "joined") {
-      // A boot that joins alone starts nothing, and its peer cannot know of that join.
-      const auto left = left_.find(std::string{event.get("member_boot")});
-      if (left != left_.end() && left->second.insert(event.node).second && left->second.size() == 2) left_.erase(left);
-    }
+    if (event.kind == TraceKind::clean_leave) left_[event.boot] = {joining_.contains(event.boot)};
+    if (event.kind == TraceKind::join) follow_join(event);
     const bool dispatched = event.kind == TraceKind::fence_dispatch;
     if (!dispatched && event.kind != TraceKind::fence_done && event.kind != TraceKind::evidence) return;
     const auto target = static_cast<NodeNumber>(number(event, "target"));
@@ -339,6 +335,26 @@ class Aimed final : public Checker {
   }
 
  private:
+  struct Leave {
+    bool while_joining = false;          ///< the end of that join is no return; a later join has a hello of its own
+    std::set<NodeNumber> rejoined = {};  ///< the nodes that have seen the boot join since
+  };
+
+  void follow_join(const TraceEvent& event) {
+    const std::string boot{event.get("member_boot")};
+    const auto left = left_.find(boot);
+    if (event.get("step") == "hello") {
+      joining_.insert(boot);
+      if (left != left_.end()) left->second.while_joining = false;
+    }
+    if (event.get("step") != "joined") return;
+    joining_.erase(boot);
+    if (left == left_.end() || left->second.while_joining) return;
+    // A boot that joins alone starts nothing, and its peer cannot know of that join.
+    left->second.rejoined.insert(event.node);
+    if (left->second.rejoined.size() == 2) left_.erase(left);
+  }
+
   /// What a record claims is true of exactly this boot.
   void check(Duration now, const TraceEvent& event, NodeNumber target, const std::string& boot) {
     evaluated();
@@ -356,7 +372,8 @@ class Aimed final : public Checker {
 
   const ClusterModel& model_;
   std::set<std::string> fenced_;
-  std::map<std::string, std::set<NodeNumber>> left_;  ///< by boot: the nodes that have seen it join since its leave
+  std::set<std::string> joining_;
+  std::map<std::string, Leave> left_;  ///< by boot
 };
 
 }  // namespace

@@ -254,6 +254,12 @@ TEST_CASE("fencing exemptions: evidence that does not say that the boot has ende
               "6 n1/a join member=2 member_boot=b step=@\n" +
                   against_b("7", "evidence evidence_kind=E5"),
               "hello", "joined");
+  const std::string hello = "5 n1/a join member=2 member_boot=b step=hello\n";
+  const std::string leave = "5 n2/b clean_leave\n";
+  const std::string joined =
+      "5 n2/b join member=2 member_boot=b step=joined\n5 n1/a join member=2 member_boot=b step=joined\n";
+  for (const std::string& outside : {leave + hello, hello + leave + hello, hello + joined + leave})
+    check_limit("S8", "@" + joined + against_b("7", "evidence evidence_kind=E5"), hello + leave, outside);
   check_limit("S8",
               "5 n2/c boot\n6 n1/a join member=2 member_boot=c step=@\n" + loses_b("7") +
                   "8 n1/a evidence evidence_kind=E7 target=2 target_boot=c\n",
@@ -351,6 +357,22 @@ TEST_CASE("fencing exemptions: what lets a cancelled wait begin anew", "[checker
   const std::string next = cancelled + "10 n1/a fence_cause delay_ms=5000 @\n" + against_b("15", "fence_dispatch");
   for (const char* other : {"cause_kind=silent target_boot=b", "cause_kind=lost target_boot=c"})
     check_limit("L9", next, other, "cause_kind=lost target_boot=b");
+}
+
+TEST_CASE("fencing exemptions: the wait for DLM begins anew after the other node's", "[checker][L9]") {
+  const auto trace = [](const std::string& own_kind, const std::string& between) {
+    const std::string cause = "fence_cause delay_ms=5000 cause_kind=" + own_kind;
+    return against_b("6", cause) + between + against_b("10", cause) + against_b("15", "fence_dispatch");
+  };
+  const std::string cancel = against_b("8", "fence_cancel");
+  const auto by_peer = [](const std::string& kind) {
+    return "8 n2/b fence_cause delay_ms=15000 target=1 target_boot=a cause_kind=" + kind + "\n";
+  };
+  for (const std::string& between : {cancel + by_peer("@"), by_peer("@") + cancel})
+    check_limit("L9", trace("dlm", between), "dlm", "stop_failed");
+  check_limit("L9", trace("@", cancel + by_peer("dlm")), "dlm", "stop_failed");
+  const std::string again = cancel + by_peer("dlm") + against_b("8", "fence_cause delay_ms=5000 cause_kind=dlm");
+  check_limit("L9", trace("dlm", again + again + "@" + cancel + by_peer("dlm")), "", again);
 }
 
 TEST_CASE("fencing exemptions: how long a lost token explains a cancellation", "[checker][L9]") {

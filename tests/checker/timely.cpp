@@ -23,6 +23,7 @@ constexpr Duration backoff_max = 60s;
 constexpr Duration reconnected = 500ms;  // an agent can be run again so long after execd's start
 constexpr Duration caught_up = 1s;       // what a troubled link has held up has come
 constexpr Duration token_missed = 3s;    // by then a node has noticed that its own ticks do not come back
+constexpr int replaced_max = 3;
 
 class Timely final : public Checker {
  public:
@@ -46,6 +47,7 @@ class Timely final : public Checker {
     Node& self = nodes_[event.node];
     switch (event.kind) {
       case TraceKind::fence_cause:
+        if (event.get("cause_kind") == "dlm") replace_dlm_survivor(nodes_[3 - event.node]);
         return raised(now, event, self);
       case TraceKind::fence_dispatch:
         return dispatched(now, event, self);
@@ -83,7 +85,7 @@ class Timely final : public Checker {
     std::size_t asked = 0;
     bool for_a_failure = false;  ///< of an operation: a failed stop, or on-fail=fence
     bool begun = false;
-    bool held_up = false;  ///< duet-execd was lost or the configuration changed, so the wait may restart
+    bool held_up = false;  ///< duet-execd was lost, or the configuration or survivor changed; the wait may restart
     Duration backoff{backoff_first};
     bool may_await_slot = false;
   };
@@ -92,6 +94,7 @@ class Timely final : public Checker {
     std::optional<Request> dropped;  ///< cancelled, and nothing has happened since that explains it
     bool execd = true;
     bool ring_of_two = false;
+    int replaced = 0;  ///< as the survivor of a split of DLM, since the last dispatch
     Duration stalled_until{-1};
     void forget() {
       request.reset();
@@ -103,6 +106,15 @@ class Timely final : public Checker {
   static void stall(Duration now, const TraceEvent& event, Node& self) {
     self.forget();
     self.stalled_until = std::max(self.stalled_until, fault_end(now, event) + bound);
+  }
+
+  /// The survivor of a split of DLM depends on the nodes' fitness. A former one waits anew if it is chosen again.
+  /// The limit catches two nodes that keep passing the task to each other.
+  static void replace_dlm_survivor(Node& former) {
+    const auto& wait = former.request ? former.request : former.dropped;
+    if (!wait || !wait->key.ends_with("/dlm") || ++former.replaced > replaced_max) return;
+    former.dropped.reset();
+    if (former.request) former.request->held_up = true;
   }
 
   void overdue(Duration now, NodeNumber node, Node& self) {
@@ -141,6 +153,7 @@ class Timely final : public Checker {
     }
     request.due.reset();
     request.begun = true;
+    self.replaced = 0;
   }
 
   static void postponed(Duration now, const TraceEvent& event, Node& self) {
