@@ -305,6 +305,19 @@ TEST_CASE("rest: a restart may be delayed for 30 s from the seventh failure in a
   CHECK(is_caught({95, 96, 97, 98, 99, 100}, 110));
 }
 
+TEST_CASE("rest: on-fail=fence blocks a resource only where it has had the node fenced", "[checker][S14]") {
+  const auto is_caught = [](const std::string& fences, const std::string& target, const std::string& since = "") {
+    return wrong(config_with("together=r2>r1; fences=" + fences) +
+                 "30 n1/a commit_durable step=caused_fencing resource=r2 target=" + target + "\n" + since +
+                 started("40", node2, "r2") +
+                 "42 n2/b exec_end action=monitor interval_ms=1000 status=done rc=1 resource=r2\n");
+  };
+  CHECK_FALSE(is_caught("r2/monitor,", "2"));
+  CHECK(is_caught("r2/start,", "2"));
+  CHECK(is_caught("r2/monitor,", "1"));
+  CHECK(is_caught("r2/monitor,", "2", "35 n1/a commit_durable step=clear_caused_fencing resource=r2 target=2\n"));
+}
+
 TEST_CASE("rest: a failed probe blocks a resource only where it has had the node fenced", "[checker][S14]") {
   const auto is_caught = [](const std::string& cause, const std::string& code, const std::string& since = "") {
     return wrong(config_with("together=r2>r1;") + "30 n1/a commit_durable step=caused_fencing " + cause + "\n" + since +

@@ -40,6 +40,7 @@ struct RulesAtRest {
   std::set<std::string> hands_off;  ///< unmanaged
   std::set<std::string> tolerant;   ///< with an on-fail under which a failed one stays where it is
   std::set<std::string> blocks;     ///< "resource/action" with on-fail=block, "resource/multiple-active" with that
+  std::set<std::string> fences;     ///< "resource/action" with on-fail=fence
   std::set<NodeNumber> maintenance;
   bool maintenance_mode = false;
   bool fencing = true;
@@ -83,6 +84,8 @@ RulesAtRest parse(const TraceEvent& event) {
   rules.tolerant = {tolerant.begin(), tolerant.end()};
   const auto blocks = split(event.get("blocks"), ',');
   rules.blocks = {blocks.begin(), blocks.end()};
+  const auto fences = split(event.get("fences"), ',');
+  rules.fences = {fences.begin(), fences.end()};
   for (const std::string& node : split(event.get("maintenance"), ',')) {
     rules.maintenance.insert(static_cast<NodeNumber>(node.front() - '0'));
   }
@@ -171,9 +174,7 @@ class AtRest final : public Checker {
         if (event.get("action") == "start") begin(now, here);
         return;
       case TraceKind::commit_durable:
-        if (event.get("step") != "caused_fencing") return;
-        had_fenced_.insert({here.first, static_cast<NodeNumber>(number(event, "target"))});
-        return;
+        return stored(event);
       case TraceKind::exec_end:
         return ended(event, here);
       case TraceKind::fence_cause:
@@ -197,6 +198,14 @@ class AtRest final : public Checker {
       default:
         return;
     }
+  }
+
+  void stored(const TraceEvent& event) {
+    const Place there{event.get("resource"), static_cast<NodeNumber>(number(event, "target"))};
+    if (event.get("step") == "clear_caused_fencing") fenced_once_.erase(there);
+    if (event.get("step") != "caused_fencing") return;
+    had_fenced_.insert(there);
+    fenced_once_.insert(there);
   }
 
   void ended(const TraceEvent& event, const Place& here) {
@@ -290,11 +299,17 @@ class AtRest final : public Checker {
     const NodeModel& node = model_.node(gone);
     return !node.on && !model_.excluded(3 - gone, gone, node.boot, resource);
   }
+  /// on-fail=fence blocks a resource that has already had this node fenced (S23).
+  [[nodiscard]] bool has_used_its_fencing(const RulesAtRest& rules, const Place& place) const {
+    const auto failure = failure_.find(place);
+    return fenced_once_.contains(place) && failure != failure_.end() && rules.fences.contains(failure->second);
+  }
   /// Blocked by its last failure: until it is cleaned up it holds what comes before it, even if it has died
   /// (cluster-semantics 5.3, 7.4).
   [[nodiscard]] bool is_blocked(const RulesAtRest& rules, const std::string& resource) const {
     return std::any_of(failure_.begin(), failure_.end(), [&](const auto& entry) {
-      return entry.first.first == resource && rules.blocks.contains(entry.second);
+      return entry.first.first == resource &&
+             (rules.blocks.contains(entry.second) || has_used_its_fencing(rules, entry.first));
     });
   }
   /// Also what cannot stop because somebody out of hands comes after it and is up, also over others that are down.
@@ -307,6 +322,9 @@ class AtRest final : public Checker {
     // A probe that fails where the resource has had the node fenced blocks it, as on-fail=block would (S23).
     for (const Place& place : had_fenced_) {
       if (suspected_.contains(place)) held.insert(place.first);
+    }
+    for (const Place& place : fenced_once_) {
+      if (has_used_its_fencing(rules, place)) held.insert(place.first);
     }
     std::set<Place> believed = up_;
     believed.insert(dead_.begin(), dead_.end());
@@ -389,13 +407,14 @@ class AtRest final : public Checker {
   RuleBook<RulesAtRest> book_;
   Duration changed_{0};
   bool looked_ = false;
-  std::set<Place> up_;          ///< in the rest that is looked at
-  std::set<Place> had_fenced_;  ///< and not started there since
-  std::set<Place> dead_;        ///< unnoticed
-  std::set<Place> suspected_;   ///< a probe, or a monitor of an unmanaged one, has failed: a copy until it is stopped
-  std::set<Place> ignored_;     ///< its last monitor has failed while that asked for nothing
-  std::set<Place> running_;     ///< operations
-  std::set<Place> stuck_;       ///< a stop has failed
+  std::set<Place> up_;           ///< in the rest that is looked at
+  std::set<Place> had_fenced_;   ///< and not started there since
+  std::set<Place> fenced_once_;  ///< and not cleaned up since
+  std::set<Place> dead_;         ///< unnoticed
+  std::set<Place> suspected_;    ///< a probe, or a monitor of an unmanaged one, has failed: a copy until it is stopped
+  std::set<Place> ignored_;      ///< its last monitor has failed while that asked for nothing
+  std::set<Place> running_;      ///< operations
+  std::set<Place> stuck_;        ///< a stop has failed
   std::set<std::string> failed_;
   std::map<Place, FailureRun> failure_runs_;
   std::map<Place, std::string> failure_;  ///< "resource/action", until it is acted upon
