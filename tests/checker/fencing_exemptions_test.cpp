@@ -258,8 +258,10 @@ TEST_CASE("fencing exemptions: evidence that does not say that the boot has ende
   const std::string leave = "5 n2/b clean_leave\n";
   const std::string joined =
       "5 n2/b join member=2 member_boot=b step=joined\n5 n1/a join member=2 member_boot=b step=joined\n";
-  for (const std::string& outside : {leave + hello, hello + leave + hello, hello + joined + leave})
-    check_limit("S8", "@" + joined + against_b("7", "evidence evidence_kind=E5"), hello + leave, outside);
+  const std::string recorded = "@" + joined + against_b("7", "evidence evidence_kind=E5");
+  check_limit("S8", recorded, hello + leave, leave + hello);
+  check_limit("S8", recorded, hello + leave, hello + leave + hello);
+  check_limit("S8", recorded, hello + leave, hello + joined + leave);
   check_limit("S8",
               "5 n2/c boot\n6 n1/a join member=2 member_boot=c step=@\n" + loses_b("7") +
                   "8 n1/a evidence evidence_kind=E7 target=2 target_boot=c\n",
