@@ -327,10 +327,14 @@ void Driver::make_durable(const Persist& command) {
 }
 
 void Driver::perform_one(const Execute& command) {
-  in_process(node_.rng.between(10us, 100us),
-             [this, generation = exec_generation_, request = through_codec(command.request)] {
-               if (generation == exec_generation_ && node_.exec() != nullptr) node_.exec()->request(request);
-             });
+  const Duration now = node_.world().scheduler.now();
+  Duration arrives = now + node_.rng.between(10us, 100us);
+  // The socket keeps the order, so a cancellation cannot overtake its run.
+  if (std::holds_alternative<CancelRun>(command.request)) arrives = std::max(arrives, last_fence_run_ + 1us);
+  if (std::holds_alternative<RunFenceAgent>(command.request)) last_fence_run_ = std::max(last_fence_run_, arrives);
+  in_process(arrives - now, [this, generation = exec_generation_, request = through_codec(command.request)] {
+    if (generation == exec_generation_ && node_.exec() != nullptr) node_.exec()->request(request);
+  });
 }
 
 void Driver::perform_one(const CancelWaitForAll&) {

@@ -101,6 +101,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   Duration last_cpg_{0};
   Duration last_quorum_{0};
   Duration last_exec_{0};
+  Duration last_fence_run_{0};  ///< when it reaches duet-execd
   Duration last_durable_{0};
   std::uint64_t timer_generation_ = 0;
   Duration timer_at_{-1};
