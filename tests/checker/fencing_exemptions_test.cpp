@@ -321,7 +321,12 @@ TEST_CASE("fencing exemptions: what postpones the due time", "[checker][L9]") {
   check_limit("L9",
               due_at_eleven() + "8 n1/a dev_result device=d1 action=status rc=2 took_ms=@\n" +
                   against_b("11", "fence_dispatch"),
-              "1000", "999");
+              "999", "998");
+  check_limit("L9",
+              against_b("6", "fence_cause asked=1 delay_ms=@") + "7 n1/a dev_result device=d1 action=status rc=2\n" +
+                  against_b("7", "fence_dispatch") + against_b("8", "fence_done result=failed") +
+                  against_b("9", "fence_delay longest_ms=10000 slot_ms=20000") + against_b("29", "fence_dispatch"),
+              "22900", "22700");
   check_limit("L9", due_at_eleven() + "7 @ proc_exit process=duet-execd\n" + against_b("20", "fence_cancel"), "n1/a",
               "n2/b");
   std::string failures = against_b("6", "fence_cause delay_ms=0");

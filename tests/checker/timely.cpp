@@ -18,6 +18,7 @@ namespace {
 
 constexpr Duration bound = 200ms;
 constexpr Duration question = 1s;       // the longest wait for one answer about the power state, protocol.md 7
+constexpr Duration agent_exits = 1ms;   // after the device's answer; the limit of a question includes it
 constexpr Duration backoff_first = 1s;  // L5
 constexpr Duration backoff_max = 60s;
 constexpr Duration reconnected = 500ms;  // an agent can be run again so long after execd's start
@@ -80,6 +81,7 @@ class Timely final : public Checker {
     std::string key;  ///< target's boot and kind of cause
     NodeNumber target = 0;
     Duration raised{0};
+    Duration first_window{0};
     std::optional<Duration> due;  ///< nullopt: an agent runs
     std::set<std::string> off;    ///< devices that said so, before the first dispatch
     std::size_t asked = 0;
@@ -133,6 +135,7 @@ class Timely final : public Checker {
     request.asked = number(event, "asked");
     const Duration delay = std::chrono::milliseconds{number(event, "delay_ms")};
     const Duration questions = question * static_cast<std::int64_t>(request.asked);
+    request.first_window = now + delay;
     request.due = now + std::max(delay, questions);
     if (event.get("trusts_off") == "no") request.asked = 0;
     const bool again = self.dropped && self.dropped->key == request.key && self.dropped->due;
@@ -159,8 +162,10 @@ class Timely final : public Checker {
   static void postponed(Duration now, const TraceEvent& event, Node& self) {
     if (!self.request || !self.request->due || !event.text.contains("slot_ms")) return;
     if (!std::exchange(self.request->may_await_slot, false)) return;
-    const Duration wait = std::chrono::milliseconds{std::min(number(event, "slot_ms"), number(event, "longest_ms"))};
-    self.request->due = now + wait;
+    // An "off" lets the first attempt precede the first window, which is far away after a crash of duetd.
+    const Duration latest =
+        std::max(now + std::chrono::milliseconds{number(event, "longest_ms")}, self.request->first_window);
+    self.request->due = std::min(now + std::chrono::milliseconds{number(event, "slot_ms")}, latest);
   }
 
   /// Before the first dispatch only status is asked. An answer to an agent that was killed by then, or to a question of
@@ -169,7 +174,7 @@ class Timely final : public Checker {
     if (!self.request || self.request->begun || !self.request->due || event.get("action") != "status") return;
     Request& request = *self.request;
     const Duration took = std::chrono::milliseconds{number(event, "took_ms")};
-    if (took >= question || now - took < request.raised) return;
+    if (took + agent_exits >= question || now - took < request.raised) return;
     if (event.get("rc") != "2" || event.get("exact") == "no") return request.off.clear();
     request.off.insert(std::string{event.get("device")});
     if (request.asked != 0 && request.off.size() >= request.asked) request.due = std::min(*request.due, now);
