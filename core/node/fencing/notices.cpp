@@ -71,9 +71,12 @@ bool PowerStateCheck::is_settled(const Suspicion& suspicion) const {
 
 bool PowerStateCheck::is_over(const Check& check) const {
   if (is_settled(check)) return true;
-  // No fencing began while the answer held, perhaps for lack of quorum. Or the fencing was cancelled, and the device
-  // may have said "on" during it (S4).
-  if (check.steps.empty()) return !fencer_.begun() && (check.acted_on || now() > check.since + off_holds);
+  if (check.steps.empty()) {
+    const auto begun = fencer_.begun();
+    if (!begun && check.acted_on) return true;  // it was cancelled, and the device may have said "on" during it (S4)
+    // Only a fencing for this cause keeps the answer. Beside another one, it would take over when the peer returns.
+    return now() > check.since + off_holds && !(begun && begun->cause == CauseKind::notice);
+  }
   // Once corosync has lost the peer, the fencer needs the device. A host's notice is newer than the open question.
   return check.by_silence && (!view_.in_group(check.target) || fencer_.begun() || next_);
 }

@@ -118,6 +118,26 @@ TEST_CASE("notice: it is the cause of one fencing, and not of a second one when 
   CHECK(std::ranges::count(calls, "off " + pair.vm) == 1);
 }
 
+TEST_CASE("notice: beside a fencing for the loss, it does not strike the machine that returns", "[node][S4]") {
+  Noticed pair;
+  pair.device_answers = [](NodeId, const RunFenceAgent& call) {
+    return call.action == "off" ? std::optional{std::pair{1, std::string{}}} : std::nullopt;
+  };
+  pair.fence_is_slow = true;
+  pair.lose(pair.active);
+  pair.powered_off.insert(pair.active);
+  pair.notice(pair.vm);
+  pair.fence_is_slow = false;
+  pair.answer_fencing();  // first the question of the wait, then that of the notice
+  pair.powered_off.erase(pair.active);
+  pair.advance(3s);
+  const auto& calls = pair.node(pair.other).fence_calls;
+  REQUIRE(std::ranges::count(calls, "off " + pair.vm) == 1);
+  pair.step(pair.other, QuorumChanged{true, false, {n1, n4}});  // its duetd is still to come
+  pair.advance(1s);
+  CHECK(std::ranges::count(calls, "off " + pair.vm) == 1);
+}
+
 TEST_CASE("notice: ten thousand of them lead to one question a second", "[node][S15][PM5]") {
   Noticed pair;
   for (int i = 0; i < 100; ++i) {
