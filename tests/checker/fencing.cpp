@@ -120,14 +120,14 @@ class TrueCause final : public Checker {
     if (kind != "administrator" && !returned && model_.proved(event.node, target, cause->second)) {
       return wrong("it is known to be down");
     }
-    if (kind == "stop_failed" && !has_failed_stop(self.view.contains(target) ? now : self.view_at, cause->second))
+    const Duration heard = self.view.contains(target) ? now : self.with_peer_until;
+    if (kind == "stop_failed" && !has_failed_stop(heard, cause->second))
       return wrong("no stop has failed in that boot");
     if (kind == "notice" && !says_off(now, event)) return wrong("its device does not say that it is off");
     if (kind == "resource_rule" && !failed_by_rule_.contains(std::string{event.get("target_boot")})) {
       return wrong("no operation with on-fail=fence has failed in that boot");
     }
-    if (kind == "dlm" && !dlm_asks(self.view.contains(target) ? now : self.view_at, event.boot))
-      return wrong("DLM does not ask for it");
+    if (kind == "dlm" && !dlm_asks(heard, event.boot)) return wrong("DLM does not ask for it");
     if (kind == "silent" && !is_silent(now, target, event)) return wrong("its daemon was heard less than 30 s ago");
     if (kind == "startup" && now - self.quorate_changed < startup_wait_ - observed_later) {
       return wrong("too soon after quorum");

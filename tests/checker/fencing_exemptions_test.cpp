@@ -99,6 +99,9 @@ TEST_CASE("fencing exemptions: the end of a failed stop is not known behind a cu
       "5 n2/b exec_end resource=r action=stop op=1.1.1 status=done rc=1\n"
       "6 n2/b exec_end resource=r action=stop op=1.2.1 status=done rc=0\n";
   check_limit("S4", repaired + loses_b("@") + fences_b("100", "stop_failed"), "15.9", "16.1");
+  check_limit("S4",
+              repaired + loses_b("7") + "50 n1/a view members=@\n" + loses_b("51") + fences_b("100", "stop_failed"),
+              "1", "1,2");
 }
 
 TEST_CASE("fencing exemptions: a request of DLM counts for 10 s", "[checker][S4]") {

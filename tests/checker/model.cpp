@@ -160,7 +160,7 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
       node.on = node.daemon = node.paused = false;
       node.joined.clear();
       node.greeted.clear();
-      node.view.clear();
+      node.end_view(now);
       node.daemon_changed = now;
       return;
     case TraceKind::store_load:  // what it still holds is traced anew; a damaged disk may have lost the rest
@@ -189,7 +189,7 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
       node.daemon_changed = now;
       node.joined.clear();
       node.greeted.clear();
-      node.view.clear();
+      node.end_view(now);
       return;
     case TraceKind::pause:
     case TraceKind::resume:
@@ -215,7 +215,7 @@ void ClusterModel::on_view(Duration now, NodeModel& node, const TraceEvent& even
     node.quorate = quorate;
   }
   if (!event.text.contains("members")) return;
-  node.view.clear();
+  node.end_view(now);
   for (const std::string& member : split(event.get("members"), ',')) {
     node.view.insert(static_cast<NodeNumber>(to_number(member)));
   }

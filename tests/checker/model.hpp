@@ -77,6 +77,7 @@ struct NodeModel {
   Duration pause_changed{0};
   std::set<NodeNumber> view;  ///< group members as last told to duetd
   Duration view_at{0};
+  Duration with_peer_until{0};  ///< the end of the last view of two
   std::uint64_t views = 0;
   bool quorate = false;
   Duration quorate_changed{0};
@@ -87,6 +88,11 @@ struct NodeModel {
   std::set<std::string> assumed;            ///< those of them that only stonith-enabled=false is the reason for
   std::map<NodeNumber, std::string> noted;  ///< member -> boot whose hello it has written down last
   DiskModel disk;
+
+  void end_view(Duration now) {
+    if (view.size() > 1) with_peer_until = now;
+    view.clear();
+  }
 };
 
 class ClusterModel {
