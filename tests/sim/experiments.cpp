@@ -96,7 +96,7 @@ void Scenario::stop_fails() {
   announce("L4: a stop fails");
   const Duration since = world_.scheduler.now();
   const int victim = leave_with_failing_stops();
-  run_for(bounds_.delay + bounds_.fence + bounds_.start + bounds_.own);
+  run_for(bounds_.delay + bounds_.fence + bounds_.repeat + bounds_.start + bounds_.own);
   world_.node(victim).agent_faults.clear();
   expect_resources("L4", {world_.node(1 - victim).id()});
   expect("L2", "fenced_at_most", {{"count", "1"}, {"since_ns", fmt::format("{}", since.count())}});

@@ -285,7 +285,9 @@ void Scenario::liveness() {
 
 void Scenario::announce(const std::string& experiment) {
   if (world_.scheduler.stopped()) return;
-  bounds_.fence = fences_through_sbd(world_) ? SimSbd::msgwait + 200ms : time_of_power_devices(world_);
+  const bool through_sbd = fences_through_sbd(world_);
+  bounds_.fence = through_sbd ? SimSbd::msgwait + 200ms : time_of_power_devices(world_);
+  bounds_.repeat = through_sbd ? bounds_.fence : 0s;
   world_.record(TraceEvent{TraceKind::fault, 0, {}, 0, {{"fault", "phase"}, {"target", experiment}}});
 }
 

@@ -25,11 +25,12 @@ class Scenario {
 
  private:
   struct Bounds {
-    Duration detect;  ///< D
-    Duration delay;   ///< W of the node that is not favoured
-    Duration fence;   ///< F
-    Duration start;   ///< S: every start after the other, and the stops before them
-    Duration own;     ///< Q
+    Duration detect;     ///< D
+    Duration delay;      ///< W of the node that is not favoured
+    Duration fence;      ///< F
+    Duration repeat{0};  ///< what F gains if the target still sends after the request
+    Duration start;      ///< S: every start after the other, and the stops before them
+    Duration own;        ///< Q
     [[nodiscard]] Duration take_over() const { return detect + delay + fence + start + own; }
   };
 
