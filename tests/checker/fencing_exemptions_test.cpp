@@ -391,4 +391,16 @@ TEST_CASE("fencing exemptions: how long a lost token explains a cancellation", "
   check_limit("L9", "5 -- fault fault=cut-one-way target=n2 length_ms=2000\n" + cancelled, "7.9", "8.1");
   check_limit("L9", "5 n2/b power_off why=power\n" + cancelled, "7.9", "8.1");
   check_limit("L9", "5 -- fault fault=stall-duetd target=n1 length_ms=2000\n" + cancelled, "7.1", "7.3");
+  check_limit("L9", "4 n2/b pause\n5.9 n2/b resume\n" + cancelled, "6.8", "7");
+  check_limit("L9", "@" + due_at_eleven() + against_b("8", "fence_cancel") + raised_anew(), "5 n2/b pause\n", "");
+}
+
+TEST_CASE("fencing exemptions: a probe may precede the cancellation that its cleanup brings", "[checker][L9]") {
+  const auto trace = [](const std::string& kind, const std::string& prober) {
+    const std::string cause = "fence_cause delay_ms=5000 cause_kind=" + kind;
+    return against_b("6", cause) + "7.9 " + prober + " op_begin action=probe op=1.1.1 resource=r\n" +
+           against_b("8", "fence_cancel") + against_b("10", cause) + against_b("15", "fence_dispatch");
+  };
+  check_limit("L9", trace("@", "n2/b"), "stop_failed", "lost");
+  check_limit("L9", trace("stop_failed", "@"), "n2/b", "n1/a");
 }

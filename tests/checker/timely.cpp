@@ -45,6 +45,7 @@ class Timely final : public Checker {
     }
     // The token goes with a machine. One that boots quickly is in the next ring, and no view tells of it.
     if (event.kind == TraceKind::power_off) link_troubled_ = std::max(link_troubled_, now + token_missed);
+    if (event.kind == TraceKind::resume) link_troubled_ = std::max(link_troubled_, now + caught_up);
     Node& self = nodes_[event.node];
     switch (event.kind) {
       case TraceKind::fence_cause:
@@ -62,7 +63,8 @@ class Timely final : public Checker {
         self.dropped = std::exchange(self.request, std::nullopt);
         if (self.dropped && self.dropped->held_up) self.dropped.reset();
         // The token is lost, for too short a time to change the view: not even its own messages come back (S5).
-        if ((self.ring_of_two && now <= link_troubled_) || now <= self.stalled_until) self.dropped.reset();
+        if (self.ring_of_two && (now <= link_troubled_ || nodes_[3 - event.node].paused)) self.dropped.reset();
+        if (now <= self.stalled_until) self.dropped.reset();
         return;
       case TraceKind::config:
         // A change may cancel a fencing and raise it anew, but one that goes on stays due.
@@ -96,6 +98,7 @@ class Timely final : public Checker {
     std::optional<Request> dropped;  ///< cancelled, and nothing has happened since that explains it
     bool execd = true;
     bool ring_of_two = false;
+    bool paused = false;
     int replaced = 0;  ///< as the survivor of a split of DLM, since the last dispatch
     Duration stalled_until{-1};
     void forget() {
@@ -117,6 +120,12 @@ class Timely final : public Checker {
     if (!wait || !wait->key.ends_with("/dlm") || ++former.replaced > replaced_max) return;
     former.dropped.reset();
     if (former.request) former.request->held_up = true;
+  }
+
+  /// The target may begin its probe before the fencing node has applied the cleanup that ordered it.
+  static void take_failure_back(Node& fencer) {
+    if (fencer.dropped && fencer.dropped->for_a_failure) fencer.dropped.reset();
+    if (fencer.request && fencer.request->for_a_failure) fencer.request->held_up = true;
   }
 
   void overdue(Duration now, NodeNumber node, Node& self) {
@@ -206,6 +215,8 @@ class Timely final : public Checker {
       case TraceKind::power_off:
       case TraceKind::pause:
       case TraceKind::resume:
+        self.paused = event.kind == TraceKind::pause;
+        return self.forget();
       case TraceKind::evidence:
       case TraceKind::clean_leave:
       case TraceKind::self_fence:
@@ -221,8 +232,7 @@ class Timely final : public Checker {
         return;
       case TraceKind::op_begin:  // and so does the probe that follows it
         if (event.get("action") != "probe") return;
-        if (auto& dropped = nodes_[3 - event.node].dropped; dropped && dropped->for_a_failure) dropped.reset();
-        return;
+        return take_failure_back(nodes_[3 - event.node]);
       case TraceKind::admin_resp:  // his word has taken the cause away, until the disk refused it
         if (event.get("what") == "confirm") self.dropped.reset();
         return;
