@@ -33,13 +33,14 @@ class TrueCause final : public Checker {
       case TraceKind::exec_end:
         if (event.get("status") != "voided" && event.get("status") != "cancelled") ended(now, event);
         return;
-      case TraceKind::op_end:  // a probe that has outlived its duetd tells nobody anything: the next one probes anew
-        if (event.get("action") == "probe" && !outlived_[event.boot].contains(std::string{event.get("op")}))
-          end_failed_stop(now, event);
-        probing_[event.boot].erase(std::string{event.get("op")});
+      case TraceKind::op_end:
+        if (event.get("action") == "probe" && is_awaited(event)) end_failed_stop(now, event);
         return;
+      case TraceKind::msg_recv:
+        if (event.get("body") != "order" || target_of(event) != event.node) return;
+        [[fallthrough]];
       case TraceKind::op_begin:
-        if (event.get("action") == "probe") probing_[event.boot].emplace(event.get("op"));
+        if (event.get("action") == "probe") awaited_[event.boot][std::string{event.get("resource")}] = event.get("op");
         return;
       case TraceKind::dev_result:
         if (event.get("action") == "status")
@@ -55,7 +56,7 @@ class TrueCause final : public Checker {
         return;
       case TraceKind::proc_exit:
         if (event.get("process") != "duetd") return;
-        outlived_[event.boot].merge(probing_[event.boot]);
+        for (auto& [resource, probe] : awaited_[event.boot]) probe.clear();
         gone_[event.node] = silent_from(now, event.node);
         outside_.erase(event.node);
         return;
@@ -193,6 +194,13 @@ class TrueCause final : public Checker {
                        [&](const auto& stop) { return !stop.second || heard - *stop.second <= told_within; });
   }
 
+  /// Nobody uses the result of a probe that has outlived its duetd, or that a later probe has replaced.
+  [[nodiscard]] bool is_awaited(const TraceEvent& end) {
+    const auto& probes = awaited_[end.boot];
+    const auto latest = probes.find(std::string{end.get("resource")});
+    return latest == probes.end() || latest->second == end.get("op");
+  }
+
   void end_failed_stop(Duration now, const TraceEvent& end) {
     auto& stops = failed_stops_[end.boot];
     const auto stop = stops.find(std::string{end.get("resource")});
@@ -233,9 +241,8 @@ class TrueCause final : public Checker {
   }
 
   const ClusterModel& model_;
-  std::map<std::string, std::set<std::string>> probing_;   ///< by boot: the ids of probes in progress
-  std::map<std::string, std::set<std::string>> outlived_;  ///< those of them that an earlier duetd began
-  Duration startup_wait_{120s};                            ///< S4(e), unless the configuration has another one
+  std::map<std::string, std::map<std::string, std::string>> awaited_;  ///< by boot and resource: the latest probe
+  Duration startup_wait_{120s};  ///< S4(e), unless the configuration has another one
   std::map<std::string, std::string> causes_;
   std::map<std::string, std::map<std::string, std::optional<Duration>>> failed_stops_;  ///< boot, resource: until when
   std::map<std::string, std::pair<Duration, bool>> says_off_;  ///< asker's boot: the last answer about the power state

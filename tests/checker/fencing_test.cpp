@@ -102,6 +102,13 @@ TEST_CASE("fencing: a failed stop that has succeeded since is no reason any more
   const std::string rest = stopped + dispatch_of("stop_failed", "16");
   CHECK_FALSE(violated_by(both_up + failed + begun + restart + rest).contains("S4"));
   CHECK(violated_by(both_up + failed + restart + begun + rest).contains("S4"));
+  const auto later_probe = [&](const std::string& words) {
+    return violated_by(both_up + failed + begun + "4.6 n2/b msg_recv body=order action=probe op=2.1.1 " + words + "\n" +
+                       rest);
+  };
+  CHECK_FALSE(later_probe("resource=r target=2").contains("S4"));
+  CHECK(later_probe("resource=r target=1").contains("S4"));
+  CHECK(later_probe("resource=other target=2").contains("S4"));
 }
 
 TEST_CASE("fencing: the word of a host is none without that of the device", "[checker][S4]") {
