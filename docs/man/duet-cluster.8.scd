@@ -84,6 +84,7 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *duet cluster start* [--all | _NODE_...] [--wait[=_N_]]
 	Start corosync and duetd (default: on this node). With *--wait*, wait until the nodes have joined the cluster.
+	A node that has joined alone waits up to 3 seconds more for its peer.
 	A machine that is not in a cluster refuses this command and *cluster enable*; begin with *duet init*.
 
 *duet cluster stop* [--all | _NODE_...] [--yes]

@@ -60,6 +60,12 @@ bool is_joined(const ClusterView& view, const std::vector<setup::CorosyncNode>& 
          is_joined(view, NodeId{entry->id});
 }
 
+bool all_joined(const ClusterView& view) {
+  return std::ranges::all_of(view.effective.nodes, [&](const Node& node) { return is_joined(view, node.id); });
+}
+
+constexpr Duration peer_found_within = 3s;
+
 /// Until each of them is in the cluster as this node sees it.
 Outcome<void> wait_until_joined(Shell& shell, const Invocation& call, std::vector<std::string> names, Duration limit) {
   const auto conf = load_conf(shell, call);
@@ -76,7 +82,11 @@ Outcome<void> wait_until_joined(Shell& shell, const Invocation& call, std::vecto
       if (shell.format == Format::text && !shell.quiet) shell.say(fmt::format("{}: Started\n", name));
       return true;
     });
-    if (names.empty()) return {};
+    if (!names.empty()) continue;
+    // A node joins alone before corosync has found its running peer, and refuses changes until then.
+    for (Waiting peer{shell, std::min(peer_found_within, wait.left())}; view && !all_joined(**view) && peer.again();)
+      view = shell.refresh(std::min<Duration>(1s, peer.left()));
+    return {};
   }
   return failure({.code = Exit::timeout,
                   .what = fmt::format("{} not in the cluster after {}", join(names, ", "), format_duration(limit)),

@@ -47,6 +47,24 @@ TEST_CASE("cluster start --wait: told of each node when it is in the cluster", "
   CHECK(cluster.run("cluster start").out.empty());
 }
 
+TEST_CASE("cluster start --wait: a node that has joined alone waits a moment for its peer", "[cli][cluster]") {
+  Cluster cluster;
+  cluster.daemon.admind.answer = [](const SetupRequestBody&, const auto&) {
+    SetupResult result;
+    result.nodes = {{"server1", {}, {}, {}}};
+    return result;
+  };
+  Membership& peer = cluster.daemon.view.state.nodes[server4].membership;
+  peer = Membership::absent;
+  CHECK(cluster.run("cluster start --wait").code == 0);
+  int changes = 0;
+  cluster.daemon.later = [&](ClusterView& view) {
+    view.state.nodes[server4].membership = ++changes < 2 ? Membership::absent : Membership::joined;
+  };
+  CHECK(cluster.run("cluster start --wait").out == "server1: Started\n");
+  CHECK(peer == Membership::joined);
+}
+
 TEST_CASE("cluster start --wait: a node that only corosync.conf has renamed", "[cli][cluster]") {
   Cluster cluster;
   cluster.daemon.view.effective.nodes.back().name = "former";
