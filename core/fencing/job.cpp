@@ -47,21 +47,17 @@ FenceJob::FenceJob(FenceContext& context, PowerRestorer& restorer, FenceRequest 
   } else if (!levels_.empty()) {
     const bool asks = asks_in_first_wait();
     told.asked = asks ? levels_[0].steps.size() : 0;
-    told.trusts_off = trusts_off(levels_[0]);
+    told.trusts_off = context_.power.trusts_off(levels_[0]);
     wait_.begin(For::first_window, now + delay, asks);
     if (!asks) announce_wait();
   }
 }
 
-bool FenceJob::trusts_off(const DeviceLevel& level) const {
-  return std::ranges::all_of(level.steps,
-                             [this](const DeviceStep& one) { return context_.power.trusts_off(one, true); });
-}
-
 /// A member is not off, so an untrusted "off" could only make the level stale. That would give the other node the task
 /// of fencing for DLM, and the two could pass it back and forth for ever.
 bool FenceJob::asks_in_first_wait() const {
-  return peer_goes_first() && (first_.race.contest != Contest::both_failed || trusts_off(levels_[level_]));
+  return peer_goes_first() &&
+         (first_.race.contest != Contest::both_failed || context_.power.trusts_off(levels_[level_]));
 }
 
 void FenceJob::announce_wait() {

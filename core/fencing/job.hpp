@@ -73,7 +73,6 @@ class FenceJob {
   [[nodiscard]] PowerOff order_in(const Turn& turn) const;
   [[nodiscard]] Window window(const Turn& turn) const;
   [[nodiscard]] bool peer_goes_first() const { return lets_peer_go_first(first_.race, first_.raised); }
-  [[nodiscard]] bool trusts_off(const DeviceLevel& level) const;
   [[nodiscard]] bool asks_in_first_wait() const;
   void announce_wait();
   [[nodiscard]] std::string wait_text() const;

@@ -129,6 +129,10 @@ bool PowerStates::trusts_off(const DeviceStep& step, bool from_duet_virtd) const
   return step.off_trust == OffTrust::full || (step.off_trust == OffTrust::from_duet_virtd && from_duet_virtd);
 }
 
+bool PowerStates::trusts_off(const DeviceLevel& level) const {
+  return std::ranges::all_of(level.steps, [this](const DeviceStep& step) { return trusts_off(step, true); });
+}
+
 void PowerStates::check() const {
   std::set<std::pair<Reason, ObjectId>> asked;
   for (const auto& [run, query] : open_) asked.emplace(query.reason, query.step.device);

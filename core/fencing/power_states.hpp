@@ -69,6 +69,8 @@ class PowerStates {
   [[nodiscard]] bool is_stale(const DeviceLevel& level, const BootId& boot) const;
   /// Whether "off" from this device shows, without a power-off, that the machine has no power.
   [[nodiscard]] bool trusts_off(const DeviceStep& step, bool from_duet_virtd) const;
+  /// The same for all devices of the level, if duet-virtd is the host daemon that answers.
+  [[nodiscard]] bool trusts_off(const DeviceLevel& level) const;
   void said_off(OffAnswer answer) { off_answer_ = std::move(answer); }
   [[nodiscard]] std::optional<OffAnswer> take_off_answer() { return std::exchange(off_answer_, std::nullopt); }
 

@@ -45,8 +45,7 @@ std::vector<DeviceStep> PowerStateCheck::noticed_steps(const Node& target, const
     for (DeviceStep& step : level.steps) {
       if (is_named(step) && step.off_trust != OffTrust::none) step.off_trust = OffTrust::full;
     }
-    const auto is_trusted = [this](const DeviceStep& step) { return states_.trusts_off(step, true); };
-    if (std::ranges::all_of(level.steps, is_trusted)) return std::move(level.steps);
+    if (states_.trusts_off(level)) return std::move(level.steps);
   }
   return {};
 }
