@@ -28,7 +28,7 @@ constexpr int replaced_max = 3;
 
 class Timely final : public Checker {
  public:
-  Timely() : Checker{"L9"} {}
+  explicit Timely(const ClusterModel& model) : Checker{"L9"}, model_{model} {}
 
   [[nodiscard]] bool wants_digests() const override { return true; }
   void on(Duration now, const TraceEvent& event) override {
@@ -63,7 +63,7 @@ class Timely final : public Checker {
         self.dropped = std::exchange(self.request, std::nullopt);
         if (self.dropped && self.dropped->held_up) self.dropped.reset();
         // The token is lost, for too short a time to change the view: not even its own messages come back (S5).
-        if (self.ring_of_two && (now <= link_troubled_ || nodes_[3 - event.node].paused)) self.dropped.reset();
+        if (self.ring_of_two && (now <= link_troubled_ || model_.node(3 - event.node).paused)) self.dropped.reset();
         if (now <= self.stalled_until) self.dropped.reset();
         return;
       case TraceKind::config:
@@ -98,7 +98,6 @@ class Timely final : public Checker {
     std::optional<Request> dropped;  ///< cancelled, and nothing has happened since that explains it
     bool execd = true;
     bool ring_of_two = false;
-    bool paused = false;
     int replaced = 0;  ///< as the survivor of a split of DLM, since the last dispatch
     Duration stalled_until{-1};
     void forget() {
@@ -215,8 +214,6 @@ class Timely final : public Checker {
       case TraceKind::power_off:
       case TraceKind::pause:
       case TraceKind::resume:
-        self.paused = event.kind == TraceKind::pause;
-        return self.forget();
       case TraceKind::evidence:
       case TraceKind::clean_leave:
       case TraceKind::self_fence:
@@ -251,6 +248,7 @@ class Timely final : public Checker {
     return closed || split(event.get("members"), ',').size() > 1 || split(event.get("corosync"), ',').size() > 1;
   }
 
+  const ClusterModel& model_;
   std::map<NodeNumber, Node> nodes_;
   Duration link_troubled_{0};  ///< until when
 };
@@ -281,8 +279,8 @@ class BackOff final : public Checker {
 
 }  // namespace
 
-void add_timely_checker(Checkers& all) {
-  all.push_back(std::make_unique<Timely>());
+void add_timely_checker(Checkers& all, const ClusterModel& model) {
+  all.push_back(std::make_unique<Timely>(model));
   all.push_back(std::make_unique<BackOff>());
 }
 
