@@ -183,10 +183,7 @@ def test_heartbeat(c):
     cut = c.now()
     c.sh("server4", "nft 'table ip cut { chain in { type filter hook input priority 0; "
                     "ip saddr 10.78.0.1 ip daddr 10.78.0.4 drop; }; }'")
-    # Unlike the lab's corosync.conf, this one lets corosync leave its cgroup, and the journal then loses its unit.
-    lost = f"journalctl -q -o short-unix -t corosync --since=@{cut - 1:.0f} | grep 'Members left: ' || true"
-    line = c.wait(lambda: c.sh("server4", lost).strip(), 30, "server1 is lost", 0.3)
-    silence = float(line.split()[0]) - cut
+    silence = c.lost_member("server4", cut) - cut
     expect(silence > 2.5, f"server1 was lost after {silence:.1f} s")
     figure("silence until a node is lost", silence, 4)
 

@@ -118,19 +118,12 @@ def test_unmasked_unit(c):
 def test_blocked_port(c):
     """The health names DLM's port while a firewall blocks it, and the writers go on afterwards."""
     rule = "add table inet t; add chain inet t i { type filter hook input priority 0; }; add rule inet t i tcp"
-
-    def is_reported():
-        """Only a node with unacknowledged data notices the block, and that can be either one."""
-        return any("does not answer on TCP port 21064" in c.duet(c.other(node), f"why {node}", check=False).stdout
-                   for node in c.nodes)
     with _writing(c, ()) as records:
         c.duet("server1", MONITOR + " OCF_CHECK_LEVEL=0")  # as in the example; a monitor that writes would time out
         c.wait_settled(60)
-        expect(not is_reported(), "the port is reported without a fault")
-        c.sh("server4", f"nft '{rule} dport 21064 drop; {rule} sport 21064 drop'")
-        c.wait(is_reported, 40, "the warning about the port", 8)
-        expect(c.status("server1")["health"]["state"] != "ok", "the health is OK despite the blocked port")
-        c.sh("server4", "nft delete table inet t")
+        # Only a node with unacknowledged data notices the block, and that can be either one.
+        expect_warning(c, "server4", f"nft '{rule} dport 21064 drop; {rule} sport 21064 drop'",
+                       "nft delete table inet t", "does not answer on TCP port 21064", about=c.nodes)
         records.wait_for_more(*c.nodes)
         c.wait_settled(60)
         c.duet("server1", MONITOR + " OCF_CHECK_LEVEL=20")

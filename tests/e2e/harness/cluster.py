@@ -287,18 +287,17 @@ class Cluster:
             found[name] = (pid, procs.start_time(pid)) if pid else None
         return found
 
-    def _first_line(self, node, unit, words, since):
-        """When `unit` of `node` first logged something with these words (a pattern) after `since`, or None."""
-        script = f"journalctl -o short-unix -q --no-pager -u {unit} --since=@{since - 1:.0f}"
+    def _first_line(self, node, program, words, since):
+        """When `program` of `node` first logged something with these words (a pattern) after `since`, or None."""
+        # The journal does not know the unit of a corosync that has left its cgroup.
+        script = f"journalctl -o short-unix -q --no-pager -t {program} --since=@{since - 1:.0f}"
         moments = (float(line.split()[0]) for line in self.sh(node, script).splitlines() if re.search(words, line))
         return next((moment for moment in moments if moment >= since), None)
 
     def lost_member(self, node, since):
         """When corosync of `node` formed the membership that its peer had left (wall clock), by its journal."""
-        seen = self._first_line(node, "corosync", r"Members .*\bleft: ", since)
-        if seen is None:
-            raise Failure(f"{node}'s corosync saw no member leave")
-        return seen
+        return self.wait(lambda: self._first_line(node, "corosync", r"Members .*\bleft: ", since), 30,
+                         f"{node}'s corosync sees a member leave", 0.3)
 
     def learnt_of_loss(self, node, since):
         """When `node` was told that its peer is gone: by the peer's host or fence device, or else by corosync."""

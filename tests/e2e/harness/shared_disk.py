@@ -110,10 +110,11 @@ def failing_fencing(c):
         fencehost.start(c.lab.settings, c.journal)
 
 
-def expect_warning(c, node, drift, repair, words):
-    """After the shell command `drift` on the node, the health has these words until its `repair`."""
+def expect_warning(c, node, drift, repair, words, about=()):
+    """After the shell command `drift` on the node, the health has these words until its `repair`. They are about
+    that node, or about one of the nodes `about`."""
     def is_reported():
-        return words in c.duet(c.other(node), f"why {node}", check=False).stdout
+        return any(words in c.duet(c.other(one), f"why {one}", check=False).stdout for one in about or [node])
     expect(not is_reported(), f"'{words}' is reported without a fault")
     c.sh(node, drift, timeout=120)
     c.wait(is_reported, 40, f"the warning '{words}'", 8)
