@@ -101,32 +101,34 @@ class JustifiedStart final : public Checker {
   /// that. migrate_from needs no evidence, but the last word of the other node must be that it has handed over.
   void follow_migration(Duration now, const TraceEvent& event) {
     const std::string_view action = event.get("action");
-    const std::pair here{std::string{event.get("resource")}, event.node};
+    const Place here{event.get("resource"), event.node};
+    const Place there{here.first, 3 - event.node};
     const bool is_outcome = number(event, "interval_ms") == 0 && event.get("status") != "voided";
     const bool hands_over = action == "migrate_to" && event.get("status") == "done" && event.get("rc") == "0";
-    // A probe that finds nothing on the source does not contradict an order that the source has sent before it.
-    const bool confirms = action == "probe" && event.get("status") == "done" && event.get("rc") == "7";
-    if (event.kind == TraceKind::op_end && is_outcome && !(confirms && order_in_flight_[here])) {
+    // A probe that finds nothing on the source does not contradict an earlier order that has not begun yet.
+    const bool finds_nothing = action == "probe" && event.get("status") == "done" && event.get("rc") == "7";
+    const auto is_news = [&](const Place& target) { return is_outcome && !(finds_nothing && order_waits_[target]); };
+    if (event.kind == TraceKind::op_end && is_news(there)) {
       has_sent_[here] = hands_over;
-      order_in_flight_[here] = false;
+      order_waits_[there] = false;
     }
     if (event.kind == TraceKind::msg_send && event.get("body") == "order" && action == "migrate_from") {
-      order_in_flight_[here] = true;
+      order_waits_[number(event, "target") == event.node ? here : there] = true;
     }
     if (event.kind == TraceKind::msg_recv && number(event, "sender") != event.node) {
-      if (event.get("body") == "op_result" && is_outcome) handed_over_[here] = hands_over;
+      if (event.get("body") == "op_result" && is_news(here)) handed_over_[here] = hands_over;
       // As with a start: a source that gives the order knows first-hand, also when its result could not be read here.
       if (event.get("body") == "order" && action == "migrate_from" && number(event, "target") == event.node) {
-        handed_over_[here] = has_sent_[{here.first, 3 - event.node}];
-        order_in_flight_[{here.first, 3 - event.node}] = false;
+        handed_over_[here] = has_sent_[there];
       }
     }
     if (action == "migrate_to" && (event.kind == TraceKind::op_begin || event.kind == TraceKind::op_end)) {
       if (event.kind == TraceKind::op_begin) check(now, event);
-      MayRun& target = known_[event.node][{here.first, 3 - event.node}];
+      MayRun& target = known_[event.node][there];
       target.stopped = target.before = std::nullopt;
     }
     if (action != "migrate_from" || event.kind != TraceKind::op_begin) return;
+    order_waits_[here] = false;
     if (!handed_over_[here]) {
       violated(now, fmt::format("n{} takes up {}, which the other node has not handed over", event.node, here.first));
     }
@@ -242,7 +244,7 @@ class JustifiedStart final : public Checker {
   std::map<NodeNumber, Knowledge> known_;
   std::map<NodeNumber, Undo> undo_;
   std::map<Place, bool> handed_over_;                       ///< by the node that has heard of it
-  std::map<Place, bool> order_in_flight_;                   ///< by the source: its migrate_from has not arrived yet
+  std::map<Place, bool> order_waits_;                       ///< by the target: its migrate_from has not begun yet
   std::map<Place, bool> has_sent_;                          ///< by the source: its last operation handed it over
   std::map<std::pair<NodeNumber, OpNumber>, MayRun> sent_;  ///< own orders on their way: what was known before
 };
