@@ -83,9 +83,11 @@ void FenceJob::update(const FenceRequest& request, Instant now) {
   if (request.cause == CauseKind::administrator && request.action == FenceAction::off) request_.action = request.action;
   const bool becomes_urgent = request.is_urgent() && request.cause != request_.cause;
   const bool becomes_first = !has_begun() && peer_goes_first() && !lets_peer_go_first(request.race, now);
+  const bool is_lost_now = request.race.contest == Contest::loss && request_.race.contest != Contest::loss;
   request_.cause = request.cause;
   request_.why = request.why;
   request_.race = request.race;
+  if (is_lost_now && call_ && run_->next() != LevelRun::Next::verify) limit_running_order(now);
   if (!becomes_urgent && !becomes_first) return;
   request_.action = request.action;
   first_.race = request.race;
@@ -98,7 +100,7 @@ void FenceJob::cancel(const std::string& why) {
   note(Kind::cancelled, why);
   if (call_ && !mutant::active("TM12")) context_.cancel(call_->run);
   wait_.end();
-  silence_.order_ended();
+  silence_.end_watch();
   silence_.forget_devices();
   restorer_.after_cancel(request_);
 }
@@ -237,13 +239,25 @@ void FenceJob::give_order(Instant now, std::uint64_t run) {
   restorer_.before_off(step, run_->level().fencing_steps() > 1, request_.action, now);
   note(Kind::dispatch, request_.why).step = "off";
   RunFenceAgent order = run_->order(request_, run);
+  order.timeout = std::min(order.timeout, watch_order(window(turn_), now).value_or(order.timeout));
+  HostHold::ask_for_report(find_agent(context_.agents, step.agent), order);
+  context_.calls.emplace_back(std::move(order));
+}
+
+std::optional<Duration> FenceJob::watch_order(const Window& within, Instant now) {
   // A silent device is not given up early in favour of a level that has reported a running node as off.
   const bool has_next =
       level_ + 1 < levels_.size() && !context_.power.is_refuted(levels_[level_ + 1]) && !mutant::active("TM4");
-  order.timeout = silence_.watch(step, {order_deadline(request_.race, window(turn_), step.agent_delay, now), has_next},
-                                 order.timeout, now);
-  HostHold::ask_for_report(find_agent(context_.agents, step.agent), order);
-  context_.calls.emplace_back(std::move(order));
+  const Instant sent = std::max(now, call_->dispatched + supply()->agent_delay);
+  return silence_.watch(*supply(), {order_deadline(request_.race, within, sent - now, now), has_next}, sent);
+}
+
+/// A lost peer has windows of its own, and an order from before the loss must not last into them either (S5).
+void FenceJob::limit_running_order(Instant now) {
+  Window rest = window({After::wait, now});
+  if (!rest.latest) return;
+  if (rest.earliest > now) rest.latest = now;  // it is the peer's turn already
+  watch_order(rest, now);
 }
 
 void FenceJob::heard_from_target() {
@@ -269,7 +283,7 @@ bool FenceJob::ended(std::uint64_t run, const OpOutcome& outcome, Instant now, b
     verification_ended(outcome, now);
   } else {
     order_ended(outcome, false, now);
-    silence_.order_ended();
+    silence_.end_watch();
   }
   return true;
 }

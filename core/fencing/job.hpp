@@ -82,6 +82,9 @@ class FenceJob {
   void begin_level(Instant now);
   void wait_for_window(Instant now);
   void give_order(Instant now, std::uint64_t run);
+  /// Returns the result of SilenceWatch::watch() for the order under way.
+  std::optional<Duration> watch_order(const Window& within, Instant now);
+  void limit_running_order(Instant now);
   void state_read(Reading reading, const OpOutcome& outcome, Instant now);
   void end_silent_order(Instant now);
   void silent_device_read(std::uint64_t run, Reading reading, const OpOutcome& outcome, Instant now);

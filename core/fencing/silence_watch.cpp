@@ -38,21 +38,21 @@ void SilenceWatch::count(const ObjectId& device, PowerStates::Reading reading) {
   known.unanswered = unanswered ? known.unanswered + limits::fence_status_timeout : Duration{0};
 }
 
-Duration SilenceWatch::watch(const DeviceStep& step, const Haste& haste, Duration timeout, Instant now) {
+std::optional<Duration> SilenceWatch::watch(const DeviceStep& step, const Haste& haste, Instant sent) {
+  end_watch();
   Device& device = devices_[step.device];
   const bool was_silent = std::exchange(device.unanswered, Duration{0}) >= shortest_silence;
-  if (device.state == State::responsive && !mutant::active("TM6")) return timeout;
+  if (device.state == State::responsive && !mutant::active("TM6")) return std::nullopt;
   haste_ = haste;
   // The agent fence_sbd is not killed at the end of the fencing window: a reset message that it has written to the
   // shared disks takes effect anyway. A slow status query also proves no outage, because one dead disk delays it.
   if (step.agent == sbd_agent) haste_.deadline.reset();
-  if (!context_.offers(step.agent, "status") || step.heuristic) return timeout;
-  if (haste_.has_next_level && was_silent) return std::min(timeout, last_chance + step.agent_delay);
-  if (!haste_.deadline && !haste_.has_next_level) return timeout;
+  if (!context_.offers(step.agent, "status") || step.heuristic) return std::nullopt;
+  if (haste_.has_next_level && was_silent) return last_chance + step.agent_delay;
+  if (!haste_.deadline && !haste_.has_next_level) return std::nullopt;
   // The order keeps a lead over the query, in case the device has only one session.
-  const Instant sent = now + step.agent_delay;
   beside_at_ = sent + (haste_.deadline ? std::min(query_after, (haste_.deadline->usual - sent) * 2 / 5) : query_after);
-  return timeout;
+  return std::nullopt;
 }
 
 void SilenceWatch::ask_beside_order(const DeviceStep& step, const std::string& target, Instant now,
@@ -76,7 +76,7 @@ bool SilenceWatch::ends_order(PowerStates::Reading reading, Instant now) {
   return false;
 }
 
-void SilenceWatch::order_ended() {
+void SilenceWatch::end_watch() {
   beside_at_.reset();
   context_.cancel_queries(PowerStates::Reason::order);
 }

@@ -39,12 +39,13 @@ class SilenceWatch {
   /// Takes the result of a query that was made while this node waited for its window.
   void count(const ObjectId& device, PowerStates::Reading reading);
 
-  /// Starts to watch a power-off that is ordered now. Returns the timeout for its agent.
-  [[nodiscard]] Duration watch(const DeviceStep& step, const Haste& haste, Duration timeout, Instant now);
+  /// Watches a power-off anew, from the time at which its agent has `sent` the request. Returns a limit for the agent's
+  /// timeout if the device was silent during the wait.
+  [[nodiscard]] std::optional<Duration> watch(const DeviceStep& step, const Haste& haste, Instant sent);
   void ask_beside_order(const DeviceStep& step, const std::string& target, Instant now, std::uint64_t& next_run);
   [[nodiscard]] bool ends_order(PowerStates::Reading reading, Instant now);
-  void order_ended();
-  /// Records a failed power-off; must precede order_ended(). `was_silent`: ends_order() has ended it.
+  void end_watch();
+  /// Records a failed power-off; must precede end_watch(). `was_silent`: ends_order() has ended it.
   void order_failed(const DeviceStep& step, const OpOutcome& outcome, bool was_silent);
 
   void ask_silent_devices(const std::vector<DeviceLevel>& levels, const std::string& target, Instant now,

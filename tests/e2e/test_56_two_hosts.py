@@ -5,7 +5,7 @@ import json
 import shlex
 import time
 
-from harness import bmc, outage, race
+from harness import bmc, links, outage, race
 from harness.runner import expect, figure
 from harness.watch import Watch
 from lab import fencehost
@@ -170,10 +170,36 @@ def test_switch_outage(c):
             expect("answers neither the power-off nor a status query" in events, f"{name} ended no order:\n{events}")
 
 
-test_races_with_slow_controllers.fresh = test_switch_outage.fresh = True
+def test_outage_during_an_order(c):
+    """A stop fails, and ipmitool repeats its request to a controller that is out of reach. When the switch fails too,
+    that order ends before the other node's slot. After the outage only the node with the failed stop is fenced."""
+    c.ready("server1")
+    bmc.install_agents(c)
+    with bmc.controllers(c):
+        race.use_controllers(c, impatient=False)
+        c.ready("server1")
+        boots = c.boots()
+        c.sh("server1", r"sed -i '1a [ $1 = stop ] && exit 1' /usr/lib/ocf/resource.d/heartbeat/IPaddr2")
+        c.sh("server4", "nft 'table ip cut { chain in { type filter hook input priority 0; "
+                        f"udp sport {bmc.PORTS['server1']} drop; }}; }}'")
+        c.duet("server4", "node standby server1")
+        c.wait(lambda: any(one.get("attempts") for one in c.status("server4")["fencing"]["pending"]), 20, "the order")
+        with links.dropping(c, "ip protocol udp", hook="prerouting"):
+            began = c.now()
+            c.sh("server4", "nft delete table ip cut")
+            time.sleep(c.lost_member("server4", began) + 5 - c.now())
+            events = c.duet("server4", "events").stdout
+            expect("answers neither the power-off nor a status query" in events, f"the order goes on:\n{events}")
+            time.sleep(max(0, began + outage.HARMLESS_SECONDS - c.now()))
+        c.wait_served("server4", 60)
+        expect("off" in bmc.orders(c, "server1") and c.boots()["server4"] == boots["server4"], "the wrong node is off")
+
+
+test_races_with_slow_controllers.fresh = test_switch_outage.fresh = test_outage_during_an_order.fresh = True
 
 for test in (test_init_and_keys, test_a_dead_host_blocks_as_predicted, test_a_silent_host_shows_in_the_health,
-             test_the_second_level_takes_over, test_races_with_slow_controllers, test_switch_outage):
+             test_the_second_level_takes_over, test_races_with_slow_controllers, test_switch_outage,
+             test_outage_during_an_order):
     test.two_hosts = test.slow = True
 
 

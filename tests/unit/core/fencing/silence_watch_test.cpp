@@ -235,4 +235,32 @@ TEST_CASE("fencer silence: no health check lets an order last into the window of
   CHECK(1s + bench.call(1s).timeout == ends);
 }
 
+TEST_CASE("fencer silence: an order from before the loss ends before the window of the peer", "[fencing][S5]") {
+  const bool favoured = GENERATE(true, false);
+  FencerBench bench;
+  if (GENERATE(true, false)) bench.levels.push_back(bench.levels.at(0));
+  bench.request.cause = CauseKind::stop_failed;
+  bench.want();
+  const auto off = bench.call();
+  static_cast<void>(bench.advance(1s));  // with a second level, a query is open at the loss
+  const Instant lost = bench.now;
+  bench.lose({.favoured = favoured});
+  static_cast<void>(bench.advance());
+  REQUIRE(bench.fencer.next_wakeup());
+  bench.now = *bench.fencer.next_wakeup();
+  const auto query = bench.call();
+  bench.now = bench.now + query.timeout;
+  CHECK(bench.now == lost + (favoured ? 2500ms : 500ms));
+  SECTION("the device is silent") {
+    bench.end(query, 0, OpStatus::timed_out);
+    CHECK(std::get<CancelRun>(bench.advance().at(0)).run == off.run);
+  }
+  SECTION("the device answers, so the order goes on") {
+    bench.end(query, 0);
+    bench.want();
+    CHECK(bench.advance(1s).empty());
+    bench.end(off, 0);
+  }
+}
+
 }  // namespace duet::test
