@@ -183,7 +183,7 @@ def test_outage_during_an_order(c):
         c.sh("server4", "nft 'table ip cut { chain in { type filter hook input priority 0; "
                         f"udp sport {bmc.PORTS['server1']} drop; }}; }}'")
         c.duet("server4", "node standby server1")
-        c.wait(lambda: any(one.get("attempts") for one in c.status("server4")["fencing"]["pending"]), 20, "the order")
+        c.wait(lambda: "power-off requested through ipmi-server1" in c.text_status("server4"), 20, "the order")
         with links.dropping(c, "ip protocol udp", hook="prerouting"):
             began = c.now()
             c.sh("server4", "nft delete table ip cut")
