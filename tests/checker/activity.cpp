@@ -105,22 +105,20 @@ class JustifiedStart final : public Checker {
     const Place there{here.first, 3 - event.node};
     const bool is_outcome = number(event, "interval_ms") == 0 && event.get("status") != "voided";
     const bool hands_over = action == "migrate_to" && event.get("status") == "done" && event.get("rc") == "0";
-    // A probe that finds nothing on the source does not contradict an earlier order that has not begun yet.
-    const bool finds_nothing = action == "probe" && event.get("status") == "done" && event.get("rc") == "7";
-    const auto is_news = [&](const Place& target) { return is_outcome && !(finds_nothing && order_waits_[target]); };
-    if (event.kind == TraceKind::op_end && is_news(there)) {
+    const bool orders = event.get("body") == "order" && action == "migrate_from";
+    const bool is_target = number(event, "target") == event.node;
+    if (event.kind == TraceKind::op_end && is_outcome) {
       has_sent_[here] = hands_over;
-      order_waits_[there] = false;
+      // A probe that finds nothing on the source does not contradict an earlier order that has not begun yet.
+      if (action != "probe" || event.get("status") != "done" || event.get("rc") != "7") valid_order_.erase(there);
     }
-    if (event.kind == TraceKind::msg_send && event.get("body") == "order" && action == "migrate_from") {
-      order_waits_[number(event, "target") == event.node ? here : there] = true;
+    if (event.kind == TraceKind::msg_send && orders && (is_target ? handed_over_[here] : has_sent_[here])) {
+      valid_order_[is_target ? here : there] = event.get("op");
     }
     if (event.kind == TraceKind::msg_recv && number(event, "sender") != event.node) {
-      if (event.get("body") == "op_result" && is_news(here)) handed_over_[here] = hands_over;
+      if (event.get("body") == "op_result" && is_outcome) handed_over_[here] = hands_over;
       // As with a start: a source that gives the order knows first-hand, also when its result could not be read here.
-      if (event.get("body") == "order" && action == "migrate_from" && number(event, "target") == event.node) {
-        handed_over_[here] = has_sent_[there];
-      }
+      if (orders && is_target) handed_over_[here] = has_sent_[there];
     }
     if (action == "migrate_to" && (event.kind == TraceKind::op_begin || event.kind == TraceKind::op_end)) {
       if (event.kind == TraceKind::op_begin) check(now, event);
@@ -128,8 +126,8 @@ class JustifiedStart final : public Checker {
       target.stopped = target.before = std::nullopt;
     }
     if (action != "migrate_from" || event.kind != TraceKind::op_begin) return;
-    order_waits_[here] = false;
-    if (!handed_over_[here]) {
+    const auto order = valid_order_.extract(here);
+    if (!handed_over_[here] && (!order || order.mapped() != event.get("op"))) {
       violated(now, fmt::format("n{} takes up {}, which the other node has not handed over", event.node, here.first));
     }
     ordered(known_[event.node], event, event.node, event.boot);
@@ -244,7 +242,7 @@ class JustifiedStart final : public Checker {
   std::map<NodeNumber, Knowledge> known_;
   std::map<NodeNumber, Undo> undo_;
   std::map<Place, bool> handed_over_;                       ///< by the node that has heard of it
-  std::map<Place, bool> order_waits_;                       ///< by the target: its migrate_from has not begun yet
+  std::map<Place, std::string> valid_order_;                ///< by the target: a migrate_from that has not begun yet
   std::map<Place, bool> has_sent_;                          ///< by the source: its last operation handed it over
   std::map<std::pair<NodeNumber, OpNumber>, MayRun> sent_;  ///< own orders on their way: what was known before
 };

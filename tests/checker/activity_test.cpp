@@ -96,16 +96,21 @@ TEST_CASE("activity: a source that orders migrate_from knows how its migrate_to 
 TEST_CASE("activity: a probe that finds nothing on the source leaves a waiting migrate_from valid", "[checker][S1]") {
   const std::string heard = "\n8 n2/b msg_recv body=op_result sender=1 sender_boot=a resource=r status=done op=2.2.1 ";
   const std::string handed_over = heard + "action=migrate_to rc=0";
-  const std::string probed = heard + "action=probe rc=";
-  const std::string ordered = "\n8 n2/b msg_send body=order sender=2 target=2 resource=r action=migrate_from op=2.9.1";
+  const auto probed = [&](const std::string& code) {
+    return "\n8 n1/a op_end resource=r action=probe op=2.2.1 status=done rc=" + code + heard +
+           "action=probe rc=" + code;
+  };
+  const std::string order = "\n8 n2/b msg_send body=order sender=2 target=2 resource=r action=migrate_from op=";
+  const std::string ordered = order + "2.9.1";
   const std::string begun = "\n8 n2/b op_begin resource=r action=migrate_from op=2.9.1 run=9 mode=normal";
   const auto fails = [&](const std::string& steps) {
     return duet::checker::violates("S1b", runs_on_n1 + handed_over + steps);
   };
-  CHECK_FALSE(fails(ordered + probed + "7" + begun));
-  CHECK(fails(ordered + probed + "0" + begun));
-  CHECK(fails(probed + "7" + ordered + begun));
-  CHECK(fails(ordered + begun + probed + "7" + begun));
+  CHECK_FALSE(fails(ordered + probed("7") + begun));
+  CHECK(fails(ordered + probed("0") + begun));
+  CHECK(fails(probed("7") + ordered + begun));
+  CHECK(fails(order + "2.8.1" + probed("7") + ordered + begun));
+  CHECK(fails(ordered + begun + probed("7") + begun));
 }
 
 TEST_CASE("activity: after a migrate_to, the source needs new evidence to start", "[checker][S1]") {
