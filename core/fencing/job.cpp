@@ -83,11 +83,11 @@ void FenceJob::update(const FenceRequest& request, Instant now) {
   if (request.cause == CauseKind::administrator && request.action == FenceAction::off) request_.action = request.action;
   const bool becomes_urgent = request.is_urgent() && request.cause != request_.cause;
   const bool becomes_first = !has_begun() && peer_goes_first() && !lets_peer_go_first(request.race, now);
-  const bool is_lost_now = request.race.contest == Contest::loss && request_.race.contest != Contest::loss;
+  const bool is_lost_now = request.race.contest == Contest::loss && request_.race.contest < Contest::silence;
   request_.cause = request.cause;
   request_.why = request.why;
   request_.race = request.race;
-  if (is_lost_now && call_ && run_->next() != LevelRun::Next::verify) limit_running_order(now);
+  if (is_lost_now && !request.is_urgent()) limit_turn(now);
   if (!becomes_urgent && !becomes_first) return;
   request_.action = request.action;
   first_.race = request.race;
@@ -239,25 +239,25 @@ void FenceJob::give_order(Instant now, std::uint64_t run) {
   restorer_.before_off(step, run_->level().fencing_steps() > 1, request_.action, now);
   note(Kind::dispatch, request_.why).step = "off";
   RunFenceAgent order = run_->order(request_, run);
-  order.timeout = std::min(order.timeout, watch_order(window(turn_), now).value_or(order.timeout));
+  order.timeout = std::min(order.timeout, watch_order(now).value_or(order.timeout));
   HostHold::ask_for_report(find_agent(context_.agents, step.agent), order);
   context_.calls.emplace_back(std::move(order));
 }
 
-std::optional<Duration> FenceJob::watch_order(const Window& within, Instant now) {
+std::optional<Duration> FenceJob::watch_order(Instant now) {
   // A silent device is not given up early in favour of a level that has reported a running node as off.
   const bool has_next =
       level_ + 1 < levels_.size() && !context_.power.is_refuted(levels_[level_ + 1]) && !mutant::active("TM4");
   const Instant sent = std::max(now, call_->dispatched + supply()->agent_delay);
+  const Window within = turn_.overtaken.value_or(window(turn_));
   return silence_.watch(*supply(), {order_deadline(request_.race, within, sent - now, now), has_next}, sent);
 }
 
-/// A lost peer has windows of its own, and an order from before the loss must not last into them either (S5).
-void FenceJob::limit_running_order(Instant now) {
-  Window rest = window({After::wait, now});
-  if (!rest.latest) return;
-  if (rest.earliest > now) rest.latest = now;  // it is the peer's turn already
-  watch_order(rest, now);
+/// A lost peer has windows of its own, and orders that were planned before the loss must not last into them (S5).
+void FenceJob::limit_turn(Instant now) {
+  if (!run_ && turn_.after != After::cause) return;  // the next level waits for a slot
+  turn_.overtaken = window_from_loss(request_.race, now);
+  if (call_ && run_->next() != LevelRun::Next::verify) watch_order(now);
 }
 
 void FenceJob::heard_from_target() {

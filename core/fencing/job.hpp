@@ -67,6 +67,7 @@ class FenceJob {
     After after = After::wait;
     Instant since;
     RaceProof proof = RaceProof::none;
+    std::optional<Window> overtaken = {};  ///< the window of its orders, if the target was lost after it was planned
   };
 
   [[nodiscard]] const DeviceStep* supply() const;
@@ -83,8 +84,8 @@ class FenceJob {
   void wait_for_window(Instant now);
   void give_order(Instant now, std::uint64_t run);
   /// Returns the result of SilenceWatch::watch() for the order under way.
-  std::optional<Duration> watch_order(const Window& within, Instant now);
-  void limit_running_order(Instant now);
+  std::optional<Duration> watch_order(Instant now);
+  void limit_turn(Instant now);
   void state_read(Reading reading, const OpOutcome& outcome, Instant now);
   void end_silent_order(Instant now);
   void silent_device_read(std::uint64_t run, Reading reading, const OpOutcome& outcome, Instant now);

@@ -179,6 +179,12 @@ Window power_off_window(const FenceRace& race, const PowerOff& order) {
   return slots.at_or_after(ready);
 }
 
+Window window_from_loss(const FenceRace& race, Instant now) {
+  if (race.delay == Duration{0}) return {Window::Rule::uncontested, now};
+  const Instant start = race.loss ? race.loss->reported : now;
+  return {Window::Rule::favoured, start, start + window_length(race)};
+}
+
 std::optional<OrderDeadline> order_deadline(const FenceRace& race, const Window& window, Duration agent_delay,
                                             Instant now) {
   if (!window.latest || mutant::active("TM10")) return std::nullopt;

@@ -57,6 +57,10 @@ struct Window {
 
 [[nodiscard]] Window power_off_window(const FenceRace& race, const PowerOff& order);
 
+/// The window of a power-off against a member that has just been lost. It is that of slot 0, which a node leaves free
+/// once it knows that it is to be fenced.
+[[nodiscard]] Window window_from_loss(const FenceRace& race, Instant now);
+
 /// The part of the wait that comes before any slot, such as a level's own delay or the back-off.
 [[nodiscard]] Duration pause_before(const FenceRace& race, const PowerOff& order);
 

@@ -235,8 +235,7 @@ TEST_CASE("fencer silence: no health check lets an order last into the window of
   CHECK(1s + bench.call(1s).timeout == ends);
 }
 
-TEST_CASE("fencer silence: an order from before the loss ends before the window of the peer", "[fencing][S5]") {
-  const bool favoured = GENERATE(true, false);
+TEST_CASE("fencer silence: an order from before the loss ends with the first window", "[fencing][S5]") {
   FencerBench bench;
   if (GENERATE(true, false)) bench.levels.push_back(bench.levels.at(0));
   bench.request.cause = CauseKind::stop_failed;
@@ -244,13 +243,13 @@ TEST_CASE("fencer silence: an order from before the loss ends before the window 
   const auto off = bench.call();
   static_cast<void>(bench.advance(1s));  // with a second level, a query is open at the loss
   const Instant lost = bench.now;
-  bench.lose({.favoured = favoured});
+  bench.lose({.favoured = GENERATE(true, false)});
   static_cast<void>(bench.advance());
   REQUIRE(bench.fencer.next_wakeup());
   bench.now = *bench.fencer.next_wakeup();
   const auto query = bench.call();
   bench.now = bench.now + query.timeout;
-  CHECK(bench.now == lost + (favoured ? 2500ms : 500ms));
+  CHECK(bench.now == lost + 2500ms);
   SECTION("the device is silent") {
     bench.end(query, 0, OpStatus::timed_out);
     CHECK(std::get<CancelRun>(bench.advance().at(0)).run == off.run);
@@ -261,6 +260,22 @@ TEST_CASE("fencer silence: an order from before the loss ends before the window 
     CHECK(bench.advance(1s).empty());
     bench.end(off, 0);
   }
+}
+
+TEST_CASE("fencer silence: an order that was planned before the loss ends with the first window", "[fencing][S5]") {
+  FencerBench bench;
+  bench.levels[0].steps.push_back({.device = "pdu", .agent = "fence_apc", .plug = {}, .parameters = {}});
+  bench.request.cause = CauseKind::stop_failed;
+  bench.want();
+  bench.end(bench.call(), 0);
+  const auto verification = bench.call();
+  const Instant lost = bench.now;
+  bench.lose({.favoured = false});
+  CHECK(bench.advance(500ms).empty());
+  bench.end(verification, 2);
+  CHECK(bench.call().agent == "fence_apc");
+  const auto query = bench.call(800ms);
+  CHECK(bench.now + query.timeout == lost + 2500ms);
 }
 
 }  // namespace duet::test
