@@ -183,7 +183,7 @@ def test_heartbeat(c):
     cut = c.now()
     c.sh("server4", "nft 'table ip cut { chain in { type filter hook input priority 0; "
                     "ip saddr 10.78.0.1 ip daddr 10.78.0.4 drop; }; }'")
-    silence = c.lost_member("server4", cut) - cut
+    silence = c.lost_member("server4", cut, within=30) - cut
     expect(silence > 2.5, f"server1 was lost after {silence:.1f} s")
     figure("silence until a node is lost", silence, 4)
 

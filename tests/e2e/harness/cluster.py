@@ -294,9 +294,10 @@ class Cluster:
         moments = (float(line.split()[0]) for line in self.sh(node, script).splitlines() if re.search(words, line))
         return next((moment for moment in moments if moment >= since), None)
 
-    def lost_member(self, node, since):
-        """When corosync of `node` formed the membership that its peer had left (wall clock), by its journal."""
-        return self.wait(lambda: self._first_line(node, "corosync", r"Members .*\bleft: ", since), 30,
+    def lost_member(self, node, since, within=0):
+        """When corosync of `node` formed the membership that its peer had left (wall clock), by its journal. That
+        must have happened already, or happen `within` so many seconds."""
+        return self.wait(lambda: self._first_line(node, "corosync", r"Members .*\bleft: ", since), within,
                          f"{node}'s corosync sees a member leave", 0.3)
 
     def learnt_of_loss(self, node, since):
