@@ -103,6 +103,7 @@ void MembershipChanges::change_quorum(const QuorumChanged& quorum) {
     const EventFacts facts{EventAction::quorum, quorum.quorate ? EventResult::ok : EventResult::lost};
     step_.log(Level::notice, event_text(facts));
     events_.record({.kind = EventKind::quorum, .node = self()}, facts);
+    if (!quorum.quorate) executor_.void_unbegun(true, "quorum was lost before it could begin");
   }
   // The duetd of a machine that corosync sees again gets its full time to say hello.
   if (!std::ranges::all_of(quorum.members, [this](NodeId node) { return view_.sees(node); })) peer_.restart_absence();

@@ -15,6 +15,7 @@ void OrderDispatcher::poll() {
   if (planner_.is_known_to_be_idle() || !undelivered_.empty() || acting_coordinator(state_) != self()) return;
   if (plan_status_.is_postponed()) return;
   if (!channel_.can_send() || channel_.is_merging() || state_.fork || !config_.is_usable()) return;
+  had_quorum_ = view_.is_quorate();
   for (const PlannedOp& op : planner_.plan().operations) {
     if (may_give(op)) give(op);
   }
@@ -47,6 +48,9 @@ void OrderDispatcher::give(const PlannedOp& op) {
 }
 
 const char* OrderDispatcher::obstacle_to_start(const Order& order) {
+  // Quorum is reported on another connection, so its loss can overtake the request (S6). Two members have quorum
+  // whatever was reported last, and must apply each request alike.
+  if (had_quorum_ && !view_.is_quorate() && view_.group().size() == 1) return "quorum was lost after the decision";
   NodeId target = order.node;
   for (const auto& [id, on] : state_.resources.at(order.resource).on) {
     if (order.action != Action::migrate_to || id == order.node) continue;

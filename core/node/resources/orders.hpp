@@ -49,6 +49,7 @@ class OrderDispatcher : public Component {
   MoveLog& moves_;
   std::uint32_t sequence_ = 0;                         ///< the number of the last request in the current epoch
   std::set<std::pair<ObjectId, NodeId>> undelivered_;  ///< requests of this epoch; without a node: a RoleChangeEnd
+  bool had_quorum_ = false;                            ///< when those requests were decided
 };
 
 }  // namespace duet::node

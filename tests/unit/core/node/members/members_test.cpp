@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Views and quorum: what a loss means and what it never means.
 #include "tests/catch.hpp"
-#include "tests/unit/core/node/pair.hpp"
+#include "tests/unit/core/node/rig.hpp"
 
 using namespace duet;
 using namespace duet::test;
@@ -26,6 +26,43 @@ TEST_CASE("members: without quorum nothing is fenced and nothing started", "[nod
   pair.advance(200s);
   CHECK(pair.node(other).fence_calls.empty());
   CHECK(pair.runs_on("VIP") == active);
+}
+
+TEST_CASE("members: a start that waits for the executor does not outlast the quorum", "[node][S6]") {
+  Rig rig;
+  rig.prove_fresh();
+  rig.resources.orders.poll();
+  RunAgent job;
+  job.resource = "R";
+  job.action = Action::start;
+  rig.services.executor.accept(rig.sent<Order>().at(0), job, rig.now());
+  const bool quorate = GENERATE(false, true);
+  rig.members.changes.change_quorum({quorate, false, {n1}, 0});
+  rig.resources.operations.poll();
+  CHECK(rig.executed<RunAgent>().size() == (quorate ? 1 : 0));
+}
+
+TEST_CASE("members: no-quorum-policy decides on a start that was in flight when quorum was lost", "[node][S6]") {
+  Serving pair;
+  const auto [active, other] = std::pair{pair.active, pair.other};
+  const std::string policy = GENERATE("freeze", "ignore");
+  REQUIRE_FALSE(pair.edit(other, {SetAttributes{AttributeScope::properties, {{"no-quorum-policy", policy}}}}).error);
+  std::optional<StreamMessage> start;
+  pair.spy = [&](const StreamMessage& message) {
+    const auto* order = std::get_if<Order>(&message.body);
+    pair.wire_cut = !start && order != nullptr && order->action == Action::start;
+    if (pair.wire_cut) start = message;
+  };
+  pair.lose(active);
+  for (int i = 0; i < 600 && !start; ++i) pair.advance(100ms);
+  REQUIRE(start);
+  pair.step(other, QuorumChanged{false, false, {other}, start->ring});
+  pair.step(other, Delivered{*start});
+  pair.advance(5s);
+  CHECK(pair.node(other).running["VIP"] == (policy == "ignore"));
+  pair.step(other, QuorumChanged{true, false, {other}, start->ring});
+  pair.advance(5s);
+  CHECK(pair.runs_on("haproxy") == other);
 }
 
 TEST_CASE("members: a lost connection to corosync keeps what runs and starts nothing", "[node][S6]") {

@@ -23,6 +23,18 @@ TEST_CASE("orders: a start is ordered by a fresh node, once, and not into a leav
   CHECK(rig.on(order.node).may_run.has_value() == !leaving);
 }
 
+TEST_CASE("orders: a start that the loss of quorum has overtaken is rejected, if no peer gets it", "[node][S6]") {
+  Rig rig;
+  rig.prove_fresh();
+  rig.resources.orders.poll();
+  const StreamMessage message = rig.commands<Multicast>().at(0).message;
+  const bool quorate = GENERATE(false, true);
+  const bool alone = GENERATE(false, true);
+  if (alone) rig.services.view.set_group({n1}, rig.now());
+  rig.services.view.set_quorum({quorate, false, {n1}, 0}, rig.now());
+  CHECK(rig.resources.orders.apply(rig.writer, message, std::get<Order>(message.body)) == (quorate || !alone));
+}
+
 TEST_CASE("orders: a start that the removal of its clone has overtaken is rejected, if both nodes do so", "[node]") {
   Rig rig;
   const ConfigEntry without_clone = rig.services.config.entry();
