@@ -317,6 +317,27 @@ TEST_CASE("fencing exemptions: where the count of fencings begins", "[checker][L
   check_limit("L2", success_at("7") + "8 n1/a/@ fence_done cause=F7 result=ok\n", "2", "1");
 }
 
+TEST_CASE("fencing exemptions: a repeated order that strikes the next boot", "[checker][L2]") {
+  const auto strikes = [](const std::string& at, const std::string& boot, const std::string& order) {
+    return at + " n1/a fence_dispatch target=2 " + order + "\n" + at + " n2/" + boot + " power_off why=fenced\n";
+  };
+  const std::string of_f1 = "cause=F1 target_boot=b cause_kind=stop_failed";
+  const std::string first = strikes("6", "b", of_f1);
+  const std::string twice = first + strikes("16", "c", of_f1);
+  const std::string one = "60 -- expect rule=L2 what=fenced_at_most since_ns=0 count=1\n";
+  check_limit("L2", first + strikes("16", "c", "@") + one, of_f1, "cause=F2 target_boot=b cause_kind=stop_failed");
+  check_limit("L2", first + strikes("16", "c", "@") + one, of_f1, "cause=F1 target_boot=b cause_kind=lost");
+  check_limit("L2", twice + "@" + one, "", strikes("26", "d", of_f1));
+  check_limit("L2", twice + "@" + one, "", "26 n2/d power_off why=fenced\n");
+  const std::string loss = "cause_kind=lost target_boot=";
+  check_limit("L2", twice + strikes("26", "d", "cause=F2 " + loss + "@") + one, "c", "d");
+  const std::string fenced_again = twice + strikes("26", "d", "cause=F2 " + loss + "c");
+  check_limit("L2", fenced_again + "@" + one, "", strikes("36", "e", "cause=F3 " + loss + "c"));
+  const std::string done = twice + success_at("17") + "27 n1/a fence_done result=ok cause=F2 target_boot=";
+  check_limit("L2", done + "@\n" + one, "c", "d");
+  check_limit("L2", done + "c\n@" + one, "", "37 n1/a fence_done result=ok cause=F3 target_boot=c\n");
+}
+
 TEST_CASE("fencing exemptions: what postpones the due time", "[checker][L9]") {
   const std::string dispatch = against_b("@", "fence_dispatch");
   check_limit("L9", against_b("6", "fence_cause delay_ms=0 asked=2") + dispatch, "8.1", "8.3");

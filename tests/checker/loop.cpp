@@ -11,6 +11,10 @@ namespace duet::checker {
 
 namespace {
 
+bool is_for_operation(const TraceEvent& event) {
+  return event.get("cause_kind") == "stop_failed" || event.get("cause_kind") == "resource_rule";
+}
+
 /// Each cause gives at most one success; the counts over a whole fault are in the `expect` events of rule L2.
 class NoLoop final : public Checker {
  public:
@@ -19,12 +23,13 @@ class NoLoop final : public Checker {
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::fence_done && event.get("result") == "ok") {
       evaluated();
-      successes_.push_back(now);
+      if (spare_successes_.erase(std::string{event.get("target_boot")}) == 0) successes_.push_back(now);
       if (!succeeded_.insert(cause_key(event)).second) {
         violated(now, fmt::format("cause {} of n{} has succeeded twice", event.get("cause"), event.node));
       }
     }
-    if (event.kind == TraceKind::power_off && event.get("why").starts_with("fenced")) fenced_.push_back(now);
+    if (event.kind == TraceKind::fence_dispatch) orders_[static_cast<NodeNumber>(number(event, "target"))] = event;
+    if (event.kind == TraceKind::power_off && event.get("why").starts_with("fenced")) struck(now, event);
     if (event.kind != TraceKind::expect || event.get("what") != "fenced_at_most") return;
     evaluated();
     const Duration since{static_cast<std::int64_t>(number(event, "since_ns"))};
@@ -38,6 +43,22 @@ class NoLoop final : public Checker {
   }
 
  private:
+  /// E3 repeats the order against a member that has sent since. After a reset, that can strike the next boot before
+  /// its hello stops it. This second strike, and one fencing of the boot that it ended, belong to the first.
+  void struck(Duration now, const TraceEvent& event) {
+    const TraceEvent order = std::exchange(orders_[event.node], {});
+    if (is_for_operation(order) && ++strikes_[cause_key(order)] == 2) {
+      spare_strikes_.insert(event.boot);
+      spare_successes_.insert(event.boot);
+    } else if (spare_strikes_.erase(std::string{order.get("target_boot")}) == 0) {
+      fenced_.push_back(now);
+    }
+  }
+
+  std::map<NodeNumber, TraceEvent> orders_;  ///< the last one against each node, until it strikes
+  std::map<std::string, int> strikes_;       ///< by cause
+  std::set<std::string> spare_strikes_;      ///< boots that a repeated order has ended
+  std::set<std::string> spare_successes_;    ///< likewise
   std::set<std::string> succeeded_;
   std::vector<Duration> successes_;
   std::vector<Duration> fenced_;
@@ -61,8 +82,7 @@ class OnePerFault final : public Checker {
       return;
     may_fence_back_ = true;
     // Maintenance can put off the fencing for a failed operation for any time.
-    const bool for_operation = event.get("cause_kind") == "stop_failed" || event.get("cause_kind") == "resource_rule";
-    if (--(for_operation && expired_ > 0 ? expired_ : allowed_) < 0)
+    if (--(is_for_operation(event) && expired_ > 0 ? expired_ : allowed_) < 0)
       violated(now, fmt::format("n{} fences once more than there were faults", event.node));
   }
 
