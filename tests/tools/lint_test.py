@@ -5,6 +5,7 @@ import contextlib
 import io
 import subprocess
 import tempfile
+import threading
 import unittest
 from pathlib import Path
 from unittest import mock
@@ -101,9 +102,16 @@ class Linters(unittest.TestCase):
         self.assertIn("core.DivideZero", self.count("release", "path analysis").causes[0])
 
     def test_progress_is_printed_while_a_linter_runs(self):
-        with mock.patch.object(lint, "_REPORT_EVERY", 0.001):
+        reported, tidy = threading.Event(), lint._clang_tidy
+
+        def slow_tidy(*arguments):
+            self.assertTrue(reported.wait(60))  # on a busy machine, the real one may end before the first report
+            return tidy(*arguments)
+
+        with mock.patch.object(lint, "_REPORT_EVERY", 0.001), mock.patch.object(lint, "_clang_tidy", slow_tidy), \
+                mock.patch.object(lint.command, "say", side_effect=lambda _: reported.set()) as say:
             self.verdicts({"core/new.cpp": GOOD_CPP})
-        self.assertRegex(self.printed.getvalue(), r"linters: \d/4")
+        self.assertRegex(say.call_args.args[0], r"linters: \d/4")
 
     def test_files_of_the_first_release_are_not_checked(self):
         self.assertEqual(self.verdicts({"cli/main.cpp": BAD_CPP, "tools/lab/lab.py": UNTYPED, ".ci/run": UNQUOTED}), {})
