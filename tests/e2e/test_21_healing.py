@@ -60,7 +60,7 @@ def test_service_returns_without_a_cleanup(c):
         repaired = c.other(c.wait(lambda: c.where("VIP"), 10, "the address runs"))
         c.sh(repaired, "cp /etc/hosts /root/hosts; echo '10.77.0.2 late.test' >>/etc/hosts")
         time.sleep(12)
-        expect(not c.sh(repaired, "pidof haproxy", check=False), "a retry although they are turned off")
+        expect(not c.runs_haproxy(repaired), "a retry although they are turned off")
         c.duet("server1", "property unset retry-failed-starts")
         c.wait_served(repaired, 45)
         _wait_page(c, repaired)

@@ -14,7 +14,7 @@ SWITCHOVER = 8  # seconds
 
 
 def _serving(c):
-    running = [name for name in c.nodes if c.sh(name, "pidof haproxy", check=False)]
+    running = [name for name in c.nodes if c.runs_haproxy(name)]
     expect(len(running) == 1, f"haproxy runs on {running}")
     return running[0]
 

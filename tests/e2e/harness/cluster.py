@@ -326,6 +326,11 @@ class Cluster:
         """What changes when systemd starts the unit again: its invocation id and main process."""
         return self.sh(node, f"systemctl show -p InvocationID -p MainPID --value {unit} | tr '\\n' ' '")
 
+    def runs_haproxy(self, node: str) -> bool:
+        """Whether a haproxy process serves there. The readiness test runs `haproxy -c` on a passive node, too."""
+        commands = [line.split() for line in self.sh(node, "pgrep -ax haproxy", check=False).splitlines()]
+        return any("-f" in words and "-c" not in words for words in commands)
+
     def puppet_log(self, node):
         """[(time, resource, action, word)] of the test agent on a node."""
         entries = []
