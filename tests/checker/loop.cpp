@@ -11,10 +11,6 @@ namespace duet::checker {
 
 namespace {
 
-bool is_for_operation(const TraceEvent& event) {
-  return event.get("cause_kind") == "stop_failed" || event.get("cause_kind") == "resource_rule";
-}
-
 /// Each cause gives at most one success; the counts over a whole fault are in the `expect` events of rule L2.
 class NoLoop final : public Checker {
  public:
@@ -47,7 +43,7 @@ class NoLoop final : public Checker {
   /// its hello stops it. This second strike, and one fencing of the boot that it ended, belong to the first.
   void struck(Duration now, const TraceEvent& event) {
     const TraceEvent order = std::exchange(orders_[event.node], {});
-    if (is_for_operation(order) && ++strikes_[cause_key(order)] == 2) {
+    if (is_failed_operation(order.get("cause_kind")) && ++strikes_[cause_key(order)] == 2) {
       spare_strikes_.insert(event.boot);
       spare_successes_.insert(event.boot);
     } else if (spare_strikes_.erase(std::string{order.get("target_boot")}) == 0) {
@@ -82,7 +78,7 @@ class OnePerFault final : public Checker {
       return;
     may_fence_back_ = true;
     // Maintenance can put off the fencing for a failed operation for any time.
-    if (--(is_for_operation(event) && expired_ > 0 ? expired_ : allowed_) < 0)
+    if (--(is_failed_operation(event.get("cause_kind")) && expired_ > 0 ? expired_ : allowed_) < 0)
       violated(now, fmt::format("n{} fences once more than there were faults", event.node));
   }
 

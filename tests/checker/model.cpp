@@ -99,6 +99,10 @@ std::string cause_key(const TraceEvent& event) {
   return event.boot + '/' + std::to_string(event.start) + '/' + std::string{event.get("cause")};
 }
 
+bool is_failed_operation(std::string_view cause_kind) {
+  return cause_kind == "stop_failed" || cause_kind == "resource_rule";
+}
+
 std::string run_key(const TraceEvent& event) {
   return event.boot + '/' + std::string{event.get("run")};
 }

@@ -38,6 +38,8 @@ struct OpNumber {
 [[nodiscard]] bool is_delayed_fault(std::string_view kind);
 /// Of an event of a fencing: ids of causes are unique in one life of a daemon only.
 [[nodiscard]] std::string cause_key(const TraceEvent& event);
+/// Whether that kind of fencing cause is a failed stop, or a failure with `on-fail=fence`.
+[[nodiscard]] bool is_failed_operation(std::string_view cause_kind);
 /// Identifies one run of an agent. The key includes the boot, because a node reuses run numbers after a reboot.
 [[nodiscard]] std::string run_key(const TraceEvent& event);
 /// The end of a stop or a probe that proves that the resource does not run there.

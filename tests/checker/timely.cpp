@@ -138,7 +138,7 @@ class Timely final : public Checker {
     Request request;
     request.raised = now;
     request.key = fmt::format("{}/{}", event.get("target_boot"), event.get("cause_kind"));
-    request.for_a_failure = event.get("cause_kind") == "stop_failed" || event.get("cause_kind") == "resource_rule";
+    request.for_a_failure = is_failed_operation(event.get("cause_kind"));
     request.target = static_cast<NodeNumber>(number(event, "target"));
     request.asked = number(event, "asked");
     const Duration delay = std::chrono::milliseconds{number(event, "delay_ms")};

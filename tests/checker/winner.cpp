@@ -51,7 +51,7 @@ class OneWinner final : public Checker {
     bool follows_failure = false;
     bool excused = false;  ///< exempt regardless of the other node's request
 
-    [[nodiscard]] bool is_for_operation() const { return cause_kind == "stop_failed" || cause_kind == "resource_rule"; }
+    [[nodiscard]] bool is_for_operation() const { return is_failed_operation(cause_kind); }
   };
   struct Request {
     enum class Step : std::uint8_t { none, ordered, done, verified } step = Step::none;
