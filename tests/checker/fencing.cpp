@@ -355,7 +355,7 @@ class Aimed final : public Checker {
       if (left != left_.end()) left->second.while_joining = false;
     }
     if (event.get("step") != "joined") return;
-    joining_.erase(boot);
+    if (event.boot != boot) joining_.erase(boot);  // the boot can see the end first, and leave before its peer does
     if (left == left_.end() || left->second.while_joining) return;
     // A boot that joins alone starts nothing, and its peer cannot know of that join.
     left->second.rejoined.insert(event.node);

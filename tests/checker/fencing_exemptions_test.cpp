@@ -261,10 +261,13 @@ TEST_CASE("fencing exemptions: evidence that does not say that the boot has ende
   const std::string leave = "5 n2/b clean_leave\n";
   const std::string joined =
       "5 n2/b join member=2 member_boot=b step=joined\n5 n1/a join member=2 member_boot=b step=joined\n";
-  const std::string recorded = "@" + joined + against_b("7", "evidence evidence_kind=E5");
+  const std::string evidence = against_b("7", "evidence evidence_kind=E5");
+  const std::string recorded = "@" + joined + evidence;
   check_limit("S8", recorded, hello + leave, leave + hello);
   check_limit("S8", recorded, hello + leave, hello + leave + hello);
   check_limit("S8", recorded, hello + leave, hello + joined + leave);
+  check_limit("S8", hello + "5 @ join member=2 member_boot=b step=joined\n" + leave + joined + evidence, "n2/b",
+              "n1/a");
   check_limit("S8",
               "5 n2/c boot\n6 n1/a join member=2 member_boot=c step=@\n" + loses_b("7") +
                   "8 n1/a evidence evidence_kind=E7 target=2 target_boot=c\n",
