@@ -15,13 +15,15 @@ from .runner import ROOT, expect
 
 PORT = 7701
 # The writer opens its file once, and ends at the first error. It reports each synced record to the lab's host.
+# A record has 32 bytes, so that none spans two blocks. A cut-off node can wait for the second block until it is fenced,
+# and the half record would then spoil the line of the survivor's next one.
 WRITER = f"""
 import fcntl, itertools, os, socket, sys, time
 name = socket.gethostname() + " " + os.urandom(4).hex()
 file = os.open(sys.argv[1], os.O_WRONLY | os.O_APPEND | os.O_CREAT)
 host = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
 for number in itertools.count():
-    record = ("%s %d\\n" % (name, number)).encode()
+    record = ("%s %0*d\\n" % (name, 30 - len(name), number)).encode()
     fcntl.flock(file, fcntl.LOCK_EX)
     os.write(file, record)
     os.fsync(file)
