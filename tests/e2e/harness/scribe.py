@@ -34,6 +34,21 @@ def write(prefix, event):
         print(json.dumps(event), file=out)
 
 
+class Dates:
+    """The host's time for each line. The lines of one step of duetd keep a common time, by which S1b tells which
+    message a refusal is about."""
+
+    def __init__(self):
+        self.steps = {}  # by node: the time of its last line on the machine, and on the host
+
+    def of(self, event):
+        """The time at which the first line of the event's step was read."""
+        node = event.get("node")
+        if node not in self.steps or self.steps[node][0] != event["t"]:
+            self.steps[node] = event["t"], now()
+        return self.steps[node][1]
+
+
 class Power:
     """The QEMU of one machine. A kernel that has crashed counts as running until that one has ended."""
 
@@ -79,6 +94,7 @@ def main():
     settings, prefix = Settings(sys.argv[1], True), sys.argv[2]
     os.nice(-10)
     traced = sampler.Tail(machine.trace_path(settings), whole=True)
+    dates = Dates()
     machines = [Power(settings, spec) for spec in NODES]
     path = pathlib.Path(settings.logs, "resets")
     path.touch()
@@ -89,7 +105,7 @@ def main():
         reset = "".join(resets.lines())
         ended = [power for power in machines if power.is_over() or f"'{power.spec.domain}'" in reset]
         for event in map(json.loads, traced.lines()):
-            write(prefix, {**event, "t": now()})
+            write(prefix, {**event, "t": dates.of(event)})
             for power in machines:
                 power.hear(event)
         for event in (event for power in ended for event in power.end()):
