@@ -32,8 +32,10 @@ GUEST = """<domain type='qemu' xmlns:qemu='http://libvirt.org/schemas/domain/qem
   <devices><controller type='usb' model='none'/><memballoon model='none'/><panic model='isa'/>{devices}</devices>
   {more}
 </domain>"""
-# A boot sector that tells the panic device of a panic, and halts: mov dx,0x505; mov al,1; out dx,al; cli; hlt.
-PANIC = bytes.fromhex("ba0505b001eefaf4").ljust(510, b"\0") + b"\x55\xaa"
+# A boot sector that waits for a key, tells the panic device of a panic, and halts:
+# xor ah,ah; int 0x16; mov dx,0x505; mov al,1; out dx,al; cli; hlt.
+# Without the wait, it can crash again before duet-virtd has verified its start.
+PANIC = bytes.fromhex("30e4cd16ba0505b001eefaf4").ljust(510, b"\0") + b"\x55\xaa"
 FLOPPY = ("<disk type='file' device='floppy'><driver name='qemu' type='raw'/><source file='{}'/><target dev='fda'/>"
           "<readonly/></disk>")
 # Memory that cannot be compressed, so that a migration takes as long as its bandwidth says.
@@ -103,6 +105,13 @@ class QemuLab(HostLab):
         self.virsh("a", "define", path)
         self.virsh("a", "start", name)
 
+    def panic(self, guest):
+        """Crashes a guest that boots from panic.img. Its firmware drops the keys that come too early."""
+        def has_crashed():
+            self.virsh("a", "send-key", guest, "KEY_SPACE", code=None)
+            return self.state(guest) == "crashed (panicked)"
+        self.wait(has_crashed, f"a panic of {guest}")
+
     def state(self, guest, where="a"):
         """Such as "running (booted)"; nothing if it is not known there."""
         return self.virsh(where, "domstate", "--reason", guest, code=None)
@@ -158,11 +167,11 @@ def states():
         lab.ask("off", "plain", 0)
         lab.ask("status", "plain", OFF)
         check(lab.state("plain") == "shut off (destroyed)", lab.state("plain"))
-        lab.wait(lambda: lab.state("panics") == "crashed (panicked)", "a panic")
+        lab.panic("panics")
         lab.ask("status", "panics", OFF)
         lab.ask("reboot", "panics", 0)
-        lab.wait(lambda: lab.state("panics") == "crashed (panicked)", "a second panic")
-        check("crashed), verified; on again" in lab.log().decode(), "what crashed was started again")
+        lab.wait_log(b"crashed), verified; on again")
+        lab.panic("panics")
         lab.ask("off", "panics", 0)
         check(lab.state("panics") == "shut off (destroyed)", lab.state("panics"))
 
@@ -344,6 +353,7 @@ def notices():
         check(listener.next() == (3, "plain"), "switched off")
         print(f"  told after {time.monotonic() - begin:.3f} s, virsh's own time included")
         lab.boot("panics", FLOPPY.format(lab.folder / "panic.img"))
+        lab.panic("panics")
         check(listener.next() == (1, "panics"), "panicked")
         watcher = lab.children_of(lab.host.pid)[1]
         heir, follower = lab.children_of(watcher)
