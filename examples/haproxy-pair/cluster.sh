@@ -17,7 +17,7 @@ map=${map:-server1:Node1;server4:Node4}
 duet stonith create vmfence fence_xvm pcmk_host_map="$map" notice=yes op monitor interval=30s
 duet property set stonith-enabled=true
 duet resource create VIP ocf:heartbeat:IPaddr2 ip="$ip" cidr_netmask="$netmask" op monitor interval=30s \
-    meta tickle-clients=true
+    meta tickle-clients=true --group hagroup
 duet resource create haproxy systemd:haproxy op monitor interval=60s \
-    meta check-url=http://127.0.0.2/alive check-start-period=0s check-kill-after=500ms ready-files=haproxy.cfg
-duet resource group add hagroup VIP haproxy
+    meta check-url=http://127.0.0.2/alive check-start-period=0s check-kill-after=500ms ready-files=haproxy.cfg \
+    --group hagroup

@@ -5,6 +5,7 @@ tutorial, those of pcs 0.9 and those since 0.10."""
 import os
 import re
 import shlex
+import subprocess
 import time
 
 from harness import checkers
@@ -259,3 +260,25 @@ def test_init_tells_of_a_service_that_needs_its_address(c):
 
 
 test_init_tells_of_a_service_that_needs_its_address.fresh = True
+
+
+def test_the_demo_starts_as_typed(c):
+    """The README's command starts the demo for root without sudo. It prints no warning, and no hint that needs sudo."""
+    with open(os.path.join(ROOT, "README.md"), encoding="utf-8") as page:
+        program, *words = re.search(r"(?m)^    (.*demo up)$", page.read())[1].split()
+    expect(program == "tools/demo", f"the README's command begins with {program}")
+    environment = {name: value for name, value in os.environ.items() if not name.startswith("SUDO_")}
+
+    def demo(*arguments):
+        return subprocess.run([program, "--id", f"{c.lab.settings.id}d", *arguments], cwd=ROOT, env=environment,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=900, check=False)
+
+    try:
+        done = demo(*words, "--build", c.build_dir)
+    finally:
+        demo("down")
+    expect(done.returncode == 0 and " says: web" in done.stdout, f"exit {done.returncode}\n{done.stdout}")
+    expect(not re.search(r"(?i)warning|Fix:|sudo", done.stdout), done.stdout)
+
+
+test_the_demo_starts_as_typed.own_lab = True

@@ -42,6 +42,7 @@ class PlayedMachine(unittest.TestCase):
                       mock.patch.object(distribution, "sources_for", return_value=[]),
                       contextlib.redirect_stdout(io.StringIO())):
             self.enterContext(patch)
+        os.environ.pop("SUDO_USER", None)
         self.user = self.enterContext(mock.patch("os.geteuid", return_value=0))
         self.disk = self.enterContext(mock.patch("shutil.disk_usage", return_value=mock.Mock(free=10**12)))()
         self.system = self.enterContext(mock.patch.object(
@@ -72,7 +73,21 @@ class Demo(PlayedMachine):
 
     def test_a_user_is_offered_the_simulation(self):
         self.user.return_value = 1000
-        self.assertRegex(self.refusal(), "need root .*sudo .*tools/demo simulate")
+        self.assertRegex(self.refusal(), "need root .*as root.* sudo .*tools/demo simulate")
+
+    def test_a_hint_has_sudo_unless_root_has_typed_the_command(self):
+        self.assertRegex(prerequisites._how_to_install(["build"]), "^apt-get install")
+        with mock.patch.dict(os.environ, SUDO_USER="someone"):
+            self.assertRegex(prerequisites._how_to_install(["build"]), "^sudo apt-get install")
+        self.user.return_value = 1000
+        self.assertRegex(prerequisites._how_to_install(["build"]), "^sudo apt-get install")
+
+    def test_the_first_pages_need_no_sudo(self):
+        checkout = Path(__file__).parents[2]
+        for page in ("README.md", "CONTRIBUTING.md", "docs/tutorial.md"):
+            self.assertNotRegex((checkout / page).read_text(encoding="utf-8"), r"sudo \w", page)
+        self.assertRegex((checkout / "README.md").read_text(encoding="utf-8"),
+                         r"(?ms)^    tools/demo up$.*^    tools/test$")
 
     def test_a_kernel_without_overlays_or_bridges(self):
         self.program("unshare", 'case "$*" in *overlay*|*bridge*) exit 32;; esac')
@@ -95,7 +110,7 @@ class Demo(PlayedMachine):
         with open(self.top / prerequisites._FILES_THAT_FIND[0], "a", encoding="utf-8") as searches:
             searches.write("find_package(Absent REQUIRED)\npkg_check_modules(GONE REQUIRED libgone>=2)\n"
                            "find_library(LOST NAMES lost REQUIRED)\nfind_library(OPTIONAL NAMES optional)\n")
-        self.assertIn("does not find: Absent, libgone>=2, lost Fix: sudo apt-get install", self.refusal("mmdebstrap"))
+        self.assertIn("does not find: Absent, libgone>=2, lost Fix: apt-get install", self.refusal("mmdebstrap"))
 
     def test_a_package_that_the_nodes_cannot_have(self):
         self.program("apt-get", '[ "$1" != download ]')

@@ -40,7 +40,7 @@ constexpr std::string_view conclusion = R"(
 The simulation is over. Its checkers examined every event and found no
 violation: the group never ran on both nodes.
 
-To run real nodes, on a machine where you are root: sudo tools/demo up
+To run real nodes, on a machine where you are root: tools/demo up
 )";
 
 const std::array<Scene, 8> scenes{{

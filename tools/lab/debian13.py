@@ -8,7 +8,7 @@ from pathlib import Path
 
 from . import debs, rootfs
 from .build import ROOT
-from .settings import LabError
+from .settings import LabError, as_root
 
 BUILD = Path(ROOT, "build/debian13")  # appears as the checkout's `build` in the Debian 13 root
 
@@ -37,5 +37,5 @@ def packages() -> debs.Packages:
     """The packages that `tools/package --build build` has made in the Debian 13 root."""
     files = debs.found_in(str(BUILD / "packages"))
     if not files:
-        raise LabError("the packages for Debian 13 are not built; `sudo tools/test debian13` builds them")
+        raise LabError(f"the packages for Debian 13 are not built; `{as_root('tools/test debian13')}` builds them")
     return debs.Packages(files, hashlib.sha256(Path(files["duet"]).read_bytes()).hexdigest())

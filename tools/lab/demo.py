@@ -10,7 +10,7 @@ from typing import Iterator
 
 from . import build, example, fencehost, packages, prerequisites, procs, rootfs, simulated, web
 from .lab import Lab, LabError, Progress
-from .settings import VIP
+from .settings import VIP, as_root
 
 URL = f"http://{VIP}/"
 _NO_NODES = "the demo's nodes cannot run on this machine"
@@ -96,7 +96,7 @@ def up(lab, build_dir, two_hosts=False, stock=False):
            two_hosts=two_hosts, stock=stock)
     if stock:
         print("server1 and server4 are up, and have the key of their fence host.\n"
-              "Next: tools/demo exec server4 -- duet token")
+              "Next: " + as_root("tools/demo exec server4 -- duet token"))
         return 0
     with progress.step("corosync: both members"):
         lab.wait_corosync(120 if lab.settings.vm else 40)
@@ -118,7 +118,7 @@ def up(lab, build_dir, two_hosts=False, stock=False):
                 progress.say("  server1# " + line[2:] if line.startswith("+ ") else "  " + line)
         if done.returncode != 0:
             raise LabError(f"cluster.sh ended with {done.returncode}")
-        # A quick haproxy may have begun on server4, which had fewer resources, before the group was made.
+        # The group may have begun on server4, which had fewer resources.
         procs.wait_until(lambda: "haproxy)" in status(server1) and "Started" in status(server1), 20, "status", 0.2)
         server1.run(["duet", "resource", "move", "hagroup", "server1", "--wait=30"], check=False, timeout=60)
     with progress.step(f"first page from {URL}"):
@@ -127,11 +127,15 @@ def up(lab, build_dir, two_hosts=False, stock=False):
             procs.wait_until(lambda: "Health: OK" in status(server1), 10, "haproxy's check has passed", 0.1)
     print(status(server1))
     print(f"{URL} says: {page}")
-    print("\nThe address lives in a network namespace; ask it with:  "
-          f"sudo nsenter --net=/run/netns/{lab.settings.netns} curl {URL}")
+    print("\nThe address lives in a network namespace; ask it with:  " + _curl(lab))
     print_pages(lab)
-    print("Next: tools/demo crash server1, tools/demo status, tools/demo exec server4 -- duet status, tools/demo down")
+    steps = ("crash server1", "status", "exec server4 -- duet status", "down")
+    print("Next: " + ", ".join(as_root(f"tools/demo {step}") for step in steps))
     return 0
+
+
+def _curl(lab: Lab) -> str:
+    return as_root(f"nsenter --net=/run/netns/{lab.settings.netns} curl {URL}")
 
 
 def print_pages(lab):
@@ -185,7 +189,7 @@ def do_status(lab, _):
 def do_url(lab, _):
     """`url`"""
     print(URL)
-    print(f"nsenter --net=/run/netns/{lab.settings.netns} curl {URL}")
+    print(_curl(lab))
     print_pages(lab)
     return 0
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from . import procs
 from .build import ROOT
-from .settings import LabError
+from .settings import LabError, as_root
 
 PREFIXES = Path(ROOT, "build/old-tools")
 # Each entry gets its own prefix, because curl brings the headers of an OpenSSL that is older than RHEL 9's.
@@ -51,7 +51,7 @@ def ensure() -> None:
         if not shutil.which("micromamba"):
             raise LabError("the old libraries come from conda-forge, and micromamba is not on the PATH. Install that "
                            "single program as the Mamba project's manual describes, then run this again. Or test only "
-                           'the RPMs: sudo tools/test portability --only "RPMs on real nodes"')
+                           "the RPMs: " + as_root('tools/test portability --only "RPMs on real nodes"'))
         shutil.rmtree(prefix, ignore_errors=True)
         procs.run(["micromamba", "create", "--yes", "--quiet", "--prefix", str(prefix), "--channel", "conda-forge",
                    *packages], timeout=900)

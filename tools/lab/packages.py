@@ -79,5 +79,5 @@ def install(*sections, tell=lambda text: None):
 def check_machine():
     """Refuses what the lab was not made for, in words that say what is needed."""
     if os.geteuid() != 0:
-        raise LabError("needs root: sudo")
+        raise LabError("the nodes need root: run the command as root, for example with sudo")
     distribution.of_machine()

@@ -18,7 +18,7 @@ from typing import Callable, Mapping, NamedTuple, Sequence
 
 from . import distribution, overlay, packages, procs, rootfs
 from .build import ROOT
-from .settings import CACHE, DATA, LabError
+from .settings import CACHE, DATA, LabError, as_root
 
 BUILD_PACKAGES = ("build", "presets")  # sections of tools/packages.txt
 # The space that is needed, in MB: about twice the measured sizes, for downloads and temporary files.
@@ -45,7 +45,7 @@ def describe(lacks: Sequence[Lack]) -> str:
         lines += [textwrap.fill(" ".join(lack.what.split()), 100, initial_indent="  - ", subsequent_indent="    ",
                                 max_lines=6, break_on_hyphens=False) for lack in lacks if lack.remedy == remedy]
         # A command stays one command when it is copied.
-        joint = " \\\n      " if remedy.startswith("sudo ") else "\n      "
+        joint = " \\\n      " if remedy.startswith(("sudo ", "apt-get ")) else "\n      "
         lines.append("    Fix: " + joint.join(textwrap.wrap(remedy, 88, break_on_hyphens=False)))
     return "\n".join(lines)
 
@@ -93,7 +93,7 @@ def for_nodes(recipe: str) -> list[Lack]:
     if lacks:
         return lacks
     if os.geteuid() != 0:
-        return [Lack("the nodes need root", "run the command with sudo")]
+        return [Lack("the nodes need root", "run the command as root, for example with sudo")]
     root = 0 if os.path.isdir(rootfs.root_path(recipe)) else _NODE_ROOT_MB
     return (namespaces() or _mounts() + _network()) + _cgroups() + _space({CACHE: root, DATA: _LAB_MB})
 
@@ -206,7 +206,7 @@ def _node_packages(recipe: str) -> list[Lack]:
 
 def _how_to_install(sections: Sequence[str]) -> str:
     if distribution.suite() and (absent := packages.missing(packages.load(*sections))):
-        return f"sudo apt-get install --no-install-recommends {' '.join(absent)}"
+        return as_root(f"apt-get install --no-install-recommends {' '.join(absent)}")
     return f"install them; tools/packages.txt has Debian's names, in the sections {' and '.join(sections)}"
 
 

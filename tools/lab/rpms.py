@@ -14,7 +14,7 @@ from pathlib import Path
 
 from . import procs
 from .build import ROOT, package_folder
-from .settings import LabError
+from .settings import LabError, as_root
 
 SPEC = Path(ROOT, "rpm/duet.spec")
 
@@ -36,7 +36,7 @@ def _rpmbuild(top: Path, *words: str) -> list[str]:
 def check_dependencies() -> None:
     """Raises LabError with the command that installs what the build lacks."""
     if not shutil.which("rpmbuild"):
-        raise LabError("rpmbuild is missing: sudo " + ("dnf install rpm-build" if is_native() else "apt install rpm"))
+        raise LabError("rpmbuild is missing: " + as_root("dnf install rpm-build" if is_native() else "apt install rpm"))
     if not is_native():
         return
     needed = procs.run(["rpmspec", "--query", "--buildrequires", str(SPEC)]).stdout.splitlines()
@@ -44,7 +44,7 @@ def check_dependencies() -> None:
                if procs.run(["rpm", "--query", "--whatprovides", line.split()[0]], check=False).returncode != 0]
     if missing:
         raise LabError(f"the build needs {', '.join(missing)}. Enable the repositories that docs/rhel.md names, then: "
-                       f"sudo dnf builddep {os.path.relpath(SPEC)}")
+                       + as_root(f"dnf builddep {os.path.relpath(SPEC)}"))
 
 
 def compile_plain(tell: Callable[[str], None]) -> str:

@@ -37,6 +37,11 @@ NODES = (
 )
 
 
+def as_root(command: str) -> str:
+    """The command as this user must type it. Root's own shell needs no sudo, and its machine may have none."""
+    return command if os.geteuid() == 0 and "SUDO_USER" not in os.environ else f"sudo {command}"
+
+
 class LabError(Exception):
     """A step of the lab failed; the text is for the person who called it."""
 
