@@ -1,13 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """The command line of tests/e2e/run."""
 
+import contextlib
+import io
 import signal
 import subprocess
 import sys
+import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from harness import runner
+from suite import command, real_nodes, run
 
 # This program runs one test in a mock lab. SIGTERM arrives during the test, and again during the cleanup.
 TERMINATED = """
@@ -44,6 +49,33 @@ runner.discover = lambda *_: [("test_file", "test_one", test)]
 runner.command_line()
 """
 
+# This program runs tests in a mock lab, which remembers the tests that have used it.
+ORDER = """
+from unittest import mock
+from harness import runner
+
+used, tries = [], []
+
+def tidy(_):
+    used.append(1)
+
+def needs_a_fresh_lab(_):
+    runner.expect(not used, "left over")
+
+def unsteady(_):
+    tries.append(1)
+    runner.expect(len(tries) > 1, "bad luck")
+
+def wrong(_):
+    runner.expect(False, "always")
+
+runner.Cluster = lambda *_: mock.Mock(fresh=lambda _: used.clear(), turn_into=lambda _: False, two_hosts=False)
+runner.checkers = mock.Mock()
+runner.keep_logs = lambda _, name: name
+runner.discover = lambda *_: [("file", test.__name__, test) for test in (tidy, needs_a_fresh_lab, unsteady, wrong)]
+runner.command_line()
+"""
+
 
 def python(*arguments):
     return subprocess.run([sys.executable, "-B", *arguments], capture_output=True, text=True, timeout=300, check=False)
@@ -69,6 +101,24 @@ class CommandLine(unittest.TestCase):
         done = python("-c", FAILED_TWICE)
         self.assertRegex(done.stdout, r"FAIL .*\n +the node did not boot\n +the setting was not restored\n")
         self.assertIn("0 passed, 1 failed", done.stdout)
+
+    def test_a_failed_test_is_tried_again_and_the_summary_has_the_outcome(self):
+        printed = io.StringIO()
+        with tempfile.TemporaryDirectory() as logs, mock.patch.object(command, "LOGS", logs), \
+                contextlib.redirect_stdout(io.StringIO()):
+            count = real_nodes._run_file("order", [sys.executable, "-B", "-c", ORDER], 300)
+        with contextlib.redirect_stdout(printed):
+            run._print_failures({"end to end": count})
+        self.assertEqual((count.passed, count.failed), (1, 3))
+        self.assertRegex(printed.getvalue(),
+                         r"file.needs_a_fresh_lab \(passed on a fresh lab; it may depend on the tests .*left over.*\n"
+                         r" +file.unsteady \(passed on a fresh lab; .* by chance\).*bad luck.*\n"
+                         r" +file.wrong \(failed again on a fresh lab\).*always")
+
+    def test_a_lab_that_is_kept_stays_as_the_failure_left_it(self):
+        done = python("-c", ORDER, "--keep")
+        self.assertIn("FAIL  file.needs_a_fresh_lab", done.stdout)
+        self.assertNotIn("again", done.stdout.lower())
 
     def test_sigterm_takes_the_lab_down(self):
         done = python("-c", TERMINATED)

@@ -14,10 +14,10 @@ from unittest import mock
 from harness import runner
 from lab import released
 from lab.prerequisites import Lack
-from suite import changed, command, machine, modes, parts, passes, run
+from suite import changed, command, inputs, machine, modes, parts, passes, real_nodes, run
 
 ROOT = Path(command.ROOT)
-NO_PASSES = mock.Mock(run=lambda name, tests, file="": tests())
+NO_PASSES = mock.Mock(run=lambda name, tests, *_: tests())
 
 
 def names(mode):
@@ -51,6 +51,32 @@ class Modes(unittest.TestCase):
         # The release mode tests the RPMs among its end-to-end tests.
         self.assertEqual(others - set(names("release")), {modes.PRODUCT, "RPMs on real nodes"})
 
+    def release(self, failing=""):
+        """The parts of `release` that run if the part `failing` fails, in their order, and the results."""
+        ran, results = [], {}
+
+        def stand_in(part):
+            return part._replace(run=lambda: ran.append(part.name) or parts.Count(1, int(part.name == failing)))
+
+        stages = [stage.with_rows(lambda row: list(map(stand_in, row)))
+                  for stage in modes.MODES["release"].stages(NO_PASSES)]
+        with contextlib.redirect_stdout(io.StringIO()), mock.patch.object(command, "end_all"):
+            run._run_stages(stages, NO_PASSES, results, {})
+        return ran, results
+
+    def test_a_release_begins_with_fresh_seeds_and_ends_if_they_fail(self):
+        ran, results = self.release("fresh seeds")
+        self.assertEqual(ran, [modes.SIMULATOR, "fresh seeds", *(f"campaign of {name}" for name in modes.CAMPAIGNS)])
+        self.assertIn("not run, because of fresh seeds", results["the rest"].causes[0])
+
+    def test_other_distributions_come_last_and_only_if_nothing_has_failed(self):
+        others = {*names("debian13"), *names("portability"), "build file by file"} - {
+            *names("full"), modes.PRODUCT, "RPMs on real nodes"}
+        everything = self.release()[0]
+        self.assertEqual(sorted(everything), sorted(set(names("release"))))
+        self.assertEqual(set(everything[-len(others):]), others)
+        self.assertEqual(set(self.release("unit")[0]), set(everything) - others)
+
     def test_the_release_preset_keeps_the_warning_option_of_the_suite(self):
         # tools/package configures build/release again. A reset of the option would recompile the tested build.
         presets = json.loads((ROOT / "CMakePresets.json").read_text(encoding="utf-8"))["configurePresets"]
@@ -63,7 +89,8 @@ class Modes(unittest.TestCase):
 
     def test_each_end_to_end_test_has_its_mode(self):
         self.all_tests = set(runner.discover(long=True))
-        self.assertEqual(self.end_to_end_tests("release"), self.all_tests)
+        on_demand = {test for test in self.all_tests if getattr(test[2], "on_demand", False)}
+        self.assertEqual(self.end_to_end_tests("release"), self.all_tests - on_demand)
         emulated = {test for test in self.all_tests if getattr(test[2], "vm", False)}
         long = {test for test in self.all_tests if getattr(test[2], "long", False)}
         other_builds = {test for test in self.all_tests if test[0] in ("test_92_upgrade", "test_96_debian13")}
@@ -83,7 +110,8 @@ class Modes(unittest.TestCase):
 
     def test_single_parts_come_with_what_they_need(self):
         stages = modes.MODES["full"].stages(NO_PASSES)
-        chosen = [part.name for stage in modes.only(stages, ["mutants", "unit"]) for row in stage for part in row]
+        chosen = [part.name for stage in modes.only(stages, ["mutants", "unit"])
+                  for part in (*stage.parts, *stage.beside)]
         self.assertEqual(chosen, ["build", "unit", "sanitizer build", "mutants"])
         self.assertRaisesRegex(modes.LabError, "no part 'mutant'.* mutants", modes.only, stages, ["mutant"])
 
@@ -174,12 +202,14 @@ class RememberedPasses(unittest.TestCase):
 
     def what_runs(self, recalls=True, failing=(), meanwhile=lambda: None):
         ran, remembered = [], passes.Passes(self.root, recalls)
-        for name, file in (("unit", ""), ("a", "test_a"), ("b", "test_b"), ("c", "test_c")):
+        for name in ("unit", "a", "b", "c"):
+            reads = ["*.cpp", "build/unit"] if name == "unit" else real_nodes.file_reads(f"test_{name}", "release")
+
             def tests(name=name):
                 ran.append(name)
                 meanwhile()
                 return parts.Count(7, int(name in failing))
-            self.assertEqual(remembered.run(name, tests, file).passed, 7)
+            self.assertEqual(remembered.run(name, tests, reads).passed, 7)
         return ran
 
     def test_only_what_has_not_passed_runs_again(self):
@@ -204,14 +234,89 @@ class RememberedPasses(unittest.TestCase):
         (self.root / "tests/e2e/test_a.py").write_text("changed")
         self.assertEqual(self.what_runs(), ["a", "c"])
 
+    def test_a_changed_program_repeats_its_tests(self):
+        program = self.root / "build/unit/folder/program"
+        program.parent.mkdir(parents=True)
+        program.touch(0o755)
+        self.what_runs()
+        program.with_name("log").write_text("no program")
+        self.assertEqual(self.what_runs(), [])
+        program.write_text("changed")
+        self.assertEqual(self.what_runs(), ["unit"])
+
+    def test_a_changed_page_repeats_the_tests_that_can_read_it(self):
+        (self.root / "docs").mkdir()
+        (self.root / "tests/e2e/test_a.py").write_text('open(os.path.join(ROOT, "docs", "install.md"))')
+        (self.root / "tests/e2e/test_b.py").write_text('open(f"docs/{name}.md")')
+        self.what_runs()
+        for page, repeated in (("docs/install.md", ["a", "b", "c"]), ("docs/fencing.md", ["b"])):
+            (self.root / page).write_text("changed")
+            self.assertEqual(self.what_runs(), repeated)
+
+    def test_a_build_is_repeated_when_its_result_is_gone(self):
+        result = self.root / "build/result"
+        build = mock.Mock(side_effect=lambda: result.mkdir(parents=True) or parts.Count(1))
+        for calls in (1, 2):
+            for _ in range(2):
+                passes.Passes(self.root, True).run("build", build, ["*.cpp"], "build/result")
+            self.assertEqual(build.call_count, calls)
+            result.rmdir()
+
     def test_a_part_with_skips_runs_again(self):
-        passes.Passes(self.root, True).run("unit", lambda: parts.Count(7, skipped=["needs root"]))
+        passes.Passes(self.root, True).run("unit", lambda: parts.Count(7, skipped=["needs root"]), ["*.cpp"])
         self.assertIn("unit", self.what_runs())
 
     def test_a_pass_during_an_edit_does_not_count(self):
         self.what_runs(meanwhile=lambda: (self.root / "main.cpp").write_text("changed"))
         (self.root / "main.cpp").write_text("")
         self.assertEqual(len(self.what_runs()), 4)
+
+
+class InputsOfThisCheckout(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        checkout = passes._checkout(ROOT)
+        if checkout is None:
+            raise unittest.SkipTest("no git checkout, so no pass is recorded")
+        reads = {part.name: part.reads for stage in modes.MODES["release"].stages(NO_PASSES)
+                 for part in (*stage.parts, *stage.beside) if part.reads}
+        cls.files = {"test_05_newcomer", "test_40_power", "test_88_automation", "test_92_packages", "test_95_readme"}
+        reads |= {file: real_nodes.file_reads(file, "release") for file in cls.files}
+        cls.inputs = {name: inputs.files(ROOT, checkout, patterns) for name, patterns in reads.items()}
+        cls.simulated = {name for name, patterns in reads.items() if "build/gate/tests/sim/duet-sim" in patterns}
+
+    def voided_by(self, path):
+        self.assertTrue((ROOT / path).is_file(), path)
+        return {name for name, found in self.inputs.items() if path in found}
+
+    def test_what_voids_end_to_end_passes(self):
+        for path, voided in {"cli/main.cpp": self.files, "systemd/duetd.service": self.files,
+                             "debian/duet.postinst": self.files, "examples/haproxy-pair/cluster.sh": self.files,
+                             "tools/lab/node.py": self.files, "tests/e2e/harness/cluster.py": self.files,
+                             "tests/e2e/agents/Puppet": self.files, "tools/packages.txt": self.files,
+                             "tools/suite/real_nodes.py": self.files,
+                             "docs/fencing.md": {"test_92_packages"}, "docs/man/duet.8.scd": {"test_92_packages"},
+                             "tests/e2e/manifest.txt": {"test_92_packages"},
+                             "docs/install.md": {"test_92_packages", "test_05_newcomer"},
+                             "docs/tutorial.md": {"test_92_packages", "test_95_readme"},
+                             "examples/ansible/README.md": {"test_92_packages", "test_88_automation"},
+                             "tools/demo": {"test_05_newcomer", "test_95_readme"},
+                             "tests/golden/cli/cluster/setup.txt": {"test_05_newcomer"},
+                             "tests/e2e/test_40_power.py": {"test_40_power"},
+                             "tests/unit/cli/schema_test.cpp": set(), "tools/suite/lint.py": set()}.items():
+            self.assertEqual(self.voided_by(path) & self.files, voided, path)
+
+    def test_the_simulator_depends_neither_on_the_command_line_nor_on_real_nodes(self):
+        simulated = self.simulated - {"mutants"} | {"simulator"}  # unit tests find some mutants
+        self.assertLessEqual({"fresh seeds", "campaign of storms", "fixed seeds", "each fault"}, simulated)
+        for path in ("cli/main.cpp", "tests/e2e/test_40_power.py", "docs/fencing.md"):
+            self.assertEqual(self.voided_by(path) & simulated, set(), path)
+        self.assertIn("simulator", self.voided_by("docs/tutorial.md"))
+
+    def test_other_compilers_depend_on_the_sources(self):
+        builds = {modes.DEBIAN_13_BUILD, "build with the tools of RHEL 9", "build with fmt 11", "build file by file"}
+        self.assertLessEqual(builds, self.voided_by("proto/state.proto"))
+        self.assertEqual(builds & self.voided_by("tests/e2e/test_40_power.py"), set())
 
 
 class Changed(unittest.TestCase):
@@ -278,10 +383,10 @@ class Skipping(unittest.TestCase):
         self.ran, printed = [], io.StringIO()
 
         def stand_in(part):
-            return part._replace(run=lambda: self.ran.append(part.name) or parts.Count(1), remembered=False)
+            return part._replace(run=lambda: self.ran.append(part.name) or parts.Count(1), reads=())
 
         gate = modes.MODES["gate"]
-        stages = [modes.Stage(*(list(map(stand_in, row)) for row in stage)) for stage in gate.stages(NO_PASSES)]
+        stages = [stage.with_rows(lambda row: list(map(stand_in, row))) for stage in gate.stages(NO_PASSES)]
         with (mock.patch.dict(modes.MODES, gate=gate._replace(stages=lambda _: stages)),
               mock.patch.object(machine, "prepare", return_value=lacks), mock.patch.object(run, "Passes"),
               mock.patch.multiple(command, end_all=mock.Mock(), LOGS=self.enterContext(tempfile.TemporaryDirectory())),

@@ -57,6 +57,6 @@ def with_skips(stages: Sequence[Stage], lacks: Mapping[str, Sequence[Lack]]) -> 
         if not lacks.get(part.uses):
             return part
         reason = textwrap.shorten(lacks[part.uses][0].what, 100)
-        return part._replace(needs=(), remembered=False, run=lambda: Count(skipped=[reason] * part.size()))
+        return part._replace(needs=(), reads=(), run=lambda: Count(skipped=[reason] * part.size()))
 
-    return [Stage(*([adapted(part) for part in row] for row in stage)) for stage in stages]
+    return [stage.with_rows(lambda row: [adapted(part) for part in row]) for stage in stages]

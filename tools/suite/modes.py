@@ -7,9 +7,9 @@ from pathlib import Path
 from typing import Callable, NamedTuple, Sequence
 
 from lab import old_tools, released
-from lab.settings import LabError
+from lab.settings import LabError, as_root
 
-from . import changed, lint, parts, real_nodes
+from . import changed, inputs, lint, parts, real_nodes
 from .command import ROOT, say
 from .parts import Count
 from .passes import Passes
@@ -32,6 +32,7 @@ GATE_LABS = 2  # parallel labs in the gate, one per core; with more labs, end-to
 BUILD = "build"
 PRODUCT = "build of the programs"
 TESTS = "build of the tests"
+SIMULATOR = "build of the simulator"
 DEBIAN_13_BUILD = "build on Debian 13"
 NODE_ROOT = "nodes' file system"  # also supplies corosync for the integration tests
 # What a machine may be unable to run.
@@ -39,13 +40,14 @@ NODES, LINTERS, SCRIPTS = "real nodes", "linters", "tests of the tree and the to
 
 
 class Part(NamedTuple):
-    """Tests that are counted and timed together; it runs only if the parts in `needs` have passed. The pass of a part
-    that is `remembered` can stand in for a later run (passes.py). On a machine that cannot run what the part `uses`,
-    its size() tests are skipped."""
+    """Tests that are counted and timed together; it runs only if the parts in `needs` have passed. If a part declares
+    what it `reads` (inputs.py), its pass can stand in for a later run while the path that it `leaves` exists. On a
+    machine that cannot run what the part `uses`, its size() tests are skipped."""
     name: str
     needs: Sequence[str]
     run: Callable[[], Count]
-    remembered: bool = False
+    reads: Sequence[str] = ()
+    leaves: str = ""
     uses: str = ""
     size: Callable[[], int] = lambda: 1
 
@@ -53,9 +55,15 @@ class Part(NamedTuple):
 class Stage(NamedTuple):
     """Two rows of parts that run at the same time. Tests of real nodes mostly wait, so CPU-bound parts run
     `beside` them, on the processor time that they leave. One of `parts` can need one of `beside`, and then waits for
-    it. Cores idle at the end of a stage, so there are few stages."""
+    it. Cores idle at the end of a stage, so there are few stages. The run ends after a `decisive` stage if anything has
+    failed so far."""
     parts: Sequence[Part]
     beside: Sequence[Part] = ()
+    decisive: bool = False
+
+    def with_rows(self, change: Callable[[Sequence[Part]], Sequence[Part]]) -> "Stage":
+        """The same stage, with change() applied to each row."""
+        return self._replace(parts=change(self.parts), beside=change(self.beside))
 
 
 class Mode(NamedTuple):
@@ -75,7 +83,7 @@ def only(stages: Sequence[Stage], names: Sequence[str]) -> list[Stage]:
     chosen = list(names)
     for name in chosen:
         chosen.extend(known[name].needs)
-    return [Stage(*([part for part in row if part.name in chosen] for row in stage)) for stage in stages]
+    return [stage.with_rows(lambda row: [part for part in row if part.name in chosen]) for stage in stages]
 
 
 def _build(name: str, preset: str, targets: Sequence[str] = (), options: Sequence[str] = ()) -> Part:
@@ -87,8 +95,24 @@ def _ctest(name: str, needs: Sequence[str], arguments: Sequence[str], preset: st
     return Part(name, needs, partial(parts.ctest, name, folder, arguments, str(os.cpu_count() or 2), 1800))
 
 
-def _remembered(*slow: Part) -> list[Part]:
-    return [part._replace(remembered=True) for part in slow]
+def _reading(reads: Sequence[str], *slow: Part) -> list[Part]:
+    return [part._replace(reads=reads) for part in slow]
+
+
+def _built(preset: str, *paths: str) -> tuple[str, ...]:
+    return tuple(f"build/{preset}/{path}" for path in paths)
+
+
+def _unit_reads(preset: str) -> tuple[str, ...]:
+    # Some unit tests read the product's sources and its manual pages.
+    folders = ("tests/unit", "tests/checker", "tests/fuzz", "tests/releases")
+    return (*inputs.PRODUCT, "docs/man/*", *_built(preset, *folders), *(f"{folder}/*" for folder in folders),
+            "tests/CMakeLists.txt", "tests/golden/*")
+
+
+def _integration_reads(preset: str) -> tuple[str, ...]:
+    return (*inputs.PRODUCT, *_built(preset, "tests/integration"), "tests/CMakeLists.txt", "tests/integration/*",
+            "tests/e2e/agents/*")
 
 
 def _end_to_end(passes: Passes, name: str, needs: Sequence[str], preset: str, part: str, labs: int = 1) -> Part:
@@ -101,14 +125,19 @@ def _seeds(last: int, name: str = "fixed seeds", options: Sequence[str] = ("--ca
 
 
 def _fresh_seeds(seconds: int) -> Part:
-    return Part("fresh seeds", (BUILD,), partial(parts.fresh_seeds, seconds, FULL_SEEDS))
+    return Part("fresh seeds", (SIMULATOR,), partial(parts.fresh_seeds, seconds, FULL_SEEDS))
 
 
 def _campaign(name: str, family: list[str], seconds: int) -> Part:
-    return Part(name, (BUILD,), partial(parts.campaign, name, family, seconds))
+    return Part(name, (SIMULATOR,), partial(parts.campaign, name, family, seconds))
 
 
+_DUET_SIM = "tests/sim/duet-sim"
+_SIMULATOR_SOURCES = ("CMake*", "cmake/*", "core/*", "proto/*", "tests/CMakeLists.txt", "tests/checker/*",
+                      "tests/plancheck/*", "tests/sim/*")
+_PACKAGED = (*inputs.PRODUCT, *inputs.PAGES, "tools/package")
 _ALL = _build(BUILD, "gate")
+_ONLY_THE_SIMULATOR = _build(SIMULATOR, "gate", ["duet-sim"])
 _PRODUCT = _build(PRODUCT, "gate", ["duet_product", "duet-check"])
 # duet-check reads all traces of a lab after each test, which is slow without optimisation. tools/package
 # turns the tests off in the same folder.
@@ -116,9 +145,12 @@ _RELEASE = _build("release build", "release", ["duet_product", "duet-sim", "duet
                   ["-DDUET_WARNINGS_AS_ERRORS=ON", "-DBUILD_TESTING=ON"])
 _BUILDS = (BUILD, _RELEASE.name)  # the nodes get the release build, and the test of the tutorial the quick one
 _NODE_ROOT = Part(NODE_ROOT, (), parts.node_root, uses=NODES)
-_UNIT, _SIMULATOR, _INTEGRATION = _remembered(_ctest("unit", (BUILD,), ["-L", "unit"]),
-                                              _ctest("simulator", (BUILD,), ["-L", "sim"]),
-                                              _ctest("integration", (BUILD, NODE_ROOT), ["-L", "integration"]))
+_UNIT = _ctest("unit", (BUILD,), ["-L", "unit"])._replace(reads=_unit_reads("gate"))
+_SIMULATOR = _ctest("simulator", (BUILD,), ["-L", "sim"])._replace(reads=(
+    *_built("gate", "tests/sim", "tests/tour"), *_SIMULATOR_SOURCES, "tests/scenario/*",
+    "tests/tour/*", "tools/lab/simulated.py"))
+_INTEGRATION = _ctest("integration", (BUILD, NODE_ROOT), ["-L", "integration"])._replace(
+    reads=_integration_reads("gate"))
 _STYLE_TESTS = r"^(arch\.format|tools\.lint)$"
 _RULES = _ctest("tree rules and tools", (BUILD,),
                 ["-LE", "unit|sim|integration", "-E", _STYLE_TESTS])._replace(uses=SCRIPTS)
@@ -126,23 +158,31 @@ _LINT = [Part("linters", (BUILD,), partial(parts.linters, lint.check), uses=LINT
          _ctest("formatter", (BUILD,), ["-R", _STYLE_TESTS])._replace(uses=LINTERS)]
 _ANALYSIS = [Part("path analysis", (BUILD,), partial(parts.linters, lint.analyze), uses=LINTERS)]
 _RELEASES = [Part(f"packages of {release.version}", (), partial(parts.release_packages, release))
-             for release in released.RELEASES]
+             for release in released.RUN]
 
 
-def _in_debian13(name: str, needs: Sequence[str], *commands: str) -> Part:
-    return Part(name, needs, partial(parts.in_debian13, name, "; ".join(commands)))
+def _in_debian13(name: str, needs: Sequence[str], reads: Sequence[str], *commands: str) -> Part:
+    return Part(name, needs, partial(parts.in_debian13, name, "; ".join(commands)),
+                (*reads, "tools/lab/debian13.py"), "build/debian13/packages")
+
+
+def _old_tools_build(name: str, toolset: old_tools.Toolset) -> Part:
+    return Part(name, (), partial(parts.old_tools_build, name, toolset), (*inputs.PRODUCT, "tools/lab/old_tools.py"),
+                str(toolset.build / "cli/duet"))
 
 
 _DEBIAN_13_BUILD = _in_debian13(
-    DEBIAN_13_BUILD, (), "cmake -B build -U BUILD_TESTING", "cmake --build build", "tools/package --build build",
+    DEBIAN_13_BUILD, (), (*_PACKAGED, "tests/*.[ch]pp", "tests/*CMakeLists.txt", "tests/releases/*"),
+    "cmake -B build -U BUILD_TESTING", "cmake --build build", "tools/package --build build",
     "cmake --install build", "duet --version", "systemd-analyze verify duetd.service",
     "cmake -B build -D BUILD_TESTING=ON", "cmake --build build --target duet_unit_tests")
-_DEBIAN_13_UNIT = _in_debian13("unit on Debian 13", (DEBIAN_13_BUILD,),
+_DEBIAN_13_UNIT = _in_debian13("unit on Debian 13", (DEBIAN_13_BUILD,), _unit_reads("debian13"),
                                "DUET_TEST_STRICT=1 ctest --test-dir build -j 2 -L unit --output-on-failure")
-_RHEL_9_BUILD = "build with the tools of RHEL 9"
-_OLD_TOOLS = [Part(_RHEL_9_BUILD, (), partial(parts.old_tools_build, _RHEL_9_BUILD, old_tools.RHEL_9)),
-              Part("RPMs of that build", (_RHEL_9_BUILD,), parts.old_tools_rpms),
-              Part("build with fmt 11", (), partial(parts.old_tools_build, "build with fmt 11", old_tools.FMT_11))]
+_RHEL_9_BUILD = _old_tools_build("build with the tools of RHEL 9", old_tools.RHEL_9)
+_OLD_TOOLS = [_RHEL_9_BUILD,
+              Part("RPMs of that build", (_RHEL_9_BUILD.name,), parts.old_tools_rpms,
+                   (*_PACKAGED, "tools/lab/old_tools.py")),
+              _old_tools_build("build with fmt 11", old_tools.FMT_11)]
 
 
 def _gate(passes: Passes) -> list[Stage]:
@@ -158,22 +198,26 @@ def _gate(passes: Passes) -> list[Stage]:
 def _full(passes: Passes) -> list[Stage]:
     sanitized = "sanitizer build"
     waiting = [_end_to_end(passes, "end to end alone", _BUILDS, "release", "alone"),
-               *_remembered(Part("soak", _BUILDS, partial(real_nodes.soak, "release"), uses=NODES)),
+               Part("soak", _BUILDS, partial(real_nodes.soak, "release"),
+                    (*real_nodes.reads("release"), "tools/soak*"), uses=NODES),
                _INTEGRATION]
-    simulated = _remembered(Part("each fault", (BUILD,), partial(parts.enumerated, "each fault", 1)),
-                            Part("pairs of faults", (BUILD,), partial(parts.enumerated, "pairs of faults", 2, PAIRS)),
-                            _seeds(FULL_SEEDS),
-                            _seeds(FULL_SEEDS, "fixed clone seeds", ["--clones"]),
-                            Part("simulator with sanitizers", (_RELEASE.name, sanitized),
-                                 partial(parts.sanitized_seeds, SANITIZED_SEEDS, SANITIZED_STORMS)))
+    simulated = [*_reading(_built("gate", _DUET_SIM),
+                           Part("each fault", (BUILD,), partial(parts.enumerated, "each fault", 1)),
+                           Part("pairs of faults", (BUILD,), partial(parts.enumerated, "pairs of faults", 2, PAIRS)),
+                           _seeds(FULL_SEEDS),
+                           _seeds(FULL_SEEDS, "fixed clone seeds", ["--clones"])),
+                 Part("simulator with sanitizers", (_RELEASE.name, sanitized),
+                      partial(parts.sanitized_seeds, SANITIZED_SEEDS, SANITIZED_STORMS),
+                      (*_built("asan", _DUET_SIM), *_built("release", _DUET_SIM)))]
     # A part can starve for half an hour beside several labs, so tests with time limits of their own run beside none.
     return [Stage([_ALL, _UNIT, _SIMULATOR, _RELEASE], [_NODE_ROOT]),
             Stage([_end_to_end(passes, "end to end", _BUILDS, "release", "beside", LABS)],
                   [*_LINT, _RULES, _build(sanitized, "asan", ["duet_unit_tests", "duet-sim"])]),
             Stage(waiting, simulated),
             # The corpus of the fuzz targets is replayed by tests of the label `unit`.
-            Stage(_remembered(_ctest("unit with sanitizers", (sanitized,), ["-L", "unit"], "asan"),
-                              Part("mutants", (BUILD, sanitized), parts.mutants)))]
+            Stage([*_reading(_unit_reads("asan"), _ctest("unit with sanitizers", (sanitized,), ["-L", "unit"], "asan")),
+                   Part("mutants", (BUILD, sanitized), parts.mutants,
+                        (*_unit_reads("asan"), *_built("gate", _DUET_SIM), "tests/sim/*"))])]
 
 
 def _vm(passes: Passes) -> list[Stage]:
@@ -184,31 +228,31 @@ def _vm(passes: Passes) -> list[Stage]:
 
 def _release(passes: Passes) -> list[Stage]:
     sanitized, threads = "sanitizer build of everything", "thread sanitizer build"
-    computing = [  # first the builds that the other row needs
-        *_RELEASES,
-        _DEBIAN_13_BUILD,
-        _build(sanitized, "asan"),
-        _build(threads, "tsan", parts.THREADED),
-        _build("build file by file", "dev", ["duet-sim"]),  # a batch hides a missing #include
-        *_OLD_TOOLS,
-        *_ANALYSIS,
-        _fresh_seeds(FRESH_SEEDS_SECONDS),
-        *_remembered(*(_campaign(f"campaign of {name}", family, CAMPAIGN_SECONDS)
-                       for name, family in CAMPAIGNS.items())),
-    ]
+    fresh = _reading(_built("gate", _DUET_SIM), _fresh_seeds(FRESH_SEEDS_SECONDS),
+                     *(_campaign(f"campaign of {name}", family, CAMPAIGN_SECONDS)
+                       for name, family in CAMPAIGNS.items()))
+    # First the builds that the other row needs.
+    computing = [*_RELEASES, _build(sanitized, "asan"), _build(threads, "tsan", parts.THREADED), *_ANALYSIS]
     waiting = [
         _end_to_end(passes, "upgrades", (*_BUILDS, *(part.name for part in _RELEASES)), "release", "upgrade"),
-        _end_to_end(passes, "end to end on Debian 13", (*_BUILDS, DEBIAN_13_BUILD), "release", "debian13"),
-        *_remembered(_DEBIAN_13_UNIT,
-                     _ctest("integration with sanitizers", (sanitized, NODE_ROOT),
-                            ["-L", "integration", "-E", NOT_SANITIZED], "asan"),
-                     Part("threads with sanitizer", (threads, NODE_ROOT), parts.threads)),
+        *_reading(_integration_reads("asan"), _ctest("integration with sanitizers", (sanitized, NODE_ROOT),
+                                                     ["-L", "integration", "-E", NOT_SANITIZED], "asan")),
+        Part("threads with sanitizer", (threads, NODE_ROOT), parts.threads,
+             (*_integration_reads("tsan"), *_built("tsan", "tests/unit"))),
     ]
-    # Emulated machines miss their time limits beside a compiler.
-    return [*_full(passes),
+    # A batch hides a missing #include.
+    file_by_file = _reading(_SIMULATOR_SOURCES, _build("build file by file", "dev", ["duet-sim"]))
+    # Fresh seeds are the likeliest to find a fault, and its fix voids nearly every other pass. The other
+    # distributions and compilers wait until no fix is pending, so that they are compiled once.
+    return [Stage([_ONLY_THE_SIMULATOR, *fresh], decisive=True),
+            *_full(passes),
             Stage(waiting, computing),
+            # Emulated machines miss their time limits beside a compiler.
             Stage([_end_to_end(passes, "emulated machines", _BUILDS, "release", "vm"),
-                   _end_to_end(passes, "long tests", _BUILDS, "release", "long")])]
+                   _end_to_end(passes, "long tests", _BUILDS, "release", "long")], decisive=True),
+            Stage([_end_to_end(passes, "end to end on Debian 13", (*_BUILDS, DEBIAN_13_BUILD), "release", "debian13"),
+                   _DEBIAN_13_UNIT],
+                  [_DEBIAN_13_BUILD, *_OLD_TOOLS, *file_by_file])]
 
 
 def _debian13(passes: Passes) -> list[Stage]:
@@ -229,7 +273,7 @@ def _quick(_: Passes) -> list[Stage]:
 def _changed(_: Passes) -> list[Stage]:
     selection = changed.select(Path(ROOT), changed.edited(Path(ROOT)))
     for path in selection.uncovered:
-        say(f"no unit test program covers {path}; `sudo tools/test` runs the other tests")
+        say(f"no unit test program covers {path}; `{as_root('tools/test')}` runs the other tests")
     if not selection.programs and not selection.simulator:
         return []
     chosen = [_build(BUILD, "gate", [*selection.programs, *(["duet-sim"] if selection.simulator else [])])]
@@ -252,6 +296,5 @@ MODES = {
     "unit": Mode(lambda _: [Stage([_ALL, _UNIT, _SIMULATOR])], _COMPILE),
     "changed": Mode(_changed, _COMPILE),
     "lint": Mode(lambda _: [Stage([_build(BUILD, "gate", ["duet_proto"]), *_LINT])], (*_COMPILE, "lint"), LINTERS),
-    "seeds": Mode(lambda _: [Stage([_build(BUILD, "gate", ["duet-sim"]), _fresh_seeds(SEEDS_ALONE_SECONDS)])],
-                  _COMPILE),
+    "seeds": Mode(lambda _: [Stage([_ONLY_THE_SIMULATOR, _fresh_seeds(SEEDS_ALONE_SECONDS)])], _COMPILE),
 }

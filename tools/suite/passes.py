@@ -1,9 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Records the tests that have passed, so that an interrupted run can resume.
+"""Records the tests that have passed, so that a run can resume after an interruption or a repair.
 
-A pass holds for one digest. That covers what the packages are made of (the checkout and the machine's installed
-packages) and the test code. A file of end-to-end tests counts only for its own pass, so that its repair does not
-repeat all other tests."""
+A pass holds for one digest. That covers the files and programs that its tests read (inputs.py), and the machine's
+installed packages."""
 
 import hashlib
 import json
@@ -12,12 +11,15 @@ import re
 import shutil
 import subprocess
 from pathlib import Path
-from typing import Callable, Optional
+from typing import Callable, Optional, Sequence
 
+from . import inputs
 from .command import say
 from .parts import Count
 
-_END_TO_END_FILE = re.compile(r"tests/e2e/(test_\w+)\.py")
+
+def _state(path: Path) -> str:
+    return f"{path.stat().st_mode:o} {hashlib.sha256(path.read_bytes()).hexdigest()}"
 
 
 def _checkout(root: Path) -> Optional[dict[str, str]]:
@@ -29,8 +31,7 @@ def _checkout(root: Path) -> Optional[dict[str, str]]:
     if listed.returncode != 0:
         return None
     paths = {name: root / name for name in os.fsdecode(listed.stdout).split("\0")}
-    return {name: f"{path.stat().st_mode:o} {hashlib.sha256(path.read_bytes()).hexdigest()}"
-            for name, path in paths.items() if path.is_file()}
+    return {name: _state(path) for name, path in paths.items() if path.is_file()}
 
 
 def _surroundings() -> list[str]:
@@ -48,13 +49,14 @@ class Passes:
         self._files, self._surroundings = _checkout(root), _surroundings()
         self.recalled: list[str] = []
 
-    def run(self, name: str, tests: Callable[[], Count], end_to_end_file: str = "") -> Count:
-        """The count of an earlier pass of that name, or else that of tests()."""
+    def run(self, name: str, tests: Callable[[], Count], reads: Sequence[str], leaves: str = "") -> Count:
+        """The count of an earlier pass of that name, or else that of tests(). A build `leaves` a path for later
+        parts, and is repeated if that is gone."""
         path = self._root / "build/passes" / (re.sub(r"\W+", "-", name) + ".json")
         if self._files is None:
             return tests()
-        digest = self._digest(self._files, end_to_end_file)
-        if self._recalls and (passed := self._read(path, digest)):
+        digest = self._digest(self._files, reads)
+        if self._recalls and (self._root / leaves).exists() and (passed := self._read(path, digest)):
             say(f"  {name}: passed in an earlier run")
             self.recalled.append(name)
             return Count(passed)
@@ -62,7 +64,7 @@ class Passes:
         count = tests()
         complete = count.passed and not count.failed and not count.skipped
         # Record no pass if files were edited during the run, because it is unknown which version was tested.
-        if complete and self._digest(_checkout(self._root) or {}, end_to_end_file) == digest:
+        if complete and self._digest(_checkout(self._root) or {}, reads) == digest:
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(json.dumps({digest: count.passed}), encoding="ascii")
         return count
@@ -74,13 +76,7 @@ class Passes:
         except (OSError, ValueError):
             return 0
 
-    def _digest(self, files: dict[str, str], end_to_end_file: str) -> str:
-        own = self._with_its_imports(end_to_end_file) if end_to_end_file else set()
-        counted = {name: state for name, state in files.items()
-                   if not (match := _END_TO_END_FILE.fullmatch(name)) or match.group(1) in own}
+    def _digest(self, files: dict[str, str], reads: Sequence[str]) -> str:
+        counted = {name: files[name] for name in inputs.files(self._root, files, reads)}
+        counted |= {str(path.relative_to(self._root)): _state(path) for path in inputs.programs(self._root, reads)}
         return hashlib.sha256(json.dumps([counted, self._surroundings], sort_keys=True).encode()).hexdigest()
-
-    def _with_its_imports(self, file: str) -> set[str]:
-        text = (self._root / "tests/e2e" / f"{file}.py").read_text(encoding="utf-8")
-        imported = re.findall(r"^(?:from|import) (test_\w+)", text, re.MULTILINE)
-        return {file}.union(*(self._with_its_imports(name) for name in imported))

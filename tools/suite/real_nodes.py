@@ -7,13 +7,27 @@ import re
 import sys
 from concurrent.futures import ThreadPoolExecutor
 
-from . import command
+from . import command, inputs
 from .command import ROOT, say
 from .parts import Count, show_failure
 from .passes import Passes
 
 _FAILURES = re.compile(r"^FAIL  (.*(?:\n      .*)*)", re.MULTILINE)
 _FILE_SECONDS = {"vm": 10800, "long": 10800}  # timeouts per file, only meant to end a hang
+_SECOND_TRIES = re.compile(r"^AGAIN (\S+): (.*)$", re.MULTILINE)
+_INSPECT_THE_MANUAL = ("test_92_packages", "test_92_rpms")  # in the packages; the nodes do not unpack it
+
+
+def reads(preset: str) -> tuple[str, ...]:
+    """The inputs that all tests on real nodes share. The modules of the benchmarks count where they are imported."""
+    return (*inputs.PRODUCT, f"build/{preset}/tests/checker/duet-check", "tests/e2e/run", "tests/e2e/*/*",
+            "tools/packages.txt", "tools/lab/*", "!tools/lab/*bench.py", "!tools/lab/decisions.py",
+            "!tools/lab/everyday_faults.py")
+
+
+def file_reads(file: str, preset: str) -> tuple[str, ...]:
+    """The inputs of one file of end-to-end tests."""
+    return (*reads(preset), f"tests/e2e/{file}.py", *(inputs.PAGES if file in _INSPECT_THE_MANUAL else ()))
 
 
 def soak(preset: str) -> Count:
@@ -62,7 +76,7 @@ def end_to_end(name: str, preset: str, part: str, labs: int, passes: Passes) -> 
             free.put(lab)
 
     def run_unless_passed(file: str) -> Count:
-        return passes.run(f"{file} ({part}, {preset} build)", lambda: run_in_a_free_lab(file), file)
+        return passes.run(f"{file} ({part}, {preset} build)", lambda: run_in_a_free_lab(file), file_reads(file, preset))
 
     files = dict.fromkeys(re.findall(r"^(test_\w+)\.", listed.output, re.MULTILINE))
     count = Count()
@@ -77,10 +91,12 @@ def end_to_end(name: str, preset: str, part: str, labs: int, passes: Passes) -> 
 
 
 def _run_file(name: str, argv: list[str], seconds: int) -> Count:
-    """Runs one test file, and reads the result from the runner's FAIL lines and its total."""
+    """Runs one test file, and reads the result from the runner's FAIL and AGAIN lines and its total."""
     ended = command.run(name, argv, seconds)
     sums = re.findall(r"^(\d+) passed, (\d+) failed$", ended.output, re.MULTILINE)
     causes = _FAILURES.findall(ended.output)
+    for test, outcome in _SECOND_TRIES.findall(ended.output):  # before the error, whose end the summary cuts off
+        causes = [re.sub(rf"^{re.escape(test)} ", f"{test} ({outcome}) ", text) for text in causes]
     for text in causes:
         print("FAIL  " + text, flush=True)
     if not sums:

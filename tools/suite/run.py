@@ -24,7 +24,7 @@ CAUSES_SHOWN = 10  # of each part
 def _run_parts(chosen, passes, results, times, others=None):
     """One after the other; their counts and seconds are entered by name. `others` is the future of the row beside
     this one: a part waits for what it needs of that."""
-    for name, needs, function, remembered, *_ in chosen:
+    for name, needs, function, reads, leaves, *_ in chosen:
         while others and not all(need in results for need in needs):
             if wait([others], 0.2).done:
                 others.result()
@@ -35,7 +35,7 @@ def _run_parts(chosen, passes, results, times, others=None):
         if broken:
             count = Count(0, 1, ["not run"])
         else:
-            count = passes.run(name, function) if remembered else function()
+            count = passes.run(name, function, reads, leaves) if reads else function()
         if count.passed + count.failed == 0 and not count.skipped:
             count = Count(0, 1, ["no test ran"])
         results[name], times[name] = count, time.monotonic() - began
@@ -45,10 +45,16 @@ def _run_parts(chosen, passes, results, times, others=None):
 def _run_stages(stages, passes, results, times):
     with ThreadPoolExecutor(1, initializer=command.yield_from_now_on) as second:
         try:
-            for own, beside in stages:
+            for number, (own, beside, decisive) in enumerate(stages, 1):
                 others = second.submit(_run_parts, beside, passes, results, times)
                 _run_parts(own, passes, results, times, others)
                 others.result()
+                failed = [name for name, count in results.items() if count.failed]
+                rest = [part.name for stage in stages[number:] for part in (*stage.parts, *stage.beside)]
+                if decisive and failed and rest:
+                    results["the rest"] = Count(0, 1, [f"{len(rest)} parts were not run, because of "
+                                                       f"{', '.join(failed)}; --only runs single parts"])
+                    return
         finally:
             command.end_all()
 

@@ -8,7 +8,9 @@ file system of the nodes for the fresh lab (tools/lab/rootfs.py). `vm = True` ta
 kernel of their own, in place of containers. `long = True` keeps a test out of the usual run. `alone = True`:
 as if its file were in ALONE. `slow = True` on all tests of a file lets tools/test begin with it.
 `stock = True` beside `machines` leaves them as Debian's packages do (tools/lab/stock.py).
+`on_demand = True` beside `long` keeps a test out of every mode of tools/test.
 `own_lab = True`: the test brings its lab up itself. `two_hosts = True` gives each node a host of its own.
+A test that fails is tried once more on a fresh lab, to tell whether it depends on order. It has failed either way.
 """
 
 import argparse
@@ -19,7 +21,9 @@ import signal
 import sys
 import time
 import traceback
+from typing import Callable
 
+from lab import timing, watch
 from lab.lab import LabError
 
 from . import checkers
@@ -27,24 +31,14 @@ from .cluster import Cluster
 
 HERE = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 ROOT = os.path.dirname(os.path.dirname(HERE))
-FIGURES = {}
 # Files that look for what any lab has left on the machine, and races: tools/test runs no other lab beside these.
 ALONE = ("test_00_lab", "test_45_races", "test_95_readme")
 # Files that need other builds than that of this checkout.
 OWN_PARTS = {"test_92_upgrade": "upgrade", "test_96_debian13": "debian13"}
-PARTS = ("beside", "alone", "vm", "long", *OWN_PARTS.values())  # each test is in exactly one
+PARTS = ("beside", "alone", "vm", "long", "on_demand", *OWN_PARTS.values())  # each test is in exactly one
 GATE_PARTS = {"gate": "beside", "gate-alone": "alone"}  # --part KEY runs gate.txt's tests of the part VALUE
-# Seconds that a busy machine may add to any time. `tools/bench --limits` has the machine to itself and allows none.
-SLACK = 0 if os.environ.get("DUET_EXACT_LIMITS") else 2
-PAUSE = 0.3 + SLACK  # seconds: the longest wait for an answer when nothing happens to the service
-
-
-def figure(name, seconds, limit=None):
-    """Notes a measured time; with a limit (s), a time longer than that and SLACK is a failure."""
-    FIGURES.setdefault(name, []).append(seconds)
-    print(f"      {name}: {seconds * 1000:.0f} ms" + (f" (limit {limit * 1000:.0f} ms)" if limit else ""), flush=True)
-    if limit is not None and seconds > limit + SLACK:
-        raise AssertionError(f"{name}: {seconds:.3f} s, limit {limit} s and {SLACK} s for a busy machine")
+PAUSE = timing.timeout(watch.PAUSE)  # for a test that compares a gap itself; Seen.check_undisturbed() proves more
+figure = timing.figure
 
 
 def expect(condition, text):
@@ -83,7 +77,7 @@ def part_of(file, function):
     """In which part of tools/test a test runs."""
     if file in OWN_PARTS:
         return OWN_PARTS[file]
-    for part in ("long", "vm"):
+    for part in ("on_demand", "long", "vm"):
         if getattr(function, part, False):
             return part
     return "alone" if getattr(function, "alone", file in ALONE) else "beside"
@@ -129,12 +123,13 @@ def main():
     parser.add_argument("--part", choices=[*GATE_PARTS, *PARTS],
                         help="beside: on containers, beside other labs; alone: on containers, with no other lab; "
                              "gate, gate-alone: of these two, those of gate.txt; vm: on emulated machines; long: as "
-                             "--long adds; upgrade: from earlier releases; debian13: with the build for Debian 13")
+                             "--long adds, without those of on_demand, which no mode of tools/test runs; "
+                             "upgrade: from earlier releases; debian13: with the build for Debian 13")
     parser.add_argument("--list", action="store_true", help="only list the tests")
     parser.add_argument("--lab", default="e2e", help="id of the lab")
     parser.add_argument("-v", action="store_true", help="tell what the lab does")
     args = parser.parse_args()
-    tests = discover(args.long or args.part == "long")
+    tests = discover(args.long or args.part in ("long", "on_demand"))
     if args.part in GATE_PARTS:
         tests = [(file, name, function) for file, name, function in of_the_gate()
                  if part_of(file, function) == GATE_PARTS[args.part]]
@@ -157,7 +152,7 @@ def main():
     finally:
         if not args.keep:
             cluster.close()
-    print_figures()
+    timing.print_table()
     print(f"{len(tests) - failed} passed, {failed} failed")
     return 1 if failed else 0
 
@@ -171,50 +166,72 @@ def describe(problem: BaseException) -> str:
     return f"{describe(problem.__context__).rstrip()}\n{problem}"
 
 
+def _prepare(cluster: Cluster, function: Callable[..., None], stale: bool) -> bool:
+    """Gives a test the lab that it asks for, and a new one if the present one is `stale`. Returns whether it is new."""
+    stale = cluster.turn_into(getattr(function, "vm", False)) or stale
+    two_hosts = getattr(function, "two_hosts", False)
+    stale, cluster.two_hosts = stale or two_hosts != cluster.two_hosts, two_hosts
+    if getattr(function, "machines", False):
+        cluster.machines(getattr(function, "stock", False))
+    elif getattr(function, "own_lab", False):
+        pass
+    elif stale or getattr(function, "fresh", False):
+        cluster.fresh(getattr(function, "recipe", "base"))
+    else:
+        return False
+    return True
+
+
+def _explain(cluster: Cluster, name: str, problem: BaseException) -> None:
+    """Prints why a test failed, and keeps its logs under that name."""
+    place = traceback.extract_tb(problem.__traceback__)
+    lines = [f"{os.path.basename(frame.filename)}:{frame.lineno}" for frame in place][-4:]
+    print("      " + describe(problem).strip().replace("\n", "\n      ") + f"\n      at {' > '.join(lines)}")
+    try:
+        print(f"      logs: {os.path.relpath(keep_logs(cluster, name), ROOT)}", flush=True)
+    except Exception as worse:  # pylint: disable=broad-except
+        print(f"      no logs: {worse}", flush=True)
+
+
+def _try_again(cluster: Cluster, name: str, function: Callable[..., None], was_fresh: bool) -> None:
+    """Runs a failed test on a fresh lab, and prints whether the failure depends on the tests before it."""
+    print(f"trying {name} again on a fresh lab", flush=True)
+    try:
+        _prepare(cluster, function, True)
+        function(cluster)
+        checkers.judge(cluster)
+    except Exception as problem:  # pylint: disable=broad-except
+        print(f"AGAIN {name}: failed again on a fresh lab", flush=True)
+        _explain(cluster, f"{name}.again", problem)
+        return
+    meaning = "as both labs were fresh, it fails by chance" if was_fresh else "it may depend on the tests before it"
+    print(f"AGAIN {name}: passed on a fresh lab; {meaning}", flush=True)
+
+
 def run_all(cluster, tests, stop_at_failure):
-    """Runs the tests; returns how many did not pass."""
-    failed, broken, last_file = 0, True, None
+    """Runs the tests; returns how many did not pass at the first try."""
+    failed, last_file = 0, None
     for number, (file, name, function) in enumerate(tests):
-        began = time.monotonic()
+        began, was_fresh = time.monotonic(), True
         try:
-            broken = cluster.turn_into(getattr(function, "vm", False)) or broken
-            two_hosts = getattr(function, "two_hosts", False)
-            broken, cluster.two_hosts = broken or two_hosts != cluster.two_hosts, two_hosts
-            if getattr(function, "machines", False):
-                cluster.machines(getattr(function, "stock", False))
-            elif getattr(function, "own_lab", False):
-                pass
-            elif broken or file != last_file or getattr(function, "fresh", False):
-                cluster.fresh(getattr(function, "recipe", "base"))
-            broken, last_file = False, file
+            was_fresh = _prepare(cluster, function, file != last_file)
+            last_file = file
             function(cluster)
             checkers.judge(cluster)
         except (Exception, KeyboardInterrupt) as problem:  # pylint: disable=broad-except
-            took = time.monotonic() - began
-            print(f"FAIL  {file}.{name}  {took:.1f} s", flush=True)
-            text = describe(problem)
-            place = traceback.extract_tb(problem.__traceback__)
-            lines = [f"{os.path.basename(frame.filename)}:{frame.lineno}" for frame in place][-4:]
-            print("      " + text.strip().replace("\n", "\n      ") + f"\n      at {' > '.join(lines)}")
-            try:
-                print(f"      logs: {os.path.relpath(keep_logs(cluster, f'{file}.{name}'), ROOT)}", flush=True)
-            except Exception as worse:  # pylint: disable=broad-except
-                print(f"      no logs: {worse}", flush=True)
-            failed, broken = failed + 1, True
+            print(f"FAIL  {file}.{name}  {time.monotonic() - began:.1f} s", flush=True)
+            _explain(cluster, f"{file}.{name}", problem)
+            failed, last_file = failed + 1, None
             if isinstance(problem, KeyboardInterrupt) or stop_at_failure:
                 return failed + len(tests) - number - 1
+        else:
+            print(f"PASS  {file}.{name}  {time.monotonic() - began:.1f} s", flush=True)
             continue
-        print(f"PASS  {file}.{name}  {time.monotonic() - began:.1f} s", flush=True)
+        try:
+            _try_again(cluster, f"{file}.{name}", function, was_fresh)
+        except KeyboardInterrupt:
+            return failed + len(tests) - number - 1
     return failed
-
-
-def print_figures():
-    """All measured times, in one table."""
-    if FIGURES:
-        print("\nmeasured (median, worst, in ms):")
-    for name, values in FIGURES.items():
-        ordered = sorted(values)
-        print(f"  {ordered[len(ordered) // 2] * 1000:8.0f} {ordered[-1] * 1000:8.0f}  {name}")
 
 
 def _exit_on_signal(number: int, _frame: object) -> None:
