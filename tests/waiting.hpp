@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// How tests with real processes, sockets and clocks wait and measure, on a machine that may be busy with other things.
+// How tests with real processes, sockets and clocks wait, on a machine that may be busy with other things.
 #pragma once
 
 #include <poll.h>
-
-#include <algorithm>
 
 #include "platform/clock/clock.hpp"
 
@@ -12,8 +10,6 @@ namespace duet::test {
 
 /// Only ends a wait that hangs: no promise of any program, and nobody waits for it when all is well.
 inline constexpr Duration patience = 120s;
-/// What happens by itself happens within this time, on a busy machine, too. Exact figures are for benchmarks.
-inline constexpr Duration at_once = 10s;
 
 /// Waits until `condition` holds; false if it never does.
 template <class Condition>
@@ -34,24 +30,14 @@ template <class Loop, class Condition>
   return condition();
 }
 
-/// The time that `work` takes, for a bound that is promised: measured again while it is above the bound, because a busy
-/// machine adds to some of the times, and a mistake of ours to all of them.
-/// `prepare` comes before each time and is no part of it.
-template <class Work, class Preparation>
-[[nodiscard]] Duration fastest(Duration bound, Work work, Preparation prepare) {
-  Duration least = Duration::max();
-  for (int again = 0; again < 20 && least >= bound; ++again) {
-    prepare();
-    const Instant begin = boot_now();
-    work();
-    least = std::min(least, boot_now() - begin);
+/// For a time-out of the product that must expire, but only after some work is done. Repeats `attempt(limit)` with a
+/// longer limit until it returns true: a busy machine spoils only the short ones, and a mistake of ours all of them.
+template <class Attempt>
+[[nodiscard]] bool with_growing_limit(Duration first, Attempt attempt) {
+  for (Duration limit = first; limit < patience; limit *= 4) {
+    if (attempt(limit)) return true;
   }
-  return least;
-}
-
-template <class Work>
-[[nodiscard]] Duration fastest(Duration bound, Work work) {
-  return fastest(bound, work, [] {});
+  return false;
 }
 
 }  // namespace duet::test

@@ -4,7 +4,7 @@
 import statistics
 import time
 
-from harness.runner import PAUSE, expect, figure
+from harness.runner import expect, figure
 from harness.watch import Watch
 from lab import commands
 
@@ -93,7 +93,7 @@ def test_every_change_goes_unnoticed(c):
             expect((files != before) == (command != "cluster sync"), f"{command}: {before} and then {files}")
         seen = watch.stop(5)  # longer than the token time
     seen.check_exclusive()
-    expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s")
+    seen.check_undisturbed()
     expect(_daemons(c) == daemons, f"restarted: {daemons} and then {_daemons(c)}")
     for node, other in (("server4", "server1"), ("server1", "server4")):
         c.duet(node, "cluster stop")

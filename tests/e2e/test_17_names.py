@@ -4,7 +4,7 @@
 import contextlib
 import json
 
-from harness.runner import PAUSE, expect
+from harness.runner import expect
 from harness.watch import Watch
 
 CONF = "/etc/corosync/corosync.conf"
@@ -41,7 +41,7 @@ def _unnoticed(c):
         yield
         seen = watch.stop(4)  # longer than the token time
     seen.check_exclusive()
-    expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s")
+    seen.check_undisturbed()
     expect(processes() == before, f"restarted: {before} and then {processes()}")
 
 

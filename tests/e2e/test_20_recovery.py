@@ -1,20 +1,33 @@
 # SPDX-License-Identifier: Apache-2.0
 """Failures on a running node: seen when they happen, recovered there, and after too many of them elsewhere."""
 
+import contextlib
 import re
 
 from harness.runner import expect, figure
 from harness.watch import Watch
 from lab.lab import LabError
 
-LIMIT = 0.7  # with the tutorial's monitors of 30 s and 60 s
+LIMIT = 0.7
+MONITORS = {"VIP": "30s", "haproxy": "60s"}  # the tutorial's
+
+
+@contextlib.contextmanager
+def _no_polling(c, resource):
+    """Neither a monitor nor the service check comes by itself, so only the executor's watch can find a failure."""
+    c.duet("server1", f"resource update {resource} op monitor interval=1h")
+    c.duet("server1", "resource meta haproxy check-interval=10min")
+    c.duet("server1", "status wait 20")
+    yield
+    c.duet("server1", f"resource update {resource} op monitor interval={MONITORS[resource]}")
+    c.duet("server1", "resource meta haproxy check-interval=")
 
 
 def _recover(c, what, script, resource):
     """Does harm on server1 and checks that it is recovered there in time, and shows as a failed action."""
     c.ready("server1")
     boots, fencings = c.boots(), c.fencings()
-    with Watch(c) as watch:
+    with _no_polling(c, resource), Watch(c) as watch:
         c.sh("server1", script)
         c.wait(lambda: c.resource(resource)["fail_count"].get("server1", 0) >= 1, 10, f"{resource}: failure counted")
         c.wait_served("server1", 10)
@@ -96,7 +109,7 @@ def test_killed_service_is_seen_at_once(c):
 def test_address_flushed(c):
     """`ip addr flush` of the floating address: back within 0.7 s, on one node only."""
     c.ready("server1")
-    with Watch(c) as watch:
+    with _no_polling(c, "VIP"), Watch(c) as watch:
         c.sh("server1", "ip address flush to 10.77.0.100 dev eth0")
         c.wait(lambda: c.sh("server1", "ip -o address show to 10.77.0.100") != "", 5, "address back")
         c.wait_served("server1", 10)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Orderly moves: standby and back, move, ban, disable; the order of stops and starts."""
 
-from harness.runner import PAUSE, expect, figure
+from harness.runner import expect, figure
 from harness.watch import Watch
 
 
@@ -32,10 +32,11 @@ def test_standby_moves_in_order(c):
     one, four = unit_times(c, "server1", began), unit_times(c, "server4", began)
     lost = next(moment for moment, picture in seen.pictures if moment > began and picture["server1"] == "0")
     got = next(moment for moment in seen.held("server4") if moment > began)
-    expect(one["stopped"] <= lost + 0.012, f"the address went {one['stopped'] - lost:.3f} s before haproxy was stopped")
-    expect(lost <= got + 0.012, "server4 got the address before server1 gave it up")
+    expect(one["stopped"] <= lost, f"the address went {one['stopped'] - lost:.3f} s before haproxy was stopped")
+    expect(lost <= got, "server4 got the address before server1 gave it up")
     early = got - four["starting"]
-    expect(early <= 0.012, f"haproxy began {early:.3f} s before the address was there")
+    # The sampler learns of a change in its next round, and dates it at the end of that round.
+    expect(early <= 2 * seen.longest_pause, f"haproxy began {early:.3f} s before the address was there")
     state = c.node_state("server1", "server4")
     expect(state["standby"] and state["state"] in ("online", "standby"), f"server1 is not shown as standby: {state}")
     expect("standby" in c.duet("server4", "status").stdout, "the text does not say standby")
@@ -54,7 +55,7 @@ def test_unstandby_moves_nothing_with_stickiness(c):
         c.wait(lambda: not c.node_state("server1")["standby"], 5, "server1 no longer standby")
         seen = watch.stop(3)
     expect(c.unit_start("server4") == before, "haproxy was restarted")
-    expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s")
+    seen.check_undisturbed()
     expect(len(seen.pictures) == 1, f"the address moved: {seen.pictures}")
 
 

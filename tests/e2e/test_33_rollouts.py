@@ -49,8 +49,7 @@ def _plain(c, node, kind):
         seen = watch.stop()
     expect((done.returncode != 0) == (kind in BAD) and words in done.stderr, f"{kind}: {done}")
     _expect_in_force(c, old if kind in BAD else {new})
-    lost = [word for _, _, word in seen.requests if word != "ok"]
-    expect(not lost and not c.failed_actions(), f"{kind}: {lost}, {c.failed_actions()}")
+    expect(not seen.lost() and not c.failed_actions(), f"{kind}: {seen.lost()}, {c.failed_actions()}")
 
 
 def _interrupted(c, node, kind):

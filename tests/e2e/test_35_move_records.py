@@ -3,7 +3,7 @@
 
 import json
 
-from harness.runner import expect
+from harness.runner import expect, figure
 from harness.watch import Watch
 from lab.settings import VIP
 
@@ -28,7 +28,7 @@ def _expect_move(c, cause, words, harm, repair):
     c.wait(lambda: _moves(c, active) == _moves(c, other), 5, "the same records on both nodes", 0.3)
     (move,) = _moves(c, other)[count:]
     expect((move["from"], move["to"], move["cause"]) == (active, other, cause) and words in move["reason"], str(move))
-    expect(abs(move["away_ms"] / 1000 - gap) < 1.5, f"{move}, but the client waited {gap:.3f} s")
+    figure("record of a move and client differ by", abs(move["away_ms"] / 1000 - gap), 1.5)
     told = {c.duet(node, "why --last-move VIP").stdout for node in c.nodes}
     expect(len(told) == 1 and f"{cause}: {move['reason']}" in told.pop(), str(told))
 

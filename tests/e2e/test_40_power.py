@@ -6,7 +6,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 from harness import checkers
-from harness.runner import PAUSE, expect, figure
+from harness.runner import expect, figure
 from harness.watch import Watch
 
 
@@ -23,7 +23,7 @@ def rejoined(c, node):
     seen.check_exclusive()
     expect(c.unit_start(other) == served, f"{other}'s haproxy was restarted by the return of {node}")
     expect(not seen.fence or not [line for _, line in seen.fence if "virDomainDestroy" in line], "somebody was fenced")
-    expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s while {node} returned")
+    seen.check_undisturbed()
 
 
 def told_by(c, survivor, gap):
@@ -47,17 +47,17 @@ def told_by(c, survivor, gap):
 
 
 def _cut_power(c, longer):
-    """Power cut of the active node: fenced first, then served. What was seen, until `longer` s after that; the moments
-    of the cut, of corosync's detection, and at which server4 took the address."""
+    """Power cut of the active node: fenced first, then served. What was seen, until `longer` s after corosync's
+    detection; the moments of the cut, of that detection, and at which server4 took the address."""
     c.ready("server1")
     before = c.fencings()
     with Watch(c) as watch:
         cut = c.server1.crash()
         watch.wait_served(30)
         c.wait_served("server4", 5)
+        detected = c.lost_member("server4", cut, within=30)
         seen = watch.stop(longer)
     seen.check_exclusive()
-    detected = c.lost_member("server4", cut)
     fenced = seen.fenced("Node1")
     got = [moment for moment in seen.held("server4") if moment > cut]
     expect(fenced, f"the fence host was not asked to switch Node1 off: {seen.fence[-5:]}")
@@ -68,13 +68,21 @@ def _cut_power(c, longer):
 
 def test_power_cut_that_the_host_tells(c):
     """Power cut of the active node, told by its host: served before corosync has seen it; then nothing moves again."""
-    seen, cut, detected, got = _cut_power(c, 8)
+    c.ready("server1")
+    c.pair()
+    # The token is far longer than a takeover on a busy machine. A node that booted again would cut the detection short.
+    c.duet("server1", "cluster config update totem token=12000")
+    c.duet("server1", "property set stonith-action=off")
+    seen, cut, detected, got = _cut_power(c, 4)
     expect(got < detected, f"served {got - cut:.3f} s after the cut, corosync saw it after {detected - cut:.3f} s")
+    figure("power cut told by the host: corosync's detection", detected - cut)
     figure("power cut told by the host: outage in all", seen.gap(), 2)
     stayed = all(picture["server4"] == "1" for moment, picture in seen.pictures if moment > got)
     expect(stayed, "the address moved again when corosync had seen it")
     expect("reported by its host" in c.duet("server4", "events").stdout, "events does not tell who said it")
     rejoined(c, "server1")
+    c.duet("server1", "property unset stonith-action")
+    c.duet("server1", "cluster config update totem token=3000")
     checkers.expect_judged(c, ("S1a", "S1b", "S4", "S7", "S9", "S16", "S20"))  # of duetd, duet-execd and observer
 
 
@@ -83,7 +91,7 @@ def test_power_cut_that_the_device_confirms(c):
     c.ready("server1")
     c.duet("server1", "stonith update vmfence notice=no")
     try:
-        seen, cut, detected, got = _cut_power(c, 4)
+        seen, cut, detected, got = _cut_power(c, 1)
         expect(got < detected, f"served {got - cut:.3f} s after the cut, corosync saw it after {detected - cut:.3f} s")
         figure("power cut found by a query: outage in all", seen.gap(), 2)
         told_by(c, "server4", seen.gap())
@@ -96,12 +104,12 @@ def test_power_cut_of_the_active_node(c):
     """The same without the host's word and without queries: 0.5 s at most above corosync's own detection."""
     c.ready("server1")
     c.duet("server1", "stonith update vmfence notice=no")
-    c.duet("server1", "property set power-state-check=false")
+    c.duet("server1", "property set power-state-check=false priority-fencing-delay=10min")  # it must not wait
     try:
         _cut_that_nobody_tells(c)
     finally:
         c.duet("server4", "stonith update vmfence notice=yes")
-        c.duet("server4", "property unset power-state-check")
+        c.duet("server4", "property unset power-state-check priority-fencing-delay")
 
 
 def _cut_that_nobody_tells(c):
@@ -124,7 +132,7 @@ def test_power_cut_of_the_passive_node(c):
         seen = watch.stop(1)
     seen.check_exclusive()
     expect(c.unit_start("server1") == served, "haproxy was restarted")
-    expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s")
+    seen.check_undisturbed()
     expect(seen.fenced("Node4"), "Node4 was not fenced")
     rejoined(c, "server4")
 
@@ -168,7 +176,10 @@ def _gone(c, what, harm, delay, outage):
     expect(seen.fenced("Node1")[0] <= got[0], "server4 took the address before Node1 was off")
     waited = c.dispatched("server4", began) - c.lost_member("server4", began)
     figure(f"{what}: fencing dispatched after detection (delay of {delay} s)", waited, max(delay * 1.2, 0.2))
-    expect(waited >= delay * 0.9, f"the node that does not serve fenced after {waited:.3f} s: it must wait {delay} s")
+    if delay:
+        expect(waited >= delay * 0.9, f"the idle node fenced after {waited:.3f} s: it must wait {delay} s")
+    else:
+        expect(c.first_line("server4", "duetd", "paused or unplugged", began), "server4 waited for its turn")
     figure(f"{what}: outage in all", seen.gap(), outage)
     rejoined(c, "server1")
 
@@ -219,7 +230,7 @@ def test_cut_between_the_nodes(c):
     expect(c.boots()["server1"] == before["server1"], "server1 was fenced, too")
     expect(count["Node4"] == fencings["Node4"] + 1 and count["Node1"] == fencings["Node1"], f"fencings: {count}")
     expect(c.unit_start("server1") == served, "haproxy was restarted on the winner")
-    expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s")
+    seen.check_undisturbed()
     c.wait_online(40)
 
 
@@ -251,11 +262,11 @@ def test_no_fence_loop(c):
 
 
 def test_no_fence_loop_in_half_an_hour(c):
-    """The cut stays for 30 minutes: exactly one fencing."""
+    """The cut stays for 30 minutes: exactly one fencing. The story r03-fence-loop-in-half-an-hour simulates it."""
     _cut_that_stays(c, 1800)
 
 
-test_no_fence_loop_in_half_an_hour.long = True
+test_no_fence_loop_in_half_an_hour.long = test_no_fence_loop_in_half_an_hour.on_demand = True
 
 
 def _cut_that_stays(c, seconds):
@@ -279,12 +290,11 @@ def _cut_that_stays(c, seconds):
     expect(c.boots()["server1"] == before["server1"], "server1 was fenced")
     expect(sum(c.fencings().values()) == sum(fencings.values()) + 1, f"fencings: {c.fencings()}")
     figure(f"cut of {seconds} s: longest time without an answer", seen.gap())
-    failed = len(seen.requests) - len(seen.served())
-    expect(failed == 0, f"{failed} of {len(seen.requests)} requests failed")
+    expect(not seen.lost(), f"{len(seen.lost())} of {len(seen.requests)} requests failed")
     figure(f"cut of {seconds} s: longest time between two samples of the address", seen.longest_pause)
     if seconds < 60:  # in half an hour, any machine has a bad moment
         seen.check_exclusive()
-        expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s")
+        seen.check_undisturbed()
 
 
 def test_both_lose_power(c):

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Daemons die: the services do not notice, nobody is fenced, and what runs is adopted."""
 
-from harness.runner import PAUSE, expect, figure
+from harness.runner import expect, figure
 from harness.watch import Watch
 
 PIDS = {"duetd": "systemctl show -p MainPID --value duetd", "execd": "systemctl show -p MainPID --value duet-execd"}
@@ -28,7 +28,7 @@ def _adopted(c, what, node, daemons, before=None):
     expect(c.unit_start("server1") == served, "haproxy was restarted")
     expect(len(seen.pictures) == 1, f"the address was touched: {seen.pictures}")
     expect(c.boots() == boots and c.fencings() == fencings, "a node was fenced")
-    expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s")
+    seen.check_undisturbed()
     expect(not c.failed_actions(), f"failed actions: {c.failed_actions()}")
     figure(f"adopted: {what}", took, 10)
 
@@ -76,7 +76,8 @@ def _during(c, daemons, action, order, done):
     c.wait_online(20)
     figure(f"adopted: {' and '.join(daemons)} killed during a {action}", took, 10)
     expect(c.unit_start("server1") == served, "haproxy was restarted")
-    expect(len(seen.pictures) == 1 and seen.gap() < PAUSE, f"the service paused {seen.gap():.3f} s: {seen.pictures}")
+    expect(len(seen.pictures) == 1, f"the address was touched: {seen.pictures}")
+    seen.check_undisturbed()
     expect(c.boots() == boots and c.fencings() == fencings, "a node was fenced")
     expect(not c.failed_actions(), f"failed actions: {c.failed_actions()}")
     expect(not [e for e in c.puppet_log("server4") if e[1] == "slow" and e[2] != "monitor"], "server4 touched slow")
@@ -146,7 +147,8 @@ def _hangs(c, daemon):
         c.wait_online(20)
         seen = watch.stop(2)
     expect(c.unit_start("server1") == served, "haproxy was restarted")
-    expect(len(seen.pictures) == 1 and seen.gap() < PAUSE, f"the service paused {seen.gap():.3f} s: {seen.pictures}")
+    expect(len(seen.pictures) == 1, f"the address was touched: {seen.pictures}")
+    seen.check_undisturbed()
     expect(c.boots() == boots and c.fencings() == fencings, "a node was fenced")
     expect(not c.failed_actions(), f"failed actions: {c.failed_actions()}")
     figure(f"adopted: {daemon} hangs (watchdog of 10 s)", took, 30)
@@ -196,7 +198,9 @@ def test_corosync_killed_on_the_active_node(c):
         expect(c.boots() == boots, "a node was restarted without the fence host")
     else:
         # What runs goes on running where it is until the power is off (S6).
-        expect(seen.outage()[0] >= c.dispatched("server4", killed) - 0.3, "the service stopped before it was fenced")
+        ordered = c.dispatched("server4", killed)
+        held = all(picture["server1"] == "1" for moment, picture in seen.pictures if moment < ordered)
+        expect(held and all(end >= ordered for _, end, _ in seen.lost()), "the service stopped before it was fenced")
     c.wait_online(60)
     figure("corosync killed on the active node: outage", seen.gap(), 15)
 
@@ -259,7 +263,7 @@ def test_corosync_killed_on_the_passive_node(c):
     expect(c.boots()["server1"] == boots["server1"], "server1 was restarted")
     expect(c.fencings()["Node1"] == fencings["Node1"], "server1 was fenced")
     expect(c.unit_start("server1") == served, "haproxy was restarted")
-    expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s")
+    seen.check_undisturbed()
     c.sh("server4", "systemctl start corosync duetd", check=False)
     c.wait_online(60)
 
@@ -275,7 +279,7 @@ def test_corosync_restarted_by_the_survivor(c):
         c.wait(lambda: c.where("haproxy") == "server1", 30, "haproxy known to run again")
         seen = watch.stop(3)
     expect(c.unit_start("server1") == served, "haproxy was restarted")
-    expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s")
+    seen.check_undisturbed()
     c.server4.start()
     c.wait_online(60)
     expect(c.unit_start("server1") == served, "haproxy was restarted by the return of server4")

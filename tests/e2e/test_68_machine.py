@@ -9,7 +9,7 @@ import threading
 import time
 
 from harness.machine import Machine, Refused
-from harness.runner import expect
+from harness.runner import expect, figure
 
 CONF = "/etc/corosync/corosync.conf"
 KEY = "/etc/corosync/authkey"
@@ -190,7 +190,9 @@ def test_passwords(c):
         c.nodes["server1"].write("/etc/pam.d/duet", hangs)
         began = time.monotonic()
         refused = _refusal(machine.check_password, "good", PASSWORD)
-        expect(9 < time.monotonic() - began < 15 and "in time" in str(refused), str(refused))
+        took = time.monotonic() - began
+        expect(took > 9 and "in time" in str(refused), str(refused))
+        figure("refusal of a password whose check hangs", took, 15)
         c.sh("server1", "rm /etc/pam.d/duet")
         machine.check_password("good", PASSWORD)
     journal = c.sh("server1", "journalctl -q --no-pager -u duet-execd")
@@ -205,7 +207,7 @@ def test_killed_cluster(c):
         took = time.monotonic() - began
         time.sleep(1)
         expect("active" not in _active(c, "server4"), f"running again: {_active(c, 'server4')}")
-        expect(took < 5, f"it took {took:.1f} s")
+        figure("kill of the cluster on one node", took, 5)
         machine.control("start")
     c.wait_online(40)
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A node that returns and cannot answer its probes does not interrupt the one that serves."""
 
-from harness.runner import PAUSE, expect
+from harness.runner import expect
 from harness.watch import Watch
 
 AT_BOOT = "/etc/tmpfiles.d/puppet.conf"
@@ -25,8 +25,8 @@ def _calls(c, action):
 
 def _expect_undisturbed(c, before, seen):
     expect((c.fencings(), c.unit_start("server4")) == before, "a second fencing, or a restart of haproxy")
-    stayed = len(seen.held("server4")) == 1 and not seen.held("server1")
-    expect(stayed and seen.gap() < PAUSE, f"{seen.pictures}, a pause of {seen.gap():.3f} s")
+    expect(seen.held("server4"), f"server4 does not have the address: {seen.pictures}")
+    seen.check_undisturbed()
     c.sh("server1", f"rm -f {AT_BOOT} /run/puppet/first/*")
     c.duet("server4", "resource delete first")
 

@@ -102,7 +102,7 @@ def test_unfinished_answers(c):
 def test_hung_haproxy(c):
     """A stopped haproxy is restarted long before its stop would time out, also if it does not react to the stop."""
     c.ready("server1")
-    children = f"$(pgrep -P {MAIN})"
+    began, children = c.now(), f"$(pgrep -P {MAIN})"
     for count, victims in enumerate((f"{MAIN} {children}", children), 1):
         before = c.unit_start("server1")
         c.sh("server1", f"kill -STOP {victims}")
@@ -119,6 +119,7 @@ def test_hung_haproxy(c):
         _wait_restarted(c, before)
     finally:
         c.sh("server1", f"rm {drop_in}; systemctl daemon-reload")
+    expect(not c.first_line("server1", "systemd", r"haproxy\.service: .*timed out", began), "a stop has timed out")
 
 
 def test_no_false_failures(c):

@@ -4,10 +4,11 @@
 from functools import partial
 
 from harness import checkers, replacement
-from harness.runner import PAUSE, expect, figure
+from harness.runner import expect, figure
 from harness.watch import Watch
 from lab import debs, stock
 from lab.settings import VIP
+from lab.watch import PAUSE
 
 NEW_ADDRESSES = {"server1": "10.78.0.11", "server4": "10.78.0.14"}
 SWITCHOVER = 8  # seconds

@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from harness.roles import wait_promoted
-from harness.runner import PAUSE, ROOT, expect
+from harness.runner import ROOT, expect
 from harness.watch import Watch
 from lab import debs
 from lab.bench import Bench, PacemakerPair
@@ -99,8 +99,7 @@ def test_haproxy_group(c):
         _expect_in_charge(c, "pacemaker", "duetd")
         _take_over(c)
         seen = watch.stop(2)
-    failed = [request for request in seen.requests if request[2] != "ok"]
-    expect(not failed and seen.gap() < PAUSE, f"failed requests: {failed[:5]}; longest pause: {seen.gap():.3f} s")
+    seen.check_undisturbed()
     expect((c.unit_start(active), c.boots(), len(seen.pictures)) == (served, boots, 1), "something was restarted")
     _expect_one_manager_at_a_time(c)
     c.nodes[active].crash()

@@ -9,7 +9,7 @@ import os
 import time
 
 from harness.cluster import HERE
-from harness.runner import PAUSE, expect
+from harness.runner import expect
 from harness.watch import Watch
 
 NONE = "/nonexistent"
@@ -179,7 +179,7 @@ def _harms_nobody(c, batches):
         seen = watch.stop()
     expect(c.boots() == boots and not any(c.fencings().values()), f"a node was fenced: {c.fencings()}")
     expect(c.unit_start("server1") == served, "haproxy was restarted")
-    expect(seen.gap() < PAUSE, f"nothing was served for {seen.gap():.1f} s")
+    seen.check_undisturbed()
     c.wait_settled()
 
 

@@ -6,7 +6,7 @@ import fnmatch
 import os
 import re
 
-from harness.runner import PAUSE, expect, figure
+from harness.runner import expect, figure
 from harness.watch import Watch
 from lab import debs, layer, packages, procs, rootfs
 from lab.build import ROOT
@@ -76,7 +76,7 @@ def test_upgrade_keeps_resources(c):
         seen = watch.stop(2)
     expect(c.unit_start("server1") == served, "haproxy was restarted")
     expect(len(seen.pictures) == 1, f"the address was touched: {seen.pictures}")
-    expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s")
+    seen.check_undisturbed()
     expect(c.boots() == boots and c.fencings() == fencings, "a node was fenced")
     expect(not c.failed_actions(), f"failed actions: {c.failed_actions()}")
 
@@ -94,7 +94,7 @@ def test_upgrade_of_libraries(c):
                "another duetd has taken up haproxy")
         seen = watch.stop(1)
     expect(c.unit_start("server1") == served and len(seen.pictures) == 1, f"something was restarted: {seen.pictures}")
-    expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s")
+    seen.check_undisturbed()
 
 
 def test_upgrade_during_a_start(c):
@@ -162,7 +162,7 @@ def test_remove_moves_the_group_first(c):
         c.wait_served("server4", 10)
         seen = watch.stop(1)
     seen.check_exclusive()
-    expect(seen.gap() < 2, f"the service paused for {seen.gap():.3f} s")
+    figure("gap: removal of the active node's package", seen.gap(), 2)
     expect(c.boots() == boots and c.fencings() == fencings, "a node was fenced")
     left = c.sh("server1", "pgrep -a duet; ls /usr/sbin/duet* /usr/bin/duet 2>/dev/null", check=False)
     expect(not left, f"still there: {left}")
@@ -220,7 +220,7 @@ def test_upgrade_of_corosync(c):
             c.wait_served(serves)
             seen = watch.stop(2)
         seen.check_exclusive()
-        expect(seen.gap() < 2, f"{node}: the service paused for {seen.gap():.3f} s")
+        figure(f"gap: upgrade of corosync on {node}", seen.gap(), 2)
         expect(c.boots() == boots and c.fencings() == fencings, f"{node}: a node was fenced")
 
 

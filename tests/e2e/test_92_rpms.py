@@ -11,7 +11,7 @@ from pathlib import Path
 
 from harness import checkers
 from harness.host_daemon import HostDaemon
-from harness.runner import PAUSE, expect
+from harness.runner import expect
 from harness.terminal import Terminal
 from harness.watch import Watch
 from lab import debs, example, fencehost, procs, rpms
@@ -238,7 +238,7 @@ def test_upgrade_keeps_resources(c):
             expect("asked to make way" in log and "leaving the cluster" not in log, f"{node}: duetd left:\n{log}")
         seen = watch.stop(2)
     expect(c.unit_start(active) == served and len(seen.pictures) == 1, f"something was restarted: {seen.pictures}")
-    expect(seen.gap() < PAUSE, f"the service paused for {seen.gap():.3f} s")
+    seen.check_undisturbed()
     expect(c.boots() == boots, "a node was fenced")
     states = c.sh(active, "systemctl is-enabled duetd duet-alertd", check=False).split()
     expect(states == ["enabled", "disabled"], f"the upgrade has changed what starts at boot: {states}")

@@ -12,6 +12,7 @@ from pathlib import Path
 from unittest import mock
 
 from harness import runner
+from lab import timing, watch
 from suite import command, real_nodes, run
 
 # This program runs one test in a mock lab. SIGTERM arrives during the test, and again during the cleanup.
@@ -123,6 +124,27 @@ class CommandLine(unittest.TestCase):
     def test_sigterm_takes_the_lab_down(self):
         done = python("-c", TERMINATED)
         self.assertEqual((done.returncode, done.stdout), (128 + signal.SIGTERM, "the lab is down\n"), done.stderr)
+
+
+class Times(unittest.TestCase):
+    @staticmethod
+    def seen(word="ok", holder="server1"):
+        """A pause of 5 s, in which one request ended with `word` and `holder` had the address."""
+        pictures = [(moment, {node: str(int(node == has)) for node in ("server1", "server4")})
+                    for moment, has in ((0, "server1"), (1, holder))]
+        return watch.Seen([(0, 0, "ok"), (1, 5, word), (5, 5, "ok")], pictures, 9, 5, 0, [], 0.01, 5)
+
+    def test_a_slow_machine_fails_only_where_times_are_judged(self):
+        for slow in (lambda: timing.record("gap", 100, 0.7), self.seen().check_exclusive,
+                     self.seen().check_undisturbed, self.seen("TIMEOUT").check_undisturbed):
+            with mock.patch.object(timing, "JUDGED", False):
+                slow()
+            with mock.patch.object(timing, "JUDGED", True):
+                self.assertRaises((AssertionError, runner.LabError), slow)
+
+    def test_a_disturbed_service_fails_everywhere(self):
+        for seen in (self.seen("ECONNREFUSED"), self.seen(holder="server4"), self.seen(holder=None)):
+            self.assertRaises(runner.LabError, seen.check_undisturbed)
 
 
 if __name__ == "__main__":

@@ -147,7 +147,7 @@ def _start(settings, journal, listener):
         # duet-virtd binds first, and answers once it has libvirt. systemd waits for that too.
         return "1229" in sockets and (_program(settings) is None or _connections(settings) > earlier)
 
-    procs.wait_until(listens, 10, "fence_virtd")
+    procs.wait_until(listens, 60, "fence_virtd")
 
 
 def set_up(settings, journal, words):
@@ -167,5 +167,5 @@ def stop(journal, host=None):
     if running is None:
         return False
     procs.kill(*running, signal.SIGKILL)
-    procs.wait_until(lambda: procs.start_time(running[0]) != running[1], 5, "fence_virtd ended")
+    procs.wait_until(lambda: procs.start_time(running[0]) != running[1], 60, "fence_virtd ended")
     return True

@@ -35,7 +35,7 @@ class Host:
                    "sleep", "infinity"]
         holder = procs.spawn(command, os.devnull)
         journal.add_process(holder.pid, self.settings.process("mounts"))
-        procs.wait_until(lambda: procs.comm(holder.pid) == "sleep", 5, f"the mounts of {self.name}")
+        procs.wait_until(lambda: procs.comm(holder.pid) == "sleep", 60, f"the mounts of {self.name}")
 
     def is_on(self) -> bool:
         """Whether the host has power."""

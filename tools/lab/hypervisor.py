@@ -197,7 +197,7 @@ def stop_daemon(settings, journal):
     pid, began = journal.last_process("libvirtd")
     mounts = os.open(f"/proc/{pid}/ns/mnt", os.O_RDONLY | os.O_CLOEXEC)
     procs.kill(pid, began, signal.SIGKILL)
-    procs.wait_until(lambda: procs.start_time(pid) != began, 5, "libvirtd ended")
+    procs.wait_until(lambda: procs.start_time(pid) != began, 60, "libvirtd ended")
 
     def resume():
         command = ["nsenter", f"--mount=/proc/self/fd/{mounts}", "-W/", *_daemon(settings)]

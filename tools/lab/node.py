@@ -5,7 +5,7 @@ import os
 import subprocess
 import time
 
-from . import hypervisor, network, procs
+from . import hypervisor, network, procs, timing
 from .settings import LabError
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -84,7 +84,7 @@ class Node:
             except LabError:
                 return None
             return word if word in ("running", "degraded") else None
-        return procs.wait_until(booted, timeout, f"{self.name} booted", max(0.1, self.rest))
+        return procs.wait_until(booted, timing.timeout(timeout), f"{self.name} booted", max(0.1, self.rest))
 
     def start(self):
         """Switches the node on. A node that fencing switches on at the same moment is on, too; one is not that went off
@@ -118,7 +118,7 @@ class Node:
         moment = time.time()
         if not procs.kill(pid, start):
             raise LabError(f"{self.name} went off by itself")
-        procs.wait_until(lambda: procs.start_time(pid) != start, 5, f"{self.name} dead", 0.005)
+        procs.wait_until(lambda: procs.start_time(pid) != start, 60, f"{self.name} dead", 0.005)
         return moment
 
     def crash(self):

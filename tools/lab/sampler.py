@@ -123,6 +123,8 @@ def main():
     with open(sys.argv[3], "w", encoding="ascii", buffering=1) as out:
         while not stop:
             now = answers.look() if answers else [watch.look() for watch in watches]
+            if not answers and now == ["1", "1"]:
+                now[0] = watches[0].look()  # the address can move while this process waits between its two looks
             samples += 1
             for line in fence_log.lines():
                 print(f"fence {time.time():.6f} {line}", file=out)

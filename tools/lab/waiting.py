@@ -7,10 +7,10 @@ import socket
 import threading
 import time
 
-from . import network
+from . import network, timing
 from .settings import LabError, Settings
 
-LISTED_WITHIN = 2.5  # seconds until the other node knows of a connection
+LISTED_WITHIN = 5  # seconds until the other node knows of a connection; haproxy ends a silent one after 10 s
 
 
 class WaitingClients:
@@ -49,6 +49,6 @@ class WaitingClients:
             one.close()
 
     def last_told(self, timeout: float) -> float | None:
-        """When the last connection ended, by the wall clock; None if one is still open after `timeout` seconds."""
-        self.thread.join(timeout)
+        """When the last connection ended, by the wall clock; None if one is still open after the timeout."""
+        self.thread.join(timing.timeout(timeout))
         return self.told[-1] if len(self.told) == len(self.sockets) else None

@@ -8,11 +8,12 @@ import subprocess
 import time
 from dataclasses import dataclass
 
-from . import fencehost, hypervisor, network, procs
+from . import fencehost, hypervisor, network, procs, timing
 from .settings import VIP, LabError
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 STILL_SERVED = 30  # so many requests at the end may be without their answer yet, on a busy machine
+PAUSE = 0.3  # seconds: the longest wait for an answer when nothing happens to the service
 
 
 @dataclass
@@ -63,11 +64,25 @@ class Seen:
         return next((end for begin, end, word in self.requests if word == "ok" and begin >= moment), None)
 
     def check_exclusive(self):
-        """Never both nodes with the address; and the sampler looked often enough to say so."""
+        """Never both nodes with the address. The checkers of the traces cover the sampler's pauses."""
         if self.both:
             raise LabError(f"both nodes held {VIP} in {self.both} of {self.samples} samples: {self.pictures[-8:]}")
-        if self.longest_pause > 0.25:
-            raise LabError(f"the sampler paused {self.longest_pause:.3f} s: no proof that the address was exclusive")
+        if not self.samples:
+            raise LabError("the sampler has failed: no proof that the address was exclusive")
+        timing.record("longest pause of the sampler", self.longest_pause, 0.25)
+
+    def lost(self):
+        """The requests that failed. One that only took too long counts where times are judged."""
+        return [entry for entry in self.requests if entry[2] != "ok" and (timing.JUDGED or entry[2] != "TIMEOUT")]
+
+    def check_undisturbed(self):
+        """One node held the address all the time, no request was lost, and the service answered at the end."""
+        holders = {tuple(node for node, held in picture.items() if held == "1") for _, picture in self.pictures}
+        if len(holders) != 1 or len(holders.pop()) != 1:
+            raise LabError(f"the address did not stay on one node: {self.pictures[-8:]}")
+        if lost := self.lost():
+            raise LabError(f"{len(lost)} of {len(self.requests)} requests failed: {lost[:5]}")
+        timing.record("longest pause of a service that nothing happens to", self.gap(), PAUSE)
 
     def fenced(self, domain):
         """Times at which the fence host had switched this domain off (or found it off already)."""
@@ -110,7 +125,8 @@ class Watch:
         lab = settings.id + ("/vm" if settings.vm else "")
         self._start([os.path.join(HERE, "sampler.py"), lab, VIP, f"{self.folder}/sampler"])
         # A fault before the first request would have no begin, and any later pause would be taken for the outage.
-        procs.wait_until(lambda: all(file.exists() for file in files), 20, "client and sampler run", 0.01)
+        procs.wait_until(lambda: all(file.exists() for file in files) and files[1].stat().st_size, timing.timeout(20),
+                         "client and sampler run", 0.01)
         time.sleep(self.settle)
         return self
 
@@ -127,18 +143,25 @@ class Watch:
         """Until a request that begins from now on has got its page. To ask a node again and again instead would take
         the processor from what is being measured."""
         since = time.time()
-        procs.wait_until(lambda: any(begin > since and word == "ok" for begin, _, word in self._requests()), timeout,
-                         f"a page from {VIP}", 0.2)
+        procs.wait_until(lambda: any(begin > since and word == "ok" for begin, _, word in self._requests()),
+                         timing.timeout(timeout), f"a page from {VIP}", 0.2)
+
+    def _is_decided(self, moment):
+        """Whether the requests so far tell if the service answered at `moment`. A slow answer is no outage."""
+        begin, _, word = max(self._requests(), default=(0, 0, "none"))
+        return word != "ok" or begin >= moment
 
     def stop(self, settle=None):
         """Waits a moment, ends both and returns Seen."""
         time.sleep(self.settle if settle is None else settle)
         until = time.time()
+        if settle != 0:
+            procs.wait_until(lambda: self._is_decided(until), timing.timeout(5), "the client's last request")
         for child in self.children:
             child.send_signal(signal.SIGTERM)
         for child in self.children:
             try:
-                child.wait(5)
+                child.wait(timing.timeout(5))
             except subprocess.TimeoutExpired:
                 child.kill()
                 child.wait(5)

@@ -7,7 +7,7 @@ import re
 import shlex
 import time
 
-from lab import cleanup, example, fencehost, hypervisor, procs
+from lab import cleanup, example, fencehost, hypervisor, procs, timing
 from lab.lab import Lab, LabError, Progress
 
 from . import checkers
@@ -155,9 +155,10 @@ class Cluster:
     # --- waiting
 
     def wait(self, condition, timeout, what, interval=0.05):
-        """Waits until condition() is true; Failure with the last status otherwise."""
+        """Waits until condition() is true; Failure with the last status otherwise. `timeout` is for an idle machine."""
         try:
-            return procs.wait_until(condition, timeout * self.patience, what, max(interval, self.server1.rest))
+            return procs.wait_until(condition, timing.timeout(timeout * self.patience), what,
+                                    max(interval, self.server1.rest))
         except LabError as late:
             seen = "\n".join(f"{name}# duet status\n{self.text_status(name)}" for name in self.nodes)
             raise Failure(f"{late}\n{seen}") from late
@@ -287,7 +288,7 @@ class Cluster:
             found[name] = (pid, procs.start_time(pid)) if pid else None
         return found
 
-    def _first_line(self, node, program, words, since):
+    def first_line(self, node, program, words, since):
         """When `program` of `node` first logged something with these words (a pattern) after `since`, or None."""
         # The journal does not know the unit of a corosync that has left its cgroup.
         script = f"journalctl -o short-unix -q --no-pager -t {program} --since=@{since - 1:.0f}"
@@ -297,17 +298,17 @@ class Cluster:
     def lost_member(self, node, since, within=0):
         """When corosync of `node` formed the membership that its peer had left (wall clock), by its journal. That
         must have happened already, or happen `within` so many seconds."""
-        return self.wait(lambda: self._first_line(node, "corosync", r"Members .*\bleft: ", since), within,
+        return self.wait(lambda: self.first_line(node, "corosync", r"Members .*\bleft: ", since), within,
                          f"{node}'s corosync sees a member leave", 0.3)
 
     def learnt_of_loss(self, node, since):
         """When `node` was told that its peer is gone: by the peer's host or fence device, or else by corosync."""
         told = " reported by its host$| lost: it is silent, and its fence device reports it as off$"
-        return self._first_line(node, "duetd", told, since) or self.lost_member(node, since)
+        return self.first_line(node, "duetd", told, since) or self.lost_member(node, since)
 
     def dispatched(self, node, since):
         """When duetd of `node` gave the first order to fence its peer after `since` (wall clock), by its journal."""
-        given = self._first_line(node, "duetd", f": fencing {self.other(node)} through ", since)
+        given = self.first_line(node, "duetd", f": fencing {self.other(node)} through ", since)
         if given is None:
             raise Failure(f"{node}'s duetd gave no order to fence")
         return given

@@ -4,6 +4,7 @@
 #include "daemon/virtd/key_fetch.hpp"
 #include "platform/tls/client.hpp"
 #include "tests/catch.hpp"
+#include "tests/figure.hpp"
 #include "tests/integration/admind/admind_process.hpp"
 #include "tests/waiting.hpp"
 
@@ -52,17 +53,11 @@ TEST_CASE("admind: from two strangers to a cluster, in less than 3 s", "[admind]
 
   pair.pair();
   CHECK(pair.server1.lines == "server4: Authorized\n");
-  const auto forget = [&] {
-    pair.server1.machine.files.clear();
-    pair.server4->machine.files.clear();
-  };
   const auto set_up = [&] {
     const auto result = pair.server1.run(wanted_cluster());
     if (result.error) FAIL(result.error->what << ": " << result.error->why);
   };
-  const Duration took = test::fastest(3s, set_up, forget);
-  WARN("set-up took " << took / 1ms << " ms");
-  CHECK(took < 3s);
+  test::figure("set-up of two nodes", test::time_of(set_up), 3s);
   CHECK(conf(pair.server1).find("TestCluster") != std::string::npos);
   CHECK(conf(*pair.server4) == conf(pair.server1));
 

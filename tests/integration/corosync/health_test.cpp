@@ -122,7 +122,7 @@ TEST_CASE("links: of two links the one that is cut is told while the node is the
     corosync.pause();
     const Instant before = boot_now();
     watcher.loop->run_for(500ms);
-    CHECK(boot_now() - before < test::at_once);
+    CHECK(boot_now() - before < test::patience);  // for ever, if it waited for corosync
     watcher.health.stop();
     corosync.resume();
   }

@@ -189,7 +189,7 @@ TEST_CASE("corosync: a stopped corosync does not hold up the loop", "[corosync][
   Recorder second;
   second.session.start();
   second.loop->run_for(200ms);
-  CHECK(boot_now() - before < test::at_once);  // for ever, if one of them waited for corosync
+  CHECK(boot_now() - before < test::patience);  // for ever, if one of them waited for corosync
   corosync.resume();
   CHECK(recorder.until([&] { return recorder.messages.size() == 100; }));
 }

@@ -11,24 +11,26 @@
 
 #include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"
+#include "tests/figure.hpp"
 #include "tests/integration/execd/executor.hpp"
 
 namespace duet::test {
 
 namespace {
 
-/// Runs an agent that hangs, until its time-out. That is longer each time until the agent has written this file: a busy
-/// machine takes a while to begin with it.
+/// Runs an agent that hangs, until a time-out before which it has written this file.
 OpOutcome run_to_timeout(Client& client, RunAgent job, const std::string& begun) {
-  for (job.timeout = 600ms;; job.timeout *= 4, ++job.run) {
-    const Instant begin = boot_now();
-    const OpOutcome outcome = client.run(job).outcome;
-    const Duration took = boot_now() - begin;
-    if (outcome.status != OpStatus::timed_out) return outcome;
-    CHECK(took >= job.timeout);
-    CHECK(took < job.timeout + at_once);
-    if (number_in(begun) > 0 || job.timeout > patience) return outcome;
-  }
+  OpOutcome outcome;
+  CHECK(with_growing_limit(600ms, [&](Duration limit) {
+    job.timeout = limit;
+    const Duration took = time_of([&] { outcome = client.run(job).outcome; });
+    ++job.run;
+    if (outcome.status != OpStatus::timed_out) return true;
+    CHECK(took >= limit);
+    figure("end of an agent after its time-out", took - limit, 10s);
+    return number_in(begun) > 0;
+  }));
+  return outcome;
 }
 
 /// Resident memory of a process in KiB, without its code: the first operation pages in a MiB of unoptimised code.

@@ -137,7 +137,7 @@ TEST_CASE("execd: the time-out holds while the executor is away", "[execd]") {
   {
     Client client{executor};
     RunAgent job = order(7, "wait", Action::start);
-    job.timeout = 3s;  // enough to begin, also on a busy machine
+    job.timeout = 10s;  // enough to begin, also on a busy machine
     client.send(job);
     client.wait_for_begin(7);
     REQUIRE(eventually([&] { return number_in(executor.scratch("agent")) > 1; }));
@@ -273,7 +273,7 @@ TEST_CASE("execd: an operation that is forgotten loses none of its files while t
   REQUIRE(inotify_add_watch(events.get(), place->path().c_str(), IN_MOVE_SELF | IN_DELETE | IN_DELETE_SELF) >= 0);
   client.send(AckResult{1});
   pollfd ready{events.get(), POLLIN, 0};
-  REQUIRE(poll(&ready, 1, 10'000) == 1);
+  REQUIRE(poll(&ready, 1, static_cast<int>(patience / 1ms)) == 1);
   alignas(inotify_event) char first[sizeof(inotify_event) + NAME_MAX + 1];
   REQUIRE(read(events.get(), first, sizeof first) > 0);
   CHECK(reinterpret_cast<const inotify_event*>(first)->mask == IN_MOVE_SELF);

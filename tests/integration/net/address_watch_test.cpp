@@ -5,6 +5,7 @@
 #include <poll.h>
 
 #include "tests/catch.hpp"
+#include "tests/figure.hpp"
 #include "tests/integration/net/two_hosts.hpp"
 #include "tests/unit/platform/net/addresses.hpp"
 #include "tests/waiting.hpp"
@@ -104,11 +105,9 @@ TEST_CASE("address watch: an address removed behind the back is reported within 
       REQUIRE(remove_address(netlink, {link, address_of(text), prefix}));
       event = wait_for(*watch, NetEvent::Kind::address_removed, text);
     };
-    const auto added = [&] {
-      REQUIRE(add_address(netlink, {.link_index = link, .address = address_of(text), .prefix = prefix}));
-      wait_for(*watch, NetEvent::Kind::address_added, text);
-    };
-    CHECK(test::fastest(20ms, removed, added) < 20ms);
+    REQUIRE(add_address(netlink, {.link_index = link, .address = address_of(text), .prefix = prefix}));
+    wait_for(*watch, NetEvent::Kind::address_added, text);
+    test::figure("report of a removed address", test::time_of(removed), 20ms);
     CHECK(event.link == "veth0");
     CHECK(event.link_index == link);
     CHECK(event.prefix == prefix);

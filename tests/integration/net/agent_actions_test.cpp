@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "tests/catch.hpp"
+#include "tests/figure.hpp"
 #include "tests/integration/net/agent.hpp"
 #include "tests/integration/net/two_hosts.hpp"
 #include "tests/waiting.hpp"
@@ -55,8 +56,8 @@ TEST_CASE("IPaddr2: start, monitor, stop round trip, each of them twice", "[ipad
 TEST_CASE("IPaddr2: a start takes as long as the duplicate check, and not much more", "[ipaddr2][agent]") {
   const TwoHosts hosts;
   const auto start = [] { CHECK(agent("start", vip4).exit_code == 0); };
-  const auto stop = [] { CHECK(agent("stop", vip4).exit_code == 0); };
-  CHECK(fastest(1s, start, stop) < 1s);
+  figure("start of IPaddr2", time_of(start), 1s);
+  CHECK(agent("stop", vip4).exit_code == 0);
 }
 
 TEST_CASE("IPaddr2: the address gets netmask, broadcast and label as configured", "[ipaddr2][agent]") {

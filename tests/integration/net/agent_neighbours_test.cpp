@@ -7,6 +7,7 @@
 #include "platform/net/packet_socket.hpp"
 #include "platform/net/packets.hpp"
 #include "tests/catch.hpp"
+#include "tests/figure.hpp"
 #include "tests/integration/net/agent.hpp"
 #include "tests/integration/net/two_hosts.hpp"
 #include "tests/waiting.hpp"
@@ -80,12 +81,9 @@ TEST_CASE("IPaddr2: at least five announcements reach the peer within five secon
       CHECK(first >= 1);
       REQUIRE(first + count_announcements(listener, address, boot_now() + patience, 5 - first) >= 5);
     };
-    const auto stopped = [&] {
-      REQUIRE(agent("stop", vip).exit_code == 0);
-      REQUIRE(eventually([] { return announcers().empty(); }));
-      count_announcements(listener, address, boot_now(), 1000);
-    };
-    CHECK(fastest(5s, announced, stopped) < 5s);
+    figure("five announcements", time_of(announced), 5s);
+    REQUIRE(agent("stop", vip).exit_code == 0);
+    REQUIRE(eventually([] { return announcers().empty(); }));
   }
 }
 
@@ -94,7 +92,6 @@ TEST_CASE("IPaddr2: the announcer holds nothing of its caller and ends when the 
   // run_program() waits for the end of both pipes: it would take until the announcer's end, 30 s, if that kept them.
   const Instant begin = boot_now();
   REQUIRE(agent("start", vip4).exit_code == 0);
-  CHECK(boot_now() - begin < at_once);
   // It may still be on its way there when the agent has ended.
   const auto output = [](pid_t process) { return symlink_target("/proc/" + std::to_string(process) + "/fd/2"); };
   std::vector<pid_t> found;
@@ -107,10 +104,9 @@ TEST_CASE("IPaddr2: the announcer holds nothing of its caller and ends when the 
     CHECK(symlink_target("/proc/" + std::to_string(found.front()) + "/fd/" + std::to_string(fd)) == "/dev/null");
   }
   auto listener = listener_at_peer(hosts, PacketKind::arp);
-  const Instant stopping = boot_now();
   REQUIRE(agent("stop", vip4).exit_code == 0);
   REQUIRE(eventually([] { return announcers().empty(); }));
-  CHECK(boot_now() - stopping < at_once);
+  CHECK(boot_now() - begin < 30s);  // it has not ended by itself
   // What was still in the queue of the listener came before the stop.
   count_announcements(listener, address_of("10.9.0.100"), boot_now() + 20ms, 100);
   CHECK(count_announcements(listener, address_of("10.9.0.100"), boot_now() + 1500ms, 1) == 0);

@@ -14,6 +14,7 @@
 #include "platform/net/packet_socket.hpp"
 #include "platform/net/packets.hpp"
 #include "tests/catch.hpp"
+#include "tests/figure.hpp"
 #include "tests/integration/net/two_hosts.hpp"
 #include "tests/unit/platform/net/addresses.hpp"
 #include "tests/waiting.hpp"
@@ -141,9 +142,9 @@ TEST_CASE("announce: a node that forwards IPv6 says that it is a router", "[net]
 TEST_CASE("duplicate probe: a free address takes the whole limit and not much more", "[net]") {
   const TwoHosts hosts;
   for (const char* address : {"10.9.0.100", "2001:db8:9::100"}) {
-    const Duration took = test::fastest(500ms, [&] { CHECK_FALSE(probe(address)); });
+    const Duration took = test::time_of([&] { CHECK_FALSE(probe(address)); });
     CHECK(took >= probe_limit);
-    CHECK(took < 500ms);
+    test::figure("probe of a free address", took, 500ms);
   }
 }
 
@@ -159,7 +160,7 @@ TEST_CASE("duplicate probe: a holder is found at once, with its MAC, also by a p
   for (const char* address : {"10.9.0.100", "2001:db8:9::100"}) {
     CAPTURE(address);
     const auto find = [&] { REQUIRE(test::eventually([&] { return probe(address) == holder; })); };
-    CHECK(test::fastest(probe_limit, find) < probe_limit);
+    test::figure("probe of an address in use", test::time_of(find), probe_limit);
     held_up_after_sending = 2 * probe_limit;
     const auto late = probe(address);
     held_up_after_sending = 0ms;

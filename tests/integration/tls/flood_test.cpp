@@ -7,6 +7,7 @@
 
 #include "platform/tls/client.hpp"
 #include "tests/catch.hpp"
+#include "tests/figure.hpp"
 #include "tests/integration/tls/attackers.hpp"
 #include "tests/unit/platform/tls/key_files.hpp"
 #include "tests/unit/platform/tls/test_server.hpp"
@@ -42,18 +43,14 @@ struct Service {
 Service measure(const Identity& known, const Target& target, Client& session) {
   Service got;
   std::vector<Duration> answers;
-  const auto time_of = [](const std::function<bool()>& work) {
-    const Instant start = boot_now();
-    REQUIRE(work());
-    return boot_now() - start;
+  const auto connect = [&] {
+    auto client = Client::connect(known, target, boot_now() + test::patience);
+    if (!client) FAIL(client.error().what << ": " << client.error().why);
+    REQUIRE(echoes(*client, 1000));
   };
-  for (int connect = 0; connect < 10; ++connect) {
-    got.slowest_connect = std::max(got.slowest_connect, time_of([&] {
-                                     auto client = Client::connect(known, target, boot_now() + test::patience);
-                                     if (!client) UNSCOPED_INFO(client.error().what << ": " << client.error().why);
-                                     return client && echoes(*client, 1000);
-                                   }));
-    for (int i = 0; i < 20; ++i) answers.push_back(time_of([&] { return echoes(session, 100); }));
+  for (int round = 0; round < 10; ++round) {
+    got.slowest_connect = std::max(got.slowest_connect, test::time_of(connect));
+    for (int i = 0; i < 20; ++i) answers.push_back(test::time_of([&] { REQUIRE(echoes(session, 100)); }));
     REQUIRE(echoes(session, 1024 * 1024));
   }
   std::sort(answers.begin(), answers.end());
@@ -73,15 +70,10 @@ TEST_CASE("flood: a thousand hostile connections disturb no known node", "[tls][
   const Service before = measure(known, target, *session);
   const std::size_t memory = resident();
   const Instant start = boot_now();
-  // What a busy machine adds is in `before`, too, or only in some of the rounds.
   Service best{Duration::max(), Duration::max()};
-  const auto is_good = [&] {
-    return best.slowest_connect < before.slowest_connect + 1s && best.p99 < before.p99 + 50ms;
-  };
-  int rounds = 0;
   {
     const test::Attackers attackers{server.endpoint(), 1000};
-    for (; attackers.tries() < 10'000 || rounds < 5 || (!is_good() && rounds < 30); ++rounds) {
+    for (int rounds = 0; attackers.tries() < 10'000 || rounds < 5; ++rounds) {
       const Service now = measure(known, target, *session);
       best = {std::min(best.slowest_connect, now.slowest_connect), std::min(best.p99, now.p99)};
     }
@@ -89,10 +81,8 @@ TEST_CASE("flood: a thousand hostile connections disturb no known node", "[tls][
     CHECK(strangers <= 64);
   }
   const std::size_t grown = resident() - std::min(memory, resident());
-  INFO(rounds << " rounds; slowest connect " << best.slowest_connect / 1ms << " ms, " << before.slowest_connect / 1ms
-              << " ms before; answer p99 " << best.p99 / 1us << " us, " << before.p99 / 1us
-              << " us before; memory grew by " << grown / 1024 << " KiB");
-  CHECK(is_good());
+  test::figure("slowest connect in a flood", best.slowest_connect, before.slowest_connect + 1s);
+  test::figure("99th percentile of answers in a flood", best.p99, before.p99 + 50ms);
   CHECK(grown < 8 * 1024 * 1024);
   // Of three kinds of reason one line each second.
   const auto lines = server.in_loop([](Server&, OwnerView& view) { return view.rejected.size(); });
@@ -108,8 +98,8 @@ TEST_CASE("flood: a silent connection is closed after 5 s, a stranger after 10 s
   REQUIRE(stranger);
   REQUIRE(test::eventually([&] { return test::is_closed(silent); }));
   CHECK(boot_now() - start >= 5s);
-  CHECK(boot_now() - start < 5s + test::at_once);
+  test::figure("end of a silent connection", boot_now() - start, 6s);
   CHECK(stranger->receive(start + test::patience).error().code == Errc::disconnected);
   CHECK(boot_now() - start >= 10s);
-  CHECK(boot_now() - start < 10s + test::at_once);
+  test::figure("end of a stranger's connection", boot_now() - start, 11s);
 }

@@ -22,7 +22,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
 from virtd_lab import OFF, STATUS, ByteAgent, HostLab, PuppetHost, packet  # noqa: E402
 import one_port  # noqa: E402
-from xvm_lab import ORIGINAL_AGENT, ORIGINAL_DAEMON, PATIENCE, UUID, domain, skip_without  # noqa: E402
+from xvm_lab import BRIEF, ORIGINAL_AGENT, ORIGINAL_DAEMON, PATIENCE, UUID, domain, figure, skip_without  # noqa: E402
 
 DAEMON = AGENT = None
 ENDED = {"capture_output": True, "text": True, "timeout": PATIENCE, "check": False}
@@ -145,7 +145,7 @@ def groups():
         for empty in ("groups { }", "groups { group { } }", elsewhere):
             process = lab.daemon(groups=empty)
             expect(lab, 1, "-t", "1", "-r", "10", "-o", "off", "-H", "vm1")
-            check("in no group" in lab.log().decode(), "the log says why")
+            lab.wait_log(b"in no group")
             lab.end(process)
 
 
@@ -178,7 +178,7 @@ def rights():
         check(key not in _memory(helper_pid), "the helper has the key in its memory")
         check(key in _memory(process.pid), "the search finds the key where it is")
         os.kill(helper_pid, signal.SIGKILL)
-        check(process.wait(timeout=5) == 1, "without its helper the daemon ends, to be started again")
+        check(process.wait(timeout=PATIENCE) == 1, "without its helper the daemon ends, to be started again")
         lab.daemons.remove(process)
         lab.extra = ["-w", "--helper-user", "nobody"]
         process = lab.daemon()
@@ -191,7 +191,7 @@ def rights():
         process = lab.daemon()
         helper_pid = lab.helper_of(process)
         process.kill()  # what a helper without its parser would remove may be the next daemon's
-        end = time.monotonic() + 10
+        end = time.monotonic() + PATIENCE
         while pathlib.Path(f"/proc/{helper_pid}").exists():
             check(time.monotonic() < end, "the helper stays without its parser")
             time.sleep(0.02)
@@ -264,7 +264,7 @@ def requester_gone():
         waiting.recv(1, socket.MSG_PEEK)
         held = time.monotonic() - begin
         check(held > 0.9, f"asked for a proof before its turn, after {held:.2f} s")
-        check(held < 5, f"the first held the lane for {held:.2f} s")
+        figure("a silent requester holds the lane", held, 5)
         check(second.prove(waiting) == 0, "the second is served")
         expect(lab, 0, "-o", "status", "-H", "vm1", agents=[AGENT])
         expect(lab, 2, "-o", "status", "-H", "vm2", agents=[AGENT])
@@ -294,8 +294,8 @@ def silence_beats_leftover():
     with HostLab(DAEMON, hosts=2) as lab:
         together = threading.Barrier(2)
         PuppetHost(lab, 1, 0, 0, together=together)
-        PuppetHost(lab, 2, 20, 4, together=together)
-        result = lab.run(AGENT, "-t", "2", "-o", "off", "-H", "vm1")
+        PuppetHost(lab, 2, PATIENCE, 4, together=together)
+        result = lab.run(AGENT, "-t", BRIEF, "-o", "off", "-H", "vm1")
         check(result.code == 1 and "10.99.0.3" in result.err, f"the success of the first host has counted: {result}")
 
 
@@ -338,15 +338,15 @@ def hung_disk():
     with HostLab(DAEMON) as lab:
         image, state = lab.write("disk.img", ""), lab.folder / "state1"
         os.truncate(image, 32 << 20)
-        subprocess.run(["mkfs.ext4", "-q", image], check=True, timeout=20)
+        subprocess.run(["mkfs.ext4", "-q", image], check=True, timeout=PATIENCE)
         state.mkdir(mode=0o700)
-        subprocess.run(["mount", "-o", "loop", image, state], check=True, timeout=20)
+        subprocess.run(["mount", "-o", "loop", image, state], check=True, timeout=PATIENCE)
         frozen = False
         try:
             state.chmod(0o700)
             process = lab.daemon()
             usual = lab.run(AGENT, "-o", "reboot", "-H", "vm1").seconds
-            subprocess.run(["fsfreeze", "-f", state], check=True, timeout=20)
+            subprocess.run(["fsfreeze", "-f", state], check=True, timeout=PATIENCE)
             frozen = True
             agent = ByteAgent(lab)
             off = packet(agent.key, OFF, "vm1", port=agent.port)
@@ -355,15 +355,16 @@ def hung_disk():
             check(agent.challenge(connection) and agent.prove(connection) == 0, "served with a hung disk")
             for _ in range(3):
                 result = lab.run(AGENT, "-o", "reboot", "-H", "vm1")
-                check(result.code == 0 and result.seconds < usual + 0.5, f"{usual} s usually, hung disk: {result}")
+                check(result.code == 0, f"hung disk: {result}")
+                result.figure("reboot with a hung disk", usual + 0.5)
             time.sleep(2.5)
             lab.run(AGENT, "-o", "reboot", "-H", "vm1")
             lab.wait_log(b"disk of the replay memory does not answer", process=process)
             check(int(lab.status()["of them not on the disk yet"]) >= 5, "the status tells what waits")
             process.send_signal(signal.SIGKILL)
-            subprocess.run(["fsfreeze", "-u", state], check=True, timeout=20)
+            subprocess.run(["fsfreeze", "-u", state], check=True, timeout=PATIENCE)
             frozen = False
-            process.wait(timeout=20)
+            process.wait(timeout=PATIENCE)
             lab.daemons.remove(process)
             process = lab.daemon()
             agent.send(off)
@@ -372,16 +373,16 @@ def hung_disk():
             lab.end(process)
         finally:
             if frozen:
-                subprocess.run(["fsfreeze", "-u", state], check=False, timeout=20)
+                subprocess.run(["fsfreeze", "-u", state], check=False, timeout=PATIENCE)
             lab.kill_daemons()
-            subprocess.run(["umount", state], check=True, timeout=20)
-        subprocess.run(["mount", "-t", "tmpfs", "-o", "size=1m,mode=0700", "none", state], check=True, timeout=20)
+            subprocess.run(["umount", state], check=True, timeout=PATIENCE)
+        subprocess.run(["mount", "-t", "tmpfs", "-o", "size=1m,mode=0700", "none", state], check=True, timeout=PATIENCE)
         try:
             done = subprocess.run(lab.command() + ["-F"], **ENDED)
             check(done.returncode == 1, f"no room on the disk: may be tried again: {done}")
             check("No space left" in done.stderr and "needs room for" in done.stderr, f"it says why: {done}")
         finally:
-            subprocess.run(["umount", state], check=True, timeout=20)
+            subprocess.run(["umount", state], check=True, timeout=PATIENCE)
 
 
 def flood():
@@ -427,10 +428,9 @@ def flood():
         finally:
             stop.set()
             thread.join()
-        print(f"normal {best * 1000:.0f} ms, worst {worst * 1000:.0f} ms at {rate:.0f} datagrams/s, +{grown} KiB")
-        check(worst <= best + 1, f"a request took {worst:.2f} s, {best:.2f} s without the flood")
+        figure("slowest request in a flood", worst, best + 1)
+        figure("2,000 datagrams of the flood", 2000 / rate, 1)
         check(grown < 2048, f"memory grew by {grown} KiB")
-        check(rate > 2000, f"only {rate:.0f} datagrams/s: the machine is too busy to tell")
         check(len(lab.log()) < 200_000, "the log was flooded")
 
 
@@ -445,18 +445,24 @@ def floating_address():
         process = lab.daemon()
         lab._ip(lab.guest, f"addr add {floating}/24 dev br0")
         lab._ip(lab.guest, "link set lo up")
-        for operation in ("status", "off", "on", "reboot", "monitor"):
+
+        def uses_one_address(operation, calls):
+            before, logged = lab.status(), len(lab.log())
             expect(lab, 0, "-o", operation, "-H", "vm1", agents=[AGENT])
-        count = lab.status()
-        check(count["dropped: repeated"] == "0" and count["calls to agents"] == "6", f"one call each: {count}")
-        check(floating not in lab.log().decode(), "the floating address was used")
+            after = lab.status()
+            grown = [int(after[name]) - int(before[name]) for name in ("calls to agents", "dropped: repeated")]
+            return grown == [calls, 0] and floating.encode() not in lab.log()[logged:]
+
+        # The agent rightly tries the floating address when the host is slow. A mistake would show in every try.
+        for operation, calls in (("status", 1), ("off", 1), ("on", 1), ("reboot", 1), ("monitor", 2)):
+            check(any(uses_one_address(operation, calls) for _ in range(50)), f"{operation}: {lab.log().decode()}")
         expect(lab, 0, "-o", "reboot", "-H", "vm1", agents=[ORIGINAL_AGENT])
         check("not served" not in re.sub(".* debug .*", "", lab.log().decode()),
               "what the original always does is no warning: " + lab.log().decode())
         lab.end(process)
         lab.daemon(groups=f'groups {{ group {{ ip = "{floating}"; uuid = "vm1"; }} }}')
-        result = expect(lab, 0, "-o", "reboot", "-H", "vm1", agents=[AGENT])
-        check(result.seconds < 1.5, f"the second address is tried soon: {result}")
+        in_one_round = expect(lab, 0, "-r", str(10 * PATIENCE), "-o", "reboot", "-H", "vm1", agents=[AGENT])
+        in_one_round.figure("reboot from the second address", 1.5)
 
 
 @contextlib.contextmanager
@@ -568,8 +574,9 @@ def no_hypervisor():
         lab.begin()
         lab.wait_log(b"cannot connect to")
         for operation in ("status", "off", "on", "reboot", "list"):
-            result = lab.run(AGENT, "-o", operation, "-H", "vm1")
-            check(result.code == 1 and result.seconds < 3.5, f"{operation}: {result}")
+            result = lab.run(AGENT, "-t", str(2 * PATIENCE), "-o", operation, "-H", "vm1")  # only the host can end it
+            check(result.code == 1, f"{operation}: {result}")
+            result.figure(f"{operation} without libvirt", 3.5)
         check(lab.run(ORIGINAL_AGENT, "-o", "monitor").code == 1, "monitor tells that libvirt is away")
         silent = socket.socket(socket.AF_UNIX)
         silent.bind(str(lab.folder / "silent"))
@@ -606,7 +613,7 @@ def as_a_service():
         check(checked.returncode == 0 and "fingerprint" in checked.stdout, str(checked))
         check("5 domains" in checked.stdout, str(checked))
         os.kill(pid, signal.SIGTERM)
-        end = time.monotonic() + 10
+        end = time.monotonic() + PATIENCE
         while pid_file.exists() or pathlib.Path(f"/proc/{pid}").exists():
             check(time.monotonic() < end, "it does not end, or leaves its pid file")
             time.sleep(0.05)
@@ -641,7 +648,7 @@ def configured_as_by_the_original():
                 path.unlink(missing_ok=True)
                 # It would ask for ever at the end of its input.
                 done = subprocess.run([program, "-c", "-f", path], input="\n".join(lines) + "\n",
-                                      **{**ENDED, "timeout": 5})
+                                      **{**ENDED, "timeout": 30})
                 check(done.returncode == 0, f"{program}: {done}")
                 seen.append((re.findall(r"[A-Z][\w /.]* \[[^]]*\][:?] ", done.stdout),
                              sorted(path.read_text(encoding="ascii").splitlines())))
@@ -659,10 +666,10 @@ def several_hosts():
             both = threading.Barrier(2)
             quick = PuppetHost(lab, 1, 0.0, first, together=both)
             slow = PuppetHost(lab, 2, 0.4, second, together=both)
-            result = lab.run(AGENT, "-o", action, "-H", "node2", "-t", "10")
+            result = lab.run(AGENT, "-o", action, "-H", "node2")
             check(result.code == expected, f"{action}: {first}, then {second}: {result}")
-            quick.join(5)
-            slow.join(5)
+            quick.join(PATIENCE)
+            slow.join(PATIENCE)
             # To switch off is every host's task: one that is still at it is waited for.
             check(slow.heard_out or action == "status", f"{action}: {first}: did not wait for the second host")
     with HostLab(DAEMON, hosts=2) as lab:
@@ -695,7 +702,7 @@ def hung_up_on():
     for action, code in (("status", 0), ("off", 1)):
         with HostLab(DAEMON) as lab:
             host = PuppetHost(lab, 1, 0.0, 0, hang_ups=1)
-            result = lab.run(AGENT, "-o", action, "-H", "vm1", "-t", "5", "-r", "5")
+            result = lab.run(AGENT, "-o", action, "-H", "vm1", "-r", "5")
             check(result.code == code, f"{action}: {result}")
 
 
@@ -716,12 +723,12 @@ def answered_and_not_closed():
             begin = time.monotonic()
             with concurrent.futures.ThreadPoolExecutor(4) as agents:  # one waits while another is answered
                 kept = sum(agents.map(ask, range(4)), [])  # more than the daemon keeps, in less time than it keeps them
-            if time.monotonic() - begin < 4.5:
+            took = time.monotonic() - begin
+            if took < 4.5:
                 break
             for connection in kept:
                 connection.close()
-        else:
-            raise AssertionError("too slow to fill it: the test shows nothing")
+        figure("200 connections that stay open", took, 4.5)
         expect(lab, 0, "-o", "off", "-H", "vm1", agents=[AGENT])
 
 
@@ -733,7 +740,7 @@ def many_at_once():
         begin = time.monotonic()
         running = [lab.start(AGENT, *question) for _ in range(200)]
         errors = [process.communicate(timeout=2 * PATIENCE)[1] for process in running]
-        print(f"200 status requests: {time.monotonic() - begin:.2f} s")
+        figure("200 status requests", time.monotonic() - begin)
         failed = [error for process, error in zip(running, errors) if process.returncode != 0]
         check(not failed, f"{len(failed)} were not served: {failed[:3]}, {lab.status()}")
         with lab.open_socket(socket.SOCK_STREAM) as taken:

@@ -19,7 +19,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
 from virtd_lab import HostLab  # noqa: E402
-from xvm_lab import skip_without  # noqa: E402
+from xvm_lab import PATIENCE, figure, skip_without  # noqa: E402
 
 DAEMON = AGENT = None
 QEMU = "/usr/bin/qemu-system-x86_64"
@@ -88,12 +88,12 @@ class QemuLab(HostLab):
     def virsh(self, name, *words, code=0):
         """What a virsh command says of the daemon a or b."""
         done = subprocess.run(["virsh", "-q", "-c", self.uris[name], *words], capture_output=True, text=True,
-                              timeout=60, check=False)
+                              timeout=PATIENCE, check=False)
         check(code is None or done.returncode == code, f"virsh {words} on {name}: {done}")
         return done.stdout.strip()
 
     @staticmethod
-    def wait(condition, what, seconds=40):
+    def wait(condition, what, seconds=PATIENCE):
         end = time.monotonic() + seconds
         while not condition():
             check(time.monotonic() < end, "waited in vain: " + what)
@@ -205,11 +205,12 @@ def saved_and_started():
             start = subprocess.Popen(["virsh", "-q", "-c", lab.uris["a"], "start", "guest"], stdout=subprocess.DEVNULL)
             time.sleep(0.003 * attempt)
             lab.ask("off", "guest", 0)
-            start.wait(timeout=60)
-            state = lab.state("guest")  # if the start came later it is a new boot
-            check(state in ("running (booted)", "shut off (destroyed)"), f"attempt {attempt}: {state}")
-            if state != "running (booted)":
+            # The start fails if the power-off comes in the middle of it. If it came later, it is a new boot.
+            off = "shut off (destroyed)", *(["shut off (failed)"] if start.wait(timeout=PATIENCE) else [])
+            if lab.state("guest") in off:
                 lab.virsh("a", "start", "guest")
+            state = lab.state("guest")
+            check(state == "running (booted)", f"attempt {attempt}: {state}")
 
 
 def migration():
@@ -231,14 +232,14 @@ def migration():
         leaving = migrate("leaves", 1)
         lab.wait(lambda: lab.state("leaves", "b") == "paused (migrating)", "the migration")
         lab.ask("off", "leaves", 0)
-        check(leaving.wait(timeout=20) != 0, "the migration was ended")
+        check(leaving.wait(timeout=PATIENCE) != 0, "the migration was ended")
         check(lab.state("leaves") == "shut off (destroyed)" and not lab.state("leaves", "b"), "off on both")
 
         lab.serve("b", hold=0)
         coming = migrate("comes", 4)
         lab.wait(lambda: lab.state("comes", "b") == "paused (migrating)", "the migration")
         lab.ask("off", "comes", 0)
-        check(coming.wait(timeout=20) == 0,
+        check(coming.wait(timeout=PATIENCE) == 0,
               f"the migration was not waited for: {coming.stdout.read()}; its source is {lab.state('comes')}")
         check(lab.state("comes") == "shut off (migrated)" and not lab.state("comes", "b"), "off on both")
 
@@ -269,9 +270,9 @@ def hung_emulator():
         first = lab.run(AGENT, "-o", "off", "-H", "leaves")
         if first.code != 0:
             # libvirtd 9.0 can crash when a domain is destroyed during its migration. Only that excuses a repeat.
-            lab.wait((lab.folder / "a/crashed").exists, f"a crash of libvirtd that explains {first}", 5)
+            lab.wait((lab.folder / "a/crashed").exists, f"a crash of libvirtd that explains {first}")
             lab.wait(lambda: lab.run(AGENT, "-o", "off", "-H", "leaves").code == 0, "the repeated power-off")
-        check(leaving.wait(timeout=60) != 0, "the migration has failed")
+        check(leaving.wait(timeout=PATIENCE) != 0, "the migration has failed")
         lab.wait(lambda: lab.state("leaves").startswith("shut off") and not lab.state("leaves", "b"), "off on both")
 
 
@@ -289,7 +290,7 @@ def job_ends():
             pipe.read()
         lab.wait_log(b"has resumed")
         lab.ask("off", "dumped", REJOINING, "-R")
-        _, err = waiting.communicate(timeout=60)
+        _, err = waiting.communicate(timeout=PATIENCE)
         check(waiting.returncode == FAILED and "has not powered the domain off" in err, err)
         check(lab.state("dumped") == "running (unpaused)", lab.state("dumped"))
         lab.ask("off", "dumped", 0)
@@ -306,9 +307,9 @@ def job_is_stuck():
         lab.serve("a")
         lab.boot("guest")
         with lab.begin_job("guest", "snapshot-create-as", "--memspec"):
-            began = time.monotonic()
-            for _ in range(2):
-                lab.ask("off", "guest", FAILED, "-t", "7")
+            lab.ask("off", "guest", FAILED, "-t", "7")
+            began = time.monotonic() - 7  # of the first request, at the latest
+            lab.ask("off", "guest", FAILED, "-t", "7")
             check(lab.state("guest").startswith("paused"), lab.state("guest"))
             lab.wait(lambda: time.monotonic() > began + 22, "the bound")
             lab.ask("off", "guest", 0, "-R")
@@ -326,7 +327,7 @@ class Listener:
         self.socket.bind(("", 1229))
         self.socket.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP,
                                socket.inet_aton("225.0.0.12") + socket.inet_aton("10.99.0.2"))
-        self.socket.settimeout(40)
+        self.socket.settimeout(PATIENCE)
 
     def next(self):
         """(how, domain) of the next notice."""
@@ -337,6 +338,21 @@ class Listener:
             if sequence > self.last:
                 self.last = sequence
                 return how, domain
+
+
+def end_until_told(lab, listener, guest):
+    """Destroys the guest until a new follower, which needs a while to connect, tells so. Returns how often."""
+    listener.socket.settimeout(5)
+    for ends in range(1, PATIENCE // 5):
+        time.sleep(1)
+        lab.virsh("a", "destroy", guest)
+        try:
+            while (notice := listener.next()) != (3, guest):
+                check(notice[0] == 3, f"not the late notice of an earlier end: {notice}")
+            return ends
+        except TimeoutError:
+            lab.virsh("a", "start", guest)
+    raise AssertionError(f"no end of {guest} was told")
 
 
 def notices():
@@ -351,7 +367,7 @@ def notices():
         begin = time.monotonic()
         lab.virsh("a", "destroy", "plain")
         check(listener.next() == (3, "plain"), "switched off")
-        print(f"  told after {time.monotonic() - begin:.3f} s, virsh's own time included")
+        figure("notice of an end, with virsh's own time", time.monotonic() - begin)
         lab.boot("panics", FLOPPY.format(lab.folder / "panic.img"))
         lab.panic("panics")
         check(listener.next() == (1, "panics"), "panicked")
@@ -359,16 +375,12 @@ def notices():
         heir, follower = lab.children_of(watcher)
         os.kill(follower, signal.SIGKILL)
         lab.wait(lambda: lab.children_of(watcher) not in ([heir, follower], [heir]), "another follower")
-        time.sleep(1)  # until it is connected
-        lab.virsh("a", "destroy", "panics")
-        check(listener.next() == (3, "panics"), "after the follower's death")
+        ends = 2 + end_until_told(lab, listener, "panics")
         os.kill(watcher, signal.SIGKILL)
         lab.wait(lambda: len(lab.children_of(heir)) == 2, "a follower of the heir")
-        time.sleep(1)  # until it is connected
         lab.virsh("a", "start", "plain")
-        lab.virsh("a", "destroy", "plain")
-        check(listener.next() == (3, "plain"), "after the watcher's death")
-        check(lab.status()["ends of domains told"] == "4", "the count")
+        ends += end_until_told(lab, listener, "plain")
+        check(4 <= int(lab.status()["ends of domains told"]) <= ends, "the count")
         lab.end(lab.host)
         lab.host = None
         lab.wait(lambda: not pathlib.Path(f"/proc/{heir}").exists(), "the end of the follower")
@@ -384,7 +396,7 @@ def panic_devices() -> None:
         def output(*words: str, groups: str = "") -> str:
             conf = lab.configure(groups=groups, uri=lab.uris["a"])
             return subprocess.run(lab.inside(1, [DAEMON, *words, "-f", conf, "--user", "nobody"]), capture_output=True,
-                                  text=True, timeout=60, check=True).stdout
+                                  text=True, timeout=PATIENCE, check=True).stdout
 
         device = "<panic model='isa'/>"
         define("sound")
@@ -415,7 +427,7 @@ def over_tcp():
             lab.wait_log(b"held while the domain is paused")
             lab.ask("off", "guest", HELD, *host, "-R")
             pipe.read()
-        _, err = waiting.communicate(timeout=60)
+        _, err = waiting.communicate(timeout=PATIENCE)
         check(waiting.returncode == FAILED and "has not powered the domain off" in err, err)
         check(lab.state("guest") == "running (unpaused)", lab.state("guest"))
         lab.virsh("a", "destroy", "guest")

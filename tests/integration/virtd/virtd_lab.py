@@ -140,7 +140,7 @@ class PuppetHost(threading.Thread):
         self.listener.bind(("", 1229))
         self.listener.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP,
                                  socket.inet_aton("225.0.0.12") + socket.inet_aton(address))
-        self.listener.settimeout(20)
+        self.listener.settimeout(PATIENCE)
         self.callers = [lab.open_socket(socket.SOCK_STREAM, where=where) for _ in range(hang_ups + 1)]
         self.heard_out = False  # the agent waited for the answer
         self.start()
@@ -149,7 +149,7 @@ class PuppetHost(threading.Thread):
         """Calls the sender of the next datagram and answers its challenge."""
         data = self.listener.recv(512)
         address, port = data[68:96], struct.unpack("<H", data[96:98])[0]
-        caller.settimeout(20)
+        caller.settimeout(PATIENCE)
         caller.connect((socket.inet_ntoa(address[:4]), port))
         caller.sendall(digest(self.key, ByteAgent.read(caller, 64)))
 
@@ -162,7 +162,7 @@ class PuppetHost(threading.Thread):
         caller.sendall(bytes(64))
         ByteAgent.read(caller, 64)
         if self.together:
-            self.together.wait(20)
+            self.together.wait(PATIENCE)
         self.heard_out = not select.select([caller], [], [], self.seconds)[0]
         try:
             caller.sendall(bytes([self.answer]))
@@ -179,7 +179,7 @@ class ByteAgent:
         self.listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         self.listener.bind(("10.99.0.2", port))
         self.listener.listen(8)
-        self.listener.settimeout(5)
+        self.listener.settimeout(PATIENCE)
         self.port = self.listener.getsockname()[1]
         self.sender = lab.open_socket()
 
@@ -189,7 +189,7 @@ class ByteAgent:
     def request(self, operation, domain):
         self.send(packet(self.key, operation, domain, port=self.port))
         connection, _ = self.listener.accept()
-        connection.settimeout(10)
+        connection.settimeout(PATIENCE)
         return connection
 
     @staticmethod

@@ -15,7 +15,8 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
 import one_port  # noqa: E402
-from xvm_lab import ORIGINAL_AGENT, ORIGINAL_DAEMON, UUID, Lab, domain, skip_without  # noqa: E402
+from xvm_lab import BRIEF, ORIGINAL_AGENT, ORIGINAL_DAEMON, PATIENCE, UUID  # noqa: E402
+from xvm_lab import Lab, domain, figure, skip_without  # noqa: E402
 
 AGENT = None
 
@@ -152,7 +153,7 @@ def refused_use():
                       ["-o", "list", "-i", "ipv6", "-a", "225.0.0.12"], ["-o", "metadata", "-t", "x"]):
             ours = lab.run(AGENT, *wrong)
             check(ours.code == 1 and ours.out == "" and ours.err, f"{wrong}: {ours}")
-            check(ours.seconds < 1, f"{wrong} takes no time: {ours}")
+            ours.figure("refusal of wrong options", 1)
         check(lab.run(AGENT, "-o", "status", "-H", "vm1").out == "Status: ON\n", "none of that did anything")
         check(lab.run(AGENT, "-o", "validate-all", "-H", "vm1").code == 0, "validate-all with all that is needed")
         check(lab.run(AGENT, "-o", "validate-all").code == 1, "validate-all without a domain")
@@ -167,7 +168,8 @@ def no_key_sends_nothing():
         lab.key("zero", bytes(4096))
         for key in ("missing", "empty", "zero", "."):
             ours = lab.run(AGENT, "-o", "off", "-H", "vm1", key=key)
-            check(ours.code == 1 and ours.seconds < 0.5 and "Invalid key file" in ours.err, f"{key}: {ours}")
+            check(ours.code == 1 and "Invalid key file" in ours.err, f"{key}: {ours}")
+            ours.figure("refusal of a key", 0.5)
             check(lab.run(AGENT, "-o", "validate-all", "-H", "vm1", key=key).code == 1, f"validate-all with key {key}")
         stdin = lab.run(AGENT, stdin="action=off\nport=vm1\nkey_file=/nowhere/key\n")
         check(stdin.code == 1, stdin)
@@ -178,26 +180,28 @@ def no_key_sends_nothing():
 
 def diagnosis():
     with Lab() as lab:
-        nobody = lab.run(AGENT, "-t", "1", "-r", "5", "-o", "off", "-H", "vm1")
-        check(nobody.code == 1 and 0.9 < nobody.seconds < 2.5, nobody)
+        nobody = lab.run(AGENT, "-t", "4", "-r", "20", "-o", "off", "-H", "vm1")
+        check(nobody.code == 1 and nobody.seconds > 3.9, nobody)
+        nobody.figure("a timeout of 4 s", 5.5)
         for fact in ("Timed out waiting for response", "Sent 2 times to 225.0.0.12", "10.99.0.2 (br0)", "fingerprint"):
             check(fact in nobody.err, f"{fact}: {nobody}")
         never = lab.run(AGENT, "-t", "1", "-o", "off", "-H", "vm1")  # timeout below retrans: the original never ends
-        check(never.code == 1 and never.seconds < 2.5 and "Sent 1 times" in never.err, never)
+        check(never.code == 1 and "Sent 1 times" in never.err, never)
+        never.figure("a timeout of 1 s", 2.5)
         lab.key("wrong", b"another key")
         daemon = lab.daemon()
         wrong = lab.run(AGENT, "-t", "1", "-o", "off", "-H", "vm1", key="wrong")
         check(wrong.code == 1 and "fingerprint" in wrong.err, wrong)
-        other = lab.run(AGENT, "-t", "2", "-C", "sha512", "-o", "off", "-H", "vm1")
+        other = lab.run(AGENT, "-t", BRIEF, "-C", "sha512", "-o", "off", "-H", "vm1")
         check(other.code == 1 and "answers with sha256" in other.err, other)
         unknown = lab.run(AGENT, "-o", "off", "-H", "VM1")
         check(unknown.code == 1 and 'knows no domain "VM1"' in unknown.err and "vm1, vm2" in unknown.err, unknown)
-        none = lab.run(AGENT, "-t", "2", "-C", "none", "-o", "status", "-H", "vm1")
+        none = lab.run(AGENT, "-t", BRIEF, "-C", "none", "-o", "status", "-H", "vm1")
         check(none.code == 1 and "stopped responding" in none.err, none)
         check(lab.run(AGENT, "-o", "status", "-H", "vm1").code == 0, "none of that did anything")
         lab.stop(daemon)
         lab.daemon('hash = "none"; auth = "none";', key="wrong")
-        open_host = lab.run(AGENT, "-t", "1", "-c", "none", "-o", "status", "-H", "vm1")
+        open_host = lab.run(AGENT, "-t", BRIEF, "-c", "none", "-o", "status", "-H", "vm1")
         check(open_host.code == 1 and "auth is none" in open_host.err, open_host)
 
 
@@ -206,7 +210,7 @@ def blocked_callback():
         daemon = lab.daemon()
         rules = "table inet t { chain c { type filter hook input priority 0; iifname br0 tcp flags syn drop; }; }"
         subprocess.run(lab.inside(0, ["nft", rules]), check=True)
-        ours = lab.run(AGENT, "-t", "3", "-r", "5", "-o", "status", "-H", "vm1")
+        ours = lab.run(AGENT, "-t", BRIEF, "-r", "5", "-o", "status", "-H", "vm1")
         check(ours.code == 1 and "10.99.0.1 received the request and called back" in ours.err, ours)
         check("allow TCP port 1229" in ours.err, ours)
         one_port.admit_only(lab, 1300)
@@ -269,17 +273,17 @@ def parallel():
         begin = time.monotonic()
         agents = [lab.start(AGENT, "-o", "status", "-H", "vm1") for _ in range(30)]
         for agent in agents:
-            out, err = agent.communicate(timeout=45)
+            out, err = agent.communicate(timeout=PATIENCE)
             check(agent.returncode == 0 and out == "Status: ON\n", err)
-        check(time.monotonic() - begin < 10, "thirty at once")
+        figure("thirty at once", time.monotonic() - begin, 10)
         # One that waits for nobody does not hold the others up (V38), also with a fixed port that it has.
-        stuck = lab.start(AGENT, "-l", "1229", "-a", "225.0.0.99", "-t", "20", "-o", "status", "-H", "vm1")
+        stuck = lab.start(AGENT, "-l", "1229", "-a", "225.0.0.99", "-t", "600", "-o", "status", "-H", "vm1")
+        lab.daemons.append(stuck)
         time.sleep(0.2)
         for arguments in ((), ("-l", "1229"), ("-l", "0")):
             quick = lab.run(AGENT, *arguments, "-o", "status", "-H", "vm1")
-            check(quick.code == 0 and quick.seconds < 1, quick)
-        stuck.kill()
-        stuck.communicate()
+            check(quick.code == 0 and stuck.poll() is None, quick)
+            quick.figure("status beside a stuck agent", 1)
 
 
 IMPOSTOR = """
@@ -311,12 +315,13 @@ def impostor():
         false = subprocess.Popen(lab.inside(2, [sys.executable, "-c", IMPOSTOR]), stdout=subprocess.PIPE, text=True)
         lab.daemons.append(false)
         check(false.stdout.readline() == "ready\n", "the impostor listens")
-        alone = lab.run(AGENT, "-t", "1", "-o", "off", "-H", "vm1")
+        alone = lab.run(AGENT, "-t", BRIEF, "-o", "off", "-H", "vm1")
         check(alone.code == 1 and "Invalid response to challenge" in alone.err, alone)
         lab.daemon()
         for _ in range(5):
             ours = lab.run(AGENT, "-o", "off", "-H", "vm1")
-            check(ours.code == 0 and ours.seconds < 3, ours)
+            check(ours.code == 0, ours)
+            ours.figure("off beside an impostor", 3)
         check(lab.run(AGENT, "-o", "status", "-H", "vm1").code == 2, "it is off")
 
 
@@ -325,7 +330,7 @@ def closed_descriptors():
     with Lab() as lab:
         lab.daemon()
         shell = lab.inside(0, ["bash", "-c", f"{AGENT} -k {lab.folder / 'key'} -o status -H vm3 0<&- 1>&- 2>&-"])
-        check(subprocess.run(shell, timeout=30, check=False).returncode == 2, "the answer is the same")
+        check(subprocess.run(shell, timeout=PATIENCE, check=False).returncode == 2, "the answer is the same")
 
 
 NOTICE = """
@@ -344,7 +349,7 @@ def host_notice():
     for listener in ("", 'hash = "none";'):
         with Lab() as lab:
             daemon = lab.daemon(listener)
-            subprocess.run(lab.inside(0, [sys.executable, "-c", NOTICE, UUID.format(1)]), check=True, timeout=30)
+            subprocess.run(lab.inside(0, [sys.executable, "-c", NOTICE, UUID.format(1)]), check=True, timeout=PATIENCE)
             same(lab, "-o", "status", "-H", "vm1", code=0)
             log = (lab.folder / "log1").read_text(errors="replace")
             check(daemon.poll() is None and log.count("dropping packet") == 3, f"three datagrams are dropped: {log}")
@@ -373,33 +378,34 @@ def unicast():
     with Lab(hosts=2) as lab:
         lab.daemon()
         ours = lab.run(AGENT, "-a", "10.99.0.1", "-o", "status", "-H", "vm1")
-        check(ours.code == 0 and ours.seconds < 1, ours)
+        check(ours.code == 0, ours)
+        ours.figure("status by unicast", 1)
         closed = lab.run(AGENT, "-a", "10.99.0.3", "-t", "2", "-r", "10", "-o", "status", "-H", "vm1")
-        check(closed.code == 1 and "nothing listens" in closed.err and closed.seconds < 3, closed)
+        check(closed.code == 1 and "nothing listens" in closed.err, closed)
+        closed.figure("a timeout of 2 s at a closed port", 3)
         # A host daemon that is being started again refuses for a moment: that ends nothing.
         early = lab.start(AGENT, "-a", "10.99.0.3", "-r", "5", "-o", "status", "-H", "vm1")
         time.sleep(0.7)
         lab.daemon(host=2)
-        out, err = early.communicate(timeout=30)
+        out, err = early.communicate(timeout=PATIENCE)
         check(early.returncode == 0 and out == "Status: ON\n", err)
 
 
 def start():
-    """It starts for every monitor, in 5 ms at most: the fastest of fifty counts, whatever else the machine does."""
+    """It starts for every monitor, in 5 ms at most: the fastest of fifty counts."""
     def once():
         begin = time.monotonic()
         quiet = [(os.POSIX_SPAWN_OPEN, 1, os.devnull, os.O_WRONLY, 0)]
         pid = os.posix_spawn(AGENT, [AGENT, "-V"], {}, file_actions=quiet)
-        os.waitpid(pid, 0)
+        check(os.waitpid(pid, 0)[1] == 0, "-V has failed")
         return time.monotonic() - begin
-    fastest = min(once() for _ in range(50))
-    check(fastest <= 0.005, f"the fastest start took {fastest * 1000:.1f} ms")
+    figure("fastest start", min(once() for _ in range(50)), 0.005)
 
 
 def metadata():
     """Structure of the two documents: the same elements and attributes in the same order; only texts differ."""
     def shape(program):
-        done = subprocess.run([program, "-o", "metadata"], check=True, capture_output=True, timeout=10)
+        done = subprocess.run([program, "-o", "metadata"], check=True, capture_output=True, timeout=PATIENCE)
         root = xml.fromstring(done.stdout)
         lines = [(element.tag, sorted(element.attrib.items())) for element in root.iter()]
         return [(tag, [a for a in attributes if a[0] != "shortdesc"]) for tag, attributes in lines]

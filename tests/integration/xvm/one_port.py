@@ -5,6 +5,8 @@ import subprocess
 import sys
 import time
 
+from xvm_lab import PATIENCE
+
 STATUS = ("-o", "status", "-H", "vm1")
 STRANGER = "import socket, time; s = socket.create_server(('', 1229)); print(flush=True); time.sleep({})"
 
@@ -17,7 +19,7 @@ def admit_only(lab, port):
 
 def succeeds(*agents):
     for agent in agents:
-        _, err = agent.communicate(timeout=60)
+        _, err = agent.communicate(timeout=PATIENCE)
         assert agent.returncode == 0, err
 
 
@@ -37,21 +39,23 @@ def firewall(lab, agent):
     admit_only(lab, 1229)
     for action in ("off", "on", "reboot", "monitor", "list"):
         succeeds(lab.start(agent, "-o", action, "-H", "vm1"))
-    crowd = [(lab.start(agent, "-t", "10", "-o", "status", "-H", name), code)
+    crowd = [(lab.start(agent, "-t", "60", "-o", "status", "-H", name), code)
              for name, code in (("vm1", 0), ("vm3", 2)) * 10]
     for process, code in crowd:
-        _, err = process.communicate(timeout=60)
+        _, err = process.communicate(timeout=PATIENCE)
         assert process.returncode == code, f"exit {process.returncode} instead of {code}: {err}"
     stuck = lab.start(agent, "-a", "225.0.0.99", "-t", "600", *STATUS)
     lab.daemons.append(stuck)
     for _ in range(5):
         time.sleep(0.2)
-        succeeds(lab.start(agent, "-t", "2", *STATUS))
+        beside = lab.run(agent, *STATUS)
+        assert beside.code == 0, beside
+        beside.figure("status beside a stuck agent, behind a firewall", 2)
     lab.stop(stuck)
     occupy(lab, 3)
     succeeds(lab.start(agent, *STATUS))
     daemon.terminate()
-    daemon.wait(timeout=60)
+    daemon.wait(timeout=PATIENCE)
     lab.daemon('port = "4321";')
     admit_only(lab, 4321)
     succeeds(lab.start(agent, "-p", "4321", *STATUS))
@@ -67,7 +71,7 @@ def stale_request(lab, pairs):
         asking = lab.start(later, "-o", "status", "-H", "vm3")
         time.sleep(0.5)
         daemon.send_signal(signal.SIGCONT)
-        _, err = asking.communicate(timeout=60)
+        _, err = asking.communicate(timeout=PATIENCE)
         assert asking.returncode == 2, f"{later} did not get its own answer: {asking.returncode} {err}"
         assert lab.run(later, *STATUS).code == 0, f"the request of {earlier} was carried out"
 
@@ -83,5 +87,5 @@ def stale_after_a_gap(lab, agent, stale, later):
     daemon.send_signal(signal.SIGCONT)
     succeeds(asking)
     time.sleep(0.5)  # so that the requests that are still queued find no agent
-    assert lab.run(agent, "-t", "3", *STATUS).code == 0, "the stale request was carried out"
+    assert lab.run(agent, *STATUS).code == 0, "the stale request was carried out"
     assert lab.run(agent, "-o", "status", "-H", "vm2").code == (2 if later == "off" else 0), "a stale answer counted"

@@ -58,9 +58,9 @@ EXPECTED = {  # exit code and a word of the output
 def script():
     """What runs inside: the daemon, then the steps."""
     lines = ["/usr/lib/pacemaker/pacemaker-fenced -s -VV >/tmp/fenced.log 2>&1 &", "daemon=$!",
-             "for i in $(seq 100); do stonith_admin -L >/dev/null 2>&1 && break; sleep 0.1; done"]
+             "for i in $(seq 1000); do stonith_admin -L >/dev/null 2>&1 && break; sleep 0.1; done"]
     for name, command in STEPS:
-        lines.append(f"text=$(timeout 30 bash -c {shlex.quote(command)} 2>&1); echo {name} $? $text")
+        lines.append(f"text=$(timeout 120 bash -c {shlex.quote(command)} 2>&1); echo {name} $? $text")
     return "\n".join([*lines, "kill $daemon; tail -n 30 /tmp/fenced.log >&2"])
 
 
@@ -70,7 +70,7 @@ def run(agent, root):
         lab.daemon()
         prepare = PREPARE.format(root, lab.folder, agent, lab.folder / "key")
         command = lab.inside(0, ["unshare", "-m", "-i", "-p", "-u", "--fork", "--kill-child", "bash", "-c", prepare])
-        done = subprocess.run(command, input=script(), capture_output=True, text=True, timeout=200)
+        done = subprocess.run(command, input=script(), capture_output=True, text=True, timeout=600)
     results = {}
     for line in done.stdout.splitlines():
         name, code, *text = line.split(" ", 2)

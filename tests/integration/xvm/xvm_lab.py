@@ -16,11 +16,17 @@ import sys
 import tempfile
 import time
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "tools"))
+
+from lab.timing import figure  # noqa: E402
+
 ORIGINAL_AGENT = "/usr/sbin/fence_xvm"
 ORIGINAL_TCP_AGENT = "/usr/sbin/fence_virt"
 ORIGINAL_DAEMON = "/usr/sbin/fence_virtd"
 # Seconds after which a wait has hung: no promise of any program, so that nothing depends on how busy the machine is.
 PATIENCE = 120
+# An agent's timeout that a test has to sit out, and within which a host must have answered, on a busy machine too.
+BRIEF = "5"
 UUID = "{0}{0}{0}{0}{0}{0}{0}{0}-0000-0000-0000-000000000000"
 
 
@@ -50,6 +56,10 @@ USUAL = [domain("vm1", 1), domain("vm2", 2), domain("vm3", 3, 5), domain("vm4", 
 class Result:
     def __init__(self, process, seconds):
         self.code, self.out, self.err, self.seconds = process.returncode, process.stdout, process.stderr, seconds
+
+    def figure(self, name, limit):
+        """Records how long the agent ran."""
+        figure(name, self.seconds, limit)
 
     def __repr__(self):
         return f"exit {self.code} after {self.seconds:.2f} s\nstdout: {self.out!r}\nstderr: {self.err}"

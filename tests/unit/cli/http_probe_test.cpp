@@ -13,6 +13,7 @@
 #include "platform/clock/clock.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "tests/catch.hpp"
+#include "tests/waiting.hpp"
 
 namespace duet::cli {
 
@@ -53,27 +54,18 @@ class Server {
   std::jthread worker_;
 };
 
-template <class Condition>
-bool comes_true(Condition condition) {
-  for (const Instant begin = boot_now(); boot_now() - begin < 20s;) {
-    if (condition()) return true;
-    std::this_thread::yield();
-  }
-  return false;
-}
-
 }  // namespace
 
 TEST_CASE("probe: an error of the service is none of its answers, and the gap is told", "[cli][drill]") {
   Server server;
   const auto probe = probe_with(DUET_SERVICE_CHECK, server.url());
   REQUIRE(probe);
-  REQUIRE(comes_true([&] { return (*probe)->seen().answers > 2; }));
+  REQUIRE(duet::test::eventually([&] { return (*probe)->seen().answers > 2; }));
   server.answer = "HTTP/1.1 503 Service Unavailable\r\n\r\n";
-  REQUIRE(comes_true([&] { return (*probe)->seen().silent_ms > 300; }));
+  REQUIRE(duet::test::eventually([&] { return (*probe)->seen().silent_ms > 300; }));
   server.answer = "HTTP/1.1 404 Not Found\r\n\r\n";  // it lives
   const auto before = (*probe)->seen();
-  REQUIRE(comes_true([&] { return (*probe)->seen().answers > before.answers; }));
+  REQUIRE(duet::test::eventually([&] { return (*probe)->seen().answers > before.answers; }));
   CHECK((*probe)->seen().longest_ms >= 300);
 }
 

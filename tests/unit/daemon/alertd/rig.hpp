@@ -12,6 +12,7 @@
 #include "platform/ipc/listen.hpp"
 #include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"
+#include "tests/waiting.hpp"
 
 namespace duet::alertd {
 
@@ -39,10 +40,7 @@ struct Rig {
   [[nodiscard]] std::string file(const std::string& name) const {
     return read_file(directory + "/" + name).value_or("");
   }
-  [[nodiscard]] bool run_until(const std::function<bool()>& done) const {
-    for (int turn = 0; turn < 4000 && !done(); ++turn) loop->run_for(5ms);
-    return done();
-  }
+  [[nodiscard]] bool run_until(const std::function<bool()>& done) const { return test::run_until(*loop, done); }
 
   std::string directory = "/tmp/duet-alertd-XXXXXX";
   int agents = 0;

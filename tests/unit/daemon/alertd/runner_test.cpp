@@ -37,8 +37,12 @@ TEST_CASE("runner: an agent gets its environment as text, and its failure is rep
 TEST_CASE("runner: an agent that hangs is killed at its timeout, with its children", "[alertd]") {
   Rig rig;
   rig.start_runner();
-  const std::string hangs = rig.agent(R"(trap '' TERM; sleep 60 & echo $! >"$HOME/child"; wait)");
-  CHECK(delivered(rig, {"a", hangs, "", {}, {{"timeout", "2s"}}}).error == "timed out after 2s");
+  const std::string hangs = rig.agent(R"(trap '' TERM; sleep 1000 & echo $! >"$HOME/child"; wait)");
+  REQUIRE(test::with_growing_limit(2s, [&](Duration limit) {
+    const std::string timeout = std::to_string(limit / 1s) + "s";
+    CHECK(delivered(rig, {"a", hangs, "", {}, {{"timeout", timeout}}}).error == "timed out after " + timeout);
+    return !rig.file("child").empty();
+  }));
   const std::string command_line = "/proc/" + std::to_string(std::stoi(rig.file("child"))) + "/cmdline";
   CHECK(rig.run_until([&] { return read_file(command_line).value_or("").empty(); }));
 }

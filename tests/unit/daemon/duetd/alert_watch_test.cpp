@@ -9,6 +9,7 @@
 #include "platform/ipc/listen.hpp"
 #include "platform/ipc/server.hpp"
 #include "tests/catch.hpp"
+#include "tests/waiting.hpp"
 
 namespace duet {
 
@@ -21,8 +22,7 @@ TEST_CASE("alert watch: an absent duet-alertd and its failures are problems whil
       *loop, directory + "/socket",
       [&](const std::vector<std::string>& problems) { shown = problems.empty() ? "none" : problems.front(); }, 20ms};
   const auto shows = [&](const char* start) {
-    for (int turn = 0; turn < 2000 && !shown.starts_with(start); ++turn) loop->run_for(5ms);
-    return shown.starts_with(start);
+    return test::run_until(*loop, [&] { return shown.starts_with(start); });
   };
   watch.follow(true, "server1");
   CHECK(shows("server1 sends no alerts: duet-alertd does not answer"));

@@ -39,6 +39,15 @@ struct UnitBench {
     REQUIRE(outcome);
     return *outcome;
   }
+  /// Whether the action times out with these words in its reason.
+  bool times_out(Action action, const std::string& words) {
+    return test::with_growing_limit(300ms, [&](Duration limit) {
+      const OpOutcome outcome = run(action, limit);
+      REQUIRE(outcome.status == OpStatus::timed_out);
+      UNSCOPED_INFO(outcome.reason);
+      return outcome.reason.find(words) != std::string::npos;
+    });
+  }
   test::FakeSystemd::Unit& unit() { return systemd.units["web.service"]; }
 
   std::unique_ptr<Loop> loop = std::move(*Loop::create());
@@ -89,7 +98,7 @@ TEST_CASE("unit operation: what is on its way down without its file has not star
   bench.unit() = {"not-found", "deactivating"};
   Timer ends{*bench.loop, [&] { bench.unit().active_state = "inactive"; }};
   ends.arm_in(50ms);
-  CHECK(bench.run(Action::start, 10s).status == OpStatus::not_installed);
+  CHECK(bench.run(Action::start).status == OpStatus::not_installed);
 }
 
 TEST_CASE("unit operation: what has no file and does not run is not there", "[execd]") {
@@ -126,7 +135,10 @@ TEST_CASE("unit operation: a stop is asked for again after trouble of the bus, o
 TEST_CASE("unit operation: a stop whose job was cancelled is asked for again", "[execd][S2]") {
   UnitBench bench;
   bench.unit() = {.active_state = "active", .job_result = "canceled"};
-  Timer relent{*bench.loop, [&] { bench.unit().job_result = "done"; }};
+  Timer relent{*bench.loop, [&] {
+                 if (bench.systemd.calls_of("StopUnit") < 2) return relent.arm_in(50ms);
+                 bench.unit().job_result = "done";
+               }};
   relent.arm_in(50ms);
   CHECK(is_success(bench.run(Action::stop)));
   CHECK(bench.systemd.calls_of("StopUnit") >= 2);
@@ -237,9 +249,7 @@ TEST_CASE("unit operation: a stop that leaves processes has failed, unless they 
   UnitBench bench;
   bench.unit() = {.active_state = "active", .processes = {4711}};
   SECTION("they cannot be killed") {
-    const OpOutcome outcome = bench.run(Action::stop, 300ms);
-    CHECK(outcome.status == OpStatus::timed_out);
-    CHECK_THAT(outcome.reason, Catch::Contains("cannot be killed"));
+    CHECK(bench.times_out(Action::stop, "cannot be killed"));
   }
   SECTION("KillMode=process") {
     bench.unit().kill_mode = "process";
@@ -261,9 +271,7 @@ TEST_CASE("unit operation: a stop ends when the parts of the unit are down, the 
   }
   SECTION("one does not") {
     units["db.service"].job_result = "";
-    const OpOutcome outcome = bench.run(Action::stop, 1s);
-    CHECK(outcome.status == OpStatus::timed_out);
-    CHECK_THAT(outcome.reason, Catch::Contains("its part db.service has not stopped"));
+    CHECK(bench.times_out(Action::stop, "its part db.service has not stopped"));
   }
 }
 
@@ -288,7 +296,7 @@ TEST_CASE("unit operation: a stop ends dependents whose order is a cycle, and wa
   CHECK(is_success(bench.run(Action::stop)));
   CHECK(units["a.service"].active_state == "inactive");
   units["b.service"] = {.active_state = "failed", .processes = {4711}};
-  CHECK_THAT(bench.run(Action::stop, 500ms).reason, Catch::Contains("processes of b.service cannot be killed"));
+  CHECK(bench.times_out(Action::stop, "processes of b.service cannot be killed"));
 }
 
 TEST_CASE("unit operation: an automount stops only after its mount, and starts with it again", "[execd][S1]") {

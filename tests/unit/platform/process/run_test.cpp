@@ -3,9 +3,9 @@
 #include "platform/process/run.hpp"
 
 #include <csignal>
-#include <thread>
 
 #include "tests/catch.hpp"
+#include "tests/waiting.hpp"
 
 namespace duet::test::running {
 
@@ -42,10 +42,10 @@ TEST_CASE("run: much output blocks neither the program nor its caller", "[proces
 }
 
 TEST_CASE("run: the caller chooses whether children survive", "[process]") {
-  const pid_t survivor = std::stoi(run_script("sleep 60 & echo $!", {.command = {}, .children_survive = true}).output);
-  const pid_t killed = std::stoi(run_script("sleep 60 & echo $!").output);
-  for (int turn = 0; turn < 1000 && !has_ended(killed); ++turn) std::this_thread::sleep_for(10ms);
-  CHECK(has_ended(killed));
+  const pid_t survivor =
+      std::stoi(run_script("sleep 1000 & echo $!", {.command = {}, .children_survive = true}).output);
+  const pid_t killed = std::stoi(run_script("sleep 1000 & echo $!").output);
+  CHECK(eventually([&] { return has_ended(killed); }));
   REQUIRE_FALSE(has_ended(survivor));
   kill(survivor, SIGKILL);
 }

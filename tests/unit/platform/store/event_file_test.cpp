@@ -13,6 +13,7 @@
 #include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/platform/store/store_samples.hpp"
+#include "tests/waiting.hpp"
 
 using namespace duet;
 
@@ -38,10 +39,7 @@ struct RecordedHistory {
     file.changed();
   }
   [[nodiscard]] EventRecords on_disk() const { return decode_event_records(as_bytes(read_file(path).value_or(""))); }
-  bool run_until(const std::function<bool()>& done) const {
-    for (int turn = 0; turn < 5000 && !done(); ++turn) loop->run_for(2ms);
-    return done();
-  }
+  bool run_until(const std::function<bool()>& done) const { return test::run_until(*loop, done); }
   [[nodiscard]] bool stored() const {
     const bool written = run_until([this] {
       const auto found = on_disk().events;

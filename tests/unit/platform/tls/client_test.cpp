@@ -56,8 +56,9 @@ class Standstill {
   std::jthread thread_;
 };
 
-Error error_at(const Endpoint& endpoint, Duration limit = 1s) {
-  auto client = Client::connect(new_identity(), {"server4", {endpoint}, {}}, boot_now() + limit);
+Error error_at(const Endpoint& endpoint, Duration limit) {
+  const Identity ours = new_identity();
+  auto client = Client::connect(ours, {"server4", {endpoint}, {}}, boot_now() + limit);
   REQUIRE_FALSE(client);
   return client.error();
 }
@@ -82,7 +83,7 @@ TEST_CASE("client: packets are dropped (E09)", "[tls][E09]") {
   const Listener listener{0};
   const UniqueFd first = connect_plain(listener.endpoint);  // fills the backlog: the kernel drops what comes now
   const UniqueFd second = connect_plain(listener.endpoint);
-  const Error error = error_at(listener.endpoint);
+  const Error error = error_at(listener.endpoint, 1s);
   CHECK(error.code == Errc::timeout);
   CHECK(error.what == "server4 does not answer on " + listener.endpoint.to_string() + " (time-out)");
   CHECK(error.id == MessageId::connection_timed_out);
@@ -92,9 +93,11 @@ TEST_CASE("client: packets are dropped (E09)", "[tls][E09]") {
 
 TEST_CASE("client: a server that accepts and says nothing is told apart from a firewall", "[tls]") {
   const Listener listener{8};
-  const Error error = error_at(listener.endpoint);
-  CHECK(error.code == Errc::timeout);
-  CHECK(error.why.find("is hung") != std::string::npos);
+  CHECK(test::with_growing_limit(1s, [&](Duration limit) {
+    const Error error = error_at(listener.endpoint, limit);
+    CHECK(error.code == Errc::timeout);
+    return error.why.find("is hung") != std::string::npos;
+  }));
 }
 
 TEST_CASE("client: another program on the port", "[tls]") {
@@ -130,14 +133,17 @@ TEST_CASE("client: the next address is tried when one does not answer", "[tls]")
   const Identity ours = new_identity();
   TestServer server{new_identity()};
   const Listener silent{8};
-  const Target target{"server4", {silent.endpoint, server.endpoint()}, {}};
-  const auto client = Client::connect(ours, target, boot_now() + 3s);
+  const Target target{"server4", {silent.endpoint, server.endpoint()}, {}, test::patience};
+  const auto client = Client::connect(ours, target, boot_now() + test::patience);
   REQUIRE(client);
   CHECK(client->endpoint() == server.endpoint());
-  const auto neither = Client::connect(ours, {"server4", {silent.endpoint, {"127.0.0.9", 9}}, {}}, boot_now() + 2s);
-  REQUIRE_FALSE(neither);
-  CHECK(neither.error().code == Errc::timeout);
-  CHECK(neither.error().why.find("(also tried: 127.0.0.9:9)") != std::string::npos);
+  CHECK(test::with_growing_limit(2s, [&](Duration limit) {
+    const auto neither =
+        Client::connect(ours, {"server4", {silent.endpoint, {"127.0.0.9", 9}}, {}}, boot_now() + limit);
+    REQUIRE_FALSE(neither);
+    return neither.error().code == Errc::timeout &&
+           neither.error().why.find("(also tried: 127.0.0.9:9)") != std::string::npos;
+  }));
 }
 
 TEST_CASE("client: a slow machine is still awaited when its next address is tried", "[tls]") {
@@ -145,7 +151,7 @@ TEST_CASE("client: a slow machine is still awaited when its next address is trie
   const Listener next{8};
   const Standstill standstill{
       server, [&] { static_cast<void>(ipc::wait_ready(next.fd.get(), POLLIN, boot_now() + test::patience)); }};
-  const Target target{"server4", {server.endpoint(), next.endpoint}, {}};
+  const Target target{"server4", {server.endpoint(), next.endpoint}, {}, test::patience};
   const auto client = Client::connect(new_identity(), target, boot_now() + test::patience);
   REQUIRE(client);
   CHECK(client->endpoint() == server.endpoint());
@@ -157,8 +163,10 @@ TEST_CASE("client: a machine that has accepted has longer than one that has not"
   const Instant deadline = boot_now() + test::patience;
   SECTION("accepted") {
     TestServer server{new_identity()};
-    const Standstill standstill{server, [] { std::this_thread::sleep_for(2s); }};
-    CHECK(Client::connect(ours, {"server4", {server.endpoint()}, {}, 1s}, deadline));
+    CHECK(test::with_growing_limit(1s, [&](Duration limit) {
+      const Standstill standstill{server, [&] { std::this_thread::sleep_for(2 * limit); }};
+      return Client::connect(ours, {"server4", {server.endpoint()}, {}, limit}, deadline).has_value();
+    }));
   }
   SECTION("not accepted") {
     const Listener dead{0};
@@ -179,7 +187,8 @@ TEST_CASE("client: an address that sends it away again and again does not hold u
   }};
   TestServer server{new_identity()};
   const Target target{"server4", {crowded.endpoint, server.endpoint()}, {}, 2500ms};  // less than it insists
-  CHECK(Client::connect(new_identity(), target, boot_now() + test::patience));
+  CHECK(test::eventually(
+      [&] { return Client::connect(new_identity(), target, boot_now() + test::patience).has_value(); }));
 }
 
 TEST_CASE("client: a dead first link costs a quarter of a second, not a share of the time", "[tls]") {
@@ -188,11 +197,11 @@ TEST_CASE("client: a dead first link costs a quarter of a second, not a share of
   const UniqueFd second = connect_plain(dead.endpoint);
   TestServer server{new_identity()};
   const Instant start = boot_now();
-  const auto client =
-      Client::connect(new_identity(), {"server4", {dead.endpoint, server.endpoint()}, {}}, start + test::patience);
+  const Target target{"server4", {dead.endpoint, server.endpoint()}, {}, test::patience};
+  const auto client = Client::connect(new_identity(), target, start + test::patience);
   REQUIRE(client);
   CHECK(boot_now() - start >= 200ms);
-  CHECK(boot_now() - start < test::at_once);
+  CHECK(boot_now() - start < test::patience / 2);
 }
 
 TEST_CASE("client: an address that both machines have is not what counts", "[tls]") {

@@ -2,8 +2,10 @@
 // Who gets in, what each may cost, and that strangers never touch those who are known (SEC-TLS 4, 5, 7).
 #include "platform/tls/server.hpp"
 
+#include <poll.h>
 #include <sys/socket.h>
 
+#include "platform/ipc/wait.hpp"
 #include "platform/tls/client.hpp"
 #include "platform/tls/context.hpp"
 #include "platform/tls/session.hpp"
@@ -88,19 +90,26 @@ TEST_CASE("server: a stranger may say little, and much once it is trusted", "[tl
 
 TEST_CASE("server: strangers have to hurry, known nodes do not", "[tls][V3]") {
   const Identity known = new_identity();
-  TestServer server{new_identity(), {.handshake = 2s, .stranger = 3s}};
-  server.trust(known);
-  const Instant start = boot_now();
-  const UniqueFd silent = connect_plain(server.endpoint());
-  Client stranger = must_connect(new_identity(), server);
-  Client node = must_connect(known, server);
-  REQUIRE(server.wait_until([](Server& real, OwnerView&) { return real.connections() == 2; }));
-  CHECK(is_closed(silent));
-  REQUIRE(server.wait_until([](Server& real, OwnerView&) { return real.connections() == 1; }));
-  CHECK(boot_now() - start >= 3s);
-  CHECK_FALSE(echoes(stranger));
-  CHECK(echoes(node));
-  CHECK(server.in_loop([](Server&, OwnerView& view) { return view.rejected.size() == 1 && view.ended.size() == 1; }));
+  CHECK(test::with_growing_limit(1s, [&](Duration limit) {
+    TestServer server{new_identity(), {.handshake = limit, .stranger = 2 * limit}};
+    server.trust(known);
+    const Instant start = boot_now();
+    const UniqueFd silent = connect_plain(server.endpoint());
+    auto stranger = connect(new_identity(), server);
+    auto node = connect(known, server);
+    if (!stranger || !node) return false;
+    REQUIRE(test::eventually([&] { return is_closed(silent); }));
+    const auto only_silent_ended = [](Server& real, OwnerView& view) {
+      return real.connections() == 2 && view.rejected.size() == 1;
+    };
+    if (!server.in_loop(only_silent_ended)) return false;
+    REQUIRE(server.wait_until([](Server& real, OwnerView&) { return real.connections() == 1; }));
+    CHECK(boot_now() - start >= 2 * limit);
+    CHECK_FALSE(echoes(*stranger));
+    CHECK(echoes(*node));
+    CHECK(server.in_loop([](Server&, OwnerView& view) { return view.rejected.size() == 1 && view.ended.size() == 1; }));
+    return true;
+  }));
 }
 
 TEST_CASE("server: silent strangers push out each other, not who has come further", "[tls][V3][V6]") {
@@ -114,12 +123,13 @@ TEST_CASE("server: silent strangers push out each other, not who has come furthe
   const UniqueFd greeted = connect_plain(server.endpoint());
   const Bytes hello = greeting_of(known);
   REQUIRE(send(greeted.get(), hello.data(), hello.size(), 0) == static_cast<ssize_t>(hello.size()));
+  REQUIRE(ipc::wait_ready(greeted.get(), POLLIN, boot_now() + test::patience));  // the server has read it
   std::vector<UniqueFd> silent;
   for (int i = 0; i < 20; ++i) silent.push_back(connect_plain(server.endpoint()));
   for (int i = 0; i < 20; ++i) silent.push_back(connect_plain(server.endpoint(), "127.0.0." + std::to_string(i + 2)));
   REQUIRE(server.wait_until([](Server& real, OwnerView&) { return real.connections() == 7; }));
   CHECK_FALSE(is_closed(greeted));
-  CHECK(is_closed(silent.front()));
+  CHECK(test::eventually([&] { return is_closed(silent.front()); }));
   CHECK(echoes(pairing));
   CHECK(echoes(node));
   Client another = must_connect(known, server);  // from the source that has the most
@@ -177,19 +187,22 @@ TEST_CASE("server: a port that is in use is taken as soon as it is free", "[tls]
 TEST_CASE("server: a known node is bounded too", "[tls]") {
   const Identity known = new_identity();
   SECTION("idle") {
-    TestServer server{new_identity(), {.idle = 1s}};
-    server.trust(known);
-    Client client = must_connect(known, server);
-    CHECK(echoes(client));
-    CHECK(client.receive(boot_now() + test::patience).error().code == Errc::disconnected);
+    CHECK(test::with_growing_limit(1s, [&](Duration limit) {
+      TestServer server{new_identity(), {.idle = limit}};
+      server.trust(known);
+      Client client = must_connect(known, server);
+      return echoes(client) && client.receive(boot_now() + test::patience).error().code == Errc::disconnected;
+    }));
   }
   SECTION("not idle while it waits for its answer") {
-    TestServer server{new_identity(), {.idle = 1s}};
-    server.trust(known);
-    server.in_loop([](Server&, OwnerView& view) { view.answer = false; });
-    Client client = must_connect(known, server);
-    REQUIRE(client.send(as_bytes("ask"), boot_now() + test::patience));
-    CHECK(client.receive(boot_now() + 2s).error().code == Errc::timeout);
+    CHECK(test::with_growing_limit(1s, [&](Duration limit) {
+      TestServer server{new_identity(), {.idle = limit}};
+      server.trust(known);
+      server.in_loop([](Server&, OwnerView& view) { view.answer = false; });
+      Client client = must_connect(known, server);
+      return client.send(as_bytes("ask"), boot_now() + test::patience) &&
+             client.receive(boot_now() + 2 * limit).error().code == Errc::timeout;
+    }));
   }
   SECTION("too many connections end the one that was silent longest") {
     TestServer server{new_identity(), {.trusted_per_peer = 2}};
