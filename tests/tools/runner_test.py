@@ -132,7 +132,7 @@ class Times(unittest.TestCase):
         """A pause of 5 s, in which one request ended with `word` and `holder` had the address."""
         pictures = [(moment, {node: str(int(node == has)) for node in ("server1", "server4")})
                     for moment, has in ((0, "server1"), (1, holder))]
-        return watch.Seen([(0, 0, "ok"), (1, 5, word), (5, 5, "ok")], pictures, 9, 5, 0, [], 0.01, 5)
+        return watch.Seen([(1, 1, "ok"), (2, 6, word), (6, 6, "ok")], pictures, 9, 5, 0, [], 0.01, 6)
 
     def test_a_slow_machine_fails_only_where_times_are_judged(self):
         for slow in (lambda: timing.record("gap", 100, 0.7), self.seen().check_exclusive,
