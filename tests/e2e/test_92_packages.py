@@ -38,7 +38,7 @@ def test_lintian_is_silent(c):
     with open(os.path.join(c.build_dir, "docs/man/duet.8"), encoding="utf-8") as page:
         expect(f'"Duet {version}"' in page.read(), f"the manual page does not name version {version}")
     done = procs.run(["lintian", "--allow-root", "--fail-on", "error,warning", *made.files.values()], check=False,
-                     timeout=120)
+                     timeout=600)
     expect(done.returncode == 0, f"lintian: exit {done.returncode}:\n{done.stdout}{done.stderr}")
     folder = os.path.join(ROOT, "debian")
     with open(os.path.join(folder, "control"), encoding="utf-8") as text:

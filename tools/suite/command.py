@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Running one command of the suite: output into a log, progress on the terminal, a limit in time."""
 
-import contextlib
 import os
 import re
 import signal
@@ -15,7 +14,6 @@ BEGAN = time.monotonic()
 # What a line of output says about how far the command is: ninja, ctest, the end-to-end runner.
 _PROGRESS = re.compile(r"^\[(\d+/\d+)\]|^\s*(\d+/\d+) Test\s|^(PASS|FAIL)  (\S+)")
 _REPORT_EVERY = 15.0  # seconds between two signs of life
-_YIELDING_FACTOR = 3  # of the time limit of who gets only what others leave
 _running = set()
 _ending = threading.Event()
 
@@ -65,17 +63,6 @@ def _stop_if_ending() -> None:
         raise KeyboardInterrupt
 
 
-def _yield_to_others(child):
-    """The kernel shares the processors between sessions first: a low priority of the process alone changes nothing."""
-    with contextlib.suppress(OSError), open(f"/proc/{child.pid}/autogroup", "w", encoding="ascii") as group:
-        group.write("19")
-
-
-def yield_from_now_on():
-    """What this thread runs gets only the processor time that nobody else wants."""
-    os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))  # of this thread; its threads and processes inherit it
-
-
 def _start(argv: list[str], cwd: str) -> subprocess.Popen[str]:
     """The caller takes it out of _running."""
     child = subprocess.Popen(argv, cwd=cwd, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
@@ -83,8 +70,6 @@ def _start(argv: list[str], cwd: str) -> subprocess.Popen[str]:
     _running.add(child)
     if _ending.is_set():
         _kill_group(child)
-    if os.sched_getscheduler(0) == os.SCHED_IDLE:
-        _yield_to_others(child)
     return child
 
 
@@ -104,8 +89,6 @@ def capture(argv: list[str], cwd: str, timeout: float) -> tuple[int, str]:
 
 def run(name, argv, timeout):
     """Runs argv in the checkout. Everything that it starts ends with it at the limit of `timeout` seconds."""
-    if os.sched_getscheduler(0) == os.SCHED_IDLE:
-        timeout *= _YIELDING_FACTOR
     os.makedirs(LOGS, exist_ok=True)
     log_path = os.path.join(LOGS, name.replace(" ", "-") + ".log")
     with open(log_path, "w", encoding="utf-8", buffering=1) as log:  # by lines: people follow it

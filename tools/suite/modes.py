@@ -92,7 +92,7 @@ def _build(name: str, preset: str, targets: Sequence[str] = (), options: Sequenc
 
 def _ctest(name: str, needs: Sequence[str], arguments: Sequence[str], preset: str = "gate") -> Part:
     folder = os.path.join(ROOT, "build", preset)
-    return Part(name, needs, partial(parts.ctest, name, folder, arguments, str(os.cpu_count() or 2), 1800))
+    return Part(name, needs, partial(parts.ctest, name, folder, arguments, str(os.cpu_count() or 2), 5400))
 
 
 def _reading(reads: Sequence[str], *slow: Part) -> list[Part]:

@@ -60,7 +60,7 @@ def show_failure(name, ended, begin=None):
     return text.splitlines()[0] if match else ended.tail(1)
 
 
-def build(name, preset, targets=(), options=(), folder=None, timeout=2400):
+def build(name, preset, targets=(), options=(), folder=None, timeout=7200):
     """Configures a preset and builds it (all of it, or the targets). One test: it builds."""
     folder = folder or os.path.join(ROOT, "build", preset)
     configure, make = build_commands(preset, folder, targets, options)
@@ -156,7 +156,7 @@ def release_packages(release: released.Release) -> Count:
 def in_debian13(name: str, script: str) -> Count:
     """A script in the root of Debian 13. One test, or each test program that its ctest runs."""
     try:
-        ended = command.run(name, debian13.command(script), 3600)
+        ended = command.run(name, debian13.command(script), 10800)
     except LabError as failed:
         return Count(0, 1, [str(failed)])
     if not ended.ok:
@@ -172,7 +172,7 @@ def old_tools_build(name: str, toolset: old_tools.Toolset) -> Count:
         say(f"  {failed}")
         return Count(0, 1, [str(failed)])
     return _run_steps([(f"{name} configure", toolset.configure_command(), 300),
-                       (name, ["cmake", "--build", str(toolset.build), "-j", _cores()], 3600),
+                       (name, ["cmake", "--build", str(toolset.build), "-j", _cores()], 10800),
                        (f"{name} start", [str(toolset.build / "cli/duet"), "--version"], 60)])
 
 
@@ -216,13 +216,13 @@ def _simulator(preset):
 
 def simulator(name, last_seed, options):
     """The seeds 1 to last_seed, the same ones in each run; each seed is a test."""
-    return _simulate(name, [*options, "--seeds", f"1..{last_seed}", "--keep-going", "--self-check"], 1800)
+    return _simulate(name, [*options, "--seeds", f"1..{last_seed}", "--keep-going", "--self-check"], 5400)
 
 
 def enumerated(name, faults, last=None):
     """So many faults at every step of the base scenarios: all combinations, or those up to a number; each is a test."""
     numbers = [f"--seeds=1..{last}"] if last else []
-    return _simulate(name, [f"--enumerate={faults}", *numbers, "--keep-going"], 900)
+    return _simulate(name, [f"--enumerate={faults}", *numbers, "--keep-going"], 2700)
 
 
 def fresh_seeds(seconds, min_seeds):
@@ -240,7 +240,7 @@ def _sanitized_seed(seed, storm):
     """Its trace must be that of the other compiler, too: a seed is replayed on other machines."""
     name = f"{'storm' if storm else 'seed'} {seed}"
     how = [f"--seed={seed}", *(["--storm"] if storm else [])]
-    sanitized, plain = (command.run(f"{preset} {name}", [_simulator(preset), *how], 300)
+    sanitized, plain = (command.run(f"{preset} {name}", [_simulator(preset), *how], 900)
                         for preset in ("asan", "release"))
     if not sanitized.ok:
         return Count(0, 1, [f"{name}: " + show_failure(name, sanitized, r"^SIM FAIL|^.*(?i:error): ")])

@@ -43,7 +43,7 @@ def _run_parts(chosen, passes, results, times, others=None):
 
 
 def _run_stages(stages, passes, results, times):
-    with ThreadPoolExecutor(1, initializer=command.yield_from_now_on) as second:
+    with ThreadPoolExecutor(1) as second:
         try:
             for number, (own, beside, decisive) in enumerate(stages, 1):
                 others = second.submit(_run_parts, beside, passes, results, times)

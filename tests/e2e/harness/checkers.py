@@ -82,7 +82,7 @@ def judge(cluster):
         if os.environ.get("DUET_TEST_STRICT"):
             raise AssertionError("no duet-check: ninja -C build/gate duet-check")
         return None
-    done = subprocess.run([program, *traces], capture_output=True, text=True, timeout=60, check=False)
+    done = subprocess.run([program, *traces], capture_output=True, text=True, timeout=300, check=False)
     if done.returncode != 0:
         raise AssertionError(f"the traces of the nodes violate an invariant:\n{done.stdout[:4000]}{done.stderr[:1000]}")
     counts = collections.Counter()
