@@ -85,7 +85,8 @@ TEST_CASE("stream codec: the messages of each release are understood, and have t
   const auto release = GENERATE(table<std::string, std::size_t>({{"/stream-first-release.hex", 19},
                                                                  {"/stream-minor-2.hex", 23},
                                                                  {"/stream-minor-3.hex", 24},
-                                                                 {"/stream-minor-4.hex", 24}}));
+                                                                 {"/stream-minor-4.hex", 24},
+                                                                 {"/stream-minor-5.hex", 24}}));
   std::ifstream file{DUET_VECTORS + std::get<0>(release)};
   std::size_t messages = 0;
   for (std::string line; std::getline(file, line);) {
@@ -105,6 +106,8 @@ TEST_CASE("stream codec: the messages of each release are understood, and have t
 
 TEST_CASE("stream codec: the digests that the releases compare are unchanged", "[codec][S17]") {
   ClusterState state = sample_state();
+  state.set_level(5);
+  CHECK(state.digest() == 0xdcdec4487de77fe7U);
   state.set_level(4);
   CHECK(state.digest() == 0xdcdec4487de77fe7U);
   state.set_level(3);
