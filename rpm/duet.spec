@@ -50,7 +50,7 @@ Requires:       dbus
 Requires:       firewalld-filesystem
 Requires:       pam
 Requires:       procps-ng
-Requires(pre):  findutils
+Requires(pre):  coreutils findutils grep
 Requires(post): findutils grep systemd
 Requires(preun): findutils systemd
 Requires(postun): coreutils systemd
@@ -116,7 +116,7 @@ cmake --build build %{?_smp_mflags}
 DUET_FAMILY=rhel DESTDIR=%{buildroot} cmake --install %{?duet_build:"%{duet_build}" --strip}%{!?duet_build:build}
 rpm/split-files %{buildroot}
 
-%pre
+%pre -f debian/refuse-older.sh
 %{list_units} >%{known_units} 2>/dev/null || :
 
 %post
@@ -161,6 +161,10 @@ if [ "$1" -eq 0 ] && [ -d /run/systemd/system ]; then
     done
     systemctl daemon-reload || :
 fi
+
+%pre pcs -f debian/refuse-older.sh
+
+%pre fence-virt -f debian/refuse-older.sh
 
 %post pcs
 if [ -d /run/systemd/system ]; then

@@ -12,6 +12,9 @@ namespace duet {
 
 /// The minor version of the stream in this build. A released minor version is frozen (proto/frozen.txt).
 inline constexpr std::uint16_t stream_minor = 5;
+/// The floor: a peer with a lower minor is refused. debian/refuse-older.sh names the same release.
+inline constexpr std::uint16_t oldest_minor = 5;
+inline constexpr std::string_view oldest_release = "0.5.0";
 
 enum class Feature : std::uint8_t {
   // Messages, and rules that both nodes must apply alike (S16).

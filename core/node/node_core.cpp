@@ -132,10 +132,7 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
   const NodeId sender = message.sender;
   services.plan_status.set_routine(base.planner.is_routine(message));
   std::visit(Cases{[&](const Tick& tick) { apply_tick(sender, tick); },
-                   [&](const Hello& hello) {
-                     if (!members.changes.refuses_version(writer, sender, hello))
-                       members.join.apply(writer, message, hello);
-                   },
+                   [&](const Hello& hello) { members.changes.greet(writer, message, hello); },
                    [&](const SnapshotChunk& chunk) {
                      for (const StreamMessage& held : members.snapshots.apply(writer, chunk))
                        receiver.deliver(writer, held);

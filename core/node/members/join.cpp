@@ -67,8 +67,9 @@ bool JoinProtocol::has_hello_of_other_boot(NodeId node, const BootId& boot) cons
   return channel_.awaits_hellos() && found != hellos_.end() && found->second.incarnation.boot != boot;
 }
 
-void JoinProtocol::apply(StateWriter& writer, const StreamMessage& message, const Hello& hello) {
-  if (!channel_.awaits_hellos()) return;
+std::optional<VersionRefusal> JoinProtocol::apply(StateWriter& writer, const StreamMessage& message,
+                                                  const Hello& hello) {
+  if (!channel_.awaits_hellos()) return std::nullopt;
   const NodeId sender = message.sender;
   peer_.set_stream_minor(sender, hello.minor);
   if (sender != self()) {
@@ -80,18 +81,23 @@ void JoinProtocol::apply(StateWriter& writer, const StreamMessage& message, cons
     const auto& evidence = hello.evidence_against_you;
     if (evidence && evidence->kind == EvidenceKind::fenced && evidence->boot == step_.incarnation().boot &&
         !mutant::active("M28")) {
-      return self_fence_.begin(
-          fmt::format("{} recorded this node as fenced, but it is still running", name_of(sender)));
+      self_fence_.begin(fmt::format("{} recorded this node as fenced, but it is still running", name_of(sender)));
+      return std::nullopt;
     }
   }
   hellos_.insert_or_assign(sender, Greeting{message.incarnation, hello});
-  if (!std::ranges::all_of(view_.group(), [this](NodeId node) { return has_hello_of(node); })) return;
+  if (!std::ranges::all_of(view_.group(), [this](NodeId node) { return has_hello_of(node); })) return std::nullopt;
   // This is the same place of the stream on both nodes. From here on they have one state.
   channel_.enter(StreamPhase::agreed);
   heartbeat_.forget_ticks();
   shutdown_.peer_returned();  // in a new ring of the same two nodes, no view has reported a return
+  std::optional<VersionRefusal> refusal;
+  for (const auto& [id, greeting] : hellos_) {
+    if (id != self()) refusal = too_old_to_join(state_, config_.entry(), name_of(id), greeting.hello.minor);
+  }
   const NodeId donor = choose_donor();
-  donor == self() ? become_donor(writer) : become_joiner(writer, donor);
+  donor == self() ? become_donor(writer, refusal.has_value()) : become_joiner(writer, donor);
+  return refusal;
 }
 
 /// The higher chain, then the incarnation that joined earlier, then the lower node id. An empty solo epoch does not
@@ -135,9 +141,9 @@ void JoinProtocol::become_joiner(StateWriter& writer, NodeId donor) {
   writer.await_donor(donor, incarnation);
 }
 
-void JoinProtocol::become_donor(StateWriter& writer) {
+void JoinProtocol::become_donor(StateWriter& writer, bool is_refused) {
   config_.keep_branch();
-  writer.begin_common_state(common_level());
+  writer.begin_common_state(is_refused ? step_.identity().minor : common_level());
   enter_own_incarnation(writer);
   // After a cut this node completes its join alone and relies on E7 against the peer, which must not do the same.
   if (!mutant::active("PM7")) writer.enter_in_ledger(self());
@@ -149,7 +155,7 @@ void JoinProtocol::become_donor(StateWriter& writer) {
   writer.set_fork(std::nullopt);  // it is found again below, unless one node has given up its branch
   channel_.next_epoch(writer);
   for (const auto& [id, greeting] : hellos_) {
-    if (id != self()) snapshots_.send(writer, id, greeting.hello);
+    if (id != self() && !is_refused) snapshots_.send(writer, id, greeting.hello);
   }
   commits_.state_replaced(writer);
 }

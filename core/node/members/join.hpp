@@ -4,6 +4,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "core/node/members/join_report.hpp"
 #include "core/node/members/leave.hpp"
 #include "core/node/members/snapshots.hpp"
+#include "core/node/services/older_peer.hpp"
 
 namespace duet::node {
 
@@ -37,7 +39,10 @@ class JoinProtocol : public Component {
   void abort_snapshot() { snapshots_.abort(); }
   /// Sends a hello if the view contains the peer. A node that is alone is its own donor.
   void begin(StateWriter& writer);
-  void apply(StateWriter& writer, const StreamMessage& message, const Hello& hello);
+  /// The last hello of a view can end in a refusal; the caller must then part from the peer. Such a join is one that
+  /// is cut after the hellos: each node knows what the other one may run, so at most one of them continues alone.
+  [[nodiscard]] std::optional<VersionRefusal> apply(StateWriter& writer, const StreamMessage& message,
+                                                    const Hello& hello);
   [[nodiscard]] bool has_hello_of(NodeId node) const { return hellos_.contains(node); }
   [[nodiscard]] bool has_hello_of_other_boot(NodeId node, const BootId& boot) const;
 
@@ -59,7 +64,7 @@ class JoinProtocol : public Component {
   [[nodiscard]] NodeId choose_donor() const;
   [[nodiscard]] std::uint16_t common_level() const;
   void become_joiner(StateWriter& writer, NodeId donor);
-  void become_donor(StateWriter& writer);
+  void become_donor(StateWriter& writer, bool is_refused);
   void welcome(StateWriter& writer, NodeId node, const Greeting& greeting);
 
   Fencer& fencer_;

@@ -7,7 +7,6 @@
 #include <algorithm>
 
 #include "core/base/mutant.hpp"
-#include "core/node/services/older_peer.hpp"
 
 namespace duet::node {
 
@@ -151,16 +150,12 @@ void MembershipChanges::block(StateWriter& writer, NodeId sender, const std::str
                          name_of(sender), why)});
 }
 
-bool MembershipChanges::refuses_version(StateWriter& writer, NodeId sender, const Hello& hello) {
-  if (sender == self() || !channel_.awaits_hellos()) return false;
-  const FeatureInfo* feature = too_new_to_join(state_, config_.entry(), hello.minor);
-  if (feature == nullptr) return false;
-  channel_.send(JoinRefused{sender, fmt::format("its version, which has no {}", feature->name), true});
-  part_from(writer, sender,
-            {self(), fmt::format("{0} cannot join: the configuration has {1}, and {0} runs an older version of "
-                                 "duet; upgrade it",
-                                 name_of(sender), feature->name)});
-  return true;
+void MembershipChanges::greet(StateWriter& writer, const StreamMessage& message, const Hello& hello) {
+  const auto refusal = join_.apply(writer, message, hello);
+  if (!refusal) return;
+  const NodeId peer = *config_.peer();
+  channel_.send(JoinRefused{peer, refusal->there, true});
+  part_from(writer, peer, {self(), refusal->here});
 }
 
 void MembershipChanges::blocked_by(StateWriter& writer, NodeId sender, const std::string& why) {

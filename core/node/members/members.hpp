@@ -30,8 +30,8 @@ class MembershipChanges : public Component {
 
   /// This node cannot read the peer's messages.
   void block(StateWriter& writer, NodeId sender, const std::string& why);
-  /// Blocks a peer whose version would treat a clone as an ordinary resource, or ignore a rule.
-  [[nodiscard]] bool refuses_version(StateWriter& writer, NodeId sender, const Hello& hello);
+  /// Passes the hello to the join, and blocks a peer whose version the join refuses.
+  void greet(StateWriter& writer, const StreamMessage& message, const Hello& hello);
   /// The peer cannot read this node's messages.
   void blocked_by(StateWriter& writer, NodeId sender, const std::string& why);
 

@@ -49,9 +49,22 @@ std::optional<Error> too_new_to_commit(const ClusterState& state, const ClusterC
   return std::nullopt;
 }
 
-const FeatureInfo* too_new_to_join(const ClusterState& state, const ConfigEntry& committed, std::uint16_t minor) {
+std::optional<VersionRefusal> too_old_to_join(const ClusterState& state, const ConfigEntry& committed,
+                                              std::string_view peer, std::uint16_t minor) {
+  const std::string_view release = release_of_minor(minor);
+  if (minor < oldest_minor && !mutant::active("VM3")) {
+    return VersionRefusal{
+        fmt::format("{0} runs an older version of duet ({1}) and cannot join; on {0}, upgrade to {2} first", peer,
+                    release, oldest_release),
+        fmt::format("its version, {} (upgrade to {} first)", release, oldest_release)};
+  }
   const FeatureInfo* feature = feature_barring_entry(committed, minor);
-  return feature == nullptr && state.prepared ? feature_barring_entry(state.prepared->entry, minor) : feature;
+  if (feature == nullptr && state.prepared) feature = feature_barring_entry(state.prepared->entry, minor);
+  if (feature == nullptr) return std::nullopt;
+  return VersionRefusal{
+      fmt::format("{0} cannot join: the configuration has {1}, and {0} runs an older version of duet; upgrade it", peer,
+                  feature->name),
+      fmt::format("its version, which has no {}", feature->name)};
 }
 
 }  // namespace duet::node

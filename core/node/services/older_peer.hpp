@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -20,9 +21,15 @@ namespace duet::node {
                                                      const std::vector<ConfigEdit>& edits,
                                                      const Result<ClusterConfig>& edited);
 
-/// The join gate. It also covers what takes effect without a further request: the prepared entry, and the configuration
-/// to which an unconfirmed commit rolls back.
-[[nodiscard]] const FeatureInfo* too_new_to_join(const ClusterState& state, const ConfigEntry& committed,
-                                                 std::uint16_t minor);
+/// Why a peer may not join.
+struct VersionRefusal {
+  std::string here;   ///< for this node's log and status
+  std::string there;  ///< the peer prints it after "because of"
+};
+
+/// The join gate: the floor, and the features of the configuration. It also covers what takes effect without a further
+/// request: the prepared entry, and the configuration to which an unconfirmed commit rolls back.
+[[nodiscard]] std::optional<VersionRefusal> too_old_to_join(const ClusterState& state, const ConfigEntry& committed,
+                                                            std::string_view peer, std::uint16_t minor);
 
 }  // namespace duet::node

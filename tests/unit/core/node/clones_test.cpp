@@ -66,17 +66,6 @@ TEST_CASE("clones: a clone that runs on both nodes cannot become an ordinary res
   CHECK(reply.error->what == "'web' is running on both nodes");
 }
 
-TEST_CASE("clones: they are refused while the peer runs the first release", "[node]") {
-  Pair pair;
-  pair.stream_minor = 1;
-  pair.meet();
-  pair.tutorial();
-  const AdminReply reply = pair.edit(n1, {CreateClone{{"hagroup-clone", "hagroup", {}}}});
-  REQUIRE(reply.error);
-  CHECK(reply.error->why == "it runs an older version of duet");
-  CHECK(pair.act(n1, WriteAttribute{{AttributeKind::transient, n1, "a"}, "1"}).error);
-}
-
 TEST_CASE("clones: a blocked instance does not drive away what it is colocated with", "[node]") {
   Fenced pair;
   Primitive web = primitive("web");

@@ -33,6 +33,7 @@ void Pair::restart(NodeId id) {
 void Pair::restart(NodeId id, const ExecWelcome& welcome) {
   PairNode& node = nodes_[id];
   NodeIdentity identity{id, id == n1 ? "server1" : "server4", "test", {{n1, "server1", {}}, {n4, "server4", {}}}, "1"};
+  identity.minor = node.minor;
   node.core = std::make_unique<NodeCore>(identity, node.disk);
   if (const auto handover = std::exchange(inherited_, std::nullopt)) node.core->inherit(*handover);
   node.stopped.reset();
@@ -137,7 +138,6 @@ void Pair::perform(NodeId id, const Command& command) {
     spy(cast->message);
     if (!view_.contains(id) || wire_cut) return;
     stream_.push_back(cast->message);
-    if (auto* hello = std::get_if<Hello>(&stream_.back().body)) hello->minor = stream_minor;
   } else if (const auto* persist = std::get_if<Persist>(&command)) {
     node.unanswered.push_back(*persist);
     ++node.asked_to_write;

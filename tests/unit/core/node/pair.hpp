@@ -24,6 +24,7 @@ struct PairNode {
   std::unique_ptr<NodeCore> core;
   std::string boot;
   std::uint32_t starts = 0;
+  std::uint16_t minor = stream_minor;  ///< of its next duetd
   bool up = false;
   StoreImage disk;  ///< what a restart finds
   std::vector<StoreRecord> written;
@@ -98,8 +99,7 @@ class Pair {
   /// Exit code and output of a fence agent's call; without a value it is answered as `plugs` and `fence_works` say.
   std::function<std::optional<std::pair<int, std::string>>(NodeId, const RunFenceAgent&)> device_answers =
       [](NodeId, const RunFenceAgent&) { return std::nullopt; };
-  std::uint16_t stream_minor = duet::stream_minor;  ///< that the hellos of both name
-  bool fence_is_slow = false;                       ///< agents answer when answer_fencing() says so
+  bool fence_is_slow = false;  ///< agents answer when answer_fencing() says so
   void answer_fencing();
   bool plug_checks_hang = false;
   bool survivor_is_quorate = true;

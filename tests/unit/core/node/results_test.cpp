@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Operation results that the first release interprets differently, with an upgraded peer and with one of that release.
+// Operation results that mean neither plain success nor plain failure.
 #include <algorithm>
 
 #include "core/policy/plan.hpp"
@@ -50,38 +50,6 @@ TEST_CASE("results: what a probe missed is looked for again when an earlier memb
   pair.advance(1s);
   REQUIRE(pair.runs_on("disk"));
   CHECK(pair.runs_on("db") == pair.runs_on("disk"));
-}
-
-TEST_CASE("results: beside a node of the first release, its rules and its digest apply", "[node][S16][S17]") {
-  Pair pair;
-  pair.stream_minor = 1;
-  pair.meet();
-  pair.tutorial();
-  std::set<std::uint32_t> forms;
-  pair.spy = [&](const StreamMessage& message) {
-    if (const auto* tick = std::get_if<Tick>(&message.body)) forms.insert(tick->digest_form);
-  };
-  const NodeId active = *pair.runs_on("haproxy");
-  pair.node(active).always_exit["haproxy monitor"] = 3;
-  for (const NodeId id : {n1, n4}) pair.node(id).next_exit["twin probe"] = 5;
-  REQUIRE_FALSE(pair.edit(n1, {CreateResource{with_stopped_monitor(), std::nullopt}}).error);
-  pair.advance(30s);
-  CHECK(pair.runs_on("haproxy") == active);
-  CHECK(pair.runs_on("twin"));
-  for (const NodeId id : {n1, n4}) CHECK(pair.state(n1).find("twin", id)->failures.empty());
-  CHECK(forms == std::set<std::uint32_t>{2});
-
-  Primitive mount = primitive("data");
-  mount.agent = {"systemd", "", "srv-app\\x2ddata.mount"};
-  CHECK(pair.edit(n1, {CreateResource{mount, std::nullopt}}).error);
-
-  // The other node is upgraded.
-  pair.stream_minor = stream_minor;
-  pair.lose(active == n1 ? n4 : n1, LeaveReason::process_down);
-  pair.restart(active == n1 ? n4 : n1);
-  pair.meet();
-  for (const NodeId id : {n1, n4}) CHECK(pair.state(id).level == stream_minor);
-  CHECK_FALSE(pair.edit(n1, {CreateResource{mount, std::nullopt}}).error);
 }
 
 TEST_CASE("results: both nodes time a stop until its result arrives", "[node]") {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Alerts in a pair: a node's delivery problems show on both, and a peer of the first release gets no edit of alerts.
+// Alerts in a pair: a node's delivery problems show on both.
 #include "core/base/limits.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/node/pair.hpp"
@@ -37,12 +37,9 @@ TEST_CASE("alert problems: a heartbeat carries only a few", "[node][S22]") {
   CHECK(warnings.back().starts_with("7 more alerts fail"));
 }
 
-TEST_CASE("alerts: they are committed on both nodes, unless one runs the first release", "[node][S17]") {
+TEST_CASE("alerts: they are committed on both nodes", "[node]") {
   Pair pair;
-  const bool first_release = GENERATE(false, true);
-  if (first_release) pair.stream_minor = 1;
   pair.meet();
-  const AdminReply reply = pair.edit(n1, {SetAlert{{"a", "/x"}}});
-  CHECK(reply.error.value_or(Error{}).what == (first_release ? "the other node cannot handle alerts" : ""));
-  CHECK(pair.node(n4).core->committed().config.alerts.size() == (first_release ? 0U : 1U));
+  CHECK_FALSE(pair.edit(n1, {SetAlert{{"a", "/x"}}}).error);
+  CHECK(pair.node(n4).core->committed().config.alerts.size() == 1);
 }

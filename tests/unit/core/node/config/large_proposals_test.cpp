@@ -19,16 +19,13 @@ std::vector<ConfigEdit> stopped_resources(int count, std::size_t text) {
 
 }  // namespace
 
-TEST_CASE("large proposals: one commit from messages of the usual size, unless the peer is older", "[node][S17]") {
+TEST_CASE("large proposals: one commit from messages of the usual size", "[node]") {
   Serving pair;
-  pair.stream_minor = GENERATE(std::uint16_t{2}, stream_minor);
-  pair.meet();
   pair.spy = [](const StreamMessage& message) { REQUIRE(encode(message).size() <= stream_message_max); };
   const auto before = pair.node(n4).core->committed().position.index;
   const auto edits = GENERATE(stopped_resources(20, 8000), std::vector(1001, timeout_edit("70s").front()));
-  const bool refused = pair.stream_minor == 2;
-  CHECK(pair.edit(n1, edits).error.has_value() == refused);
-  CHECK(pair.node(n4).core->committed().position.index == before + (refused ? 0 : 1));
+  CHECK_FALSE(pair.edit(n1, edits).error);
+  CHECK(pair.node(n4).core->committed().position.index == before + 1);
   CHECK(pair.node(n4).core->committed() == pair.node(n1).core->committed());
 }
 

@@ -201,19 +201,11 @@ TEST_CASE_METHOD(Locking, "DLM: the health warns of a monitor that cannot outwai
   CHECK_THAT(warnings.front(), Catch::Contains("can stop mount") && Catch::Contains("timeout to 41s"));
 }
 
-TEST_CASE_METHOD(Locking, "DLM: the health warns of a missing order and of an older peer", "[node]") {
-  std::string expected;
-  SECTION("order") {
-    Primitive mount = primitive("mount");
-    mount.parameters = {{"fstype", "gfs2"}};
-    REQUIRE_FALSE(edit(n1, {CreateResource{mount, std::nullopt}}).error);
-    expected = "duet constraint order locking-clone then mount";
-  }
-  SECTION("peer") {
-    stream_minor = 3;
-    reboot_n4();
-    expected = "cannot fence for DLM";
-  }
+TEST_CASE_METHOD(Locking, "DLM: the health warns of a missing order", "[node]") {
+  Primitive mount = primitive("mount");
+  mount.parameters = {{"fstype", "gfs2"}};
+  REQUIRE_FALSE(edit(n1, {CreateResource{mount, std::nullopt}}).error);
+  const std::string expected = "duet constraint order locking-clone then mount";
   CHECK(std::ranges::any_of(warning_texts(node(n1).core->view(now, {})),
                             [&](const std::string& text) { return text.find(expected) != std::string::npos; }));
 }

@@ -61,11 +61,9 @@ TEST_CASE_METHOD(FencedOnce, "fence history: a joiner adds the successes that on
     node(n4).disk.fencing.push_back(event);
     node(n4).disk.fence_listings[event.id] = FenceListing::own;
   }
-  const bool is_older = GENERATE(false, true);
-  if (is_older) stream_minor = 4;
   for (int start = 0; start < 2; ++start) {
     cold_start();
-    CHECK(state(n1).fencing.size() == (is_older ? 1 : 2));
+    CHECK(state(n1).fencing.size() == 2);
     CHECK(state(n4).fencing == state(n1).fencing);
   }
 }

@@ -67,18 +67,6 @@ TEST_CASE("trials: a node alone tries alone and says so, as fencing must be repa
   CHECK(fault_of(reply, pair.active) == TrialFault::not_tried);
 }
 
-TEST_CASE("trials: a member of an older version is not sent what it does not know", "[node][trial][R43]") {
-  Pair pair;
-  pair.stream_minor = 0;
-  pair.meet();
-  pair.tutorial();
-  bool sent = false;
-  pair.spy = [&](const StreamMessage& message) { sent = sent || std::holds_alternative<TrialWanted>(message.body); };
-  const AdminReply reply = pair.act(n1, candidate());
-  CHECK_FALSE(sent);
-  CHECK(fault_of(reply, n4) == TrialFault::not_tried);
-}
-
 TEST_CASE("trials: an agent that hangs, a node that goes: the administrator is answered all the same",
           "[node][trial][L8]") {
   Serving pair;

@@ -139,8 +139,6 @@ TEST_CASE("join: two chains that forked are shown and nothing is started", "[nod
 
 TEST_CASE("join: a solo epoch without a commit makes no fork of the commits that its node missed", "[node][S3]") {
   Pair pair;
-  const bool first_release = GENERATE(false, true);
-  if (first_release) pair.stream_minor = 1;
   pair.meet();
   for (const char* value : {"30s", "40s"}) {
     REQUIRE_FALSE(pair.edit(n1, {SetAttributes{AttributeScope::properties, {{"stonith-timeout", value}}}}).error);
@@ -155,9 +153,7 @@ TEST_CASE("join: a solo epoch without a commit makes no fork of the commits that
   pair.meet();
   pair.advance(2s);
   CHECK(pair.node(n1).core->committed().hash == newest);
-  // Both nodes must choose the same donor, so beside the first release its choice holds.
-  REQUIRE(pair.state(n1).fork.has_value() == first_release);
-  if (first_release) return;
+  REQUIRE_FALSE(pair.state(n1).fork);
   CHECK(pair.state(n1).joined().size() == 2);
   CHECK(pair.node(n4).core->committed().hash == newest);
   CHECK(pair.node(n4).disk.solo.epoch < 7);

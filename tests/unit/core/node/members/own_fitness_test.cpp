@@ -152,7 +152,8 @@ TEST_CASE("fitness: a disk that holds evidence against the peer's boot admits no
 
 TEST_CASE("fitness: a joiner that cannot report leaves the group", "[node][L3]") {
   SickPair pair;
-  pair.stream_minor = 2;
+  // Its disk does not have the peer's present boot, so it cannot vouch for that without a write.
+  pair.node(pair.other).disk.joins.clear();
   pair.break_disk(pair.other, false);
   pair.restart_duetd(pair.other);
   pair.advance(25s);
@@ -173,16 +174,6 @@ TEST_CASE("fitness: a hung duet-execd or duetd shows on the peer within 5 s", "[
   pair.advance(4500ms);
   CHECK_THAT(warning_texts(pair.node(n4).core->view({}, {})).at(0),
              Catch::StartsWith("duetd on server1 does not answer"));
-}
-
-TEST_CASE("fitness: beside an older version only the node itself shows it", "[node][S17]") {
-  SickPair pair;
-  pair.stream_minor = 2;
-  pair.meet();
-  pair.step(n1, DisksChecked{{{{Ability::store, "full"}}}});
-  pair.advance(2s);
-  CHECK_FALSE(pair.state(n1).node(n1).fitness.lacks(Ability::store));
-  CHECK(pair.node(n1).core->view({}, {}).state.node(n1).fitness.lacks(Ability::store));
 }
 
 TEST_CASE("fitness: a node whose only device fails cannot fence", "[node]") {

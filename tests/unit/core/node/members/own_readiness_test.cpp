@@ -7,8 +7,7 @@ namespace duet::test {
 namespace {
 
 struct ExaminedPair : Pair {
-  explicit ExaminedPair(std::uint16_t minor = duet::stream_minor) {
-    stream_minor = minor;
+  ExaminedPair() {
     for (const NodeId id : {n1, n4}) restart(id, {1, BootId{node(id).boot}, node(id).starts + 1, {}, "", true});
     separate();
     meet();
@@ -71,20 +70,6 @@ TEST_CASE("readiness: a listed file that differs is a fault of the idle node aft
   CHECK(pair.faults_of(pair.active).empty());
   has(pair.idle, 'a', 'b');
   CHECK(pair.faults_of(pair.idle).empty());
-}
-
-TEST_CASE("readiness: a node of version 0.3.0 is sent none", "[node][S17]") {
-  ExaminedPair pair{3};
-  int ticks = 0;
-  pair.spy = [&](const StreamMessage& message) {
-    const auto* tick = std::get_if<Tick>(&message.body);
-    if (tick == nullptr) return;
-    ++ticks;
-    CHECK(tick->fitness == tick->fitness.without_services());
-  };
-  pair.report(pair.idle, {1, {{"haproxy", "haproxy.service is masked"}}});
-  CHECK(ticks > 0);
-  CHECK(pair.act(n1, RenewReadiness{}).error);
 }
 
 }  // namespace duet::test

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Commits and joins are refused if they need a feature that an older peer lacks.
+// A peer below the floor is refused without harm.
 #include "core/node/services/older_peer.hpp"
 
 #include "tests/unit/core/node/pair.hpp"
@@ -8,58 +8,78 @@ namespace duet::test {
 
 namespace {
 
-CreateResource target_unit() {
-  Primitive unit = primitive("app");
-  unit.agent = {"systemd", "", "app.target"};
-  return {unit, std::nullopt};
-}
+constexpr Duration beyond_all_waits = 6min;
+
+struct MixedPair : Serving {
+  /// The node's duetd is replaced, as by an upgrade.
+  void install(NodeId id, std::uint16_t minor) {
+    node(id).minor = minor;
+    lose(id, LeaveReason::process_down);
+    restart(id);
+    meet();
+  }
+  bool warns(NodeId id, const std::string& text) {
+    return std::ranges::any_of(warning_texts(node(id).core->view(now, {})),
+                               [&](const std::string& one) { return one.find(text) != std::string::npos; });
+  }
+  bool are_joined() { return state(n1).joined().size() == 2 && state(n4).joined().size() == 2; }
+  std::size_t changes() {
+    const auto changes_something = [](const std::string& one) { return one.starts_with("st"); };
+    return static_cast<std::size_t>(std::ranges::count_if(node(n1).operations, changes_something) +
+                                    std::ranges::count_if(node(n4).operations, changes_something));
+  }
+};
 
 }  // namespace
 
-TEST_CASE("older peer: a change is refused if the peer's minor lacks what it uses", "[node][S17]") {
-  Pair pair;
-  pair.stream_minor = GENERATE(as<std::uint16_t>{}, 1, 2);
-  pair.meet();
-  pair.tutorial();
-  CHECK(pair.state(n1).level == pair.stream_minor);
-  CHECK(pair.node(n1).core->view({}, {}).peer_minor == pair.stream_minor);
-  CHECK(pair.edit(n1, {target_unit()}).error.value_or(Error{}).what ==
-        (pair.stream_minor == 1 ? "the other node cannot handle target, swap or automount units" : ""));
+TEST_CASE_METHOD(MixedPair, "floor: an older peer is refused by name; nothing moves, nobody is fenced", "[node][S17]") {
+  const NodeId old = GENERATE(true, false) ? active : other;
+  const NodeId young = old == n1 ? n4 : n1;
+  const std::size_t before = changes();
+  install(old, oldest_minor - 1);
+  if (GENERATE(true, false)) install(young, stream_minor);  // so that either node becomes the donor
+  advance(beyond_all_waits, 500ms);
+  CHECK(warns(young, "runs an older version of duet (0.4.0) and cannot join"));
+  for (const NodeId id : {n1, n4}) {
+    CHECK(warns(id, "upgrade to 0.5.0 first"));
+    CHECK(state(id).joined() == std::vector{id});
+  }
+  install(old, oldest_minor);
+  advance(5s);
+  CHECK(are_joined());
+  CHECK(powered_off.empty());
+  CHECK(changes() == before);
+  CHECK(runs_on("haproxy") == active);
 }
 
-TEST_CASE("older peer: a property that it lacks cannot be added, but hinders no other change", "[node][S17]") {
-  const auto set = [](const char* value) {
-    return SetAttributes{AttributeScope::properties, {{"power-state-check", value}}};
-  };
-  Serving pair;
-  REQUIRE_FALSE(pair.edit(n1, {set("false")}).error);
-  pair.stream_minor = 1;
-  pair.meet();
-  REQUIRE(pair.state(n1).level == 1);
-  CHECK_FALSE(pair.edit(n1, timeout_edit("70s")).error);
-  CHECK_FALSE(pair.edit(n1, {set("")}).error);
-  CHECK(pair.edit(n1, {set("false")}).error);
+TEST_CASE_METHOD(MixedPair, "floor: after a cold start, one node of a mixed pair serves", "[node][S17][S1]") {
+  node(GENERATE(n1, n4)).minor = oldest_minor - 1;
+  separate();
+  boot(n1, "second");
+  boot(n4, "third");
+  meet();
+  advance(beyond_all_waits, 500ms);
+  CHECK(runs_on("haproxy"));
+  CHECK(powered_off.empty());
 }
 
-TEST_CASE("older peer: it joins only if it knows what the configuration uses", "[node][S17]") {
-  Pair pair;
-  pair.meet();
-  pair.tutorial();
-  REQUIRE_FALSE(pair.edit(n1, {target_unit()}).error);
-  pair.stream_minor = GENERATE(as<std::uint16_t>{}, 1, 2);
-  pair.lose(n4, LeaveReason::process_down);
-  pair.restart(n4);
-  pair.meet();
-  CHECK((pair.state(n1).node(n4).membership == Membership::joined) == (pair.stream_minor == 2));
-}
-
-TEST_CASE("older peer: the join gate sees a prepared entry, and what a trial falls back to", "[node][S17]") {
-  ClusterState state;
-  ConfigEntry committed;
-  CHECK(node::too_new_to_join(state, committed, 1) == nullptr);
-  (GENERATE(false, true) ? state.prepared.emplace().entry.config : committed.unconfirmed.emplace().before)
-      .clones.emplace_back();
-  CHECK(node::too_new_to_join(state, committed, 1) == &feature_info(Feature::clones));
+TEST_CASE_METHOD(MixedPair, "floor: evidence against a refused peer ends with its hello", "[node][S17][S1]") {
+  // The idle node records a clean leave of the active one, and goes down itself.
+  step(active, StopWanted{});
+  advance(5s);
+  REQUIRE(runs_on("haproxy") == other);
+  separate();
+  boot(other, "second");
+  // The other one comes back with an older version, and is told that it is alone.
+  node(active).minor = oldest_minor - 1;
+  boot(active, "third");
+  alone(active);
+  REQUIRE_FALSE(act(active, ConfirmFenced{other}).error);
+  advance(5s);
+  REQUIRE(runs_on("haproxy") == active);
+  meet();
+  advance(beyond_all_waits, 500ms);
+  CHECK(runs_on("haproxy") == active);
 }
 
 }  // namespace duet::test
