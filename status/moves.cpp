@@ -78,10 +78,7 @@ LastMove last_move(const ClusterView& view, const std::vector<ClusterEvent>& eve
   std::vector<MoveRecord> moves = moves_in(events);
   std::erase_if(moves, [&](const MoveRecord& move) { return move.service != service && move.service != id; });
   if (moves.empty() || (!nodes.empty() && moves.back().node != nodes.front())) {
-    return {fmt::format("{} No move is on record that explains this{}.\n", place,
-                        view.state.allows(Feature::move_records)
-                            ? "; a first start is no move"
-                            : "; the other node's version keeps no records of moves")};
+    return {place + " No move is on record that explains this; a first start is no move.\n"};
   }
   return {fmt::format("{} The last move of {}:\n{}", place, moves.back().service, record_lines(moves.back())),
           moves.back()};

@@ -63,7 +63,7 @@ struct XvmDiagnosis {
 };
 
 /// The only code that reads fence_xvm's text. An agent has no other channel for its reason, and the output may come
-/// from fence-virt or from an older Duet on the other node, so agents/fence_xvm/diagnosis.cpp must keep these phrases.
+/// from fence-virt or from Duet 0.5.0 on the other node, so agents/fence_xvm/diagnosis.cpp must keep these phrases.
 XvmDiagnosis parse_xvm_output(std::string_view output) {
   using Kind = XvmDiagnosis::Kind;
   const auto says = [&](std::string_view phrase) { return output.find(phrase) != std::string_view::npos; };
@@ -141,7 +141,7 @@ Failure nobody_answered(const Trouble& trouble, const std::string& limit) {
                          "; if another firewall is in between, set callback_port to an open TCP port")};
 }
 
-/// An agent before 0.3.0 takes any free port unless callback_port is set.
+/// `port` is a free one, not the wanted one, with callback_port=0 or after the agent has refused a callback.
 Failure callback_dropped(const Trouble& trouble, const std::string& port) {
   std::string wanted = shown(trouble.value("callback_port", "0"));
   if (wanted == "0") wanted = shown(trouble.value("ipport", std::to_string(xvm::default_port)));

@@ -163,7 +163,7 @@ Outcome<void> check_service(Shell& shell, const std::vector<doctor::Machine>& ma
     if (!machine.facts->examined) continue;
     for (const UnitFact& unit : machine.facts->examined->units) {
       if (unit.complaint.empty()) continue;
-      if (unit.only_warns || unit.name != "haproxy.service") {
+      if (unit.name != "haproxy.service") {
         shell.warn(
             fmt::format("{} would not start on {}: {}", unit.name, machine.name, escape_line(unit.complaint, 300)),
             fmt::format("correct its configuration, then: duet resource cleanup {}", wanted.id));
@@ -172,8 +172,8 @@ Outcome<void> check_service(Shell& shell, const std::vector<doctor::Machine>& ma
       return failure(
           {.id = "E23",
            .what = fmt::format("haproxy would not start on {}: {}", machine.name, escape_line(unit.complaint, 300)),
-           .fix = fmt::format("on {}: haproxy -c -f /etc/haproxy/haproxy.cfg; to skip this check: --skip-check=service",
-                              machine.name),
+           .fix =
+               fmt::format("correct its configuration on {}; to skip this check: --skip-check=service", machine.name),
            .subject = wanted.id});
     }
   }

@@ -124,7 +124,7 @@ std::vector<std::string> objections_to(const ClusterView& view, const PlannedSte
 
 bool renew_readiness(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view || !(*view)->state.allows(Feature::service_reports) || !(*view)->corosync_connected) return true;
+  if (!view || !(*view)->corosync_connected) return true;
   const auto before = readiness_rounds(**view);
   if (before.size() < 2) return true;  // a node alone has nowhere to move anything
   const Instant deadline = shell.machine().now() + (call.has("safe") ? safe_renewal_limit : renewal_limit);

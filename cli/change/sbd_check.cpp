@@ -33,8 +33,7 @@ Outcome<void> check_sbd_change(Shell& shell, const Invocation& call, const Clust
   const Instant deadline = begins_to_rely ? shell.machine().now() + sbd_report_patience : Instant{};
   for (const Node& node : after.nodes) {
     const NodeState& state = view.state.node(node.id);
-    const bool has_told = state.membership == Membership::joined && !state.awaits_unfencing &&
-                          (node.id == view.self || view.state.allows(Feature::fitness));
+    const bool has_told = state.membership == Membership::joined && !state.awaits_unfencing;
     if (!state.fitness.sbd && !has_told) continue;
     const SbdReport report = state.fitness.sbd ? *state.fitness.sbd : await_sbd_report(shell, node, deadline);
     const std::string why = sbd::flaw(after, node, report);

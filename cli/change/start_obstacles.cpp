@@ -40,7 +40,7 @@ std::string address_obstacle(const NodeFacts& facts, const AddressSettings& want
   const std::vector<std::string>& all = facts.examined->interfaces;
   if (!wanted.nic.empty() && !is_in_use && std::ranges::count(all, wanted.nic) == 0 &&
       (!all.empty() || !hint.empty())) {
-    // An older node lists only the interfaces that have an address.
+    // Without the list of all interfaces, only those with an address are known.
     return fmt::format("it has no interface {}{}{}", wanted.nic, all.empty() ? " with an address" : "", hint);
   }
   const std::string& interface = wanted.nic.empty() ? fitting : wanted.nic;

@@ -38,7 +38,7 @@ StopOwner stop_owner(const ClusterView& view, const ObjectId& id, std::uint32_t 
   return owner;
 }
 
-/// The ban has a lifetime, because a node before 0.4.0 does not remove it when the command dies.
+/// The ban has a lifetime, so that it also ends where the cluster cannot commit its removal.
 LocationConstraint temporary_ban(const ClusterConfig& config, const ObjectId& id, NodeId node) {
   return {ban_id(id, config.node_name(node)) + temporary_ban_suffix, id, node, Score::minus_infinity(), 61min};
 }

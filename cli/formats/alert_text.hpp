@@ -14,7 +14,7 @@ namespace duet::cli {
 [[nodiscard]] std::string alerts_text(const std::vector<Alert>& alerts);
 /// The commands that recreate the alerts, without the leading "duet ".
 [[nodiscard]] std::vector<std::string> commands_of_alerts(const std::vector<Alert>& alerts, Secrets secrets);
-/// The list of alerts in the format of duet.config/1.
+/// The list of alerts in the format of duet.config/2.
 [[nodiscard]] nlohmann::ordered_json alerts_json(const std::vector<Alert>& alerts, Secrets secrets);
 /// Schema duet.alerts/1.
 [[nodiscard]] std::string alerts_json_text(const std::vector<Alert>& alerts);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The configuration as JSON, schema duet.config/1, or /2 if it has clones or rules.
+// The configuration as JSON, schema duet.config/2.
 #include <nlohmann/json.hpp>
 
 #include "cli/formats/alert_text.hpp"
@@ -7,7 +7,6 @@
 #include "cli/formats/constraint_json.hpp"
 #include "cli/formats/field_json.hpp"
 #include "core/model/clone.hpp"
-#include "core/model/features.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {
@@ -18,7 +17,7 @@ using Json = nlohmann::ordered_json;
 
 Json whole(const ClusterConfig& config, Secrets secrets) {
   const FieldWriter writer{config, secrets};
-  Json json{{"schema", export_schema(config)}, {"name", config.name}};
+  Json json{{"schema", "duet.config/2"}, {"name", config.name}};
   json["nodes"] = writer.list(config.nodes);
   json["properties"] = writer.pairs(config.properties);
   json["resource_defaults"] = writer.pairs(config.resource_defaults);

@@ -35,7 +35,7 @@ inline constexpr std::string_view hidden_secret = "<hidden>";
 
 /// For a file of the administrator's own (mode 0600) they are shown: without them it could not be used.
 enum class Secrets : std::uint8_t { hidden, shown };
-/// Schema duet.config/1.
+/// Schema duet.config/2.
 [[nodiscard]] std::string config_json(const ClusterConfig& config, Secrets secrets = Secrets::hidden);
 /// Some of its keys ("resources", "levels") under a schema of their own.
 [[nodiscard]] std::string config_part_json(std::string_view schema, const ClusterConfig& config,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Constraints as JSON objects, shared by the schemas duet.config/1 and duet.constraints/1. Only for .cpp files that
+// Constraints as JSON objects, shared by the schemas duet.config/2 and duet.constraints/1. Only for .cpp files that
 // make JSON: the header of the library is heavy.
 #pragma once
 

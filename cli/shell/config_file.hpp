@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // `-f FILE`: a configuration in a file instead of a cluster. The file is what `duet config --output-format=json` prints
-// (schema duet.config/1), or a CIB.
+// (schema duet.config/2), or a CIB.
 #pragma once
 
 #include <functional>

@@ -30,11 +30,4 @@ Outcome apply(ClusterConfig& config, const DeleteAlerts& request) {
   return std::erase_if(config.alerts, named) > 0 ? Outcome{} : unchanged();
 }
 
-bool unset_alert_properties(ClusterConfig& config, const Attributes& values) {
-  return std::erase_if(config.alerts, [&](const Alert& alert) {
-           const auto value = values.find(std::string{alert_property_prefix} + alert.id);
-           return value != values.end() && value->second.empty();
-         }) > 0;
-}
-
 }  // namespace duet::admin

@@ -38,7 +38,6 @@ Outcome apply(ClusterConfig& config, const SetAttributes& request) {
       Attributes values;
       for (const auto& [name, value] : request.values) values[canonical(name)] = value;
       changed = merge(config.properties, values);
-      changed = unset_alert_properties(config, values) || changed;
       break;
     }
     case AttributeScope::resource_defaults:

@@ -42,7 +42,5 @@ Outcome apply(ClusterConfig& config, const DeleteLevels& request);
 // alerts.cpp
 Outcome apply(ClusterConfig& config, const SetAlert& request);
 Outcome apply(ClusterConfig& config, const DeleteAlerts& request);
-/// The first release sees alerts as properties and can unset them; both nodes must then arrive at the same commit.
-bool unset_alert_properties(ClusterConfig& config, const Attributes& values);
 
 }  // namespace duet::admin

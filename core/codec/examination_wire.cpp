@@ -23,7 +23,6 @@ DUET_MESSAGE(UnitFact) {
   DUET_FIELD(enabled);
   DUET_FIELD(complaint, as::Text{limits::reason_length});
   DUET_FIELD(masked);
-  DUET_FIELD(only_warns);
   DUET_FIELD(boot_cause, as::Text{limits::reason_length});
   DUET_FIELD(wrapper);
   DUET_FIELD(members, as::List{related_units_max}, as::name);

@@ -7,7 +7,6 @@
 #include "core/base/limits.hpp"
 #include "core/codec/admin_wire.hpp"
 #include "core/codec/planned_work_wire.hpp"
-#include "core/message/ipc_compat.hpp"
 #include "core/model/finding_codes.hpp"
 
 namespace duet::v1 {
@@ -39,23 +38,13 @@ void put_warnings(ClusterView& wire, const std::vector<duet::Finding>& warnings)
   if (std::ranges::any_of(warnings, has_code)) put_value(*wire.mutable_coded_warnings(), warnings, as::List{});
 }
 
-/// An older duetd sends only sentences. Those on which a command depends get their codes here.
-duet::Finding warning_in_text(const duet::ClusterView& view, const std::string& text) {
-  if (text == view.state.fork) return {.code = Code::config_forked, .text = text};
-  if (text == overrides_warning(view)) return {.code = Code::emergency_override, .node = view.node_name, .text = text};
-  for (const duet::Node& node : view.effective.nodes) {
-    if (text == cancelled_fencing_warning(node.name))
-      return {.code = Code::fencing_cancelled, .node = node.name, .text = text};
-  }
-  return {.text = text};
-}
-
+/// `coded_warnings` is absent if no warning has a code.
 void take_warnings(Check& check, const ClusterView& wire, duet::ClusterView& value) {
   std::vector<std::string> texts;
   take_value(check, "warnings", wire.warnings(), texts, as::List{warnings_max}, as::Text{});
   take_value(check, "coded_warnings", wire.coded_warnings(), value.warnings, as::List{warnings_max});
   if (!value.warnings.empty()) return;
-  for (const std::string& text : texts) value.warnings.push_back(warning_in_text(value, text));
+  for (const std::string& text : texts) value.warnings.push_back({.text = text});
 }
 
 /// The events of a later version stay readable, by their text.

@@ -5,11 +5,11 @@
 #include <algorithm>
 
 #include "core/doctor/doctor.hpp"
-#include "core/model/features.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "core/setup/network.hpp"
 #include "core/setup/setup_check.hpp"
+#include "core/setup/version_floor.hpp"
 
 namespace duet::doctor {
 
@@ -78,14 +78,6 @@ const LinkFault* link_that_explains(const Machine& machine, const Facts& facts) 
   return nullptr;
 }
 
-/// Version 0.2.0 reports 0.1.0. Only the protocol of its duetd tells them apart.
-std::string version_of(const Machine& machine, const Facts& facts) {
-  if (machine.facts->version != "0.1.0") return machine.facts->version;
-  const bool is_peer = facts.view && machine.name != facts.view->node_name;
-  const std::string_view release = is_peer ? release_of_minor(facts.view->peer_minor) : "";
-  return release.empty() ? "0.1.0 or 0.2.0" : std::string{release};
-}
-
 NodeState state_of_machine(const Machine& machine, const Facts& facts) {
   if (!facts.view || !facts.view->corosync_connected) return {};
   const auto& nodes = facts.view->effective.nodes;
@@ -141,7 +133,7 @@ void check_machine(const Machine& machine, const Facts& facts, Report& report) {
   }
 }
 
-void compare(const Machine& one, const Machine& two, const Facts& facts, Report& report) {
+void compare_clocks(const Machine& one, const Machine& two, Report& report) {
   const std::int64_t difference = one.facts->unix_ms - two.facts->unix_ms;
   const std::int64_t apart = (difference < 0 ? -difference : difference) / 1000;
   if (apart >= clock_noticed_s) {
@@ -153,14 +145,20 @@ void compare(const Machine& one, const Machine& two, const Facts& facts, Report&
   } else {
     report.passed(Area::clock, "", "the clocks agree");
   }
-  if (one.facts->version == two.facts->version) {
-    report.passed(Area::system, "", fmt::format("both have duet {}", one.facts->version));
-  } else {
-    report.warning(
-        {Code::versions_differ}, Area::system, "",
-        fmt::format("{} has duet {}, {} has {}", one.name, version_of(one, facts), two.name, version_of(two, facts)),
-        "install the newer version on both, one node at a time");
+}
+
+void compare_versions(const Machine& one, const Machine& two, Report& report) {
+  if (one.facts->version == two.facts->version)
+    return report.passed(Area::system, "", fmt::format("both have duet {}", one.facts->version));
+  const std::string text =
+      fmt::format("{} has duet {}, {} has {}", one.name, one.facts->version, two.name, two.facts->version);
+  for (const Machine* machine : {&one, &two}) {
+    if (!setup::is_below_floor(machine->facts->version)) continue;
+    return report.error({Code::versions_differ}, Area::system, "", text + ": these versions form no cluster",
+                        setup::floor_advice(machine->name));
   }
+  report.warning({Code::versions_differ}, Area::system, "", text,
+                 "install the newer version on both, one node at a time");
 }
 
 }  // namespace
@@ -168,7 +166,9 @@ void compare(const Machine& one, const Machine& two, const Facts& facts, Report&
 void check_machines(const Facts& facts, Report& report) {
   for (const Machine& machine : facts.machines) check_machine(machine, facts, report);
   const bool both = facts.machines.size() == 2 && facts.machines[0].facts && facts.machines[1].facts;
-  if (both) compare(facts.machines[0], facts.machines[1], facts, report);
+  if (!both) return;
+  compare_clocks(facts.machines[0], facts.machines[1], report);
+  compare_versions(facts.machines[0], facts.machines[1], report);
 }
 
 }  // namespace duet::doctor

@@ -227,8 +227,8 @@ void HostService::looked_up(Instant now, CallId id, Call& call, const Outcome& o
     call.until = now + hold_poll;
     return;
   }
-  // The pause that caused this request has ended in time. Only an agent that knows Answer::held is refused: an older
-  // one would prefer the success of a host with a leftover definition to our failure.
+  // The pause that caused this request has ended in time. Only an agent that knows Answer::held is refused: the
+  // original would prefer the success of a host with a leftover definition to our failure.
   const bool resumed = call.met_pause && before == OutcomeCode::held_rejoining && outcome.code == OutcomeCode::done &&
                        outcome.state == xvm::domain_running;
   if (resumed && call.request.names_run && !mutant::active("HM8")) call.looked_up.code = before;

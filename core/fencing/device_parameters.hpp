@@ -15,8 +15,8 @@ namespace duet {
 /// the node. A blank belongs to the value if a backslash precedes it or no entry follows it. Empty if malformed.
 [[nodiscard]] std::optional<std::vector<HostMapEntry>> parse_node_map(std::string_view text);
 
-/// Rewrites such maps as "NODE:VALUE;NODE:VALUE", and Duet's keywords in lower case. Both nodes validate each change,
-/// and version 0.1.0 accepts no other spelling. Values that it already accepts, and malformed ones, are left unchanged.
+/// Rewrites such maps as "NODE:VALUE;NODE:VALUE", and Duet's keywords in lower case. Values that are well-formed
+/// without that, and malformed ones, are left unchanged.
 void normalize_device_parameters(Attributes& parameters);
 
 }  // namespace duet

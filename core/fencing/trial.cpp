@@ -50,7 +50,7 @@ std::string names_of(const std::vector<ListedTarget>& targets) {
 }
 
 /// "12 monitor", "11 status on Node 1": a line each, the name last since it may have blanks in it. Then
-/// "host 1 10.0.0.1" for each step that has a host, by its index; an older version stops reading there.
+/// "host 1 10.0.0.1" for each step that has a host, by its index.
 std::string in_lines(const std::vector<TrialStep>& steps) {
   std::string lines;
   for (const TrialStep& step : steps) {

@@ -12,7 +12,7 @@ struct AdmindState {
   std::vector<KnownNode> nodes;
   ChangeRecord record;
   ChangeDecision decision;
-  std::vector<KeptJob> jobs = {};  ///< oldest first; a version up to 0.4.0 drops them
+  std::vector<KeptJob> jobs = {};  ///< oldest first
 };
 
 }  // namespace duet

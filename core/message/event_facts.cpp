@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// See event_facts.hpp. The texts that older command lines match literally come from ipc_compat.hpp.
+// See event_facts.hpp. The texts that step_of() matches literally come from ipc_compat.hpp.
 #include "core/message/event_facts.hpp"
 
 #include <fmt/core.h>

@@ -40,7 +40,6 @@ struct UnitFact {
   std::vector<std::string> activates = {};   ///< of a socket: services that it starts and does not stop
   std::vector<std::string> activators = {};  ///< sockets, timers and paths that can start it while it is stopped
   std::int64_t stop_timeout_ms = 0;          ///< systemd's, or the longest of its members'; 0: unknown
-  bool only_warns = false;  ///< `resource create` accepts the unit despite the complaint, as versions up to 0.4.0 did
 };
 /// Somebody answered for an address that should be vacant.
 struct OccupiedAddress {
@@ -63,8 +62,8 @@ struct Examination {
   std::string fence_key_sha256;  ///< of /etc/cluster/fence_xvm.key; empty: there is none
   bool watchdog = false;         ///< the machine has one
   std::vector<AgentFact> agents = {};
-  std::optional<RingFact> ring = {};  ///< absent: corosync does not answer, or the node has 0.3.0 or older
-  /// The names of all network interfaces. Empty: not known, as from 0.4.0 or with more than `interfaces_max`.
+  std::optional<RingFact> ring = {};  ///< absent: corosync does not answer
+  /// The names of all network interfaces. Empty: not known, as with more than `interfaces_max`.
   std::vector<std::string> interfaces = {};
   static constexpr std::size_t interfaces_max = 1024;
 };

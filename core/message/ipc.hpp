@@ -107,10 +107,10 @@ struct ClusterView {
   std::vector<Finding> unsafe;
   std::vector<LinkFault> links_down;
   std::vector<Finding> warnings;  ///< damaged store, lying device, disk full, ...
-  std::uint16_t own_minor = 0;    ///< of the stream; 0 from a duetd before 0.3.0
+  std::uint16_t own_minor = 0;    ///< of the stream
   std::uint16_t peer_minor = 0;   ///< likewise, and 0 while the peer is not a member
   std::vector<RetryTime> retries = {};
-  std::vector<StopProgress> stops;       ///< without those ordered before this duetd joined; empty from an older duetd
+  std::vector<StopProgress> stops;       ///< without those ordered before this duetd joined
   std::int64_t peer_joined_unix_ms = 0;  ///< by this node's clock; 0: the peer is not a member, or has not said it
   std::optional<PlannedJob> job = {};    ///< the one that is running
   std::vector<std::string> unequal_files = {};  ///< listed files that differ between the nodes; readers get no digests
@@ -146,9 +146,9 @@ struct ClusterEvent {
   std::optional<NodeId> node = {};       ///< where, or about which
   ObjectId subject = {};                 ///< resource or fence device; empty: none
   std::string text = {};                 ///< for people, in the past tense: "stopped"
-  std::optional<EventStep> step = {};    ///< absent from an older duetd: read it with step_of()
+  std::optional<EventStep> step = {};    ///< early releases stored none: read it with step_of()
   std::string reason = {};               ///< of to_be_fenced: why, in a few words
-  std::optional<EventFacts> facts = {};  ///< what `text` is rendered from; absent from an older duetd
+  std::optional<EventFacts> facts = {};  ///< what `text` is rendered from; early releases stored none
 };
 struct EventsReply {
   std::vector<ClusterEvent> items;  ///< ascending

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The texts in duetd's replies that the command line of the first release matches literally. A crash test reads the
-// events of another machine, which may run either version, so these texts must not be reworded.
+// Texts of events and warnings. Early releases stored events without a step, so the texts of events must not be
+// reworded.
 #pragma once
 
 #include <string>
@@ -15,7 +15,7 @@ inline constexpr const char* joined_event_text = "joined";
 inline constexpr const char* fenced_event_text = "fenced: verified off";
 inline constexpr const char* to_be_fenced_event_prefix = "is to be fenced: ";
 
-/// The step of an event. An older duetd sends none, so there it is derived from the text.
+/// The step of an event. For an event that was stored without one, it is derived from the text.
 [[nodiscard]] inline EventStep step_of(const ClusterEvent& event) {
   if (event.step) return *event.step;
   if (event.kind == EventKind::resource && event.text == started_event_text) return EventStep::started;
@@ -32,7 +32,7 @@ inline constexpr const char* to_be_fenced_event_prefix = "is to be fenced: ";
          " only and not committed yet";
 }
 
-/// The warning about `stonith cancel`. `duet why` looks for it, because a reader's view hides the override itself.
+/// The warning about `stonith cancel`.
 [[nodiscard]] inline std::string cancelled_fencing_warning(const std::string& node) {
   return "fencing of " + node +
          " was cancelled by an administrator; its resources stay blocked. To resume: duet stonith fence " + node;

@@ -85,7 +85,7 @@ enum class ClusterVerb : std::uint8_t {
 struct ControlCluster {
   ClusterVerb verb{};
   /// Only with `destroy`, so never on a member: units to disable and stop afterwards, which the next cluster will
-  /// manage. A node up to 0.3.0 ignores them.
+  /// manage.
   std::vector<std::string> units = {};
 };
 /// Through PAM, service "duet": the password is right and the account may be used (SEC-TLS 2b).
@@ -96,8 +96,7 @@ struct CheckPassword {
 
 /// Tests a server's configuration. Error invalid_config: it fails, with the first complaint; any other: not tested.
 struct TestHaproxy {
-  std::string unit =
-      {};  ///< empty: /etc/haproxy/haproxy.cfg alone, which is all that versions up to 0.4.0 ask and test
+  std::string unit = {};
 };
 
 /// What a drill (`duet crash-test`) does to a machine.

@@ -62,7 +62,7 @@ struct StageChange {
   std::vector<NodeFile> files;
   std::vector<KnownNode> nodes;  ///< keys that are trusted once it has been switched; empty: as before
   bool overwrite = false;        ///< another cluster on this machine is destroyed first
-  /// SHA-256 of the corosync.conf that the new one was made from; empty: any. A node up to 0.4.0 ignores it.
+  /// SHA-256 of the corosync.conf that the new one was made from; empty: any.
   std::string based_on = {};
 };
 struct SwitchChange {

@@ -104,10 +104,10 @@ struct RolloutDoubt {
 /// The reply has the digest of the files in force, and a line for people as its content.
 struct ChangeFile {
   FileStep step{};
-  std::string change;                    ///< id: 32 hexadecimal digits
-  std::string name;                      ///< in the node's readiness.conf
-  SecretText content = {};               ///< only for `test`
-  std::vector<ListedContent> more = {};  ///< ignored by 0.4.0, whose reply has no `digests`
+  std::string change;       ///< id: 32 hexadecimal digits
+  std::string name;         ///< in the node's readiness.conf
+  SecretText content = {};  ///< only for `test`
+  std::vector<ListedContent> more = {};
 };
 /// `duet rollout`
 struct RollOutFile {

@@ -11,10 +11,6 @@ namespace duet {
 
 namespace {
 
-constexpr const char* every_version = nullptr;
-constexpr const char* reboot_feature = "'duet node reboot'";
-constexpr const char* rollout_feature = "'duet rollout'";
-constexpr const char* job_feature = "the record of planned jobs";
 constexpr Duration command_limit = 1min;
 
 const char* word_for(ClusterVerb verb) {
@@ -70,75 +66,70 @@ std::optional<PlannedJob::Kind> step_if(bool is_step, PlannedJob::Kind kind) {
 // ---- between nodes; duet-admind passes some of them on to duet-execd
 
 RequestTraits traits(const PairByCode& pair) {
-  return {"pair with " + pair.self.name + " using a code", Logged::everywhere, question_limit, every_version};
+  return {"pair with " + pair.self.name + " using a code", Logged::everywhere, question_limit};
 }
 RequestTraits traits(const PairByPassword& pair) {
-  return {"pair with " + pair.self.name + " using the password of " + pair.user, Logged::everywhere, question_limit,
-          every_version};
+  return {"pair with " + pair.self.name + " using the password of " + pair.user, Logged::everywhere, question_limit};
 }
 RequestTraits traits(const FetchFenceKey& fetch) {
-  return {"give " + fetch.host + " the fence key", Logged::everywhere, question_limit, every_version};
+  return {"give " + fetch.host + " the fence key", Logged::everywhere, question_limit};
 }
 RequestTraits traits(const DescribeNode& describe) {
-  return {"describe this machine", Logged::as_command, describe.examine ? examination_limit : question_limit,
-          every_version};
+  return {"describe this machine", Logged::as_command, describe.examine ? examination_limit : question_limit};
 }
 RequestTraits traits(const StageChange& change) {
   const bool has_conf = std::ranges::count(change.files, FileKind::corosync_conf, &NodeFile::kind) > 0;
-  return {"prepare change " + change.change, Logged::everywhere, file_limit + question_limit, every_version,
+  return {"prepare change " + change.change, Logged::everywhere, file_limit + question_limit,
           step_if(has_conf && !change.overwrite, PlannedJob::Kind::corosync_change)};
 }
 /// It may destroy another cluster first.
 RequestTraits traits(const SwitchChange& change) {
-  return {"apply change " + change.change, Logged::everywhere, stop_limit + file_limit, every_version};
+  return {"apply change " + change.change, Logged::everywhere, stop_limit + file_limit};
 }
 RequestTraits traits(const DropChange& change) {
-  return {"abort change " + change.change, Logged::everywhere, question_limit, every_version};
+  return {"abort change " + change.change, Logged::everywhere, question_limit};
 }
 RequestTraits traits(const AskChange& change) {
-  return {"query change " + change.change, Logged::as_command, question_limit, every_version};
+  return {"query change " + change.change, Logged::as_command, question_limit};
 }
 RequestTraits traits(const ForgetNode& forget) {
-  return {"forget the key " + forget.fingerprint, Logged::everywhere, question_limit, every_version};
+  return {"forget the key " + forget.fingerprint, Logged::everywhere, question_limit};
 }
 RequestTraits traits(const ReadFile& /*request*/) {
-  return {"read a file", Logged::as_command, file_limit, every_version};
+  return {"read a file", Logged::as_command, file_limit};
 }
 RequestTraits traits(const ControlCluster& control) {
   std::string text = fmt::format("{} on this node", word_for(control.verb));
   for (const std::string& unit : control.units) text += ", disable and stop " + unit;
-  return {text, Logged::everywhere, limit_of(control.verb), every_version};
+  return {text, Logged::everywhere, limit_of(control.verb)};
 }
 RequestTraits traits(const AddSecrets& /*request*/) {
-  return {"store agent secrets", Logged::everywhere, file_limit, every_version};
+  return {"store agent secrets", Logged::everywhere, file_limit};
 }
 RequestTraits traits(const CauseFault& cause) {
   return {cause.only_check ? "check crash test preconditions" : "crash test: inject a fault",
-          logged_if(!cause.only_check), question_limit, every_version, PlannedJob::Kind::crash_test};
+          logged_if(!cause.only_check), question_limit, PlannedJob::Kind::crash_test};
 }
 RequestTraits traits(const AskDuetd& /*request*/) {
-  return {"query duetd", Logged::never, duetd_limit, every_version};
+  return {"query duetd", Logged::never, duetd_limit};
 }
 RequestTraits traits(const ControlSbd& control) {
-  return {word_for(control.verb), logged_if(changes_sbd(control.verb)), file_limit + question_limit,
-          "'duet stonith sbd'"};
+  return {word_for(control.verb), logged_if(changes_sbd(control.verb)), file_limit + question_limit};
 }
 RequestTraits traits(const ShareClients& /*request*/) {
-  return {"keep the lists of clients", Logged::never, client_list_limit, "tickle-clients"};
+  return {"keep the lists of clients", Logged::never, client_list_limit};
 }
 RequestTraits traits(const RebootMachine& order) {
-  if (order.step == RebootStep::check) return {"check a reboot", Logged::never, question_limit, reboot_feature};
+  if (order.step == RebootStep::check) return {"check a reboot", Logged::never, question_limit};
   const bool leaves = order.step == RebootStep::leave;
   return {leaves ? "stop the cluster for a reboot" : "reboot this machine", Logged::everywhere,
-          leaves ? stop_limit : question_limit, reboot_feature, PlannedJob::Kind::reboot};
+          leaves ? stop_limit : question_limit, PlannedJob::Kind::reboot};
 }
 RequestTraits traits(const ControlReboot& control) {
-  if (control.verb == RebootVerb::query) return {"query the reboots", Logged::never, question_limit, reboot_feature};
-  if (control.verb == RebootVerb::check) return {"check a reboot", Logged::never, 5 * question_limit, reboot_feature};
-  if (control.verb == RebootVerb::cancel)
-    return {"cancel the reboots", Logged::everywhere, question_limit, reboot_feature};
-  return {control.job.both ? "reboot both nodes in turn" : "reboot the other node", Logged::everywhere, file_limit,
-          reboot_feature};
+  if (control.verb == RebootVerb::query) return {"query the reboots", Logged::never, question_limit};
+  if (control.verb == RebootVerb::check) return {"check a reboot", Logged::never, 5 * question_limit};
+  if (control.verb == RebootVerb::cancel) return {"cancel the reboots", Logged::everywhere, question_limit};
+  return {control.job.both ? "reboot both nodes in turn" : "reboot the other node", Logged::everywhere, file_limit};
 }
 RequestTraits traits(const ChangeFile& order) {
   const bool installs = order.step == FileStep::install_first || order.step == FileStep::install_last;
@@ -147,94 +138,90 @@ RequestTraits traits(const ChangeFile& order) {
   if (order.step == FileStep::restore) verb = "restore the old ";
   return {verb + file_names_text(order),
           logged_if(installs || order.step == FileStep::keep || order.step == FileStep::restore), file_step_limit,
-          rollout_feature, step_if(installs, PlannedJob::Kind::rollout)};
+          step_if(installs, PlannedJob::Kind::rollout)};
 }
 RequestTraits traits(const ReadReport& read) {
-  return {"make a report", logged_if(read.offset == 0), report_limit, "a report of both nodes"};
+  return {"make a report", logged_if(read.offset == 0), report_limit};
 }
 RequestTraits traits(const JobList& /*request*/) {
-  return {"exchange the planned jobs", Logged::never, question_limit / 2, job_feature};
+  return {"exchange the planned jobs", Logged::never, question_limit / 2};
 }
 RequestTraits traits(const ControlJob& control) {
-  if (control.verb == ControlJob::Verb::check)
-    return {"look for a planned job", Logged::never, file_limit, job_feature};
+  if (control.verb == ControlJob::Verb::check) return {"look for a planned job", Logged::never, file_limit};
   return {(control.verb == ControlJob::Verb::begin ? "begin the " : "end the ") + control.job.title, Logged::everywhere,
-          file_limit, job_feature};
+          file_limit};
 }
 
 // ---- only for duet-execd
 
 RequestTraits traits(const StageFiles& stage) {
-  return {fmt::format("stage {} files of change {}", stage.files.size(), stage.change), Logged::everywhere, file_limit,
-          every_version};
+  return {fmt::format("stage {} files of change {}", stage.files.size(), stage.change), Logged::everywhere, file_limit};
 }
 RequestTraits traits(const SwitchFiles& files) {
-  return {"switch to change " + files.change, Logged::everywhere, file_limit, every_version};
+  return {"switch to change " + files.change, Logged::everywhere, file_limit};
 }
 RequestTraits traits(const DropFiles& files) {
-  return {"drop change " + files.change, Logged::everywhere, file_limit, every_version};
+  return {"drop change " + files.change, Logged::everywhere, file_limit};
 }
 RequestTraits traits(const ReadKey& /*request*/) {
-  return {"hand over a key for the other node", Logged::everywhere, file_limit, every_version};
+  return {"hand over a key for the other node", Logged::everywhere, file_limit};
 }
 /// PasswordCheck logs a line of its own.
 RequestTraits traits(const CheckPassword& /*request*/) {
-  return {"check a password", Logged::never, question_limit, every_version};
+  return {"check a password", Logged::never, question_limit};
 }
 RequestTraits traits(const TestHaproxy& /*request*/) {
-  return {"test the configuration of haproxy", Logged::never, question_limit, every_version};
+  return {"test the configuration of haproxy", Logged::never, question_limit};
 }
 RequestTraits traits(const ClientList& /*request*/) {
-  return {"tickle the clients", Logged::never, client_list_limit, "tickle-clients"};
+  return {"tickle the clients", Logged::never, client_list_limit};
 }
 
 // ---- commands
 
 RequestTraits traits(const MakePairingCode& /*request*/) {
-  return {"make a pairing code", Logged::everywhere, command_limit, every_version};
+  return {"make a pairing code", Logged::everywhere, command_limit};
 }
 RequestTraits traits(const PairHosts& pair) {
-  return {"pair with " + spaced(pair.hosts, &HostAddress::name), Logged::everywhere, command_limit, every_version};
+  return {"pair with " + spaced(pair.hosts, &HostAddress::name), Logged::everywhere, command_limit};
 }
 RequestTraits traits(const ForgetHosts& forget) {
-  return {"forget " + spaced(forget.names), Logged::everywhere, command_limit, every_version};
+  return {"forget " + spaced(forget.names), Logged::everywhere, command_limit};
 }
 RequestTraits traits(const ListHosts& /*request*/) {
-  return {"list hosts", Logged::never, command_limit, every_version};
+  return {"list hosts", Logged::never, command_limit};
 }
 RequestTraits traits(const SetUpCluster& set_up) {
   return {fmt::format("set up cluster {} of {}{}", set_up.name, spaced(set_up.nodes, &SetUpNode::name),
                       set_up.dry_run ? " (dry run)" : ""),
-          Logged::everywhere, set_up.overwrite ? stop_limit : command_limit, every_version};
+          Logged::everywhere, set_up.overwrite ? stop_limit : command_limit};
 }
 RequestTraits traits(const ControlNodes& control) {
   const std::string named = control.names.empty() ? "this node" : spaced(control.names);
   return {fmt::format("{} on {}", word_for(control.verb), control.all ? "all nodes" : named), Logged::everywhere,
-          stop_limit, every_version};
+          stop_limit};
 }
 RequestTraits traits(const ChangeCorosync& change) {
-  return {change.new_key ? "give corosync a new key" : "change corosync.conf", Logged::everywhere, command_limit,
-          every_version};
+  return {change.new_key ? "give corosync a new key" : "change corosync.conf", Logged::everywhere, command_limit};
 }
 RequestTraits traits(const DistributeFenceKey& key) {
   const std::string offer = fmt::format("offer {} fence key to {}", key.renew ? "a new" : "the", key.host);
-  return {key.host.empty() ? "distribute the fence key" : offer, Logged::everywhere, command_limit, every_version};
+  return {key.host.empty() ? "distribute the fence key" : offer, Logged::everywhere, command_limit};
 }
 RequestTraits traits(const KeepSecret& /*request*/) {
-  return {"store an agent secret", Logged::everywhere, command_limit, every_version};
+  return {"store an agent secret", Logged::everywhere, command_limit};
 }
 RequestTraits traits(const DescribeNodes& /*request*/) {
-  return {"describe the nodes", Logged::as_command, command_limit, every_version};
+  return {"describe the nodes", Logged::as_command, command_limit};
 }
 RequestTraits traits(const ReloadCorosync& /*request*/) {
-  return {"reload the corosync configuration", Logged::everywhere, command_limit, every_version};
+  return {"reload the corosync configuration", Logged::everywhere, command_limit};
 }
 RequestTraits traits(const UnblockQuorum& /*request*/) {
-  return {"stop waiting for all nodes", Logged::everywhere, command_limit, every_version};
+  return {"stop waiting for all nodes", Logged::everywhere, command_limit};
 }
 RequestTraits traits(const RollOutFile& file) {
-  return {"roll out " + file_names_text(file) + (file.dry_run ? " (dry run)" : ""), Logged::everywhere, stop_limit,
-          rollout_feature};
+  return {"roll out " + file_names_text(file) + (file.dry_run ? " (dry run)" : ""), Logged::everywhere, stop_limit};
 }
 template <class Request>
 RequestTraits traits(const OnNode<Request>& passed) {

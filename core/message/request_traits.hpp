@@ -29,9 +29,7 @@ struct RequestTraits {
   std::string text;  ///< an imperative, without secrets and contents
   Logged logged;
   Duration limit;  ///< until the reply; of a command, until its next line
-  /// What a node lacks if it takes the request for malformed: fits "cannot handle ...". Null if every version has it.
-  const char* feature;
-  /// The job that it is a step of. An older node takes such steps without the record, so the receiver checks them.
+  /// The job that it is a step of. A job that has expired may still take steps, so the receiver checks them.
   std::optional<PlannedJob::Kind> step_of = {};
 };
 

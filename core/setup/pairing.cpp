@@ -118,7 +118,6 @@ void PairingOffer::open(const PairingKey& key, Instant now) {
 
 Result<std::string> PairingOffer::accept(Instant now, const PairingSession& session, std::string_view proof) {
   const auto refuse = [&](std::string why) {
-    // Keep " refused the code": an older command line on the other node recognizes E11 by these words.
     return tl::unexpected{Error{Errc::refused, fmt::format("{} refused the code", machine_), std::move(why),
                                 fmt::format("on {}: {}", machine_, command_), MessageId::code_refused}};
   };

@@ -274,7 +274,7 @@ Error no_answer(std::string_view node, std::string_view address, std::uint16_t p
     case NoAnswer::refused:
       return {Errc::disconnected, place + " (connection refused)", "duet-admind is not running there",
               fmt::format("on {}: systemctl enable --now duet-admind", node), MessageId::connection_refused};
-    case NoAnswer::timed_out:  // the first release's command line recognizes E09 by "(time-out)"
+    case NoAnswer::timed_out:
       return {Errc::timeout, place + " (time-out)",
               fmt::format("{} is off or cut off, or a firewall drops tcp {}", node, port),
               fmt::format("on {}: {}", node, firewall::open_command(firewall::node_service, "tcp", port)),

@@ -41,7 +41,7 @@ struct RunName {
 };
 /// Overwrites 13 of the random bytes, from offset 8.
 void name_run(Block& challenge, const RunName& run);
-/// Empty for a challenge of the originals, or of Duet before 0.3.0.
+/// Empty for a challenge of the originals.
 [[nodiscard]] std::optional<RunName> named_run(const Block& challenge);
 
 /// The response to a challenge. Precondition: type is not none (invariant).

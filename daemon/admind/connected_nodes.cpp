@@ -76,11 +76,6 @@ NodeAnswer ConnectedNodes::ask_other(const KnownNode& node, const NodeRequestBod
   // Only now: a slow connect must not use up the time for which this node is spared.
   if (const auto* cause = std::get_if<CauseFault>(&request); cause != nullptr && !cause->only_check) local_.spare();
   auto answer = exchange(*client, {1, author_, request}, now + limit);
-  if (const char* feature = node_traits(request).feature;
-      feature != nullptr && !answer && answer.error().code == Errc::malformed) {
-    return fail(Errc::refused, node.name + " runs a version of Duet that cannot handle " + feature, "",
-                "upgrade Duet on " + node.name);
-  }
   const bool lost =
       !answer && (answer.error().code == Errc::unknown_result || answer.error().code == Errc::disconnected);
   if (lost) answer.error().what = node.name + ": " + answer.error().what;  // a connection alone does not say to whom

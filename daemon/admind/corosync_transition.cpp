@@ -98,11 +98,6 @@ Result<void> check_against_ring(const Nodes& nodes, const std::vector<std::strin
               "put the link back into the file, or first: duet cluster stop --all");
 }
 
-/// Releases before 0.4.0 know their peer only by the name and the addresses that it had when they were paired.
-bool follows_its_entry(const NodeFacts& node) {
-  return !node.version.starts_with("0.1.") && !node.version.starts_with("0.2.") && !node.version.starts_with("0.3.");
-}
-
 struct QuietProgress final : Progress {
   void say(const SetupProgress& /*line*/) override {}
 };
@@ -119,11 +114,6 @@ class Transition {
     const bool deletes = !std::ranges::includes(links_of(confs_.back()), links_of(confs_.front()));
     if (!renames && !deletes && moved_.empty()) return {};
     if (auto asked = ask_machines(); !asked) return asked;
-    const auto older = std::ranges::find_if_not(machines_, follows_its_entry);
-    if (older != machines_.end() && (renames || !moved_.empty())) {
-      return fail(Errc::refused, "the other node cannot handle new node names or a moved link",
-                  "it runs duet " + older->version, "upgrade the other node first");
-    }
     live_ = std::ranges::all_of(machines_, &NodeFacts::cluster_runs);
     if (!moved_.empty() && !live_ && std::ranges::any_of(machines_, &NodeFacts::cluster_runs)) {
       return fail(Errc::refused, "the link cannot be changed while the cluster runs on only one node",

@@ -29,13 +29,9 @@ UnitFact guess_from_files(const std::string& name) {
 }
 
 void test_configuration_of(UnitFact& unit, Machine& machine) {
-  const auto complaint_about = [&machine](const std::string& name) {
-    const auto tested = machine.order(TestHaproxy{name}, test_limit);
-    return !tested && tested.error().code == Errc::invalid_config ? tested.error().what : "";
-  };
   if (!unit.installed || !unit.complaint.empty() || !unit.name.ends_with(".service")) return;
-  unit.complaint = complaint_about(unit.name);
-  unit.only_warns = !unit.complaint.empty() && (unit.name != "haproxy.service" || complaint_about("").empty());
+  const auto tested = machine.order(TestHaproxy{unit.name}, test_limit);
+  if (!tested && tested.error().code == Errc::invalid_config) unit.complaint = tested.error().what;
 }
 
 }  // namespace

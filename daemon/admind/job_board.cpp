@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <thread>
 
+#include "core/setup/version_floor.hpp"
 #include "daemon/admind/commands.hpp"
 #include "daemon/admind/new_id.hpp"
 #include "platform/clock/clock.hpp"
@@ -32,11 +33,15 @@ tl::unexpected<Error> job_in_progress(const PlannedJob& job) {
                   : "repeat the command when 'duet status' no longer shows the job");
 }
 
-/// A node up to 0.4.0 has no list, but it does report on its reboots.
-JobList jobs_of_older_node(Nodes& nodes, const std::string& node) {
-  const auto reboot = part_of<RebootJob>(ask_node(nodes, node, ControlReboot{RebootVerb::query}), node);
-  if (!reboot || reboot->state != RebootState::running) return {};
-  return {{{PlannedJob::Kind::reboot, "reboot of " + nodes.self(), reboot->id, node}}};
+/// Why the other node has not sent its list. A node below the floor cannot read the request, so no job begins beside
+/// it: it would skip checks that the steps rely on.
+tl::unexpected<Error> without_list(Nodes& nodes, const Error& error) {
+  if (error.code != Errc::malformed) return tl::unexpected{error};
+  const std::string peer = nodes.peer();
+  const auto facts = part_of<NodeFacts>(ask_node(nodes, peer, DescribeNode{}), peer);
+  if (!facts || !setup::is_below_floor(facts->version)) return tl::unexpected{on_node(peer, error)};
+  return fail(Errc::refused, fmt::format("{} runs duet {}", peer, facts->version),
+              fmt::format("this version works only beside {} or later", oldest_release), setup::floor_advice(peer));
 }
 
 }  // namespace
@@ -106,7 +111,7 @@ Result<PlannedJob> JobBoard::begin(Nodes& nodes, PlannedJob job, Duration limit)
 Result<void> JobBoard::contend(Nodes& nodes, const std::string& id) {
   for (int look = 1;; ++look) {
     const auto theirs = share(nodes);
-    if (!theirs) return tl::unexpected{theirs.error()};
+    if (!theirs) return without_list(nodes, theirs.error());
     const auto rival =
         std::ranges::find_if(theirs->jobs, [&](const PlannedJob& job) { return job.is_running() && job.id != id; });
     if (rival == theirs->jobs.end()) return {};
@@ -148,7 +153,6 @@ Result<JobList> JobBoard::share(Nodes& nodes) {
   const JobList own = own_jobs();
   lock.unlock();
   auto theirs = part_of<JobList>(ask_node(nodes, peer, own), peer);
-  if (!theirs && theirs.error().code == Errc::refused) return jobs_of_older_node(nodes, peer);
   lock.lock();
   if (!theirs) {
     is_shared_ = false;

@@ -22,7 +22,8 @@ class JobBoard {
   /// An own job that was running when the last duet-admind ended counts as interrupted.
   JobBoard(Memory& memory, Hooks hooks);
 
-  /// Errors: busy, which names the other job; those of the way to the other node.
+  /// Errors: busy, which names the other job; refused beside a node below the floor; those of the way to the other
+  /// node.
   [[nodiscard]] Result<JobList> control(Nodes& nodes, const ControlJob& request);
   /// Takes the other node's list, and returns this node's.
   [[nodiscard]] JobList exchange(const JobList& theirs);

@@ -23,7 +23,7 @@ class RebootDesk {
         log_{std::move(log)} {}
 
   [[nodiscard]] Result<RebootJob> control(Nodes& nodes, const ControlReboot& request);
-  /// Error: busy while this node runs a job. Otherwise a job of an older node could have both nodes leave at once.
+  /// Error: busy while this node runs a job. Both nodes must not leave at once, even if a record has expired.
   [[nodiscard]] Result<void> check_idle() const;
 
  private:

@@ -283,14 +283,6 @@ Result<BootId> RebootRun::run() {
         "duet status");
   }
   hooks_.say(target_ + (job_.force ? ": rebooted; all services run" : ": rebooted; Health OK"));
-  // The other node checks again before its half of the job, but up to 0.4.0 without fresh reports and without the
-  // files.
-  if (const auto view = own_view(); job_.both && (!view || view->peer_minor < view->own_minor)) {
-    const auto renewed = renew_reports();
-    const auto fresh = renewed ? own_view() : tl::unexpected{renewed.error()};
-    const auto good = fresh ? check_pair(*fresh) : tl::unexpected{fresh.error()};
-    if (!good) return standing(good.error(), self_ + " is not rebooted", "duet why");
-  }
   return boot;
 }
 

@@ -15,11 +15,6 @@ namespace duet::admind {
 
 namespace {
 
-/// 0.4.0 knows one file in a roll-out, and sends only that digest.
-std::vector<std::string> digests_in(const FileState& state) {
-  return state.digests.empty() ? std::vector{state.sha256} : state.digests;
-}
-
 struct Rollout {
   Nodes& nodes;
   std::string first;
@@ -34,9 +29,13 @@ struct Rollout {
       if (what != FileStep::test) file.content = {};
     }
     const ChangeFile order{what, change, sent.front().name, sent.front().content, {sent.begin() + 1, sent.end()}};
-    return part_of<FileState>(nodes.ask(node, order, file_step_limit), node).map_error([&](const Error& error) {
-      return on_node(node, error);
-    });
+    auto state = part_of<FileState>(nodes.ask(node, order, file_step_limit), node);
+    const bool has_digests = what != FileStep::keep && what != FileStep::restore;
+    if (state && has_digests && state->digests.size() != files.size()) {
+      state = fail(Errc::malformed, "its reply does not have a digest for each file", "",
+                   "compare the versions: duet doctor");
+    }
+    return state.map_error([&](const Error& error) { return on_node(node, error); });
   }
 
   /// Returns whether the last node has the new file. After `drop`, no installation can follow there.
@@ -44,7 +43,7 @@ struct Rollout {
     const auto final_file = step(last, FileStep::drop);
     // A machine that has replaced the last node may not list the file.
     if (!final_file && final_file.error().code != Errc::refused) return tl::unexpected{final_file.error()};
-    const bool is_new = final_file && digests_in(*final_file) == digests;
+    const bool is_new = final_file && final_file->digests == digests;
     return step(first, is_new ? FileStep::keep : FileStep::restore).map([&](const FileState&) { return is_new; });
   }
 };
@@ -57,7 +56,7 @@ std::string files_in_force(const Rollout& rollout) {
     return "the roll-out is unfinished, and the health is not OK until it ends by itself, with the new file on both "
            "nodes or on neither";
   }
-  const bool first_is_new = digests_in(*of_first) == rollout.digests;
+  const bool first_is_new = of_first->digests == rollout.digests;
   if (first_is_new == *of_last) return first_is_new ? "both nodes have this file" : "both nodes have their old file";
   return fmt::format("the nodes differ: {} has this file until you roll out the old one from {}",
                      first_is_new ? rollout.first : rollout.last, first_is_new ? rollout.last : rollout.first);
@@ -76,12 +75,12 @@ class RolloutRun {
                     "see its dates: openssl x509 -noout -dates -in FILE");
       }
     }
-    const auto first = test_on(rollout_.first);
-    const auto last = first ? test_on(rollout_.last) : first;
+    const auto first = take(rollout_.first, FileStep::test);
+    const auto last = first ? take(rollout_.last, FileStep::test) : first;
     if (!last) return tl::unexpected{last.error()};
     tell_doubts(rollout_.first, *first, *last);
     tell_doubts(rollout_.last, *last, *first);
-    tell_differences(digests_in(*first), digests_in(*last));
+    tell_differences(first->digests, last->digests);
     return may_go_on();
   }
 
@@ -104,20 +103,6 @@ class RolloutRun {
     return state;
   }
 
-  Result<FileState> test_on(const std::string& node) {
-    // An older node would test the first file alone, and reject a certificate for its old key. A `drop` before the
-    // test changes nothing, and its reply tells the version.
-    const auto is_complete = [&](const FileState& reply) { return digests_in(reply).size() == rollout_.files.size(); };
-    auto state = rollout_.files.size() > 1 ? rollout_.step(node, FileStep::drop) : FileState{};
-    if (state && is_complete(*state)) state = take(node, FileStep::test);
-    if (state && !is_complete(*state))
-      return fail(Errc::refused, node + " runs a version of Duet that cannot handle a roll-out of several files", "",
-                  "upgrade it");
-    if (state && state->digests.empty())
-      doubt(node, "its older version of Duet keeps no replaced file, and can miss a failed reload");
-    return state;
-  }
-
   Result<void> install_on(const std::string& node, FileStep what) {
     return take(node, what).map([&](const FileState& state) { tell_doubts(node, state, state); });
   }
@@ -129,8 +114,7 @@ class RolloutRun {
 
   void tell_doubts(const std::string& node, const FileState& own, const FileState& other) {
     for (const RolloutDoubt& one : own.doubts) {
-      if (one.untested.empty() || other.digests.empty() ||
-          std::ranges::count(other.doubts, one.untested, &RolloutDoubt::untested) > 0)
+      if (one.untested.empty() || std::ranges::count(other.doubts, one.untested, &RolloutDoubt::untested) > 0)
         doubt(node, one.text);
     }
   }

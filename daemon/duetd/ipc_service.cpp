@@ -94,7 +94,7 @@ void IpcService::frame(ipc::ConnectionId connection, const Bytes& bytes) {
   const ipc::PeerCredentials* const peer = server_->peer(connection);
   const bool is_admind = peer != nullptr && peer->uid == geteuid() && is_for_planned_work(request->body);
   if (role_ != Role::admin && !reads && !is_admind) {
-    return refuse(caller, {Errc::not_permitted, "the request", "is not one for the status or the events",
+    return refuse(caller, {Errc::not_permitted, "the request is not one for the status or the events", "",
                            "use /run/duet/duetd.sock as root or as a member of haclient"});
   }
   std::visit([&](auto& body) { serve(caller, std::move(body)); }, request->body);

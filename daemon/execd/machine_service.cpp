@@ -36,13 +36,7 @@ WorkerPool& disk_worker() {
   return *worker;
 }
 
-Result<void> test_on_request(const std::string& unit, const std::vector<ReadinessSubject>& subjects,
-                             const Settings& settings) {
-  if (unit.empty()) {
-    const std::vector<std::string> command{settings.fence_directory + "/haproxy", "-c", "-f",
-                                           settings.etc_directory + "/haproxy/haproxy.cfg"};
-    return run_service_test({Software::haproxy, command}, [](std::string_view) { return false; });
-  }
+Result<void> test_on_request(const std::string& unit, const std::vector<ReadinessSubject>& subjects) {
   units::UnitInspector systemd;
   const TestVerdict tested =
       test_unit(subjects, unit, {[&](const std::string& name) { return systemd.describe(name); }});
@@ -219,7 +213,7 @@ void MachineService::take(const Order& order, CheckPassword& body) {
 
 void MachineService::take(const Order& order, TestHaproxy& body) {
   const bool taken = test_worker().run([this, order, body, subjects = readiness_.subjects()] {
-    Result<void> result = test_on_request(body.unit, subjects, settings_);
+    Result<void> result = test_on_request(body.unit, subjects);
     if (!result) result.error().what = escape_line(result.error().what, 300);
     loop_.post([this, order, result = std::move(result)] { answer(order, result); });
   });

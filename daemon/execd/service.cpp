@@ -190,7 +190,6 @@ void Service::disconnected(const std::string& why) {
 }
 
 void Service::reply(const ExecReply& message) {
-  if (std::holds_alternative<Fitness>(message) && !knows_fitness_) return;
   if (trace_) trace_->answered(message);
   if (const auto* hint = std::get_if<ResourceHint>(&message)) operations_->suspect(hint->resource);
   // What ends while nobody is connected is kept where it must be, and told in the next welcome.
@@ -223,7 +222,6 @@ void Service::take(const ExecHello& hello) {
   }
   fitness_->set_sbd(sbd_->report());
   greeted_ = true;
-  knows_fitness_ = hello.knows_fitness;
   reply(welcome);
   if (fitness_->fitness().without_services() != Fitness{}) reply(fitness_->fitness());
 }

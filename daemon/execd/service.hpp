@@ -92,7 +92,6 @@ class Service {
   std::optional<uid_t> client_user_;
   std::optional<ipc::ConnectionId> client_;
   bool greeted_ = false;
-  bool knows_fitness_ = false;
 };
 
 }  // namespace duet::execd

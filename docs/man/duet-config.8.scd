@@ -47,7 +47,7 @@ examples, add *--help* to a command.
 	not in the file are kept unless *--prune* is given, which needs *--yes*. Secrets that appear as <hidden> in the file
 	keep their values. A running resource is stopped before it is deleted.
 
-	The file needs _"schema": "duet.config/1"_ or _"duet.config/2"_; empty sections, the cluster's name and its nodes may
+	The file needs _"schema": "duet.config/2"_ or _"duet.config/1"_; empty sections, the cluster's name and its nodes may
 	be omitted. A value may be a bare number or boolean. No default operations are added. A key that is given twice or
 	looks misspelt is an error, and any other unknown key is ignored with a warning.
 

@@ -48,7 +48,7 @@ Error connect_error(const Place& place, int error) {
             fmt::format("it is powered off, or its firewall refuses tcp {}", place.endpoint.port),
             place.open_firewall()};
   }
-  if (error == ETIMEDOUT) {  // the first release's command line recognizes E09 by "(time-out)"
+  if (error == ETIMEDOUT) {
     return {Errc::timeout, place.no_answer("time-out"),
             fmt::format("{} is off or cut off, or a firewall drops tcp {}", place.name, place.endpoint.port),
             place.open_firewall(), MessageId::connection_timed_out};

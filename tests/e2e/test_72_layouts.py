@@ -111,7 +111,7 @@ def _judge(c, server):
             continue  # the address may become a resource next
         _edit(c, "server4", server, script)
         done = c.duet("server1", f"resource create web systemd:{server.unit} --dry-run", check=False)
-        may_refuse = server is HAPROXY and name in server.layouts
+        may_refuse = server is HAPROXY and wanted == "failed"
         if ("would not start on server4" in done.stderr) != (wanted == "failed") or done.returncode and not may_refuse:
             wrong.append(f"new resource, {name}: exit code {done.returncode}, {done.stderr}")
     expect(not wrong, "\n".join(wrong))

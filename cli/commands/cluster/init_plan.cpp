@@ -225,7 +225,7 @@ class InitPlanner {
         fmt::format("{} is checked at a floating address, so one hang would fail both instances", service_id_);
     constexpr const char* fix = "repeat the command with a --check-url whose host is 127.0.0.1";
     if (!plan_.converted.empty()) return failure({.what = what, .fix = fix, .subject = service_id_});
-    plan_.notes.push_back(fmt::format("{}: {}.", what, fix));  // earlier versions accept it for a new clone
+    plan_.notes.push_back(fmt::format("{}: {}.", what, fix));  // scripts rely on that for a new clone
     return {};
   }
 
@@ -238,14 +238,7 @@ class InitPlanner {
                                    on_both ? "ocf:duet:IPaddr2" : "ocf:heartbeat:IPaddr2", "ip=" + ip_};
     for (const auto& [name, value] : network_) words.push_back(fmt::format("{}={}", name, value));
     if (on_both) words.emplace_back("drain_ms=200");
-    words.insert(words.end(), {"op", "monitor", "interval=30s"});
-    const std::string tickle = fmt::format("{}=true", tickle_name);
-    if (config_.nodes.empty() || view_.state.allows(Feature::tickled_clients)) {
-      words.insert(words.end(), {"meta", tickle});
-    } else {
-      plan_.notes.push_back(
-          fmt::format("Once both nodes have this version: duet resource meta {} {}", address_id_, tickle));
-    }
+    words.insert(words.end(), {"op", "monitor", "interval=30s", "meta", fmt::format("{}=true", tickle_name)});
     words.push_back("--group=" + group_);
     // A service may bind to the address, so that starts first.
     const std::vector<ObjectId> members = primitives_of(config_, group_);

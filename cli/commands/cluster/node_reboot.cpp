@@ -13,7 +13,6 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/health/serving.hpp"
-#include "core/model/readiness.hpp"
 #include "core/setup/corosync_conf.hpp"
 
 namespace duet::cli {
@@ -103,14 +102,6 @@ Outcome<RebootOrder> plan_reboots(const ClusterView& view, const Invocation& cal
   if (!time || *time < 1s || *time > 24h)
     return usage_failure(fmt::format("--expires-after={} is not a time from 1s to 24h", cited(limit)),
                          "--expires-after=45min");
-  // duet-admind compares the files too, but not that of 0.4.0.
-  const auto files_of = [&](NodeId node) { return view.state.node(node).fitness.readiness.value_or(Readiness{}); };
-  for (const FileDigest& file : differing_files(files_of(*first), files_of(other))) {
-    if (file.name.empty()) continue;
-    return failure(
-        {.what = fmt::format("the file {} of {} differs between the nodes", escape_line(file.name), file.resource),
-         .fix = "make it equal first, for example with 'duet rollout'"});
-  }
   return RebootOrder{view.effective.node_name(other),
                      view.effective.node_name(*first),
                      {.runner_boot = view.state.node(other).incarnation.boot,
@@ -139,13 +130,7 @@ Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
   auto planned = view ? plan_reboots(**view, call) : tl::unexpected(view.error());
   if (!planned) return tl::unexpected(planned.error());
   const auto checked = ask_reboot(shell, planned->runner, RebootVerb::check, planned->job);
-  if (!checked) {
-    // The runner may be away because a job of an older node, which has no record, is rebooting it.
-    const auto earlier = ask_reboot(shell, planned->target, RebootVerb::query);
-    if (!earlier || earlier->state != RebootState::running) return tl::unexpected(checked.error());
-    return failure(
-        failure_of(Error{Errc::busy, "a 'duet node reboot' is in progress", "", "duet node reboot --status"}));
-  }
+  if (!checked) return tl::unexpected(checked.error());
   const std::string sequence = planned->target + (planned->job.both ? ", then " + planned->runner : "");
   if (call.has("dry-run")) return only_shown(shell, "Would reboot " + sequence + ".");
   const auto begun = ask_reboot(shell, planned->runner, RebootVerb::begin, planned->job);

@@ -19,10 +19,7 @@ Outcome<Exit> run_planned_job(Shell& shell, const std::string& node, PlannedJob 
                               const std::function<Outcome<Exit>(const std::string& id)>& steps) {
   const auto begun = shell.setup(ControlJobOn{node, {ControlJob::Verb::begin, job, limit}});
   if (!begun) return tl::unexpected(begun.error());
-  if (const auto& error = begun->error) {
-    const bool is_older = error->code == (node.empty() ? Errc::malformed : Errc::refused);
-    return is_older ? steps("") : failure(failure_of(*error));
-  }
+  if (begun->error) return failure(failure_of(*begun->error));
   job.id = begun->text;
   auto done = steps(job.id);
   if (!done) job.error = Error{Errc::refused, done.error().what, done.error().why, done.error().fix};

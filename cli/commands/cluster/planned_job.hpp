@@ -11,8 +11,8 @@ namespace duet::cli {
 /// Names a running job before the command's other checks would name only its effects, such as an absent node.
 [[nodiscard]] Outcome<void> refuse_beside_job(Shell& shell);
 
-/// Takes `steps` as a job of `node`, or of this node if that is empty. They get the job's id, which is empty if that
-/// node's version has no record. The job also ends with this process, or after `limit`.
+/// Takes `steps` as a job of `node`, or of this node if that is empty. They get the job's id. The job also ends with
+/// this process, or after `limit`.
 [[nodiscard]] Outcome<Exit> run_planned_job(Shell& shell, const std::string& node, PlannedJob job, Duration limit,
                                             const std::function<Outcome<Exit>(const std::string& id)>& steps);
 

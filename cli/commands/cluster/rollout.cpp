@@ -147,9 +147,6 @@ Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
                     .why = "their files would differ afterwards",
                     .fix = "duet status"});
   }
-  if (!(*view)->state.allows(Feature::readiness_settings))
-    return failure(
-        {.what = "the other node runs a version of Duet that cannot handle 'duet rollout'", .fix = "upgrade it"});
   const auto first = trial_node(**view, call.args[0]);
   if (!first) return tl::unexpected(first.error());
   static_cast<void>(renew_readiness(shell, call));  // so that both nodes know a ready-files that was just set

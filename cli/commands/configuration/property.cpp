@@ -123,7 +123,7 @@ Outcome<Exit> property_set(Shell& shell, const Invocation& call) {
     const PropertyInfo* property = find_property(name);
     if (property == nullptr) return no_property(name, value);
     if (property->default_value == "auto" && ascii_lower(value) == "auto") {
-      values[std::string{property->name}] = "";  // older versions would refuse the word
+      values[std::string{property->name}] = "";  // the default is stored as no value
       continue;
     }
     const std::string allowed = wrong_property_value(*property, value);

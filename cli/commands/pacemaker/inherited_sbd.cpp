@@ -57,7 +57,7 @@ Outcome<void> judge_inherited_sbd(const ClusterConfig& config, const std::map<No
 }
 
 Outcome<void> check_inherited_sbd(Shell& shell, const ClusterConfig& config) {
-  // A node before 0.3.0 cannot be asked. sbd without a device has been refused already, by have-watchdog.
+  // sbd without a device has been refused already, by have-watchdog.
   if (!sbd::is_configured(config)) return {};
   std::map<NodeId, SbdReport> reports;
   for (const Node& node : config.nodes) {

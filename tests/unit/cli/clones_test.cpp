@@ -50,7 +50,7 @@ void promote(FakeDaemon& daemon, NodeId node) {
 
 }  // namespace
 
-TEST_CASE("clones: the export has the schema of version 2, and builds the same configuration", "[cli]") {
+TEST_CASE("clones: the export fits its schema, and builds the same configuration", "[cli]") {
   FakeDaemon daemon = with_database();
   const std::string exported = duet(daemon, "config --output-format json").out;
   CHECK(schema_of(exported) == "duet.config/2");

@@ -344,7 +344,7 @@ TEST_CASE("cluster node: a machine is replaced in its place", "[cli][cluster]") 
   CHECK(setup_of<ChangeCorosync>(cluster.daemon, 4).new_key);
   CHECK(setup_of<ControlNodes>(cluster.daemon, 5).names == std::vector<std::string>{"server4"});
 
-  // An older version ignores the units of the order, and must not join with them running.
+  // A unit that has not stopped in spite of the order keeps the node from joining.
   cluster.daemon.view.effective.primitives.push_back(
       {"www", AgentRef::parse("ocf:heartbeat:apache").value(), {}, {}, {}});
   machine.examined->units = {{"apache2.service", true, true, true, ""}};

@@ -84,7 +84,7 @@ TEST_CASE_METHOD(GuardedPair, "edits: one that endangers a service is treated li
     view.effective.properties["maintenance-mode"] = "true";
     check_objection("resource update VIP nic=ens3", "no interface ens3");
   }
-  SECTION("nodes of an older version") {
+  SECTION("nodes that do not list their interfaces") {
     interfaces.clear();
     check_objection("resource update VIP nic=ens3", "no interface ens3 with an address");
   }
@@ -252,7 +252,6 @@ TEST_CASE_METHOD(GuardedPair, "edits: a parameter that is changed back needs no 
     view.state = state_after_commit(before, view.effective, view.state);
     return view.state.find("VIP", server1)->needs_stop;
   };
-  view.state.level = stream_minor;
   CHECK(needs_stop_after("25"));
   CHECK(needs_stop_after("26"));
   CHECK(needs_stop_after("25"));
@@ -261,10 +260,6 @@ TEST_CASE_METHOD(GuardedPair, "edits: a parameter that is changed back needs no 
   }
   SECTION("it is being reloaded") {
     view.state.resources["VIP"].on[server1].pending = PendingOp{{1, 5, server1}, Action::reload, ""};
-    CHECK(needs_stop_after("24"));
-  }
-  SECTION("an older node has joined") {
-    view.state.set_level(4);
     CHECK(needs_stop_after("24"));
   }
 }

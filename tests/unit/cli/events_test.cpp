@@ -149,7 +149,7 @@ TEST_CASE("events: options choose", "[cli][events]") {
   CHECK_THAT(done.out, Contains(row.has));
 }
 
-TEST_CASE("events: JSON has the typed fields, which are empty from an older duetd", "[cli][events]") {
+TEST_CASE("events: JSON has the typed fields, which are empty if none were stored", "[cli][events]") {
   FakeDaemon daemon = after_fail_over();
   CHECK_THAT(duet(daemon, "events -n 1 --output-format=json").out, Contains(R"("action": "",)"));
   daemon.events.items = {

@@ -91,7 +91,7 @@ TEST_CASE("configuration file: what is no configuration is refused and says wher
     const char* said;
   };
   const std::string good = config_json(rich_config(), Secrets::shown);
-  const auto row = GENERATE(values<Row>({{"duet.config/1", "duet.config/3", "schema"},
+  const auto row = GENERATE(values<Row>({{"duet.config/2", "duet.config/3", "schema"},
                                          {"\"score\": \"50\"", "\"score\": \"much\"", "'much' is not a score"},
                                          {"\"node\": \"server1\"", "\"node\": \"server9\"", "'server9' is not a node"},
                                          {"\"interval\": \"10s\"", "\"interval\": \"soon\"", "interval 'soon'"},

@@ -11,7 +11,6 @@ namespace {
 struct ExaminedCluster : FakeDaemon {
   ExaminedCluster() {
     view = tutorial_view();
-    view.state.level = stream_minor;
     for (const NodeId id : {server1, server4}) fitness(id) = {.checks = std::vector<ServiceNote>{}, .readiness = {{1}}};
     later = [](ClusterView& now) {
       for (auto& [id, node] : now.state.nodes) ++node.fitness.readiness->round;

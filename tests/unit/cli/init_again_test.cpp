@@ -168,12 +168,8 @@ TEST_CASE("init again: a bad service leaves no address and no fence key behind",
   CHECK_THAT(duet(pair.daemon, "init Other server4").err, Catch::Contains("duet init TestCluster server4"));
 }
 
-TEST_CASE("init again: an absent peer is not started, and an older one gets no newer setting", "[cli][init]") {
+TEST_CASE("init again: an absent peer is not started", "[cli][init]") {
   ServingPair pair;
-  pair.daemon.view.state.level = 3;
-  CHECK_THAT(pair.init("--vip=192.168.122.101/24 --group=second", 1).err,
-             Catch::Contains("Once both nodes have this version: duet resource meta VIP2"));
-  CHECK(pair.config().primitive("VIP2")->meta.empty());
   pair.daemon.view.state.nodes.at(server4).membership = Membership::absent;
   pair.refuses(pair.first + " --on-both", "cannot be started on both nodes now");
   CHECK_THAT(pair.init(pair.first + " --check-url=tcp://a:1", 1).err, Catch::Contains("server4 is not online"));

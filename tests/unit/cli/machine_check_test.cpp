@@ -74,7 +74,7 @@ TEST_CASE("machines: haproxy with a broken configuration is refused", "[cli][mes
   machines.complaint = "haproxy.cfg:31: unknown keyword 'blance'";
   CHECK_THAT(machines.run("resource create web systemd:haproxy").err,
              Contains("Error: haproxy would not start on server4: haproxy.cfg:31: unknown keyword 'blance'\n") &&
-                 Contains("on server4: haproxy -c -f /etc/haproxy/haproxy.cfg"));
+                 Contains("correct its configuration on server4"));
   CHECK(machines.run("resource create web systemd:haproxy --skip-check=service").code == 0);
 }
 

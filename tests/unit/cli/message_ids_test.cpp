@@ -150,16 +150,9 @@ TEST_CASE("messages: every id, with the words of the reference", "[cli][messages
   for (int number = 1; number <= 29; ++number) CHECK(seen.contains(fmt::format("E{:02}", number)));
 }
 
-TEST_CASE("messages: the id is the typed one; the text counts only for an older duet-admind", "[cli][messages]") {
+TEST_CASE("messages: the id is the typed one, whatever the text says", "[cli][messages]") {
   CHECK(failure_of(Error{Errc::refused, "any (time-out)", "", "", MessageId::code_refused}).id == "E11");
-  CHECK(failure_of(Error{Errc::refused, "any text"}).id.empty());
-  CHECK(failure_of(Error{Errc::not_running, "server4 does not answer (connection refused)"}).id == "E08");
-  CHECK(failure_of(Error{Errc::timeout, "server4 does not answer (time-out)"}).id == "E09");
-  CHECK(failure_of(Error{Errc::invalid_argument, "any", "the cluster link would talk to itself"}).id == "E10");
-  CHECK(failure_of(Error{Errc::refused, "server4 refused the code"}).id == "E11");
-  const Failure split = failure_of(Error{Errc::not_found, "server4", "is not paired with this node"});
-  CHECK(split.what == "server4 is not paired with this node");
-  CHECK(split.why.empty());
+  CHECK(failure_of(Error{Errc::timeout, "server4 does not answer (time-out)"}).id.empty());
 }
 
 TEST_CASE("messages: without a configuration a resource is not reported as missing", "[cli][messages]") {

@@ -164,7 +164,7 @@ TEST_CASE("pcsd status: online and offline, exit code for scripts", "[cli][pcsd]
     NodeFacts facts;
     facts.version = "0.1.0";
     result.nodes = {{"server1", {}, facts, {}},
-                    {"server4", Error{Errc::not_running, "server4", "does not answer", {}}, {}, {}}};
+                    {"server4", Error{Errc::not_running, "server4 does not answer"}, {}, {}}};
     return result;
   };
   const auto done = duet(daemon, "status pcsd");

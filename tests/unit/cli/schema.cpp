@@ -93,8 +93,7 @@ std::vector<std::string> against_schema(const std::string& output) {
   if (!id.starts_with("duet.")) return {"no JSON object with a schema of ours"};
   const std::string name = id.substr(5, id.find('/') - 5);
   const Json schema = read_schema(std::filesystem::path{DUET_SCHEMAS} / (name + ".json"));
-  if (!schema.is_object() || (schema["$id"] != id && id != "duet.config/2"))
-    return {"docs/schema has no file for " + id};
+  if (!schema.is_object() || schema["$id"] != id) return {"docs/schema has no file for " + id};
   Checker checker{schema};
   checker.check(schema, Json::parse(output), name);
   return std::move(checker.wrong);

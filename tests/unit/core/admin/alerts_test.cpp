@@ -31,8 +31,7 @@ TEST_CASE("alerts: the edits between two configurations include them, and only i
   CHECK(edits_between(from, from)->empty());
 }
 
-TEST_CASE("alerts: the first release unsets the property of one, and both nodes delete it", "[admin][S17]") {
-  const auto after = apply_edit(with_two_alerts(), SetAttributes{AttributeScope::properties, {{"#alert.a", ""}}});
-  CHECK(after->alerts == std::vector<Alert>{{"b", "/b"}});
-  CHECK_FALSE(apply_edit(*after, SetAttributes{AttributeScope::properties, {{"#alert.a", "0a0161"}}}));
+TEST_CASE("alerts: no property changes one, although it is stored as a property", "[admin]") {
+  for (const char* value : {"", "0a0161"})
+    CHECK_FALSE(apply_edit(with_two_alerts(), SetAttributes{AttributeScope::properties, {{"#alert.a", value}}}));
 }

@@ -220,7 +220,7 @@ DUET_FIELDS(DuetdAnswer, 1);
 DUET_FIELDS(NodeRequest, 3);
 DUET_FIELDS(AddressFact, 3);
 DUET_FIELDS(NameFact, 3);
-DUET_FIELDS(UnitFact, 14);
+DUET_FIELDS(UnitFact, 13);
 DUET_FIELDS(OccupiedAddress, 2);
 DUET_FIELDS(AgentFact, 3);
 DUET_FIELDS(RingFact, 5);

@@ -24,7 +24,7 @@ NodeFacts Generator::node_facts() {
                                       [this] {
                                         return UnitFact{"a@1.service", flip(),  flip(), flip(),  text(),
                                                         flip(),        text(),  flip(), names(), names(),
-                                                        names(),       names(), u32(),  flip()};
+                                                        names(),       names(), u32()};
                                       }),
                        list<OccupiedAddress>(2,
                                              [this] {

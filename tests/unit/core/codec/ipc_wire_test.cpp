@@ -2,7 +2,6 @@
 // What requests and replies of the local IPC may not contain.
 #include "core/codec/ipc_wire.hpp"
 
-#include "core/message/ipc_compat.hpp"
 #include "core/model/finding_codes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/codec/refusals.hpp"
@@ -47,12 +46,9 @@ TEST_CASE("ipc wire: a view is refused by the field that is wrong", "[codec]") {
   CHECK(why_refused<IpcReply>(other) == "cluster.warnings[0]: 5000 is above the limit of 4096");
 }
 
-TEST_CASE("ipc wire: warnings pass between versions with and without codes", "[codec]") {
+TEST_CASE("ipc wire: warnings are also sent as sentences, which suffice if none has a code", "[codec]") {
   IpcReply reply = test::sample_ipc_replies()[0].second;
-  auto& view = std::get<ClusterView>(reply.body);
-  const std::string node = view.effective.nodes.at(0).name;
-  view.warnings = {{.code = Code::link_down, .text = "it is down", .fix = "repair it"},
-                   {.code = Code::fencing_cancelled, .node = node, .text = cancelled_fencing_warning(node)}};
+  std::get<ClusterView>(reply.body).warnings = {{.code = Code::link_down, .text = "it is down", .fix = "repair it"}};
   v1::IpcReply wire;
   put(wire, reply);
   CHECK(wire.cluster().warnings(0) == "it is down; repair it");
@@ -60,7 +56,5 @@ TEST_CASE("ipc wire: warnings pass between versions with and without codes", "[c
   v1::Check check;
   IpcReply copy;
   take(check, wire, copy);
-  const std::vector<Finding>& taken = std::get<ClusterView>(copy.body).warnings;
-  CHECK(taken.at(0).code == Code::other);
-  CHECK(taken.at(1).repeats(view.warnings[1]));
+  CHECK(std::get<ClusterView>(copy.body).warnings.at(0).text == "it is down; repair it");
 }

@@ -66,13 +66,14 @@ TEST_CASE("machines: the firewall is not blamed for a link that is down", "[doct
   CHECK_THAT(findings(facts, check_machines).at(0), Catch::StartsWith("firewall"));
 }
 
-TEST_CASE("machines: version 0.2.0, which reports 0.1.0", "[doctor]") {
+TEST_CASE("machines: a version below the floor is an error", "[doctor]") {
   Facts facts = healthy_pair();
-  facts.machines[1].facts->version = "0.1.0";
-  for (const char* text : {"server4 has 0.1.0 or 0.2.0 /", "server4 has 0.1.0 /", "server4 has 0.2.0 /"}) {
-    CHECK_THAT(findings(facts, check_machines).at(0), Catch::Contains(text));
-    ++facts.view->peer_minor;
-  }
+  facts.machines[1].facts->version = "0.4.0";
+  CHECK(findings(facts, check_machines) ==
+        Lines{"system  ERROR server1 has duet 1.0.0, server4 has 0.4.0: these versions form no cluster / on server4: "
+              "upgrade to 0.5.0 first"});
+  facts.machines[1].facts->version = "0.5.0";
+  CHECK_THAT(findings(facts, check_machines).at(0), Catch::StartsWith("system  WARNING"));
 }
 
 TEST_CASE("machines: of a lost node that does not answer, nothing else is claimed", "[doctor]") {

@@ -5,8 +5,8 @@
 namespace duet {
 
 TEST_CASE_METHOD(ServedPair, "status model: an older peer is noted and lowers no health", "[health]") {
-  view.own_minor = 5;
-  view.peer_minor = 4;
+  view.own_minor = 6;
+  view.peer_minor = 5;
   CHECK(model().mixed_versions);
   CHECK(model().warnings.size() == 1);
   CHECK(model().health == Health::ok);

@@ -10,7 +10,6 @@ TEST_CASE("request traits: a request that is passed on keeps its traits", "[mess
   const RequestTraits passed = command_traits(ReadReportOn{"server4", {}});
   CHECK(passed.text == "make a report on server4");
   CHECK(passed.limit == order_traits(ReadReport{}).limit);
-  CHECK(std::string{passed.feature} == "a report of both nodes");
 }
 
 TEST_CASE("request traits: changes are logged without their secrets, and polls are not", "[message]") {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Planned jobs on two machines: all pairs of them, restarts, expiry, an older node, and the base of corosync.conf.
+// Planned jobs on two machines: all pairs of them, restarts, expiry, the floor, and the base of corosync.conf.
 #include "daemon/admind/job_board.hpp"
 
 #include <future>
@@ -145,13 +145,24 @@ TEST_CASE("planned jobs: many of one kind do not displace the last of another", 
   CHECK(pair.server4.memory->state().jobs.size() == 5);
 }
 
-TEST_CASE("planned jobs: an older node's reboot counts, and its steps are refused during a job", "[jobs]") {
+TEST_CASE("planned jobs: none begins beside a node below the floor", "[jobs]") {
   Cluster pair;
+  pair.server4.facts.emplace().version = "0.4.0";
   pair.cut = [](const std::string&, const NodeRequestBody& request) {
-    return std::holds_alternative<JobList>(request) ? std::optional{Error{Errc::refused, "older"}} : std::nullopt;
+    return std::holds_alternative<JobList>(request) ? std::optional{Error{Errc::malformed, "unread"}} : std::nullopt;
   };
+  CHECK(pair.begin(pair.server1, any_kind()) == "server4 runs duet 0.4.0");
+  CHECK(pair.run(edit).error.value().fix == "on server4: upgrade to 0.5.0 first");
+  CHECK(pair.server4.machine.files[FileKind::corosync_conf] == conf);
+  pair.server4.facts->version = "0.5.0";
+  CHECK(pair.begin(pair.server1, Kind::corosync_change) == "server4: unread");
+  pair.cut = nullptr;
+  CHECK(pair.begin(pair.server1, Kind::corosync_change) == "begun");
+}
+
+TEST_CASE("planned jobs: the steps of a job without a record are refused during a job", "[jobs]") {
+  Cluster pair;
   REQUIRE(pair.begin(pair.server1, Kind::reboot) == "begun");
-  CHECK(pair.begin(pair.server4, Kind::rollout) == "the reboot of server4 is in progress");
   for (const NodeRequestBody& step : std::vector<NodeRequestBody>{
            RebootMachine{RebootStep::leave, {}}, CauseFault{}, ChangeFile{FileStep::install_first, "1", "a.cfg"},
            StageChange{"1", {"server4"}, {{FileKind::corosync_conf, conf}}, {}}}) {

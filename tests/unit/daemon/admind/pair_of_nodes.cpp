@@ -59,7 +59,9 @@ Result<FileState> FakeMachine::order(const MachineOrderBody& order, Duration) {
     if (!cause->only_check) faults.push_back(cause->fault);
   } else if (const auto* check = std::get_if<CheckPassword>(&order)) {
     if (check->password != password) return fail(Errc::not_permitted, "user or password is wrong");
-  } else if (!std::holds_alternative<ChangeFile>(order) && !std::holds_alternative<RebootMachine>(order)) {
+  } else if (const auto* step = std::get_if<ChangeFile>(&order)) {
+    return FileState{.digests = std::vector(listed_contents(*step).size(), std::string(64, '0'))};
+  } else if (!std::holds_alternative<RebootMachine>(order)) {
     const auto* const read = std::get_if<ReadFile>(&order);
     const FileKind kind = read != nullptr ? read->kind : std::get<ReadKey>(order).kind;
     const auto found = files.find(kind);

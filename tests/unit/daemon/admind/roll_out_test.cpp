@@ -54,7 +54,7 @@ struct Host : execd::FileUsers {
   std::string fault;
   execd::StepReport of_test;
   execd::StepReport of_trial;
-  bool is_older = false;
+  bool omits_digests = false;
   std::string loaded = "old";
 };
 
@@ -69,7 +69,7 @@ struct Hosts : admind::Nodes {
     if (messages_left-- <= 0) return fail(Errc::timeout, "the request is lost");
     try {
       auto answer = hosts[node].steps.take(std::get<ChangeFile>(request));
-      if (answer && hosts[node].is_older) answer->digests.clear();
+      if (answer && hosts[node].omits_digests) answer->digests.clear();
       if (messages_left-- <= 0) return fail(Errc::unknown_result, "the reply is lost");
       return answer.map([](const FileState& file) { return NodeReplyBody{file}; });
     } catch (const PowerCut&) {
@@ -94,7 +94,7 @@ TEST_CASE("roll-out: both nodes end with the new file or with the old one", "[ad
   CAPTURE(fault, faulty, messages, with_key);
   Hosts pair;
   pair.hosts[faulty].fault = fault;
-  pair.messages_left = messages + (with_key ? 4 : 0);  // the questions for the versions
+  pair.messages_left = messages;
   RollOutFile wanted{"app", "new", "a", "b"};
   if (with_key) wanted.more = {{"key", "new key"}};
   const SetupResult result = admind::roll_out(pair, pair.lines, wanted);
@@ -141,7 +141,7 @@ TEST_CASE("roll-out: a node replaces only what its list allows, and nothing afte
 
 TEST_CASE("roll-out: a doubt warns, or ends it if evidence is needed", "[admind][rollout]") {
   duet::test::skip_unless_root();
-  const std::string doubt = GENERATE("untested", "unread", "differs", "older", "tested by the peer");
+  const std::string doubt = GENERATE("untested", "unread", "differs", "tested by the peer");
   const bool needs_evidence = GENERATE(false, true);
   CAPTURE(doubt, needs_evidence);
   Hosts pair;
@@ -151,7 +151,6 @@ TEST_CASE("roll-out: a doubt warns, or ends it if evidence is needed", "[admind]
   if (doubt == "untested") last.of_test = first.of_test;
   if (doubt == "unread") first.of_trial.doubts = {{"unread"}};
   if (doubt == "differs") std::ofstream{last.path} << "edited";
-  last.is_older = doubt == "older";
   const SetupResult result = admind::roll_out(pair, pair.lines, {"app", "new", "a", "b", false, {}, needs_evidence});
   const bool counts = doubt != "tested by the peer";
   const bool ends = counts && needs_evidence;
@@ -169,12 +168,12 @@ TEST_CASE("roll-out: the state of the files continues another program's sentence
   CHECK(result.error.value().why == "it is not active; both nodes have their old file");
 }
 
-TEST_CASE("roll-out: an older node gets no half of a pair", "[admind][rollout]") {
+TEST_CASE("roll-out: a reply without digests ends it before any change", "[admind][rollout]") {
   duet::test::skip_unless_root();
   Hosts pair;
-  pair.hosts["b"].is_older = true;
+  pair.hosts["b"].omits_digests = true;
   const SetupResult result = admind::roll_out(pair, pair.lines, {"app", "new", "a", "b", false, {{"key", "new key"}}});
-  CHECK(result.error.value().what.find("several files") != std::string::npos);
+  CHECK(result.error.value().what.find("a digest for each file") != std::string::npos);
   for (const auto& [name, host] : pair.hosts) CHECK(read_file(host.path) == "old");
 }
 
