@@ -297,13 +297,7 @@ DUET_MESSAGE(ClusterState) {
   DUET_FIELD(stream_epoch);
   DUET_FIELD(join_counter);
   DUET_FIELD(solo);
-  if constexpr (pass == Pass::put) {
-    wire.set_first_release_rules(value.level < 2);
-    if (value.level != 1 && value.level != 2) wire.set_level(value.level);
-  } else {
-    value.level = wire.first_release_rules() ? 1 : 2;
-    if (wire.has_level()) check.number("level", wire.level(), 0, 65535, value.level);
-  }
+  DUET_FIELD(level, as::Number{0, 65535});
   DUET_FIELD(nodes, as::List{limits::nodes});
   DUET_FIELD(resources, as::List{2 * limits::resources});  // deleted ones may still be stopping
   DUET_FIELD(fencing, as::List{limits::fencing_history});

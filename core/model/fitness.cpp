@@ -8,8 +8,6 @@
 #include <array>
 #include <utility>
 
-#include "core/model/features.hpp"
-
 namespace duet {
 
 namespace {
@@ -63,19 +61,6 @@ const ServiceNote* Fitness::check_of(std::string_view resource) const {
   if (!checks) return nullptr;
   const auto found = std::ranges::find(*checks, resource, &ServiceNote::resource);
   return found == checks->end() ? nullptr : &*found;
-}
-
-Fitness Fitness::for_level(std::uint16_t level) const {
-  if (!minor_knows(level, Feature::fitness)) return {};
-  if (!minor_knows(level, Feature::service_reports)) return without_services();
-  Fitness known = *this;
-  if (!minor_knows(level, Feature::address_reports)) known.addresses = {};
-  if (!minor_knows(level, Feature::test_verdicts) && known.readiness) {
-    known.readiness->tests.clear();
-    for (ServiceNote& fault : known.readiness->faults) fault.quote.clear();
-  }
-  if (!minor_knows(level, Feature::healing)) known.mute = known.uncheckable = {};
-  return known;
 }
 
 std::string_view to_string(Ability ability) {

@@ -121,10 +121,8 @@ struct Fitness {
   [[nodiscard]] bool lacks(Ability ability) const { return lack_of(ability) != nullptr; }
   /// Null if the check has no verdict.
   [[nodiscard]] const ServiceNote* check_of(std::string_view resource) const;
-  /// A copy without the fields that Feature::service_reports added.
+  /// A copy with only what concerns the machine itself.
   [[nodiscard]] Fitness without_services() const { return {impairments, sbd}; }
-  /// A copy without the fields that a node of that stream minor does not know.
-  [[nodiscard]] Fitness for_level(std::uint16_t level) const;
   friend bool operator==(const Fitness&, const Fitness&) = default;
 };
 

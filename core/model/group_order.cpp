@@ -16,10 +16,6 @@ bool is_ordered(const Group& group) {
   return found == group.meta.end() || parse_bool(found->second).value_or(true);
 }
 
-bool has_unordered_groups(const ClusterConfig& config) {
-  return !std::ranges::all_of(config.groups, is_ordered);
-}
-
 std::vector<ObjectId> chained_members(const ClusterConfig& config, const Group& group) {
   std::vector<ObjectId> members = group.members;
   if (is_ordered(group)) return members;

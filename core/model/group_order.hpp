@@ -11,7 +11,6 @@ inline constexpr const char* members_ordered_name = "members-ordered";
 
 /// Only the group's own setting counts.
 [[nodiscard]] bool is_ordered(const Group& group);
-[[nodiscard]] bool has_unordered_groups(const ClusterConfig& config);
 /// A member runs only where those before it in this list do. In a group without order the disabled ones come last, so
 /// that they stop no other member.
 [[nodiscard]] std::vector<ObjectId> chained_members(const ClusterConfig& config, const Group& group);

@@ -42,8 +42,7 @@ constexpr auto meta_rows = std::to_array<MetaOption>({
     {MetaScope::inherited,
      {failback_delay_name, ValueKind::duration, "0s",
       "The resource returns to the node that a location constraint prefers only after that has been possible for this "
-      "long"},
-     Feature::failback_delay},
+      "long"}},
     {MetaScope::inherited,
      {"failure-timeout", ValueKind::duration, "0s",
       "Failures expire after this time without a new failure; 0s: never"}},
@@ -71,8 +70,7 @@ constexpr auto meta_rows = std::to_array<MetaOption>({
     {MetaScope::inherited,
      {retry_name, ValueKind::boolean, "",
       "true: a failed start is tried again while the service runs nowhere. That is the default for addresses, routes, "
-      "haproxy, nginx and Apache"},
-     Feature::retry_settings},
+      "haproxy, nginx and Apache"}},
     {MetaScope::inherited,
      {"target-role", ValueKind::role, "Started",
       "Stopped: the resource does not run on any node. Unpromoted: no instance of the clone is promoted"}},
@@ -104,20 +102,17 @@ constexpr auto meta_rows = std::to_array<MetaOption>({
      {ready_test_name, ValueKind::text, "",
       "Names of tests in /etc/duet/readiness.conf, separated by commas. Each must exit with 0 on a node "
       "that does not run the resource"},
-     Feature::readiness_settings,
      list_names_form,
      are_list_names},
     {MetaScope::readiness,
      {ready_files_name, ValueKind::text, "",
       "Names of files in /etc/duet/readiness.conf, separated by commas. Each must be equal on both nodes"},
-     Feature::readiness_settings,
      list_names_form,
      are_list_names},
     {MetaScope::address,
      {tickle_name, ValueKind::boolean, "false",
       "true: the node that takes this floating address over resets the TCP connections that clients had with the other "
-      "node, so that they do not hang"},
-     Feature::tickled_clients},
+      "node, so that they do not hang"}},
 });
 
 std::vector<AttributeInfo> attributes_of_scope(MetaScope scope) {
@@ -134,11 +129,8 @@ std::span<const MetaOption> meta_options() {
   static const std::vector<MetaOption> all = [] {
     std::vector<MetaOption> rows{meta_rows.begin(), meta_rows.end()};
     for (const CheckOption& one : check_options())
-      rows.push_back({MetaScope::check,
-                      {one.name, ValueKind::text, one.default_value, one.help},
-                      one.name == check_script_name ? std::optional{Feature::check_scripts} : std::nullopt,
-                      one.allowed,
-                      is_check_value});
+      rows.push_back(
+          {MetaScope::check, {one.name, ValueKind::text, one.default_value, one.help}, one.allowed, is_check_value});
     return rows;
   }();
   return all;
@@ -149,18 +141,6 @@ const MetaOption* meta_option(std::string_view name) {
     if (option.info.name == name) return &option;
   }
   return nullptr;
-}
-
-bool has_meta_of_feature(const ClusterConfig& config, Feature feature) {
-  return std::ranges::any_of(meta_options(), [&](const MetaOption& option) {
-    if (option.feature != feature) return false;
-    const std::string name{option.info.name};
-    const auto has_it = [&](const auto& owner) { return owner.meta.contains(name); };
-    if (std::ranges::any_of(config.primitives, has_it)) return true;
-    return !option.is_of_primitive() &&
-           (config.resource_defaults.contains(name) || std::ranges::any_of(config.groups, has_it) ||
-            std::ranges::any_of(config.clones, has_it));
-  });
 }
 
 std::span<const AttributeInfo> known_meta_attributes() {

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The table of meta options. A row gives an option its validation, completion, manual entry and refusal beside an older
-// node.
+// The table of meta options. A row gives an option its validation, completion and manual entry.
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <span>
 #include <string_view>
 
-#include "core/model/features.hpp"
 #include "core/model/option_tables.hpp"
 
 namespace duet {
@@ -27,7 +24,6 @@ enum class MetaScope : std::uint8_t {
 struct MetaOption {
   MetaScope scope{};
   AttributeInfo info;
-  std::optional<Feature> feature = {};  ///< its row in the table of features has has_meta_of<feature>
   /// For a value that is narrower than its ValueKind: the allowed form in words, and its test.
   std::string_view form = {};
   bool (*test)(std::string_view name, std::string_view value) = nullptr;
@@ -43,12 +39,5 @@ struct MetaOption {
 [[nodiscard]] std::span<const MetaOption> meta_options();
 /// Null if no option has that name.
 [[nodiscard]] const MetaOption* meta_option(std::string_view name);
-
-/// Whether an option of that feature is set where it can have an effect.
-[[nodiscard]] bool has_meta_of_feature(const ClusterConfig& config, Feature feature);
-template <Feature feature>
-[[nodiscard]] bool has_meta_of(const ClusterConfig& config) {
-  return has_meta_of_feature(config, feature);
-}
 
 }  // namespace duet

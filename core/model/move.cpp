@@ -27,8 +27,7 @@ void begin_move(const ClusterConfig& config, ClusterState& state, const ObjectId
     const Primitive* primitive = config.primitive(member);
     return primitive != nullptr && resource_options(config, *primitive).stopped;
   };
-  for (const ObjectId& tied :
-       state.allows(Feature::lasting_moves) ? moving_together(config, id) : std::set<ObjectId>{}) {
+  for (const ObjectId& tied : moving_together(config, id)) {
     const bool elsewhere = std::ranges::any_of(
         config.nodes, [&](const Node& node) { return node.id != target && is_in_place(config, state, tied, node.id); });
     state.resources[tied].preferred = elsewhere && !is_disabled(tied) ? std::optional{target} : std::nullopt;
@@ -49,7 +48,7 @@ void give_up_move(const ClusterConfig& config, ClusterState& state, const Object
     if (resource != state.resources.end() && resource->second.preferred == target) resource->second.preferred.reset();
   };
   std::ranges::for_each(with_its_group(config, id), forget);
-  if (state.allows(Feature::lasting_moves)) std::ranges::for_each(moving_together(config, id), forget);
+  std::ranges::for_each(moving_together(config, id), forget);
 }
 
 }  // namespace duet

@@ -220,4 +220,10 @@ OnFail on_fail(const ClusterConfig& config, const Primitive& primitive, std::str
   return *wanted;
 }
 
+bool has_failback_delays(const ClusterConfig& config) {
+  const auto has_it = [](const auto& owner) { return owner.meta.contains(failback_delay_name); };
+  return config.resource_defaults.contains(failback_delay_name) || std::ranges::any_of(config.primitives, has_it) ||
+         std::ranges::any_of(config.groups, has_it) || std::ranges::any_of(config.clones, has_it);
+}
+
 }  // namespace duet

@@ -101,4 +101,7 @@ struct PropertyInfo {
 };
 [[nodiscard]] const std::vector<PropertyInfo>& known_properties();
 
+/// Whether failback-delay is set anywhere. This is cheaper than the options of every resource.
+[[nodiscard]] bool has_failback_delays(const ClusterConfig& config);
+
 }  // namespace duet

@@ -101,7 +101,6 @@ void add(QuickDigest& digest, const AttributeState& attribute) {
   digest.add(attribute.in_force.value_or(""));
 }
 
-/// Feature::wider_digest.
 void add_later_fields(QuickDigest& digest, const ResourceState& resource) {
   for (const auto& [node, place] : resource.on) {
     digest.add(std::uint64_t{place.unavailable.has_value()});
@@ -168,23 +167,6 @@ void add(QuickDigest& digest, const DeviceState& device) {
   }
 }
 
-void forget_refined_results(ResourceState& resource) {
-  resource.unproven = false;
-  for (auto& [node, place] : resource.on) {
-    place.unavailable.reset();
-    place.quick_failures = 0;
-  }
-}
-
-void forget_live_changes(ResourceState& resource) {
-  for (auto& [node, place] : resource.on) {
-    place.reload_refused = false;
-    if (place.transit != Transit::none) place.probed = false;
-    place.transit = Transit::none;
-    std::erase_if(place.failures, [](const FailureRecord& failure) { return failure.action > Action::monitor; });
-  }
-}
-
 }  // namespace
 
 std::int32_t ResourceOnNode::fail_count() const {
@@ -236,29 +218,6 @@ void ResourceState::end_change(const RoleChangeEnd& end) {
   }
 }
 
-void ClusterState::set_level(std::uint16_t wanted) {
-  level = wanted;
-  for (FenceEvent& event : fencing) {
-    if (event.cause == CauseKind::dlm && !allows(Feature::dlm)) event.cause = CauseKind::resource_rule;
-  }
-  for (auto& [id, node] : nodes) {
-    node.fitness = node.fitness.for_level(level);
-    if (!allows(Feature::fitness)) node.provisional_standby.reset();
-  }
-  for (auto& [id, resource] : resources) {
-    if (!allows(Feature::refined_results)) forget_refined_results(resource);
-    if (!allows(Feature::live_changes)) forget_live_changes(resource);
-    if (!allows(Feature::successors)) resource.successor.reset();
-    for (auto& [node, place] : resource.on) {
-      if (!allows(Feature::service_reports)) place.unanswered_starts = 0;
-      if (!allows(Feature::inconclusive_probes)) place.inconclusive_probes = 0;
-      if (!allows(Feature::healing)) place.retries = 0;
-      if (!allows(Feature::healing)) place.failback_due = false;
-      if (!allows(Feature::undone_changes)) place.outdated_parameters = 0;
-    }
-  }
-}
-
 const NodeState& ClusterState::node(NodeId id) const {
   static const NodeState unknown;
   const auto found = nodes.find(id);
@@ -293,7 +252,6 @@ std::optional<NodeId> ClusterState::coordinator() const {
 }
 
 std::uint64_t ClusterState::digest() const {
-  const bool wider = allows(Feature::wider_digest);
   QuickDigest result;
   result.add(stream_epoch);
   result.add(join_counter);
@@ -302,8 +260,7 @@ std::uint64_t ClusterState::digest() const {
   for (const auto& [id, node] : nodes) {
     result.add(id.get());
     add(result, node);
-    if (wider) result.add(std::uint64_t{node.awaits_unfencing});
-    // Both are empty beside a version that does not know them.
+    result.add(std::uint64_t{node.awaits_unfencing});
     for (const Impairment& one : node.fitness.impairments) {
       if (!one.imminent) result.add(static_cast<std::uint64_t>(one.ability));
     }
@@ -314,7 +271,7 @@ std::uint64_t ClusterState::digest() const {
   for (const auto& [id, resource] : resources) {
     result.add(id);
     add(result, resource);
-    if (wider) add_later_fields(result, resource);
+    add_later_fields(result, resource);
   }
   result.add(fencing.size());
   for (const FenceEvent& event : fencing) add(result, event);
@@ -327,9 +284,7 @@ std::uint64_t ClusterState::digest() const {
   if (prepared) add(result, *prepared);
   result.add(std::uint64_t{fork.has_value()});
   if (fork) result.add(*fork);
-  for (const auto& [key, attribute] : attributes) {
-    if (wider) add(result, attribute);
-  }
+  for (const auto& [key, attribute] : attributes) add(result, attribute);
   return result.value();
 }
 

@@ -322,13 +322,11 @@ struct ClusterState {
   std::map<ObjectId, DeviceState> devices;      ///< of committed devices that some node has reported
   std::optional<PreparedEntry> prepared;
   std::optional<std::string> fork;  ///< S3d: text that names both branches
-  /// The lower stream minor of the two hellos of the last join; before any join, that of this node.
+  /// The lower stream minor of the two hellos of the last join; before any join, that of this node. A message or a
+  /// shared rule that is newer than oldest_minor must ask for it.
   std::uint16_t level = stream_minor;
   AttributeTable attributes;  ///< what agents have written
 
-  [[nodiscard]] bool allows(Feature feature) const { return minor_knows(level, feature); }
-  /// Also forgets what a node of that level would not know, so that both have the same state (S16).
-  void set_level(std::uint16_t wanted);
   /// An unknown node is absent and has never been seen.
   [[nodiscard]] const NodeState& node(NodeId id) const;
   [[nodiscard]] const ResourceOnNode* find(std::string_view resource, NodeId node) const;
@@ -338,7 +336,7 @@ struct ClusterState {
   /// Over everything that decides; equal on both nodes at the same place of the stream (S16).
   [[nodiscard]] std::uint64_t digest() const;
   /// Raised by whoever changes what the digest is made of: nodes of two versions compare no others (S17).
-  [[nodiscard]] std::uint32_t digest_form() const { return allows(Feature::wider_digest) ? 3 : 2; }
+  static constexpr std::uint32_t digest_form = 3;
   /// The first of its invariants that is broken; empty if all hold.
   [[nodiscard]] std::string contradiction() const;
   /// Aborts if there is one.

@@ -72,12 +72,6 @@ const Group* group_around(const ClusterConfig& config, std::string_view id) {
   return group != nullptr ? group : config.group_of(id);
 }
 
-/// Within a group, version 0.1.0 accepts only the colocation of a later member with an earlier one.
-bool follows_earlier_member(const Group& group, const ColocationConstraint& colocation) {
-  const auto follower = std::ranges::find(group.members, colocation.resource);
-  return follower != group.members.end() && std::ranges::find(group.members, colocation.with) < follower;
-}
-
 }  // namespace
 
 bool TuningProperty::accepts(std::string_view value) const {
@@ -104,28 +98,6 @@ bool repeats_group(const ClusterConfig& config, const OrderConstraint& order) {
   const Group* after = config.group(order.then);
   return (after != nullptr && !after->members.empty() && after->members.front() == order.first) ||
          (before != nullptr && !before->members.empty() && before->members.back() == order.then);
-}
-
-bool has_tuning_properties(const ClusterConfig& config) {
-  // Version 0.2.0 treats the node-health properties as tuning properties.
-  const auto is_tuning = [](const auto& property) {
-    return tuning_property(property.first) != nullptr || property.first.starts_with("node-health-");
-  };
-  return std::ranges::any_of(config.properties, is_tuning);
-}
-
-bool has_device_locations(const ClusterConfig& config) {
-  const auto of_device = [&](const LocationConstraint& item) { return config.device(item.resource) != nullptr; };
-  return std::ranges::any_of(config.locations, of_device);
-}
-
-bool has_group_repeats(const ClusterConfig& config) {
-  const auto colocation_repeats = [&](const ColocationConstraint& item) {
-    return repeats_group(config, item) && !follows_earlier_member(*group_around(config, item.with), item);
-  };
-  const auto order_repeats = [&](const OrderConstraint& item) { return repeats_group(config, item); };
-  return std::ranges::any_of(config.colocations, colocation_repeats) ||
-         std::ranges::any_of(config.orders, order_repeats);
 }
 
 }  // namespace duet

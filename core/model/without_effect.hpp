@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Settings from Pacemaker scripts that Duet stores although they have no effect. Version 0.1.0 refuses all of them.
+// Settings from Pacemaker scripts that Duet stores although they have no effect.
 #pragma once
 
 #include <string_view>
@@ -23,9 +23,5 @@ struct TuningProperty {
 [[nodiscard]] bool repeats_group(const ClusterConfig& config, const ColocationConstraint& colocation);
 /// Whether the constraint orders a group after its own first member, or before its own last one.
 [[nodiscard]] bool repeats_group(const ClusterConfig& config, const OrderConstraint& order);
-
-[[nodiscard]] bool has_tuning_properties(const ClusterConfig& config);
-[[nodiscard]] bool has_device_locations(const ClusterConfig& config);
-[[nodiscard]] bool has_group_repeats(const ClusterConfig& config);
 
 }  // namespace duet

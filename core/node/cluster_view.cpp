@@ -83,7 +83,7 @@ ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
   view.committed = services.config.entry();
   view.state = services.state;
   parts.config.attributes.add_unpublished(view.state);
-  // No tick carries it in solo, without corosync, or beside an older version.
+  // No tick carries it in solo or without corosync.
   if (view.state.nodes.contains(view.self)) view.state.nodes[view.self].fitness = parts.base.heartbeat.fitness();
   view.effective = services.config.effective();
   view.overrides = services.config.overrides();

@@ -67,9 +67,8 @@ void RequestHandler::ask_edit(ClientId client, const AdminRequest& request, cons
 /// Why the change cannot be sent to the peer.
 std::optional<Error> RequestHandler::transport_refusal(const AdminRequest& request,
                                                        const Result<ClusterConfig>& edited) const {
-  const auto& edits = std::get<std::vector<ConfigEdit>>(request.body);
-  if (auto error = too_new_to_commit(state_, config_.committed(), edits, edited)) return error;
-  if (const auto messages = messages_for(state_, {UINT64_MAX, request}); !messages) return messages.error();
+  if (auto error = edited ? too_new_to_commit(step_.identity().features, state_, *edited) : std::nullopt) return error;
+  if (const auto messages = messages_for({UINT64_MAX, request}); !messages) return messages.error();
   // A larger configuration could be neither restored nor given to a node that joins.
   const std::size_t size = edited ? encode(*edited).size() : 0;
   if (size <= limits::config_size || size <= encode(config_.effective()).size()) return std::nullopt;
@@ -102,9 +101,6 @@ std::optional<Error> RequestHandler::action_refusal(const ClusterAction& action)
   const ClusterConfig& config = config_.effective();
   if (const auto* wanted = std::get_if<MoveResource>(&action)) {
     if (auto obstacle = move_obstacle(config, state_, *wanted, view_.may_decide())) return obstacle;
-  }
-  if (std::holds_alternative<RenewReadiness>(action) && !state_.allows(Feature::service_reports)) {
-    return older_peer_error(feature_info(Feature::service_reports).name);
   }
   if (const auto* fence = std::get_if<FenceNode>(&action)) {
     const Node* target = config.node(fence->target);

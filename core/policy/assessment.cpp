@@ -117,7 +117,7 @@ Assessment assess(const Picture& picture) {
     for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
       observe(resource, picture.nodes[n], *resource.on[n], facts.at(i, n));
     }
-    if (resource.home && !resource.clone->promotable && picture.input.state.allows(Feature::healing)) {
+    if (resource.home && !resource.clone->promotable) {
       facts.at(i, *resource.home).check =
           check_state(picture.input.config, picture.input.state, *resource.primitive, picture.nodes[*resource.home].id);
     }

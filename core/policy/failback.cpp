@@ -40,8 +40,7 @@ std::optional<Why> failback_wait(const Board& board, const Chain& chain, std::si
       chain.begin(), placed_end, {}, [&](std::size_t i) { return board.resource(i).options.failback_delay; }));
   const Duration delay = slowest.options.failback_delay;
   if (delay == Duration{0} || slowest.clone || slowest.on[to]->failback_due) return std::nullopt;
-  if (!board.picture.input.state.allows(Feature::healing) || !board.facts.at(chain.front(), from).occupies() ||
-      !is_failback(board, chain, from, to)) {
+  if (!board.facts.at(chain.front(), from).occupies() || !is_failback(board, chain, from, to)) {
     return std::nullopt;
   }
   return Why{Reason::failback_delay, fmt::format("it returns to {} once that has been possible for {} ({})",

@@ -87,7 +87,7 @@ FailureEffect of_probe(std::int32_t code, const Circumstances& circumstances) {
   // was taken away under a running service proves nothing (S1).
   if (code == ocf_not_running || (is_missing(code) && !circumstances.ran)) {
     FailureEffect effect = success(Activity::stopped);
-    effect.unavailable = is_missing(code) && circumstances.refined_results;
+    effect.unavailable = is_missing(code);
     return effect;
   }
   FailureEffect effect = failed(code, 0);
@@ -188,9 +188,7 @@ FailureEffect classify_code(const ClusterConfig& config, const Primitive& primit
   if (probe) {
     effect = of_probe(code, circumstances);
   } else if (recurring) {
-    if (code == ocf_unimplemented && !circumstances.refined_results) return nothing();
-    const bool may_be_stopped = circumstances.unmanaged || is_unmanaged(config, primitive) ||
-                                (circumstances.idle && circumstances.refined_results);
+    const bool may_be_stopped = circumstances.unmanaged || is_unmanaged(config, primitive) || circumstances.idle;
     effect = of_monitor(code, may_be_stopped, circumstances.ran);
   } else if (action == Action::start) {
     effect = of_start(code, outcome.status, cluster_options(config).start_failure_is_fatal);
@@ -201,7 +199,7 @@ FailureEffect classify_code(const ClusterConfig& config, const Primitive& primit
   } else if (action == Action::reload) {
     effect = of_reload(code);
   } else {
-    effect = of_stop(code, outcome.status != OpStatus::not_installed || !circumstances.refined_results);
+    effect = of_stop(code, outcome.status != OpStatus::not_installed);
   }
   effect.degraded = effect.applies && !effect.failure && is_degraded(code);
   add_resource_rules(config, primitive, action, effect);
@@ -210,11 +208,10 @@ FailureEffect classify_code(const ClusterConfig& config, const Primitive& primit
   effect.on_fail = on_fail(config, primitive, agent_action(action), interval);
   // "ignore" means: go on as if it had succeeded. Not for an agent that is missing, not for a stop (S2), and not for a
   // probe, whose failure says that nobody knows what runs there.
-  const bool missing =
-      circumstances.refined_results ? outcome.status == OpStatus::not_installed : code == ocf_not_installed;
+  const bool missing = outcome.status == OpStatus::not_installed;
   const bool ignorable = (recurring || acquires(action)) && !missing && may_ignore;
   if (effect.on_fail == OnFail::ignore && ignorable) {
-    const bool stays_stopped = recurring && circumstances.idle && circumstances.refined_results;
+    const bool stays_stopped = recurring && circumstances.idle;
     effect = success(stays_stopped ? Activity::stopped : Activity::running);
     effect.failure = true;
     effect.on_fail = OnFail::ignore;
@@ -331,7 +328,7 @@ void note_changed_parameters(ClusterState& state, const Primitive& was, const Pr
     // A probe that is under way has the parameters of its order, and may report them as different.
     const bool is_steady = place.activity == Activity::running && !place.pending && place.transit == Transit::none &&
                            state.node(node).membership == Membership::joined;
-    if (!is_steady || !state.allows(Feature::undone_changes)) {
+    if (!is_steady) {
       place.outdated_parameters = 0;
     } else if (!place.needs_stop) {
       place.outdated_parameters = parameters_digest(was);

@@ -35,10 +35,9 @@ struct FailureEffect {
 
 /// What the configuration of the primitive cannot tell.
 struct Circumstances {
-  bool unmanaged = false;       ///< the node is in maintenance
-  bool ran = false;             ///< it was seen running there, and nothing has proven since that it is stopped
-  bool idle = false;            ///< it is known to be stopped there: a monitor is one with role=Stopped
-  bool refined_results = true;  ///< ClusterState::allows()
+  bool unmanaged = false;  ///< the node is in maintenance
+  bool ran = false;        ///< it was seen running there, and nothing has proven since that it is stopped
+  bool idle = false;       ///< it is known to be stopped there: a monitor is one with role=Stopped
 };
 
 /// `interval` > 0 with Action::monitor is a recurring monitor; with 0 it is a probe.

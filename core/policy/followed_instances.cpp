@@ -57,7 +57,7 @@ bool has_mandatory_location(const Board& board, const Chain& chain, std::size_t 
 }  // namespace
 
 FollowedInstances::FollowedInstances(const Board& board, const Chain& chain) : board_{board}, chain_{chain} {
-  if (board.resource(chain.front()).clone || !board.picture.input.state.allows(Feature::healing)) return;
+  if (board.resource(chain.front()).clone) return;
   const auto is_address = [&](std::size_t i) {
     return board.resource(i).primitive->agent.address_parameter() != nullptr;
   };

@@ -61,8 +61,7 @@ void finish_pending(const ClusterConfig& config, ClusterState& state) {
 
 /// Checks pass unless they keep failing, and the delays of fail-backs end.
 void finish_waits(const ClusterConfig& config, ClusterState& state) {
-  if (!state.allows(Feature::healing)) return;
-  const bool has_delays = feature_info(Feature::failback_delay).used_by(config);
+  const bool has_delays = has_failback_delays(config);
   if (!has_delays && !has_service_checks(config)) return;
   for (const Primitive& primitive : config.primitives) {
     const auto resource = state.resources.find(primitive.id);

@@ -115,8 +115,7 @@ void Picture::add_clone_orders(const Clone& clone) {
 
 void Picture::add_orders() {
   for (const Unit& unit : units) {
-    const bool ordered =
-        unit.group == nullptr || is_ordered(*unit.group) || !input.state.allows(Feature::unordered_groups);
+    const bool ordered = unit.group == nullptr || is_ordered(*unit.group);
     for (std::size_t i = 1; i < unit.members.size(); ++i) {
       if (ordered) {
         orders.push_back({.first = unit.members[i - 1], .then = unit.members[i], .group = true});

@@ -69,7 +69,7 @@ std::vector<MonitorDue> wanted_monitors(const ClusterConfig& config, const Clust
     const bool left_to_people = !options.managed && (place->activity == Activity::failed || ran_last);
     const bool active = place->activity == Activity::running || left_to_people;
     const bool idle = is_idle(*place) && place->probed && !place->pending && !place->unavailable;
-    if (!active && (!idle || !state.allows(Feature::refined_results))) continue;
+    if (!active && !idle) continue;
     if (place->promotion == Promotion::failed && !left_to_people) continue;
     const bool cloned = state.resources.at(primitive.id).cloned;
     for (const Operation& operation : primitive.operations) {

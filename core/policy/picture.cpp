@@ -83,8 +83,7 @@ void Picture::resolve_rules() {
 void Picture::add_resources() {
   std::map<std::string_view, const Group*> group_of;
   for (const Group& group : input.config.groups) {
-    members_[group.id] =
-        input.state.allows(Feature::unordered_groups) ? chained_members(input.config, group) : group.members;
+    members_[group.id] = chained_members(input.config, group);
     for (const ObjectId& member : group.members) group_of.emplace(member, &group);
   }
   std::map<std::string_view, const Clone*> clone_of;
@@ -101,7 +100,6 @@ void Picture::add_resources() {
     resource.group = group == group_of.end() ? nullptr : group->second;
     resource.member.leads = resource.group == nullptr || members_.at(resource.group->id).front() == primitive.id;
     resource.options = resource_options(input.config, options, primitive, resource.group);
-    if (!input.state.allows(Feature::live_changes)) resource.options.migrates = resource.options.reloads = false;
     resource.unmanaged = options.maintenance_mode || !resource.options.managed || resource.options.maintenance;
     const auto state = input.state.resources.find(primitive.id);
     resource.state = resource.actual = state == input.state.resources.end() ? &no_resource() : &state->second;

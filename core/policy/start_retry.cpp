@@ -114,7 +114,7 @@ bool is_retriable(const ClusterConfig& config, const ClusterState& state, const 
   const ResourceOnNode* on = state.find(id, node);
   if (on == nullptr || on->caused_fencing || std::ranges::none_of(on->failures, is_ban)) return false;
   const Primitive* primitive = config.primitive(id);
-  return primitive != nullptr && state.allows(Feature::healing) && state.node(node).membership == Membership::joined &&
+  return primitive != nullptr && state.node(node).membership == Membership::joined &&
          wants_retries(config, *primitive) && worst_on_fail(config, *primitive, *on) == OnFail::restart &&
          std::ranges::none_of(state.resources.at(id).on, [](const auto& place) { return ends_retries(place.second); });
 }

@@ -83,7 +83,7 @@ void forget_boot(ClusterState& state, NodeId node) {
     const bool had_role = lost.may_be_promoted || lost.departure == Departure::promoted;
     for (const auto& [other, on] : resource.on) {
       const bool is_replica = other != node && on.activity == Activity::running && on.promotion == Promotion::none;
-      if (is_replica && had_role && state.allows(Feature::successors)) resource.successor = other;
+      if (is_replica && had_role) resource.successor = other;
     }
     resource.forget_boot(node);
   }
@@ -138,8 +138,7 @@ void look_after_maintenance(ClusterState& state, const ClusterConfig& before, co
     for (auto& [id, on] : places) {
       look_again(state, id, on);
       // An administrator may have repaired the resource, so the probe decides.
-      if (state.allows(Feature::healing) && is_managed_again(id) && is_fenced_for_a_check(now, primitive, on))
-        resource->second.forget_failures(id);
+      if (is_managed_again(id) && is_fenced_for_a_check(now, primitive, on)) resource->second.forget_failures(id);
     }
   }
 }
@@ -288,8 +287,7 @@ void apply_join_report(ClusterState& state, NodeId id, const JoinReport& report)
     if (found == state.resources.end()) continue;
     ResourceOnNode& on = found->second.on[id];
     on.highest_op = std::max(on.highest_op, op.id);
-    if (op.action == Action::migrate_to && state.allows(Feature::live_changes))
-      expect_migration(state, found->second, id);
+    if (op.action == Action::migrate_to) expect_migration(state, found->second, id);
     // A probe may have looked before the node was away: the one of the join follows it.
     if (op.begun && !op.outcome && op.id.valid() && op.action != Action::probe) {
       on.pending = PendingOp{op.id, op.action, "begun before duetd was restarted"};

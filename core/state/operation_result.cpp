@@ -45,16 +45,14 @@ bool is_outdated(const ResourceOnNode& on, const OpResult& result) {
   return on.pending || result.highest < on.highest_op || !on.probed;
 }
 
-Circumstances circumstances_of(const ClusterState& state, const ClusterConfig& config, const ResourceState& resource,
-                               NodeId node) {
+Circumstances circumstances_of(const ClusterConfig& config, const ResourceState& resource, NodeId node) {
   const ResourceOnNode& on = resource.on.at(node);
   const Node* configured = config.node(node);
   // For a rejoining node only `last_node` is known. Otherwise use the activity, since both nodes may have run a copy.
   const bool seen_up = on.activity == Activity::unknown ? resource.last_node == node : on.activity != Activity::stopped;
   return {.unmanaged = configured != nullptr && node_options(*configured).maintenance,
           .ran = on.may_run && (seen_up || on.stop_failed),
-          .idle = is_idle(on),
-          .refined_results = state.allows(Feature::refined_results)};
+          .idle = is_idle(on)};
 }
 
 /// After a start that was never begun, or whose result was lost, only a probe can tell what runs.
@@ -103,7 +101,7 @@ bool is_premature(ResourceOnNode& on, const OpResult& result) {
 /// A monitor of a stopped resource asks the same question as a probe.
 void count_inconclusive_probe(Applied& at, const Circumstances& circumstances) {
   FailureEffect& meaning = at.effects.meaning;
-  if (!at.state.allows(Feature::inconclusive_probes) || meaning.keeps_activity) return;
+  if (meaning.keeps_activity) return;
   const bool searched =
       at.result.action == Action::probe || (at.result.action == Action::monitor && circumstances.idle);
   if (!at.found(Activity::failed)) {
@@ -119,7 +117,7 @@ void count_inconclusive_probe(Applied& at, const Circumstances& circumstances) {
 /// node.
 void blame_missing_network_on_node(Applied& at) {
   FailureEffect& meaning = at.effects.meaning;
-  if (!meaning.fatal || at.resource.unproven || !at.state.allows(Feature::healing)) return;
+  if (!meaning.fatal || at.resource.unproven) return;
   if (!is_address_or_route(agent_kind(at.config.primitive(at.result.resource)->agent))) return;
   meaning.fatal = false;
   meaning.hard_ban = true;
@@ -150,11 +148,10 @@ void leave_unknown(Applied& at) {
 
 void count_quick_failure(Applied& at) {
   const std::int32_t counts = at.effects.meaning.counts;
-  at.effects.restarts = counts > 0 && counts < Score::infinite && at.state.allows(Feature::refined_results);
+  at.effects.restarts = counts > 0 && counts < Score::infinite;
   if (!at.effects.restarts) return;
   // A role has its own rules for leaving a node, which count quick failures.
-  if (at.result.never_answered && at.state.allows(Feature::service_reports) &&
-      !is_promotable(at.config, at.result.resource)) {
+  if (at.result.never_answered && !is_promotable(at.config, at.result.resource)) {
     at.on.quick_failures = 0;
     at.on.unanswered_starts = std::min<std::uint32_t>(at.on.unanswered_starts + 1, Score::infinite);
     return;
@@ -232,7 +229,7 @@ bool has_lower_promotion_score(const Applied& at) {
 /// never. Dropping the move's preference before then would let the role move back.
 bool has_arrived(const Applied& at) {
   if (!is_promotable(at.config, at.result.resource)) return true;
-  if (at.state.allows(Feature::lasting_moves) && has_lower_promotion_score(at)) return false;
+  if (has_lower_promotion_score(at)) return false;
   const auto is_monitored = [&](const MonitorDue& monitor) { return monitor.resource == at.result.resource; };
   return at.on.promotion == Promotion::promoted &&
          (at.result.action == Action::monitor ||
@@ -249,8 +246,7 @@ void after_any_action(Applied& at) {
   // Drop the move's preference when the promoted role leaves the preferred node, so that the role does not return.
   const bool leaves =
       at.result.action == Action::demote || (at.effects.meaning.failure && at.effects.meaning.promoted_expected);
-  if (leaves && at.resource.preferred == at.node && at.state.allows(Feature::lasting_moves))
-    at.resource.preferred.reset();
+  if (leaves && at.resource.preferred == at.node) at.resource.preferred.reset();
   if (!at.found(Activity::running)) return;
   if (at.outcome.other_parameters) at.on.needs_stop = true;
   if (at.resource.preferred == at.node && has_arrived(at)) at.resource.preferred.reset();
@@ -269,7 +265,7 @@ std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConf
   if (result.id.valid()) on.pending.reset();
   if (is_premature(on, result)) return std::nullopt;
   const OpOutcome outcome = mutant::active("M03") && result.action == Action::stop ? OpOutcome{} : result.outcome;
-  const Circumstances circumstances = circumstances_of(state, config, found->second, node);
+  const Circumstances circumstances = circumstances_of(config, found->second, node);
   const FailureEffect meaning = classify(config, *primitive, result.action, result.interval, outcome, circumstances);
   if (result.action == Action::start) settle_unfinished_start(on, result);
   if (result.id.valid()) settle_role_change(found->second, node, result);

@@ -102,7 +102,7 @@ void StateWriter::enter_probed_in_ledger() {
 
 void StateWriter::begin_common_state(std::uint16_t level) {
   ClusterState& state = edit();
-  state.set_level(level);
+  state.level = level;
   if (state.prepared) state.prepared->acked.clear();
 }
 
@@ -115,8 +115,7 @@ void StateWriter::await_donor(NodeId donor, const Incarnation& incarnation) {
   node.evidence.reset();
 }
 
-void StateWriter::install_snapshot(ClusterState snapshot, std::uint16_t level) {
-  snapshot.set_level(level);
+void StateWriter::install_snapshot(ClusterState snapshot) {
   edit() = std::move(snapshot);
 }
 
@@ -138,9 +137,8 @@ void StateWriter::set_awaits_unfencing(NodeId node, bool awaits) {
   if (read().node(node).awaits_unfencing != awaits) edit().nodes[node].awaits_unfencing = awaits;
 }
 
-bool StateWriter::set_fitness(NodeId node, const Fitness& reported) {
-  const Fitness fitness = reported.for_level(read().level);
-  if (!read().allows(Feature::fitness) || read().node(node).fitness == fitness) return false;
+bool StateWriter::set_fitness(NodeId node, const Fitness& fitness) {
+  if (read().node(node).fitness == fitness) return false;
   edit().nodes[node].fitness = fitness;
   return true;
 }

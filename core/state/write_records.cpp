@@ -73,7 +73,7 @@ void StateWriter::settle_attribute(const std::string& name) {
 
 bool StateWriter::forget_deletion(const AttributeKey& key, AttributeStamp stamp) {
   const auto found = read().attributes.find(key);
-  if (found == read().attributes.end() || !read().allows(Feature::forgotten_deletions)) return false;
+  if (found == read().attributes.end()) return false;
   const AttributeState& attribute = found->second;
   if (attribute.newest.stamp != stamp || attribute.newest.value || attribute.in_force) return false;
   edit().attributes.erase(key);

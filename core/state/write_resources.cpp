@@ -54,15 +54,14 @@ void StateWriter::note_changed_resources(const ClusterConfig& before, const Clus
     const auto resource = state.resources.find(primitive.id);
     if (resource == state.resources.end()) continue;
     const bool changed = was == nullptr || was->agent != primitive.agent || was->parameters != primitive.parameters;
-    if (changed && state.allows(Feature::refined_results)) resource->second.unproven = true;
+    if (changed) resource->second.unproven = true;
     if (was == nullptr) continue;
     if (changed) note_changed_parameters(state, *was, primitive);
     // Reprobe: a new agent means another service under the old name, whose state is unknown (S10). A resource that has
     // become promotable may have been promoted all along. The new parameters of a stopped resource may name an object
     // that is already active, such as a renamed volume group.
     const auto may_run = [](const auto& place) { return place.second.may_run.has_value(); };
-    const bool changed_while_stopped =
-        changed && state.allows(Feature::inconclusive_probes) && std::ranges::none_of(resource->second.on, may_run);
+    const bool changed_while_stopped = changed && std::ranges::none_of(resource->second.on, may_run);
     if (was->agent != primitive.agent || changed_while_stopped ||
         (is_promotable(now, primitive.id) && !is_promotable(before, primitive.id))) {
       for (auto& [node, place] : resource->second.on) place.probed = false;
@@ -106,7 +105,7 @@ bool StateWriter::expire_failures(const ClusterConfig& config, const FailureExpi
     return false;
   }
   if (expired.cause == FailureExpired::Cause::failback) {
-    on.failback_due = read().allows(Feature::healing);
+    on.failback_due = true;
     return false;
   }
   if (on.stop_failed) return false;  // S2

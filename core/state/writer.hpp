@@ -52,13 +52,13 @@ class StateWriter {
   void begin_common_state(std::uint16_t level);
   /// Records what a joining node knows of its donor until the snapshot arrives.
   void await_donor(NodeId donor, const Incarnation& incarnation);
-  void install_snapshot(ClusterState snapshot, std::uint16_t level);
+  void install_snapshot(ClusterState snapshot);
   void apply_join_report(NodeId node, const JoinReport& report);
   /// True: every member has recorded the join, which is now complete.
   [[nodiscard]] bool acknowledge_join(NodeId sender, const JoinRecorded& recorded);
   void set_awaits_unfencing(NodeId node, bool awaits);
   /// Returns whether the stored fitness has changed.
-  bool set_fitness(NodeId node, const Fitness& reported);
+  bool set_fitness(NodeId node, const Fitness& fitness);
   void set_provisional_standby(NodeId node, std::optional<bool> standby);
 
   void mark_leaving(const ClusterConfig& config, NodeId id);

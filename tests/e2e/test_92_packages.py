@@ -248,9 +248,7 @@ def test_beside_fence_virt(c):
     expect(which() == "ours", f"Duet alone: {which()}")
     check_fence_virt(True, "Duet alone")
     c.sh("server4", "fence_virt -o monitor 2>&1 | grep 'install the package fence-virt'")
-    postrm, link = "/var/lib/dpkg/info/duet.postrm", "-L /usr/sbin/fence_virt"
-    c.sh("server4", f"{postrm} upgrade 0.3.1 && test {link} && {postrm} upgrade 0.2.0 && test ! {link}")
-    c.install("server4", ours)
+    link = "-L /usr/sbin/fence_virt"
     c.sh("server4", f"test {link} && dpkg -r duet 2>&1 && test ! {link}", timeout=120)
     c.install("server4", ours)
     c.install("server4", theirs)

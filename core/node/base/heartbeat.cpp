@@ -54,9 +54,9 @@ void Heartbeat::send_tick() {
   Tick tick;
   tick.number = ++last_number_;
   tick.alert_problems = alert_problems_.own();
-  if (joined_at_ && state_.allows(Feature::join_history)) tick.joined_for_ms = (now() - *joined_at_) / 1ms;
+  if (joined_at_) tick.joined_for_ms = (now() - *joined_at_) / 1ms;
   tick.awaits_unfencing = awaits_unfencing_;
-  tick.fitness = fitness_.for_level(state_.level);
+  tick.fitness = fitness_;
   const auto newest = unsent_moves_.end() - std::min<std::ptrdiff_t>(std::ssize(unsent_moves_), MoveRecord::per_tick);
   tick.moves.assign(newest, unsent_moves_.end());
   unsent_moves_.erase(newest, unsent_moves_.end());
@@ -64,7 +64,7 @@ void Heartbeat::send_tick() {
     tick.digest_sender = ticks_.back().sender;
     tick.digest_number = ticks_.back().number;
     tick.digest = ticks_.back().digest;
-    tick.digest_form = state_.digest_form();
+    tick.digest_form = ClusterState::digest_form;
   }
   if (channel_.send(tick) && !unanswered_) unanswered_ = SentTick{tick.number, now()};
   if (!fresh_ && proving_tick_ == 0) proving_tick_ = tick.number;
@@ -169,7 +169,7 @@ void Heartbeat::report_stall() {
 
 /// Both nodes took the digest at the same place of the stream: right after the tick that the sender names (S16).
 void Heartbeat::compare_digests(NodeId sender, const Tick& tick) {
-  if (tick.digest_number == 0 || tick.digest_form != state_.digest_form()) return;
+  if (tick.digest_number == 0 || tick.digest_form != ClusterState::digest_form) return;
   const auto own = std::ranges::find_if(ticks_, [&](const AppliedTick& named) {
     return named.sender == tick.digest_sender && named.number == tick.digest_number;
   });

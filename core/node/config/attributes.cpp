@@ -13,7 +13,6 @@
 #include "core/model/node_attributes.hpp"
 #include "core/model/node_health.hpp"
 #include "core/model/ties.hpp"
-#include "core/node/services/older_peer.hpp"
 
 namespace duet::node {
 
@@ -41,7 +40,6 @@ BootId AttributeStore::boot_of(NodeId node) const {
 std::optional<Error> AttributeStore::refusal(const WriteAttribute& request) const {
   const AttributeKey& key = request.key;
   const std::string name = escape_line(key.name, 80);
-  if (!state_.allows(Feature::agent_attributes)) return older_peer_error("the attribute " + name);
   if (key.kind != AttributeKind::cluster && config_.effective().node(key.node) == nullptr) {
     return Error{Errc::not_found, fmt::format("no such node: {}", key.node.get()), {}, "duet status nodes"};
   }
@@ -173,7 +171,7 @@ void AttributeStore::apply(StateWriter& writer, NodeId sender, const AttributeSt
 }
 
 bool AttributeStore::is_crowded() const {
-  return registers_.size() > limits::attributes / 2 && state_.allows(Feature::forgotten_deletions);
+  return registers_.size() > limits::attributes / 2;
 }
 
 /// Once both disks have a deletion, no older value can return. The deletion itself can return from a disk that still
@@ -214,7 +212,7 @@ void AttributeStore::compare_with_state() {
   });
   for (const auto& [key, attribute] : state_.attributes) adopt(attribute.newest);
   if (registers_.empty()) in_step_ = true;
-  if (in_step_ || !channel_.can_send() || !state_.allows(Feature::agent_attributes) || !is_member()) return;
+  if (in_step_ || !channel_.can_send() || !is_member()) return;
   for (auto& [key, known] : registers_) {
     const auto shared = state_.attributes.find(key);
     const bool is_shared = shared != state_.attributes.end() && shared->second.newest.stamp == known.write.stamp;

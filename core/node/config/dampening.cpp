@@ -31,7 +31,7 @@ void Dampening::poll() {
   for (auto& [name, timer] : timers_) {
     step_.wake_at(timer.due);
     if (timer.sent || now() < timer.due || channel_.is_merging() || acting_coordinator(state_) != self()) continue;
-    timer.sent = state_.allows(Feature::agent_attributes) && channel_.send(AttributeSettled{name});
+    timer.sent = channel_.send(AttributeSettled{name});
   }
 }
 

@@ -5,22 +5,16 @@
 #include <algorithm>
 
 #include "core/codec/stream_codec.hpp"
-#include "core/node/services/older_peer.hpp"
 
 namespace duet::node {
 
-Result<std::vector<StreamBody>> messages_for(const ClusterState& state, const Propose& proposal) {
+Result<std::vector<StreamBody>> messages_for(const Propose& proposal) {
   const Bytes bytes = encode_proposal(proposal);
   const auto* edits = std::get_if<std::vector<ConfigEdit>>(&proposal.body.body);
   if (bytes.size() <= limits::stream_body && (edits == nullptr || edits->size() <= limits::edits_per_request))
     return std::vector<StreamBody>{proposal};
   if (bytes.size() > limits::change_size)
     return fail(Errc::limit, "the change is too large for one commit", {}, "split it");
-  if (!state.allows(Feature::large_changes)) {
-    Error refusal = older_peer_error(feature_info(Feature::large_changes).name);
-    refusal.code = Errc::limit;
-    return tl::unexpected{std::move(refusal)};
-  }
   std::vector<StreamBody> chunks;
   for (std::size_t offset = 0; offset < bytes.size(); offset += limits::snapshot_chunk) {
     const ByteView part = ByteView{bytes}.subspan(offset, std::min(limits::snapshot_chunk, bytes.size() - offset));

@@ -10,8 +10,8 @@
 
 namespace duet::node {
 
-/// Returns the proposal itself or its chunks. Fails if the proposal is too large, or too large for an older peer.
-[[nodiscard]] Result<std::vector<StreamBody>> messages_for(const ClusterState& state, const Propose& proposal);
+/// Returns the proposal itself or its chunks. Fails if the proposal is too large.
+[[nodiscard]] Result<std::vector<StreamBody>> messages_for(const Propose& proposal);
 
 /// Both nodes get the same chunks of an epoch, so both complete a proposal at the same place in the stream.
 class ProposalAssembler : public Component {

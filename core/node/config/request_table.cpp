@@ -41,13 +41,16 @@ void RequestTable::propose_unattended(std::string command, std::vector<ConfigEdi
   request.body = std::move(edits);
   request.verdict = verdict;
   request.based_on = config_.entry().position;
-  if (const auto sent = propose(take_number(), request); !sent) step_.log(Level::warning, sent.error().what);
+  propose(take_number(), request);
 }
 
-Result<bool> RequestTable::propose(std::uint64_t number, const AdminRequest& request) {
+bool RequestTable::propose(std::uint64_t number, const AdminRequest& request) {
   if (!channel_.can_send()) return false;
-  auto messages = messages_for(state_, {number, request});
-  if (!messages) return tl::unexpected{messages.error()};
+  auto messages = messages_for({number, request});
+  if (!messages) {  // a client's request has been checked for this
+    step_.log(Level::warning, messages.error().what);
+    return false;
+  }
   for (StreamBody& message : *messages) channel_.send(std::move(message));
   return true;
 }
@@ -71,7 +74,7 @@ bool RequestTable::advance(std::uint64_t number, Waiting& waiting) {
   if (config_.overrides().empty() && is_provisional(state_, waiting.request)) {
     // Send the request even if it has been prepared: its own write may have revealed the disk fault.
     const bool due = waiting.accepted ? !waiting.repeated : !waiting.sent;
-    if (due && !channel_.is_merging() && propose(number, waiting.request).value_or(false)) {
+    if (due && !channel_.is_merging() && propose(number, waiting.request)) {
       waiting.sent = true;
       waiting.repeated = waiting.accepted;
     }
@@ -82,12 +85,7 @@ bool RequestTable::advance(std::uint64_t number, Waiting& waiting) {
     }
     // Emergency changes were acknowledged before this request, so it must not overtake them (S21).
     const bool overtakes = edit && (!config_.overrides().empty() || follows_provisional(state_, waiting.request));
-    const auto sent = overtakes ? Result<bool>{false} : propose(number, waiting.request);
-    if (!sent) {  // an older node has joined since the request was checked
-      answer_error(waiting.client, sent.error());
-      return true;
-    }
-    waiting.sent = *sent;
+    waiting.sent = !overtakes && propose(number, waiting.request);
   }
   step_.wake_at(waiting.deadline);
   return false;

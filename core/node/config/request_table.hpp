@@ -72,7 +72,7 @@ class RequestTable : public Component {
   };
   [[nodiscard]] Waiting* find(std::uint64_t number);
   /// Returns false if the request cannot be sent now.
-  [[nodiscard]] Result<bool> propose(std::uint64_t number, const AdminRequest& request);
+  bool propose(std::uint64_t number, const AdminRequest& request);
   /// Returns true if the request has been answered.
   bool advance(std::uint64_t number, Waiting& waiting);
 

@@ -72,8 +72,6 @@ std::vector<std::string> DlmRequests::warnings() const {
   const Duration needed =
       std::chrono::ceil<std::chrono::seconds>(view_.transport().gives_up_after + dlm_monitor_margin);
   std::vector<std::string> found;
-  if (!state_.allows(Feature::dlm))
-    found.emplace_back("the other node runs an older version of duet, which cannot fence for DLM; upgrade that node");
   validation::Findings findings;
   validation::check_dlm(config, findings);
   for (const Finding& finding : findings) found.push_back(fmt::format("{}; {}", finding.text, finding.fix));

@@ -48,7 +48,7 @@ void FenceHistory::poll() {
   is_compared_ = true;
   std::vector<StoreFenceEvent> changed;
   for (const auto& [event, listing] : stored_) {
-    if (listing == FenceListing::cleared || !state_.allows(Feature::join_history)) continue;
+    if (listing == FenceListing::cleared) continue;
     if (std::ranges::count(state_.fencing, event.id, &FenceEvent::id) > 0) continue;
     if (listing == FenceListing::own && event.outcome == FenceOutcome::succeeded) {
       channel_.send(FenceReport{event, true});

@@ -81,8 +81,7 @@ bool SbdGuard::is_useless(const FenceDevice& device) const {
   const auto peer = config_.peer();
   if (!sbd::is_sbd_device(device) || !own_ || !peer) return false;
   const NodeState& node = state_.node(*peer);
-  const bool report_is_due = !node.fitness.sbd && state_.allows(Feature::fitness);
-  return node.membership == Membership::joined && !report_is_due && !obstacle(*peer).empty();
+  return node.membership == Membership::joined && node.fitness.sbd && !obstacle(*peer).empty();
 }
 
 std::string SbdGuard::reported_flaw(NodeId target) const {

@@ -19,9 +19,8 @@ std::set<NodeId> DeviceTester::alive_nodes() const {
   return alive;
 }
 
-std::string DeviceTester::obstacle_of(NodeId node) const {
-  if (!alive_nodes().contains(node) || !channel_.can_send() || channel_.is_merging()) return "it is not in the cluster";
-  return state_.allows(Feature::device_tests) ? "" : "its version of duet cannot test fence devices";
+bool DeviceTester::can_ask(NodeId node) const {
+  return node == self() || (alive_nodes().contains(node) && channel_.can_send() && !channel_.is_merging());
 }
 
 void DeviceTester::ask(ClientId client, const TryDevice& request) {
@@ -32,8 +31,8 @@ void DeviceTester::ask(ClientId client, const TryDevice& request) {
   Asked asked{client, now(), limit, state_.stream_epoch, {}, {}};
   const std::uint64_t number = requests_.take_number();
   for (const Node& node : config_.effective().nodes) {
-    if (const std::string why = node.id == self() ? "" : obstacle_of(node.id); !why.empty()) {
-      asked.findings[node.id] = TrialFinding{node.id, TrialFault::not_tried, {}, {}, why};
+    if (!can_ask(node.id)) {
+      asked.findings[node.id] = TrialFinding{node.id, TrialFault::not_tried, {}, {}, "it is not in the cluster"};
     } else {
       asked.awaited.insert(node.id);
     }

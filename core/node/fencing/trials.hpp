@@ -58,7 +58,7 @@ class DeviceTester : public Component {
   /// The members whose machines are certainly up, including this one.
   [[nodiscard]] std::set<NodeId> alive_nodes() const;
   /// Why the member cannot be asked to run the test; empty if it can.
-  [[nodiscard]] std::string obstacle_of(NodeId node) const;
+  [[nodiscard]] bool can_ask(NodeId node) const;
   void begin(NodeId origin, std::uint64_t request, const FenceDevice& device);
   /// Both overloads return whether the device test has ended.
   bool advance(Trial& trial);

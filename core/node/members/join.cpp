@@ -93,7 +93,8 @@ std::optional<VersionRefusal> JoinProtocol::apply(StateWriter& writer, const Str
   shutdown_.peer_returned();  // in a new ring of the same two nodes, no view has reported a return
   std::optional<VersionRefusal> refusal;
   for (const auto& [id, greeting] : hellos_) {
-    if (id != self()) refusal = too_old_to_join(state_, config_.entry(), name_of(id), greeting.hello.minor);
+    if (id == self()) continue;
+    refusal = too_old_to_join(step_.identity().features, state_, config_.entry(), name_of(id), greeting.hello.minor);
   }
   const NodeId donor = choose_donor();
   donor == self() ? become_donor(writer, refusal.has_value()) : become_joiner(writer, donor);
@@ -101,13 +102,11 @@ std::optional<VersionRefusal> JoinProtocol::apply(StateWriter& writer, const Str
 }
 
 /// The higher chain, then the incarnation that joined earlier, then the lower node id. An empty solo epoch does not
-/// make a chain higher than one with further commits, except beside version 0.1.0: both must choose alike.
+/// make a chain higher than one with further commits.
 NodeId JoinProtocol::choose_donor() const {
-  if (minor_knows(common_level(), Feature::empty_epoch_yields)) {
-    for (const auto& [id, one] : hellos_) {
-      for (const auto& [other_id, other] : hellos_) {
-        if (overtakes_empty_epoch(one.hello, other.hello)) return id;
-      }
+  for (const auto& [id, one] : hellos_) {
+    for (const auto& [other_id, other] : hellos_) {
+      if (overtakes_empty_epoch(one.hello, other.hello)) return id;
     }
   }
   const auto rank = [](const auto& item) {
@@ -129,7 +128,7 @@ void JoinProtocol::become_joiner(StateWriter& writer, NodeId donor) {
   reporter_.keep_own_failures();
   turns_.forget_favoured();
   step_.log(Level::info, fmt::format("joining: receiving the cluster state from {}", name_of(donor)));
-  snapshots_.expect(donor, common_level());
+  snapshots_.expect(donor);
   // The donor's boot may have run things while this node was away, so E7 does not hold for it.
   const Incarnation& incarnation = hellos_.at(donor).incarnation;
   const NodeState& node = state_.node(donor);

@@ -44,9 +44,8 @@ void SnapshotTransfer::send(StateWriter& writer, NodeId joiner, const Hello& hel
   }
 }
 
-void SnapshotTransfer::expect(NodeId donor, std::uint16_t level) {
+void SnapshotTransfer::expect(NodeId donor) {
   donor_ = donor;
-  level_ = level;
   channel_.enter(StreamPhase::receiving_snapshot);
 }
 
@@ -90,7 +89,7 @@ bool SnapshotTransfer::install(StateWriter& writer, const Bytes& bytes) {
   for (const ObjectId& resource : failed_stops_on(snapshot->state, self())) {
     if (!config_.is_usable() || !state_.resources.contains(resource)) failed_stops_.set(resource, true);
   }
-  writer.install_snapshot(std::move(snapshot->state), level_);
+  writer.install_snapshot(std::move(snapshot->state));
   config_.adopted(records);
   writes_.enqueue_committed(std::move(records));
   channel_.enter(StreamPhase::agreed);

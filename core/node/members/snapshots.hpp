@@ -18,8 +18,7 @@ class SnapshotTransfer : public Component {
 
   /// Sends the snapshot, or refuses the joiner if its configuration has forked from this node's.
   void send(StateWriter& writer, NodeId joiner, const Hello& hello);
-  /// `level`: see ClusterState; an older donor does not send it.
-  void expect(NodeId donor, std::uint16_t level);
+  void expect(NodeId donor);
   [[nodiscard]] bool is_from_donor(const StreamMessage& message) const;
   /// Buffers a message that follows the snapshot's position in the stream. No such message may be dropped.
   void hold_back(const StreamMessage& message);
@@ -42,7 +41,6 @@ class SnapshotTransfer : public Component {
   std::uint64_t sent_ = 0;  ///< the number of this process's last snapshot
   // The state of the expected snapshot.
   NodeId donor_;
-  std::uint16_t level_ = 0;
   Bytes received_;  ///< the chunks so far, without a gap
   std::vector<StreamMessage> held_back_;
 };

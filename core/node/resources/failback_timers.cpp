@@ -17,7 +17,7 @@ constexpr Duration failback_resend = 5s;  ///< in case the message is lost
 void FailbackTimers::follow_plan() {
   const std::map<ObjectId, Timer> before = std::exchange(timers_, {});
   const ClusterConfig& config = config_.effective();
-  if (acting_coordinator(state_) != self() || !feature_info(Feature::failback_delay).used_by(config)) return;
+  if (acting_coordinator(state_) != self() || !has_failback_delays(config)) return;
   for (const auto& [id, placed] : planner_.plan().placement) {
     if (placed.why.reason != Reason::failback_delay) continue;
     const NodeId target = placed.node == self() ? *config_.peer() : self();

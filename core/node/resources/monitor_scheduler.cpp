@@ -98,7 +98,6 @@ bool MonitorScheduler::would_be_second_copy(const Primitive& primitive) const {
   const auto other = config_.peer();
   const ResourceOnNode* there = other ? state_.find(primitive.id, *other) : nullptr;
   return there != nullptr && there->activity == Activity::running && !state_.resources.at(primitive.id).cloned &&
-         state_.allows(Feature::refined_results) &&
          !is_left_alone(config_.effective(), config_.options(), primitive.id, self()) &&
          !node_options(*config_.effective().node(*other)).maintenance;
 }

@@ -32,7 +32,7 @@ void MoveLog::poll() {
   const NodeState& peer = state_.node(*other);
   if (peer.incarnation.boot != peer_boot_ && std::exchange(peer_boot_, peer.incarnation.boot) != BootId{})
     node_ended(*other, {MoveCause::reboot, name_of(*other) + " rebooted without leaving the cluster first"});
-  if (peer_is_told_ || peer.membership != Membership::joined || !state_.allows(Feature::move_records)) return;
+  if (peer_is_told_ || peer.membership != Membership::joined) return;
   peer_is_told_ = true;
   for (const MoveRecord* move : events_.moves()) heartbeat_.report_move(*move);
 }
@@ -41,7 +41,6 @@ void MoveLog::explain(Order& order, const Plan& plan) const {
   const PlacementDecision* decision = destination_in(plan, order.resource);
   const bool arrives = is_arrival(order.resource, order.action);
   if (decision == nullptr || !decision->node || (!arrives && !is_departure(order.action))) return;
-  if (!state_.allows(Feature::move_records) && state_.joined().size() > 1) return;
   const ClusterConfig& config = config_.committed();
   const std::vector<ObjectId> members = with_its_group(config, order.resource);
   if (const auto next = std::ranges::find(members, order.resource); arrives && next != members.end()) {

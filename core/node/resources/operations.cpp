@@ -129,8 +129,7 @@ void OperationRunner::poll() {
       result.soon_after_start = result.action == Action::monitor && retries_.is_soon_after_start(result.resource);
       // A process that has exited is restarted by the rules for crashes.
       result.never_answered = result.soon_after_start && retries_.has_never_answered(result.resource) &&
-                              !exited_with(result.outcome, static_cast<int>(OcfExit::not_running)) &&
-                              state_.allows(Feature::service_reports);
+                              !exited_with(result.outcome, static_cast<int>(OcfExit::not_running));
       channel_.send(result);
     }
   }

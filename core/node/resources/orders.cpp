@@ -59,8 +59,7 @@ const char* OrderDispatcher::obstacle_to_start(const Order& order) {
   }
   // The coordinator did not know yet that the node is leaving. Nothing may start there after the clean leave.
   if (state_.node(target).leaving) return "the node is leaving";
-  if (state_.allows(Feature::unclone_refuses_starts) &&
-      policy::is_being_uncloned(state_, config_.committed(), order.resource)) {
+  if (policy::is_being_uncloned(state_, config_.committed(), order.resource)) {
     return "its clone is being removed";
   }
   const bool deleted = policy::is_being_deleted(state_, *config_.committed().primitive(order.resource));

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <variant>
 #include <vector>
@@ -25,7 +26,9 @@ struct NodeIdentity {
   std::string cluster_name;
   std::vector<Node> nodes;  ///< corosync's node list: becomes the first configuration of a new cluster
   std::string version;
-  std::uint16_t minor = stream_minor;  ///< the simulator lowers it, for a node that behaves like an earlier release
+  // Tests change these two, for a node that behaves like another version.
+  std::uint16_t minor = stream_minor;
+  std::span<const FeatureInfo> features = feature_table();
 };
 
 // ---- events ---------------------------------------------------------------------------------------------------------

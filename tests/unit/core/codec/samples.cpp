@@ -117,7 +117,7 @@ ConfigEntry sample_entry() {
 
 ClusterState sample_state() {
   ClusterState out;
-  out.level = 2;  // so that the vectors keep the bytes of the earlier releases
+  out.level = 5;  // so that the vectors outlast a new minor
   out.stream_epoch = 5;
   out.join_counter = 2;
   out.solo = true;

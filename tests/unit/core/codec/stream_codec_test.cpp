@@ -36,6 +36,19 @@ Bytes tick_with(std::size_t offset, std::uint8_t value) {
   return with_checksum(bytes);
 }
 
+std::vector<Bytes> released_messages(const std::string& name) {
+  std::ifstream file{DUET_VECTORS + name};
+  std::vector<Bytes> messages;
+  for (std::string line; std::getline(file, line);) {
+    if (line.starts_with('#')) continue;
+    Bytes& bytes = messages.emplace_back();
+    for (std::size_t i = line.find(' ') + 1; i < line.size(); i += 2) {
+      bytes.push_back(static_cast<std::uint8_t>(std::stoul(line.substr(i, 2), nullptr, 16)));
+    }
+  }
+  return messages;
+}
+
 }  // namespace
 
 TEST_CASE("stream codec: every message comes back as it was sent", "[codec]") {
@@ -80,42 +93,27 @@ TEST_CASE("stream codec: the bytes are those of the vectors", "[codec]") {
     check_vector("stream.hex", name, round_trip(message, decode_stream));
 }
 
-TEST_CASE("stream codec: the messages of each release are understood, and have the same bodies", "[codec][S17]") {
+TEST_CASE("stream codec: the messages of 0.5.0 are understood, and have the same bodies", "[codec][S17]") {
   constexpr std::size_t header_digits = 160;
-  const auto release = GENERATE(table<std::string, std::size_t>({{"/stream-first-release.hex", 19},
-                                                                 {"/stream-minor-2.hex", 23},
-                                                                 {"/stream-minor-3.hex", 24},
-                                                                 {"/stream-minor-4.hex", 24},
-                                                                 {"/stream-minor-5.hex", 24}}));
-  std::ifstream file{DUET_VECTORS + std::get<0>(release)};
-  std::size_t messages = 0;
-  for (std::string line; std::getline(file, line);) {
-    if (line.starts_with('#')) continue;
-    const std::string hex = line.substr(line.find(' ') + 1);
-    Bytes bytes;
-    for (std::size_t i = 0; i < hex.size(); i += 2) {
-      bytes.push_back(static_cast<std::uint8_t>(std::stoul(hex.substr(i, 2), nullptr, 16)));
-    }
+  const auto messages = released_messages("/stream-minor-5.hex");
+  CHECK(messages.size() == 24);
+  for (const Bytes& bytes : messages) {
     const auto message = decode_stream(bytes);
     REQUIRE(message);
-    CHECK(to_hex(encode(*message)).substr(header_digits) == hex.substr(header_digits));
-    ++messages;
+    CHECK(to_hex(encode(*message)).substr(header_digits) == to_hex(bytes).substr(header_digits));
   }
-  CHECK(messages == std::get<1>(release));
 }
 
-TEST_CASE("stream codec: the digests that the releases compare are unchanged", "[codec][S17]") {
-  ClusterState state = sample_state();
-  state.set_level(5);
-  CHECK(state.digest() == 0xdcdec4487de77fe7U);
-  state.set_level(4);
-  CHECK(state.digest() == 0xdcdec4487de77fe7U);
-  state.set_level(3);
-  CHECK(state.digest() == 0xdcdec4487de77fe7U);
-  state.set_level(2);
-  CHECK(state.digest() == 0xdcdec4487de77fe7U);
-  state.set_level(1);
-  CHECK(state.digest() == 0x9de8933b360790b8U);
+TEST_CASE("stream codec: the hello of a release below the floor is understood, so that it can be refused",
+          "[codec][S17]") {
+  const std::uint16_t minor = GENERATE(as<std::uint16_t>{}, 1, 2, 3, 4);
+  const auto message = decode_stream(released_messages("/hellos-below-the-floor.hex").at(minor - 1U));
+  REQUIRE(message);
+  CHECK(std::holds_alternative<Hello>(message->body));
+}
+
+TEST_CASE("stream codec: the digest that 0.5.0 compares is unchanged", "[codec][S17]") {
+  CHECK(sample_state().digest() == 0xdcdec4487de77fe7U);
 }
 
 TEST_CASE("stream codec: an unknown major version is refused with its number, an unknown minor one accepted",

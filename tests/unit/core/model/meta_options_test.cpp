@@ -9,7 +9,7 @@
 
 namespace duet {
 
-TEST_CASE("meta options: each row is unique, validates its values and selects its feature", "[model]") {
+TEST_CASE("meta options: each row is unique, and validates its values", "[model]") {
   for (const MetaOption& option : meta_options()) {
     CAPTURE(option.info.name);
     CHECK(meta_option(option.info.name) == &option);
@@ -17,9 +17,7 @@ TEST_CASE("meta options: each row is unique, validates its values and selects it
     if (option.scope == MetaScope::clone) continue;
     ClusterConfig config;
     config.primitives.push_back({"ip", {"ocf", "heartbeat", "IPaddr2"}, {}, {}, {}});
-    if (option.feature) CHECK_FALSE(feature_info(*option.feature).used_by(config));
     config.primitives.back().meta.emplace(option.info.name, "?");
-    if (option.feature) CHECK(feature_info(*option.feature).used_by(config));
     CHECK(std::ranges::any_of(review_options(config), &Finding::is_error) == (option.info.name != "check-text"));
   }
 }

@@ -7,11 +7,10 @@
 
 namespace duet::test {
 
-TEST_CASE("move: what is tied and runs takes part until a failure, unless the peer is older", "[model][S16]") {
+TEST_CASE("move: what is tied and runs takes part until a failure", "[model]") {
   ClusterConfig config = valid_config();
   config.colocations = {{"c", "A", "G", Score::infinity()}};
   ClusterState state;
-  state.set_level(GENERATE(std::uint16_t{2}, stream_minor));
   for (const char* id : {"A", "B", "D"}) state.resources[id].on[NodeId{1}].activity = Activity::running;
   const auto moving = [&] {
     std::string ids;
@@ -19,9 +18,9 @@ TEST_CASE("move: what is tied and runs takes part until a failure, unless the pe
     return ids;
   };
   begin_move(config, state, "A", NodeId{4});
-  CHECK(moving() == (state.level == 2 ? "A" : "AB"));
+  CHECK(moving() == "AB");
   give_up_move(config, state, "B", NodeId{4});
-  CHECK(moving() == (state.level == 2 ? "A" : ""));
+  CHECK(moving().empty());
 }
 
 }  // namespace duet::test

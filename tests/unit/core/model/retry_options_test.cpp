@@ -2,7 +2,6 @@
 // Which resources are configured for retries.
 #include "core/model/retry_options.hpp"
 
-#include "core/model/features.hpp"
 #include "core/model/option_review.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/model/valid.hpp"
@@ -20,10 +19,8 @@ TEST_CASE("retry options: addresses, routes and web servers by default, and othe
                                                                       {"ocf:heartbeat:Dummy", false}}));
   resource.agent = AgentRef::parse(agent).value();
   CHECK(wants_retries(config, resource) == by_default);
-  CHECK_FALSE(feature_info(Feature::retry_settings).used_by(config));
   config.resource_defaults[retry_name] = by_default ? "false" : "true";
   CHECK(wants_retries(config, resource) != by_default);
-  CHECK(feature_info(Feature::retry_settings).used_by(config));
 }
 
 TEST_CASE("retry options: explicit settings keep their meaning, and the review says so", "[model]") {

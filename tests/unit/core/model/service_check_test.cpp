@@ -2,7 +2,6 @@
 // The settings of a service check, their review, and the checker's lines.
 #include "core/model/service_check.hpp"
 
-#include "core/model/features.hpp"
 #include "core/model/option_review.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/model/valid.hpp"
@@ -39,9 +38,9 @@ TEST_CASE("service check: a bad value is refused, and a setting without effect i
     for (const Finding& one : review_options(config)) said += (one.is_error() ? "error " : "") + one.text;
     return said;
   };
-  CHECK_FALSE(feature_info(Feature::service_checks).used_by(config));
+  CHECK_FALSE(has_service_checks(config));
   CHECK(review("check-failures", "1").empty());
-  CHECK(feature_info(Feature::service_checks).used_by(config));
+  CHECK(has_service_checks(config));
   CHECK(review("check-failures", "0") == "error A: '0' is not a value of check-failures");
   CHECK(review("check-timeout", "0s").starts_with("error"));
   CHECK(review("check-status", "300-200").starts_with("error"));
@@ -51,7 +50,6 @@ TEST_CASE("service check: a bad value is refused, and a setting without effect i
   CHECK(review("check-script", "alive").ends_with("remove its check-url"));
   resource.meta.erase("check-url");
   CHECK(review_options(config).empty());
-  CHECK(feature_info(Feature::check_scripts).used_by(config));
   monitor.enabled = false;
   CHECK_THAT(review("check-text", "x"), Catch::Contains("no recurring monitor"));
   config.groups.front().meta["check-url"] = "http://a";

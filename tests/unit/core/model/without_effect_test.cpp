@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// What is stored for the sake of scripts, and which of it the first release would refuse.
+// What is stored for the sake of scripts.
 #include "core/model/without_effect.hpp"
 
 #include <algorithm>
 
 #include "core/model/clone.hpp"
-#include "core/model/features.hpp"
 #include "core/model/option_review.hpp"
 #include "tests/catch.hpp"
 
@@ -28,7 +27,7 @@ bool is_committable(const ClusterConfig& config) {
 
 }  // namespace
 
-TEST_CASE("without effect: each kind is valid, has a warning, and needs both nodes upgraded", "[model]") {
+TEST_CASE("without effect: each kind is valid, and has a warning", "[model]") {
   using Change = void (*)(ClusterConfig&);
   const Change change = GENERATE(
       as<Change>{}, [](ClusterConfig& c) { c.properties["batch-limit"] = "30"; },
@@ -45,19 +44,9 @@ TEST_CASE("without effect: each kind is valid, has a warning, and needs both nod
         c.orders.push_back({"o", "a", "g"});
       });
   ClusterConfig config = group_and_device();
-  REQUIRE(feature_barring_join(config, 1) == nullptr);
   change(config);
   CHECK(is_committable(config));
   CHECK(review_options(config).size() == 1);
-  CHECK_FALSE(feature_barring_join(config, 1) == nullptr);
-}
-
-TEST_CASE("without effect: what the first release accepted in a group does not shut it out", "[model]") {
-  ClusterConfig config = group_and_device();
-  config.colocations.push_back({"c", "b", "a", Score::infinity()});
-  config.orders.push_back({"o", "a", "b"});
-  config.orders.push_back({.id = "p", .first = "a", .then = "g", .kind = OrderKind::serialize});
-  CHECK(feature_barring_join(config, 1) == nullptr);
 }
 
 TEST_CASE("without effect: what contradicts a group or asks for a missing feature stays refused", "[model]") {

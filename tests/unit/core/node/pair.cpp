@@ -34,6 +34,7 @@ void Pair::restart(NodeId id, const ExecWelcome& welcome) {
   PairNode& node = nodes_[id];
   NodeIdentity identity{id, id == n1 ? "server1" : "server4", "test", {{n1, "server1", {}}, {n4, "server4", {}}}, "1"};
   identity.minor = node.minor;
+  identity.features = node.features;
   node.core = std::make_unique<NodeCore>(identity, node.disk);
   if (const auto handover = std::exchange(inherited_, std::nullopt)) node.core->inherit(*handover);
   node.stopped.reset();

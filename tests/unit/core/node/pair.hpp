@@ -24,7 +24,8 @@ struct PairNode {
   std::unique_ptr<NodeCore> core;
   std::string boot;
   std::uint32_t starts = 0;
-  std::uint16_t minor = stream_minor;  ///< of its next duetd
+  std::uint16_t minor = stream_minor;                       ///< of its next duetd
+  std::span<const FeatureInfo> features = feature_table();  ///< likewise
   bool up = false;
   StoreImage disk;  ///< what a restart finds
   std::vector<StoreRecord> written;

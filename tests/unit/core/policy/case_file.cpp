@@ -68,8 +68,6 @@ class Reader {
       place(words);
     } else if (verb == "check") {
       check(words.at(1), result_.state.nodes[node(words.at(2)).id].fitness, words.at(3));
-    } else if (verb == "older") {
-      result_.state.level = 4;
     } else if (verb == "last") {
       result_.state.resources[words.at(1)].last_node = node(words.at(2)).id;
     } else if (verb == "preferred") {

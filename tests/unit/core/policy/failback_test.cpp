@@ -11,7 +11,6 @@ TEST_CASE("failback: only the return to a preferred node waits", "[policy]") {
   };
   CHECK(waits(""));
   CHECK(waits("primitive B\ngroup G B A\non B server4 running"));
-  CHECK_FALSE(waits("older"));
   CHECK_FALSE(waits("node server4 standby=on"));
   CHECK_FALSE(waits("preferred A server1"));
   CHECK_FALSE(waits("location cli-prefer-A A server1 INFINITY"));

@@ -149,24 +149,6 @@ TEST_CASE("results: what says nothing changes nothing", "[policy]") {
   CHECK(state == before);
 }
 
-TEST_CASE("results: the rules of the first release are kept for a node that runs beside it", "[policy][S17]") {
-  ClusterConfig config = config_with();
-  const auto effect = [&](Action action, std::int32_t code, OpStatus status = OpStatus::done) {
-    OpOutcome outcome;
-    outcome.exit_code = code;
-    outcome.status = status;
-    const Duration interval = action == Action::monitor ? Duration{10s} : Duration{0};
-    return classify(config, config.primitives[0], action, interval, outcome, {.idle = true, .refined_results = false});
-  };
-  CHECK_FALSE(effect(Action::monitor, 3).applies);
-  CHECK_FALSE(effect(Action::monitor, 0, OpStatus::not_supported).applies);
-  CHECK_FALSE(effect(Action::probe, 5).unavailable);
-  CHECK(effect(Action::monitor, 7).failure);
-  CHECK(effect(Action::stop, 5, OpStatus::not_installed).stop_failed);
-  config.operation_defaults["on-fail"] = "ignore";
-  CHECK(effect(Action::monitor, 5).activity == Activity::failed);
-}
-
 TEST_CASE("results: degraded is a success that is shown", "[policy]") {
   CHECK(effect_of(config_with(), Action::monitor, 190).degraded);
   CHECK(effect_of(config_with(), Action::probe, 191).degraded);

@@ -36,7 +36,6 @@ TEST_CASE("followed instances: a move that nothing forces waits for the instance
     CAPTURE(score, wish, late);
     const std::string text = proxied(score, "passed", late) + wish;
     CHECK_FALSE(address_moves(text));
-    CHECK(address_moves(text + "older"));
     CHECK(address_moves(text + "node server1 standby=on"));
   }
   CHECK(address_moves(proxied(score, "passed", "passed") + wish));
@@ -58,7 +57,7 @@ TEST_CASE("followed instances: an address leaves a mute instance only for one th
       "primitive D\nclone R D promotable=true\non D server1 running promoted\non D server4 running\n"
       "node server1 master-D=9\nnode server4 master-D=5\n";
   for (const std::string& stronger : std::vector<std::string>{
-           "older", "location l VIP server4 -INFINITY", "property maintenance-mode=true", "state server4 present",
+           "location l VIP server4 -INFINITY", "property maintenance-mode=true", "state server4 present",
            "primitive X\non X server1 running\ncolocation x VIP with X INFINITY",
            role + "colocation r VIP with R 5 with-role=Promoted",
            role + "colocation r R with VIP INFINITY role=Promoted"}) {

@@ -27,7 +27,7 @@ TEST_CASE("start retry: only for a service that runs nowhere, and that may start
   CHECK(retried_failures("P", "state server4 absent evidence=fenced") == 1);
   CHECK(retried_failures("P", "on P server1 stopped hard-ban fail=start:0:INFINITY:6\nfatal P") == 1);
   for (const char* obstacle :
-       {"older", "on P server4 running", "clone C P\non P server4 running", "on P server4 stopped",
+       {"on P server4 running", "clone C P\non P server4 running", "on P server4 stopped",
         "on P server4 unknown may-run\nstate server4 absent unclean",
         "on P server4 stopped fail=start:0:INFINITY:1:timed_out", "on P server4 failed stop-failed",
         "on P server1 stopped caused-fencing", "on P server1 stopped needs-stop", "node server1 standby=on",

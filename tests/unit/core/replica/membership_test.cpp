@@ -366,12 +366,9 @@ TEST_CASE("membership: what was under maintenance is probed when that ends", "[r
 TEST_CASE("membership: a monitor's failure has no node fenced when the maintenance ends", "[replica][S4]") {
   Bench bench;
   const OnFail rule = GENERATE(OnFail::fence, OnFail::restart);
-  const bool beside_older_peer = GENERATE(false, true);
   bench.config.primitives[0].operations = {{"monitor", 10s, {}, rule, true, 0s, {}}};
   ClusterConfig resting = bench.config;
   resting.primitives[0].meta["is-managed"] = "false";
-  if (beside_older_peer)
-    bench.state.set_level(static_cast<std::uint16_t>(feature_info(Feature::healing).first_minor - 1));
   const bool stop_has_failed = GENERATE(false, true);
   FailureRecord not_configured{Action::monitor, 10s, 1, {}};
   not_configured.last.exit_code = 6;
@@ -381,7 +378,7 @@ TEST_CASE("membership: a monitor's failure has no node fenced when the maintenan
   look_after_maintenance(bench.state, bench.config, resting);
   CHECK_FALSE(bench.vip(n1).failures.empty());
   look_after_maintenance(bench.state, resting, bench.config);
-  const bool is_forgotten = rule == OnFail::fence && !beside_older_peer && !stop_has_failed;
+  const bool is_forgotten = rule == OnFail::fence && !stop_has_failed;
   CHECK(bench.vip(n1).failures.empty() == is_forgotten);
   CHECK(bench.state.resources["VIP"].fatal != is_forgotten);
 }

@@ -30,7 +30,6 @@ OpResult result_on(Joined& pair, Action action, OpStatus status, std::int32_t ex
 /// R serves on n4, and n1 is probed.
 struct ProbedBesideService : Joined {
   ProbedBesideService() {
-    state.level = stream_minor;
     on(n4).activity = Activity::running;
     on(n4).may_run = MayRun{BootId{"b4"}, {1, 1, n1}};
     resource().last_node = n4;
@@ -119,9 +118,6 @@ TEST_CASE_METHOD(ProbedBesideService, "operation result: when a probe is not rep
   }
   SECTION("the node leaves") {
     state.nodes[n1].leaving = true;
-  }
-  SECTION("an older node applies the same result") {
-    state.level = 3;
   }
   CHECK(probe(OpStatus::timed_out) == Activity::failed);
 }

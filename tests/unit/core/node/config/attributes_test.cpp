@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The attributes that agents write: when a write is answered, and how it reaches the other node.
 #include "core/model/node_attributes.hpp"
-#include "core/node/services/older_peer.hpp"
 #include "tests/unit/core/node/database.hpp"
 
 namespace duet::test {
@@ -183,20 +182,6 @@ TEST_CASE("attributes: deleted ones make room, but only once both disks have the
   CHECK(pair.state(n1).attributes == pair.state(n4).attributes);
   CHECK(pair.node(n1).disk.attributes.size() == pair.state(n1).attributes.size());
   CHECK((pair.state(n1).attributes.size() < 520) == peer_stores);
-}
-
-TEST_CASE("attributes: beside version 0.2.0 a health strategy can only stay or go", "[node][S17]") {
-  ClusterState state;
-  state.set_level(2);
-  const auto with = [](const char* strategy) {
-    ClusterConfig config;
-    config.properties["node-health-strategy"] = strategy;
-    return config;
-  };
-  CHECK(node::too_new_to_commit(state, with("none"), {}, with("custom")));
-  CHECK(node::too_new_to_commit(state, with("only-green"), {}, with("custom")));
-  CHECK_FALSE(node::too_new_to_commit(state, with("custom"), {}, with("custom")));
-  CHECK_FALSE(node::too_new_to_commit(state, with("custom"), {}, with("none")));
 }
 
 TEST_CASE("attributes: a change is the cause of the operations that follow from it", "[node]") {

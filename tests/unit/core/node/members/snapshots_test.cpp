@@ -16,7 +16,7 @@ TEST_CASE("snapshots: the held messages follow a good snapshot, and a corrupt on
   const bool corrupt = GENERATE(false, true);
   if (corrupt) chunk.data.back() ^= 1U;
   Rig joiner;
-  joiner.members.snapshots.expect(n4, stream_minor);
+  joiner.members.snapshots.expect(n4);
   joiner.members.snapshots.hold_back({n4, {}, 1, 0, 0, Tick{}});
   CHECK(joiner.members.snapshots.apply(joiner.writer, chunk).size() == (corrupt ? 0U : 1U));
   CHECK(joiner.services.step.is_stopped() == corrupt);

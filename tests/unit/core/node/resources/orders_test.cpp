@@ -35,7 +35,7 @@ TEST_CASE("orders: a start that the loss of quorum has overtaken is rejected, if
   CHECK(rig.resources.orders.apply(rig.writer, message, std::get<Order>(message.body)) == (quorate || !alone));
 }
 
-TEST_CASE("orders: a start that the removal of its clone has overtaken is rejected, if both nodes do so", "[node]") {
+TEST_CASE("orders: a start that the removal of its clone has overtaken is rejected", "[node]") {
   Rig rig;
   const ConfigEntry without_clone = rig.services.config.entry();
   rig.commit([](ClusterConfig& edited) { edited.clones.push_back({"R-clone", "R", {}}); });
@@ -43,8 +43,7 @@ TEST_CASE("orders: a start that the removal of its clone has overtaken is reject
   rig.resources.orders.poll();
   const StreamMessage message = rig.commands<Multicast>().at(0).message;
   rig.writer.prepare({without_clone, n4, 1, {}});
-  rig.state.level = GENERATE(as<std::uint16_t>{}, 2, 3);
-  CHECK(rig.resources.orders.apply(rig.writer, message, std::get<Order>(message.body)) == (rig.state.level == 2));
+  CHECK_FALSE(rig.resources.orders.apply(rig.writer, message, std::get<Order>(message.body)));
 }
 
 }  // namespace duet::test

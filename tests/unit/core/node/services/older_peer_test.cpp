@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A peer below the floor is refused without harm.
+// A peer below the floor is refused without harm, and a new setting needs both nodes.
 #include "core/node/services/older_peer.hpp"
 
 #include "tests/unit/core/node/pair.hpp"
@@ -10,10 +10,18 @@ namespace {
 
 constexpr Duration beyond_all_waits = 6min;
 
+/// The next version, in which stonith-timeout is new.
+constexpr std::uint16_t next_minor = stream_minor + 1;
+constexpr auto next_features =
+    std::to_array<FeatureInfo>({{"the new timeout", next_minor, [](const ClusterConfig& config) {
+                                   return config.properties.contains("stonith-timeout");
+                                 }}});
+
 struct MixedPair : Serving {
   /// The node's duetd is replaced, as by an upgrade.
   void install(NodeId id, std::uint16_t minor) {
     node(id).minor = minor;
+    node(id).features = minor == next_minor ? next_features : feature_table();
     lose(id, LeaveReason::process_down);
     restart(id);
     meet();
@@ -80,6 +88,30 @@ TEST_CASE_METHOD(MixedPair, "floor: evidence against a refused peer ends with it
   meet();
   advance(beyond_all_waits, 500ms);
   CHECK(runs_on("haproxy") == active);
+}
+
+TEST_CASE_METHOD(MixedPair, "features: a new setting needs both nodes, and then bars an older one", "[node][S17]") {
+  install(active, next_minor);
+  REQUIRE(are_joined());
+  CHECK(state(other).level == stream_minor);
+  CHECK(edit(active, timeout_edit("70s")).error.value_or(Error{}).what ==
+        "the other node cannot handle the new timeout");
+  install(other, next_minor);
+  REQUIRE_FALSE(edit(active, timeout_edit("70s")).error);
+  install(other, stream_minor);
+  CHECK(state(active).joined() == std::vector{active});
+  CHECK(warns(active, "cannot join: the configuration has the new timeout"));
+  CHECK(runs_on("haproxy") == active);
+}
+
+TEST_CASE("features: the join gate sees a prepared entry, and what a trial falls back to", "[node][S17]") {
+  ClusterState state;
+  ConfigEntry committed;
+  CHECK_FALSE(node::too_old_to_join(next_features, state, committed, "server4", stream_minor));
+  (GENERATE(false, true) ? state.prepared.emplace().entry.config : committed.unconfirmed.emplace().before)
+      .properties["stonith-timeout"] = "70s";
+  CHECK(node::too_old_to_join(next_features, state, committed, "server4", stream_minor));
+  CHECK_FALSE(node::too_old_to_join(next_features, state, committed, "server4", next_minor));
 }
 
 }  // namespace duet::test
