@@ -10,12 +10,16 @@
 
 #include "cli/formats/config_text.hpp"
 #include "cli/render/history_json.hpp"
+#include "core/agentapi/kept_secrets.hpp"
+#include "core/base/digest.hpp"
 #include "core/codec/event_codec.hpp"
 #include "core/codec/handover_codec.hpp"
+#include "daemon/admind/memory.hpp"
 #include "daemon/alertd/saved_state.hpp"
 #include "daemon/duetd/run_record.hpp"
 #include "daemon/duetd/stored_view.hpp"
 #include "daemon/execd/rollout/file_steps.hpp"
+#include "platform/process/replaced_files.hpp"
 #include "platform/store/event_file.hpp"
 #include "platform/store/store_image.hpp"
 #include "status/event_json.hpp"
@@ -288,6 +292,62 @@ TEST_CASE("releases: a file that was still on trial is put back", "[releases]") 
     RolloutCopy node{release, "rollout-trying"};  // the same record has this name during the trial
     REQUIRE(node.steps.restore_untried());
     CHECK(content(node.target) == "old\n\nlines\n");
+  }
+}
+
+TEST_CASE("releases: a replaced file is listed with its successor", "[releases]") {
+  for (const fs::path& release : releases_from("0.5.0")) {
+    CAPTURE(release);
+    const auto files = list_replaced_files(release).value();
+    REQUIRE(files.size() == 1);
+    CHECK(files[0].name == "haproxy.cfg");
+    CHECK(files[0].number == 1);
+    CHECK(files[0].successor == to_hex(sha256(as_bytes(content(files[0].path) + "# rolled out\n"))).substr(0, 12));
+  }
+}
+
+TEST_CASE("releases: the state of duet-admind has its nodes and the outcomes of its jobs", "[releases]") {
+  for (const fs::path& release : releases_from("0.5.0")) {
+    CAPTURE(release);
+    const TemporaryDirectory directory;
+    install(release / "admind-state", directory.path());
+    fs::rename(directory.file("admind-state"), directory.file("state"));
+    const auto memory = admind::Memory::open(directory.path()).value();
+    CHECK(memory->find("server1"));
+    const std::vector<KeptJob> jobs = memory->state().jobs;
+    for (const auto kind : {PlannedJob::Kind::crash_test, PlannedJob::Kind::rollout}) {
+      CHECK(std::ranges::any_of(jobs, [&](const KeptJob& kept) {
+        return kept.job.kind == kind && kept.job.state == PlannedJob::State::succeeded;
+      }));
+    }
+    REQUIRE(memory->update([](AdmindState&) {}));
+    CHECK(to_hex(as_bytes(content(directory.file("state")))) == to_hex(as_bytes(content(release / "admind-state"))));
+  }
+}
+
+TEST_CASE("releases: the file of secrets has the value to which the store refers", "[releases]") {
+  for (const fs::path& release : releases_from("0.5.0")) {
+    CAPTURE(release);
+    const ClusterConfig config = stored_config(release);
+    Attributes options = std::ranges::find(config.alerts, "ops", &Alert::id)->options;
+    REQUIRE(is_secret_reference(options.at("secret")));
+    REQUIRE(reveal_secrets(options, content(release / "duet-secrets")));
+    CHECK(options.at("secret") == "example-key-of-the-fixtures");
+  }
+}
+
+TEST_CASE("releases: the set-up command of a backup asks for the same cluster", "[releases]") {
+  for (const fs::path& release : releases_from("0.5.0")) {
+    CAPTURE(release);
+    const std::string line = content(release / "setup.txt");
+    REQUIRE(line.starts_with("duet "));
+    cli::test::FakeDaemon daemon;
+    const auto done = cli::test::duet(daemon, line.substr(5, line.find('\n') - 5));
+    CAPTURE(done.err);
+    REQUIRE(done.code == 0);
+    const auto& wanted = std::get<SetUpCluster>(daemon.admind.requests.at(0));
+    CHECK(wanted.name == stored_config(release).name);
+    CHECK(wanted.nodes.size() == 2);
   }
 }
 

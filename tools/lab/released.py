@@ -27,9 +27,9 @@ class Release(NamedTuple):
         return [int(part) for part in self.version.split(".")] >= [int(part) for part in version.split(".")]
 
 
-# Each release has fixtures in tests/releases, and `tools/test release` upgrades from each.
+# Each release has fixtures in tests/releases.
 RELEASES = (Release("0.1.0", "350c4cc"), Release("0.2.0", "570b865"), Release("0.3.0", "93b4b43f"),
-            Release("0.4.0", "d1cf7993"))
+            Release("0.4.0", "d1cf7993"), Release("0.5.0", "1a8871f9"))
 # The releases whose programs still run in tests: the last one, and the one before it, which is refused.
 RUN = RELEASES[-2:]
 
