@@ -1,18 +1,26 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A rolling upgrade from the packages of each earlier release, with failovers while the pair is mixed."""
+"""A rolling upgrade from the packages of the last release, with failovers while the pair is mixed; and the refusal of
+the release before it."""
 
 import contextlib
 import itertools
 import json
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
 
+from harness.cluster import Failure
 from harness.roles import wait_promoted
 from harness.runner import PAUSE, expect
 from harness.watch import Watch
 from lab import debs, released
+from lab.settings import LabError
 
 COMMITS_KEPT = 100
+TOO_OLD, LAST = released.RUN
+FIX = f"upgrade to {LAST.version} first"
+STARTUP_WAIT = 15
+BEYOND_ALL_WAITS = 45  # longer than STARTUP_WAIT, and than the 30 s for which a duetd may be silent
 
 
 @contextlib.contextmanager
@@ -51,15 +59,14 @@ def _history(c, node):
     return {(commit["commit"], commit["hash"], commit["command"]) for commit in commits if commit["commit"] > 1}
 
 
-def _furnish(c, has_clones):
-    """Creates the group, a resource on the other node, a constraint, and a promotable clone if `has_clones`."""
+def _furnish(c):
+    """Creates the group, a resource on the other node, a constraint, and a promotable clone."""
     c.ready("server1")
     c.duet("server1", "resource defaults resource-stickiness=100")
     c.duet("server1", "resource create extra ocf:labtest:Puppet op monitor interval=1s --disabled")
     c.duet("server1", "constraint location extra prefers server4=500")
     c.duet("server1", "resource enable extra --wait=30")
-    if has_clones:
-        c.duet("server1", "resource create state ocf:heartbeat:Stateful promotable notify=true --wait=30")
+    c.duet("server1", "resource create state ocf:heartbeat:Stateful promotable notify=true --wait=30")
 
 
 def _changes(c):
@@ -80,6 +87,10 @@ def _version(c, node):
     return c.duet(node, "--version").stdout.split()[1]
 
 
+def _package(c):
+    return debs.make(c.build_dir).files["duet"]
+
+
 def _failures(c, node):
     return [(one["resource"], one["node"], one["action"]) for one in c.failed_actions(node)]
 
@@ -94,7 +105,7 @@ def _upgrade_unnoticed(c, node):
     config, earlier = _config(c, "server1")
     failures, histories = _failures(c, "server1"), {name: _history(c, name) for name in c.nodes}
     boots, fencings, served, changes = c.boots(), c.fencings(), c.unit_start("server1"), _changes(c)
-    package = debs.make(c.build_dir).files["duet"]
+    package = _package(c)
     with Watch(c) as watch, _committing(c, node) as acknowledged:
         _upgrade(c, node, package, acknowledged)
         seen = watch.stop(2)
@@ -113,7 +124,7 @@ def _upgrade_unnoticed(c, node):
         expect(len(due) > 5 and due <= kept, f"{name} has lost {due - kept}")
 
 
-def _fail_over(c, lost, promotable):
+def _fail_over(c, lost):
     """A power cut of the active node. The survivor fences it, serves and commits; the other rejoins and catches up."""
     survivor = c.other(lost)
     c.wait_served(lost)
@@ -125,8 +136,7 @@ def _fail_over(c, lost, promotable):
         seen = watch.stop(1)
     seen.check_exclusive()
     expect(seen.fenced(c.nodes[lost].spec.domain), f"{lost} was not fenced")
-    if promotable:
-        wait_promoted(c, "state-clone", survivor)
+    wait_promoted(c, "state-clone", survivor)
     c.wait(lambda: c.duet(survivor, f"node attribute {survivor} survived=yes", check=False).returncode == 0, 30,
            f"{survivor} commits")
     if not c.nodes[lost].is_on():
@@ -137,23 +147,6 @@ def _fail_over(c, lost, promotable):
     newest = [json.loads(c.duet(node, "history -n 1 --output-format=json").stdout)["commits"] for node in c.nodes]
     expect(newest[0][0]["hash"] == newest[1][0]["hash"], f"the nodes differ: {newest}")
     expect(c.boots()[survivor] == boot, f"{survivor} was fenced")
-
-
-def _newer_features_are_refused(c, has_clones):
-    """Beside a release before 0.4.0, which has an older stream minor."""
-    status = c.duet("server4", "status").stdout
-    expect("server1 runs an older version of duet" in status, status)
-    if not has_clones:
-        refused = c.duet("server4", "resource clone extra", check=False)
-        expect(refused.returncode != 0 and "upgrade" in refused.stderr, f"a clone beside the old node: {refused}")
-    for command in ("node rename server4 lb4", "node rename-corosync server4 lb4", "link update 0 server4=10.77.0.24"):
-        refused = c.duet("server4", f"cluster {command}", check=False)
-        expect(refused.returncode != 0 and "upgrade" in refused.stderr, f"{command} beside the old node: {refused}")
-    for command, name in (("node reboot server1", "node reboot"), ("node reboot server4", "node reboot"),
-                          ("rollout haproxy.cfg /etc/haproxy/haproxy.cfg", "rollout"),
-                          ("report /root/mixed.tar.gz", "a report of both nodes")):
-        said = c.duet("server4", command, check=False).stderr
-        expect("cannot handle" in said and name in said, f"{command} beside the old node: {said}")
 
 
 def _planned_work_succeeds(c):
@@ -176,35 +169,134 @@ def _planned_work_succeeds(c):
     expect(c.boots()["server4"] != boot and c.fencings() == fencings, "server4 has not rebooted, or was fenced")
 
 
-def _while_mixed(c, release, has_clones):
+def _while_mixed(c):
     """Tests the pair while only server4 is upgraded. server1 serves before and after."""
     expect(_version(c, "server1") != _version(c, "server4"), "the two releases report the same version")
     doctor = c.duet("server4", "doctor", check=False).stdout
     expect("install the newer version on both" in doctor, doctor)
-    if release.at_least("0.4.0"):
-        _planned_work_succeeds(c)
-    else:
-        _newer_features_are_refused(c, has_clones)
-    _fail_over(c, "server1", has_clones)
-    _fail_over(c, "server4", has_clones)
+    _planned_work_succeeds(c)
+    _fail_over(c, "server1")
+    _fail_over(c, "server4")
     expect(_version(c, "server1") != _version(c, "server4"), "the pair did not stay mixed")
 
 
-def _test_of(release):
-    def test(c):
-        """Each node is upgraded without an outage; in between, each version takes over from the other."""
-        has_clones = release.at_least("0.2.0")
-        c.fresh(packages=released.packages(release))
-        _furnish(c, has_clones)
-        c.pair()
-        _upgrade_unnoticed(c, "server4")
-        _while_mixed(c, release, has_clones)
-        _upgrade_unnoticed(c, "server1")
-        c.duet("server1", "resource clone extra --wait=30")
-        c.server1.crash()
-        c.wait_served("server4")
-    test.own_lab = True
-    return test
+def test_upgrade_from_the_last_release(c):
+    """Each node is upgraded without an outage; in between, each version takes over from the other."""
+    c.fresh(packages=released.packages(LAST))
+    _furnish(c)
+    c.pair()
+    _upgrade_unnoticed(c, "server4")
+    _while_mixed(c)
+    _upgrade_unnoticed(c, "server1")
+    c.duet("server1", "resource clone extra --wait=30")
+    c.server1.crash()
+    c.wait_served("server4")
 
 
-globals().update({f"test_upgrade_from_{release.version}": _test_of(release) for release in released.RELEASES})
+def _too_old_pair(c):
+    c.fresh(packages=released.packages(TOO_OLD))
+    _furnish(c)
+    c.pair()
+    c.duet("server1", f"property set startup-fence-wait={STARTUP_WAIT}s")
+    c.duet("server1", "cluster enable --all")
+    c.wait_settled()
+
+
+@contextlib.contextmanager
+def _unharmed(c):
+    """During the block, no request fails, haproxy is not restarted, and no node is fenced."""
+    before = c.boots(), c.fencings(), c.unit_start("server1")
+    with Watch(c) as watch:
+        yield
+        seen = watch.stop(1)
+    seen.check_exclusive()
+    failed = [request for request in seen.requests if request[2] != "ok"]
+    expect(not failed, f"failed requests: {failed[:5]}")
+    expect((c.boots(), c.fencings(), c.unit_start("server1")) == before, "a node was fenced, or haproxy restarted")
+
+
+def _install_last(c, node):
+    c.install(node, released.packages(LAST).files["duet"])
+    c.wait_online(60)
+
+
+def _expect_refused_package(c, node, reason):
+    before = _version(c, node), c.unit_start(node, "duetd")
+    try:
+        said = "it installs: " + c.install(node, _package(c))
+    except (Failure, LabError) as refusal:
+        said = str(refusal)
+    expect(reason in said and FIX in said, said)
+    expect((_version(c, node), c.unit_start(node, "duetd")) == before, "the refused package has changed something")
+    expect("install ok installed" in c.sh(node, "dpkg --status duet"), "the package is left half installed")
+
+
+def _expect_refused_join(c, new):
+    old = c.other(new)
+    for node in c.nodes:
+        c.wait(lambda node=node: FIX in c.text_status(node), 60, f"{node} names the way out", 0.5)
+    status = c.text_status(new)
+    expect(f"{old} runs an older version of duet ({TOO_OLD.version})" in status, status)
+    for words in ("doctor", "cluster sync"):
+        done = c.duet(new, words, check=False)
+        expect(done.returncode != 0 and FIX in done.stdout + done.stderr, f"{words}: {done}")
+    time.sleep(BEYOND_ALL_WAITS)  # nothing may happen
+
+
+def test_an_older_idle_node_is_refused(c):
+    """The packages refuse first. One that cannot learn the peer's version installs, and then the join is refused."""
+    _too_old_pair(c)
+    changes = _changes(c)
+    with _unharmed(c):
+        _expect_refused_package(c, "server1", f"this node runs the cluster with duet {TOO_OLD.version}")
+        _install_last(c, "server1")
+        _expect_refused_package(c, "server1", f"server4 runs an older version of duet ({TOO_OLD.version})")
+        hangs = '#!/bin/sh\n[ "$1" != status ] || exec sleep 600\nPATH=/usr/sbin:/usr/bin exec duet "$@"\n'
+        c.server1.write("/usr/local/sbin/duet", hangs, 0o755)
+        c.install("server1", _package(c))
+        c.sh("server1", "rm /usr/local/sbin/duet")
+        _expect_refused_join(c, "server1")
+        _install_last(c, "server4")
+    expect(_changes(c) == changes, "the resource on server4 was stopped or moved")
+
+
+def test_an_older_active_node_is_refused(c):
+    """A stopped node takes the package. It cannot join the older one, also not after a power cut of both."""
+    _too_old_pair(c)
+    with _unharmed(c):
+        c.duet("server4", "cluster stop")
+        said = c.install("server4", _package(c))
+        expect("Upgrade it before you start the cluster here" in said, said)
+        c.duet("server4", "cluster start")
+        _expect_refused_join(c, "server4")
+    with ThreadPoolExecutor() as pool:  # together, or the second node has time to fence the first
+        list(pool.map(lambda node: node.crash(), c.nodes.values()))
+    c.wait(lambda: not any(node.is_on() for node in c.nodes.values()), 30, "both off")
+    for node in c.nodes.values():
+        node.start()
+    boots, fencings = c.boots(), c.fencings()
+    with Watch(c) as watch:
+        _expect_refused_join(c, "server4")
+        watch.stop(1).check_exclusive()
+    expect((c.boots(), c.fencings()) == (boots, fencings), "a node was fenced")
+    _install_last(c, "server1")
+    c.wait_settled()
+
+
+def test_a_stopped_pair_skips_a_version(c):
+    """Both nodes take the package, and the pair serves with the configuration that it had."""
+    _too_old_pair(c)
+    config = _config(c, "server1")[0] | {"schema": "duet.config/2"}
+    c.duet("server1", "cluster stop --all")
+    for node in c.nodes:
+        c.install(node, _package(c))
+    c.duet("server1", "cluster start --all --wait")
+    c.wait(lambda: c.where("haproxy") is not None, 60, "haproxy runs")
+    c.wait_served(c.where("haproxy"))
+    now = _config(c, "server4")[0]
+    expect({key: now[key] for key in config} == config, f"the configuration has changed: {now}")
+
+
+for _test in (test_upgrade_from_the_last_release, test_an_older_idle_node_is_refused,
+              test_an_older_active_node_is_refused, test_a_stopped_pair_skips_a_version):
+    _test.own_lab = True
