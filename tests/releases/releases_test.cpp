@@ -72,7 +72,9 @@ void check_keeps(const json& then, const json& now) {
 
 void check_keeps_file(const fs::path& then, const std::string& now) {
   CAPTURE(then);
-  check_keeps(json::parse(content(then)), json::parse(now));
+  json released = json::parse(content(then));
+  if (released.value("schema", "") == "duet.config/1") released["schema"] = "duet.config/2";  // which includes it
+  check_keeps(released, json::parse(now));
 }
 
 /// The nodes printed their times in UTC.

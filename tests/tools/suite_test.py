@@ -147,11 +147,11 @@ class Modes(unittest.TestCase):
                 self.assertRaises(KeyboardInterrupt, run._run_stages, [stage], NO_PASSES, results, {})
             self.assertEqual(results, {})
 
-    def test_each_release_has_fixtures_and_an_upgrade_test(self):
+    def test_each_release_has_fixtures_and_the_last_one_is_the_floor(self):
         versions = {release.version for release in released.RELEASES}
         self.assertEqual({path.name for path in (ROOT / "tests/releases").iterdir() if path.is_dir()}, versions)
-        tests = [name for file, name, _ in runner.discover() if file == "test_92_upgrade"]
-        self.assertEqual(sum(name.startswith("test_upgrade_from_") for name in tests), len(versions))
+        self.assertIn(f'oldest_release = "{released.RELEASES[-1].version}"',
+                      (ROOT / "core/model/features.hpp").read_text(encoding="utf-8"))
 
     def test_the_gate_runs_each_of_its_end_to_end_tests_and_shares_the_machine_only_where_allowed(self):
         labs = {runner.GATE_PARTS[part.run.args[2]]: part.run.args[3] for part in end_to_end_parts("gate")}

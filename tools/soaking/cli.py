@@ -26,7 +26,7 @@ from .record import Record
 from .schedule import Round
 
 _DEFAULT_MINUTES = 30
-_RELEASES = {release.version: release for release in released.RELEASES if release.at_least("0.2.0")}  # with clones
+_RELEASES = {release.version: release for release in released.RELEASES[-1:]}
 
 
 def _positive(text: str) -> int:
@@ -46,7 +46,7 @@ def _options(text: str) -> argparse.Namespace:
     tested.add_argument("--build", metavar="DIR", default=f"{ROOT}/build/release",
                         help="test this build (default: build/release)")
     tested.add_argument("--packages", metavar="DIR", help="test the Debian packages in this directory")
-    tested.add_argument("--release", choices=_RELEASES, help="test an earlier release")
+    tested.add_argument("--release", choices=_RELEASES, help="test the last release")
     parser.add_argument("--minutes", type=_positive,
                         help=f"begin no round after this time (default for drawn rounds: {_DEFAULT_MINUTES})")
     parser.add_argument("--two-hosts", action="store_true", help="give each node a host of its own, which can fail too")

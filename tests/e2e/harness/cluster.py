@@ -223,7 +223,6 @@ class Cluster:
                 node.start()
             node.wait_booted()
             node.plug()
-            self.sh(name, "systemctl reset-failed duetd duet-execd", check=False)  # 0.3.0 has start limits
             for unit in ("corosync", "duetd"):
                 if self.sh(name, f"systemctl is-active {unit}", check=False) != "active":
                     self.sh(name, f"systemctl reset-failed {unit}; systemctl start {unit}", check=False)
