@@ -33,7 +33,7 @@ void add_order_checker(Checkers& all, const ClusterModel& model);
 /// S14 outside a transition.
 void add_rest_checker(Checkers& all, const ClusterModel& model);
 /// L9: fencing is dispatched when it is due.
-void add_timely_checker(Checkers& all, const ClusterModel& model);
+void add_timely_checker(Checkers& all);
 /// S11, S18: maintenance, unmanaged resources, fencing switched off.
 void add_policy_checkers(Checkers& all, const ClusterModel& model);
 /// S20, S3e, S3f, S1b: what must be on the disk first, and what a disk is worth.

@@ -1,29 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// The limits of what S4, S5, S7, S8, L2 and L9 exempt (docs/simulator.md), as pairs of traces with one difference.
+// The limits of what S4, S5, S7, S8 and L2 exempt (docs/simulator.md), as pairs of traces with one difference.
 #include <string>
-#include <string_view>
 
 #include "tests/catch.hpp"
-#include "tests/checker/trace_script.hpp"
+#include "tests/checker/limit.hpp"
 
 namespace {
 
-/// The trace follows a join. It must pass with `inside` in place of its "@", and violate `id` with `outside`.
-void check_limit(std::string_view id, const std::string& trace, const std::string& inside, const std::string& outside) {
-  const auto fails_with = [&](const std::string& text) {
-    std::string script = duet::checker::both_up + trace;
-    for (auto at = script.find('@'); at != std::string::npos; at = script.find('@')) script.replace(at, 1, text);
-    return duet::checker::violates(id, script);
-  };
-  CAPTURE(trace, inside, outside);
-  CHECK_FALSE(fails_with(inside));
-  CHECK(fails_with(outside));
-}
-
-/// An event of n1 about the first boot of n2.
-std::string against_b(const std::string& at, const std::string& event) {
-  return at + " n1/a " + event + " cause=F1 target=2 target_boot=b\n";
-}
+using duet::checker::against_b;
+using duet::checker::check_limit;
 
 std::string fences_b(const std::string& at, const std::string& kind) {
   return against_b(at, "fence_cause cause_kind=" + kind) + against_b(at, "fence_dispatch run=7 cause_kind=" + kind);
@@ -42,16 +27,6 @@ std::string kill_each_other(const std::string& kind_of_n2 = "lost", const std::s
 /// A successful fencing, with a cause id that is unique to `at`.
 std::string success_at(const std::string& at) {
   return at + " n1/a fence_done target=2 result=ok cause=F" + at + "\n";
-}
-
-/// A fencing that is due at 11 s.
-std::string due_at_eleven() {
-  return against_b("6", "fence_cause cause_kind=lost delay_ms=5000 asked=1");
-}
-
-/// Raises the cause again. The dispatch that follows is in time only if that has restarted the delay.
-std::string raised_anew() {
-  return against_b("10", "fence_cause cause_kind=lost delay_ms=5000") + against_b("15", "fence_dispatch");
 }
 
 }  // namespace
@@ -339,92 +314,4 @@ TEST_CASE("fencing exemptions: a repeated order that strikes the next boot", "[c
   const std::string done = twice + success_at("17") + "27 n1/a fence_done result=ok cause=F2 target_boot=";
   check_limit("L2", done + "@\n" + one, "c", "d");
   check_limit("L2", done + "c\n@" + one, "", "37 n1/a fence_done result=ok cause=F3 target_boot=c\n");
-}
-
-TEST_CASE("fencing exemptions: what postpones the due time", "[checker][L9]") {
-  const std::string dispatch = against_b("@", "fence_dispatch");
-  check_limit("L9", against_b("6", "fence_cause delay_ms=0 asked=2") + dispatch, "8.1", "8.3");
-  check_limit("L9", against_b("6", "fence_cause delay_ms=5000 asked=2") + dispatch, "11.1", "11.3");
-  check_limit("L9",
-              due_at_eleven() + "8 n1/a dev_result device=d1 action=status rc=2 took_ms=@\n" +
-                  against_b("11", "fence_dispatch"),
-              "999", "998");
-  check_limit("L9",
-              against_b("6", "fence_cause asked=1 delay_ms=@") + "7 n1/a dev_result device=d1 action=status rc=2\n" +
-                  against_b("7", "fence_dispatch") + against_b("8", "fence_done result=failed") +
-                  against_b("9", "fence_delay longest_ms=10000 slot_ms=20000") + against_b("29", "fence_dispatch"),
-              "22900", "22700");
-  check_limit("L9", due_at_eleven() + "7 @ proc_exit process=duet-execd\n" + against_b("20", "fence_cancel"), "n1/a",
-              "n2/b");
-  std::string failures = against_b("6", "fence_cause delay_ms=0");
-  for (const char* at : {"6", "7", "9", "13", "21", "37", "69"})
-    failures += against_b(at, "fence_dispatch") + against_b(at, "fence_done result=failed");
-  check_limit("L9", failures + dispatch, "129.1", "129.3");
-}
-
-TEST_CASE("fencing exemptions: what ends the demand for a dispatch", "[checker][L9]") {
-  const auto after = [](const std::string& event) {
-    return due_at_eleven() + event + "\n30 -- fault fault=phase target=heal\n";
-  };
-  for (const std::string event :
-       {"proc_exit process=duetd", "proc_start process=duetd", "boot", "power_off", "pause", "resume", "evidence",
-        "clean_leave", "self_fence", "fence_cancel", "fence_done result=ok"})
-    check_limit("L9", after("7 @ " + event), "n1/a", "n2/b");
-  for (const std::string stall : {"stall-duetd", "stall-corosync"})
-    check_limit("L9", after("7 -- fault length_ms=1000 target=@ fault=" + stall), "n1", "n2");
-  for (const char* load : {"busy", "disk-full", "agent-hang"})
-    check_limit("L9", after("7 -- fault length_ms=1000 target=n1 fault=@"), "stall-duetd", load);
-  check_limit("L9", after("7 n1/a view corosync=1 quorate=@"), "no", "yes");
-  check_limit("L9", after("7 n1/a view corosync=@ quorate=yes"), "1,2", "1");
-  check_limit("L9", after("7 n1/a view members=@"), "1,2", "1");
-  check_limit("L9", after("7 n1/a view members=@"), "", "1");
-  check_limit("L9", after("7 n1/a @"), "fence_cancel", "config");
-}
-
-TEST_CASE("fencing exemptions: what lets a cancelled wait begin anew", "[checker][L9]") {
-  const std::string cancelled = due_at_eleven() + against_b("8", "fence_cancel");
-  check_limit("L9", cancelled + "9 n1/a @ what=cleanup\n" + raised_anew(), "admin_req", "admin_resp");
-  check_limit("L9", cancelled + "@" + raised_anew(), "9 n1/a config\n", "");
-  check_limit("L9", cancelled + "9 n1/a admin_resp what=@\n" + raised_anew(), "confirm", "fence");
-  check_limit("L9", cancelled + "9 @ join member=2 member_boot=b step=hello\n" + raised_anew(), "n1/a", "n2/b");
-  check_limit("L9", cancelled + "9 @ view corosync=1 quorate=yes\n" + raised_anew(), "n1/a", "n2/b");
-  const std::string next = cancelled + "10 n1/a fence_cause delay_ms=5000 @\n" + against_b("15", "fence_dispatch");
-  for (const char* other : {"cause_kind=silent target_boot=b", "cause_kind=lost target_boot=c"})
-    check_limit("L9", next, other, "cause_kind=lost target_boot=b");
-}
-
-TEST_CASE("fencing exemptions: the wait for DLM begins anew after the other node's", "[checker][L9]") {
-  const auto trace = [](const std::string& own_kind, const std::string& between) {
-    const std::string cause = "fence_cause delay_ms=5000 cause_kind=" + own_kind;
-    return against_b("6", cause) + between + against_b("10", cause) + against_b("15", "fence_dispatch");
-  };
-  const std::string cancel = against_b("8", "fence_cancel");
-  const auto by_peer = [](const std::string& kind) {
-    return "8 n2/b fence_cause delay_ms=15000 target=1 target_boot=a cause_kind=" + kind + "\n";
-  };
-  for (const std::string& between : {cancel + by_peer("@"), by_peer("@") + cancel})
-    check_limit("L9", trace("dlm", between), "dlm", "stop_failed");
-  check_limit("L9", trace("@", cancel + by_peer("dlm")), "dlm", "stop_failed");
-  const std::string again = cancel + by_peer("dlm") + against_b("8", "fence_cause delay_ms=5000 cause_kind=dlm");
-  check_limit("L9", trace("dlm", again + again + "@" + cancel + by_peer("dlm")), "", again);
-}
-
-TEST_CASE("fencing exemptions: how long a lost token explains a cancellation", "[checker][L9]") {
-  const std::string cancelled = due_at_eleven() + against_b("@", "fence_cancel") + raised_anew();
-  check_limit("L9", "5 -- fault fault=cut-link target=link length_ms=2000\n" + cancelled, "7.9", "8.1");
-  check_limit("L9", "5 -- fault fault=cut-one-way target=n2 length_ms=2000\n" + cancelled, "7.9", "8.1");
-  check_limit("L9", "5 n2/b power_off why=power\n" + cancelled, "7.9", "8.1");
-  check_limit("L9", "5 -- fault fault=stall-duetd target=n1 length_ms=2000\n" + cancelled, "7.1", "7.3");
-  check_limit("L9", "4 n2/b pause\n5.9 n2/b resume\n" + cancelled, "6.8", "7");
-  check_limit("L9", "@" + due_at_eleven() + against_b("8", "fence_cancel") + raised_anew(), "5 n2/b pause\n", "");
-}
-
-TEST_CASE("fencing exemptions: a probe may precede the cancellation that its cleanup brings", "[checker][L9]") {
-  const auto trace = [](const std::string& kind, const std::string& prober) {
-    const std::string cause = "fence_cause delay_ms=5000 cause_kind=" + kind;
-    return against_b("6", cause) + "7.9 " + prober + " op_begin action=probe op=1.1.1 resource=r\n" +
-           against_b("8", "fence_cancel") + against_b("10", cause) + against_b("15", "fence_dispatch");
-  };
-  check_limit("L9", trace("@", "n2/b"), "stop_failed", "lost");
-  check_limit("L9", trace("stop_failed", "@"), "n2/b", "n1/a");
 }

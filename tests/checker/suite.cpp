@@ -15,7 +15,7 @@ Checkers make_checkers(const ClusterModel& model) {
   add_bounded_checker(all);
   add_order_checker(all, model);
   add_rest_checker(all, model);
-  add_timely_checker(all, model);
+  add_timely_checker(all);
   add_policy_checkers(all, model);
   add_ledger_checkers(all, model);
   add_standing_checker(all, model);

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// L9: a fencing is dispatched 0.2 s after it is due, at the latest, whatever else goes on. Due is: the cause, and the
-// delay of this node; at once when every device that is asked for the power state says off and is trusted; after a
-// failure the back-off of L5. A cause that is dropped and raised again counts from its first time, unless something has
-// happened meanwhile that can take a cause away. After the back-off a node may wait once for its next slot, at most
-// as long as from the loss to the first slot of its id.
+// L9: a fencing that is due is not delayed. The exact bound holds for a first attempt that no other fault disturbs;
+// a load is no such fault. Every other wait has one coarse bound, so that the checker need not know the schedule.
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <utility>
 
@@ -16,241 +14,158 @@ namespace duet::checker {
 
 namespace {
 
-constexpr Duration bound = 200ms;
-constexpr Duration question = 1s;       // the longest wait for one answer about the power state, protocol.md 7
-constexpr Duration agent_exits = 1ms;   // after the device's answer; the limit of a question includes it
-constexpr Duration backoff_first = 1s;  // L5
-constexpr Duration backoff_max = 60s;
-constexpr Duration reconnected = 500ms;  // an agent can be run again so long after execd's start
-constexpr Duration caught_up = 1s;       // what a troubled link has held up has come
-constexpr Duration token_missed = 3s;    // by then a node has noticed that its own ticks do not come back
-constexpr int replaced_max = 3;
+constexpr Duration exact_bound = 200ms;
+constexpr Duration coarse_bound = 150s;   // the longest stall of corosync, the longest back-off, and some slots
+constexpr Duration question = 1s;         // the longest wait for one answer about the power state
+constexpr Duration surely_heard = 900ms;  // a slower answer may find its agent killed
+constexpr Duration aftermath = 5s;        // of a fault that has ended
+
+/// A load excuses no delay. If it ends a daemon, the trace tells of that by itself.
+bool is_load(const TraceEvent& fault) {
+  constexpr auto loads = std::to_array<std::string_view>(
+      {"agent-", "blind-monitor", "busy", "clock-", "disk-", "false-notice", "fence-", "kill-agent", "memory-short",
+       "no-processes", "probe-", "resource-dies", "run-full", "stop-fail"});
+  const auto names_it = [&](std::string_view load) { return fault.get("fault").starts_with(load); };
+  return fault.get("target") != "link" && std::ranges::any_of(loads, names_it);
+}
 
 class Timely final : public Checker {
  public:
-  explicit Timely(const ClusterModel& model) : Checker{"L9"}, model_{model} {}
+  Timely() : Checker{"L9"} {}
 
   [[nodiscard]] bool wants_digests() const override { return true; }
   void on(Duration now, const TraceEvent& event) override {
-    for (auto& [node, self] : nodes_) overdue(now, node, self);
-    if (event.node == 0) {
-      // As good as asleep; or it knows nothing of the other one, and a wait begins anew.
-      const bool stalled = event.get("fault") == "stall-duetd" || event.get("fault") == "stall-corosync";
-      if (stalled) stall(now, event, nodes_[event.get("target") == "n2" ? 2 : 1]);
-      const bool holds_token = event.get("fault") == "cut-one-way" || event.get("fault") == "stall-corosync";
-      if (event.get("target") == "link" || holds_token) {
-        link_troubled_ = std::max(link_troubled_, fault_end(now, event) + caught_up);
-      }
-      return;
-    }
-    // The token goes with a machine. One that boots quickly is in the next ring, and no view tells of it.
-    if (event.kind == TraceKind::power_off) link_troubled_ = std::max(link_troubled_, now + token_missed);
-    if (event.kind == TraceKind::resume) link_troubled_ = std::max(link_troubled_, now + caught_up);
-    Node& self = nodes_[event.node];
-    switch (event.kind) {
-      case TraceKind::fence_cause:
-        if (event.get("cause_kind") == "dlm") replace_dlm_survivor(nodes_[3 - event.node]);
-        return raised(now, event, self);
-      case TraceKind::fence_dispatch:
-        return dispatched(now, event, self);
-      case TraceKind::fence_delay:
-        return postponed(now, event, self);
-      case TraceKind::dev_result:
-        return answered(now, event, self);
-      case TraceKind::fence_done:
-        return done(now, event, self);
-      case TraceKind::fence_cancel:
-        self.dropped = std::exchange(self.request, std::nullopt);
-        if (self.dropped && self.dropped->held_up) self.dropped.reset();
-        // The token is lost, for too short a time to change the view: not even its own messages come back (S5).
-        if (self.ring_of_two && (now <= link_troubled_ || model_.node(3 - event.node).paused)) self.dropped.reset();
-        if (now <= self.stalled_until) self.dropped.reset();
-        return;
-      case TraceKind::config:
-        // A change may cancel a fencing and raise it anew, but one that goes on stays due.
-        for (auto& [node, each] : nodes_) {
-          each.dropped.reset();
-          if (each.request) each.request->held_up = true;
-        }
-        return;
-      default:
-        return other(now, event, self);
-    }
+    for (NodeNumber id : {1U, 2U}) judge(now, id);
+    if (event.kind == TraceKind::fault) return note_fault(now, event);
+    if (event.node != 0) follow(now, event, node(event.node));
   }
 
  private:
-  struct Request {
-    std::string key;  ///< target's boot and kind of cause
-    NodeNumber target = 0;
+  /// From a cause, or from a failed attempt, to the next dispatch.
+  struct Wait {
+    std::string boot;  ///< of the target
     Duration raised{0};
-    Duration first_window{0};
-    std::optional<Duration> due;  ///< nullopt: an agent runs
-    std::set<std::string> off;    ///< devices that said so, before the first dispatch
-    std::size_t asked = 0;
-    bool for_a_failure = false;  ///< of an operation: a failed stop, or on-fail=fence
-    bool begun = false;
-    bool held_up = false;  ///< duet-execd was lost, or the configuration or survivor changed; the wait may restart
-    Duration backoff{backoff_first};
-    bool may_await_slot = false;
+    Duration waited{0};                ///< for the coarse bound: while the cause stood, since the last disturbance
+    std::optional<Duration> due = {};  ///< nullopt: only the coarse bound holds
+    bool stands = true;                ///< false: cancelled
+    bool keeps_due = false;            ///< the peer is lost, and nothing has happened that could take that cause away
+    std::size_t asked = 0;             ///< the devices whose "off" ends the wait
+    std::set<std::string> off = {};
   };
   struct Node {
-    std::optional<Request> request;
-    std::optional<Request> dropped;  ///< cancelled, and nothing has happened since that explains it
+    std::optional<Wait> wait;
+    bool paused = false;
     bool execd = true;
-    bool ring_of_two = false;
-    int replaced = 0;  ///< as the survivor of a split of DLM, since the last dispatch
-    Duration stalled_until{-1};
-    void forget() {
-      request.reset();
-      dropped.reset();
-    }
+    Duration disturbed_until{-1};
+    Duration judged{0};
+    [[nodiscard]] bool can_fence() const { return execd && !paused; }
   };
 
-  /// What corosync had told before may still arrive, and be a cause. That the own messages were late shows afterwards.
-  static void stall(Duration now, const TraceEvent& event, Node& self) {
-    self.forget();
-    self.stalled_until = std::max(self.stalled_until, fault_end(now, event) + bound);
-  }
+  Node& node(NodeNumber id) { return nodes_.at(id - 1); }
 
-  /// The survivor of a split of DLM depends on the nodes' fitness. A former one waits anew if it is chosen again.
-  /// The limit catches two nodes that keep passing the task to each other.
-  static void replace_dlm_survivor(Node& former) {
-    const auto& wait = former.request ? former.request : former.dropped;
-    if (!wait || !wait->key.ends_with("/dlm") || ++former.replaced > replaced_max) return;
-    former.dropped.reset();
-    if (former.request) former.request->held_up = true;
-  }
-
-  /// The target may begin its probe before the fencing node has applied the cleanup that ordered it.
-  static void take_failure_back(Node& fencer) {
-    if (fencer.dropped && fencer.dropped->for_a_failure) fencer.dropped.reset();
-    if (fencer.request && fencer.request->for_a_failure) fencer.request->held_up = true;
-  }
-
-  void overdue(Duration now, NodeNumber node, Node& self) {
-    if (!self.request || !self.request->due || !self.execd || now <= *self.request->due + bound) return;
-    violated(now, fmt::format("n{} has not fenced n{}, due {:.3f} s ago", node, self.request->target,
-                              static_cast<double>((now - *self.request->due).count()) / 1e9));
-    self.request->due.reset();
-  }
-
-  void raised(Duration now, const TraceEvent& event, Node& self) {
-    Request request;
-    request.raised = now;
-    request.key = fmt::format("{}/{}", event.get("target_boot"), event.get("cause_kind"));
-    request.for_a_failure = is_failed_operation(event.get("cause_kind"));
-    request.target = static_cast<NodeNumber>(number(event, "target"));
-    request.asked = number(event, "asked");
-    const Duration delay = std::chrono::milliseconds{number(event, "delay_ms")};
-    const Duration questions = question * static_cast<std::int64_t>(request.asked);
-    request.first_window = now + delay;
-    request.due = now + std::max(delay, questions);
-    if (event.get("trusts_off") == "no") request.asked = 0;
-    const bool again = self.dropped && self.dropped->key == request.key && self.dropped->due;
-    if (again) request.due = std::min(*request.due, *self.dropped->due);
-    self.dropped.reset();
-    self.request = std::move(request);
-  }
-
-  void dispatched(Duration now, const TraceEvent& event, Node& self) {
-    if (!self.request) return;
-    Request& request = *self.request;
-    if (request.due) {
-      evaluated();
-      if (now > *request.due + bound) {
-        violated(now, fmt::format("n{} fences n{} {:.3f} s after it is due", event.node, request.target,
-                                  static_cast<double>((now - *request.due).count()) / 1e9));
-      }
+  void judge(Duration now, NodeNumber id) {
+    Node& self = node(id);
+    const Duration passed = now - std::exchange(self.judged, now);
+    if (!self.wait || !self.wait->stands || !self.can_fence()) return;
+    Wait& wait = *self.wait;
+    wait.waited += passed;
+    if (wait.due && now > *wait.due + exact_bound) {
+      violated(now, fmt::format("n{} has not fenced its peer, due {} ms ago", id, (now - *wait.due) / 1ms));
+    } else if (wait.waited > coarse_bound) {
+      violated(now, fmt::format("n{} has put off a fencing for {} s", id, wait.waited / 1s));
+    } else {
+      return;
     }
-    request.due.reset();
-    request.begun = true;
-    self.replaced = 0;
+    self.wait.reset();
   }
 
-  static void postponed(Duration now, const TraceEvent& event, Node& self) {
-    if (!self.request || !self.request->due || !event.text.contains("slot_ms")) return;
-    if (!std::exchange(self.request->may_await_slot, false)) return;
-    // An "off" lets the first attempt precede the first window, which is far away after a crash of duetd.
-    const Duration latest =
-        std::max(now + std::chrono::milliseconds{number(event, "longest_ms")}, self.request->first_window);
-    self.request->due = std::min(now + std::chrono::milliseconds{number(event, "slot_ms")}, latest);
+  /// Ends the exact bound of the present wait, and of those that begin up to `until`.
+  static void disturb(Node& self, Duration until) {
+    self.disturbed_until = std::max(self.disturbed_until, until);
+    if (!self.wait) return;
+    self.wait->due.reset();
+    self.wait->waited = {};
   }
 
-  /// Before the first dispatch only status is asked. An answer to an agent that was killed by then, or to a question of
-  /// an earlier request, reaches nobody.
-  void answered(Duration now, const TraceEvent& event, Node& self) {
-    if (!self.request || self.request->begun || !self.request->due || event.get("action") != "status") return;
-    Request& request = *self.request;
-    const Duration took = std::chrono::milliseconds{number(event, "took_ms")};
-    if (took + agent_exits >= question || now - took < request.raised) return;
-    if (event.get("rc") != "2" || event.get("exact") == "no") return request.off.clear();
-    request.off.insert(std::string{event.get("device")});
-    if (request.asked != 0 && request.off.size() >= request.asked) request.due = std::min(*request.due, now);
+  /// One fault that began before a wait is taken for its cause, unless it stalls the node that waits.
+  void note_fault(Duration now, const TraceEvent& fault) {
+    if (is_load(fault) || fault.get("fault") == "phase") return;
+    const Duration end = fault_end(now, fault) + aftermath;
+    for (Node& each : nodes_) disturb(each, std::min(end, faults_end_));
+    if (fault.get("fault").starts_with("stall-")) disturb(node(fault.get("target") == "n2" ? 2 : 1), end);
+    faults_end_ = std::max(faults_end_, end);
   }
 
-  void done(Duration now, const TraceEvent& event, Node& self) {
-    if (event.get("result") == "ok") return self.forget();
-    if (!self.request) return;
-    self.request->begun = self.request->may_await_slot = true;
-    self.request->due = now + self.request->backoff;
-    self.request->backoff = std::min(self.request->backoff * 2, backoff_max);
-  }
-
-  /// What takes a cause away, or forbids to act on it for a while.
-  void other(Duration now, const TraceEvent& event, Node& self) {
-    const bool execd = event.get("process") == "duet-execd";
+  void follow(Duration now, const TraceEvent& event, Node& self) {
     switch (event.kind) {
-      case TraceKind::proc_exit:
-      case TraceKind::proc_start:
-        if (!execd) return self.forget();
-        self.execd = event.kind == TraceKind::proc_start;
-        if (self.request && !self.request->begun) self.request->held_up = true;
-        if (self.request && self.request->begun) self.request->may_await_slot = true;  // it may have missed one
-        if (self.request && self.request->due) self.request->due = std::max(*self.request->due, now + reconnected);
+      case TraceKind::fence_cause:
+        return raised(now, event, self);
+      case TraceKind::dev_result:
+        if (self.wait && event.get("action") == "status") answered(now, event, *self.wait);
         return;
-      case TraceKind::boot:
-        self = Node{};
+      case TraceKind::fence_cancel:
+        if (self.wait) self.wait->stands = false;
         return;
-      case TraceKind::power_off:
+      case TraceKind::fence_dispatch:
+        if (self.wait && self.wait->due) evaluated();
+        return self.wait.reset();
+      case TraceKind::fence_done:
+        self.wait.reset();
+        if (event.get("result") == "failed") self.wait = Wait{std::string{event.get("target_boot")}, now};
+        return;
+      case TraceKind::config:
+      case TraceKind::admin_req:
+      case TraceKind::admin_resp:
+        if (self.wait) self.wait->keeps_due = false;
+        return;
+      case TraceKind::view:
+      case TraceKind::join:
+        return disturb(self, Duration{-1});
       case TraceKind::pause:
       case TraceKind::resume:
+        self.paused = event.kind == TraceKind::pause;
+        return disturb(self, now + aftermath);
+      case TraceKind::proc_start:
+      case TraceKind::proc_exit:
+        if (event.get("process") == "duetd") return self.wait.reset();
+        if (event.get("process") == "duet-execd") self.execd = event.kind == TraceKind::proc_start;
+        return disturb(self, now + aftermath);
+      case TraceKind::power_off:
+        self.paused = false;
+        return self.wait.reset();
       case TraceKind::evidence:
       case TraceKind::clean_leave:
       case TraceKind::self_fence:
-        return self.forget();
-      case TraceKind::view:
-        if (event.text.contains("corosync")) self.ring_of_two = split(event.get("corosync"), ',').size() > 1;
-        if (sees_other(event)) return self.forget();
-        self.dropped.reset();  // until the ring was formed anew nothing came back: a wait begins anew
-        return;
-      case TraceKind::admin_req:  // a cleanup takes a failed stop back; a request to fence ends by itself
-        if (event.get("what") == "dlm") return;
-        for (auto& [node, each] : nodes_) each.dropped.reset();
-        return;
-      case TraceKind::op_begin:  // and so does the probe that follows it
-        if (event.get("action") != "probe") return;
-        return take_failure_back(nodes_[3 - event.node]);
-      case TraceKind::admin_resp:  // his word has taken the cause away, until the disk refused it
-        if (event.get("what") == "confirm") self.dropped.reset();
-        return;
-      case TraceKind::join:
-        self.dropped.reset();
-        return;
+        return self.wait.reset();
       default:
         return;
     }
   }
 
-  /// The other one is back, or this node is no longer in charge.
-  [[nodiscard]] static bool sees_other(const TraceEvent& event) {
-    if (event.get("quorate") == "no") return true;
-    const bool closed = event.text.contains("members") && event.get("members").empty();
-    return closed || split(event.get("members"), ',').size() > 1 || split(event.get("corosync"), ',').size() > 1;
+  static void raised(Duration now, const TraceEvent& event, Node& self) {
+    Wait wait{std::string{event.get("target_boot")}, now};
+    const auto asked = static_cast<std::int64_t>(number(event, "asked"));
+    const Duration delay = std::chrono::milliseconds{number(event, "delay_ms")};
+    if (self.can_fence() && now > self.disturbed_until) wait.due = now + std::max(delay, question * asked);
+    if (event.get("trusts_off") != "no") wait.asked = number(event, "asked");
+    wait.keeps_due = event.get("cause_kind") == "lost";
+    if (const auto& earlier = self.wait; earlier && earlier->boot == wait.boot) {
+      wait.waited = earlier->waited;
+      if (wait.keeps_due && earlier->keeps_due && wait.due && earlier->due) wait.due = std::min(wait.due, earlier->due);
+    }
+    self.wait = std::move(wait);
   }
 
-  const ClusterModel& model_;
-  std::map<NodeNumber, Node> nodes_;
-  Duration link_troubled_{0};  ///< until when
+  static void answered(Duration now, const TraceEvent& event, Wait& wait) {
+    const Duration took = std::chrono::milliseconds{number(event, "took_ms")};
+    if (!wait.due || took > surely_heard || now - took < wait.raised) return;
+    if (event.get("rc") != "2" || event.get("exact") == "no") return wait.off.clear();
+    wait.off.emplace(event.get("device"));
+    if (wait.off.size() == wait.asked) wait.due = std::min(*wait.due, now);
+  }
+
+  std::array<Node, 2> nodes_;
+  Duration faults_end_{-1};
 };
 
 /// L5: a fencing that fails is tried again after 1, 2, 4 ... 60 s, not at once: a device that is not well is not helped
@@ -279,8 +194,8 @@ class BackOff final : public Checker {
 
 }  // namespace
 
-void add_timely_checker(Checkers& all, const ClusterModel& model) {
-  all.push_back(std::make_unique<Timely>(model));
+void add_timely_checker(Checkers& all) {
+  all.push_back(std::make_unique<Timely>());
   all.push_back(std::make_unique<BackOff>());
 }
 
