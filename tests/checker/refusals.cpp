@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // S15: a message that cannot be read changes nothing. S17: nothing is done together with a duetd of another major
-// version.
+// version, or of a release below the floor.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -41,12 +41,11 @@ class OtherVersion final : public Checker {
 
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::proc_start && event.get("process") == "duetd") {
-      const bool next = event.get("version") == "next";
-      if (next != next_[event.node]) changed_ = now;
-      next_[event.node] = next;
+      if (event.get("version") != version_[event.node]) changed_ = now;
+      version_[event.node] = event.get("version");
     }
-    if (event.kind == TraceKind::msg_send) sent_by_next_[origin(event)] = next_[event.node];
-    if (next_[1] == next_[2] || now - changed_ < under_way) return;
+    if (event.kind == TraceKind::msg_send) sent_by_[origin(event)] = version_[event.node];
+    if (version_[1] == version_[2] || now - changed_ < under_way) return;
     evaluated();
     const bool joins =
         event.kind == TraceKind::join && event.get("step") == "joined" && number(event, "member") != event.node;
@@ -54,7 +53,7 @@ class OtherVersion final : public Checker {
     const bool obeys =
         event.kind == TraceKind::msg_recv && number(event, "sender") != event.node && !is_of_own_version(event);
     if (!joins && !commits && !obeys) return;
-    violated(now, fmt::format("n{} goes along with a duetd of another major version ({})", event.node,
+    violated(now, fmt::format("n{} goes along with a duetd of a version that it must refuse ({})", event.node,
                               to_string(event.kind)));
   }
 
@@ -65,12 +64,12 @@ class OtherVersion final : public Checker {
   }
   /// A corosync that stood still passes on what the duetd before the upgrade had said.
   bool is_of_own_version(const TraceEvent& message) {
-    const auto sent = sent_by_next_.find(origin(message));
-    return sent != sent_by_next_.end() && sent->second == next_[message.node];
+    const auto sent = sent_by_.find(origin(message));
+    return sent != sent_by_.end() && sent->second == version_[message.node];
   }
 
-  std::map<NodeNumber, bool> next_;
-  std::map<Origin, bool> sent_by_next_;
+  std::map<NodeNumber, std::string> version_;  ///< empty: one that can join
+  std::map<Origin, std::string> sent_by_;
   Duration changed_{0};
 };
 

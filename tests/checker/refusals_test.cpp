@@ -22,8 +22,10 @@ TEST_CASE("refusals: what cannot be read changes nothing, but the third message 
   CHECK_FALSE(violates("S15", restarted("duet-execd")));
 }
 
-TEST_CASE("refusals: a duetd of another major version is no member", "[checker][S17]") {
-  const std::string versions = "1 n1/a proc_start process=duetd\n2 n2/b proc_start process=duetd version=next\n";
+TEST_CASE("refusals: a duetd of another major version, or below the floor, is no member", "[checker][S17]") {
+  const std::string other = GENERATE("next", "below-floor");
+  const std::string versions =
+      "1 n1/a proc_start process=duetd\n2 n2/b proc_start process=duetd version=" + other + "\n";
   const std::string joins = " n1/a join member=2 member_boot=b step=joined\n";
   CHECK(violates("S17", versions + "5" + joins));
   CHECK_FALSE(violates("S17", versions + "5 n2/b proc_start process=duetd\n8" + joins));

@@ -10,6 +10,7 @@
 #include "core/base/invariant.hpp"
 #include "core/node/driver_trace.hpp"
 #include "tests/sim/requests.hpp"
+#include "tests/sim/versions.hpp"
 #include "tests/sim/world.hpp"
 
 namespace duet::sim {
@@ -50,9 +51,8 @@ void SimAdmin::random_word(int node, std::uint64_t salt) {
 
 void SimAdmin::use_newer_feature(int node, std::uint64_t salt) {
   if (world_.node(node).paused()) return;
-  const ConfigEdit alert = SetAlert{{"alert", fmt::format("/alerts/{}", salt)}};
-  const ConfigEdit tuning = SetAttributes{AttributeScope::properties, {{"batch-limit", fmt::format("{}", salt)}}};
-  send(node, edit_request({salt % 2 == 0 ? alert : tuning}, "newer feature"), "edit", "");
+  const ConfigEdit edit = SetAttributes{AttributeScope::properties, {{made_up_setting, fmt::format("{}", salt)}}};
+  send(node, edit_request({edit}, "newer feature"), "edit", "");
 }
 
 void SimAdmin::adopt(int node, Rng& rng) {

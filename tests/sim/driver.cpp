@@ -49,7 +49,8 @@ ExecReply through_codec(const ExecReply& reply) {
 
 NodeIdentity identity_of(NodeId id, std::uint16_t minor, const Naming& naming) {
   const std::vector<Node> nodes{{NodeId{1}, naming.nodes[0], {}}, {NodeId{2}, naming.nodes[1], {}}};
-  return NodeIdentity{id, naming.nodes.at(id.get() - 1), naming.cluster, nodes, naming.version, minor};
+  return NodeIdentity{id,    naming.nodes.at(id.get() - 1), naming.cluster, nodes, naming.version,
+                      minor, simulated_features()};
 }
 
 }  // namespace
@@ -73,6 +74,7 @@ void Driver::in_process(Duration delay, Work work) {
 void Driver::start() {
   TraceEvent begins{TraceKind::proc_start, 0, {}, 0, {{"process", "duetd"}}};
   if (node_.world().corosync.is_of_next_version(node_.index())) begins.text["version"] = "next";
+  if (node_.minor < oldest_minor) begins.text["version"] = "below-floor";
   emit(std::move(begins));
   const StoreImage& image = node_.disk.image();
   emit(store_trace_.loaded(image));
@@ -210,7 +212,7 @@ void Driver::feed(const Event& event) {
   std::vector<Command> commands = core_->step(node_.clock(), wall, event);
   core_->check();
   store_handover();
-  check_known_to(node_.minor, event, *core_);
+  check_known_to(node_.minor, *core_);
   if (auto& fingerprint = node_.world().recorder.fingerprint()) {
     fingerprint->add_step(*core_, commands, node_.clock(), wall, fingerprinted_);
   }
@@ -229,9 +231,9 @@ void Driver::feed(const Event& event) {
   arm_timer();
 }
 
-/// Earlier releases keep no handover.
+/// The releases below the floor keep no handover.
 void Driver::store_handover() {
-  auto next = node_.minor == stream_minor ? core_->handover() : std::nullopt;
+  auto next = node_.minor >= oldest_minor ? core_->handover() : std::nullopt;
   if (next == handover_) return;
   handover_ = std::move(next);
   node_.handover = handover_ ? encode(*handover_) : Bytes{};

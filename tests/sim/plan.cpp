@@ -10,8 +10,8 @@
 #include <sstream>
 
 #include "core/base/invariant.hpp"
-#include "core/model/features.hpp"
 #include "tests/sim/rng.hpp"
+#include "tests/sim/versions.hpp"
 
 namespace duet::sim {
 
@@ -193,27 +193,27 @@ void draw_key_changes(Plan& plan) {
   if (rng.chance(1, 4)) draw_steps(plan, rng, "rotate-key", rng.range(3, 12));
 }
 
-/// In a quarter of the runs the nodes begin with any stream minor, and most of the older ones are upgraded.
+/// In an eighth of the runs each node begins with any minor from the floor to a made-up next one. Most of the older
+/// nodes are upgraded.
 void draw_versions(Plan& plan) {
   Rng rng{plan.seed, "versions"};
-  const bool mixed = rng.chance(1, 4);
-  const std::int64_t oldest = plan.option("power_check") == 0 ? 2 : 1;  // minor 1 refuses that property
-  for (const std::string node : {"n1", "n2"}) {
-    const std::int64_t minor = mixed ? rng.range(oldest, stream_minor) : stream_minor;
-    plan.options["minor_" + node] = minor;
-    if (minor == stream_minor || rng.chance(1, 4)) continue;
+  const bool mixed = rng.chance(1, 8);
+  for (const char* name : {"minor_n1", "minor_n2"})
+    plan.options[name] = mixed ? rng.range(oldest_minor, made_up_minor) : stream_minor;
+  if (!mixed) return;
+  for (const char* node : {"n1", "n2"}) {
+    if (rng.chance(1, 4)) continue;
     draw_steps(plan, rng, "upgrade", 1);
     plan.faults.back().target = node;
   }
-  if (mixed) draw_steps(plan, rng, "newer-feature", rng.range(1, 4));
+  draw_steps(plan, rng, "newer-feature", rng.range(1, 4));
 }
 
-/// What only some pairs have, and the faults that belong to it. Nodes before minor 3 have none of this.
+/// What only some pairs have, and the faults that belong to it.
 void draw_equipment(Plan& plan) {
   Rng rng{plan.seed, "equipment"};
   auto& o = plan.options;
-  const bool known = std::min(plan.option("minor_n1"), plan.option("minor_n2")) >= 3;
-  const auto one_in = [&](std::uint64_t runs) { return rng.chance(1, runs) && known; };
+  const auto one_in = [&](std::uint64_t runs) { return rng.chance(1, runs); };
   o["sbd"] = one_in(2) && plan.option("topology") == 3 ? 1 : 0;
   o["fitness"] = one_in(4) ? 1 : plan.option("sbd");
   o["lone_start"] = one_in(5) ? 1 : 0;
@@ -493,8 +493,9 @@ const std::vector<FaultKind>& fault_kinds() {
       {"admin", "F52", "node", 0ms, 0ms, 0},
       {"change", "F52", "node", 0ms, 0ms, 0},
       {"word", "F52", "node", 0ms, 0ms, 0},
-      {"command", "F52", "node", 0ms, 0ms, 0},  // never drawn: written into plans by hand, with its words
-      {"canary", "", "node", 0ms, 0ms, 0},      // never drawn: a mistake that the checkers must find
+      {"below-floor", "F54", "node", 0ms, 0ms, 0},  // never drawn: a release that is too old, until its upgrade
+      {"command", "F52", "node", 0ms, 0ms, 0},      // never drawn: written into plans by hand, with its words
+      {"canary", "", "node", 0ms, 0ms, 0},          // never drawn: a mistake that the checkers must find
   };
   return kinds;
 }
@@ -504,7 +505,7 @@ bool is_accident(const FaultKind& kind) {
 }
 
 bool is_drawn(const FaultKind& kind) {
-  return kind.name != "command" && kind.name != "canary";
+  return kind.name != "below-floor" && kind.name != "command" && kind.name != "canary";
 }
 
 Plan draw_plan(std::uint64_t seed) {
@@ -554,7 +555,6 @@ void draw_clone_removal(Plan& plan) {
 Plan with_clones(Plan plan) {
   Rng rng{plan.seed, "clones"};
   plan.options["clones"] = 1;
-  for (const char* name : {"minor_n1", "minor_n2"}) plan.options[name] = std::max<std::int64_t>(plan.option(name), 2);
   plan.options["notify"] = rng.range(0, 1);
   plan.options["permanent_scores"] = rng.range(0, 1);
   plan.options["migration"] = rng.range(0, 1);
@@ -595,11 +595,10 @@ Result<Plan> parse_plan(std::string_view text) {
 Plan with_dlm(Plan plan) {
   Rng rng{plan.seed, "dlm"};
   plan.options["clones"] = plan.options["dlm"] = plan.options["resources"] = 1;
-  plan.options["minor_n1"] = plan.options["minor_n2"] = stream_minor;
   plan.options["stonith"] = 1;
   plan.options["forks"] = 0;
   // With these faults a node that runs can count as off, or DLM can run outside the cluster (O1 to O3).
-  constexpr auto outside = std::to_array<std::string_view>({"fence-lies", "by-hand", "blind-monitor", "newer-feature"});
+  constexpr auto outside = std::to_array<std::string_view>({"fence-lies", "by-hand", "blind-monitor"});
   std::erase_if(plan.faults, [&](const Fault& fault) { return std::ranges::count(outside, fault.kind) > 0; });
   // Splits that heal before either node can fence.
   for (std::int64_t i = rng.range(1, 3); i > 0; --i) {

@@ -26,6 +26,9 @@ bool World::apply_shortage(const Fault& fault, SimNode& one, Rng& rng) {
   } else if (kind == "next-version") {
     set_next_version(index, true);
     until_end_of(fault, [this, index] { set_next_version(index, false); });
+  } else if (kind == "below-floor") {
+    install(one, oldest_minor - 1);
+    until_end_of(fault, [&one] { upgrade(one); });
   } else if (kind == "upgrade") {
     upgrade(one);
   } else if (kind == "memory-short") {

@@ -4,39 +4,49 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "core/base/invariant.hpp"
-#include "tests/sim/node.hpp"
+#include "tests/sim/world.hpp"
 
 namespace duet::sim {
 
 namespace {
 
-/// Later kinds of message, action and edit were added at the end of their lists.
-bool is_known_to_minor_1(const StreamBody& body) {
-  if (const auto* order = std::get_if<Order>(&body)) return order->action <= Action::monitor;
-  const auto* proposal = std::get_if<Propose>(&body);
-  const auto* edits = proposal == nullptr ? nullptr : std::get_if<std::vector<ConfigEdit>>(&proposal->body.body);
-  if (edits == nullptr) return body.index() <= StreamBody{TrialReport{}}.index();
-  return std::ranges::all_of(*edits,
-                             [](const ConfigEdit& edit) { return edit.index() <= ConfigEdit{InitCluster{}}.index(); });
+bool has_made_up_setting(const ClusterConfig& config) {
+  return config.properties.contains(made_up_setting);
+}
+
+std::uint16_t minor_of_peer(SimNode& node) {
+  return node.world().node(1 - node.index()).minor;
 }
 
 }  // namespace
 
-void upgrade(SimNode& node) {
-  if (std::exchange(node.minor, stream_minor) != stream_minor) node.kill_duetd(200ms);
+std::span<const FeatureInfo> simulated_features() {
+  static const std::vector<FeatureInfo> all = [] {
+    std::vector<FeatureInfo> rows{{made_up_setting, made_up_minor, has_made_up_setting}};
+    for (const FeatureInfo& row : feature_table()) rows.push_back(row);
+    return rows;
+  }();
+  return all;
 }
 
-void check_known_to(std::uint16_t minor, const Event& event, const NodeCore& core) {
+void install(SimNode& node, std::uint16_t minor) {
+  if (std::exchange(node.minor, minor) != minor) node.kill_duetd(200ms);
+}
+
+void upgrade(SimNode& node) {
+  install(node, std::max({stream_minor, node.minor, minor_of_peer(node)}));
+}
+
+bool may_be_refused(SimNode& node) {
+  return node.minor < oldest_minor || (node.minor < made_up_minor && minor_of_peer(node) == made_up_minor);
+}
+
+void check_known_to(std::uint16_t minor, const NodeCore& core) {
   DUET_INVARIANT(core.state().level <= minor);
-  if (minor > 1) return;
-  DUET_INVARIANT(!core.committed().config.properties.contains("batch-limit"));
-  const auto* delivered = std::get_if<Delivered>(&event);
-  if (delivered == nullptr || core.state().joined().size() < 2) return;
-  DUET_INVARIANT(is_known_to_minor_1(delivered->message.body));
-  const auto* tick = std::get_if<Tick>(&delivered->message.body);
-  DUET_INVARIANT(tick == nullptr || delivered->message.epoch != core.state().stream_epoch || tick->digest_form <= 2);
+  DUET_INVARIANT(minor == made_up_minor || !has_made_up_setting(core.committed().config));
 }
 
 }  // namespace duet::sim

@@ -67,7 +67,7 @@ void World::heal() {
       one.start_duetd();
     }
     set_next_version(i, false);
-    if (one.minor == 1) upgrade(one);  // it may be barred, and the experiments expect the newer rules for results
+    if (may_be_refused(one)) upgrade(one);
   }
   end_blocking();
 }

@@ -1,0 +1,10 @@
+# S17: the idle node is below the floor, and each duetd restarts. It is not fenced, even after startup-fence-wait, and nothing
+# stops or moves. After its upgrade the nodes are a pair again.
+seed 21
+small
+option safety_s 300
+fault 90.000s command n1 0.000s 0 move r1 n1
+fault 100.000s below-floor n2 220.000s 1
+fault 110.000s kill-duetd n1 0.200s 1
+fault 150.000s kill-duetd n2 0.200s 1
+----
