@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from harness.cluster import Failure
 from harness.roles import wait_promoted
-from harness.runner import PAUSE, expect
+from harness.runner import expect
 from harness.watch import Watch
 from lab import debs, released
 from lab.settings import LabError
@@ -110,8 +110,7 @@ def _upgrade_unnoticed(c, node):
         _upgrade(c, node, package, acknowledged)
         seen = watch.stop(2)
     expect(_version(c, node) == debs.current_version(), f"{node} has version {_version(c, node)}")
-    failed = [request for request in seen.requests if request[2] != "ok"]
-    expect(not failed and seen.gap() < PAUSE, f"failed requests: {failed[:5]}; longest pause: {seen.gap():.3f} s")
+    seen.check_undisturbed()
     expect((c.unit_start("server1"), _changes(c), len(seen.pictures)) == (served, changes, 1), "something restarted")
     expect((c.boots(), c.fencings()) == (boots, fencings), "a node was fenced")
     for name, history in histories.items():
@@ -209,9 +208,7 @@ def _unharmed(c):
     with Watch(c) as watch:
         yield
         seen = watch.stop(1)
-    seen.check_exclusive()
-    failed = [request for request in seen.requests if request[2] != "ok"]
-    expect(not failed, f"failed requests: {failed[:5]}")
+    seen.check_undisturbed()
     expect((c.boots(), c.fencings(), c.unit_start("server1")) == before, "a node was fenced, or haproxy restarted")
 
 

@@ -23,7 +23,7 @@ import time
 import traceback
 from typing import Callable
 
-from lab import timing, watch
+from lab import timing
 from lab.lab import LabError
 
 from . import checkers
@@ -37,7 +37,6 @@ ALONE = ("test_00_lab", "test_45_races", "test_95_readme")
 OWN_PARTS = {"test_92_upgrade": "upgrade", "test_96_debian13": "debian13"}
 PARTS = ("beside", "alone", "vm", "long", "on_demand", *OWN_PARTS.values())  # each test is in exactly one
 GATE_PARTS = {"gate": "beside", "gate-alone": "alone"}  # --part KEY runs gate.txt's tests of the part VALUE
-PAUSE = timing.timeout(watch.PAUSE)  # for a test that compares a gap itself; Seen.check_undisturbed() proves more
 figure = timing.figure
 
 
