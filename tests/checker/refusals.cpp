@@ -50,8 +50,10 @@ class OtherVersion final : public Checker {
     const bool joins =
         event.kind == TraceKind::join && event.get("step") == "joined" && number(event, "member") != event.node;
     const bool commits = event.kind == TraceKind::commit_ack && event.get("mode") == "joined";
-    const bool obeys =
-        event.kind == TraceKind::msg_recv && number(event, "sender") != event.node && !is_of_own_version(event);
+    // The messages of a release below the floor can be read; the core drops them only after they are traced.
+    const bool unreadable = version_[1] == "next" || version_[2] == "next";
+    const bool obeys = unreadable && event.kind == TraceKind::msg_recv && number(event, "sender") != event.node &&
+                       !is_of_own_version(event);
     if (!joins && !commits && !obeys) return;
     violated(now, fmt::format("n{} goes along with a duetd of a version that it must refuse ({})", event.node,
                               to_string(event.kind)));

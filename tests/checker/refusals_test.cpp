@@ -24,6 +24,7 @@ TEST_CASE("refusals: what cannot be read changes nothing, but the third message 
 
 TEST_CASE("refusals: a duetd of another major version, or below the floor, is no member", "[checker][S17]") {
   const std::string other = GENERATE("next", "below-floor");
+  const bool unreadable = other == "next";
   const std::string versions =
       "1 n1/a proc_start process=duetd\n2 n2/b proc_start process=duetd version=" + other + "\n";
   const std::string joins = " n1/a join member=2 member_boot=b step=joined\n";
@@ -31,8 +32,9 @@ TEST_CASE("refusals: a duetd of another major version, or below the floor, is no
   CHECK_FALSE(violates("S17", versions + "5 n2/b proc_start process=duetd\n8" + joins));
   CHECK_FALSE(violates("S17", versions + "5 n1/a join member=1 member_boot=a step=joined\n"));
   CHECK(violates("S17", versions + "5 n1/a commit_ack mode=joined epoch=1 index=2\n"));
-  CHECK(violates("S17", versions + "5 n1/a msg_recv body=order sender=2 resource=r action=stop target=1\n"));
+  CHECK(violates("S17", versions + "5 n1/a msg_recv body=order sender=2 resource=r action=stop target=1\n") ==
+        unreadable);
   const std::string order = " body=order sender=2 sender_boot=b epoch=3 resource=r action=stop target=1\n";
-  CHECK(violates("S17", versions + "4 n2/b msg_send" + order + "5 n1/a msg_recv" + order));
+  CHECK(violates("S17", versions + "4 n2/b msg_send" + order + "5 n1/a msg_recv" + order) == unreadable);
   CHECK_FALSE(violates("S17", "0 n2/b msg_send" + order + versions + "5 n1/a msg_recv" + order));
 }

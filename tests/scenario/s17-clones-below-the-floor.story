@@ -9,3 +9,23 @@ fault 100.000s below-floor n1 220.000s 1
 fault 110.000s kill-duetd n2 0.200s 1
 fault 150.000s kill-duetd n1 0.200s 1
 ----
+n1 is asked: move r1 n1
+n1 answers: done
+-- below-floor n1
+n1 duetd ends: killed
+n1 has joined
+-- kill-duetd n2
+n2 duetd ends: killed
+n2 has joined
+-- kill-duetd n1
+n1 duetd ends: killed
+n1 has joined
+n1 duetd ends: killed
+n1 has joined
+
+in the end db runs on n1 n2
+in the end db-ip runs on n2
+in the end db:promoted runs on n2
+in the end r1 runs on n1
+in the end web runs on n1 n2
+nodes fenced: 0

@@ -10,3 +10,23 @@ fault 110.000s kill-duetd n2 0.200s 1
 fault 150.000s kill-duetd n1 0.200s 1
 fault 330.000s command n1 0.000s 0 property maintenance-mode false
 ----
+n1 is asked: move r1 n1
+n1 answers: done
+n1 is asked: property maintenance-mode true
+n1 answers: done
+-- below-floor n1
+n1 duetd ends: killed
+n1 has joined
+-- kill-duetd n2
+n2 duetd ends: killed
+n2 has joined
+-- kill-duetd n1
+n1 duetd ends: killed
+n1 has joined
+n1 duetd ends: killed
+n1 has joined
+n1 is asked: property maintenance-mode false
+n1 answers: done
+
+in the end r1 runs on n1
+nodes fenced: 0
