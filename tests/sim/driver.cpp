@@ -73,8 +73,8 @@ void Driver::in_process(Duration delay, Work work) {
 
 void Driver::start() {
   TraceEvent begins{TraceKind::proc_start, 0, {}, 0, {{"process", "duetd"}}};
-  if (node_.world().corosync.is_of_next_version(node_.index())) begins.text["version"] = "next";
   if (node_.minor < oldest_minor) begins.text["version"] = "below-floor";
+  if (node_.world().corosync.is_of_next_version(node_.index())) begins.text["version"] = "next";
   emit(std::move(begins));
   const StoreImage& image = node_.disk.image();
   emit(store_trace_.loaded(image));
