@@ -404,6 +404,11 @@ class Judge {
   void finish() {
     std::ranges::stable_sort(model_.reasons, std::greater{}, &Finding::severity);
     model_.health = model_.reasons.empty() ? Health::ok : health_of(model_.reasons.front().severity);
+    // A block is the cause of what is unknown or missing, and the status shows only the first reasons.
+    const auto block = std::ranges::find(model_.reasons, Code::node_blocked, &Finding::code);
+    if (block == model_.reasons.end()) return;
+    block->severity = model_.reasons.front().severity;
+    std::rotate(model_.reasons.begin(), block, std::next(block));
   }
 
   const ClusterView& view_;

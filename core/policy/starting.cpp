@@ -159,7 +159,7 @@ Why may_run_why(const NodeInfo& node) {
                       present                ? "it is joining"
                       : node.state->evidence ? "it was left running there, not managed, when the node left"
                       : node.state->unclean  ? "unreachable and not confirmed to be off"
-                                             : "its duetd is gone, but the node is still up")};
+                                             : "its duetd is not in the cluster, but the node is still up")};
 }
 
 }  // namespace duet::policy

@@ -230,10 +230,9 @@ def _expect_refused_package(c, node, reason):
 
 def _expect_refused_join(c, new):
     old = c.other(new)
-    for node in c.nodes:
-        c.wait(lambda node=node: FIX in c.text_status(node), 60, f"{node} names the way out", 0.5)
-    status = c.text_status(new)
-    expect(f"{old} runs an older version of duet ({TOO_OLD.version})" in status, status)
+    headline = f" - {old} runs an older version of duet ({TOO_OLD.version}) and cannot join; on {old}, {FIX}"
+    c.wait(lambda: headline in c.text_status(new), 60, f"{new} names the way out", 0.5)
+    c.wait(lambda: FIX in c.duet(old, "why health", check=False).stdout, 60, f"{old} names the way out", 0.5)
     for words in ("doctor", "cluster sync"):
         done = c.duet(new, words, check=False)
         expect(done.returncode != 0 and FIX in done.stdout + done.stderr, f"{words}: {done}")

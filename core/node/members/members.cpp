@@ -77,9 +77,10 @@ void MembershipChanges::node_left(StateWriter& writer, NodeId node, LeaveReason 
   if (node == self() || !view_.in_group(node)) return;
   shutdown_.peer_left_group(node);
   const bool machine = reason == LeaveReason::node_down || mutant::active("M05");
-  std::string why = machine                        ? "peer is no longer part of the cluster"
-                    : reason == LeaveReason::leave ? "its duetd left without a clean shutdown"
-                                                   : "its duetd is gone; the machine is still there";
+  std::string why = machine                            ? "peer is no longer part of the cluster"
+                    : filter_.blocked().contains(node) ? "its duetd runs, but the two nodes cannot work together"
+                    : reason == LeaveReason::leave     ? "its duetd left without a clean shutdown"
+                                                       : "its duetd is gone; the machine is still there";
   // A duetd leaves on purpose when its executor stays away, and the fencing that follows needs that explanation.
   const Impairment* lack = state_.node(node).fitness.lack_of(Ability::execute);
   if (!machine && lack != nullptr) why += fmt::format(" (its last report: {})", lack->why);

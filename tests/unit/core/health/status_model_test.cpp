@@ -12,4 +12,15 @@ TEST_CASE_METHOD(ServedPair, "status model: an older peer is noted and lowers no
   CHECK(model().health == Health::ok);
 }
 
+TEST_CASE_METHOD(ServedPair, "status model: a blocked peer comes before its consequences", "[health]") {
+  for (auto& [id, node] : view.state.nodes) {
+    if (id != view.self) node.membership = Membership::absent;
+  }
+  view.state.fork = "an error that outranks a warning";
+  const Health without = model().health;
+  view.warnings.push_back({.code = Code::node_blocked, .text = "server4 runs an older version of duet"});
+  CHECK(model().reasons.front().code == Code::node_blocked);
+  CHECK(model().health == without);
+}
+
 }  // namespace duet
