@@ -20,13 +20,13 @@ constexpr Duration question = 1s;         // the longest wait for one answer abo
 constexpr Duration surely_heard = 900ms;  // a slower answer may find its agent killed
 constexpr Duration aftermath = 5s;        // of a fault that has ended
 
-/// A load excuses no delay. If it ends a daemon, the trace tells of that by itself.
-bool is_load(const TraceEvent& fault) {
-  constexpr auto loads = std::to_array<std::string_view>(
+/// Neither a load nor a power loss excuses a delay. The trace tells by itself if the waiting node or a daemon ends.
+bool excuses_nothing(const TraceEvent& fault) {
+  constexpr auto kinds = std::to_array<std::string_view>(
       {"agent-", "blind-monitor", "busy", "clock-", "disk-", "false-notice", "fence-", "kill-agent", "memory-short",
-       "no-processes", "probe-", "resource-dies", "run-full", "stop-fail"});
-  const auto names_it = [&](std::string_view load) { return fault.get("fault").starts_with(load); };
-  return fault.get("target") != "link" && std::ranges::any_of(loads, names_it);
+       "no-processes", "power-loss", "probe-", "resource-dies", "run-full", "stop-fail"});
+  const auto names_it = [&](std::string_view kind) { return fault.get("fault").starts_with(kind); };
+  return fault.get("target") != "link" && std::ranges::any_of(kinds, names_it);
 }
 
 class Timely final : public Checker {
@@ -89,7 +89,7 @@ class Timely final : public Checker {
 
   /// One fault that began before a wait is taken for its cause, unless it stalls the node that waits.
   void note_fault(Duration now, const TraceEvent& fault) {
-    if (is_load(fault) || fault.get("fault") == "phase") return;
+    if (excuses_nothing(fault) || fault.get("fault") == "phase") return;
     const Duration end = fault_end(now, fault) + aftermath;
     for (Node& each : nodes_) disturb(each, std::min(end, faults_end_));
     if (fault.get("fault").starts_with("stall-")) disturb(node(fault.get("target") == "n2" ? 2 : 1), end);

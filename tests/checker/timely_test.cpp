@@ -65,6 +65,7 @@ TEST_CASE("exact bound: a load excuses nothing", "[checker][L9]") {
     check_limit("L9", cut + fault_at("16", fault) + due_at_25() + late, "kill-corosync", load);
   }
   check_limit("L9", due_at_25() + fault_at("21", "fault=@") + late, "fence-race target=link", "fence-slow target=d1");
+  check_limit("L9", cut + due_at_25() + fault_at("21", "target=n2 fault=@") + late, "freeze", "power-loss");
   for (const char* traffic : {"admin_req what=edit", "admin_resp what=edit", "config"})
     check_limit("L9", due_at_25() + "21 n1/a @\n" + late, "view members=1", traffic);
 }
