@@ -11,7 +11,7 @@
 namespace duet {
 
 /// The minor version of the stream in this build. A released minor version is frozen (proto/frozen.txt).
-inline constexpr std::uint16_t stream_minor = 5;
+inline constexpr std::uint16_t stream_minor = 6;
 /// The floor: a peer with a lower minor is refused. debian/refuse-older.sh names the same release.
 inline constexpr std::uint16_t oldest_minor = 5;
 inline constexpr std::string_view oldest_release = "0.5.0";
