@@ -6,6 +6,7 @@
 #include <cerrno>
 #include <utility>
 
+#include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "platform/clock/clock.hpp"
 
@@ -50,6 +51,9 @@ CURLcode Attempt::configure() {
 #else
   set(CURLOPT_PROTOCOLS, long{CURLPROTO_HTTP | CURLPROTO_HTTPS});
 #endif
+#if LIBCURL_VERSION_NUM >= 0x075700  // from 7.87 on, a file of certificates would be read only once a day
+  set(CURLOPT_CA_CACHE_TIMEOUT, 0L);
+#endif
   set(CURLOPT_PROXY, "");
   set(CURLOPT_USERAGENT, "duet");
   set(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
@@ -76,7 +80,8 @@ std::size_t Attempt::take_body(char* data, std::size_t size, std::size_t count, 
   auto& self = *static_cast<Attempt*>(attempt);
   if (self.wants_more()) self.received_.append(data, size * count);
   self.body_size_ += size * count;
-  return self.wants_more() || self.lacks_body() ? size * count : 0;
+  const bool awaits_last_chunk = self.is_chunked_ && std::cmp_less(self.body_size_, awaited_bytes);
+  return self.wants_more() || self.lacks_body() || awaits_last_chunk ? size * count : 0;
 }
 
 /// Called for each complete header line. The header of a 1xx response is followed by that of the final response.
@@ -84,6 +89,8 @@ std::size_t Attempt::take_header(char* data, std::size_t size, std::size_t count
   auto& self = *static_cast<Attempt*>(attempt);
   const std::string_view line{data, size * count};
   if (line == "\r\n" || line == "\n") self.has_header_ = self.status() >= 200;
+  const std::string lower = ascii_lower(line);
+  if (lower.starts_with("transfer-encoding:")) self.is_chunked_ = lower.find("chunked") != std::string::npos;
   return size * count;
 }
 
@@ -147,6 +154,10 @@ CheckReport Attempt::judge() const {
   if (status >= 200 && (!has_header_ || lacks_body())) {
     return report(CheckVerdict::failed, has_header_ ? "the body is shorter than its Content-Length"
                                                     : "the header of the answer is unfinished");
+  }
+  // A write error is this program's own end of the transfer. Without a result, the chunks may be an endless stream.
+  if (status >= 200 && is_chunked_ && result_ && result_ != CURLE_OK && result_ != CURLE_WRITE_ERROR) {
+    return report(CheckVerdict::failed, "the chunked body is cut off");
   }
   if (check_.is_tcp() ? result_ == CURLE_OK : status >= 200) {
     return has_text() ? report(CheckVerdict::passed, "") : report(CheckVerdict::failed, "the expected text is missing");

@@ -47,6 +47,7 @@ class Attempt {
   bool had_socket_ = false;
   std::optional<CURLcode> result_;
   bool has_header_ = false;
+  bool is_chunked_ = false;
   std::size_t body_size_ = 0;
   std::string received_;
   std::array<char, CURL_ERROR_SIZE> error_{};

@@ -31,11 +31,15 @@ STALLING_SERVER = """
 import socket
 ENDS = {b"/header": b"", b"/short": b"Content-Length: 9\\r\\n\\r\\nready", b"/stream": b"\\r\\nready",
         b"/whole": b"Content-Length: 5\\r\\n\\r\\nready"}
+CHUNK = b"Transfer-Encoding: Chunked\\r\\n\\r\\n5\\r\\nready\\r\\n"
+ENDS |= {b"/cut": CHUNK, b"/endless": CHUNK, b"/chunks": CHUNK + b"0\\r\\n\\r\\n"}
 listener, held = socket.create_server(("127.0.0.1", 8004)), []
 while True:
     held.append(listener.accept()[0])
     if words := held[-1].recv(4096).split():
         held[-1].send(b"HTTP/1.1 200 OK\\r\\n" + ENDS[words[1]])
+        if words[1] == b"/cut":
+            held.pop().close()
 """
 
 
@@ -92,7 +96,8 @@ def test_unfinished_answers(c):
     c.sh("server1", "systemd-run -u stalling python3 /run/stalling.py")
     try:
         c.wait(lambda: ":8004" in c.sh("server1", "ss -Hltn"), 20, "it listens", 0.3)
-        for path, verdict in (("header", "failed"), ("short", "failed"), ("whole", "passed"), ("stream", "passed")):
+        for path, verdict in (("header", "failed"), ("short", "failed"), ("whole", "passed"), ("stream", "passed"),
+                              ("cut", "failed"), ("endless", "passed"), ("chunks", "passed")):
             said = c.sh("server1", f"{CHECKER} check-interval=50ms check-url=http://127.0.0.1:8004/{path} | head -n 1")
             expect(said.split()[0] == verdict, f"{path}: {said}")
     finally:
