@@ -23,9 +23,7 @@ Result<alertd::AlertSetup> fetch_from_helper() {
 Result<void> serve(Loop& loop, UniqueFd listener, const std::function<void()>& run) {
   alertd::Settings settings{
       .trusted = alertd::root_and({"duet"}), .admin_group = group_id("haclient"), .fetch_setup = fetch_from_helper};
-  for (const char* name : {"https_proxy", "http_proxy", "no_proxy"}) {
-    if (const char* value = std::getenv(name)) settings.webhook_environment[name] = value;
-  }
+  settings.webhook_environment = alertd::proxy_settings();
   const auto service = alertd::Service::create(loop, std::move(listener), std::move(settings));
   if (!service) return tl::unexpected{service.error()};
   run();

@@ -4,15 +4,29 @@
 
 #include <sys/types.h>
 
+#include <cstdlib>
 #include <functional>
 #include <string>
 #include <vector>
 
+#include "core/base/ascii.hpp"
 #include "core/message/alert.hpp"
 #include "daemon/alertd/saved_state.hpp"
 #include "platform/follow/cluster_follower.hpp"
 
 namespace duet::alertd {
+
+/// The proxy variables of this process, under their names in lower case: libcurl ignores HTTP_PROXY in capitals.
+[[nodiscard]] inline Attributes proxy_settings() {
+  Attributes found;
+  for (const char* capitals : {"HTTPS_PROXY", "HTTP_PROXY", "ALL_PROXY", "NO_PROXY"}) {
+    const std::string name = ascii_lower(capitals);
+    for (const char* spelling : {capitals, name.c_str()}) {
+      if (const char* value = std::getenv(spelling)) found[name] = value;
+    }
+  }
+  return found;
+}
 
 struct Settings {
   FollowOptions follow = {};

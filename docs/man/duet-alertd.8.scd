@@ -69,7 +69,7 @@ _/var/lib/duet-alert_
 	The home and working directory of alert agents.
 
 _/etc/default/duet-alertd_, _/etc/sysconfig/duet-alertd_
-	Optional; sets *https_proxy*, *http_proxy* and *no_proxy* for webhooks.
+	Optional; sets *https_proxy*, *http_proxy*, *all_proxy* and *no_proxy* for webhooks, in small letters or capitals.
 
 # SEE ALSO
 

@@ -8,6 +8,17 @@
 
 namespace duet::alertd {
 
+TEST_CASE("service: a proxy may be named in capitals, and small letters win", "[alertd]") {
+  // The other cases pass no variable of this process on.
+  ::unsetenv("https_proxy");
+  ::setenv("HTTPS_PROXY", "http://capitals", 1);
+  CHECK(proxy_settings().at("https_proxy") == "http://capitals");
+  ::setenv("https_proxy", "http://small", 1);
+  CHECK(proxy_settings().at("https_proxy") == "http://small");
+  ::unsetenv("https_proxy");
+  ::unsetenv("HTTPS_PROXY");
+}
+
 TEST_CASE("service: what is queued or happens while it is stopped is delivered later, once and in order", "[alertd]") {
   Rig rig;
   test::PlayedDuetd duetd{*rig.loop};
