@@ -69,7 +69,7 @@ constexpr std::array known_options{
     as("knet_link_priority", number(link, "link_priority", 0, 255)),
     number(link, "mcastport", 1, 65535),
     as("knet_ping_interval", number(link, "ping_interval", 1)),
-    as("knet_ping_timeout", number(link, "ping_timeout", 1)),
+    as("knet_ping_timeout", number(link, "ping_timeout", 200)),  // knet refuses less, and corosync then ends
     as("knet_ping_precision", number(link, "ping_precision", 1)),
     as("knet_pong_count", number(link, "pong_count", 1)),
     as("knet_transport", word(link, "transport", "udp sctp")),

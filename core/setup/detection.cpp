@@ -195,7 +195,7 @@ OptionPairs pair_pings(const ConfEntry& conf) {
   if (!uses_knet(conf) || !has_short_consensus(conf)) return {};
   // ping_timeout keeps its usual default. It is explicit because corosync would derive another from pong_count=1.
   return {{"ping_interval", std::to_string(std::clamp(token / 4, 1U, shortest_ping_interval))},
-          {"ping_timeout", std::to_string(token / 2)},
+          {"ping_timeout", std::to_string(std::max(token / 2, shortest_ping_interval))},
           {"pong_count", "1"}};
 }
 

@@ -61,6 +61,12 @@ TEST_CASE("corosync_links: eight at most, one at least, only knet has several", 
   CHECK(add_link(conf, {{"server1", "10.2.0.1"}, {"server4", "10.2.0.4"}}, {}).error().code == Errc::refused);
 }
 
+TEST_CASE("corosync_links: no link gets a ping_timeout that knet refuses", "[setup]") {
+  auto conf = sample();
+  CHECK_FALSE(update_link(conf, 1, {}, {{"ping_timeout", "199"}}));
+  CHECK(update_link(conf, 1, {}, {{"ping_timeout", "200"}}));
+}
+
 TEST_CASE("corosync_links: an update changes what it names", "[setup]") {
   auto conf = sample();
   REQUIRE(update_link(conf, 1, {{"server4", "10.9.0.44"}}, {{"link_priority", ""}, {"ping_timeout", "900"}}));
