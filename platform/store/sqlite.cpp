@@ -106,7 +106,8 @@ Result<Sqlite> Sqlite::open(const std::string& path) {
   if (made < 0) return fail(Errc::storage, path, std::strerror(errno));
   ::close(made);
   sqlite3* connection = nullptr;
-  const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOFOLLOW | SQLITE_OPEN_NOMUTEX;
+  // The file itself has just proven to be no link. SQLITE_OPEN_NOFOLLOW would refuse a link anywhere in the path.
+  const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
   const int code = sqlite3_open_v2(path.c_str(), &connection, flags, nullptr);
   Sqlite database{connection};
   if (code != SQLITE_OK) return failure(connection);

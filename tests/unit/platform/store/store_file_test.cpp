@@ -3,11 +3,21 @@
 #include "platform/store/store_file.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "tests/unit/platform/store/store_samples.hpp"
 
 namespace duet::test {
 namespace {
+
+TEST_CASE("store: a folder above the state directory may be a link", "[store]") {
+  const TemporaryDirectory directory;
+  std::filesystem::create_directories(directory.file("data/duet"));
+  std::filesystem::permissions(directory.file("data/duet"), std::filesystem::perms::owner_all);
+  std::filesystem::create_directory_symlink("data", directory.file("lib"));
+  REQUIRE(open_store(directory.file("lib/duet")).write({StoreDevice{"kept"}}));
+  CHECK(open_store(directory.file("data/duet")).take_image().verified_devices == std::vector<ObjectId>{"kept"});
+}
 
 TEST_CASE("store: a new one is empty and not damaged", "[store]") {
   const TemporaryDirectory directory;
