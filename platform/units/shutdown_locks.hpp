@@ -8,5 +8,8 @@ namespace duet::units {
 
 /// Waits for logind, for a few seconds at most. Error: busy, which names a blocking lock or says that logind is silent.
 [[nodiscard]] Result<void> check_shutdown_locks();
+/// Has logind reboot the machine. It first gives the holders of delaying locks their time, which systemd itself does
+/// not. Returns when logind has taken the request. Error: backend.
+[[nodiscard]] Result<void> reboot_through_logind();
 
 }  // namespace duet::units

@@ -104,6 +104,24 @@ def test_a_lock_of_logind(c):
     expect(c.unit_start("server4", "duetd") == before, "server4 has left")
 
 
+def test_a_delaying_lock_of_logind(c):
+    """The holder of a lock that delays shutdowns is told of the reboot, and can finish its work."""
+    _ready(c)
+    before = c.boots()
+    c.sh("server4", "systemctl unmask systemd-logind; systemctl start systemd-logind; rm -f /root/told")
+    preparing = "busctl get-property org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager " \
+                "PreparingForShutdown | grep -q true"
+    try:
+        c.sh("server4", "systemd-run systemd-inhibit --who=slow --what=shutdown --mode=delay "
+                        f"sh -c 'until {preparing}; do sleep 0.1; done; touch /root/told'")
+        c.wait(lambda: "slow" in c.sh("server4", "systemd-inhibit --list"), 10, "the lock")
+        c.duet("server1", "node reboot server4", timeout=180)
+        _wait_rebooted(c, before, ["server4"])
+        c.sh("server4", "test -e /root/told")
+    finally:
+        c.sh("server4", "systemctl mask --now systemd-logind", check=False)
+
+
 def test_a_pinned_service_and_a_reload(c):
     """With --force a service that has no other node stops meanwhile. A reload of duetd does not end the job."""
     _ready(c)

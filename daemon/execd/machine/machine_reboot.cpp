@@ -27,24 +27,29 @@ Result<void> check_reboot(const RebootMachine& order, const Settings& settings) 
   return {};
 }
 
-/// A logind that does not run has no locks, and a question would start it.
-void ask_logind(Loop& loop, units::UnitManager& units, const ClusterControl::Done& done) {
-  units.query("systemd-logind.service", [&loop, done](const Result<units::UnitState>& logind) {
+/// Calls `with_logind` in a thread if logind runs, and else `without`. A logind that does not run has no locks, and a
+/// question would start it.
+void ask_logind(Loop& loop, units::UnitManager& units, Result<void> (*with_logind)(),
+                const std::function<void()>& without, const ClusterControl::Done& done) {
+  units.query("systemd-logind.service", [&loop, with_logind, without, done](const Result<units::UnitState>& logind) {
     if (!logind && logind.error().code != Errc::not_found) return done(tl::unexpected{logind.error()});
-    if (!logind || logind->active_state == "inactive" || logind->active_state == "failed") return done({});
+    if (!logind || logind->active_state == "inactive" || logind->active_state == "failed") return without();
     const bool taken =
-        start_detached([&loop, done] { loop.post([done, free = units::check_shutdown_locks()] { done(free); }); });
+        start_detached([&loop, with_logind, done] { loop.post([done, answer = with_logind()] { done(answer); }); });
     if (!taken) done(fail(Errc::busy, "duet-execd has no thread left", "", "try again"));
   });
 }
 
-void reboot_without_duetd(units::UnitManager& units, const ClusterControl::Done& done) {
-  units.query(duetd_unit, [&units, done](const Result<units::UnitState>& duetd) {
+void reboot_without_duetd(Loop& loop, units::UnitManager& units, const ClusterControl::Done& done) {
+  units.query(duetd_unit, [&loop, &units, done](const Result<units::UnitState>& duetd) {
     if (!duetd) return done(tl::unexpected{duetd.error()});
     if (duetd->has_job || (duetd->active_state != "inactive" && duetd->active_state != "failed"))
       return done(fail(Errc::refused, "the cluster has been started again on this node"));
-    units.begin_job(units::JobKind::start_for_good, "reboot.target",
-                    [done](const Result<std::string>& job) { done(job.map([](const std::string&) {})); });
+    const auto through_systemd = [&units, done] {
+      units.begin_job(units::JobKind::start_for_good, "reboot.target",
+                      [done](const Result<std::string>& job) { done(job.map([](const std::string&) {})); });
+    };
+    ask_logind(loop, units, units::reboot_through_logind, through_systemd, done);
   });
 }
 
@@ -53,10 +58,12 @@ void reboot_without_duetd(units::UnitManager& units, const ClusterControl::Done&
 void take_reboot_step(Loop& loop, const RebootMachine& order, const Settings& settings, units::UnitManager& units,
                       ClusterControl& control, const ClusterControl::Done& done) {
   if (const auto good = check_reboot(order, settings); !good) return done(good);
-  ask_logind(loop, units, [step = order.step, &units, &control, done](const Result<void>& unlocked) {
+  const auto go_on = [step = order.step, &loop, &units, &control, done](const Result<void>& unlocked) {
     if (!unlocked || step == RebootStep::check) return done(unlocked);
-    step == RebootStep::leave ? control.carry_out(ClusterVerb::stop, done) : reboot_without_duetd(units, done);
-  });
+    step == RebootStep::leave ? control.carry_out(ClusterVerb::stop, done) : reboot_without_duetd(loop, units, done);
+  };
+  ask_logind(
+      loop, units, units::check_shutdown_locks, [go_on] { go_on({}); }, go_on);
 }
 
 }  // namespace duet::execd
