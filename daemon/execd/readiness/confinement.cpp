@@ -9,6 +9,7 @@
 #include <sched.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/xattr.h>
@@ -16,11 +17,13 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cerrno>
 #include <filesystem>
 #include <map>
 #include <mutex>
 #include <set>
+#include <span>
 #include <sstream>
 
 #include "daemon/execd/readiness/storage.hpp"
@@ -49,14 +52,33 @@ bool make_all_read_only() {
          syscall(SYS_mount_setattr, AT_FDCWD, "/", AT_RECURSIVE, attributes.data(), sizeof attributes) == 0;
 }
 
+bool add_filter(std::span<sock_filter> code) {
+  const sock_fprog filter{static_cast<unsigned short>(code.size()), code.data()};
+  return prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0;
+}
+
 /// listen() succeeds without effect. A socket that is only bound takes no client, and obstructs no server's start.
 bool disable_listening() {
   std::array<sock_filter, 4> code{{{BPF_LD | BPF_ABS, 0, 0, offsetof(seccomp_data, nr)},
                                    {BPF_JMP | BPF_JEQ, 0, 1, SYS_listen},
                                    {BPF_RET, 0, 0, SECCOMP_RET_ERRNO},
                                    {BPF_RET, 0, 0, SECCOMP_RET_ALLOW}}};
-  const sock_fprog filter{static_cast<unsigned short>(code.size()), code.data()};
-  return prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0;
+  return add_filter(code);
+}
+
+/// SO_REUSEADDR is set without effect. nginx before 1.21.1 would otherwise bind the UDP ports of the running server,
+/// and take its packets. Its test accepts an address that is in use, and its start waits for one.
+bool disable_address_reuse() {
+  constexpr std::uint32_t low_half = std::endian::native == std::endian::little ? 0 : 4;
+  std::array<sock_filter, 8> code{{{BPF_LD | BPF_ABS, 0, 0, offsetof(seccomp_data, nr)},
+                                   {BPF_JMP | BPF_JEQ, 0, 5, SYS_setsockopt},
+                                   {BPF_LD | BPF_ABS, 0, 0, offsetof(seccomp_data, args[1]) + low_half},
+                                   {BPF_JMP | BPF_JEQ, 0, 3, SOL_SOCKET},
+                                   {BPF_LD | BPF_ABS, 0, 0, offsetof(seccomp_data, args[2]) + low_half},
+                                   {BPF_JMP | BPF_JEQ, 0, 1, SO_REUSEADDR},
+                                   {BPF_RET, 0, 0, SECCOMP_RET_ERRNO},
+                                   {BPF_RET, 0, 0, SECCOMP_RET_ALLOW}}};
+  return add_filter(code);
 }
 
 fs::path without_links(const fs::path& path) {
@@ -127,7 +149,9 @@ class ConfinedThread {
   explicit ConfinedThread(const ServiceTest& test) : test_{test}, around_{test.surroundings} {}
 
   Result<void> enter(const PathSet& written) {
-    if (!make_all_read_only() || !disable_listening()) return unconfined("be kept from changing the machine");
+    if (!make_all_read_only() || !disable_listening() ||
+        (test_.software == Software::nginx && !disable_address_reuse()))
+      return unconfined("be kept from changing the machine");
     umask(S_IWGRP | S_IWOTH);
     for (const std::string& directory : around_.storage) {
       if (around_.sees_storage) storage_.insert(without_links(directory));

@@ -120,4 +120,15 @@ TEST_CASE("service test: it has the unit's account, and cannot listen", "[execd]
   CHECK(said.error().what == "65534 [7] 0");
 }
 
+TEST_CASE("service test: that of nginx cannot share a port with the running server", "[execd]") {
+  skip_unless_confinable();
+  constexpr const char* script =
+      "import socket as s; one = s.socket(s.AF_INET, s.SOCK_DGRAM); options = s.SO_REUSEADDR, s.SO_BROADCAST; "
+      "[one.setsockopt(s.SOL_SOCKET, option, 1) for option in options]; "
+      "exit(str([one.getsockopt(s.SOL_SOCKET, option) for option in options]))";
+  const auto said = run_service_test({Software::nginx, {"/usr/bin/python3", "-c", script}}, has_no_excuse);
+  REQUIRE_FALSE(said);
+  CHECK(said.error().what == "[0, 1]");
+}
+
 }  // namespace duet::execd
