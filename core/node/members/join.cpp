@@ -128,7 +128,7 @@ void JoinProtocol::become_joiner(StateWriter& writer, NodeId donor) {
   reporter_.keep_own_failures();
   turns_.forget_favoured();
   step_.log(Level::info, fmt::format("joining: receiving the cluster state from {}", name_of(donor)));
-  snapshots_.expect(donor);
+  snapshots_.expect(donor, hellos_.at(donor).hello.committed.position.index > 0);
   // The donor's boot may have run things while this node was away, so E7 does not hold for it.
   const Incarnation& incarnation = hellos_.at(donor).incarnation;
   const NodeState& node = state_.node(donor);

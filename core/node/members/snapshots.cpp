@@ -44,8 +44,9 @@ void SnapshotTransfer::send(StateWriter& writer, NodeId joiner, const Hello& hel
   }
 }
 
-void SnapshotTransfer::expect(NodeId donor) {
+void SnapshotTransfer::expect(NodeId donor, bool is_trusted) {
   donor_ = donor;
+  is_trusted_ = is_trusted;
   channel_.enter(StreamPhase::receiving_snapshot);
 }
 
@@ -90,8 +91,11 @@ bool SnapshotTransfer::install(StateWriter& writer, const Bytes& bytes) {
     if (!config_.is_usable() || !state_.resources.contains(resource)) failed_stops_.set(resource, true);
   }
   writer.install_snapshot(std::move(snapshot->state));
-  config_.adopted(records);
-  writes_.enqueue_committed(std::move(records));
+  // What the donor has salvaged may lack the last commits, so it repairs no other store (S3f).
+  if (is_trusted_) {
+    config_.adopted(records);
+    writes_.enqueue_committed(std::move(records));
+  }
   channel_.enter(StreamPhase::agreed);
   trace_join(step_, self(), step_.incarnation().boot, "snapshot");
   channel_.epoch_changed();

@@ -18,7 +18,8 @@ class SnapshotTransfer : public Component {
 
   /// Sends the snapshot, or refuses the joiner if its configuration has forked from this node's.
   void send(StateWriter& writer, NodeId joiner, const Hello& hello);
-  void expect(NodeId donor);
+  /// `is_trusted` is false if the donor's store is corrupt.
+  void expect(NodeId donor, bool is_trusted = true);
   [[nodiscard]] bool is_from_donor(const StreamMessage& message) const;
   /// Buffers a message that follows the snapshot's position in the stream. No such message may be dropped.
   void hold_back(const StreamMessage& message);
@@ -41,6 +42,7 @@ class SnapshotTransfer : public Component {
   std::uint64_t sent_ = 0;  ///< the number of this process's last snapshot
   // The state of the expected snapshot.
   NodeId donor_;
+  bool is_trusted_ = true;
   Bytes received_;  ///< the chunks so far, without a gap
   std::vector<StreamMessage> held_back_;
 };

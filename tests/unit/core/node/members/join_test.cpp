@@ -525,3 +525,19 @@ TEST_CASE("join: a failed stop stays unless a store that is whole says otherwise
   REQUIRE_FALSE(disk.stop_failed.empty());
   CHECK(disk.stop_failed.back().failed);
 }
+
+TEST_CASE("join: two corrupt stores do not vouch for each other, however often they meet", "[node][S3f]") {
+  Serving pair;
+  for (const NodeId id : {n1, n4}) pair.node(id).disk.damaged = "the last commit is missing";
+  for (const std::string boot : {"second", "third"}) {
+    pair.separate();
+    for (const NodeId id : {n1, n4}) pair.boot(id, boot + std::to_string(id.get()));
+    pair.meet();
+    pair.advance(10s);
+    for (const NodeId id : {n1, n4}) {
+      CHECK(std::ranges::count(pair.node(id).core->view({}, {}).warnings, Code::store_corrupt, &Finding::code) == 1);
+      CHECK(pair.edit(id, timeout_edit("70s")).error);
+    }
+    CHECK(pair.powered_off.empty());
+  }
+}
