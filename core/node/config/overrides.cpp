@@ -33,6 +33,10 @@ bool is_emergency(const ConfigEdit& edit, const ClusterConfig& config, NodeId se
          std::holds_alternative<DeleteLevels>(edit);
 }
 
+std::string given_alone_on(const std::string& node) {
+  return fmt::format(" (given on {} while the other node was lost)", node);
+}
+
 /// The edits of all of them, under their own words. One commit: what was ordered and taken back must move nothing.
 AdminRequest as_one(const std::vector<AdminRequest>& requests, const std::string& node) {
   std::vector<ConfigEdit> edits;
@@ -45,7 +49,7 @@ AdminRequest as_one(const std::vector<AdminRequest>& requests, const std::string
   }
   AdminRequest all = requests.empty() ? AdminRequest{} : requests.back();
   all.body = std::move(edits);
-  all.command = fmt::format("{} (given on {} while the other node was lost)", words, node);
+  all.command = words + given_alone_on(node);
   all.confirmed = true;  // each had what it needed
   return all;
 }
@@ -104,7 +108,31 @@ void OverrideCommitter::apply_stored(const AdminRequest& request) {
   observers_.notify(&Observer::on_config_changed);
 }
 
+/// A node that went down during their commit still has them. Repeated, they would undo what was changed since.
+void OverrideCommitter::drop_committed() {
+  const std::vector<AdminRequest>& overrides = config_.overrides();
+  // A commit has the author and the time of the last override in it.
+  const auto ends_a_commit = [&](const AdminRequest& request) {
+    const std::string words = request.command + given_alone_on(step_.identity().name);
+    return std::ranges::any_of(config_.chain().entries(), [&](const PackedEntry& entry) {
+      return entry.head.unix_ms == request.unix_ms && entry.head.author == request.author &&
+             entry.head.command.ends_with(words);
+    });
+  };
+  const auto last = std::find_if(overrides.rbegin(), overrides.rend(), ends_a_commit);
+  if (last == overrides.rend()) return;
+  proposal_.reset();
+  drop_oldest(static_cast<std::size_t>(overrides.rend() - last));
+}
+
+void OverrideCommitter::drop_oldest(std::size_t count) {
+  config_.remove_oldest_overrides(count);
+  config_.refresh();
+  observers_.notify(&Observer::on_config_changed);
+}
+
 void OverrideCommitter::poll() {
+  if (!proposal_ || !proposal_->sent) drop_committed();
   const std::vector<AdminRequest>& overrides = config_.overrides();
   if (overrides.empty() || (proposal_ && proposal_->sent)) return;
   if (state_.prepared || config_.commit_obstacle() || !channel_.can_send()) return;
@@ -150,9 +178,7 @@ void OverrideCommitter::finish(std::uint64_t number, const std::optional<Error>&
   if (error && error->code != Errc::unchanged) {
     step_.log(Level::error, "an emergency change could not be committed: " + error->what);
   }
-  config_.remove_oldest_overrides(std::exchange(proposal_, std::nullopt)->count);
-  config_.refresh();
-  observers_.notify(&Observer::on_config_changed);
+  drop_oldest(std::exchange(proposal_, std::nullopt)->count);
 }
 
 void OverrideCommitter::on_new_epoch() {

@@ -42,6 +42,8 @@ class OverrideCommitter : public Component {
     bool accepted = false;  ///< prepared, so it may still be committed in a later epoch
   };
   void apply_stored(const AdminRequest& request);
+  void drop_committed();
+  void drop_oldest(std::size_t count);
 
   StateWriter& writer_;
   RequestTable& requests_;

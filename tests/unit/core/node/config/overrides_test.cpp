@@ -110,3 +110,25 @@ TEST_CASE("overrides: no more are taken than one commit can hold", "[node][S22]"
   CHECK(taken >= 10);
   CHECK(pair.node(n1).disk.overrides.size() == static_cast<std::size_t>(taken));
 }
+
+TEST_CASE_METHOD(Apart, "overrides: a node that lost power during their commit does not repeat them", "[node][S21]") {
+  AdminRequest request = request_for(role_of("haproxy", "Stopped"), "resource disable haproxy");
+  request.unix_ms = 1234;
+  ask(n1, request);
+  advance(1s);
+  const std::vector<AdminRequest> stored = node(n1).disk.overrides;
+  REQUIRE(stored.size() == 1);
+  meet();
+  REQUIRE(node(n1).disk.overrides.empty());
+  fence_works = true;
+  lose(n1);
+  advance(30s);
+  REQUIRE_FALSE(edit(n4, {role_of("haproxy", "Started")}).error);
+  node(n1).disk.overrides = stored;
+  boot(n1, "later");
+  meet();
+  advance(5s);
+  CHECK(node(n1).disk.overrides.empty());
+  CHECK(config().primitive("haproxy")->meta.at("target-role") == "Started");
+  CHECK(runs_on("haproxy"));
+}
