@@ -26,6 +26,11 @@ namespace duet {
 [[nodiscard]] Result<ClusterConfig> changed_by(const AdminRequest& request, const ClusterConfig& config,
                                                const std::optional<Unconfirmed>& unconfirmed);
 
+/// What a change on trial falls back to once `edits`, which are no part of it, have been made to `config`. They stay,
+/// except those that cannot do without the change.
+[[nodiscard]] ClusterConfig fallback_after(ClusterConfig fallback, const ClusterConfig& config,
+                                           std::vector<ConfigEdit> edits);
+
 /// Edits that make `to` of `from`; none if they are the same. Only what differs is touched: what runs and stays is not
 /// disturbed, and keeps its place in the order of creation. Errors: another cluster (name, nodes), or `to` is something
 /// that no edits lead to (an id twice, an option without a value).

@@ -3,12 +3,14 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <span>
 #include <variant>
 
 #include "core/admin/admin.hpp"
 #include "core/admin/node_names.hpp"
 #include "core/admin/steps.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/policy/starting.hpp"
 
 namespace duet {
 
@@ -83,6 +85,35 @@ Result<ClusterConfig> changed_by(const AdminRequest& request, const ClusterConfi
   auto edited = apply_edits(config, edits, request.confirmed);
   if (!edited && edited.error().code == Errc::unchanged) return config;
   return edited;
+}
+
+namespace {
+
+/// Edits may be valid only together, so they are parted only as far as needed.
+void apply_fitting_edits(ClusterConfig& config, const std::vector<ConfigEdit>& edits) {
+  std::vector<std::span<const ConfigEdit>> parts{edits};
+  while (!parts.empty()) {
+    const std::span<const ConfigEdit> part = parts.back();
+    parts.pop_back();
+    if (auto edited = apply_edits(config, {part.begin(), part.end()}, true)) {
+      config = std::move(*edited);
+    } else if (edited.error().code != Errc::unchanged && part.size() > 1) {
+      parts.insert(parts.end(), {part.subspan(part.size() / 2), part.first(part.size() / 2)});
+    }
+  }
+}
+
+}  // namespace
+
+ClusterConfig fallback_after(ClusterConfig fallback, const ClusterConfig& config, std::vector<ConfigEdit> edits) {
+  // With another agent, an id names another resource.
+  std::erase_if(edits, [&](const ConfigEdit& edit) {
+    const auto* update = std::get_if<UpdateResource>(&edit);
+    const Primitive* updated = update == nullptr ? nullptr : config.primitive(update->id);
+    return updated != nullptr && policy::is_deleted_by(fallback, *updated);
+  });
+  apply_fitting_edits(fallback, edits);
+  return fallback;
 }
 
 }  // namespace duet

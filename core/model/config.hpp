@@ -207,7 +207,7 @@ struct ConfigPosition {
   friend auto operator<=>(const ConfigPosition&, const ConfigPosition&) = default;
 };
 
-/// The configuration waits to be confirmed (--confirm-within). Every commit made meanwhile waits with it.
+/// The configuration waits to be confirmed (--confirm-within). Each commit made meanwhile carries this on.
 struct Unconfirmed {
   ConfigPosition since;  ///< the commit from which the time counts
   Duration within{0};    ///< after that it is taken back

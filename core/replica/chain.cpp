@@ -43,7 +43,8 @@ std::uint32_t ConfigChain::epoch() const {
   return std::max(committed().position.epoch, solo_base_.epoch);
 }
 
-ConfigEntry ConfigChain::next(ClusterConfig config, const AdminRequest& request) const {
+ConfigEntry ConfigChain::next(ClusterConfig config, const AdminRequest& request,
+                              std::optional<ClusterConfig> fallback) const {
   ConfigEntry entry;
   entry.position = {epoch(), committed().position.index + 1};
   entry.previous_hash = committed().hash;
@@ -52,10 +53,11 @@ ConfigEntry ConfigChain::next(ClusterConfig config, const AdminRequest& request)
   entry.unix_ms = request.unix_ms;
   entry.config = std::move(config);
   entry.unconfirmed = unconfirmed_after(request);
+  if (entry.unconfirmed && fallback) entry.unconfirmed->before = std::move(*fallback);
   return seal(std::move(entry));
 }
 
-/// What is changed while something waits, waits with it: one answer is about all of it, and one place is gone back to.
+/// Changes on trial wait together: one answer is about all of them, and one place is gone back to.
 std::optional<Unconfirmed> ConfigChain::unconfirmed_after(const AdminRequest& request) const {
   const auto& before = committed().unconfirmed;
   if (request.verdict != Verdict::none) return std::nullopt;

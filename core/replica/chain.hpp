@@ -35,7 +35,9 @@ class ConfigChain {
   [[nodiscard]] const std::vector<PackedEntry>& entries() const { return entries_; }
 
   /// The entry that would follow if this request has led to `config`, with position, previous hash and hash set.
-  [[nodiscard]] ConfigEntry next(ClusterConfig config, const AdminRequest& request) const;
+  /// `fallback` replaces the configuration to which a change on trial goes back.
+  [[nodiscard]] ConfigEntry next(ClusterConfig config, const AdminRequest& request,
+                                 std::optional<ClusterConfig> fallback = {}) const;
   /// True if `entry` follows directly and its hash is right.
   [[nodiscard]] bool follows(const ConfigEntry& entry) const;
   /// Requires follows(entry).

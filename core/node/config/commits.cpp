@@ -75,6 +75,15 @@ Result<ClusterConfig> ConfigReplicator::edited_by(const AdminRequest& request) c
   return edited;
 }
 
+/// A rollback takes back only what is on trial: another change may be another administrator's work.
+std::optional<ClusterConfig> ConfigReplicator::fallback_after(const AdminRequest& request) const {
+  constexpr std::uint16_t first_minor = 6;
+  const auto& trial = config_.entry().unconfirmed;
+  if (!trial || request.confirm_within || request.verdict != Verdict::none || state_.level < first_minor)
+    return std::nullopt;
+  return duet::fallback_after(trial->before, config_.committed(), std::get<std::vector<ConfigEdit>>(request.body));
+}
+
 void ConfigReplicator::apply(StateWriter& writer, NodeId origin, const Propose& proposal) {
   const bool own = origin == self();
   if (state_.prepared) {
@@ -87,7 +96,10 @@ void ConfigReplicator::apply(StateWriter& writer, NodeId origin, const Propose& 
     if (own) finish(proposal.request, {edited.error(), config_.entry().position, {}, {}});
     return;
   }
-  PreparedEntry prepared{config_.chain().next(std::move(*edited), proposal.body), origin, proposal.request, {}};
+  PreparedEntry prepared{config_.chain().next(std::move(*edited), proposal.body, fallback_after(proposal.body)),
+                         origin,
+                         proposal.request,
+                         {}};
   step_.trace(TraceKind::commit_propose, {{"epoch", std::to_string(prepared.entry.position.epoch)},
                                           {"index", std::to_string(prepared.entry.position.index)},
                                           {"hash", prepared.entry.hash},

@@ -56,6 +56,7 @@ class ConfigReplicator : public Component {
  private:
   [[nodiscard]] std::vector<NodeId> required_nodes() const;
   [[nodiscard]] Result<ClusterConfig> edited_by(const AdminRequest& request) const;
+  [[nodiscard]] std::optional<ClusterConfig> fallback_after(const AdminRequest& request) const;
   void write_prepared();
   void withdraw_prepared(StateWriter& writer, const std::string& why);
   void finish(std::uint64_t request, const AdminReply& reply);

@@ -214,8 +214,7 @@ TEST_CASE("chain: after a restart the prepared entry is found again, if it is th
   CHECK_FALSE(prepared_tail(image, ConfigChain{image, {}}));
 }
 
-TEST_CASE("chain: what is changed while a change is on trial goes back with it, to what was before the first",
-          "[replica][S21]") {
+TEST_CASE("chain: changes on trial go back together, to what was before the first", "[replica][S21]") {
   ConfigChain chain = fresh();
   const ClusterConfig before = chain.committed().config;
   AdminRequest on_trial = asked("first");

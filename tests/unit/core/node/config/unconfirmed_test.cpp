@@ -71,15 +71,50 @@ TEST_CASE("unconfirmed: confirmed from either node it stays, a second confirmati
   CHECK(again.error->code == Errc::not_found);
 }
 
-TEST_CASE("unconfirmed: what is changed meanwhile waits with it, and all of it goes back at once", "[node]") {
+TEST_CASE("unconfirmed: what is changed meanwhile stays, unless it is on trial too or the peer is older", "[node]") {
   Serving pair;
+  const bool is_on_trial = GENERATE(false, true);
+  pair.node(n1).minor = GENERATE(std::uint16_t{5}, stream_minor);
+  pair.restart(n1);
+  pair.meet();
   REQUIRE_FALSE(asked(pair, n1, on_trial({stickiness("7")})).error);
   pair.advance(1min, 1s);
-  REQUIRE_FALSE(
-      pair.edit(n4, {SetAttributes{AttributeScope::resource_defaults, {{"migration-threshold", "3"}}}}).error);
+  AdminRequest later =
+      on_trial({SetAttributes{AttributeScope::resource_defaults, {{"migration-threshold", "3"}}}}, 4min);
+  if (!is_on_trial) later.confirm_within.reset();
+  REQUIRE_FALSE(asked(pair, n4, later).error);
   pair.advance(4min + 2s, 1s);
   CHECK(stickiness_of(pair, n4).empty());
-  CHECK_FALSE(newest_commit(pair, n4).config.resource_defaults.contains("migration-threshold"));
+  CHECK(newest_commit(pair, n4).config.resource_defaults.contains("migration-threshold") ==
+        (!is_on_trial && pair.node(n1).minor > 5));
+  CHECK(pair.node(n1).core->committed() == pair.node(n4).core->committed());
+}
+
+TEST_CASE("unconfirmed: of a later change, only what needs the change on trial goes with it", "[node]") {
+  Serving pair;
+  REQUIRE_FALSE(asked(pair, n1, on_trial({CreateResource{primitive("extra"), std::nullopt}}, 1min)).error);
+  REQUIRE_FALSE(pair.edit(n4, {CreateResource{primitive("other"), std::nullopt},
+                               UpdateResource{"extra", {}, {{"priority", "2"}}, {}},
+                               SetNodeAttributes{{pair.active}, {{"standby", "on"}}}})
+                    .error);
+  pair.advance(2min, 1s);
+  CHECK_FALSE(newest_commit(pair, n1).unconfirmed);
+  CHECK(newest_commit(pair, n1).config.primitive("extra") == nullptr);
+  CHECK(pair.runs_on("other") == pair.other);
+  CHECK(pair.runs_on("haproxy") == pair.other);
+}
+
+TEST_CASE("unconfirmed: a resource that the change has replaced comes back enabled", "[node]") {
+  Serving pair;
+  Primitive extra = primitive("extra");
+  REQUIRE_FALSE(pair.edit(n1, {CreateResource{extra, std::nullopt}}).error);
+  REQUIRE_FALSE(asked(pair, n1, on_trial({UpdateResource{"extra", {}, {{"target-role", "Stopped"}}, {}}})).error);
+  pair.advance(2s);
+  extra.agent.type = "Other";
+  REQUIRE_FALSE(asked(pair, n1, on_trial({DeleteObjects{{"extra"}}, CreateResource{extra, std::nullopt}}, 1min)).error);
+  pair.advance(2min, 1s);
+  CHECK(*newest_commit(pair, n1).config.primitive("extra") == primitive("extra"));
+  CHECK(pair.runs_on("extra"));
 }
 
 TEST_CASE("unconfirmed: what runs and was not there before is stopped before it goes", "[node][S2]") {
