@@ -192,6 +192,7 @@ void Service::disconnected(const std::string& why) {
 void Service::reply(const ExecReply& message) {
   if (trace_) trace_->answered(message);
   if (const auto* hint = std::get_if<ResourceHint>(&message)) operations_->suspect(hint->resource);
+  if (const auto* ended = std::get_if<RunEnded>(&message)) keys_.agent_ended(*ended);
   // What ends while nobody is connected is kept where it must be, and told in the next welcome.
   if (client_ && greeted_) server_->send(*client_, encode(message));
 }
@@ -245,6 +246,7 @@ void Service::take(const AckResult& order) {
 }
 
 void Service::take(const RunFenceAgent& order) {
+  keys_.agent_begins(order);
   sbd_calls_->run(order);
 }
 

@@ -8,6 +8,7 @@
 #include "core/message/exec.hpp"
 #include "daemon/execd/common/boot.hpp"
 #include "daemon/execd/common/descriptor_wait.hpp"
+#include "daemon/execd/common/key_privacy.hpp"
 #include "daemon/execd/common/last_starts.hpp"
 #include "daemon/execd/common/settings.hpp"
 #include "daemon/execd/readiness/watch.hpp"
@@ -75,6 +76,7 @@ class Service {
   std::optional<RunTrace> trace_;
   std::unique_ptr<Places> places_;
   LastStarts last_starts_;
+  KeyPrivacy keys_{loop_, settings_.etc_directory};
   Tickler tickler_{loop_, settings_};
   std::unique_ptr<units::UnitManager> units_;
   std::unique_ptr<FitnessWatch> fitness_;

@@ -2,6 +2,8 @@
 // See node_files.hpp.
 #include "daemon/execd/common/node_files.hpp"
 
+#include <sys/stat.h>
+
 #include <array>
 #include <filesystem>
 #include <system_error>
@@ -12,6 +14,7 @@
 #include "core/setup/corosync_conf.hpp"
 #include "core/setup/setup_check.hpp"
 #include "daemon/execd/common/file_check.hpp"
+#include "daemon/execd/common/key_privacy.hpp"
 
 namespace duet::execd {
 
@@ -160,6 +163,8 @@ Result<void> NodeFiles::switch_over(const std::string& change) const {
 Result<void> NodeFiles::keep_previous() const {
   return for_each_place(etc_, [](const DurableDirectory& directory, const KeptFile& place) -> Result<void> {
     if (!directory.has(staged_name(place))) return {};
+    // The previous version is a link to the present file, and so has its mode.
+    if ((place.mode & S_IROTH) == 0) close_key(directory.path() + '/' + place.name);
     return directory.keep(place.name, previous_name(place));
   });
 }
