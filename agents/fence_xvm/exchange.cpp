@@ -247,6 +247,7 @@ void Exchange::send_round(Instant now) {
     return;
   }
   outcome_.tried = usable_addresses(*all);
+  std::erase_if(outcome_.tried, [this](const LocalAddress& local) { return options_.avoids(local.address); });
   // The loopback is needed only on a host that asks itself.
   rest_.clear();
   std::set<unsigned> interfaces;

@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <cstring>
 
+#include "agents/fence_xvm/addresses.hpp"
 #include "agents/fence_xvm/session_socket.hpp"
 #include "core/xvm/tcp_request.hpp"
 #include "platform/clock/clock.hpp"
@@ -35,11 +36,31 @@ bool wait_for(int fd, short events, Instant deadline) {
   }
 }
 
+/// If the kernel would connect from an avoided address, binds to another one of that interface. False if there is none.
+bool choose_source(const Fd& socket, const AgentOptions& options, const SocketAddress& host) {
+  if (options.avoided.empty()) return true;
+  const Fd probe{::socket(static_cast<int>(options.family), SOCK_DGRAM | SOCK_CLOEXEC, 0)};  // sends nothing
+  SocketAddress usual;
+  if (::connect(probe.get(), host.get(), host.length) != 0 ||
+      ::getsockname(probe.get(), usual.get(), &usual.length) != 0 || !options.avoids(address_of(usual))) {
+    return true;
+  }
+  const auto all = usable_addresses(local_addresses(options.family).value_or(std::vector<LocalAddress>{}));
+  const auto former = std::ranges::find(all, address_of(usual), &LocalAddress::address);
+  const auto other = std::ranges::find_if(all, [&](const LocalAddress& local) {
+    return former != all.end() && local.index == former->index && !options.avoids(local.address);
+  });
+  if (other == all.end()) return false;
+  const SocketAddress source = socket_address(other->address, 0, other->index);
+  return ::bind(socket.get(), source.get(), source.length) == 0;
+}
+
 /// Returns 0 on success, otherwise an errno value.
 int connect_socket(const Fd& socket, const AgentOptions& options, Instant deadline) {
   const int on = 1;
   ::setsockopt(socket.get(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
   const SocketAddress host = socket_address(options.group, options.port);
+  if (!choose_source(socket, options, host)) return EADDRNOTAVAIL;
   if (::connect(socket.get(), host.get(), host.length) != 0 && errno != EINPROGRESS) return errno;
   if (!wait_for(socket.get(), POLLOUT, deadline)) return ETIMEDOUT;
   int error = 0;

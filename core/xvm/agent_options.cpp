@@ -103,6 +103,7 @@ class Reader {
   void set_group(std::string_view value);
   void set_host(std::string_view value);
   void set_action(std::string_view value);
+  void set_avoided(std::string_view value);
   void set_type(HashType& field, std::string_view key, std::string_view value);
   template <class Number>
   void set_number(Number& field, std::string_view key, std::string_view value, unsigned min, unsigned max);
@@ -187,6 +188,16 @@ void Reader::set_action(std::string_view value) {
   error("Unsupported operation: " + quoted_option(value));
 }
 
+void Reader::set_avoided(std::string_view value) {
+  while (!value.empty()) {
+    const std::string_view word = value.substr(0, value.find(','));
+    value.remove_prefix(std::min(value.size(), word.size() + 1));
+    const auto address = parse_address(word);
+    if (!address) return error(concat("Invalid address in ", avoid_parameter, ": ", quoted_option(word)));
+    call_.options.avoided.push_back(*address);
+  }
+}
+
 void Reader::set(std::string_view key, std::optional<std::string_view> value) {
   AgentOptions& options = call_.options;
   if (key == "debug") return set_debug(value);
@@ -201,6 +212,7 @@ void Reader::set(std::string_view key, std::optional<std::string_view> value) {
   }
   if (!value) return error(concat(key, " has no value"));
   if (key == "ipaddr") return set_host(*value);
+  if (key == avoid_parameter) return set_avoided(*value);
   if (key == "serial_device" || key == "serial_params" || key == "channel_address") {
     return warn(concat(key, " has no effect with ipaddr"));
   }
@@ -249,6 +261,7 @@ const AgentParameter* by_letter(Agent agent, char letter) {
 
 std::optional<std::string_view> by_key(Agent agent, std::string_view key) {
   if (same_word(key, "option")) return "action";
+  if (same_word(key, avoid_parameter)) return avoid_parameter;
   for (const AgentParameter& parameter : agent_parameters(agent)) {
     if (same_word(key, parameter.name)) return parameter.name;
   }

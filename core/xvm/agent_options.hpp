@@ -4,6 +4,7 @@
 // page.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <optional>
@@ -48,9 +49,11 @@ struct AgentOptions {
   std::string domain;
   bool use_uuid = false;
   bool report_hold = false;
+  std::vector<Address> avoided;  ///< no request is sent from these
   Action action = Action::reboot;
   /// False only if hash and auth are both none: then no key is read.
   [[nodiscard]] bool needs_key() const { return hash != HashType::none || auth != HashType::none; }
+  [[nodiscard]] bool avoids(const Address& source) const { return std::ranges::count(avoided, source) > 0; }
 };
 
 /// Datagrams are sent this often, `retrans` apart: timeout / retrans, at least once.
@@ -71,6 +74,9 @@ struct AgentCall {
 
 /// The arguments without the name of the program.
 [[nodiscard]] AgentCall read_arguments(std::span<const std::string_view> arguments, Agent agent = Agent::fence_xvm);
+
+/// Key on stdin for `avoided`, separated by commas. Only a device test sets it, so the metadata does not list it.
+inline constexpr const char* avoid_parameter = "avoid_addresses";
 
 inline constexpr std::size_t stdin_max = 64 * 1024;  ///< a longer input is refused; usual is 200 bytes
 /// All of stdin: "key=value" lines. Unknown keys give a warning: managers send keys of their own.

@@ -79,6 +79,10 @@ Each option is followed by its key for standard input, and by its default in par
 	Exit with status 4 or 5 at once if *duet-virtd*(8) holds the power-off of a paused domain. *duetd*(8) sets this itself.
 	Without it, the agent waits until the hold ends, and fails if the domain has resumed.
 
+avoid_addresses
+	Only on standard input: send no request from these addresses, which are separated by commas. *duet cluster link
+	update* sets this for its test.
+
 *-d*, debug
 	Print debug output on standard error.
 

@@ -228,3 +228,12 @@ TEST_CASE("fence_virt options: ipaddr selects TCP, and everything else is for th
   CHECK(virt("action=metadata").kind == Kind::run);
   CHECK_FALSE(args({"-H", "vm1", "-T", "192.0.2.1"}).errors.empty());
 }
+
+TEST_CASE("fence_xvm options: addresses to avoid come as a list on standard input", "[xvm]") {
+  const AgentCall call = read_stdin("action=monitor\navoid_addresses=192.0.2.1,2001:db8::1\n");
+  CHECK(all(call.errors) + all(call.warnings) == "");
+  CHECK(call.options.avoids(*parse_address("192.0.2.1")));
+  CHECK(call.options.avoids(*parse_address("2001:db8::1")));
+  CHECK_FALSE(call.options.avoids(*parse_address("192.0.2.2")));
+  CHECK_THAT(all(read_stdin("action=monitor\navoid_addresses=server1\n").errors), Catch::Contains("Invalid address"));
+}
