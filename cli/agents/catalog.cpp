@@ -186,12 +186,6 @@ class DirectoryCatalog final : public AgentCatalog {
                     .subject = id});
   }
 
-  Outcome<AgentOutput> ask(const AgentRef& agent, const std::string& action, const Attributes& parameters) override {
-    auto input = stonith_input(action, revealed(parameters));
-    if (!input) return tl::unexpected(to_failure(input.error()));
-    return runner_({{fence_path(agent.type)}, plain_environment(), std::move(*input), true});
-  }
-
   Outcome<AgentOutput> act(const AgentRef& agent, const OcfCall& call) override {
     OcfCall whole = call;
     whole.parameters = revealed(call.parameters);

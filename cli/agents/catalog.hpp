@@ -41,10 +41,6 @@ class AgentCatalog {
   /// nothing is checked. Errors: it refuses them, with its reason; it cannot be run.
   [[nodiscard]] virtual Outcome<void> validate(const AgentRef& agent, const std::string& id,
                                                const Attributes& parameters) = 0;
-  /// Runs a fence agent's action that only asks (status, list), as the caller; its output with standard error. Errors:
-  /// it cannot be run, or takes too long.
-  [[nodiscard]] virtual Outcome<AgentOutput> ask(const AgentRef& agent, const std::string& action,
-                                                 const Attributes& parameters) = 0;
   /// Runs a resource's action by hand, see run_by_hand() in by_hand.hpp.
   [[nodiscard]] virtual Outcome<AgentOutput> act(const AgentRef& agent, const OcfCall& call) = 0;
 };

@@ -10,6 +10,8 @@
 #include <vector>
 
 #include "cli/agents/catalog.hpp"
+#include "cli/change/foundations.hpp"
+#include "cli/change/host_groups.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/fence_error.hpp"
 #include "core/base/escape.hpp"
@@ -21,15 +23,13 @@
 #include "core/fencing/trial.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/virt_agent.hpp"
+#include "core/xvm/agent_options.hpp"
 #include "core/xvm/request.hpp"
 
 namespace duet::cli {
 
 namespace {
 
-constexpr int state_on = 0;
-// Seconds; fence_xvm's own default is 30. A confirmation is in a hurry.
-constexpr const char* confirm_timeout = "1";
 constexpr std::size_t line_shown = 300;
 
 std::string shown(std::string_view text) {
@@ -291,13 +291,6 @@ int weight(TrialFault fault) {
   return found == order.end() ? 0 : static_cast<int>(found - order.begin()) + 1;
 }
 
-/// What fencing itself would ask.
-RunFenceAgent question(const DeviceStep& step, const Node& node) {
-  RunFenceAgent call = agent_call(step, node.name, step.status_action, step.status_timeout, 0);
-  if (is_virt_agent(step.agent)) call.parameters["timeout"] = confirm_timeout;
-  return call;
-}
-
 }  // namespace
 
 std::optional<FenceAgent> installed_fence_agent(Shell& shell, const FenceDevice& device) {
@@ -382,33 +375,47 @@ Outcome<void> judge_trial(Shell& shell, const std::vector<TrialFinding>& finding
     shell.warn(fmt::format("{} was not tested on {}: {}", device.id, config.node_name(finding.node),
                            escape_line(finding.said, line_shown)));
   }
-  if (auto failed = worst_of(findings, config, device, for_commit)) return failure(std::move(*failed));
+  if (auto failed = worst_of(findings, config, device, for_commit)) {
+    return failure(with_host_command(shell, config, device, std::move(*failed)));
+  }
   return {};
 }
 
-Outcome<void> refuse_if_on(Shell& shell, const ClusterConfig& config, const Node& node) {
-  for (const FenceDevice& device : config.devices) {
-    // fence_sbd says "on" of any node whose slot holds no message.
-    if (!device_covers(device, node) || !device_names(device, node) || device.agent == sbd_agent) continue;
-    const AgentRef agent{"stonith", "", device.agent};
-    auto metadata = shell.agents().metadata(agent);
-    if (!metadata || metadata->action("status") == nullptr) continue;
-    for (const DeviceStep& step : device_steps(config, device, node)) {
-      const std::string plug = shown(step.plug);
-      shell.live(fmt::format("{}: asking {} for the power state of {}", node.name, device.id, plug));
-      const RunFenceAgent call = question(step, node);
-      auto output = shell.agents().ask(agent, call.action, call.parameters);
-      shell.end_live();
-      if (!output || output->exit_code != state_on) continue;
-      return failure(
-          {.code = Exit::dangerous,
-           .what = fmt::format("{} is not off: {} says that {} is running", node.name, device.id, plug),
-           .why = "its resources would be started here while they are still running there",
-           .fix = fmt::format("duet stonith fence {}; if the device is wrong: --skip-check=power-state", node.name),
-           .subject = node.name});
-    }
+void warn_unless_fencing_works(Shell& shell, const Invocation& call, const std::set<std::string>& former) {
+  const auto view = shell.fetch_view();
+  if (!view) {
+    return shell.warn("fencing was not tested: " + view.error().what, "when the cluster runs: duet stonith test");
   }
-  return {};
+  std::vector<std::string> avoided{former.begin(), former.end()};
+  const std::string without = former.empty() ? "" : " without " + join(avoided, " and ");
+  for (const Primitive& primitive : view->effective.primitives) {
+    // The host may know a floating address, but the node does not keep it.
+    if (const std::string address = managed_address(primitive); !address.empty()) avoided.push_back(address);
+  }
+  for (FenceDevice device : view->effective.devices) {
+    if (!device_enabled(device)) continue;
+    if (!former.empty() && may_reach_duet_virtd(device)) device.parameters[xvm::avoid_parameter] = join(avoided, ",");
+    const auto tried = try_device(shell, call, view->effective, device, false);
+    if (!tried) shell.warn(fmt::format("fencing fails{}: {}", without, tried.error().what), tried.error().fix);
+  }
+}
+
+Outcome<void> refuse_if_on(Shell& shell, const Invocation& call, NodeId node, const std::string& name) {
+  CallOptions waiting;
+  waiting.timeout = AskPowerState::limit + limits::trial_call;
+  AdminRequest request;
+  request.command = call.typed;
+  request.body = ClusterAction{AskPowerState{node}};
+  shell.live(fmt::format("{}: asking its fence devices for the power state, for at most {} s", name,
+                         AskPowerState::limit / 1s));
+  const auto reply = shell.change(std::move(request), waiting);
+  shell.end_live();
+  if (!reply) return tl::unexpected(reply.error());
+  for (const std::string& note : reply->notes) shell.warn(note);
+  if (!reply->error) return {};
+  Failure refused = to_failure(*reply->error);
+  refused.subject = name;
+  return failure(std::move(refused));
 }
 
 }  // namespace duet::cli

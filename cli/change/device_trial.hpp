@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "cli/grammar/parse.hpp"
@@ -41,8 +42,12 @@ namespace duet::cli {
 [[nodiscard]] Outcome<void> judge_trial(Shell& shell, const std::vector<TrialFinding>& findings,
                                         const ClusterConfig& config, const FenceDevice& device, bool for_commit);
 
-/// Before somebody's word that `node` is off: 107 if a device that covers it says, asked now, that it is on. A device
-/// that does not answer, or is none of this node's business, says nothing.
-[[nodiscard]] Outcome<void> refuse_if_on(Shell& shell, const ClusterConfig& config, const Node& node);
+/// Tests the devices in use after a node's address or machine has changed. That change stands, so a failure is a
+/// warning. The nodes may still have their `former` addresses, and do not ask a fence host from those.
+void warn_unless_fencing_works(Shell& shell, const Invocation& call, const std::set<std::string>& former = {});
+
+/// Before somebody's word that `node` is off: 107 if a device that covers it says, asked now, that it is on. duetd
+/// asks, so the caller's rights do not matter. A device that does not answer in time causes only a warning.
+[[nodiscard]] Outcome<void> refuse_if_on(Shell& shell, const Invocation& call, NodeId node, const std::string& name);
 
 }  // namespace duet::cli

@@ -20,11 +20,6 @@ std::string usual_spelling(const std::string& text) {
   return address ? xvm::to_text(*address) : "";
 }
 
-std::string managed_address(const Primitive& primitive) {
-  const char* name = primitive.agent.address_parameter();
-  return name != nullptr && primitive.parameters.contains(name) ? usual_spelling(primitive.parameters.at(name)) : "";
-}
-
 std::map<std::string, std::string> nodes_by_address(const setup::ConfEntry& conf) {
   std::map<std::string, std::string> nodes;
   for (const setup::CorosyncNode& node : setup::nodes_of(conf)) {
@@ -42,6 +37,11 @@ bool is_cluster_daemon(const AgentRef& agent) {
 }
 
 }  // namespace
+
+std::string managed_address(const Primitive& primitive) {
+  const char* name = primitive.agent.address_parameter();
+  return name != nullptr && primitive.parameters.contains(name) ? usual_spelling(primitive.parameters.at(name)) : "";
+}
 
 Outcome<void> check_foundations(Shell& shell, const Invocation& call, const ClusterConfig& before,
                                 const ClusterConfig& after) {

@@ -16,4 +16,7 @@ namespace duet::cli {
 [[nodiscard]] Outcome<void> check_link_addresses(Shell& shell, const Invocation& call, const setup::ConfEntry& before,
                                                  const setup::ConfEntry& after);
 
+/// The floating address of an address resource, in its usual spelling; empty for any other resource.
+[[nodiscard]] std::string managed_address(const Primitive& primitive);
+
 }  // namespace duet::cli

@@ -91,6 +91,7 @@ DUET_MESSAGE(FetchFenceKey) {
   DUET_FIELD(host, as::name);
   DUET_FIELD(proof, as::Word{take_proof});
   DUET_FIELD(accepted);
+  DUET_FIELD(needs_domains);
 }
 
 /// What is in it is decoded by whoever knows duetd's requests.
@@ -141,6 +142,7 @@ DUET_MESSAGE(NodeFacts) {
 DUET_SECRET_MESSAGE(FenceKey) {
   DUET_FIELD(proof, as::Word{take_proof});
   DUET_FIELD(key, as::Bytes{file_size_max(duet::FileKind::fence_key)});
+  DUET_FIELD(domains, as::ExactText{limits::preview_length});
 }
 
 DUET_MESSAGE(DuetdAnswer) {

@@ -86,6 +86,7 @@ DUET_MESSAGE(ChangeCorosync) {
 DUET_MESSAGE(DistributeFenceKey) {
   DUET_FIELD(host, as::or_empty(as::name));
   DUET_FIELD(renew);
+  DUET_FIELD(domains, as::ExactText{limits::preview_length});
 }
 
 DUET_MESSAGE(DescribeNodes) {

@@ -174,9 +174,16 @@ struct RenewReadiness {};
 struct FenceForDlm {
   NodeId target;
 };
+/// The node that receives it asks the target's fence devices, and changes nothing. Errc::dangerous if one says that the
+/// target is on. The notes of the answer name the devices that gave no power state.
+struct AskPowerState {
+  static constexpr Duration limit = 15s;  ///< for all devices together
+  NodeId target;
+};
 
-using ClusterAction = std::variant<MoveResource, CleanupResource, FenceNode, ConfirmFenced, ClearFenceHistory,
-                                   TryDevice, StopFencing, GiveUpBranch, WriteAttribute, RenewReadiness, FenceForDlm>;
+using ClusterAction =
+    std::variant<MoveResource, CleanupResource, FenceNode, ConfirmFenced, ClearFenceHistory, TryDevice, StopFencing,
+                 GiveUpBranch, WriteAttribute, RenewReadiness, FenceForDlm, AskPowerState>;
 
 /// On a configuration that waits to be confirmed. It is a commit: with `keep` of the edits of its request, which may be
 /// none; with `take_back` of what was there before.

@@ -44,6 +44,7 @@ struct FetchFenceKey {
   std::string host;   ///< its name, for people
   std::string proof;  ///< 32 bytes, as in PairByCode
   bool accepted = false;
+  bool needs_domains = false;  ///< an offer without them is refused, and its code stays unused
 };
 
 // ---- between nodes that know each other
@@ -133,8 +134,9 @@ enum class ChangeFate : std::uint8_t {
 
 /// Answer to FetchFenceKey.
 struct FenceKey {
-  std::string proof;  ///< 32 bytes: it comes from a machine that knows the code
-  SecretText key;     ///< empty in the second answer
+  std::string proof;         ///< 32 bytes: it comes from a machine that knows the code
+  SecretText key;            ///< empty in the second answer
+  std::string domains = {};  ///< see DistributeFenceKey
 };
 
 /// What a machine that takes part in changes must know after a restart (core/setup/host_change.hpp).

@@ -88,6 +88,8 @@ struct UnblockQuorum {};
 struct DistributeFenceKey {
   std::string host;    ///< empty: only between the nodes
   bool renew = false;  ///< a new key: the host accepts both until the nodes use it
+  /// The machines to which the host limits the key: "ADDRESS:DOMAIN,...". Empty without a host map.
+  std::string domains = {};
 };
 /// A secret among the parameters of an agent: every node keeps it, and `text` of the result is what the configuration
 /// says in its place. A node that cannot be reached gets it by the next one, or by ChangeCorosync.

@@ -124,6 +124,7 @@ void NodeCore::Impl::ask(const AdminAsked& asked) {
   if (!asked.request.dry_run && services.step.knows_boot()) {
     if (const auto* write = std::get_if<WriteAttribute>(action)) return config.attributes.ask(asked.client, *write);
     if (const auto* fence = std::get_if<FenceForDlm>(action)) return fencing.dlm.ask(asked.client, fence->target);
+    if (const auto* power = std::get_if<AskPowerState>(action)) return fencing.inquiry.ask(asked.client, power->target);
   }
   handler.ask(asked.client, asked.request);
 }
@@ -287,6 +288,7 @@ void NodeCore::Impl::poll() {
   // 5. Fencing, before anything else that would use a device or the evidence record.
   poll_fencing();
   fencing.trials.poll();
+  fencing.inquiry.poll();
   fencing.evidence.poll_refused();  // only one record is written at a time, and a new fencing must not be lost
   // 6. Operations. The executor comes last, so that it begins in this step what was decided in it.
   resources.moves.poll();

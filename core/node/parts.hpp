@@ -10,6 +10,7 @@
 #include "core/node/config/provisional_standby.hpp"
 #include "core/node/config/unconfirmed.hpp"
 #include "core/node/fencing/overdue_peer.hpp"
+#include "core/node/fencing/power_inquiry.hpp"
 #include "core/node/members/fencing.hpp"
 #include "core/node/members/lone_start.hpp"
 #include "core/node/members/own_fitness.hpp"
@@ -78,6 +79,7 @@ struct FencingParts {
   OverduePeerCheck overdue{services, base.heartbeat, power};
   CommonHostCheck common_host{services};
   DeviceTester trials{services, config.requests, refuted, devices};
+  PowerInquiry inquiry{services};
 };
 
 /// Operations of resources.

@@ -107,7 +107,8 @@ SetupResult distribute_fence_key(const Tools& tools, const DistributeFenceKey& w
   for (std::string host; words >> host;) hosts.push_back(host);
   SecretText offered = missing || wanted.renew ? new_key(FileKind::fence_key).content : std::move(key->content);
   std::string codes;
-  for (const std::string& code : tools.keys.make_codes(std::move(offered), hosts, wanted.renew && !missing)) {
+  for (const std::string& code :
+       tools.keys.make_codes(std::move(offered), hosts, wanted.renew && !missing, wanted.domains)) {
     codes += (codes.empty() ? "" : " ") + code;
   }
   return {.error = {}, .more = {}, .text = codes, .nodes = {}, .hosts = {tools.introducer.self()}};

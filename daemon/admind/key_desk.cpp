@@ -13,9 +13,11 @@ setup::PairingOffer KeyDesk::new_offer() const {
   return setup::PairingOffer{machine_, "duet stonith key distribute HOST"};
 }
 
-std::vector<std::string> KeyDesk::make_codes(SecretText key, const std::vector<std::string>& hosts, bool replaces_key) {
+std::vector<std::string> KeyDesk::make_codes(SecretText key, const std::vector<std::string>& hosts, bool replaces_key,
+                                             std::string domains) {
   const std::lock_guard lock{mutex_};
   key_ = std::move(key);
+  domains_ = std::move(domains);
   awaited_ = replaces_key ? hosts : std::vector<std::string>{};
   codes_.clear();
   std::vector<std::string> texts;
@@ -37,13 +39,17 @@ Result<FenceKey> KeyDesk::give(const FetchFenceKey& request, const setup::Pairin
     for (Code& one : codes_) refused = one.offer.accept(boot_now(), session, request.proof);
     return tl::unexpected{refused.error()};
   }
+  if (request.needs_domains && domains_.empty()) {
+    return fail(Errc::refused, machine_ + " has no host map to give",
+                "a new host limits the key to the pair's machines", "add --domains=NODE:VM,NODE2:VM2 to this command");
+  }
   auto proof = code->offer.accept(boot_now(), session, request.proof);
   if (!proof) return tl::unexpected{proof.error()};
   if (request.accepted) std::erase(awaited_, code->host);
   if (request.accepted && !awaited_.empty()) {
     return fail(Errc::try_again, "the nodes keep their old key until " + awaited_.front() + " accepts the new one");
   }
-  return FenceKey{std::move(*proof), key_};
+  return FenceKey{std::move(*proof), key_, domains_};
 }
 
 }  // namespace duet::admind

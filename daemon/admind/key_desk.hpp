@@ -22,8 +22,9 @@ class KeyDesk {
 
   /// A new code for each of the `hosts`, in their order, for this key and nothing else; the earlier ones are void. A
   /// host may be named twice. `replaces_key`: the nodes must keep their key until every host accepts this one.
+  /// `domains` go along with the key.
   [[nodiscard]] std::vector<std::string> make_codes(SecretText key, const std::vector<std::string>& hosts,
-                                                    bool replaces_key);
+                                                    bool replaces_key, std::string domains = {});
 
   /// The key, for the caller's proof that it knows a code. Errors: refused; try_again, if the caller reports that it
   /// accepts the key and the nodes still wait for another host.
@@ -42,6 +43,7 @@ class KeyDesk {
   std::vector<Code> codes_;
   std::vector<std::string> awaited_;  ///< hosts that do not accept the key yet
   SecretText key_;
+  std::string domains_;
 };
 
 }  // namespace duet::admind

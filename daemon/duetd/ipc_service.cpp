@@ -138,7 +138,9 @@ void IpcService::serve(Caller caller, AdminRequest request) {
   const bool repeats = std::get_if<WriteAttribute>(action) != nullptr || std::get_if<FenceForDlm>(action) != nullptr;
   const bool audited = !repeats || peer->uid != 0;
   if (audited) log::audit(fmt::format("{} (uid {}): {}", request.author, peer->uid, request.command));
-  asked_.emplace(client, Asked{caller, request.author, request.command, audited, request.dry_run});
+  // The question before a confirmation has the words of that command, and must not be logged as its success.
+  const bool dry_run = request.dry_run || std::get_if<AskPowerState>(action) != nullptr;
+  asked_.emplace(client, Asked{caller, request.author, request.command, audited, dry_run});
   if (driver_.ask(client, std::move(request))) return;
   asked_.erase(client);
   if (!driver_.view().executor_connected) {

@@ -5,7 +5,7 @@ duet_library(virtd_parts LAYER 7
   SOURCES check.cpp configure.cpp domain_bridge.cpp files.cpp follower.cpp helper.cpp host.cpp host_peers.cpp
           key_fetch.cpp key_pair.cpp key_source.cpp name_lookup.cpp notice_sender.cpp options.cpp order_channel.cpp
           power.cpp privileges.cpp replay_file.cpp replay_store.cpp replay_writer.cpp serve.cpp set_up.cpp
-          tcp_listener.cpp panic_check.cpp domain_ends.cpp
+          tcp_listener.cpp panic_check.cpp domain_ends.cpp pair_group.cpp
   DEPENDS base clock codec fencehost ipc keyfile log loop message net process service setup tls virt xvm
   LINKS PkgConfig::SYSTEMD Threads::Threads)
 target_include_directories(duet_virtd_parts PUBLIC "${PROJECT_BINARY_DIR}/generated")

@@ -187,6 +187,14 @@ void check_hypervisor(const fencehost::HostConfig& config, Report& report) {
 
 }  // namespace
 
+std::vector<fencehost::DomainId> known_domains(const fencehost::HostConfig& config) {
+  std::vector<fencehost::DomainId> known;
+  if (const auto asked = ask_hypervisor(config); asked && *asked) {
+    for (const virt::Domain& domain : (*asked)->domains) known.push_back({domain.name, domain.uuid});
+  }
+  return known;
+}
+
 int check_installation(const std::string& conf_file, const std::string& user,
                        const std::function<void(const std::string&)>& print) {
   Report report{print};

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// See key_fetch.hpp. Each packet of the helper begins with `good_mark`, then the key or nothing, or with `bad_mark`,
-// then the texts of an error. `wait_mark` is `bad_mark` for Errc::try_again.
+// See key_fetch.hpp. Each packet of the helper begins with `good_mark`, then the key, the domains or nothing, or with
+// `bad_mark`, then the texts of an error. `wait_mark` is `bad_mark` for Errc::try_again.
 #include "daemon/virtd/key_fetch.hpp"
 
 #include <unistd.h>
@@ -37,15 +37,17 @@ void tell(const UniqueFd& socket, const Error& error) {
 }
 
 /// The process without rights, from its beginning to its end.
-int serve(const UniqueFd& socket, const std::string& from, const std::string& code, const std::string& user) {
+int serve(const UniqueFd& socket, const std::string& from, const std::string& code, const std::string& user,
+          bool needs_domains) {
   if (geteuid() == 0) {
     if (auto dropped = become(user); !dropped) return tell(socket, dropped.error()), 1;
   }
   auto source = KeySource::connect(from, code);
   if (!source) return tell(socket, source.error()), 1;
-  const auto key = source->fetch();
+  const auto key = source->fetch(needs_domains);
   if (!key) return tell(socket, key.error()), 1;
-  tell(socket, good_mark, key->view());
+  tell(socket, good_mark, key->key.view());
+  tell(socket, good_mark, key->domains);
   const auto order = receive_packet(socket.get(), true);
   if (!order || !*order) return 0;
   const auto used = source->accepted();
@@ -73,19 +75,22 @@ Result<SecretText> hear(const UniqueFd& socket) {
 
 }  // namespace
 
-Result<KeyFetch> KeyFetch::begin(const std::string& from, const std::string& code, const std::string& user) {
+Result<KeyFetch> KeyFetch::begin(const std::string& from, const std::string& code, const std::string& user,
+                                 bool needs_domains) {
   auto channel = make_channel();
   if (!channel) return tl::unexpected{channel.error()};
   const pid_t child = fork();
   if (child < 0) return fail(Errc::backend, "cannot start a process");
   if (child == 0) {
     channel->parser.reset();
-    _exit(serve(channel->helper, from, code, user));
+    _exit(serve(channel->helper, from, code, user, needs_domains));
   }
   channel->helper.reset();
   auto key = hear(channel->parser);
   if (!key) return tl::unexpected{key.error()};
-  return KeyFetch{std::move(channel->parser), std::move(*key)};
+  const auto domains = hear(channel->parser);
+  if (!domains) return tl::unexpected{domains.error()};
+  return KeyFetch{std::move(channel->parser), std::move(*key), domains->view()};
 }
 
 Result<void> KeyFetch::accepted() {

@@ -48,10 +48,11 @@ Result<KeySource> KeySource::connect(const std::string& from, const std::string&
   return KeySource{std::move(*client), *key, std::move(session)};
 }
 
-Result<FenceKey> KeySource::ask(bool accepted, Duration limit) {
+Result<FenceKey> KeySource::ask(FetchFenceKey request, Duration limit) {
   const Instant deadline = boot_now() + limit;
-  const std::string proof = setup::pairing_proof(key_, setup::PairingSide::caller, session_);
-  const auto sent = client_.send(encode(NodeRequest{1, {}, FetchFenceKey{own_name(), proof, accepted}}), deadline);
+  request.host = own_name();
+  request.proof = setup::pairing_proof(key_, setup::PairingSide::caller, session_);
+  const auto sent = client_.send(encode(NodeRequest{1, {}, std::move(request)}), deadline);
   if (!sent) return tl::unexpected{sent.error()};
   auto answer = client_.receive(deadline, node_body_max);
   if (!answer) return tl::unexpected{answer.error()};
@@ -69,14 +70,12 @@ Result<FenceKey> KeySource::ask(bool accepted, Duration limit) {
   return std::move(*given);
 }
 
-Result<SecretText> KeySource::fetch() {
-  auto given = ask(false, key_limit);
-  if (!given) return tl::unexpected{given.error()};
-  return std::move(given->key);
+Result<FenceKey> KeySource::fetch(bool needs_domains) {
+  return ask({{}, {}, false, needs_domains}, key_limit);
 }
 
 Result<void> KeySource::accepted() {
-  const auto done = ask(true, change_limit);
+  const auto done = ask({{}, {}, true}, change_limit);
   if (!done) return tl::unexpected{done.error()};
   return {};
 }

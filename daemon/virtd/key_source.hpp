@@ -18,15 +18,16 @@ class KeySource {
   /// such name); those of tls::Client::connect().
   static Result<KeySource> connect(const std::string& from, const std::string& code);
 
-  /// The key. Errors: refused, with the reason; not_permitted: who answers does not know the code either.
-  Result<SecretText> fetch();
+  /// The key, and the pair's domains. Errors: refused, with the reason; not_permitted: who answers does not know the
+  /// code either.
+  Result<FenceKey> fetch(bool needs_domains);
   /// This host accepts the key now: returns when the nodes use it. Errors: of the nodes, and of the way there.
   Result<void> accepted();
 
  private:
   KeySource(tls::Client client, setup::PairingKey key, setup::PairingSession session)
       : client_{std::move(client)}, key_{key}, session_{std::move(session)} {}
-  Result<FenceKey> ask(bool accepted, Duration limit);
+  Result<FenceKey> ask(FetchFenceKey request, Duration limit);
 
   tls::Client client_;
   setup::PairingKey key_;

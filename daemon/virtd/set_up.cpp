@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Everything is found out and checked first; then the file is written, then the key.
+// Everything is found out, checked and fetched first; then the file is written, then the key.
 #include "daemon/virtd/set_up.hpp"
 
 #include <unistd.h>
@@ -9,6 +9,7 @@
 #include <iostream>
 
 #include "core/base/escape.hpp"
+#include "core/base/limits.hpp"
 #include "core/fencehost/host_config.hpp"
 #include "daemon/virtd/check.hpp"
 #include "daemon/virtd/domain_bridge.hpp"
@@ -39,29 +40,28 @@ void set_wanted(ConfNode& node, const char* key, const std::string& wanted) {
   if (!wanted.empty()) node.set(key, wanted);
 }
 
-/// In place of all groups: who may ask, and for which domains.
-void set_group(ConfNode& root, const std::vector<NodeDomain>& nodes) {
-  ConfNode& groups = root.node("groups");
-  groups.nodes.clear();
-  ConfNode group;
-  group.name = "group";
-  group.values.push_back({"name", "cluster", 0});
-  for (const NodeDomain& node : nodes) {
-    for (const std::string& address : node.addresses) group.values.push_back({"ip", address, 0});
-  }
-  for (const NodeDomain& node : nodes) group.values.push_back({"uuid", node.domain, 0});
-  groups.nodes.push_back(std::move(group));
-}
-
-Result<std::vector<NodeDomain>> nodes_of(const SetUpWishes& wishes) {
-  if (wishes.domains.empty()) return std::vector<NodeDomain>{};
-  auto nodes = read_node_domains(wishes.domains);
+Result<std::vector<NodeDomain>> nodes_of(const std::string& domains) {
+  auto nodes = read_node_domains(domains);
   if (!nodes) return nodes;
   for (NodeDomain& node : *nodes) {
     node.addresses = addresses_of(node.node);
     if (!node.addresses.empty()) continue;
     return fail(Errc::not_found, escape_line(node.node, 64) + " cannot be resolved on this host", "",
                 "give its address in place of the name, or add it to /etc/hosts");
+  }
+  return nodes;
+}
+
+/// A node sends addresses, so root looks up no name that comes from the network.
+Result<std::vector<NodeDomain>> offered_nodes(const std::string& domains) {
+  auto nodes = read_node_domains(domains);
+  if (!nodes) return nodes;
+  for (NodeDomain& node : *nodes) {
+    if (!xvm::parse_address(node.node)) {
+      return fail(Errc::malformed, "the node sent '" + escape_line(node.node, 64) + "' as an address", "",
+                  "add --domains=NODE:VM,NODE2:VM2");
+    }
+    node.addresses = {node.node};
   }
   return nodes;
 }
@@ -124,28 +124,34 @@ Result<SetUpWishes> with_place(const ConfNode& root, SetUpWishes wishes) {
   return wishes;
 }
 
-/// True if the file has changed.
-Result<bool> write_conf(const Options& options, const Print& print) {
-  std::optional<ConfNode> existing;
-  if (auto read = read_conf_file(options.conf_file)) {
-    existing = std::move(*read);
-  } else if (read.error().code != Errc::not_found) {
-    return tl::unexpected{read.error()};  // somebody's work, which is not replaced for a mistake in it
-  }
-  const auto nodes = nodes_of(options.set_up);
-  if (!nodes) return tl::unexpected{nodes.error()};
-  const auto wishes = with_place(existing.value_or(ConfNode{}), options.set_up);
-  if (!wishes) return tl::unexpected{wishes.error()};
-  const auto before = existing ? fencehost::write_conf(*existing) : Result<std::string>{std::string{}};
-  const auto text = configured(std::move(existing), *wishes, wishes->interface, *nodes);
+/// What is written is what will be read.
+Result<fencehost::HostConfig> read_back(const ConfNode& root) {
+  const auto text = fencehost::write_conf(root);
   if (!text) return tl::unexpected{text.error()};
-  if (before && *before == *text) {
-    print(options.conf_file + " exists and is left unchanged");
+  const auto again = fencehost::parse_conf(*text);
+  if (!again) return tl::unexpected{again.error()};
+  return fencehost::read_host_config(*again);
+}
+
+Result<std::optional<ConfNode>> existing_conf(const std::string& path) {
+  auto read = read_conf_file(path);
+  if (read) return std::optional{std::move(*read)};
+  if (read.error().code == Errc::not_found) return std::optional<ConfNode>{};
+  return tl::unexpected{read.error()};  // somebody's work, which is not replaced for a mistake in it
+}
+
+/// True if the file has changed.
+Result<bool> write_conf(const std::string& path, const std::optional<ConfNode>& existing, const ConfNode& root,
+                        const SetUpWishes& wishes, const Print& print) {
+  const auto text = fencehost::write_conf(root);
+  if (!text) return tl::unexpected{text.error()};
+  if (existing && fencehost::write_conf(*existing).value_or("") == *text) {
+    print(path + " exists and is left unchanged");
     return false;
   }
-  if (auto written = replace_with_backup(options.conf_file, *text); !written) return tl::unexpected{written.error()};
-  print(options.conf_file + " written" + (wishes->interface.empty() ? "" : ", interface " + wishes->interface) +
-        (wishes->address.empty() ? "" : ", address " + wishes->address));
+  if (auto written = replace_with_backup(path, *text); !written) return tl::unexpected{written.error()};
+  print(path + " written" + (wishes.interface.empty() ? "" : ", interface " + wishes.interface) +
+        (wishes.address.empty() ? "" : ", address " + wishes.address));
   return true;
 }
 
@@ -178,21 +184,16 @@ Result<void> restart_daemon(const Options& options, const Print& print) {
 }
 
 /// At each moment the daemon accepts the key that the nodes have: the old one and the new one, until they have changed.
-Result<void> take_key(const Options& options, const std::string& path, const Print& print) {
-  const auto files = KeyPair::open(path);
-  if (!files) return tl::unexpected{files.error()};
-  std::string code = options.set_up.token;
-  if (code == "-") std::getline(std::cin, code);
-  auto fetch = KeyFetch::begin(options.set_up.from, code, options.user);
-  if (!fetch) return tl::unexpected{fetch.error()};
-  const auto taken = files->accept(fetch->key());
+Result<void> take_key(const Options& options, const std::string& path, const KeyPair& files, KeyFetch& fetch,
+                      const Print& print) {
+  const auto taken = files.accept(fetch.key());
   if (!taken) return tl::unexpected{taken.error()};
   const bool added = *taken == KeyPair::Taken::added;
   print(path + (added ? " now holds the nodes' key" : " already holds the nodes' key"));
   if (added) {
     if (auto restarted = restart_daemon(options, print); !restarted) return restarted;
   }
-  if (auto used = fetch->accepted(); !used) {
+  if (auto used = fetch.accepted(); !used) {
     if (used.error().code == Errc::try_again) {
       print(used.error().what + "; this host accepts both keys. Continue with the next command that the node printed");
       return {};
@@ -201,9 +202,44 @@ Result<void> take_key(const Options& options, const std::string& path, const Pri
     return used;
   }
   print("the nodes use this key");
-  const auto settled = files->settle_on(fetch->key());
+  const auto settled = files.settle_on(fetch.key());
   if (!settled) return tl::unexpected{settled.error()};
   return *settled ? restart_daemon(options, print) : Result<void>{};
+}
+
+/// A code is valid once, so the mistakes that can be found on this host show before the node is asked.
+Result<void> write_conf_and_key(const Options& options, const Print& print) {
+  const SetUpWishes& typed = options.set_up;
+  const auto existing = existing_conf(options.conf_file);
+  if (!existing) return tl::unexpected{existing.error()};
+  const bool is_new = !*existing;
+  const auto wishes = with_place(existing->value_or(ConfNode{}), typed);
+  if (!wishes) return tl::unexpected{wishes.error()};
+  auto root = configured(*existing, *wishes, wishes->interface);
+  if (!root) return tl::unexpected{root.error()};
+  const auto config = read_back(*root);
+  if (!config) return tl::unexpected{config.error()};
+  if (const auto nodes = nodes_of(typed.domains); !nodes) return tl::unexpected{nodes.error()};
+  std::optional<KeyPair> files;
+  std::optional<KeyFetch> fetch;
+  if (!typed.from.empty()) {
+    auto opened = KeyPair::open(config->key_file);
+    if (!opened) return tl::unexpected{opened.error()};
+    files.emplace(std::move(*opened));
+    std::string code = typed.token;
+    if (code == "-") std::getline(std::cin, code);
+    auto begun = KeyFetch::begin(typed.from, code, options.user, is_new && typed.domains.empty());
+    if (!begun) return tl::unexpected{begun.error()};
+    fetch.emplace(std::move(*begun));
+  }
+  const auto regrouped = limit_key(*root, is_new, typed, fetch ? fetch->domains() : "", print);
+  if (!regrouped) return tl::unexpected{regrouped.error()};
+  const auto changed = write_conf(options.conf_file, *existing, *root, *wishes, print);
+  if (!changed) return tl::unexpected{changed.error()};
+  auto key =
+      files && fetch ? take_key(options, config->key_file, *files, *fetch, print) : make_key(config->key_file, print);
+  const bool moved = *changed && !(typed.listener.empty() && typed.address.empty() && typed.interface.empty());
+  return key && (moved || *regrouped) ? restart_daemon(options, print) : key;
 }
 
 }  // namespace
@@ -224,8 +260,7 @@ Result<std::vector<NodeDomain>> read_node_domains(const std::string& text) {
   return nodes;
 }
 
-Result<std::string> configured(std::optional<ConfNode> existing, const SetUpWishes& wishes,
-                               const std::string& interface, const std::vector<NodeDomain>& nodes) {
+Result<ConfNode> configured(std::optional<ConfNode> existing, const SetUpWishes& wishes, const std::string& interface) {
   ConfNode root = existing ? std::move(*existing) : ConfNode{};
   ConfNode& libvirt = root.node("backends").node("libvirt");
   set_wanted(libvirt, "uri", wishes.uri);
@@ -249,29 +284,42 @@ Result<std::string> configured(std::optional<ConfNode> existing, const SetUpWish
   if (!wishes.listener.empty()) daemon.set("listener", to_string(*listener));
   set_missing(daemon, "listener", "multicast");
   set_missing(daemon, "backend", "libvirt");
-  if (!nodes.empty()) set_group(root, nodes);
-  auto text = fencehost::write_conf(root);
-  if (!text) return text;
-  // What is written is what will be read.
-  const auto again = fencehost::parse_conf(*text);
-  if (!again) return tl::unexpected{again.error()};
-  if (auto config = fencehost::read_host_config(*again); !config) return tl::unexpected{config.error()};
-  return text;
+  return root;
+}
+
+Result<bool> limit_key(ConfNode& root, bool is_new, const SetUpWishes& wishes, const std::string& offered,
+                       const Print& print) {
+  const bool by_root = !wishes.domains.empty();
+  const auto nodes = by_root ? nodes_of(wishes.domains) : offered_nodes(offered);
+  if (!nodes) return tl::unexpected{nodes.error()};
+  if (nodes->empty() && is_new) {
+    return fail(Errc::invalid_argument, "the virtual machines of the pair are not known",
+                "without them, the key could power off every guest of this host",
+                "add --domains=NODE:VM,NODE2:VM2, or on a node: duet stonith key distribute HOST --fence-map=MAP");
+  }
+  if (nodes->empty()) return false;
+  const auto config = read_back(root);
+  if (!config) return tl::unexpected{config.error()};
+  const bool has_groups = config->groups.has_value();
+  const auto known = has_groups ? known_domains(*config) : std::vector<fencehost::DomainId>{};
+  ConfNode limited = root;
+  if (!allow_pair(limited, *nodes, known)) return false;
+  if (const auto readable = read_back(limited); !readable) return tl::unexpected{readable.error()};
+  const std::string domains = escape_line(by_root ? wishes.domains : offered, limits::preview_length);
+  if (!by_root && !is_new && (!has_groups || has_group_of(root, *nodes, known))) {
+    print(std::string{has_groups ? "the groups stay as they are. If 'duet stonith test' fails on a node"
+                                 : "the key still controls every domain. To limit it to this pair"} +
+          ", run setup with --domains and this value: " + domains);
+    return false;
+  }
+  root = std::move(limited);
+  print("these nodes may control each other's domains: " + domains);
+  if (!is_new && !has_groups) print("any other cluster on this host now needs its own 'duet-virtd setup --domains'");
+  return true;
 }
 
 int set_up(const Options& options, const Print& print) {
-  const auto done = [&]() -> Result<void> {
-    const auto changed = write_conf(options, print);
-    if (!changed) return tl::unexpected{changed.error()};
-    const auto root = read_conf_file(options.conf_file);
-    if (!root) return tl::unexpected{root.error()};
-    const auto config = fencehost::read_host_config(*root);
-    if (!config) return tl::unexpected{config.error()};
-    const SetUpWishes& wishes = options.set_up;
-    auto key = wishes.from.empty() ? make_key(config->key_file, print) : take_key(options, config->key_file, print);
-    const bool moved = *changed && !(wishes.listener.empty() && wishes.address.empty() && wishes.interface.empty());
-    return key && moved ? restart_daemon(options, print) : key;
-  }();
+  const auto done = write_conf_and_key(options, print);
   if (!done) {
     const Error& error = done.error();
     print("not set up: " + error.what + (error.why.empty() ? "" : ": " + error.why));

@@ -117,8 +117,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	Put a freshly installed machine in the place of a node that is fenced, confirmed off or has left cleanly. The
 	one-node ring of its corosync package is stopped, and the units of the managed resources are disabled and stopped.
 	It gets corosync.conf, the keys of corosync and of fencing, and the secrets. It starts the cluster at boot if this
-	node does, or with *--enable*. The command starts the node and waits for it to join, by default for 2 minutes. A
-	machine that runs any other ring is refused.
+	node does, or with *--enable*. The command starts the node and waits for it to join, by default for 2 minutes. It
+	then tests the fencing, and warns of a failure. A machine that runs any other ring is refused.
 
 *duet cluster node add* _NODE_ [--token=_CODE_] [--enable] [--start]
 	Like *cluster node replace*, but start the node only with *--start*, and wait only with *--wait*.
@@ -153,7 +153,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *duet cluster link update* _NUMBER_ [_NODE_=_ADDRESS_]... [options name=value...]
 	Move a corosync link to new addresses, or change its options. A running pair needs the old and the new
-	addresses during a move.
+	addresses during a move. The command then tests the fencing without the old addresses, and prints the command for
+	a fence host that does not know the new ones.
 
 *duet cluster corosync* [_NODE_]
 	Print corosync.conf.

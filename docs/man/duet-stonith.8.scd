@@ -69,8 +69,8 @@ examples, add *--help* to a command.
 	machine is powered off or on.
 
 *duet stonith confirm* _NODE_ [--yes]
-	Confirm manually that a node is powered off when fencing cannot verify it. When run as root, the command first
-	queries the node's fence devices and is refused if one reports that the node is on, unless
+	Confirm manually that a node is powered off when fencing cannot verify it. The command first queries the node's
+	fence devices, for at most 15 seconds, and is refused if one reports that the node is on, unless
 	*--skip-check=power-state* is given. On a node that has started alone, this command and *stonith fence* also
 	unblock the quorum.
 
@@ -93,18 +93,22 @@ examples, add *--help* to a command.
 	Show the fingerprint of the fence key, as *duet-virtd --check* does on the host. Identical keys have identical
 	fingerprints.
 
-*duet stonith key distribute* [_HOST_ [_HOST2_]]
+*duet stonith key distribute* [_HOST_ [_HOST2_] [--fence-map=_MAP_]]
 	Copy this node's fence key to the other node. With _HOST_, the machine that the nodes run on, print the command that
 	fetches the key on that host (*duet-virtd setup* with a one-time code); the other node receives the key in the same
 	step. If no key exists yet, one is generated. If each node has its own host, name both: each gets a command.
 
-*duet stonith key rotate* _HOST_ [_HOST2_]
+	The host limits the key to the virtual machines of _MAP_, which has the form of *pcmk_host_map*. Default: the maps
+	of the fence devices.
+
+*duet stonith key rotate* _HOST_ [_HOST2_] [--fence-map=_MAP_]
 	Replace the fence key. Prints a command to run on _HOST_, as above. The host accepts both the old and the new key
 	until both nodes have the new one, so fencing is available throughout. If the rotation is interrupted, *stonith key
 	distribute* _HOST_ completes it with the key that this node has.
 
 	With two hosts, name both. The nodes then change only when both accept the new key, and a third command removes the
-	old key from the first host.
+	old key from the first host. A single host is refused unless a device test shows that it runs both nodes, or
+	*--force* is given.
 
 *duet stonith sbd device setup* device=_PATH_... [watchdog-timeout=_N_] [allocate-timeout=_N_] [loop-timeout=_N_] [msgwait-timeout=_N_]
 	Initialise disks for *sbd*(8); times are in seconds. A disk that holds data or is in use is refused even with *--force*,

@@ -52,8 +52,10 @@ the next command to run. Existing settings are kept unless an option overrides t
 	one; otherwise virbr0.
 
 *--domains* _NODE:DOMAIN,..._
-	Allow these nodes, given by name or address, to power these domains on and off, and deny everything else. Replaces
-	all groups.
+	Allow these nodes, given by name or address, to power these domains on and off. They are added to the groups that
+	exist; whatever no group allows is denied. Default with *--from*: the addresses and the host map of that pair,
+	unless a group lists one of its domains already, or the file exists and has no groups. A new file is not written
+	without domains.
 
 *--uri* _URI_
 	The hypervisor. Default: qemu:///system.
@@ -68,8 +70,8 @@ the next command to run. Existing settings are kept unless an option overrides t
 	Only one setup at a time can change keys.
 
 *--no-restart*
-	Do not restart a running daemon after a change of its key, listener, address or interface. The daemon reads keys
-	and configuration only when it starts.
+	Do not restart a running daemon after a change of its key, groups, listener, address or interface. The daemon
+	reads keys and configuration only when it starts.
 
 # OPTIONS
 

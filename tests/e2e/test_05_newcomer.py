@@ -71,8 +71,9 @@ def test_the_readmes_way(c):
         expect(words.pop(0) == "sudo", f"not for root: {line}")
         if where == "HOST":  # with what the node has printed
             expect(words[:2] == offered[:2], f"{line} is not what was printed: {offered}")
-            done = fencehost.set_up(c.lab.settings, c.journal, offered[1:])
+            done = fencehost.set_up(c.lab.settings, c.journal, offered[1:], new=True)
             expect(done.returncode == 0, f"HOST# {line}: exit {done.returncode}\n{done.stdout}{done.stderr}")
+            expect("no groups" not in done.stdout, f"the key controls every guest:\n{done.stdout}")
             continue
         done = c.nodes[where].run(words, timeout=90, check=False)
         expect(done.returncode == 0, f"{where}# {line}: exit {done.returncode}\n{done.stdout}{done.stderr}")

@@ -12,11 +12,11 @@ from lab import fencehost
 from lab.settings import VIP
 
 
-def _run_offers(c, words):
+def _run_offers(c, words, new=False):
     """Runs each command that the node prints on its host. Yields after each."""
     for offer in json.loads(c.duet("server1", f"{words} --output-format=json").stdout)["offers"]:
         host = c.lab.hosts()[offer["host"]]
-        done = fencehost.set_up(host.settings, c.journal, shlex.split(offer["command"])[1:])
+        done = fencehost.set_up(host.settings, c.journal, shlex.split(offer["command"])[1:], new)
         expect(done.returncode == 0, f"{host.name}: exit {done.returncode}\n{done.stdout}{done.stderr}")
         yield
 
@@ -31,12 +31,12 @@ def test_init_and_keys(c):
     for name in c.nodes:
         c.sh(name, "rm /etc/cluster/fence_xvm.key")
     c.duet("server1", f"init TestCluster server4 --token={c.duet('server4', 'token').stdout.strip()}")
-    list(_run_offers(c, "stonith key distribute hv1 hv4"))
+    list(_run_offers(c, "stonith key distribute hv1 hv4 --fence-map=server1:Node1;server4:Node4", new=True))
     c.duet("server1", f"init TestCluster server4 --fence-map=server1:Node1;server4:Node4 --vip={VIP}/24 "
                       "--service=haproxy")
     c.wait(lambda: c.where("haproxy"), 20, "haproxy started")
     c.wait_settled()
-    expect("the nodes run on two hosts" in c.duet("server1", "stonith key rotate hv1").stderr, "no warning")
+    c.refused("stonith key rotate hv1", "the nodes run on two hosts")
 
     old, changed = _fingerprints(c), []
     c.sh("server1", "cp -p /etc/cluster/fence_xvm.key /root/old.key")

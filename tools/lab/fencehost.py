@@ -110,7 +110,7 @@ def seen_off(line):
 
 
 def start(settings, journal, listener="multicast"):
-    """Starts the daemon on each host that has power."""
+    """Starts the daemon on each host that has power. Without a `listener`, the host keeps its configuration."""
     for host in settings.hosts():
         if not journal.last_process(host.process("fence_virtd")) and not os.path.exists(host.power_cut_mark):
             _start(host, journal, listener)
@@ -131,9 +131,10 @@ def _connections(settings: Settings) -> int:
 def _start(settings, journal, listener):
     conf = os.path.join(settings.host_data, "fence_virt.conf")
     modules = f"/usr/lib/{os.uname().machine}-linux-gnu/fence-virt"
-    with open(os.open(conf, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w", encoding="ascii") as out:
-        out.write(CONF.format(modules=modules, key=key_path(settings), bridge=BRIDGE, driver=settings.driver,
-                              listener=listener, address=settings.addresses[0]))
+    if listener:
+        with open(os.open(conf, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w", encoding="ascii") as out:
+            out.write(CONF.format(modules=modules, key=key_path(settings), bridge=BRIDGE, driver=settings.driver,
+                                  listener=listener, address=settings.addresses[0]))
     command = _on_host(settings, journal, _command(settings, conf))
     earlier = _connections(settings)
     child = procs.spawn(command, log_path(settings), env={"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C"})
@@ -150,14 +151,20 @@ def _start(settings, journal, listener):
     procs.wait_until(listens, 60, "fence_virtd")
 
 
-def set_up(settings, journal, words):
-    """Runs `duet-virtd WORDS...`, as a node has printed it, on the lab's host, and starts its daemon again."""
+def set_up(settings, journal, words, new=False):
+    """Runs `duet-virtd WORDS...`, as a node has printed it, on the lab's host, and starts its daemon again. A `new`
+    host has no configuration yet."""
     program = os.path.join(unpacked(settings), "usr/sbin/duet-virtd")
+    conf = Path(settings.host_data, "fence_virt.conf")
+    if new:
+        conf.unlink(missing_ok=True)
+        words = [*words, f"--interface={BRIDGE}", f"--uri={settings.driver}:///system",
+                 f"--key-file={key_path(settings)}"]
     done = procs.run(_on_host(settings, journal, [
-        program, *words, "--no-restart", "--user", "nobody",
-        "-f", os.path.join(settings.host_data, "fence_virt.conf")]), check=False)
-    stop(journal, settings)
-    start(settings, journal)
+        program, *words, "--no-restart", "--user", "nobody", "-f", str(conf)]), check=False)
+    if conf.exists():
+        stop(journal, settings)
+        start(settings, journal, listener=None)
     return done
 
 

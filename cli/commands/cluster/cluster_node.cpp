@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
+#include "cli/change/device_trial.hpp"
 #include "cli/change/dlm_check.hpp"
 #include "cli/change/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
@@ -139,6 +140,7 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
     auto done = start_nodes(shell, call, {ClusterVerb::start, {call.args[0]}, false});
     if (!done && done.error().code == Exit::timeout) done.error().fix = "duet doctor corosync";
     if (!done) return tl::unexpected(done.error());
+    if (call.has("wait")) warn_unless_fencing_works(shell, call);  // a node can test only after it has joined
   }
   return ordered(shell, *result);
 }

@@ -7,6 +7,8 @@
 #include <charconv>
 
 #include "cli/change/change.hpp"
+#include "cli/change/device_trial.hpp"
+#include "cli/change/host_groups.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
 #include "cli/commands/cluster/setup_words.hpp"
@@ -187,11 +189,19 @@ Outcome<Exit> link_update(Shell& shell, const Invocation& call) {
   if (!number) return tl::unexpected(number.error());
   auto words = parse_link(call.args_from(1));
   if (!words) return tl::unexpected(words.error());
-  return change_conf(shell, call, [&](ConfEntry& conf) {
-    const ConfEntry before = conf;
+  ConfEntry before;
+  ConfEntry after;
+  auto updated = change_conf(shell, call, [&](ConfEntry& conf) {
+    before = conf;
     auto done = setup::update_link(conf, *number, words->addresses, words->options);
+    after = conf;
     return done ? links_changed(shell, before, conf) : done;
   });
+  // A fence host or a controller may answer only the addresses that it knows.
+  if (updated && !words->addresses.empty() && after != before && !call.has("dry-run") && !call.has("corosync_conf")) {
+    warn_unless_fencing_works(shell, call, former_addresses(shell, before, after));
+  }
+  return updated;
 }
 
 Outcome<Exit> corosync_show(Shell& shell, const Invocation& call) {

@@ -166,9 +166,8 @@ Outcome<Exit> stonith_confirm(Shell& shell, const Invocation& call) {
   }
   const ClusterAction request = ConfirmFenced{*target};
   if (call.has("dry-run")) return submit(shell, call, {.body = request});
-  if (shell.machine().root && call.value("skip-check") != "power-state") {
-    auto off = refuse_if_on(shell, (*view)->effective, *(*view)->effective.node(*target));
-    if (!off) return tl::unexpected(off.error());
+  if (call.value("skip-check") != "power-state") {
+    if (auto off = refuse_if_on(shell, call, *target, name); !off) return tl::unexpected(off.error());
   }
   auto sure = confirm(shell,
                       fmt::format("If node '{}' is not powered off or it does have access to shared resources, data "

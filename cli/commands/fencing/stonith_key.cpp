@@ -2,8 +2,10 @@
 // stonith key: the file that fence_xvm and its host share. Needs no daemon, and prints no key.
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "cli/change/host_groups.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/commands/handlers.hpp"
@@ -14,6 +16,7 @@
 #include "cli/shell/shell.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/virt_agent.hpp"
 #include "core/xvm/request.hpp"
 #include "status/json_text.hpp"
 
@@ -86,11 +89,53 @@ Outcome<void> check_host_names(const std::vector<std::string>& hosts) {
   return {};
 }
 
-void warn_of_second_host(Shell& shell, const Invocation& call) {
+/// `config` with only the devices that reach a host with the key that these commands manage.
+ClusterConfig with_key_users(ClusterConfig config) {
+  std::erase_if(config.devices, [](const FenceDevice& device) {
+    return !may_reach_duet_virtd(device) ||
+           device_parameter(device, "key_file", xvm::default_key_file) != xvm::default_key_file;
+  });
+  return config;
+}
+
+/// A host that does not get the new key can no longer fence, so one host is enough only if it runs both nodes.
+Outcome<void> check_one_host(Shell& shell, const Invocation& call) {
   const auto view = shell.view();
-  if (!view || !ask_for_hosts(shell, call, ClusterConfig{(*view)->effective}).are_separate()) return;
-  shell.warn("the nodes run on two hosts; the one that does not get the new key can no longer fence",
-             "duet stonith key rotate HOST1 HOST2");
+  const ClusterConfig config = view ? with_key_users((*view)->effective) : ClusterConfig{};
+  const auto is_fenced = [&](const Node& node) {
+    return std::ranges::any_of(config.devices, [&](const FenceDevice& device) { return device_covers(device, node); });
+  };
+  if (view && !std::ranges::all_of(config.nodes, is_fenced)) return {};
+  const doctor::NodeHosts hosts = ask_for_hosts(shell, call, config);
+  if (hosts.common()) return {};
+  const std::string what =
+      hosts.are_separate() ? "the nodes run on two hosts" : "no test shows that both nodes run on one host";
+  const std::string why = "a host that does not get the new key can no longer fence";
+  const std::string both = "duet stonith key rotate HOST1 HOST2";
+  if (shell.force) {
+    shell.warn(what + "; " + why, both);
+    return {};
+  }
+  return failure({.code = Exit::dangerous,
+                  .what = what,
+                  .why = why,
+                  .fix = hosts.are_separate() ? both + "; to copy the key to the other host yourself, add --force"
+                                              : "duet stonith test; if there is only one host, add --force"});
+}
+
+/// The machines to which a host limits the key: from --fence-map, else from the devices. Empty if neither has a map.
+Outcome<std::string> domains_to_offer(Shell& shell, const Invocation& call) {
+  if (const auto text = call.value("fence-map")) {
+    const auto map = parse_host_map(*text);
+    if (!map) return usage_failure(map.error().what, map.error().fix);
+    if (map->empty()) return usage_failure("the map names no node", "--fence-map=\"NODE:VM;NODE2:VM2\"");
+    return host_domains(shell, *map);
+  }
+  const auto view = shell.view();
+  const ClusterConfig config = view ? with_key_users((*view)->effective) : ClusterConfig{};
+  std::vector<HostMapEntry> map;
+  for (const FenceDevice& device : config.devices) add_machines(map, config, device);
+  return host_domains(shell, map).value_or("");  // a host that is set up needs none, and a new one asks for them
 }
 
 std::string after_offer(bool renew, bool several) {
@@ -104,10 +149,13 @@ std::string after_offer(bool renew, bool several) {
 
 /// The nodes wait for the hosts: those accept the key first, and nothing is without fencing meanwhile. The first of two
 /// hosts comes back to learn that it can forget the old key.
-Outcome<Exit> offer_key(Shell& shell, std::vector<std::string> hosts, bool renew) {
+Outcome<Exit> offer_key(Shell& shell, const Invocation& call, bool renew) {
+  const auto domains = domains_to_offer(shell, call);
+  if (!domains) return tl::unexpected(domains.error());
+  std::vector<std::string> hosts = call.args;
   const bool several = hosts.size() > 1;
   if (several && renew) hosts.push_back(hosts.front());
-  auto offered = order(shell, DistributeFenceKey{join(hosts, " "), renew});
+  auto offered = order(shell, DistributeFenceKey{join(hosts, " "), renew, *domains});
   if (!offered) return tl::unexpected(offered.error());
   const auto codes = split(offered->text, ' ');
   if (several && codes.size() != hosts.size()) {
@@ -131,6 +179,11 @@ Outcome<Exit> offer_key(Shell& shell, std::vector<std::string> hosts, bool renew
   shell.out(text);
   const std::string run = several ? "these commands in this order" : "this command on " + escape_line(hosts[0], 64);
   shell.note(fmt::format("Run {} as root within 10 minutes. {}\n", run, after_offer(renew, several)));
+  if (domains->empty()) {
+    shell.note(
+        "A host without a configuration must also know the pair's virtual machines: add --domains=NODE:VM,NODE2:VM2 "
+        "there, or repeat this command with --fence-map.\n");
+  }
   return Exit::ok;
 }
 
@@ -138,22 +191,27 @@ Outcome<Exit> offer_key(Shell& shell, std::vector<std::string> hosts, bool renew
 
 Outcome<Exit> stonith_key_distribute(Shell& shell, const Invocation& call) {
   if (auto good = check_host_names(call.args); !good) return tl::unexpected(good.error());
+  if (call.args.empty() && call.has("fence-map")) {
+    return usage_failure("'--fence-map' is for a fence host", "duet stonith key distribute HOST --fence-map=MAP");
+  }
   if (call.has("dry-run")) {
     const std::string others = call.args.empty() ? "" : " and " + escape_line(join(call.args, ", "), 130);
     return only_shown(shell, fmt::format("Copy {} to the other node{}\n", xvm::default_key_file, others));
   }
-  if (!call.args.empty()) return offer_key(shell, call.args, false);
+  if (!call.args.empty()) return offer_key(shell, call, false);
   return carry_out(shell, DistributeFenceKey{});
 }
 
 Outcome<Exit> stonith_key_rotate(Shell& shell, const Invocation& call) {
   if (auto good = check_host_names(call.args); !good) return tl::unexpected(good.error());
+  if (auto good = call.args.size() == 1 ? check_one_host(shell, call) : Outcome<void>{}; !good) {
+    return tl::unexpected(good.error());
+  }
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Replace {} on {} and both nodes\n", xvm::default_key_file,
                                          escape_line(join(call.args, ", "), 130)));
   }
-  if (call.args.size() == 1) warn_of_second_host(shell, call);
-  return offer_key(shell, call.args, true);
+  return offer_key(shell, call, true);
 }
 
 }  // namespace duet::cli

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/change/device_trial.hpp"
+#include "cli/change/host_groups.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/base/escape.hpp"
@@ -116,6 +117,7 @@ Outcome<Exit> stonith_test(Shell& shell, const Invocation& call) {
     auto findings = ask_nodes(shell, call, *device);
     if (!findings) return tl::unexpected(findings.error());
     auto failed = worst_of(*findings, config, *device, false);
+    if (failed) failed = with_host_command(shell, config, *device, std::move(*failed));
     all.push_back({*device, std::move(*findings), std::move(failed)});
   }
   const auto first = std::find_if(all.begin(), all.end(), [](const Tried& tried) { return tried.failure.has_value(); });

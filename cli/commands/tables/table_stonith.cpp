@@ -197,8 +197,9 @@ constexpr std::array stonith_table{
             .max_args = 1,
             .run = stonith_key_digest},
     Command{.words = "stonith key distribute",
-            .synopsis = "[HOST [HOST2]]",
+            .synopsis = "[HOST [HOST2] [--fence-map=MAP]]",
             .summary = "Copy this node's fence key to the other node or to the fence host.",
+            .options = "fence-map",
             .examples =
                 "stonith key distribute | to the other node\nstonith key distribute hv1 | prints the command that "
                 "fetches the key on hv1\nstonith key distribute hv1 hv2 | each node has its own host",
@@ -207,8 +208,9 @@ constexpr std::array stonith_table{
             .max_args = 2,
             .run = stonith_key_distribute},
     Command{.words = "stonith key rotate",
-            .synopsis = "HOST [HOST2]",
+            .synopsis = "HOST [HOST2] [--fence-map=MAP]",
             .summary = "Replace the fence key on both nodes and the fence host while fencing keeps working.",
+            .options = "fence-map",
             .examples = "stonith key rotate hv1 | prints the command that fetches the new key on hv1\n"
                         "stonith key rotate hv1 hv2 | each node has its own host",
             .see = "duet stonith key distribute, duet stonith test",

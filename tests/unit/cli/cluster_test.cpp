@@ -27,6 +27,17 @@ struct Cluster {
     };
   }
   Printed run(const std::string& line) { return duet(daemon, line, call); }
+  /// duet-admind describes both machines; server4 has the address of corosync.conf and a new one.
+  void describe_addresses() {
+    daemon.admind.answer = [](const SetupRequestBody&, const auto&) {
+      SetupResult result;
+      result.nodes = {{"server1", {}, NodeFacts{}, {}}, {"server4", {}, NodeFacts{}, {}}};
+      result.nodes[0].facts->addresses = {{"eth0", "192.168.122.11/24", 1500}};
+      result.nodes[1].facts->addresses = {{"eth0", "192.168.122.14/24", 1500}, {"eth0", "192.168.122.15/24", 1500}};
+      result.nodes[1].facts->names = {{"server4", {"192.168.122.14"}, ""}};
+      return result;
+    };
+  }
 };
 
 }  // namespace
@@ -308,15 +319,65 @@ TEST_CASE("cluster sync, reload, authkey", "[cli][corosync]") {
   CHECK(std::holds_alternative<DistributeFenceKey>(cluster.daemon.admind.requests.back()));
   cluster.daemon.admind.answer = [](const SetupRequestBody& request, const auto&) {
     SetupResult result;
-    result.text = std::get<DistributeFenceKey>(request).renew ? "NEW-CODE" : "CODE";
+    const auto* wanted = std::get_if<DistributeFenceKey>(&request);
+    result.text = wanted != nullptr && wanted->renew ? "NEW-CODE" : "CODE";
     result.hosts = {{"server1", {"192.0.2.1", "2001:db8::1"}, 2224, ""}};
     return result;
   };
   const Printed offer = cluster.run("stonith key distribute hv1");
   CHECK(offer.out == "duet-virtd setup --from=192.0.2.1,2001:db8::1 --token=CODE\n");
   CHECK_THAT(offer.err, Catch::Contains("on hv1"));
-  CHECK(setup_of<DistributeFenceKey>(cluster.daemon, 4).host == "hv1");
+  CHECK(setup_of<DistributeFenceKey>(cluster.daemon, 5).host == "hv1");
+  cluster.daemon.trial[0].said = "3 status on Node1\n4 status on Node4\nhost 0 10.0.0.1\nhost 1 10.0.0.1\n";
   CHECK_THAT(cluster.run("stonith key rotate hv1").out, Catch::EndsWith("--token=NEW-CODE\n"));
+}
+
+TEST_CASE("stonith key: the host gets the machines of the map, and none is guessed", "[cli][stonith][hostkey]") {
+  Cluster cluster;
+  cluster.describe_addresses();
+  const auto offered = [&](const std::string& line) {
+    REQUIRE(cluster.run(line).code == 0);
+    return std::get<DistributeFenceKey>(cluster.daemon.admind.requests.back()).domains;
+  };
+  CHECK(offered("stonith key distribute hv1") == "192.168.122.11:Node1,192.168.122.14:Node4,192.168.122.15:Node4");
+  cluster.daemon.view.effective.devices.front().parameters.erase("pcmk_host_map");
+  CHECK(offered("stonith key distribute hv1").empty());
+  CHECK(offered("stonith key distribute hv1 --fence-map=server1:a;server4:b") ==
+        "192.168.122.11:a,192.168.122.14:b,192.168.122.15:b");
+  CHECK(cluster.run("stonith key distribute hv1 --fence-map=server9:a").code == 105);
+  CHECK(cluster.run("stonith key distribute hv1 --fence-map=server1").code == 64);
+  CHECK(cluster.run("stonith key distribute --fence-map=server1:a").code == 64);
+}
+
+TEST_CASE("stonith key rotate: one host is refused unless it runs both nodes", "[cli][stonith][hostkey]") {
+  Cluster cluster;
+  CHECK(cluster.run("stonith key rotate hv1").code == 107);  // the test names no host
+  cluster.daemon.trial[0].said = "3 status on Node1\n4 status on Node4\nhost 0 10.0.0.1\nhost 1 10.0.0.2\n";
+  const Printed refused = cluster.run("stonith key rotate hv1");
+  CHECK(refused.code == 107);
+  CHECK_THAT(refused.err, Catch::Contains("the nodes run on two hosts") && Catch::Contains("rotate HOST1 HOST2"));
+  CHECK(cluster.run("stonith key rotate hv1 --dry-run").code == 107);
+  CHECK(cluster.daemon.admind.requests.empty());
+  CHECK(cluster.run("stonith key rotate hv1 --force").code == 0);
+}
+
+TEST_CASE("cluster link update: fencing is tested without the former address", "[cli][corosync][hostkey]") {
+  Cluster cluster;
+  cluster.describe_addresses();
+  std::string& file = cluster.call.corosync_conf;
+  if (GENERATE(false, true)) file.replace(file.find("192.168.122.14"), 14, "server4");
+  const std::string move = "cluster link update 0 server4=192.168.122.15";
+  CHECK(cluster.run(move + " --dry-run").code == 0);
+  CHECK(cluster.daemon.tried.empty());
+  CHECK_THAT(cluster.run(move).err, !Catch::Contains("duet-virtd"));
+  REQUIRE(cluster.daemon.tried.size() == 1);
+  CHECK_THAT(cluster.daemon.tried[0].parameters.at("avoid_addresses"), Catch::StartsWith("192.168.122.14,"));
+  cluster.daemon.trial[1] = {server4, TrialFault::no_answer, "", "", "Timed out waiting for response"};
+  const Printed unknown = cluster.run(move);
+  CHECK(unknown.code == 0);
+  CHECK_THAT(unknown.err, Catch::Contains("fencing fails without 192.168.122.14") &&
+                              Catch::Contains("duet-virtd setup --domains=192.168.122.11:Node1,192.168.122.14:Node4,"
+                                              "192.168.122.15:Node4\n"));
 }
 
 TEST_CASE("cluster node: a machine is replaced in its place", "[cli][cluster]") {
@@ -343,6 +404,19 @@ TEST_CASE("cluster node: a machine is replaced in its place", "[cli][cluster]") 
   CHECK(std::holds_alternative<PairHosts>(cluster.daemon.admind.requests.at(2)));
   CHECK(setup_of<ChangeCorosync>(cluster.daemon, 4).new_key);
   CHECK(setup_of<ControlNodes>(cluster.daemon, 5).names == std::vector<std::string>{"server4"});
+
+  cluster.daemon.later = [&](ClusterView& view) {
+    if (std::holds_alternative<ControlNodes>(cluster.daemon.admind.requests.back())) {
+      view.state.nodes[server4].membership = Membership::joined;
+    }
+  };
+  cluster.daemon.admind.requests = {PairHosts{}};
+  cluster.daemon.trial[1] = {server4, TrialFault::no_answer, "", "", "Timed out waiting for response"};
+  const Printed replaced = cluster.run("cluster node replace server4");
+  CHECK(replaced.code == 0);
+  CHECK_THAT(replaced.err, Catch::Contains("fencing fails: vmfence: no host answered"));
+  cluster.daemon.later = nullptr;
+  cluster.daemon.view.state.nodes[server4].membership = Membership::absent;
 
   // A unit that has not stopped in spite of the order keeps the node from joining.
   cluster.daemon.view.effective.primitives.push_back(

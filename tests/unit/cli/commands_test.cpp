@@ -292,50 +292,21 @@ TEST_CASE("stonith create: the words for each thing that a trial finds", "[cli][
   CHECK(daemon.requests.empty());
 }
 
-TEST_CASE("stonith confirm: refused while a device says that the node is on", "[cli][stonith]") {
+TEST_CASE("stonith confirm: refused for any caller while a device says that the node is on", "[cli][stonith]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
-  int code = 0;
-  std::vector<std::string> asked;
-  Call call{.root = true};
-  call.device = [&](const std::map<std::string, std::string>& values) -> std::pair<int, std::string> {
-    asked.push_back(values.at("plug"));
-    return {code, ""};
-  };
+  const Call call{.root = GENERATE(false, true)};
+  daemon.power_state.error = Error{Errc::dangerous, "server4 is not off: vmfence says that Node4 is running"};
   const Printed refused = duet(daemon, "stonith confirm server4 --yes", call);
   CHECK(refused.code == 107);
   CHECK_THAT(refused.err, Catch::StartsWith("Error: server4 is not off: vmfence says that Node4 is running\n"));
+  CHECK(duet(daemon, "stonith confirm server4 --force", call).code == 107);
   CHECK(daemon.requests.empty());
-  CHECK(asked == std::vector<std::string>{"Node4"});
   CHECK(duet(daemon, "stonith confirm server4 --yes --skip-check=power-state", call).code == 0);
-  for (const int answer : {1, 2}) {  // no answer; off
-    code = answer;
-    CHECK(duet(daemon, "stonith confirm server4 --yes", call).code == 0);
-  }
-  CHECK(daemon.requests.size() == 3);
-}
-
-TEST_CASE("stonith confirm: the device is asked as fencing would ask it", "[cli][stonith]") {
-  FakeDaemon daemon;
-  daemon.view = tutorial_view();
-  std::vector<std::map<std::string, std::string>> asked;
-  Call call{.root = true};
-  call.device = [&](const std::map<std::string, std::string>& values) -> std::pair<int, std::string> {
-    asked.push_back(values);
-    return {2, ""};
-  };
-  Attributes& parameters = daemon.view.effective.devices.front().parameters;
-  parameters["pcmk_status_action"] = "monitor";
-  parameters["pcmk_host_argument"] = "none";
-  CHECK(duet(daemon, "stonith confirm server4 --yes", call).code == 0);
-  REQUIRE(asked.size() == 1);
-  CHECK(asked[0].at("action") == "monitor");
-  CHECK_FALSE(asked[0].contains("none"));
-  CHECK_FALSE(asked[0].contains("plug"));
-  parameters["pcmk_host_argument"] = "domain";
-  CHECK(duet(daemon, "stonith confirm server4 --yes", call).code == 0);
-  REQUIRE(asked.size() == 2);
-  CHECK(asked[1].at("domain") == "Node4");
+  daemon.power_state = {};
+  daemon.power_state.notes = {"vmfence gave no power state of Node4"};
+  CHECK(duet(daemon, "stonith confirm server4 --yes", call).err == "Warning: vmfence gave no power state of Node4\n");
+  CHECK(daemon.requests.size() == 2);
 }
 
 TEST_CASE("stonith create: a deprecated parameter is taken with a warning", "[cli][stonith]") {

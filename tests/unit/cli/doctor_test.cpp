@@ -22,7 +22,7 @@ NodeOutcome machine(const std::string& name, const std::string& address, const D
   facts.cluster_runs = true;
   facts.free_bytes = std::uint64_t{8} << 30U;
   facts.examined.emplace().fence_key_sha256 = std::string(64, 'b');
-  for (const std::string& unit : asked.examine->units) {
+  for (const std::string& unit : asked.examine ? asked.examine->units : std::vector<std::string>{}) {
     facts.examined->units.push_back({unit, unit == "haproxy.service", false, false, ""});
   }
   return {name, {}, facts, {}};

@@ -53,6 +53,7 @@ class FakeConnection final : public Connection {
         reply.trial = daemon_.trial;
         return reply;
       }
+      if (std::holds_alternative<AskPowerState>(*action)) return daemon_.power_state;
     }
     if (request.stops_first) return AdminReply{daemon_.refuse_in_advance, {}, {}, {}};
     daemon_.requests.push_back(request);
@@ -197,14 +198,6 @@ class FakeCatalog final : public AgentCatalog {
     const auto nic = parameters.find("nic");
     if (nic == parameters.end() || nic->second != "nosuch") return {};
     return cli::failure({.what = id + ": " + agent.text() + " rejects these values", .why = "no interface nosuch"});
-  }
-  Outcome<AgentOutput> ask(const AgentRef& /*agent*/, const std::string& action,
-                           const Attributes& parameters) override {
-    Attributes all = parameters;
-    all["action"] = action;
-    if (!call_.device) return AgentOutput{0, "Status: ON\n"};
-    auto [code, text] = call_.device(all);
-    return AgentOutput{code, std::move(text)};
   }
   Outcome<AgentOutput> act(const AgentRef& /*agent*/, const OcfCall& ocf) override {
     if (ocf.action == "validate-all") {

@@ -40,6 +40,7 @@ struct FakeDaemon {
   std::vector<std::string> notes;          ///< of every change
   std::vector<FenceDevice> tried;          ///< devices that it was asked to try; not in `requests`
   std::vector<TrialFinding> trial{{server1, TrialFault::none, "", "", ""}, {server4, TrialFault::none, "", "", ""}};
+  AdminReply power_state;  ///< answer to AskPowerState, which is not in `requests`
   std::string preview = "Stop VIP server1\nStart VIP server4\n";
   std::vector<std::string> programs;  ///< that were run, with their arguments
   bool programs_work = false;
@@ -73,7 +74,7 @@ struct Call {
   std::string agent_secrets = {};  ///< the file
   std::string journal = {};        ///< what journalctl prints; other programs run
   std::string state_directory = {};
-  /// What a fence agent answers, by the parameters that it gets; absent: "on".
+  /// What an agent answers, by its resource and action; absent: success.
   std::function<std::pair<int, std::string>(const std::map<std::string, std::string>&)> device = {};
   std::function<std::unique_ptr<Screen>()> screen = {};  ///< absent: there is no terminal
   bool as_pcs = false;

@@ -23,6 +23,7 @@ TEST_CASE("admin wire: a fixed action of each kind comes back as it was", "[code
       GiveUpBranch{},
       RenewReadiness{},
       FenceForDlm{NodeId{2}},
+      AskPowerState{NodeId{2}},
       TryDevice{{"vmfence", "fence_xvm", {{"port", "x"}}, {}, {}}},
   };
   for (const ClusterAction& action : actions) {

@@ -420,6 +420,8 @@ ClusterAction Generator::action(std::size_t index) {
       return RenewReadiness{};
     case 10:
       return FenceForDlm{node()};
+    case 11:
+      return AskPowerState{node()};
     default:
       return TryDevice{listed<FenceDevice>()};
   }

@@ -69,7 +69,7 @@ NodeRequest Generator::node_request(std::size_t index) {
         if (flip()) return ControlCluster{ClusterVerb::destroy, {"a.service"}};
         return ControlCluster{static_cast<ClusterVerb>(below(11))};
       case 10:
-        return FetchFenceKey{name(), digest().substr(0, 32), flip()};
+        return FetchFenceKey{name(), digest().substr(0, 32), flip(), flip()};
       case 11:
         return AddSecrets{text()};
       case 12:
@@ -118,7 +118,7 @@ NodeReply Generator::node_reply(std::size_t index) {
       out.body = file_state();
       break;
     case 6:
-      out.body = FenceKey{digest().substr(0, 32), text()};
+      out.body = FenceKey{digest().substr(0, 32), text(), name()};
       break;
     case 8:
       out.body = control_reboot().job;
@@ -199,7 +199,7 @@ SetupRequest Generator::setup_request(std::size_t index) {
     case 6:
       return {u64(), ChangeCorosync{text(), flip() ? digest() : std::string{}, flip(), change()}};
     case 7:
-      return {u64(), DistributeFenceKey{flip() ? name() : std::string{}, flip()}};
+      return {u64(), DistributeFenceKey{flip() ? name() : std::string{}, flip(), name()}};
     case 8:
       return {u64(), DescribeNodes{names(), maybe<ExamineMachine>([this] { return examine(); })}};
     case 9:

@@ -228,6 +228,19 @@ TEST_CASE("commands: a fence host gets the key for a code of its own, and no oth
   CHECK(pair.run(DistributeFenceKey{"hv1"}).error->fix.starts_with("on server4: duet token;"));
 }
 
+TEST_CASE("commands: the pair's machines go with the key, and a host that needs them spends no code in vain",
+          "[admind]") {
+  PairOfNodes pair;
+  join(pair);
+  const std::string code = pair.run(DistributeFenceKey{"hv1"}).text;
+  const setup::PairingSession session{"exporter", "first run", pair.server1.fingerprint};
+  const auto proof = setup::pairing_proof(setup::pairing_key(code).value(), setup::PairingSide::caller, session);
+  CHECK_FALSE(pair.keys.give({"hv1", proof, false, true}, session));
+  CHECK(fetch(pair, code, "second run"));
+  const std::string domains = "192.0.2.1:Node1,192.0.2.4:Node4";
+  CHECK(fetch(pair, pair.run(DistributeFenceKey{"hv1", false, domains}).text).value().domains == domains);
+}
+
 TEST_CASE("commands: a new fence key is offered first, the nodes have the old one until the host accepts",
           "[admind][R44]") {
   PairOfNodes pair;

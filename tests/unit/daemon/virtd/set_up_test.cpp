@@ -17,10 +17,6 @@ using namespace duet::virtd;
 
 namespace {
 
-fencehost::HostConfig read(const std::string& text) {
-  return fencehost::read_host_config(fencehost::parse_conf(text).value()).value();
-}
-
 struct SetUpFolder {
   SetUpFolder() {
     std::string name = std::filesystem::temp_directory_path().string() + "/duet-set-up-XXXXXX";
@@ -38,14 +34,75 @@ std::string content(const std::string& path) {
   return text.str();
 }
 
+fencehost::HostConfig read(const fencehost::ConfNode& root) {
+  return fencehost::read_host_config(root).value();
+}
+
+const std::string pair_domains = "192.0.2.1:Node1,2001:db8::1:Node1,192.0.2.4:Node4";
+
+/// A host that has been set up before, on libvirt's test driver, whose one domain is called "test".
+struct SetUpHost {
+  explicit SetUpHost(const std::string& groups)
+      : root{configured(fencehost::parse_conf("backends { libvirt { uri = \"test:///default\"; } }\n" + groups).value(),
+                        {}, "lo")
+                 .value()} {}
+  Result<bool> limit(const std::string& typed, const std::string& offered, bool is_new = false) {
+    SetUpWishes wishes;
+    wishes.domains = typed;
+    return limit_key(root, is_new, wishes, offered, [this](const std::string& line) { said += line + "\n"; });
+  }
+  [[nodiscard]] bool allows(const char* address, const char* domain) const {
+    return fencehost::Permissions{read(root).groups}.allows(xvm::parse_address(address).value(), {domain, "none"});
+  }
+
+  fencehost::ConfNode root;
+  std::string said;
+};
+
 }  // namespace
 
+TEST_CASE("set-up: a new host is refused until the pair's machines are named", "[virtd]") {
+  const SetUpFolder folder;
+  Options options;
+  options.conf_file = folder.path + "/fence_virt.conf";
+  options.set_up.interface = "lo";
+  options.set_up.key_file = folder.path + "/cluster/fence_xvm.key";
+  std::string said;
+  CHECK(set_up(options, [&said](const std::string& line) { said += line + "\n"; }) == 1);
+  CHECK_THAT(said, Catch::Contains("--domains=") && Catch::Contains("--fence-map="));
+  CHECK(std::filesystem::is_empty(folder.path));
+}
+
+TEST_CASE("set-up: a pair is added to the groups that exist", "[virtd]") {
+  SetUpHost host{R"(groups { group { ip = "192.0.2.9"; uuid = "web"; } })"};
+  const bool typed = GENERATE(false, true);
+  CHECK(host.limit(typed ? pair_domains : "", typed ? "" : pair_domains).value());
+  CHECK(host.allows("192.0.2.9", "web"));
+  CHECK(host.allows("192.0.2.1", "Node4"));
+  CHECK_FALSE(host.allows("192.0.2.1", "web"));
+  CHECK_FALSE(host.allows("192.0.2.9", "Node1"));
+  CHECK_FALSE(host.limit(pair_domains, "").value());
+  CHECK(host.limit("192.0.2.1:Node1,192.0.2.5:Node4", "").value());  // a new address
+  CHECK(host.allows("192.0.2.5", "Node1"));
+  CHECK(read(host.root).groups->size() == 2);
+}
+
+TEST_CASE("set-up: a node's offer neither limits an existing host nor takes a listed domain", "[virtd]") {
+  SetUpHost open{""};
+  CHECK_FALSE(open.limit("", pair_domains).value());
+  CHECK_FALSE(read(open.root).groups);
+  CHECK_THAT(open.said, Catch::Contains("still controls every domain") && Catch::Contains(pair_domains));
+  SetUpHost shared{R"(groups { group { ip = "192.0.2.9"; uuid = "6695eb01-f6a4-8304-79aa-97f2502e193f"; } })"};
+  CHECK_FALSE(shared.limit("", "192.0.2.1:Node1,192.0.2.4:test").value());  // the same domain by its name
+  CHECK_FALSE(shared.allows("192.0.2.1", "test"));
+  CHECK_FALSE(shared.limit("", "localhost:Node1", true));
+}
+
 TEST_CASE("set-up: without a file the defaults, the interface, and only the nodes may ask", "[virtd]") {
-  const auto text =
-      configured(std::nullopt, {}, "virbr0",
-                 {{"server1", "Node1", {"192.0.2.1", "2001:db8::1"}}, {"server4", "Node4", {"192.0.2.4"}}});
-  REQUIRE(text);
-  const auto config = read(*text);
+  auto root = configured(std::nullopt, {}, "virbr0");
+  REQUIRE(root);
+  REQUIRE(limit_key(*root, true, {}, pair_domains, [](const std::string&) {}));
+  const auto config = read(*root);
   CHECK(config.interface == "virbr0");
   CHECK(config.key_file == "/etc/cluster/fence_xvm.key");
   CHECK(config.uris == std::vector<std::string>{"qemu:///system"});
@@ -63,12 +120,12 @@ TEST_CASE("set-up: what the file says stays, unless an option says otherwise", "
       "backends { libvirt { uri = \"lxc:///system\"; } }\n"
       "groups { group { ip = \"192.0.2.9\"; uuid = \"web\"; } }\n");
   REQUIRE(before);
-  const auto same = configured(*before, {}, "", {});
+  const auto same = configured(*before, {}, "");
   REQUIRE(same);
-  CHECK(*same == fencehost::write_conf(*before).value());
+  CHECK(fencehost::write_conf(*same).value() == fencehost::write_conf(*before).value());
   SetUpWishes wishes;
   wishes.uri = "qemu:///system";
-  const auto changed = configured(*before, wishes, "br8", {});
+  const auto changed = configured(*before, wishes, "br8");
   REQUIRE(changed);
   const auto config = read(*changed);
   CHECK(config.interface == "br8");
@@ -115,6 +172,7 @@ TEST_CASE("set-up: file and key are made once, for root's eyes only", "[virtd]")
   options.conf_file = folder.path + "/fence_virt.conf";
   options.set_up.interface = "lo";
   options.set_up.uri = "test:///default";
+  options.set_up.domains = pair_domains;
   options.set_up.key_file = folder.path + "/cluster/fence_xvm.key";
   std::string said;
   const auto print = [&said](const std::string& line) { said += line + "\n"; };

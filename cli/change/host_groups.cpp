@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+// See host_groups.hpp.
+#include "cli/change/host_groups.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/words/words.hpp"
+#include "core/model/virt_agent.hpp"
+#include "core/xvm/address.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// A node without a virtual machine must still be allowed to fence the other.
+std::vector<std::string> domains_for(const std::vector<HostMapEntry>& map, const std::string& node) {
+  std::vector<std::string> domains;
+  for (const HostMapEntry& entry : map) {
+    if (entry.node == node) domains.insert(domains.end(), entry.plugs.begin(), entry.plugs.end());
+  }
+  return domains.empty() ? map.front().plugs : domains;
+}
+
+/// corosync.conf may have a node's name in place of an address.
+std::set<std::string> link_addresses_in(const setup::ConfEntry& conf, const std::vector<NameFact>& names) {
+  std::set<std::string> addresses;
+  for (const setup::CorosyncNode& node : setup::nodes_of(conf)) {
+    for (const auto& [link, text] : node.addresses) {
+      if (const auto numeric = xvm::parse_address(text)) addresses.insert(xvm::to_text(*numeric));
+      const auto name = std::ranges::find(names, text, &NameFact::name);
+      if (name != names.end()) addresses.insert(name->addresses.begin(), name->addresses.end());
+    }
+  }
+  return addresses;
+}
+
+}  // namespace
+
+std::set<std::string> former_addresses(Shell& shell, const setup::ConfEntry& before, const setup::ConfEntry& after) {
+  std::vector<NameFact> names;
+  if (const auto described = shell.setup(DescribeNodes{})) {
+    for (const NodeOutcome& node : described->nodes) {
+      if (node.facts) names = node.facts->names;
+    }
+  }
+  std::set<std::string> former = link_addresses_in(before, names);
+  for (const std::string& address : link_addresses_in(after, names)) former.erase(address);
+  return former;
+}
+
+void add_machines(std::vector<HostMapEntry>& map, const ClusterConfig& config, const FenceDevice& device) {
+  if (!may_reach_duet_virtd(device)) return;
+  for (const Node& node : config.nodes) {
+    HostMapEntry entry{node.name, device_plugs(device, node)};
+    if (device_names(device, node) && std::ranges::count(map, entry) == 0) map.push_back(std::move(entry));
+  }
+}
+
+Outcome<std::string> host_domains(Shell& shell, const std::vector<HostMapEntry>& map) {
+  if (map.empty()) return std::string{};
+  const auto described = shell.setup(DescribeNodes{});
+  if (!described) return tl::unexpected(described.error());
+  if (described->error) return failure(to_failure(*described->error));
+  for (const HostMapEntry& entry : map) {
+    if (std::ranges::count(described->nodes, entry.node, &NodeOutcome::node) > 0) continue;
+    return failure({.code = Exit::not_found,
+                    .what = fmt::format("the map names {}, which is not a node of this cluster", cited(entry.node)),
+                    .fix = "--fence-map=\"NODE:VM;NODE2:VM2\", with the names that 'duet status' shows"});
+  }
+  std::vector<std::string> entries;
+  for (const NodeOutcome& node : described->nodes) {
+    if (!node.facts) return failure(node.error ? to_failure(*node.error) : Failure{.what = node.node + " is silent"});
+    for (const AddressFact& fact : node.facts->addresses) {
+      const std::string address = fact.address.substr(0, fact.address.find('/'));
+      for (const auto& domain : domains_for(map, node.node)) entries.push_back(fmt::format("{}:{}", address, domain));
+    }
+  }
+  return join(entries, ",");
+}
+
+Failure with_host_command(Shell& shell, const ClusterConfig& config, const FenceDevice& device, Failure failed) {
+  // A host ignores or rejects an address that its groups lack, and hides a machine that they lack.
+  if (failed.id != "E12" && failed.id != "E13" && failed.id != "E14") return failed;
+  std::vector<HostMapEntry> map;
+  add_machines(map, config, device);
+  if (const auto domains = host_domains(shell, map); domains && !domains->empty()) {
+    failed.fix = fmt::format("{}; if the host has groups that lack an address or a machine of this pair, run there: {}",
+                             failed.fix, "duet-virtd setup " + on_one_line(shell_word("--domains=" + *domains)));
+  }
+  return failed;
+}
+
+}  // namespace duet::cli
