@@ -17,7 +17,7 @@ namespace duet::node {
 
 namespace {
 
-/// Seconds that fence_xvm waits for its host. A host that lives answers in milliseconds.
+/// Seconds that fence_xvm waits, whatever the device says. A host that lives answers in milliseconds.
 constexpr const char* xvm_timeout = "2";
 
 bool tells_power_state(const FenceDevice& device, const FenceAgent* agent) {
@@ -79,7 +79,7 @@ bool PowerInquiry::advance(Inquiry& inquiry) {
     const DeviceStep& step = device.steps.front();
     device.run = runs_.take();
     RunFenceAgent call = agent_call(step, inquiry.name, step.status_action, step.status_timeout, device.run);
-    if (is_virt_agent(step.agent)) call.parameters.emplace("timeout", xvm_timeout);
+    if (is_virt_agent(step.agent)) call.parameters["timeout"] = xvm_timeout;
     step_.execute(std::move(call));
   }
   step_.wake_at(inquiry.deadline);
