@@ -45,7 +45,7 @@ struct Patients {
       }
       const auto& asked = std::get<DescribeNodes>(request);
       result.nodes = {machine("server1", "192.168.122.11", asked), machine("server4", "192.168.122.14", asked)};
-      ill(result.nodes);
+      if (asked.examine) ill(result.nodes);
       return result;
     };
   }
