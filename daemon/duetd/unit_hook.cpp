@@ -8,6 +8,8 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <ctime>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -23,8 +25,10 @@ namespace duet {
 namespace {
 
 constexpr const char* main_unit = "duetd.service";
+constexpr const char* leave_unit = "duetd-leave.service";
 constexpr const char* executor_unit = "duet-execd.service";
 constexpr const char* executor_socket = "duet-execd.socket";
+constexpr Duration executor_poll = 500ms;
 
 /// Returns a pidfd of duetd, which is empty if duetd has ended. systemd sets MAINPID only while duetd runs.
 UniqueFd signal_duetd(int signal) {
@@ -41,12 +45,11 @@ bool ends_within(const UniqueFd& process, Duration limit) {
   return !process || poll(&end, 1, static_cast<int>(limit / 1ms)) > 0;
 }
 
-/// duetd needs duet-execd to stop its resources. But systemd holds back every start of that unit until duetd has
-/// stopped, and refuses it during a shutdown, unless the start ignores dependencies.
-void stop_duetd() {
-  const UniqueFd process = signal_duetd(SIGTERM);
+/// duetd needs duet-execd to stop its resources. But systemd holds back every start of that unit until `unit` has
+/// stopped, and refuses it during a shutdown, unless the start ignores dependencies. `has_left` waits for a moment.
+void keep_executor(const char* unit, const std::function<bool()>& has_left) {
   bool stop_again = false;
-  while (!ends_within(process, 500ms)) {
+  while (!has_left()) {
     const units::DirectManager systemd;
     const std::string state = systemd.sub_state(executor_unit);
     if (!state.starts_with("dead") && !state.starts_with("failed") && !state.starts_with("auto-restart")) continue;
@@ -58,7 +61,24 @@ void stop_duetd() {
   if (!stop_again) return;
   // The loop has undone a requested stop of duet-execd. That stop is repeated, unless duetd is only restarting.
   const units::DirectManager systemd;
-  if (systemd.job_type(main_unit) == "stop") systemd.queue("StopUnit", executor_socket, "replace");
+  if (systemd.job_type(unit) == "stop") systemd.queue("StopUnit", executor_socket, "replace");
+}
+
+void stop_duetd() {
+  const UniqueFd process = signal_duetd(SIGTERM);
+  keep_executor(main_unit, [&process] { return ends_within(process, executor_poll); });
+}
+
+/// The duetd that leaves is the unit's next command, with the unit's sandbox. So a child stays beside it, until systemd
+/// ends what is left in the unit.
+void accompany_leave() {
+  sigset_t end{};
+  sigemptyset(&end);
+  sigaddset(&end, SIGTERM);
+  pthread_sigmask(SIG_BLOCK, &end, nullptr);
+  if (fork() != 0) return;
+  const timespec pause{0, executor_poll / 1ns};
+  keep_executor(leave_unit, [&] { return sigtimedwait(&end, nullptr, &pause) == SIGTERM; });
 }
 
 /// The restart merges with the reload job, so `systemctl reload` returns when the new duetd runs. A stop that followed
@@ -89,13 +109,15 @@ int main(int argc, char** argv) {
   const std::vector<std::string_view> words{argv + 1, argv + argc};
   if (words.size() == 1 && words[0] == "stop") {
     duet::stop_duetd();
+  } else if (words.size() == 1 && words[0] == "leave") {
+    duet::accompany_leave();
   } else if (words.size() == 1 && words[0] == "reload") {
     duet::reload_duetd();
   } else if (words.size() == 2 && words[0] == "stop-socket") {
     duet::stop_socket(argv[2]);
   } else {
     static_cast<void>(
-        std::fputs("Usage: duet-unit-hook stop | reload | stop-socket PATH\n"
+        std::fputs("Usage: duet-unit-hook stop | leave | reload | stop-socket PATH\n"
                    "Run by the units of duetd. Use systemctl stop duetd or systemctl reload duetd instead.\n",
                    stderr));
     return EX_USAGE;

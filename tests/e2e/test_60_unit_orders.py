@@ -69,6 +69,11 @@ def test_stop_after_a_crash(c):
           + [f"{crash}; sleep 0.05; systemctl restart corosync", "systemctl restart duetd-leave"])
 
 
+def test_stop_after_a_crash_of_both_daemons(c):
+    """duet-execd comes back for the leave that duetd-leave.service makes."""
+    _play(c, ["kill -9 $(systemctl show -p MainPID --value duetd duet-execd); systemctl stop duetd"])
+
+
 def test_sockets_and_patterns(c):
     """The sockets alone and before their daemons, and all units at once; a stop of all leaves no daemon running."""
     # systemd reports a stop as cancelled if duetd has asked for its executor again meanwhile.
