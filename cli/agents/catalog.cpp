@@ -17,9 +17,11 @@
 #include "core/agentapi/ocf_call.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/known_agents.hpp"
+#include "core/model/stop_time.hpp"
 #include "platform/process/agent_file.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/unit_files.hpp"
+#include "platform/process/unit_links.hpp"
 
 namespace duet::cli {
 
@@ -66,12 +68,16 @@ AgentAction proposal(std::string name, std::string timeout, std::string interval
   return action;
 }
 
+std::string seconds_text(Duration time) {
+  return fmt::format("{}s", time / 1s);
+}
+
 AgentMetadata unit_metadata(std::string_view type) {
   AgentMetadata metadata;
   metadata.name = std::string{type};
   metadata.short_description = fmt::format("systemd unit {}", unit_file_name(type));
-  metadata.actions = {proposal("start", "100s", ""), proposal("stop", "100s", ""), proposal("status", "100s", ""),
-                      proposal("monitor", "100s", "60s")};
+  metadata.actions = {proposal("start", "100s", ""), proposal("stop", seconds_text(proposed_unit_timeout), ""),
+                      proposal("status", "100s", ""), proposal("monitor", "100s", "60s")};
   return metadata;
 }
 
@@ -79,8 +85,8 @@ AgentMetadata script_metadata(std::string_view type) {
   AgentMetadata metadata;
   metadata.name = std::string{type};
   metadata.short_description = fmt::format("init script {}", type);
-  metadata.actions = {proposal("start", "15s", ""), proposal("stop", "15s", ""), proposal("status", "15s", ""),
-                      proposal("monitor", "15s", "15s")};
+  metadata.actions = {proposal("start", "15s", ""), proposal("stop", seconds_text(proposed_script_timeout), ""),
+                      proposal("status", "15s", ""), proposal("monitor", "15s", "15s")};
   return metadata;
 }
 
@@ -133,6 +139,12 @@ class DirectoryCatalog final : public AgentCatalog {
     const auto file = ocf ? open_agent(paths_.ocf, ocf_agent_file(paths_.ocf, agent.provider, agent.type))
                           : open_agent(paths_.init_d, agent.type);
     return !file && file.error().code == Errc::not_permitted ? file.error().what : std::string{};
+  }
+
+  std::string own_name(const std::string& unit) override {
+    const auto [known, is_new] = own_names_.try_emplace(unit);
+    if (is_new) known->second = own_unit_name(paths_.units, unit);
+    return known->second;
   }
 
   Outcome<AgentMetadata> metadata(const AgentRef& agent) override {
@@ -284,6 +296,7 @@ class DirectoryCatalog final : public AgentCatalog {
   AgentPaths paths_;
   AgentRunner runner_;
   std::map<AgentRef, AgentMetadata> metadata_;
+  std::map<std::string, std::string> own_names_;
 };
 
 std::vector<std::string> texts(const std::vector<AgentRef>& agents, std::string_view standard) {

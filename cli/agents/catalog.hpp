@@ -34,6 +34,8 @@ class AgentCatalog {
   [[nodiscard]] virtual bool installed(const AgentRef& agent) = 0;
   /// Why duet-execd would not run this installed resource agent; empty if it would, or if only root can tell.
   [[nodiscard]] virtual std::string refusal(const AgentRef& /*agent*/) { return {}; }
+  /// The unit for which this name stands, if it is an alias.
+  [[nodiscard]] virtual std::string own_name(const std::string& unit) { return unit; }
   /// Runs the agent's meta-data (as the caller, with a time-out). systemd units get the fixed actions of
   /// cluster-semantics 2.1. Errors: it cannot be run, or what it prints is no metadata.
   [[nodiscard]] virtual Outcome<AgentMetadata> metadata(const AgentRef& agent) = 0;

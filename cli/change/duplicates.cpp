@@ -41,8 +41,8 @@ std::optional<Claim> address_claim(const Primitive& primitive) {
 }
 
 /// systemd also runs init scripts, as the service of the same name.
-Claim unit_claim(const Primitive& primitive) {
-  const std::string text = "the unit " + unit_file_name(primitive.agent.type);
+Claim unit_claim(AgentCatalog& agents, const Primitive& primitive) {
+  const std::string text = "the unit " + agents.own_name(unit_file_name(primitive.agent.type));
   return {text, text};
 }
 
@@ -95,7 +95,7 @@ class DuplicateSearch {
 
  private:
   std::vector<Claim> claims(const Primitive& primitive, bool with_metadata) {
-    if (primitive.agent.standard != "ocf") return {unit_claim(primitive)};
+    if (primitive.agent.standard != "ocf") return {unit_claim(agents_, primitive)};
     std::vector<Claim> all;
     if (auto address = address_claim(primitive)) all.push_back(std::move(*address));
     if (!with_metadata) return all;

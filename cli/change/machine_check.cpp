@@ -10,6 +10,7 @@
 #include "cli/agents/unusable.hpp"
 #include "cli/change/change_review.hpp"
 #include "cli/change/foundations.hpp"
+#include "cli/words/words.hpp"
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/escape.hpp"
 #include "core/doctor/doctor.hpp"
@@ -94,7 +95,32 @@ Outcome<void> check_agent_files(Shell& shell, const std::vector<doctor::Machine>
   return {};
 }
 
-/// What doctor would say about the unit afterwards. That it is enabled is W02, and a bad configuration E23.
+/// Duet stops no unit that is merely wanted, because other services may need it.
+Outcome<void> check_target(const ClusterConfig& config, const std::vector<doctor::Machine>& machines,
+                           const Primitive& wanted) {
+  const std::string target = doctor::unit_of(wanted);
+  if (!target.ends_with(".target")) return {};
+  for (const doctor::Machine& machine : machines) {
+    if (!machine.facts->examined) continue;
+    for (const UnitFact& unit : machine.facts->examined->units) {
+      std::vector<std::string> left = unit.strays;
+      std::erase_if(left, [&](const std::string& other) { return doctor::is_resource(config, other); });
+      if (unit.name != target || left.empty()) continue;
+      return failure(
+          {.what = fmt::format("a stop of {} would leave {} running on {}", target, escape_line(join(left, ", "), 400),
+                               machine.name),
+           .why =
+               "systemd does not stop what a target only wants or requires, so after a move it would run on both nodes",
+           .fix = fmt::format("on both nodes, add PartOf={} to each such unit, then: systemctl daemon-reload; or make "
+                              "those units resources instead",
+                              target),
+           .subject = wanted.id});
+    }
+  }
+  return {};
+}
+
+/// What doctor would say about the unit afterwards. Duet itself disables it at boot, and a bad configuration is E23.
 void warn_of_unit(Shell& shell, const ClusterConfig& config, const std::vector<doctor::Machine>& machines,
                   const Primitive& wanted) {
   doctor::Report report;
@@ -183,7 +209,7 @@ Outcome<void> check_service(Shell& shell, const std::vector<doctor::Machine>& ma
 }  // namespace
 
 Outcome<void> check_on_machines(Shell& shell, const Invocation& call, const ClusterView& view, const Primitive& wanted,
-                                const Primitive* before) {
+                                const Primitive* before, const ClusterConfig* asked) {
   const Questions questions = questions_for(shell, call, wanted, before);
   if (!questions.address && !questions.service && !questions.agent) return {};
   if (auto usable = check_usable(wanted.agent); questions.agent && !usable) {
@@ -200,7 +226,11 @@ Outcome<void> check_on_machines(Shell& shell, const Invocation& call, const Clus
   if (!refusal.empty()) return cannot_run(wanted, view.node_name, refusal);
   const auto machines = ask_machines(shell, view, wanted, questions);
   if (auto good = check_agent_files(shell, machines, wanted); !good) return good;
-  if (questions.agent) warn_of_unit(shell, view.effective, machines, wanted);
+  if (questions.agent) {
+    const ClusterConfig& config = asked != nullptr ? *asked : view.effective;
+    if (auto good = check_target(config, machines, wanted); !good) return good;
+    warn_of_unit(shell, config, machines, wanted);
+  }
   if (questions.service) return check_service(shell, machines, wanted);
   if (!questions.address) return {};
   auto good = check_fit(machines, wanted, *questions.address);

@@ -52,10 +52,9 @@ Outcome<void> check_changed_resource(Shell& shell, Invocation call, const Cluste
     if (!found) shell.warn(fmt::format("{}: {}", wanted.id, found.error().what));
     if (resource_options(asked, wanted).stopped) call.options.emplace_back("disabled", "");
     if (!examined.insert(wanted.agent).second) call.options.emplace_back("skip-check", "agent");
-    warn_if_enabled(shell, wanted.agent, view.node_name);
   }
   if (auto good = check_object_parameters(shell, call, wanted.agent, wanted); !good) return good;
-  return check_on_machines(shell, call, view, wanted, before);
+  return check_on_machines(shell, call, view, wanted, before, &asked);
 }
 
 Outcome<void> check_changed_device(Shell& shell, const Invocation& call, const ClusterView& view,
@@ -96,14 +95,6 @@ Outcome<ResolvedAgent> resolve_resource_agent(Shell& shell, std::string_view typ
         fmt::format("name an instance, such as systemd:{}", std::string{resolved->agent.type}.insert(at + 1, "main")));
   }
   return resolved;
-}
-
-void warn_if_enabled(Shell& shell, const AgentRef& agent, const std::string& node) {
-  if (!agent.may_be_unit()) return;
-  const std::string unit = unit_file_name(agent.type);
-  if (!shell.machine().unit_enabled(unit)) return;
-  shell.warn(fmt::format("{} is enabled at boot on {}", unit, node), fmt::format("systemctl disable {}", agent.type),
-             "W02");
 }
 
 bool wants_device_trial(Shell& shell, const Invocation& call, const FenceDevice& device) {

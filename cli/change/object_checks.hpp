@@ -16,9 +16,6 @@ namespace duet::cli {
 [[nodiscard]] Outcome<ResolvedAgent> resolve_resource_agent(Shell& shell, std::string_view typed,
                                                             const ClusterView& view);
 
-/// Prints warning W02 if the agent's unit is enabled at boot.
-void warn_if_enabled(Shell& shell, const AgentRef& agent, const std::string& node);
-
 /// Whether a new or changed device is to be tested before the commit. A dry run also tests the device, unless the test
 /// would store a new secret on the nodes; in that case this function warns.
 [[nodiscard]] bool wants_device_trial(Shell& shell, const Invocation& call, const FenceDevice& device);

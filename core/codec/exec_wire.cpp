@@ -37,6 +37,7 @@ DUET_MESSAGE(RunAgent) {
   DUET_FIELD(node_name, as::node_name);
   DUET_TIME(timeout);
   DUET_TIME(not_after);
+  DUET_FIELD(follows_unit);
   if constexpr (pass == Pass::take) {
     if (wire.not_after_ns() < 0) {
       check.refuse("not_after", std::to_string(wire.not_after_ns()), "a point on the boot-time clock: it is below 0");
@@ -116,6 +117,15 @@ DUET_MESSAGE(ExamineReadiness) {
   DUET_FIELD(subjects, as::List{limits::resources});
 }
 
+DUET_MESSAGE(ManagedUnit) {
+  DUET_FIELD(resource, as::id);
+  DUET_FIELD(agent);
+}
+
+DUET_MESSAGE(DisableAtBoot) {
+  DUET_FIELD(units, as::List{limits::resources});
+}
+
 DUET_MESSAGE(ExecRequest) {
   one_of<pass>(check, wire, value, "", "an order that is known here", DUET_CASE(hello, ExecHello),
                DUET_CASE(run_agent, RunAgent), DUET_CASE(cancel_run, CancelRun), DUET_CASE(ack_result, AckResult),
@@ -123,7 +133,7 @@ DUET_MESSAGE(ExecRequest) {
                DUET_CASE(unwatch_resource, UnwatchResource), DUET_CASE(forget_resource, ForgetResource),
                DUET_CASE(reboot_now, RebootNow), DUET_CASE(query_metadata, QueryMetadata),
                DUET_CASE(derive_notice_key, DeriveNoticeKey), DUET_CASE(rely_on_sbd, RelyOnSbd),
-               DUET_CASE(examine_readiness, ExamineReadiness));
+               DUET_CASE(examine_readiness, ExamineReadiness), DUET_CASE(disable_at_boot, DisableAtBoot));
 }
 
 DUET_MESSAGE(KeptRun) {
@@ -160,10 +170,15 @@ DUET_MESSAGE(ResourceHint) {
   DUET_FIELD(what, as::Text{});
 }
 
+DUET_MESSAGE(BootLinkRemoved) {
+  DUET_FIELD(resource, as::id);
+  DUET_FIELD(link, as::Text{});
+}
+
 DUET_MESSAGE(ExecReply) {
   one_of<pass>(check, wire, value, "", "a reply that is known here", DUET_CASE(welcome, ExecWelcome),
                DUET_CASE(run_begun, RunBegun), DUET_CASE(run_ended, RunEnded), DUET_CASE(resource_hint, ResourceHint),
-               DUET_CASE(fitness, Fitness));
+               DUET_CASE(fitness, Fitness), DUET_CASE(boot_link_removed, BootLinkRemoved));
 }
 
 }  // namespace duet::v1

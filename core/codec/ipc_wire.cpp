@@ -49,7 +49,7 @@ void take_warnings(Check& check, const ClusterView& wire, duet::ClusterView& val
 
 /// The events of a later version stay readable, by their text.
 bool is_known(const EventFacts& wire) {
-  return wire.action() - 1 <= static_cast<std::uint32_t>(EventAction::crash_test) &&
+  return wire.action() - 1 <= static_cast<std::uint32_t>(EventAction::disable) &&
          wire.result() - 1 <= static_cast<std::uint32_t>(EventResult::unavailable);
 }
 

@@ -186,6 +186,11 @@ DUET_MESSAGE(DlmRequest) {
   DUET_FIELD(preferred);
 }
 
+DUET_MESSAGE(LongStop) {
+  DUET_FIELD(resource, as::id);
+  DUET_FIELD(timeout_ms, as::Milliseconds{});
+}
+
 DUET_MESSAGE(Impairment) {
   DUET_FIELD(ability);
   DUET_FIELD(why, as::Text{duet::Fitness::why_length});
@@ -209,6 +214,7 @@ DUET_MESSAGE(Fitness) {
   if (value.checks) DUET_FIELD_AS(checks, *value.checks, checks);
   DUET_FIELD(mute, checks, as::id);
   DUET_FIELD(uncheckable, checks, as::id);
+  DUET_FIELD(long_stops, as::List{duet::Fitness::long_stops_max});
   DUET_FIELD(readiness);
   DUET_FIELD(sbd);
   DUET_FIELD_AS(hardware, value.addresses.hardware, as::List{AddressReport::hardware_max});

@@ -48,6 +48,7 @@ inline constexpr std::string_view agent_rule =
 
 /// Name of the unit that systemd starts for this resource; empty if it has another kind of agent.
 [[nodiscard]] std::string unit_of(const Primitive& primitive);
+[[nodiscard]] bool is_resource(const ClusterConfig& config, const std::string& unit);
 
 /// The address that it brings up; nullopt: it is no such resource, or its `ip` is no address.
 [[nodiscard]] std::optional<xvm::Address> floating_address(const Primitive& primitive);

@@ -10,6 +10,8 @@
 #include "core/doctor/doctor.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/options.hpp"
+#include "core/model/readiness.hpp"
+#include "core/model/stop_time.hpp"
 
 namespace duet::doctor {
 
@@ -39,11 +41,6 @@ void check_boot(const Machine& machine, const UnitFact& unit, Report& report) {
                   {Code::unit_enabled, Severity::warning, unit.name, machine.name,
                    fmt::format("{} is enabled at boot: systemd will start it outside the cluster", unit.name),
                    fmt::format("systemctl disable {}", unit.name)});
-}
-
-bool is_resource(const ClusterConfig& config, const std::string& unit) {
-  return std::any_of(config.primitives.begin(), config.primitives.end(),
-                     [&](const Primitive& primitive) { return unit_of(primitive) == unit; });
 }
 
 void check_wrapper(const Machine& machine, const UnitFact& unit, Report& report) {
@@ -85,7 +82,7 @@ void check_stop_timeout(const ClusterConfig& config, const Primitive& primitive,
                         const UnitFact& unit, Report& report) {
   const Duration ours = operation_timeout(config, primitive.operations, "stop", Duration{0});
   const Duration systemds = std::chrono::milliseconds{unit.stop_timeout_ms};
-  if (ours > systemds) return;
+  if (ours > systemds || stop_follows_unit(primitive)) return;
   const bool endless = systemds >= limits::duration_max;
   report.warning({Code::unit_stop_timeout, unit.name}, Area::services, machine.name,
                  fmt::format("the stop timeout of {} is {}, but systemd {}: a slow stop has the node fenced",
@@ -123,9 +120,17 @@ std::string unit_of(const Primitive& primitive) {
   return primitive.agent.may_be_unit() ? full_unit_name(primitive.agent.type) : std::string{};
 }
 
+bool is_resource(const ClusterConfig& config, const std::string& unit) {
+  return std::any_of(config.primitives.begin(), config.primitives.end(),
+                     [&](const Primitive& primitive) { return unit_of(primitive) == unit; });
+}
+
 void check_unit(const ClusterConfig& config, const Primitive& primitive, const Machine& machine, const UnitFact& unit,
                 Report& report) {
-  if (runs_as_script(machine, primitive)) return check_boot(machine, unit, report);
+  const bool is_script = runs_as_script(machine, primitive);
+  const bool is_usable = is_script || (unit.installed && !unit.masked);
+  if (is_usable && !configured_subject(config, primitive).may_start_at_boot()) check_boot(machine, unit, report);
+  if (is_script) return;
   if (!unit.installed) {
     return report.error({Code::unit_missing, unit.name}, Area::services, machine.name,
                         fmt::format("{} is not installed: it cannot start here", unit.name), "install it");
@@ -134,7 +139,6 @@ void check_unit(const ClusterConfig& config, const Primitive& primitive, const M
     return report.error({Code::unit_masked, unit.name}, Area::services, machine.name,
                         fmt::format("{} is masked: it cannot start here", unit.name), "systemctl unmask " + unit.name);
   }
-  check_boot(machine, unit, report);
   check_wrapper(machine, unit, report);
   check_related(config, machine, unit, report);
   check_stop_timeout(config, primitive, machine, unit, report);

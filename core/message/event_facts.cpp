@@ -14,12 +14,12 @@ namespace duet {
 namespace {
 
 constexpr auto action_words = std::to_array<std::string_view>(
-    {"start",    "stop",    "monitor",   "probe",           "check",     "expire",     "clear",        "remove",
-     "join",     "leave",   "boot",      "membership",      "daemon",    "power",      "unfence",      "quorum",
-     "corosync", "fence",   "power-off", "power-status",    "power-on",  "down",       "confirm",      "self-fence",
-     "commit",   "request", "promote",   "demote",          "notify",    "migrate_to", "migrate_from", "reload",
-     "move",     "reboot",  "rollout",   "corosync-change", "crash-test"});
-static_assert(action_words.size() == static_cast<std::size_t>(EventAction::crash_test) + 1);
+    {"start",    "stop",    "monitor",   "probe",           "check",      "expire",     "clear",        "remove",
+     "join",     "leave",   "boot",      "membership",      "daemon",     "power",      "unfence",      "quorum",
+     "corosync", "fence",   "power-off", "power-status",    "power-on",   "down",       "confirm",      "self-fence",
+     "commit",   "request", "promote",   "demote",          "notify",     "migrate_to", "migrate_from", "reload",
+     "move",     "reboot",  "rollout",   "corosync-change", "crash-test", "disable"});
+static_assert(action_words.size() == static_cast<std::size_t>(EventAction::disable) + 1);
 
 constexpr auto result_words = std::to_array<std::string_view>(
     {"ok", "failed", "requested", "delayed", "cancelled", "lost", "unverified", "unavailable"});
@@ -101,6 +101,8 @@ std::string event_text(const EventFacts& facts) {
       return facts.detail.empty() ? "failures expired (failure-timeout)" : facts.detail;
     case EventAction::clear:
       return "failures cleared: its network is back";
+    case EventAction::disable:
+      return "start at boot disabled: removed " + facts.detail;
     case EventAction::join:
       return joined_event_text;
     case EventAction::leave:

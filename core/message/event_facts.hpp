@@ -52,6 +52,7 @@ enum class EventAction : std::uint8_t {
   rollout,
   corosync_change,
   crash_test,
+  disable,  ///< a link that would start a resource's unit at boot was removed
 };
 
 /// The numbers are on disk and on the wire: append only.

@@ -36,7 +36,7 @@ struct UnitFact {
   std::string boot_cause = {};  ///< the file or unit that starts it at boot, where `systemctl disable` would not help
   bool wrapper = false;  ///< a target, or a service that only starts others: it is active whether they run or not
   std::vector<std::string> members = {};     ///< of a wrapper: units that it starts and stops
-  std::vector<std::string> strays = {};      ///< of a wrapper: services that it starts and does not stop
+  std::vector<std::string> strays = {};      ///< of a wrapper: units that it starts and does not stop
   std::vector<std::string> activates = {};   ///< of a socket: services that it starts and does not stop
   std::vector<std::string> activators = {};  ///< sockets, timers and paths that can start it while it is stopped
   std::int64_t stop_timeout_ms = 0;          ///< systemd's, or the longest of its members'; 0: unknown

@@ -39,6 +39,7 @@ struct RunAgent {
   /// A start is refused (voided) when the boot-time clock is past this: a paused process must not act on old orders
   /// (S12).
   std::optional<Instant> not_after;
+  bool follows_unit = false;  ///< a stop may outlast `timeout` while systemd is stopping the unit (stop_time.hpp)
 };
 /// Kill it; the answer is RunEnded with status cancelled (or its result, if it was quicker).
 struct CancelRun {
@@ -98,10 +99,19 @@ struct ExamineReadiness {
   std::vector<ReadinessSubject> subjects;
   friend bool operator==(const ExamineReadiness&, const ExamineReadiness&) = default;
 };
+struct ManagedUnit {
+  ObjectId resource;
+  AgentRef agent;
+  friend bool operator==(const ManagedUnit&, const ManagedUnit&) = default;
+};
+/// Keep these units from starting at boot, until the next such order or the end of the connection.
+struct DisableAtBoot {
+  std::vector<ManagedUnit> units;
+};
 
 using ExecRequest =
     std::variant<ExecHello, RunAgent, CancelRun, AckResult, RunFenceAgent, WatchResource, UnwatchResource,
-                 ForgetResource, RebootNow, QueryMetadata, DeriveNoticeKey, RelyOnSbd, ExamineReadiness>;
+                 ForgetResource, RebootNow, QueryMetadata, DeriveNoticeKey, RelyOnSbd, ExamineReadiness, DisableAtBoot>;
 
 // ---- execd -> duetd -------------------------------------------------------------------------------------------------
 
@@ -139,8 +149,13 @@ struct ResourceHint {
   /// network is back.
   bool network_back = false;
 };
+/// The result of DisableAtBoot, for the event log.
+struct BootLinkRemoved {
+  ObjectId resource;
+  std::string link;  ///< its path
+};
 
 /// A Fitness replaces the one before. It is sent when it changes, and every 2 s as a sign of life.
-using ExecReply = std::variant<ExecWelcome, RunBegun, RunEnded, ResourceHint, Fitness>;
+using ExecReply = std::variant<ExecWelcome, RunBegun, RunEnded, ResourceHint, Fitness, BootLinkRemoved>;
 
 }  // namespace duet

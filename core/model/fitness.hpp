@@ -95,11 +95,19 @@ struct AddressReport {
   friend bool operator==(const AddressReport&, const AddressReport&) = default;
 };
 
+/// A stop that systemd is still carrying out, and whose timeout duet-execd has therefore raised (stop_time.hpp).
+struct LongStop {
+  ObjectId resource;
+  std::int64_t timeout_ms = 0;
+  friend bool operator==(const LongStop&, const LongStop&) = default;
+};
+
 struct Fitness {
   /// The fitness is sent with each heartbeat, which must stay small.
   static constexpr std::size_t why_length = 160;
   static constexpr std::size_t abilities = static_cast<std::size_t>(Ability::keep_stopped) + 1;
   static constexpr std::size_t checks_max = 100;
+  static constexpr std::size_t long_stops_max = 32;
 
   std::vector<Impairment> impairments = {};  ///< at most one for each ability, in their order
   std::optional<SbdReport> sbd = {};         ///< absent: not known, or the node has no use for sbd
@@ -112,6 +120,7 @@ struct Fitness {
   /// Resources whose check has failed check-failures times in a row, even within its start period. Only with `checks`.
   std::vector<ObjectId> mute = {};
   std::vector<ObjectId> uncheckable = {};  ///< resources whose check cannot run; only with `checks`
+  std::vector<LongStop> long_stops = {};
 
   /// The first reason for an ability is kept, unless it is only a warning and this one is not.
   void add(Impairment impairment);

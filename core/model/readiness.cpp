@@ -9,6 +9,7 @@
 #include <set>
 
 #include "core/model/clone.hpp"
+#include "core/model/dlm.hpp"
 #include "core/model/group_order.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/maintenance.hpp"
@@ -55,6 +56,8 @@ ObjectId provider_in_group(const ClusterConfig& config, const ObjectId& id) {
   return {};
 }
 
+}  // namespace
+
 ReadinessSubject configured_subject(const ClusterConfig& config, const Primitive& primitive) {
   ReadinessSubject subject{primitive.id, primitive.agent};
   for (const auto& [name, value] : primitive.parameters) {
@@ -69,11 +72,13 @@ ReadinessSubject configured_subject(const ClusterConfig& config, const Primitive
   return subject;
 }
 
-}  // namespace
-
 std::string ReadinessSubject::parameter(const char* name) const {
   const auto found = parameters.find(name);
   return found == parameters.end() ? "" : found->second;
+}
+
+bool ReadinessSubject::uses_dlm() const {
+  return is_dlm_agent(agent) || has_lockspace(agent, parameters);
 }
 
 std::vector<std::string> listed_names(std::string_view value) {

@@ -40,9 +40,14 @@ struct ReadinessSubject {
 
   /// Returns the parameter's value, or an empty string if it is not set.
   [[nodiscard]] std::string parameter(const char* name) const;
+  [[nodiscard]] bool uses_dlm() const;
+  /// A clone that uses DLM must not, because the cluster does not know yet whether the other node holds locks.
+  [[nodiscard]] bool may_start_at_boot() const { return on_both && !uses_dlm(); }
   friend bool operator==(const ReadinessSubject&, const ReadinessSubject&) = default;
 };
 
+/// The part of a subject that follows from the configuration of the resource alone.
+[[nodiscard]] ReadinessSubject configured_subject(const ClusterConfig& config, const Primitive& primitive);
 /// The enabled resources, in the order of the configuration.
 [[nodiscard]] std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, const ClusterState& state,
                                                                NodeId node);

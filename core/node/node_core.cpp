@@ -228,6 +228,7 @@ void NodeCore::Impl::learn_boot(const ExecWelcome& welcome) {
 
 void NodeCore::Impl::executor_replied(const ExecReply& reply) {
   if (const auto* hint = std::get_if<ResourceHint>(&reply)) return resources.operations.hinted(*hint);
+  if (const auto* link = std::get_if<BootLinkRemoved>(&reply)) return resources.boot_starts.link_removed(*link);
   if (const auto* fitness = std::get_if<Fitness>(&reply)) {
     resources.retries.checks_reported(*fitness);
     return members.fitness.executor_reported(*fitness);
@@ -294,6 +295,7 @@ void NodeCore::Impl::poll() {
   resources.moves.poll();
   resources.orders.poll();
   resources.monitors.poll();
+  resources.boot_starts.poll();
   members.readiness.poll();
   services.plan_status.end_round();
   resources.operations.poll();

@@ -16,6 +16,7 @@
 #include "core/node/members/own_fitness.hpp"
 #include "core/node/members/succession.hpp"
 #include "core/node/requests.hpp"
+#include "core/node/resources/boot_starts.hpp"
 #include "core/node/resources/failback_timers.hpp"
 #include "core/node/resources/failure_expiry.hpp"
 #include "core/node/resources/monitor_scheduler.hpp"
@@ -97,6 +98,7 @@ struct ResourceParts {
   OrderDispatcher orders{services, base.filter, base.planner, base.heartbeat, retries, moves};
   OperationRunner operations{services, base.heartbeat, config.failed_stops, fencing.unfencing, fencing.sbd, retries};
   MonitorScheduler monitors{services, config.resources, base.planner};
+  BootStarts boot_starts{services};
 };
 
 /// Nodes that join, leave or are lost, and what depends on that.
@@ -107,7 +109,7 @@ struct MemberParts {
   FencingParts& fencing;
   OwnReadiness readiness{services};
   OwnFitness fitness{services, base.heartbeat, fencing.devices, fencing.sbd, readiness, fencing.dlm};
-  ShutdownProtocol shutdown{services, config.resources, config.attributes, fencing.evidence};
+  ShutdownProtocol shutdown{services, base.heartbeat, config.resources, config.attributes, fencing.evidence};
   JoinReporter reporter{services, config.failed_stops, fencing.causes};
   SnapshotTransfer snapshots{services, config.failed_stops, config.commits, config.resources};
   JoinProtocol join{services,       base.heartbeat,   base.turns, base.self_fence, config.commits, fencing.causes,

@@ -71,6 +71,7 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
       [this](const std::string& stray) { fitness_->set(Ability::keep_stopped, stray); });
   readiness_ = std::make_unique<ReadinessWatch>(loop_, settings_, last_starts_,
                                                 [this](const auto& found) { fitness_->set_readiness(found); });
+  boot_links_ = std::make_unique<BootLinks>(loop_, *units_, settings_, send);
   operations_ = std::make_unique<Operations>(
       loop_, settings_, *places_, last_starts_, units_.get(), *fitness_,
       OperationHooks{.reply = send,
@@ -184,6 +185,7 @@ void Service::disconnected(const std::string& why) {
   watches_->clear();
   if (survey_) survey_->clear();
   readiness_->clear();
+  boot_links_->clear();
   sbd_calls_->end_all();
   transient_->end_all();
   reloads_->end_all();
@@ -286,6 +288,11 @@ void Service::take(const RelyOnSbd& order) {
 void Service::take(const ExamineReadiness& order) {
   readiness_->set(order);
   tickler_.configure(order.subjects);
+}
+
+void Service::take(const DisableAtBoot& order) {
+  // Only the machine's own executor changes how the machine boots.
+  if (settings_.is_service) boot_links_->set(order.units);
 }
 
 void Service::take(const QueryMetadata& order) {

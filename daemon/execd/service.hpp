@@ -21,6 +21,7 @@
 #include "daemon/execd/sbd/sbd_calls.hpp"
 #include "daemon/execd/sbd/sbd_reliance.hpp"
 #include "daemon/execd/watches/address_survey.hpp"
+#include "daemon/execd/watches/boot_links.hpp"
 #include "daemon/execd/watches/tickler.hpp"
 #include "daemon/execd/watches/watches.hpp"
 #include "platform/ipc/server.hpp"
@@ -65,6 +66,7 @@ class Service {
   void take(const RebootNow& order);
   void take(const RelyOnSbd& order);
   void take(const ExamineReadiness& order);
+  void take(const DisableAtBoot& order);
   void take(const QueryMetadata& order);
   void take(const DeriveNoticeKey& order);
 
@@ -83,6 +85,7 @@ class Service {
   std::unique_ptr<Watches> watches_;
   std::unique_ptr<AddressSurvey> survey_;  ///< null unless this process is the service
   std::unique_ptr<ReadinessWatch> readiness_;
+  std::unique_ptr<BootLinks> boot_links_;
   std::unique_ptr<Operations> operations_;
   std::unique_ptr<SbdWatch> sbd_;
   std::unique_ptr<SbdCalls> sbd_calls_;

@@ -34,7 +34,9 @@ Restarting duet-execd stops nothing: agents keep running under their supervisors
 results.
 
 For a systemd unit that is a resource, a runtime drop-in (_50-duet.conf_) prevents systemd from restarting it
-automatically.
+automatically. While the cluster manages the unit, duet-execd removes the links in _/etc/systemd/system_ that would start
+it at boot. Unless the resource names a stop timeout, a stop lasts as long as systemd works on it; with
+*TimeoutStopSec=infinity*, at most 15 minutes.
 
 For each running resource with a *check-url* (*duet-options*(7)), one *duet-service-check* asks the service as the user
 duet-check. For a *check-script*, it runs the listed program as root instead. When a check keeps failing, the resource's

@@ -111,8 +111,8 @@ examples, add *--help* to a command.
 *duet doctor* [_AREA_...] [--node=_NODE_] [--fail-on=warning|error] [--fix]
 	Check for common problems: node names and addresses, links and MTU, corosync, clocks, connectivity to and from the
 	fence host, the fence key and host map, agents and units that a node lacks or cannot run, units that systemd starts
-	on its own, wrapper and socket units, stop timeouts below a unit's own, the servers' configurations, addresses in use
-	by another machine, disk space, and other cluster managers. Each finding includes the command that fixes it.
+	on its own, wrapper and socket units, named stop timeouts below a unit's own, the servers' configurations, addresses in
+	use by another machine, disk space, and other cluster managers. Each finding includes the command that fixes it.
 	It also says what happens if a node's host dies, whether both nodes share a host, and whether
 	*priority-fencing-delay* is long enough for the recorded power-offs.
 	Ports that firewalld does not open are found only on the node that runs the command. So is what keeps a QEMU
@@ -120,7 +120,7 @@ examples, add *--help* to a command.
 	With -v, checks that passed are shown too. The exit code is 1 for warnings and 2 for errors.
 
 	*--fix* shows and applies the fixes that can be made on this node without stopping anything. It asks before each one
-	unless *--yes* is given. It fixes a cluster-managed service that systemd starts at boot, and a *duet-admind* that is
+	unless *--yes* is given. It fixes a resource's service that systemd still starts at boot, and a *duet-admind* that is
 	not running. For all other findings it only gives advice.
 
 *duet report* [_FILE_] [--from=_T_] [--to=_T_] [--this-node] [--overwrite]

@@ -40,10 +40,13 @@ std::string starter_at_boot(const UnitDescription& unit, const UnitLookup& looku
 }
 
 std::optional<std::string> boot_cause(const UnitDescription& unit, const UnitLookup& lookup) {
-  if (unit.file_state == "enabled") return "";
+  const bool is_enabled = unit.file_state == "enabled";
+  // systemd also calls a unit enabled of which only an alias is installed, and that starts nothing.
+  if (is_enabled && unit.names.size() <= 1) return "";
   const std::string starter = starter_at_boot(unit, lookup);
   if (starter.empty()) return std::nullopt;
-  if (is_init_script(unit) && is_boot_target(starter)) return "";  // systemctl can disable init scripts too
+  if ((is_enabled || is_init_script(unit)) && is_boot_target(starter))
+    return "";  // systemctl can disable init scripts too
   return is_boot_target(starter) && !unit.source_path.empty() ? unit.source_path : starter;
 }
 

@@ -49,4 +49,9 @@ inline bool names_parts(std::string_view property) {
   return property == "ConsistsOf" || property == "BoundBy" || property == "PropagatesStopTo";
 }
 
+/// Mount, socket and swap units call the property TimeoutUSec.
+inline bool names_stop_timeout(std::string_view property) {
+  return property == "TimeoutStopUSec" || property == "TimeoutUSec";
+}
+
 }  // namespace duet::units

@@ -97,7 +97,12 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   if (name == "ActiveState") return read_text(message, into.active_state);
   if (name == "UnitFileState") return read_text(message, into.file_state);
   if (name == "SourcePath") return read_text(message, into.source_path);
-  if (name == "WantedBy" || name == "RequiredBy") return read_names(message, into.wanted_by);
+  if (name == "Names") return read_names(message, into.names);
+  if (name == "Type") return read_text(message, into.type);
+  if (name == "WantedBy") return read_names(message, into.wanted_by);
+  if (name == "RequiredBy") return read_names(message, into.required_by);
+  if (name == "RequisiteOf") return read_names(message, into.requisite_of);
+  if (name == "Upholds" || name == "BindsTo") return read_names(message, into.holds);
   if (name == "Wants") return read_names(message, into.wants);
   if (names_parts(name)) return read_names(message, into.parts);
   if (name == "Triggers") return read_names(message, into.triggers);
@@ -127,9 +132,7 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   if (name == "Where") return read_text(message, into.mount_point);
   if (name == "What") return read_text(message, into.mounted_device);
   if (name == "TimeoutStartUSec") return sd_bus_message_read(message, "v", "t", &into.start_timeout_us);
-  // Mount, socket and swap units call the property TimeoutUSec.
-  if (name == "TimeoutStopUSec" || name == "TimeoutUSec")
-    return sd_bus_message_read(message, "v", "t", &into.stop_timeout_us);
+  if (names_stop_timeout(name)) return sd_bus_message_read(message, "v", "t", &into.stop_timeout_us);
   if (name == "RemainAfterExit" || name == "DynamicUser" || name == "CanReload") {
     int value = 0;
     const int rc = sd_bus_message_read(message, "v", "b", &value);
@@ -169,6 +172,10 @@ std::optional<UnitDescription> UnitInspector::describe(const std::string& unit) 
   };
   if (rc < 0 || !read_dictionary(answer.get(), take)) return std::nullopt;
   description.wants.insert(description.wants.end(), description.required.begin(), description.required.end());
+  description.wanted_by.insert(description.wanted_by.end(), description.required_by.begin(),
+                               description.required_by.end());
+  // The alias of a linked unit file is a unit of its own, but systemd calls the file enabled for it.
+  if (description.file_state == "enabled" && description.wanted_by.empty()) description.file_state = "indirect";
   return description;
 }
 

@@ -22,7 +22,7 @@ struct UnitCondition {
 struct UnitDescription {
   std::string load_state = "not-found";  ///< loaded, masked, bad-setting, ...
   std::string active_state = "inactive";
-  std::string file_state = {};              ///< as `systemctl is-enabled`
+  std::string file_state = {};              ///< as `systemctl is-enabled`, but not enabled if nothing wants it
   std::string source_path = {};             ///< the file from which a generator created the unit
   std::vector<std::string> wanted_by = {};  ///< units that pull this unit in
   std::vector<std::string> wants = {};      ///< units that this unit pulls in
@@ -55,6 +55,11 @@ struct UnitDescription {
   std::string network_namespace = {};
   std::vector<std::pair<std::string, std::string>> binds = {};  ///< source and destination of Bind[ReadOnly]Paths=
   bool has_credentials = false;
+  std::vector<std::string> names = {};  ///< its own name and its aliases
+  std::string type = {};                ///< Type=
+  std::vector<std::string> required_by = {};
+  std::vector<std::string> requisite_of = {};
+  std::vector<std::string> holds = {};  ///< Upholds= and BindsTo=, which start units as Wants= does
 };
 
 class UnitInspector {

@@ -10,6 +10,7 @@
 
 #include "core/base/bytes.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/limits.hpp"
 #include "platform/units/bus_values.hpp"
 
 namespace duet::units {
@@ -255,6 +256,22 @@ void UnitManager::service_end(const std::string& path, std::function<void(const 
     };
     if (!read_dictionary(*answer, take)) return done(fail(Errc::backend, "cannot parse the properties of the service"));
     done(end);
+  });
+}
+
+void UnitManager::stop_timeout(const std::string& path, std::function<void(const Result<Duration>&)> done) {
+  Call call{path, properties_interface, "GetAll"};
+  call.append = [](sd_bus_message* message) { return sd_bus_message_append(message, "s", ""); };  // of any unit type
+  bus_.call(call, [done = std::move(done)](Result<sd_bus_message*> answer) {
+    if (!answer) return done(tl::unexpected{answer.error()});
+    std::uint64_t microseconds = 0;
+    const auto take = [&microseconds](sd_bus_message* message, std::string_view name) {
+      return names_stop_timeout(name) ? sd_bus_message_read(message, "v", "t", &microseconds)
+                                      : sd_bus_message_skip(message, "v");
+    };
+    if (!read_dictionary(*answer, take)) return done(fail(Errc::backend, "cannot parse the properties of the unit"));
+    const bool is_finite = microseconds <= static_cast<std::uint64_t>(limits::duration_max / 1us);
+    done(Duration{is_finite ? static_cast<std::int64_t>(microseconds) * 1us : 0us});
   });
 }
 

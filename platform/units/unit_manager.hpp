@@ -49,6 +49,8 @@ class UnitManager {
   void service_end(const std::string& path, std::function<void(const Result<ServiceEnd>&)> done);
   /// Main process of a service by its object path; 0 if it has none. Units of other types: an error.
   void main_process(const std::string& path, std::function<void(const Result<std::uint32_t>&)> done);
+  /// TimeoutStopSec= of a unit by its object path; 0 if it is infinite, or the unit's type has none.
+  void stop_timeout(const std::string& path, std::function<void(const Result<Duration>&)> done);
   /// Whether processes of a unit that is down go on although they were to end with it: systemd gives up those that it
   /// cannot kill, and calls the unit down all the same. `path` is its object path.
   void has_remains(const std::string& unit, const std::string& path, std::function<void(const Result<bool>&)> done);

@@ -9,7 +9,7 @@ from test_13_administration import ready
 
 HAPROXY = "/etc/haproxy/haproxy.cfg"
 ILLS = [  # what somebody does on server4, what doctor says, what mends it
-    ("systemctl enable haproxy", "haproxy.service is enabled at boot", "systemctl disable haproxy"),
+    ("systemctl mask haproxy", "haproxy.service is masked", "systemctl unmask haproxy"),
     (f"cp {HAPROXY} /root/cfg && echo '  blance roundrobin' >>{HAPROXY}", "unknown keyword 'blance'",
      f"mv /root/cfg {HAPROXY}"),
     ("cp -p /etc/cluster/fence_xvm.key /root/key && head -c 64 /dev/urandom >/etc/cluster/fence_xvm.key", "key differs",
@@ -58,15 +58,17 @@ def test_doctor_finds_an_address_that_is_taken(c):
 
 
 def test_doctor_mends_what_loses_nothing(c):
-    """`--fix` keeps systemd from starting haproxy by itself; the haproxy that runs goes on."""
+    """`--fix` keeps systemd from starting an unmanaged haproxy by itself; the haproxy that runs goes on."""
     ready(c)
     node = c.where("haproxy")
     runs = c.sh(node, "systemctl show -p MainPID --value haproxy")
+    c.duet(node, "resource unmanage haproxy")
     c.sh(node, "systemctl enable haproxy")
     done = c.duet(node, "doctor service --fix", check=False)
     expect(done.returncode == 107, f"exit {done.returncode} without a question")
     expect(c.sh(node, "systemctl is-enabled haproxy") == "enabled", "mended without a question")
-    done = c.duet(node, "doctor service --fix --yes")
+    done = c.duet(node, "doctor service --fix --yes", check=False)  # being unmanaged stays a warning
     expect("done: systemctl disable haproxy.service" in done.stdout, done.stdout + done.stderr)
     expect(c.sh(node, "systemctl is-enabled haproxy", check=False) == "disabled", "it is enabled still")
     expect(c.sh(node, "systemctl show -p MainPID --value haproxy") == runs, "haproxy was restarted")
+    c.duet(node, "resource manage haproxy")

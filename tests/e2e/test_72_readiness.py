@@ -13,7 +13,6 @@ UNIT_LINE = f"printf '[Unit]\\n%s\\n' '{{}}' >{DROP_IN}; systemctl daemon-reload
 DRIFTS = [  # (the change on server4, the expected health text, the repair)
     (BREAK, "unknown keyword 'blance'", MEND),
     ("systemctl mask haproxy", "haproxy.service is masked", "systemctl unmask haproxy"),
-    ("systemctl enable haproxy", "haproxy.service starts at boot", "systemctl disable haproxy"),
     *((UNIT_LINE.format(line), words, UNIT_LINE.format("ConditionPathExists=/etc/hosts")) for line, words in (
         ("Requires=hwclock.service", "it requires hwclock.service, which is masked"),
         ("[Service]\nUser=gone", "its user gone does not exist"),

@@ -97,6 +97,7 @@ class SimExec {
   void handle(const DeriveNoticeKey& /*asked by the real driver only*/) {}
   void handle(const RelyOnSbd& order) { machine_.rely_on_sbd(order.relied_on); }
   void handle(const ExamineReadiness& /*its welcome does not offer that*/) {}
+  void handle(const DisableAtBoot& /*no simulated unit starts at boot*/) {}
   void handle(const ExecHello& hello);
 
   void begin(std::uint64_t number);

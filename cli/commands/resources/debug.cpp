@@ -19,6 +19,7 @@
 #include "core/model/clone.hpp"
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
+#include "core/model/stop_time.hpp"
 #include "core/policy/plan.hpp"
 #include "core/policy/starting.hpp"
 #include "status/time_text.hpp"
@@ -100,6 +101,8 @@ OcfCall call_of(const ClusterView& view, const Primitive& primitive, const std::
     if (call.interval == Duration{0} || operation.interval < call.interval) call.interval = operation.interval;
   }
   call.timeout = operation_timeout(view.effective, primitive.operations, action, call.interval);
+  if (action == "stop" && primitive.agent.standard == "systemd" && stop_follows_unit(primitive))
+    call.timeout = unit_stop_limit(call.timeout, Duration{0});
   call.node_name = view.effective.node_name(view.self);
   call.parameters = primitive.parameters;
   call.meta = agent_meta(view.effective, primitive, view.self, nullptr);

@@ -221,7 +221,6 @@ Outcome<std::vector<ConfigEdit>> checked_creation(Shell& shell, const Invocation
   if (auto good = check_on_machines(shell, call, asked.view, asked.primitive, nullptr); !good) {
     return tl::unexpected(good.error());
   }
-  warn_if_enabled(shell, asked.primitive.agent, asked.view.node_name);
   if (!asked.place && !asked.clone) warn_if_alone(shell, asked.view.effective, asked.primitive);
   std::vector<ConfigEdit> edits{CreateResource{asked.primitive, asked.place}};
   if (asked.clone) edits.emplace_back(CreateClone{*asked.clone});

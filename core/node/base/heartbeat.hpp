@@ -68,6 +68,8 @@ class Heartbeat : public Component {
   /// The newest records go first. Those that are unsent at the end of an epoch are dropped.
   void report_move(const MoveRecord& move);
   [[nodiscard]] const Fitness& fitness() const { return fitness_; }
+  /// The shared state lacks this node's newest fitness while no heartbeats are sent, as in solo mode.
+  [[nodiscard]] const Fitness& fitness_of(NodeId id) const { return id == self() ? fitness_ : state_.node(id).fitness; }
   void report_alert_problems(const std::vector<std::string>& problems);
   [[nodiscard]] std::vector<std::string> alert_problems() const { return alert_problems_.current(state_); }
   /// For display: when the peer has joined, which may be before this process began.

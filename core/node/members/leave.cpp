@@ -49,7 +49,19 @@ void ShutdownProtocol::poll() {
   if (!wish_sent_) wish_sent_ = channel_.send(LeaveWanted{});
 }
 
+/// A resource on the other node may have to stop first.
+bool ShutdownProtocol::awaits_long_stop() const {
+  return !clean_leave_sent_ && std::ranges::any_of(state_.nodes, [this](const auto& item) {
+    return item.second.membership != Membership::absent && !heartbeat_.fitness_of(item.first).long_stops.empty();
+  });
+}
+
+Instant ShutdownProtocol::end_of_stops() const {
+  return std::min(began_ + leave_limit, now() + stopping_time(config_.effective(), state_, self()) + leave_margin);
+}
+
 bool ShutdownProtocol::keeps_trying() {
+  if (awaits_long_stop()) deadline_ = std::max(deadline_, end_of_stops());
   // No stop is ordered in these states, so a longer wait only holds up the shutdown of the machine.
   const bool undecided = state_.fork || !config_.is_usable() || channel_.is_merging();
   if (!channel_.can_send() || state_.node(self()).membership == Membership::absent) {
@@ -88,10 +100,7 @@ void ShutdownProtocol::apply(StateWriter& writer, NodeId sender, const LeaveWant
   writer.mark_leaving(config_.committed(), sender);
   events_.leaving(sender);
   // Stops are ordered from here on. One that fails, with nobody to fence this node, must not hold it up for ever.
-  if (sender == self() && step_.is_shutting_down() && !mutant::active("PM38")) {
-    const Duration time = stopping_time(config_.effective(), state_, self()) + leave_margin;
-    deadline_ = std::min(began_ + leave_limit, now() + time);
-  }
+  if (sender == self() && step_.is_shutting_down() && !mutant::active("PM38")) deadline_ = end_of_stops();
 }
 
 void ShutdownProtocol::apply(NodeId sender, const CleanLeave& leave) {

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "core/node/base/heartbeat.hpp"
 #include "core/node/config/attributes.hpp"
 #include "core/node/config/local_resources.hpp"
 #include "core/node/fencing/evidence.hpp"
@@ -14,9 +15,13 @@ namespace duet::node {
 
 class ShutdownProtocol : public Component {
  public:
-  ShutdownProtocol(Services& services, const LocalResources& resources, AttributeStore& attributes,
-                   EvidenceLog& evidence)
-      : Component{services}, resources_{resources}, attributes_{attributes}, evidence_{evidence} {}
+  ShutdownProtocol(Services& services, const Heartbeat& heartbeat, const LocalResources& resources,
+                   AttributeStore& attributes, EvidenceLog& evidence)
+      : Component{services},
+        heartbeat_{heartbeat},
+        resources_{resources},
+        attributes_{attributes},
+        evidence_{evidence} {}
 
   void begin();
   void poll();
@@ -36,9 +41,12 @@ class ShutdownProtocol : public Component {
  private:
   /// Returns false if the process has ended.
   [[nodiscard]] bool keeps_trying();
+  [[nodiscard]] bool awaits_long_stop() const;
+  [[nodiscard]] Instant end_of_stops() const;
   void send_clean_leave();
   void record_leave(NodeId node, const CleanLeave& leave);
 
+  const Heartbeat& heartbeat_;
   const LocalResources& resources_;
   AttributeStore& attributes_;
   EvidenceLog& evidence_;

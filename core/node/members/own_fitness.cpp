@@ -72,6 +72,7 @@ Fitness OwnFitness::judge() const {
   fitness.checks = of_executor_.checks;
   fitness.mute = of_executor_.mute;
   fitness.uncheckable = of_executor_.uncheckable;
+  if (!gone && !silent) fitness.long_stops = of_executor_.long_stops;
   fitness.readiness = readiness_.report();
   fitness.addresses = of_executor_.addresses;
   fitness.dlm = dlm_.report();

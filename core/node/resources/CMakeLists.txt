@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # core/node/resources: operations of resources.
 duet_library(node_resources LAYER 9
-  SOURCES failback_timers.cpp failure_expiry.cpp monitor_scheduler.cpp move_log.cpp move_reason.cpp operations.cpp
+  SOURCES boot_starts.cpp
+          failback_timers.cpp failure_expiry.cpp monitor_scheduler.cpp move_log.cpp move_reason.cpp operations.cpp
           orders.cpp peer_hardware.cpp retries.cpp role_flaps.cpp start_retries.cpp
   DEPENDS node_fencing)

@@ -13,6 +13,7 @@
 #include "core/model/clone.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/model/outcome_text.hpp"
+#include "core/model/stop_time.hpp"
 
 namespace duet::node {
 
@@ -32,6 +33,7 @@ RunAgent job_for(const ClusterConfig& config, const Primitive& primitive, const 
   }
   job.node_name = node.name;
   job.timeout = operation_timeout(config, primitive.operations, agent_action(action), interval);
+  job.follows_unit = action == Action::stop && stop_follows_unit(primitive);
   return job;
 }
 
@@ -67,7 +69,10 @@ std::vector<StopProgress> OperationRunner::stops_under_way(Instant at) const {
     const ResourceOnNode* on = state_.find(place.first, place.second);
     if (on == nullptr || !on->pending || on->pending->id != stop.id) continue;
     const auto elapsed = std::clamp<Duration>(at - stop.delivered, Duration{0}, limits::duration_max);
-    stops.push_back({place.first, place.second, elapsed / 1ms, stop.timeout / 1ms});
+    const std::vector<LongStop>& raised = heartbeat_.fitness_of(place.second).long_stops;
+    const auto longer = std::ranges::find(raised, place.first, &LongStop::resource);
+    stops.push_back(
+        {place.first, place.second, elapsed / 1ms, longer != raised.end() ? longer->timeout_ms : stop.timeout / 1ms});
   }
   return stops;
 }

@@ -42,11 +42,6 @@ bool is_switched_on(const ReadinessSubject& subject, const char* setting) {
   return parse_bool(value_in(subject.settings, setting)).value_or(true);
 }
 
-/// A clone that uses DLM must not start at boot, before the cluster knows whether the other node holds locks.
-bool uses_dlm(const ReadinessSubject& subject) {
-  return is_dlm_agent(subject.agent) || has_lockspace(subject.agent, subject.parameters);
-}
-
 /// The inodes of a cgroup and its descendants; empty unless the hierarchy is cgroup v2.
 std::set<std::uint64_t> cgroup_ids(const std::string& directory) {
   struct statfs kind {};
@@ -214,11 +209,11 @@ class Examiner {
                                 ? fmt::format("{0} is masked; systemctl unmask {0}", unit_name_of(subject))
                                 : fmt::format("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state));
     }
-    if (!subject.on_both || uses_dlm(subject)) examine_boot(subject);
+    if (!subject.may_start_at_boot()) examine_boot(subject);
     if (agent_kind(subject.agent) == AgentKind::volume_group)
       fault(subject, volume_group_fault(subject, managed_mounts_, machine_));
     if (is_dlm_agent(subject.agent)) fault(subject, dlm_fault(subject, machine_));
-    if (uses_dlm(subject) && std::ranges::none_of(subjects_, is_dlm_agent, &ReadinessSubject::agent))
+    if (subject.uses_dlm() && std::ranges::none_of(subjects_, is_dlm_agent, &ReadinessSubject::agent))
       fault(subject, outside_dlm_fault(machine_));
     if (!subject.active) examine_ports(subject);
     examine_configuration(subject);

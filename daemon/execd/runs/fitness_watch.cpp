@@ -2,6 +2,7 @@
 // See fitness_watch.hpp.
 #include "daemon/execd/runs/fitness_watch.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/base/escape.hpp"
@@ -111,6 +112,18 @@ void FitnessWatch::set_addresses(const AddressReport& report) {
 
 void FitnessWatch::set_sbd(const std::optional<SbdReport>& report) {
   if (std::exchange(fitness_.sbd, report) != report) changed_(fitness_);
+}
+
+void FitnessWatch::set_long_stop(const ObjectId& resource, Duration timeout) {
+  std::vector<LongStop> stops = fitness_.long_stops;
+  const auto known = std::ranges::find(stops, resource, &LongStop::resource);
+  if (known != stops.end()) {
+    known->timeout_ms = timeout / 1ms;
+  } else if (stops.size() < Fitness::long_stops_max) {
+    stops.push_back({resource, timeout / 1ms});
+  }
+  std::erase(stops, LongStop{resource, 0});
+  if (std::exchange(fitness_.long_stops, stops) != stops) changed_(fitness_);
 }
 
 void FitnessWatch::set(Ability ability, const std::string& fault) {

@@ -27,6 +27,8 @@ class FitnessWatch {
   void set_readiness(const std::optional<Readiness>& readiness);
   void set_addresses(const AddressReport& report);
   void set_sbd(const std::optional<SbdReport>& report);
+  /// A timeout of 0 ends the report.
+  void set_long_stop(const ObjectId& resource, Duration timeout);
   /// Call when an agent could not be launched. Retries a trivial program until it runs, to see if all launches fail.
   void test_execution();
   [[nodiscard]] bool doubts_execution() const { return test_ || fitness_.lacks(Ability::execute); }

@@ -9,10 +9,12 @@
 
 #include <algorithm>
 
+#include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "core/model/outcome_text.hpp"
+#include "core/model/stop_time.hpp"
 #include "daemon/execd/runs/agent_limits.hpp"
 #include "daemon/execd/runs/kernel_probe.hpp"
 #include "daemon/execd/runs/run_protocol.hpp"
@@ -272,7 +274,8 @@ void Operations::begin_unit(Operation& operation) {
         }
         conclude(found->second, std::move(outcome));
       },
-      journal_reader(loop_));
+      journal_reader(loop_),
+      [this, resource = operation.order.resource](Duration timeout) { fitness_.set_long_stop(resource, timeout); });
 }
 
 /// To look, to stop and to start again is the same as to wait for the end of what the last process had begun. Only a
@@ -309,7 +312,24 @@ void Operations::take_result(std::uint64_t run, std::optional<RunResult> result)
     outcome.exit_code = 0;
     outcome.reason = "the agent has failed, but a query of the kernel finds nothing left (E2)";
   }
+  const bool is_cut_short = operation.carrier == Carrier::init_script && outcome.status == OpStatus::timed_out;
+  if (is_cut_short && order.action == Action::stop) return continue_as_unit(operation, outcome);
   conclude(operation, std::move(outcome));
+}
+
+/// Most init scripts only ask systemd to stop the unit of their name, and systemd goes on after the script was killed.
+void Operations::continue_as_unit(Operation& stop, const OpOutcome& timed_out) {
+  const auto unit = unit_name(starts_.in_force(stop.order).agent.type);
+  // duetd cannot know that an agent of the class service is a script, for which another timeout is proposed.
+  stop.order.follows_unit = stop.order.follows_unit || stop.order.timeout == proposed_script_timeout;
+  if (!stop.order.follows_unit || !unit || units_ == nullptr) return conclude(stop, timed_out);
+  drop_process(stop);
+  units_->query(*unit, [this, run = stop.order.run, timed_out](const Result<units::UnitState>& state) {
+    Operation& operation = operations_.at(run);  // it stays until it has an outcome
+    if (!state || !state->is_stopping() || operation.cancelled) return conclude(operation, timed_out);
+    operation.carrier = Carrier::unit;
+    begin_unit(operation);
+  });
 }
 
 /// The processes come first: one that still ran could add the address after the query.
@@ -388,6 +408,7 @@ void Operations::conclude(Operation& operation, OpOutcome outcome) {
     loop_.post([ended = std::shared_ptr<UnitOperation>{std::move(operation.unit)}] {});
   }
   const Action action = operation.order.action;
+  if (action == Action::stop) fitness_.set_long_stop(operation.order.resource, Duration{0});
   const std::string why = doubt(operation, outcome);
   if (!why.empty()) outcome = refusal({Errc::backend, why});
   if (action == Action::probe || action == Action::monitor) {
@@ -404,7 +425,8 @@ void Operations::conclude(Operation& operation, OpOutcome outcome) {
   log_end(operation.order, outcome);
   operation.outcome = outcome;
   const RunEnded ended{operation.order.run, outcome, {}};
-  const bool follows = why.empty() && access((operation.place.directory + '/' + run::result_file).c_str(), F_OK) == 0;
+  const bool follows = why.empty() && operation.carrier != Carrier::unit &&
+                       access((operation.place.directory + '/' + run::result_file).c_str(), F_OK) == 0;
   if (!follows || overruled) {
     const auto kept = replace_file(AT_FDCWD, operation.place.directory + ended_file, text_of(encode(ExecReply{ended})));
     if (!kept) log::write(log::Level::warning, "a result will not survive a restart: " + kept.error().what);

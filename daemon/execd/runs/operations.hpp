@@ -82,6 +82,7 @@ class Operations {
   void begin_unit(Operation& operation);
   void begin_unit_again(Operation& operation);
   void take_result(std::uint64_t run, std::optional<RunResult> result);
+  void continue_as_unit(Operation& stop, const OpOutcome& timed_out);
   /// Whether an address or route is gone although its stop has failed.
   [[nodiscard]] bool has_left_nothing(const Operation& stop) const;
   void clear_up_lost(std::uint64_t run);

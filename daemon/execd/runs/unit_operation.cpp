@@ -20,6 +20,8 @@
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/limits.hpp"
+#include "core/model/stop_time.hpp"
 #include "daemon/execd/runs/agent_command.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
@@ -35,6 +37,7 @@ constexpr Duration journal_wait{300ms};  ///< a slow disk must not hold up the r
 /// `systemctl stop X; systemctl start X` is a restart too. The recovery from a mere stop is later by this time.
 constexpr Duration manual_start_wait{250ms};
 constexpr Duration restart_loop_wait{5s};  ///< of a probe, for a start that Restart= has caused
+constexpr Duration long_stop{1s};          ///< a quicker stop is not worth a report to the other node
 
 std::string drop_in_directory(const Settings& settings, const std::string& unit) {
   return settings.drop_in_directory + '/' + unit + ".d";
@@ -100,9 +103,10 @@ bool remove_drop_in(const Settings& settings, const std::string& unit) {
 }
 
 std::unique_ptr<UnitOperation> UnitOperation::begin(Loop& loop, units::UnitManager& units, const Settings& settings,
-                                                    const RunAgent& order, Done done, Journal journal) {
+                                                    const RunAgent& order, Done done, Journal journal, Raised raised) {
   std::unique_ptr<UnitOperation> made{new UnitOperation{loop, units, settings, order, std::move(done)}};
   made->journal_ = std::move(journal);
+  made->raised_ = std::move(raised);
   made->again_.arm(Instant{});
   return made;
 }
@@ -115,6 +119,7 @@ UnitOperation::UnitOperation(Loop& loop, units::UnitManager& units, const Settin
       paused_{settings},
       order_{order},
       done_{std::move(done)},
+      timeout_{order.timeout},
       began_{boot_now()},
       began_wall_{wall_now()},
       again_{loop, [this] { step(); }},
@@ -150,13 +155,40 @@ void UnitOperation::step() {
     if (order_.action == Action::start || order_.action == Action::stop) paused_.remove(unit_);
   }
   if (order_.action == Action::stop) {
-    stop_ = std::make_unique<UnitStop>(loop_, units_, paused_, unit_, [this] {
+    const auto stopped = [this] {
       paused_.remove(unit_);  // the stop of its service may have paused it meanwhile
       finish(OpStatus::done, code(OcfExit::success), "");
-    });
+    };
+    stop_ = std::make_unique<UnitStop>(loop_, units_, paused_, unit_, stopped,
+                                       [this](const UnitFamily& family) { follow_stop(family); });
     return;
   }
   units_.query(unit_, guarded([this](const Result<units::UnitState>& state) { take_state(state); }));
+}
+
+/// Following systemd covers all that it may spend on a stop, whatever the unit's file says on this node today.
+void UnitOperation::follow_stop(const UnitFamily& family) {
+  if (!order_.follows_unit) return;
+  bool is_at_work = false;
+  for (const FamilyMember& member : family) {
+    // Processes that outlast SIGKILL hang in the kernel, and more time would only delay the fencing.
+    if (!member.state.is_stopping() || member.state.sub_state.ends_with("sigkill")) continue;
+    is_at_work = true;
+    if (!own_timeouts_.try_emplace(member.name).second) continue;
+    units_.stop_timeout(member.state.path, guarded([this, name = member.name](const Result<Duration>& own) {
+                          if (own) own_timeouts_[name] = *own;
+                          if (!own) own_timeouts_.erase(name);  // asked again at the next look
+                        }));
+  }
+  Duration own{0};
+  for (const auto& unit : own_timeouts_) own = std::min(own + unit.second, limits::duration_max);
+  const Duration limit = unit_stop_limit(order_.timeout, own);
+  const Duration elapsed = boot_now() - began_;
+  if (is_at_work)
+    timeout_ = std::clamp<Duration>(std::chrono::floor<std::chrono::seconds>(elapsed) + unit_stop_grace, order_.timeout,
+                                    limit);
+  deadline_.arm(began_ + timeout_);
+  if (raised_ && elapsed >= long_stop) raised_(is_at_work ? limit : Duration{0});
 }
 
 void UnitOperation::take_error(const Error& error) {
@@ -336,7 +368,7 @@ void UnitOperation::time_out() {
   if (!job_.empty()) units_.cancel_job(job_);
   const std::string obstacle = stop_ ? stop_->obstacle() : obstacle_;
   finish(OpStatus::timed_out, code(OcfExit::generic),
-         fmt::format("systemd unit {} did not complete within {}{}{}", unit_, format_duration(order_.timeout),
+         fmt::format("systemd unit {} did not complete within {}{}{}", unit_, format_duration(timeout_),
                      obstacle.empty() ? "" : "; ", obstacle));
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -25,9 +26,12 @@ class UnitOperation {
   using Done = std::function<void(OpOutcome)>;
   /// As units::last_words_of(). Answers from the loop, or never.
   using Journal = std::function<void(const std::string& unit, WallTime since, std::function<void(const std::string&)>)>;
+  /// Gets the timeout to which a stop with `follows_unit` has been raised, or 0 when systemd is no longer at work.
+  using Raised = std::function<void(Duration)>;
   /// `done` is called once, from the loop.
   static std::unique_ptr<UnitOperation> begin(Loop& loop, units::UnitManager& units, const Settings& settings,
-                                              const RunAgent& order, Done done, Journal journal = {});
+                                              const RunAgent& order, Done done, Journal journal = {},
+                                              Raised raised = {});
   UnitOperation(const UnitOperation&) = delete;
   UnitOperation& operator=(const UnitOperation&) = delete;
   /// The wait ends, and the job of a start is cancelled.
@@ -36,6 +40,7 @@ class UnitOperation {
  private:
   UnitOperation(Loop& loop, units::UnitManager& units, const Settings& settings, const RunAgent& order, Done done);
   void step();
+  void follow_stop(const UnitFamily& family);
   void take_state(const Result<units::UnitState>& state);
   void take_state_for_look(const units::UnitState& state);
   void take_state_for_probe(const units::UnitState& state);
@@ -66,13 +71,16 @@ class UnitOperation {
   RunAgent order_;
   Done done_;
   Journal journal_;
+  Raised raised_;
   std::function<void()> finish_unexplained_;  ///< set while the journal is read
   std::string unit_;
   std::string job_;           ///< path of the job that is waited for
   std::string pending_path_;  ///< path of the unit whose next change is waited for
   std::string obstacle_;      ///< why a probe waits although the unit is down
   std::unique_ptr<UnitStop> stop_;
-  std::optional<Instant> stopped_since_;  ///< as a monitor has seen it
+  std::map<std::string, Duration> own_timeouts_;  ///< of the units that were seen stopping
+  Duration timeout_;                              ///< the order's, until follow_stop() raises it
+  std::optional<Instant> stopped_since_;          ///< as a monitor has seen it
   bool ended_ = false;
   bool reloaded_ = false;
   bool owes_reload_ = false;  ///< a probe has written the drop-in

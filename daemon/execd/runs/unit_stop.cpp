@@ -30,10 +30,13 @@ bool waits_for_later_member(const UnitFamily& family, const FamilyMember& member
 }  // namespace
 
 UnitStop::UnitStop(Loop& loop, units::UnitManager& units, PausedTriggers paused, std::string unit,
-                   std::function<void()> done)
-    : units_{units}, paused_{std::move(paused)}, unit_{std::move(unit)}, done_{std::move(done)}, again_{loop, [this] {
-                                                                                                          look();
-                                                                                                        }} {
+                   std::function<void()> done, std::function<void(const UnitFamily&)> progress)
+    : units_{units},
+      paused_{std::move(paused)},
+      unit_{std::move(unit)},
+      done_{std::move(done)},
+      progress_{std::move(progress)},
+      again_{loop, [this] { look(); }} {
   const auto take_end = [this](const std::string& job, const std::string& result) {
     // A job that has failed is repeated only after the pause.
     if (jobs_.erase(job) != 0 && result == "done") again_.arm(Instant{});
@@ -61,6 +64,7 @@ void UnitStop::take_family(const Result<UnitFamily>& family) {
     observer_.reset();
     return std::exchange(done_, {})();
   }
+  progress_(family_);
   for (const FamilyMember& member : family_) {
     if (member.state.has_job) jobs_.insert(member.state.job);
   }

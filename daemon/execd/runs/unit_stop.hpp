@@ -21,8 +21,10 @@ namespace duet::execd {
 /// Stops a systemd unit. It retries after every error until destroyed, because a failed stop gets the node fenced.
 class UnitStop {
  public:
-  /// `done` is called once, from the loop, when the whole family is gone. It may destroy the object.
-  UnitStop(Loop& loop, units::UnitManager& units, PausedTriggers paused, std::string unit, std::function<void()> done);
+  /// `done` is called once, from the loop, when the whole family is gone. It may destroy the object. Until then,
+  /// `progress` gets each state of the family.
+  UnitStop(Loop& loop, units::UnitManager& units, PausedTriggers paused, std::string unit, std::function<void()> done,
+           std::function<void(const UnitFamily&)> progress);
   UnitStop(const UnitStop&) = delete;
   UnitStop& operator=(const UnitStop&) = delete;
 
@@ -41,6 +43,7 @@ class UnitStop {
   PausedTriggers paused_;
   std::string unit_;
   std::function<void()> done_;
+  std::function<void(const UnitFamily&)> progress_;
   UnitFamily family_;
   std::set<std::string> queued_;               ///< the members that have had their first job
   std::set<std::string> jobs_;                 ///< object paths of the members' jobs

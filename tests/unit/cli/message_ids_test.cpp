@@ -124,7 +124,6 @@ std::vector<IdRow> all_rows() {
       {"E29", "resource create V IPaddr2 ip=192.168.122.100 nic=eth0", "Error: V and VIP would both have the address"},
       {"W01", "property set stonith-enabled=false",
        "Warning: fencing is disabled: if the nodes lose contact, both may run hagroup"},
-      {"W02", "resource create web systemd:nginx", "Warning: nginx.service is enabled at boot on server1"},
       {"W03", "resource create B Dummy",
        "Warning: A and B have no common group or constraint: they may run on different nodes",
        [](FakeDaemon& daemon) { REQUIRE(duet(daemon, "resource create A Dummy").code == 0); }},
@@ -139,7 +138,7 @@ TEST_CASE("messages: every id, with the words of the reference", "[cli][messages
     DYNAMIC_SECTION(row.id) {
       FakeDaemon daemon = furnished();
       if (row.prepare) row.prepare(daemon);
-      const Call call{.enabled_units = {"nginx.service"}, .corosync_conf = corosync_conf};
+      const Call call{.corosync_conf = corosync_conf};
       const auto done = duet(daemon, row.line + " -v", call);
       CHECK_THAT(done.err, Catch::Contains(row.text) && Catch::Contains(" [" + row.id + "]\n"));
       if (row.id.starts_with('E')) CHECK(done.code != 0);

@@ -220,7 +220,7 @@ TEST_CASE("messages: -v shows the id, JSON has it with code, cause and fixes", "
   CHECK(duet(daemon, "nonsense --output-format=json").out.starts_with(R"({"schema":"duet.error/1","code":64)"));
 }
 
-TEST_CASE("messages: W01, W02, W03 warn and do not stop", "[cli][messages]") {
+TEST_CASE("messages: W01 and W03 warn and do not stop", "[cli][messages]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
   const auto off = duet(daemon, "property set fencing-enabled=no");
@@ -229,7 +229,7 @@ TEST_CASE("messages: W01, W02, W03 warn and do not stop", "[cli][messages]") {
   const auto enabled =
       duet(daemon, "resource create web systemd:nginx --group hagroup", {.enabled_units = {"nginx.service"}});
   CHECK(enabled.code == 0);
-  CHECK(enabled.err == "Warning: nginx.service is enabled at boot on server1\n  Fix:  systemctl disable nginx\n");
+  CHECK(enabled.err.empty());  // Duet disables the unit
   CHECK(duet(daemon, "resource create A Dummy").err.find("Warning") == std::string::npos);
   const auto alone = duet(daemon, "resource create B Dummy");
   CHECK(alone.code == 0);

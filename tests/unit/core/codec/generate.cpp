@@ -251,6 +251,7 @@ Fitness Generator::fitness() {
   });
   out.addresses = {list<std::uint64_t>(3, [this] { return u64(); }), notes()};
   out.dlm = maybe<DlmRequest>([this] { return DlmRequest{boot(), flip()}; });
+  out.long_stops = list<LongStop>(3, [this] { return LongStop{id(), u32()}; });
   return out;
 }
 
@@ -639,6 +640,7 @@ RunAgent Generator::run_agent() {
   out.node_name = "server1";
   out.timeout = duration();
   out.not_after = maybe<Instant>([this] { return Instant{duration()}; });
+  out.follows_unit = flip();
   return out;
 }
 
@@ -674,6 +676,8 @@ ExecRequest Generator::exec_request(std::size_t index) {
                                     flip(), flip(),  flip(),       list<std::string>(3, [this] { return id(); }),
                                     flip()};
                               })};
+    case 13:
+      return DisableAtBoot{list<ManagedUnit>(3, [this] { return ManagedUnit{id(), agent()}; })};
     default:
       return RelyOnSbd{flip()};
   }
@@ -705,6 +709,8 @@ ExecReply Generator::exec_reply(std::size_t index) {
       return RunEnded{1 + (u64() >> 1), outcome(), std::string{"raw \xFF\x00 bytes", 11}};
     case 3:
       return ResourceHint{id(), text(), flip()};
+    case 5:
+      return BootLinkRemoved{id(), text()};
     default:
       return fitness();
   }

@@ -83,7 +83,7 @@ ClusterEvent Generator::event() {
           maybe<EventStep>([this] { return static_cast<EventStep>(below(6)); }),
           text(),
           maybe<EventFacts>([this] {
-            return EventFacts{static_cast<EventAction>(below(37)),
+            return EventFacts{static_cast<EventAction>(below(38)),
                               static_cast<EventResult>(below(8)),
                               text(),
                               pick<OpStatus>(),

@@ -52,6 +52,14 @@ TEST_CASE("services: masked, and started at boot without being enabled", "[docto
             "the cluster / keep web.service from starting it"});
 }
 
+TEST_CASE("services: a clone that runs on both nodes may start at boot", "[doctor]") {
+  Facts facts = healthy_pair();
+  unit(facts, 0, "haproxy.service").enabled = true;
+  facts.view->effective.groups.clear();
+  facts.view->effective.clones.push_back({"haproxy-clone", "haproxy", {}});
+  CHECK(findings(facts, check_services).empty());
+}
+
 TEST_CASE("services: an init script needs no unit", "[doctor]") {
   Facts facts = healthy_pair();
   facts.view->effective.primitives.back() = resource("haproxy", "lsb:haproxy");
@@ -81,6 +89,10 @@ TEST_CASE("services: a stop timeout that ends before systemd's", "[doctor]") {
   Facts facts = healthy_pair();
   unit(facts, 0, "haproxy.service").stop_timeout_ms = 19'000;
   unit(facts, 1, "haproxy.service").stop_timeout_ms = 40'000;
+  CHECK(findings(facts, check_services).empty());  // none is named, so the stop follows the unit
+  Operation& stop = facts.view->effective.primitives.back().operations.emplace_back();
+  stop.action = "stop";
+  stop.timeout = 20s;
   CHECK(findings(facts, check_services) ==
         Lines{"service server4 WARNING the stop timeout of haproxy is 20s, but systemd gives haproxy.service 40s: a "
               "slow stop has the node fenced / duet resource update haproxy op stop timeout=50s"});

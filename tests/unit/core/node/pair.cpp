@@ -222,6 +222,7 @@ void Pair::execute(NodeId id, const ExecRequest& request) {
   if (std::holds_alternative<RebootNow>(request)) node.rebooted = true;
   if (const auto* sbd = std::get_if<RelyOnSbd>(&request)) node.sbd_relied_on = sbd->relied_on;
   if (const auto* wish = std::get_if<ExamineReadiness>(&request)) node.examinations.push_back(*wish);
+  if (const auto* boot = std::get_if<DisableAtBoot>(&request)) node.not_at_boot = boot->units;
   if (const auto* watch = std::get_if<WatchResource>(&request)) {
     node.watched.insert(watch->resource);
     node.slowed[watch->resource] = watch->unanswered_starts;

@@ -49,6 +49,7 @@ struct PairNode {
   std::set<std::uint32_t> processes;           ///< of commands, alive
   std::vector<ExamineReadiness> examinations;  ///< asked of its duet-execd
   std::map<ObjectId, std::uint32_t> slowed;    ///< `unanswered_starts` of the last watch
+  std::vector<ManagedUnit> not_at_boot;        ///< as its duet-execd was last told
   bool rebooted = false;
   bool sbd_relied_on = false;
   bool disk_fails = false;

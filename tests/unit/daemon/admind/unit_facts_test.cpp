@@ -74,6 +74,35 @@ TEST_CASE("unit facts: a wrapper has members, strays, and the stop timeout of it
   CHECK(fact.stop_timeout_ms == 3'600'000);
 }
 
+TEST_CASE("unit facts: the strays of a target are what it starts and what outlasts its stop", "[admind]") {
+  KnownUnits units;
+  auto& target = units.add("app.target");
+  target.wanted_by = {"multi-user.target"};
+  target.wants = {"part.service", "needs-part.service", "once.service", "inner.target", "job.timer", "loose.service"};
+  target.holds = {"upheld.service"};
+  target.parts = {"part.service"};
+  for (const auto& names : {target.wants, target.holds}) {
+    for (const std::string& name : names) units.add(name).wanted_by = {"app.target"};
+  }
+  units.add("part.service").required_by = {"needs-part.service"};
+  units.add("once.service").type = "oneshot";
+  units.add("inner.target").wants = {"deep.service"};
+  units.add("deep.service").wanted_by = {"inner.target"};
+  CHECK(units.fact("app.target").strays ==
+        std::vector<std::string>{"job.timer", "loose.service", "upheld.service", "deep.service"});
+}
+
+TEST_CASE("unit facts: an alias alone starts nothing at boot", "[admind]") {
+  KnownUnits units;
+  auto& unit = units.add("mariadb.service");
+  unit.file_state = "enabled";
+  unit.names = {"mariadb.service", "mysql.service"};
+  CHECK_FALSE(units.fact("mariadb.service").enabled);
+  unit.wanted_by = {"multi-user.target"};
+  CHECK(units.fact("mariadb.service").enabled);
+  CHECK(units.fact("mariadb.service").boot_cause.empty());
+}
+
 TEST_CASE("unit facts: a socket counts if it can start its service behind the cluster's back", "[admind]") {
   KnownUnits units;
   units.add("web.socket").triggers = {"web.service"};

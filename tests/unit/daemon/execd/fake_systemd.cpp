@@ -151,6 +151,8 @@ void FakeSystemd::answer_properties(sd_bus_message* call) {
   REQUIRE(sd_bus_message_open_container(reply, 'a', "{sv}") >= 0);
   append_text(reply, "LoadState", unit.load_state);
   append_text(reply, "ActiveState", unit.active_state);
+  append_text(reply, "SubState", unit.sub_state);
+  REQUIRE(sd_bus_message_append(reply, "{sv}", "TimeoutStopUSec", "t", unit.stop_timeout_us) >= 0);
   append_names(reply, "ConsistsOf", unit.parts);
   append_names(reply, "After", unit.after);
   for (const auto& [name, values] : unit.lists) append_names(reply, name.c_str(), values);

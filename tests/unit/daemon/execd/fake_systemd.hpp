@@ -30,6 +30,8 @@ class FakeSystemd {
     std::vector<std::string> parts = {};
     std::vector<std::string> after = {};
     std::map<std::string, std::vector<std::string>> lists = {};  ///< further properties, such as Triggers
+    std::string sub_state = {};
+    std::uint64_t stop_timeout_us = 90'000'000;
   };
   /// Makes itself the system bus of this process.
   explicit FakeSystemd(Loop& loop);

@@ -27,6 +27,7 @@ struct UnitBench {
     order.agent = AgentRef{"systemd", "", "web"};
     order.action = action;
     order.timeout = timeout;
+    order.follows_unit = follows_unit;
     std::optional<OpOutcome> outcome;
     const auto operation = UnitOperation::begin(
         *loop, units, settings, order,
@@ -34,7 +35,7 @@ struct UnitBench {
           outcome = std::move(ended);
           loop->stop();
         },
-        journal);
+        journal, raised);
     loop->run_for(test::patience + 2s);
     REQUIRE(outcome);
     return *outcome;
@@ -54,6 +55,8 @@ struct UnitBench {
   test::FakeSystemd systemd{*loop};
   Settings settings;
   UnitOperation::Journal journal;
+  UnitOperation::Raised raised;
+  bool follows_unit = false;
   units::UnitManager units{*loop};
 };
 
@@ -99,6 +102,25 @@ TEST_CASE("unit operation: what is on its way down without its file has not star
   Timer ends{*bench.loop, [&] { bench.unit().active_state = "inactive"; }};
   ends.arm_in(50ms);
   CHECK(bench.run(Action::start).status == OpStatus::not_installed);
+}
+
+TEST_CASE("unit operation: a stop without a named timeout lasts while systemd is at work", "[execd]") {
+  UnitBench bench;
+  bench.unit() = {.active_state = "deactivating", .job_result = "", .sub_state = "stop"};
+  CHECK(bench.run(Action::stop, 300ms).status == OpStatus::timed_out);
+  bench.follows_unit = true;
+  SECTION("it is told up to when") {
+    const bool is_infinite = GENERATE(false, true);
+    bench.unit().stop_timeout_us = is_infinite ? UINT64_MAX : 3'600'000'000;
+    bench.raised = [&](Duration limit) {
+      if (limit == (is_infinite ? 15min : 3h + 20s)) bench.unit().active_state = "inactive";
+    };
+    CHECK(test::with_growing_limit(300ms, [&](Duration limit) { return is_success(bench.run(Action::stop, limit)); }));
+  }
+  SECTION("processes that outlast SIGKILL get no more time") {
+    bench.unit().sub_state = "stop-sigkill";
+    CHECK_THAT(bench.run(Action::stop, 300ms).reason, Catch::Contains("did not complete within 300ms"));
+  }
 }
 
 TEST_CASE("unit operation: what has no file and does not run is not there", "[execd]") {

@@ -157,6 +157,29 @@ TEST_CASE("leave: a stop that failed and that nobody fences ends the shutdown in
   }
 }
 
+TEST_CASE("leave: the shutdown and both countdowns follow a stop whose timeout duet-execd has raised", "[node][L11]") {
+  Serving pair;
+  const auto [active, other] = std::pair{pair.active, pair.other};
+  const bool is_alone = GENERATE(false, true);
+  if (is_alone) {
+    pair.step(other, StopWanted{});
+    pair.advance(3s);
+    pair.lose(other, LeaveReason::leave);
+  }
+  pair.node(active).hanging.insert("haproxy stop");
+  pair.step(active, StopWanted{});
+  for (int report = 0; report < 60; ++report) {
+    pair.step(active, ExecReplied{Fitness{.long_stops = {{"haproxy", 900'000}}}});
+    pair.advance(2s, 500ms);
+  }
+  REQUIRE_FALSE(pair.node(active).stopped);
+  CHECK(pair.node(is_alone ? active : other).core->view(pair.now, {}).stops.at(0).timeout_ms == 900'000);
+  pair.node(active).hanging.clear();
+  pair.let_go(active);
+  pair.advance(2s);
+  CHECK(pair.node(active).stopped == "");
+}
+
 TEST_CASE("leave: the record of a clean leave says nothing about the duetd that came after it", "[node][S1]") {
   Serving pair;
   const NodeId stays = pair.active;
