@@ -48,12 +48,28 @@ void fill_objects(Secretary& secretary, std::vector<Object>& asked, const std::v
   }
 }
 
+/// A masked URL without a stored one that fits stays masked, which the validation refuses.
+void unmask_url(std::string& asked, const std::string& now) {
+  if (asked == exported_alert_value(now)) asked = now;
+}
+
+template <class Object>
+void unmask_urls(Object& asked, const Object& now) {
+  for (auto& [name, value] : asked.options) {
+    if (now.options.contains(name)) unmask_url(value, now.options.at(name));
+  }
+  if constexpr (requires { asked.value; }) unmask_url(asked.value, now.value);
+}
+
 void fill_alerts(Secretary& secretary, std::vector<Alert>& asked, const ClusterConfig& now) {
   for (Alert& alert : asked) {
     const Alert* old = now.alert(alert.id);
     secretary.fill(alert.id, alert.options, old != nullptr ? &old->options : nullptr);
+    if (old != nullptr) unmask_urls(alert, *old);
     for (AlertRecipient& recipient : alert.recipients) {
       const Alert* owner = alert_of_recipient(now, recipient.id);
+      if (owner != nullptr)
+        unmask_urls(recipient, *std::ranges::find(owner->recipients, recipient.id, &AlertRecipient::id));
       secretary.fill(recipient.id, recipient.options,
                      owner != nullptr
                          ? &std::ranges::find(owner->recipients, recipient.id, &AlertRecipient::id)->options

@@ -11,6 +11,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "core/model/public_text.hpp"
 #include "core/model/validate_parts.hpp"
 
 namespace duet {
@@ -92,6 +93,25 @@ const Alert* alert_of_recipient(const ClusterConfig& config, std::string_view re
   return found == config.alerts.end() ? nullptr : &*found;
 }
 
+std::string exported_alert_value(const std::string& value) {
+  const bool is_url = value.starts_with("https://") || value.starts_with("http://");
+  return is_url ? public_url(value) : value;
+}
+
+std::vector<Alert> exported_alerts(std::vector<Alert> alerts) {
+  const auto hide_urls = [](Attributes& options) {
+    for (auto& [name, value] : options) value = exported_alert_value(value);
+  };
+  for (Alert& alert : alerts) {
+    hide_urls(alert.options);
+    for (AlertRecipient& recipient : alert.recipients) {
+      recipient.value = exported_alert_value(recipient.value);
+      hide_urls(recipient.options);
+    }
+  }
+  return alerts;
+}
+
 namespace validation {
 
 namespace {
@@ -134,6 +154,10 @@ class AlertCheck {
   void text(std::string_view what, std::string_view value) {
     constexpr std::size_t framing = 6;  // the most bytes that the stored form adds to a text
     size_ += value.size() + framing;
+    if (value.starts_with("http") && value.ends_with(hidden_text)) {
+      refuse("its URL is masked, as in an export",
+             "give the whole URL; 'duet alert config' shows it on the old cluster");
+    }
     if (is_utf8(value) && value.find_first_of(std::string_view{"\n\r\0", 3}) == std::string_view::npos) return;
     refuse(fmt::format("{} is not one line of UTF-8 text", escape_line(what, 80)), {});
   }

@@ -41,5 +41,9 @@ struct AlertDestination {
 
 /// The alert that has this recipient, or nullptr.
 [[nodiscard]] const Alert* alert_of_recipient(const ClusterConfig& config, std::string_view recipient);
+/// Hides the path of a URL, which for Slack, Teams and similar receivers is the only credential.
+[[nodiscard]] std::string exported_alert_value(const std::string& value);
+/// Applies exported_alert_value() to every option and recipient.
+[[nodiscard]] std::vector<Alert> exported_alerts(std::vector<Alert> alerts);
 
 }  // namespace duet

@@ -72,6 +72,12 @@ std::string impairment_text(std::string_view node, const Impairment& impairment)
                      words_for(impairment.ability).verb, impairment.why);
 }
 
+bool is_in_own_words(Ability ability) {
+  using enum Ability;
+  constexpr std::array own{execute, start, reach_systemd, store, join, fence, use_sbd, keep_stopped};
+  return std::ranges::count(own, ability) > 0;
+}
+
 std::string diagnosis_of(const Impairment& impairment) {
   const AbilityWords& words = words_for(impairment.ability);
   if (words.directories.empty()) return std::string{words.diagnosis};

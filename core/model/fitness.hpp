@@ -139,6 +139,8 @@ struct Fitness {
 [[nodiscard]] std::string_view to_string(Ability ability);
 /// "server1 cannot store changes: /var/lib/duet is full"
 [[nodiscard]] std::string impairment_text(std::string_view node, const Impairment& impairment);
+/// Whether the reasons for a lack of this ability quote no program and no setting, so that readers may get them.
+[[nodiscard]] bool is_in_own_words(Ability ability);
 /// The command that shows the cause, to be run on the impaired node.
 [[nodiscard]] std::string diagnosis_of(const Impairment& impairment);
 

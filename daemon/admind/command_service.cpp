@@ -116,9 +116,7 @@ void CommandService::carry_out(Caller caller, const std::string& author, SetupRe
     loop_.post([this, life, caller, what, told, job, result = std::move(result)] {
       if (life.expired()) return;
       const auto& error = result.error;
-      const std::string end =
-          error ? fmt::format("{}: {} {}", to_string(error->code), error->what, error->why) : std::string{"done"};
-      if (told) log::audit(what + ": " + end);
+      if (told) log::audit_quoting(log::outcome_line(what, error ? &*error : nullptr));
       reply(caller, result);
       if (job && !error) follow_job(caller, *job, result);
     });

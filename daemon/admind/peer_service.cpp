@@ -31,11 +31,6 @@ bool is_pairing(const NodeRequestBody& request) {
          std::holds_alternative<FetchFenceKey>(request);
 }
 
-std::string text_of(const NodeAnswer& answer) {
-  return answer ? "done"
-                : fmt::format("{}: {} {}", to_string(answer.error().code), answer.error().what, answer.error().why);
-}
-
 NodeAnswer unknown_to_us() {
   return fail(Errc::not_permitted, "this node does not trust the requesting machine", "", "duet cluster auth");
 }
@@ -105,10 +100,8 @@ void PeerService::serve(const Caller& caller, NodeRequest request) {
     NodeAnswer answer = carry_out(caller, nodes, request.body);
     if (std::holds_alternative<SwitchChange>(request.body)) nodes.follow_cluster();
     const RequestTraits traits = node_traits(request.body);
-    std::string line = traits.logged == Logged::everywhere
-                           ? fmt::format("{}: {}: {}", author, traits.text, text_of(answer))
-                           : std::string{};
-    answer_later(caller, line, std::move(answer), false);
+    const std::string what = traits.logged == Logged::everywhere ? fmt::format("{}: {}", author, traits.text) : "";
+    answer_later(caller, what, std::move(answer), false);
   };
   if (!workers_for_nodes().run(work)) {
     reply(caller, fail(Errc::busy, "this node has too many requests to answer", "", "try again in a minute"));
@@ -143,9 +136,9 @@ void PeerService::pair(const Caller& caller, NodeRequest request) {
       if (!paired) return tl::unexpected{paired.error()};
       return std::move(*paired);
     }();
-    const std::string line = fmt::format("{}: {}", node_traits(request.body).text, text_of(answer));
-    if (!answer) return refuse_later(caller, line, answer.error());
-    answer_later(caller, caller.peer.source.address + ": " + line, answer, true);
+    const std::string what{node_traits(request.body).text};
+    if (!answer) return refuse_later(caller, log::outcome_line(what, &answer.error()).whole, answer.error());
+    answer_later(caller, caller.peer.source.address + ": " + what, answer, true);
   };
   if (!workers_for_strangers().run(work)) {
     reply(caller, fail(Errc::busy, "this node is pairing with too many others", "", "try again in a minute"));
@@ -168,10 +161,10 @@ NodeAnswer PeerService::give_key(const FetchFenceKey& fetch, const setup::Pairin
 }
 
 /// From a worker's thread.
-void PeerService::answer_later(const Caller& caller, const std::string& line, NodeAnswer answer, bool paired) {
-  loop_.post([this, life = std::weak_ptr{life_}, caller, line, answer = std::move(answer), paired] {
+void PeerService::answer_later(const Caller& caller, const std::string& what, NodeAnswer answer, bool paired) {
+  loop_.post([this, life = std::weak_ptr{life_}, caller, what, answer = std::move(answer), paired] {
     if (life.expired()) return;
-    if (!line.empty()) log::audit(line);
+    if (!what.empty()) log::audit_quoting(log::outcome_line(what, answer ? nullptr : &answer.error()));
     if (paired) server_->trust(caller.connection);
     reply(caller, answer);
   });

@@ -56,7 +56,7 @@ class PeerService {
   NodeAnswer carry_out(const Caller& caller, Nodes& nodes, const NodeRequestBody& request) const;
   void pair(const Caller& caller, NodeRequest request);
   NodeAnswer give_key(const FetchFenceKey& fetch, const setup::PairingSession& session) const;
-  void answer_later(const Caller& caller, const std::string& line, NodeAnswer answer, bool paired);
+  void answer_later(const Caller& caller, const std::string& what, NodeAnswer answer, bool paired);
   void refuse_later(const Caller& caller, const std::string& line, const Error& error);
   void reply(const Caller& caller, NodeAnswer answer);
 

@@ -72,7 +72,8 @@ Result<void> RebootDesk::begin(Nodes& nodes, RebootJob job) {
 /// The record ends first, so that a command that follows `node reboot` is not refused.
 void RebootDesk::end(Nodes& nodes, const RebootJob& job, const Result<void>& done) {
   const auto error = done ? std::nullopt : std::optional{done.error()};
-  if (error) log_("node reboot: " + error->what + ": " + error->why);
+  // The reason can quote an agent, so it stays out of the journal.
+  if (error) log_("node reboot: " + error->what + "; for the reason: duet events");
   static_cast<void>(board_.control(nodes, {ControlJob::Verb::end, {.id = job.id, .error = error}}));
   update([&](RebootJob& own) {
     if (own.id != job.id || (done && job.both)) return;

@@ -26,7 +26,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Notification, kind, id, unix_ms,
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Progress, started, event, event_ms, peer_state, health, sent_unknown,
                                                 handed_over, attributes)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Queue, waiting, failure, failure_is_retried, overflowed)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(SavedState, setup, progress, pending, queues, sequence)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(SavedState, setup, progress, pending, queues, sequence, is_public)
 
 namespace {
 
@@ -36,6 +36,7 @@ template <class Value>
 std::string formatted(const Value& value) {
   nlohmann::json json = value;
   json["format"] = state_format;
+  if (!json.value("is_public", true)) json.erase("is_public");  // the state of an earlier release keeps its bytes
   return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 

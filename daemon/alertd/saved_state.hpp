@@ -27,7 +27,11 @@ struct SavedState {
   std::vector<Notification> pending = {};
   Queues queues = {};
   std::uint64_t sequence = 0;
+  bool is_public = false;  ///< false: 0.5.0 or an earlier release made the notifications, from unfiltered texts
 };
+
+/// Filters the notifications of an earlier release. Their ids, their order and the keys of their payloads stay.
+void make_public(SavedState& state);
 
 [[nodiscard]] std::string to_text(const AlertSetup& setup);
 [[nodiscard]] std::string to_text(const SavedState& state);

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "core/agentapi/kept_secrets.hpp"
+#include "core/model/public_text.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/follow/alert_call.hpp"
 #include "platform/log/log.hpp"
@@ -83,6 +84,7 @@ void Service::load() {
     return log::write(log::Level::error, fmt::format("queued alerts are lost: {}/{} cannot be read: {}",
                                                      directory_.path(), state_file, sentence(state.error())));
   }
+  make_public(*state);
   setup_ = std::move(state->setup);
   tracker_ = Tracker{std::move(state->progress), std::move(state->pending), boot_now()};
   outbox_.configure(setup_.alerts);
@@ -97,7 +99,7 @@ void Service::save() {
           ? directory_.remove(state_file)
           : directory_.write(
                 state_file,
-                to_text(SavedState{setup_, tracker_.progress(), tracker_.pending(), outbox_.queues(), sequence_}),
+                to_text(SavedState{setup_, tracker_.progress(), tracker_.pending(), outbox_.queues(), sequence_, true}),
                 0600);
   storage_error_ = done ? "" : "the queue would not survive a restart: " + sentence(done.error());
   if (!done) changed();
@@ -197,8 +199,9 @@ void Service::dispatch() {
       if (result.error.empty()) {
         log::write(log::Level::info, fmt::format("alert {}: sent: {}", id, text));
       } else {
-        log::write(log::Level::warning, fmt::format("alert {}: {}; {}: {}", id, result.error,
-                                                    result.retry ? "to be retried" : "not sent", text));
+        log::write(log::Level::warning,
+                   fmt::format("alert {}: {}; {}: {}", id, PublicText{}.sentence(result.error, hidden_from_readers),
+                               result.retry ? "to be retried" : "not sent", text));
       }
       attempts_.erase(id);
       outbox_.finished(id, result, boot_now());

@@ -103,7 +103,13 @@ struct Driver::Performer {
     if (has_ended(static_cast<pid_t>(command.pid))) driver.feed(ProcessEnded{command.pid});
   }
   void operator()(const Answer& command) const { driver.handlers_.answer(command.client, command.reply); }
-  void operator()(const LogLine& command) const { log::write(level_of(command.level), command.text); }
+  void operator()(const LogLine& command) const {
+    const std::string& text = command.text;
+    if (command.quote_length == 0) return log::write(level_of(command.level), text);
+    const std::size_t own = text.size() - command.quote_length;
+    log::write_quoting(level_of(command.level),
+                       {text.substr(0, own) + driver.public_text().sentence(text.substr(own)), text});
+  }
   void operator()(const Trace&) const {}  // the tracer has it
   void operator()(const Stopped& command) const {
     if (command.stays_out) driver.crashes_->stay_out_until(boot_now() + driver.time_to_fence());
@@ -500,6 +506,10 @@ HistoryReply Driver::history(const GetHistory& wanted) const {
 
 std::vector<ClusterEvent> Driver::events(std::uint64_t newer_than) const {
   return core_ ? core_->events(newer_than) : stored_events_.after(newer_than);
+}
+
+PublicText Driver::public_text() const {
+  return core_ ? PublicText{core_->committed().config} : PublicText{view().effective};
 }
 
 std::string Driver::status() const {

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "core/model/public_text.hpp"
 #include "core/node/node_core.hpp"
 #include "core/node/services/timeline.hpp"
 #include "daemon/duetd/alert_watch.hpp"
@@ -68,6 +69,8 @@ class Driver {
   [[nodiscard]] std::string obstacle_to_successor() const;
   /// One line for people.
   [[nodiscard]] std::string status() const;
+  /// The filter that knows the names of the present configuration.
+  [[nodiscard]] PublicText public_text() const;
 
  private:
   struct Performer;

@@ -28,7 +28,7 @@ constexpr std::uint32_t longest_wait_ms = 30'000;
 
 /// A command may send a trial and a dry run before its change, all with the same command line.
 std::string audit_result(const AdminReply& reply, bool dry_run) {
-  if (reply.error) return fmt::format("{}: {} {}", to_string(reply.error->code), reply.error->what, reply.error->why);
+  if (reply.error) return fmt::format("{}: ", to_string(reply.error->code));
   if (!reply.trial.empty()) return "device tested, nothing changed";
   if (dry_run) return "dry run, nothing changed";
   return fmt::format("done, commit {}.{}", reply.position.epoch, reply.position.index);
@@ -58,8 +58,15 @@ IpcService::IpcService(Loop& loop, Driver& driver, Role role)
       admin_group_{group_id(admin_group)},
       reader_group_{group_id(reader_group)} {}
 
-ClusterView IpcService::view() const {
-  return role_ == Role::admin ? driver_.view() : reader_view(driver_.view());
+/// duet-admind runs as the user of duetd, and asks on the readers' socket for an administrator of either node.
+bool IpcService::is_for_administrator(Caller caller) const {
+  const ipc::PeerCredentials* const peer = server_->peer(caller.connection);
+  return role_ == Role::admin || (peer != nullptr && peer->uid != 0 && peer->uid == geteuid());
+}
+
+ClusterView IpcService::view(Caller caller) const {
+  if (role_ == Role::admin) return driver_.view();
+  return is_for_administrator(caller) ? without_parameters(driver_.view()) : reader_view(driver_.view());
 }
 
 Result<std::unique_ptr<IpcService>> IpcService::create(Loop& loop, UniqueFd listener, Driver& driver, Role role) {
@@ -103,19 +110,21 @@ void IpcService::frame(ipc::ConnectionId connection, const Bytes& bytes) {
 void IpcService::serve(Caller caller, const GetCluster& request) {
   const std::uint32_t wait_ms = std::min(request.wait_ms, longest_wait_ms);
   if (request.newer_than == 0 || driver_.generation() > request.newer_than || wait_ms == 0) {
-    return reply(caller, view());
+    return reply(caller, view(caller));
   }
   const std::uint64_t id = next_++;
   auto limit = std::make_unique<Timer>(loop_, [this, id, caller] {
     waiting_.erase(id);
-    reply(caller, view());
+    reply(caller, view(caller));
   });
   limit->arm_in(std::chrono::milliseconds{wait_ms});
   waiting_.emplace(id, Waiting{caller, request.newer_than, std::move(limit)});
 }
 
 void IpcService::serve(Caller caller, const GetEvents& request) {
-  reply(caller, EventsReply{driver_.events(request.newer_than)});
+  std::vector<ClusterEvent> events = driver_.events(request.newer_than);
+  if (!is_for_administrator(caller)) events = reader_events(std::move(events), driver_.public_text());
+  reply(caller, EventsReply{std::move(events)});
 }
 
 void IpcService::serve(Caller caller, JobList request) {
@@ -137,7 +146,10 @@ void IpcService::serve(Caller caller, AdminRequest request) {
   const auto* action = std::get_if<ClusterAction>(&request.body);
   const bool repeats = std::get_if<WriteAttribute>(action) != nullptr || std::get_if<FenceForDlm>(action) != nullptr;
   const bool audited = !repeats || peer->uid != 0;
-  if (audited) log::audit(fmt::format("{} (uid {}): {}", request.author, peer->uid, request.command));
+  if (audited) {
+    const std::string who = fmt::format("{} (uid {}): ", request.author, peer->uid);
+    log::audit_quoting({who + driver_.public_text().command(request.command), who + request.command});
+  }
   // The question before a confirmation has the words of that command, and must not be logged as its success.
   const bool dry_run = request.dry_run || std::get_if<AskPowerState>(action) != nullptr;
   asked_.emplace(client, Asked{caller, request.author, request.command, audited, dry_run});
@@ -157,8 +169,14 @@ void IpcService::answer(std::uint64_t client, const AdminReply& admin_reply) {
   if (found == asked_.end()) return;
   const Asked asked = std::move(found->second);
   asked_.erase(found);
-  if (asked.audited)
-    log::audit(fmt::format("{}: {}: {}", asked.author, asked.command, audit_result(admin_reply, asked.dry_run)));
+  if (asked.audited) {
+    const PublicText filter = driver_.public_text();
+    const std::string result = audit_result(admin_reply, asked.dry_run);
+    const std::string error = admin_reply.error ? admin_reply.error->what + " " + admin_reply.error->why : "";
+    log::audit_quoting(
+        {fmt::format("{}: {}: {}{}", asked.author, filter.command(asked.command), result, filter.sentence(error)),
+         fmt::format("{}: {}: {}{}", asked.author, asked.command, result, error)});
+  }
   if (asked.caller.connection != 0) reply(asked.caller, admin_reply);
 }
 
@@ -197,7 +215,7 @@ void IpcService::answer_waiting() {
     ready.push_back(waiting.second.caller);
     return true;
   });
-  for (const Caller& caller : ready) reply(caller, view());
+  for (const Caller& caller : ready) reply(caller, view(caller));
 }
 
 }  // namespace duet

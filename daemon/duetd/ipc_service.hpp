@@ -48,7 +48,8 @@ class IpcService {
     std::unique_ptr<Timer> limit;
   };
   IpcService(Loop& loop, Driver& driver, Role role);
-  [[nodiscard]] ClusterView view() const;
+  [[nodiscard]] bool is_for_administrator(Caller caller) const;
+  [[nodiscard]] ClusterView view(Caller caller) const;
   std::size_t admit(ipc::ConnectionId connection, const ipc::PeerCredentials& peer);
   void frame(ipc::ConnectionId connection, const Bytes& bytes);
   void serve(Caller caller, const GetCluster& request);

@@ -1,14 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
-// The cluster view for read-only clients: enough for the status, and nothing from which a secret could be recovered.
+// The border to read-only clients, and so to the page, the metrics and the alerts. They get enough for the status, and
+// nothing from which a secret could be recovered (SEC-IPC 9).
 #pragma once
 
+#include <vector>
+
 #include "core/message/ipc.hpp"
+#include "core/model/public_text.hpp"
 
 namespace duet {
 
-/// Secrets are normally references (ADR 0034), but a restored or older configuration can hold them in clear text.
-/// So this removes the parameters of resources, the secrets of fence devices and nodes, the digests made of them,
-/// and every configuration besides the effective one.
+/// Removes the parameters of resources, the secrets of fence devices and nodes, the digests made of them, and every
+/// configuration besides the effective one. Nobody gets more on the readers' socket.
+[[nodiscard]] ClusterView without_parameters(ClusterView view);
+
+/// Any value that a user has typed can hold a password, and any program can repeat one. So of without_parameters(),
+/// this keeps only the settings and words that PublicText allows.
 [[nodiscard]] ClusterView reader_view(ClusterView view);
+
+/// The same for events, whichever release has recorded them.
+[[nodiscard]] std::vector<ClusterEvent> reader_events(std::vector<ClusterEvent> events, PublicText filter);
 
 }  // namespace duet

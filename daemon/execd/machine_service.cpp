@@ -271,7 +271,7 @@ void MachineService::switch_sbd(const Order& order, SbdVerb verb) {
 
 void MachineService::answer(const Order& order, const Result<void>& result, std::optional<FileState> file) {
   if (!order.what.empty()) {
-    log::audit("duet-admind: " + order.what + ": " + (result ? "done" : escape_line(in_words(result.error()), 500)));
+    log::audit_quoting(log::outcome_line("duet-admind: " + order.what, result ? nullptr : &result.error()));
   }
   MachineReply reply{order.number, {}, std::move(file)};
   if (!result) reply.error = result.error();

@@ -84,6 +84,10 @@ _/etc/sysconfig/duet-admind_.
 
 # FILES
 
+_/var/log/duet-admind/private.log_
+	The lines that the journal has only in part, because they can hold a password. At 4 MiB it is renamed to
+	_private.log.1_.
+
 _/var/lib/duet-admind_
 	The private key, the keys of paired nodes, and unfinished changes. Owner duet, mode 0700. Never copy this directory
 	to another machine: two machines with the same key refuse each other.

@@ -38,7 +38,8 @@ examples, add *--help* to a command.
 	Show the whole configuration.
 
 *duet export* [json|cmd]
-	Print the whole configuration: as a file for *duet apply*, or as commands. Secrets are printed as <hidden>.
+	Print the whole configuration: as a file for *duet apply*, or as commands. Secrets are printed as <hidden>, and
+	so is the path of each URL of an alert. *duet alert config* and *duet config backup* have the whole URL.
 
 *duet apply* -f _FILE_|- [--prune]
 	Apply a configuration file in one commit; a running resource that it deletes is disabled by a commit before that.

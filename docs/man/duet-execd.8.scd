@@ -68,8 +68,9 @@ process or address disappear. A probe or stop that reaches its timeout fails as 
 
 # AGENT OUTPUT
 
-When an agent ends, what it wrote to standard error or with *ocf_log* is logged as _RESOURCE ACTION: text_; see
-*journalctl -u duet-execd*. The standard output of a resource agent or init script is logged only if it failed. The
+When an agent ends, what it wrote to standard error or with *ocf_log* is logged as _RESOURCE ACTION: text_ in
+_/var/log/duet-execd/private.log_. It can hold a password, so the journal gets only the operation and its exit code.
+The standard output of a resource agent or init script is logged only if it failed. The
 values of secret parameters are replaced by _<hidden>_.
 
 Of one call, the first 10 and the last 30 lines are logged. A resource or fence agent may log 100 lines a minute, and as
@@ -154,6 +155,9 @@ _/etc/sysconfig/duet-execd_.
 	Invalid options.
 
 # FILES
+
+_/var/log/duet-execd/private.log_
+	The output of agents, and the lines that the journal has only in part. At 4 MiB it is renamed to _private.log.1_.
 
 _/usr/lib/ocf/resource.d/_
 	OCF resource agents, PROVIDER/TYPE.

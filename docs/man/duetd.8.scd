@@ -94,6 +94,10 @@ getting to its work stays out of the cluster, so that the other node fences this
 
 # FILES
 
+_/var/log/duetd/private.log_
+	The lines that the journal has only in part, because they can hold a password. At 4 MiB it is renamed to
+	_private.log.1_.
+
 _/var/lib/duet_
 	The configuration and its history, the state, and the ledger (the durable record of evidence that a node was down).
 	Owner duet, mode 0700.

@@ -15,6 +15,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
 #include "platform/clock/clock.hpp"
+#include "platform/log/private_log.hpp"
 #include "platform/log/rate_limit.hpp"
 #include "platform/syslog/syslog_queue.hpp"
 
@@ -29,6 +30,7 @@ struct State {
   Options options;
   RateLimit limit{100, 10s};
   std::optional<SyslogQueue> syslog;
+  std::optional<SyslogQueue> private_log;  ///< a disk that hangs holds up nothing either
   bool open = false;
 };
 
@@ -73,6 +75,16 @@ void put(Level level, std::string_view text, const std::string& suffix) {
                               line.c_str());
 }
 
+std::string private_log_path() {
+  return "/var/log/" + state().options.program + "/private.log";
+}
+
+void put_quoting(Level level, const Quoting& line, const std::string& suffix) {
+  if (line.shown == line.whole || state().options.foreground) return put(level, line.whole, suffix);
+  put(level, line.shown, suffix + " [whole line in " + private_log_path() + "]");
+  write_private(level, line.whole);
+}
+
 /// `new` tries again when this returns, so a shortage is like a pause of the thread. An exception would destroy what is
 /// half made, and Protobuf's messages do not survive that.
 void out_of_memory() {
@@ -103,6 +115,9 @@ void open(const Options& options) {
     // Not libqb's threaded target: its thread holds the lock of its queue while it writes.
     ::openlog(log.options.program.c_str(), LOG_PID, LOG_DAEMON);
     log.syslog.emplace(1s);
+    log.private_log.emplace(1s, [path = private_log_path()](int /*priority*/, const std::string& line) {
+      append_to_private_log(path, line);
+    });
     enable(qb_log_custom_open(&queue_for_syslog, nullptr, nullptr, nullptr), least);
   }
   if (!options.blackbox_directory.empty()) {
@@ -119,14 +134,35 @@ void close() {
   state().open = false;
   qb_log_fini();
   state().syslog.reset();
+  state().private_log.reset();
 }
 
 void write(Level level, std::string_view text) {
+  write_quoting(level, {std::string{text}, std::string{text}});
+}
+
+Quoting outcome_line(const std::string& what, const Error* error) {
+  const std::string shown = what + ": " + std::string{error != nullptr ? to_string(error->code) : "done"};
+  return {shown, error != nullptr ? shown + ": " + error->what + " " + error->why : shown};
+}
+
+void write_quoting(Level level, const Quoting& line) {
   State& log = state();
   if (!log.open) return;
-  const auto left_out = log.limit.admit(RateLimit::reason_of(text), boot_now());
+  const auto left_out = log.limit.admit(RateLimit::reason_of(line.whole), boot_now());
   if (!left_out) return;
-  put(level, text, *left_out > 0 ? " [" + std::to_string(*left_out) + " similar messages suppressed]" : "");
+  put_quoting(level, line, *left_out > 0 ? " [" + std::to_string(*left_out) + " similar messages suppressed]" : "");
+}
+
+void write_private(Level level, std::string_view text) {
+  State& log = state();
+  if (!log.open || level < log.options.least) return;
+  if (!log.private_log) return put(level, text, "");
+  log.private_log->add(priority(level), escape_line(text, longest_line));
+}
+
+void audit_quoting(const Quoting& line) {
+  if (state().open) put_quoting(Level::notice, line, "");
 }
 
 void audit(std::string_view text) {

@@ -10,6 +10,8 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/error.hpp"
+
 namespace duet::log {
 
 enum class Level : std::uint8_t { debug, info, notice, warning, error };
@@ -31,6 +33,19 @@ void close();
 void write(Level level, std::string_view text);
 /// Who changed what, with which result: never left out (SEC-IPC 8). Level notice. From the main thread.
 void audit(std::string_view text);
+
+/// A line that quotes a user or a program. The journal gets `shown`; if `whole` differs, the private log gets that.
+struct Quoting {
+  std::string shown;
+  std::string whole;
+};
+/// "`what`: done", or the error. Its texts can quote a file or a program, so only its code is shown.
+[[nodiscard]] Quoting outcome_line(const std::string& what, const Error* error);
+void write_quoting(Level level, const Quoting& line);
+void audit_quoting(const Quoting& line);
+/// Writes only to the private log, /var/log/<program>/private.log, or in the foreground to stderr. The caller limits
+/// the rate. From the main thread.
+void write_private(Level level, std::string_view text);
 
 /// Writes the blackbox to <directory>/<program>.blackbox (readable with qb-blackbox); the one before is kept as .old.
 /// From the main thread.

@@ -179,6 +179,8 @@ def test_chat_services(c):
     for node in c.nodes:
         c.duet(node, "alert test")
         c.sh(node, f"echo 429 >{HOOK}/status; : >{HOOK}/requests; systemctl start duet-webd")
+    # Alerts have the value of an attribute that a rule reads.
+    c.duet("server1", "constraint location hagroup rule id=noted score=0 defined note")
     began = time.monotonic()
     c.duet("server1", "node attribute server1 'note=<!channel>'")
     c.wait(lambda: _reasons(c, "server1").count("429: POST <hidden>") == 2, 15, "the health shows the answers", 0.2)
@@ -191,9 +193,11 @@ def test_chat_services(c):
     expect(teams["attachments"][0]["content"]["body"][0]["inlines"][0]["text"].endswith("<!channel>"), f"{teams}")
     for node in c.nodes:
         seen = c.sh(node, "set -e; curl -sf http://127.0.0.1:9664/; duet events; journalctl -q --no-pager; "
+                          "duet export; duet export cmd; duet cluster cib; "
                           "duet report /root/chat.tar.gz; tar -xOf /root/chat.tar.gz; systemctl stop duet-webd")
         expect("canarypath" not in seen and SECRET not in seen, f"{node}: {re.findall('.*canary.*', seen)}")
     c.duet("server1", "node attribute server1 note=")
+    c.duet("server1", "constraint delete noted")
 
 
 def test_alertmanager(c):

@@ -80,7 +80,7 @@ def test_page_follows_a_failover(c):
 
 
 def test_foreign_text_stays_text(c):
-    """An agent's output and a typed command that look like markup are shown as they are, and nothing of them runs."""
+    """A typed value that looks like markup is shown as it is, an agent's output is hidden, and nothing of them runs."""
     with Browser(c.lab) as browser:
         address = _open(c, browser, "server4")
         with open(os.path.join(HERE, "agents", "Rude"), "rb") as agent:
@@ -89,14 +89,16 @@ def test_foreign_text_stays_text(c):
             node.write("/usr/lib/ocf/resource.d/labtest/Rude", script, 0o755)
         name = "a_very_long_name_that_has_no_place_to_break_and_goes_on_and_on"
         c.duet("server1", f"resource create {name} ocf:labtest:Rude", check=False)
-        c.duet("server1", ["node", "attribute", "server1", f"note={HOSTILE}"])
+        c.duet("server1", ["node", "attribute", "server1", f"plug={HOSTILE}"])  # readers get any value of this name
         for patched in (True, False):  # the text as the script inserts it, then as parsed from a new page
             if not patched:
                 browser.open(address)
             _shows(c, browser, "#health h2", "DOWN")
             _shows(c, browser, "#stopped", name)
             browser.script("document.querySelector('#stopped details:not([open]) summary')?.click()")
-            for selector in ("#failures", "#stopped pre", "#events", "footer"):
+            for selector in ("#failures", "#stopped pre"):
+                _shows(c, browser, selector, "<hidden: see duet status")
+            for selector in ("#events", "footer"):
                 _shows(c, browser, selector, HOSTILE)
             found = browser.script("return [window.injected ?? 0, "
                                    "document.querySelectorAll('img, body script').length]")

@@ -130,7 +130,7 @@ def _shows(c, rid, words):
 
 
 def test_what_an_agent_logs_is_kept(c):
-    """ocf_log and standard error reach the journal, and the last error reaches status and `why`; a secret does not."""
+    """ocf_log and standard error reach the private log, and the last error status and `why`; a secret does not."""
     c.ready("server1")
     start = 'ocf_log err "licence expired"; echo "no spool for $OCF_RESKEY_passwd" >&2; exit 1'
     _install(c, f"{AGENTS}/Talker", _agent(start=start))
@@ -138,10 +138,11 @@ def test_what_an_agent_logs_is_kept(c):
     c.server1.write("/root/talk.pw", "very-s3cret\n", 0o600)
     c.duet("server1", "resource create talk ocf:site:Talker passwd=@/root/talk.pw --skip-check=parameters")
     _shows(c, "talk", "licence expired; no spool for <hidden>")
-    c.wait(lambda: "talk start: no spool for <hidden>" in c.sh("server1", "journalctl -b -u duet-execd"), 10,
-           "the agent's last line is in the journal")
-    journal = c.sh("server1", "journalctl -b")
-    expect("talk start: licence expired" in journal and "very-s3cret" not in journal, journal[-2000:])
+    read_log = "cat /var/log/duet-execd/private.log || true"
+    c.wait(lambda: "talk start: no spool for <hidden>" in c.sh("server1", read_log), 10,
+           "the agent's last line is in the private log")
+    logs = c.sh("server1", f"journalctl -b; {read_log}")
+    expect("talk start: licence expired" in logs and "very-s3cret" not in logs, logs[-2000:])
 
 
 def test_a_failed_unit_is_explained_by_its_journal(c):

@@ -16,11 +16,18 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/alerts.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::cli {
 
 namespace {
+
+/// Exports end up in tickets and version control. A backup keeps the whole URLs, because it must restore them.
+ClusterConfig exported(ClusterConfig config) {
+  config.alerts = exported_alerts(std::move(config.alerts));
+  return config;
+}
 
 std::string commit_line(const HistoryItem& item) {
   return fmt::format("{:>5}  {:<25}  {:<16}  {}\n", item.position.index, iso_time(item.unix_ms),
@@ -65,7 +72,7 @@ Outcome<Exit> diff_file(Shell& shell, const Invocation& call) {
 Outcome<Exit> config_show(Shell& shell, const Invocation& /*call*/) {
   auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  const ClusterConfig config = exported((*view)->effective);
   if (shell.format == Format::json) {
     shell.out(config_json(config));
   } else if (shell.format == Format::cmd) {
@@ -98,7 +105,9 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
   if (shell.format != Format::text) return config_show(shell, call);
   auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
-  std::string xml = cib_xml(**view, scope);
+  ClusterView shown = **view;
+  shown.effective = exported(std::move(shown.effective));
+  std::string xml = cib_xml(shown, scope);
   if (shell.machine().as_pcs) xml = with_old_role_names(std::move(xml));
   if (file.empty()) {
     shell.out(xml);
@@ -109,9 +118,13 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> config_backup(Shell& shell, const Invocation& call) {
-  if (call.args.empty()) return export_config(shell, call);
+  if (call.args.empty() && shell.format == Format::cmd) return export_config(shell, call);
   auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
+  if (call.args.empty()) {
+    shell.out(config_json((*view)->effective));
+    return Exit::ok;
+  }
   if (auto written = write_named_file(call.args[0], config_json((*view)->effective)); !written) {
     return failure({.what = fmt::format("the configuration cannot be written: {}", written.error().what)});
   }

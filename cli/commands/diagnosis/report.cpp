@@ -119,6 +119,12 @@ std::string own_journal(Shell& shell, const Span& span) {
   return journal(shell, span, selection);
 }
 
+/// What the daemons keep out of the journal, such as the output of agents.
+std::string private_logs(Shell& shell) {
+  return output_of(shell, {"/usr/bin/tail", service_lines, "/var/log/duetd/private.log",
+                           "/var/log/duet-execd/private.log", "/var/log/duet-admind/private.log"});
+}
+
 /// Each service has its own limit, so that an access log cannot displace the others. A service that an agent has
 /// started has no unit, and usually logs under the agent's name.
 std::string service_journals(Shell& shell, const Span& span) {
@@ -253,6 +259,7 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
   files.push_back({"corosync.conf", shell.machine().corosync_conf().value_or("")});
   files.push_back({"system.txt", system_text(shell)});
   files.push_back({"journal.txt", own_journal(shell, *span)});
+  files.push_back({"private-logs.txt", private_logs(shell)});
   files.push_back({"services.txt", service_journals(shell, *span)});
   const auto secrets = known_secrets(shell);
   const std::vector<std::string> nodes = reporting_nodes(shell);

@@ -78,9 +78,10 @@ void AttributeStore::write_anew(const WriteAttribute& request, const BootId& boo
   const std::uint32_t epoch =
       std::max(config_.chain().solo_base().epoch, is_known ? known->second.write.stamp.epoch : 0);
   adopt({key, request.value, {epoch, clock_ + 1, self()}, boot, request.delay});
-  step_.log(Level::info, fmt::format("attribute {}{} {}", escape_line(key.name, 80),
-                                     key.kind == AttributeKind::cluster ? "" : " of " + name_of(key.node),
-                                     request.value ? "is now " + escape_line(*request.value, 200) : "is deleted"));
+  step_.log(Level::info,
+            fmt::format("attribute {}{} ", escape_line(key.name, 80),
+                        key.kind == AttributeKind::cluster ? "" : " of " + name_of(key.node)),
+            request.value ? "is now " + escape_line(*request.value, 200) : "is deleted");
   step_.status_changed();
 }
 

@@ -187,7 +187,7 @@ void ConfigReplicator::commit_prepared(StateWriter& writer) {
                          .detail = hide_webhook_paths(prepared.entry.command),
                          .commit = prepared.entry.position.index,
                          .author = prepared.entry.author};
-  step_.log(Level::info, event_text(facts));
+  step_.log(Level::info, "", event_text(facts));
   events_.record_trigger({.kind = EventKind::configuration, .node = prepared.origin}, facts,
                          affected_primitives(before, config_.committed()));
   if (!waits) acknowledge();

@@ -144,7 +144,7 @@ void OverrideCommitter::poll() {
     if (auto edited = changed_by(request, config, std::nullopt); edited) {
       config = std::move(*edited);
     } else if (edited.error().code != Errc::unchanged) {  // a commit is atomic: the others would fail with it
-      step_.log(Level::error,
+      step_.log(Level::error, "",
                 fmt::format("the emergency change '{}' is dropped: {}", request.command, edited.error().what));
       continue;
     }
@@ -176,7 +176,7 @@ void OverrideCommitter::finish(std::uint64_t number, const std::optional<Error>&
     return requests_.refuse_unsent_edits(*error);  // they wait behind the overrides, and would fare no better
   }
   if (error && error->code != Errc::unchanged) {
-    step_.log(Level::error, "an emergency change could not be committed: " + error->what);
+    step_.log(Level::error, "an emergency change could not be committed: ", error->what);
   }
   drop_oldest(std::exchange(proposal_, std::nullopt)->count);
 }

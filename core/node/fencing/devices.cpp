@@ -166,7 +166,7 @@ void DeviceMonitor::update_verdicts() {
     if (verdict.fault.empty()) verdict.fault = device.order_fault;
     if (verdict == device.verdict) continue;
     if (!verdict.fault.empty() && device.verdict.fault.empty() && device.order_fault.empty()) {
-      step_.log(Level::error, fmt::format("fence device {} is not usable: {}", id, verdict.fault));
+      step_.log(Level::error, fmt::format("fence device {} is not usable: ", id), verdict.fault);
     }
     device.verdict = std::move(verdict);
     device.reported = false;
@@ -228,7 +228,7 @@ void DeviceMonitor::check_ended(const FenceDevice& config, Device& device, const
   device.due = now() + (healthy ? interval : std::min(device.retry, interval));
   if (device.health.known && device.health.healthy != healthy) {
     step_.log(healthy ? Level::notice : Level::error,
-              fmt::format("fence device {} is {}", id, healthy ? "healthy again" : "not usable: " + *fault));
+              fmt::format("fence device {} is {}", id, healthy ? "healthy again" : "not usable: "), fault.value_or(""));
   }
   const bool changed = !device.health.known || device.health.healthy != healthy;
   device.health = DeviceHealth{id, self(), true, healthy, fault.value_or(""), 0};

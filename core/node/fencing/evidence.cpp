@@ -41,8 +41,8 @@ void EvidenceLog::on_boot_known() {
   if (loaded_solo_.boot != boot || evidence->id != loaded_solo_.evidence) return;
   writer_.set_solo(true);
   peer_.note_common_join();
-  step_.log(Level::info, fmt::format("this node now accepts changes on its own: {} is down ({})", name_of(*other),
-                                     evidence->detail));
+  step_.log(Level::info, fmt::format("this node now accepts changes on its own: {} is down ", name_of(*other)),
+            "(" + evidence->detail + ")");
 }
 
 Evidence EvidenceLog::create(EvidenceKind kind, NodeId node, const BootId& boot, std::string detail) {
@@ -166,8 +166,8 @@ bool EvidenceLog::apply(const Evidence& evidence) {
   if (state_.node(evidence.node).incarnation.boot != evidence.boot) return false;
   trace(evidence);
   turns_.claim_first_slot();
-  step_.log(Level::notice,
-            fmt::format("{} is down: {} ({})", name_of(evidence.node), evidence_words(evidence.kind), evidence.detail));
+  step_.log(Level::notice, fmt::format("{} is down: {} ", name_of(evidence.node), evidence_words(evidence.kind)),
+            "(" + evidence.detail + ")");
   events_.evidence(evidence);
   // While corosync still has the dead node, or forms its ring anew, this node does not wait for it.
   const bool was_solo = channel_.is_solo();

@@ -91,7 +91,7 @@ void FenceController::report(const FencerNote& note) {
   const std::string& target = note.request.target_name;
   switch (note.kind) {
     case FencerNote::Kind::cause:
-      step_.log(Level::warning, fmt::format("{} is to be fenced: {}", target, note.text));
+      step_.log(Level::warning, target + " is to be fenced: ", note.text);
       text["delay_ms"] = std::to_string(note.delay / 1ms);
       text["asked"] = std::to_string(note.asked);
       if (note.asked > 0 && !note.trusts_off) text["trusts_off"] = "no";
@@ -121,7 +121,7 @@ void FenceController::report(const FencerNote& note) {
                               note.device, format_duration(delay), target));
       }
       return step_.log(note.ok ? Level::info : Level::warning,
-                       fmt::format("{} {} of {}: {}", note.device, note.step, target, note.text));
+                       fmt::format("{} {} of {}: ", note.device, note.step, target), note.text);
     case FencerNote::Kind::done:
       text["result"] = "ok";
       text["verified"] = note.verified ? "yes" : "no";
@@ -129,7 +129,7 @@ void FenceController::report(const FencerNote& note) {
       evidence_.publish_with_evidence(history_event(note, FenceOutcome::succeeded));
       return devices_.check_unverified_now();
     case FencerNote::Kind::failed:
-      step_.log(Level::error, fmt::format("fencing {} failed: {}", target, note.text));
+      step_.log(Level::error, fmt::format("fencing {} failed: ", target), note.text);
       text["result"] = "failed";
       step_.trace(TraceKind::fence_done, text);
       return history_.publish(history_event(note, FenceOutcome::failed));
@@ -137,8 +137,7 @@ void FenceController::report(const FencerNote& note) {
       step_.log(Level::notice, fmt::format("fencing {} is cancelled: {}", target, note.text));
       return step_.trace(TraceKind::fence_cancel, text);
     case FencerNote::Kind::switched_on:
-      return step_.log(note.ok ? Level::info : Level::error,
-                       fmt::format("powering {} on again: {}", target, note.text));
+      return step_.log(note.ok ? Level::info : Level::error, fmt::format("powering {} on again: ", target), note.text);
   }
 }
 

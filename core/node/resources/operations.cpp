@@ -97,14 +97,16 @@ void OperationRunner::apply(StateWriter& writer, NodeId sender, const OpResult& 
     if (effects->meaning.failure || effects->meaning.unavailable) {
       const OpOutcome& outcome = result.outcome;
       step_.log(Level::warning,
-                fmt::format("{} {} on {}: {} ({}) {}", result.resource, to_string(result.action), name_of(sender),
-                            op_status_words(outcome.status), outcome.exit_code, outcome.reason));
+                fmt::format("{} {} on {}: {} ({}) ", result.resource, to_string(result.action), name_of(sender),
+                            op_status_words(outcome.status), outcome.exit_code),
+                outcome.reason);
     }
   }
   if (result.action == Action::notify && result.outcome.status != OpStatus::voided && !exited_with(result.outcome, 0)) {
     step_.log(Level::warning,
-              fmt::format("{} notify on {} failed, which is ignored: {} ({}) {}", result.resource, name_of(sender),
-                          op_status_words(result.outcome.status), result.outcome.exit_code, result.outcome.reason));
+              fmt::format("{} notify on {} failed, which is ignored: {} ({}) ", result.resource, name_of(sender),
+                          op_status_words(result.outcome.status), result.outcome.exit_code),
+              result.outcome.reason);
   }
   // With a corrupt store the resource is unknown, but its stop has failed all the same (S2).
   if (own && !config_.is_usable() && is_failed_stop(result.action, result.outcome)) {
@@ -116,7 +118,7 @@ void OperationRunner::apply(StateWriter& writer, NodeId sender, const OpResult& 
 
 void OperationRunner::hinted(const ResourceHint& hint) {
   if (hint.network_back) return retries_.network_is_back(hint.resource);
-  step_.log(Level::notice, hint.resource + ": " + hint.what + "; checking");
+  step_.log(Level::notice, hint.resource + ": ", hint.what + "; checking");
   events_.hint(hint);
   if (plan_status_.is_postponed()) plan_status_.invalidate();
   executor_.hint(hint.resource, now());

@@ -158,6 +158,7 @@ struct Answer {
 struct LogLine {
   enum class Level : std::uint8_t { debug, info, notice, warning, error } level = Level::info;
   std::string text;
+  std::size_t quote_length = 0;  ///< of the end of `text` that can quote a user or a program
 };
 /// For the checkers.
 struct Trace {

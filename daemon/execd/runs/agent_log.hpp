@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// AgentLog: copies what agents have written to the daemon's log, within bounds that a flooding agent cannot exceed.
+// AgentLog: copies what agents have written to the private log, within bounds that a flooding agent cannot exceed.
 #pragma once
 
 #include <functional>
@@ -8,10 +8,14 @@
 #include <string_view>
 
 #include "core/base/time.hpp"
+#include "core/model/public_text.hpp"
 #include "platform/log/log.hpp"
 #include "platform/log/rate_limit.hpp"
 
 namespace duet::execd {
+
+/// Logs `text` and, if there is one, the reason. The journal gets of the reason what `filter` allows.
+void log_with_reason(log::Level level, const std::string& text, const std::string& reason, const PublicText& filter);
 
 class AgentLog {
  public:
@@ -22,7 +26,7 @@ class AgentLog {
     bool failed = false;     ///< failed calls have their own rate limit, which a verbose monitor does not use up
   };
   using Sink = std::function<void(log::Level, std::string_view)>;
-  explicit AgentLog(Sink sink = log::write) : sink_{std::move(sink)} {}
+  explicit AgentLog(Sink sink = log::write_private) : sink_{std::move(sink)} {}
 
   /// `output` must be free of secrets. Logs at most 40 lines per call, and 100 lines a minute per subject.
   void write(const Call& call, std::string_view output, Instant now);

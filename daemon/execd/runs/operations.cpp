@@ -99,9 +99,10 @@ std::string title(const RunAgent& order) {
 void log_end(const RunAgent& order, const OpOutcome& outcome) {
   const bool expected = !has_failed(order.action, outcome);
   const bool quiet = expected && order.interval > Duration{0};
-  log::write(quiet ? log::Level::debug : (expected ? log::Level::info : log::Level::warning),
-             fmt::format("{}: {}, exit code {}, {} ms{}{}", title(order), op_status_words(outcome.status),
-                         outcome.exit_code, outcome.took_ms, outcome.reason.empty() ? "" : ": ", outcome.reason));
+  log_with_reason(quiet ? log::Level::debug : (expected ? log::Level::info : log::Level::warning),
+                  fmt::format("{}: {}, exit code {}, {} ms", title(order), op_status_words(outcome.status),
+                              outcome.exit_code, outcome.took_ms),
+                  outcome.reason, {order.resource, order.agent.type});
 }
 
 }  // namespace

@@ -136,9 +136,10 @@ void TransientRuns::run(const RunFenceAgent& order) {
     OpOutcome outcome = fence_outcome(kept, result);
     agent_log_.write({kept.agent, kept.action, kept.action == "monitor", !outcome.reason.empty()},
                      hide_secrets(result.err, secrets), boot_now());
-    log::write(log::Level::info, fmt::format("{} {}: {}, exit code {}, {} ms{}{}", kept.agent, kept.action,
-                                             op_status_words(outcome.status), outcome.exit_code, outcome.took_ms,
-                                             outcome.reason.empty() ? "" : ": ", outcome.reason));
+    log_with_reason(log::Level::info,
+                    fmt::format("{} {}: {}, exit code {}, {} ms", kept.agent, kept.action,
+                                op_status_words(outcome.status), outcome.exit_code, outcome.took_ms),
+                    outcome.reason, {kept.agent});
     return outcome;
   });
   if (run == nullptr) return;

@@ -10,6 +10,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "daemon/execd/runs/agent_command.hpp"
+#include "daemon/execd/runs/agent_log.hpp"
 #include "platform/log/log.hpp"
 
 namespace duet::execd {
@@ -71,7 +72,7 @@ void ServiceChecks::take_verdict(const ObjectId& resource) {
   const std::string& failure = checkers_.at(resource).tally().failure();
   if (!failure.empty()) failed_.insert(resource);
   const std::string what = failure.empty() ? "its check no longer fails" : failure;
-  log::write(log::Level::notice, resource + ": " + what);
+  log_with_reason(log::Level::notice, resource, what, {});
   hooks_.hint({resource, what});
 }
 

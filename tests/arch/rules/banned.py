@@ -74,7 +74,7 @@ class Functions:
         (re.compile(r"(?<![\w.>])rename(?:at2?)?\s*\([^;]*,"), "write_whole_file()",
          ("platform/process/write_file.cpp", "daemon/execd/duet_run.cpp", "daemon/execd/runs/places.cpp",
           "platform/process/durable_directory.cpp", "platform/process/durable_directory.hpp",
-          "platform/log/log.cpp", "platform/store/store_file.cpp")),
+          "platform/log/log.cpp", "platform/log/private_log.cpp", "platform/store/store_file.cpp")),
     )
     BAD = [
         ({"daemon/x.cpp": "auto child = spawn(request);\n"}, "daemon/x.cpp:1: use run_to_end()"),

@@ -24,6 +24,28 @@ TEST_CASE("saved state: format 1 is read and written", "[alertd]") {
   CHECK_FALSE(parse_state(R"({"format":1,"queues":7})"));
 }
 
+TEST_CASE("saved state: the notifications of an earlier release are filtered once", "[alertd][SEC-SECRET]") {
+  const Notification old{
+      .text = "db on n: start failed: error (canary)",
+      .variables = {{"rsc", "db"}, {"rc", "1"}, {"desc", "canary"}},
+      .details = "canary",
+      .body = R"({"id":"i","event":{"detail":"canary","exit_code":1},"items":[{"text":"canary"}],"moves":[]})"};
+  SavedState state{.setup = {{"c", "n", 1}}, .pending = {old}};
+  state.queues["a"].waiting.push_back(old);
+  make_public(state);
+  CHECK(to_text(state).find("canary") == std::string::npos);
+  const Notification& shown = state.pending.at(0);
+  CHECK_THAT(shown.text, Catch::StartsWith("db on n: start failed: error (<hidden"));
+  CHECK(shown.variables.at("rc") == "1");
+  CHECK_THAT(shown.body, Catch::StartsWith(R"({"id":"i","event":{"detail":"<hidden)") &&
+                             Catch::Contains(R"("exit_code":1})") && Catch::Contains(R"("moves":[])"));
+  state.pending = {old};
+  auto again = parse_state(to_text(state));
+  REQUIRE(again);
+  make_public(*again);
+  CHECK(again->pending.at(0).text == old.text);
+}
+
 TEST_CASE("saved state: the setup has the secrets of alerts and no others", "[alertd][V1]") {
   const auto reference = [](char digit) { return secret_reference(std::string(32, digit)); };
   ClusterView view;

@@ -3,6 +3,7 @@
 #include "daemon/duetd/reader_view.hpp"
 
 #include "core/codec/ipc_codec.hpp"
+#include "core/model/finding_codes.hpp"
 #include "daemon/duetd/ipc_service.hpp"
 #include "tests/catch.hpp"
 
@@ -47,6 +48,54 @@ TEST_CASE("reader view: has no secret and no digest of one, and still says which
   CHECK(view.overrides.at(0).command == "stonith update bmc passwd=-");
 }
 
+TEST_CASE("reader view: has no typed value and no output of a program, but says what failed", "[duetd][SEC-SECRET]") {
+  ClusterView view = view_with_secrets();
+  const Attributes typed{{"description", "canary"}, {"check-url", "http://h/canary"}, {"target-role", "Stopped"}};
+  ClusterConfig& config = view.effective;
+  config.primitives.at(0).meta = config.resource_defaults = config.properties = config.nodes.at(0).attributes = typed;
+  config.devices.at(0).parameters["ssh_options"] = "canary";
+  view.committed.command = view.overrides.at(0).command = "resource update db options=password=canary";
+  const OpOutcome failure{.exit_code = 6, .reason = "no login with canary"};
+  ResourceOnNode& db = view.state.resources["db"].on[NodeId{1}];
+  db.failures = {{Action::start, 0s, 1, failure}};
+  db.unavailable = failure;
+  Fitness& fitness = view.state.nodes[NodeId{1}].fitness;
+  fitness.impairments = {{Ability::store, "/var/lib/duet is full"}, {Ability::unfence, "bmc: canary"}};
+  fitness.checks = {{"db", "check of http://h/canary failed: HTTP status 500"}};
+  fitness.readiness = Readiness{1, {{"db", "canary"}}, {}, {}, {{"db", "canary"}}};
+  view.state.devices["bmc"].seen[NodeId{1}].detail = "canary";
+  view.devices = {{"bmc", NodeId{1}, true, false, "canary"}};
+  view.fencing = {{NodeId{2}, CauseKind::lost, "retry", 1, "canary"}};
+  view.warnings = {{.code = Code::alert_failing, .text = "alerts on server1: exit status 1: canary"}};
+  const ClusterView shown = reader_view(view);
+  CHECK_FALSE(holds_canary(encode(IpcReply{1, shown})));
+  CHECK(shown.committed.command == "resource update db options=<hidden>");
+  CHECK(shown.effective.primitives.at(0).meta ==
+        Attributes{{"check-url", "http://h/<hidden>"}, {"target-role", "Stopped"}});
+  CHECK(shown.state.find("db", NodeId{1})->failures.at(0).last ==
+        OpOutcome{.exit_code = 6, .reason = std::string{hidden_from_readers}});
+  CHECK(shown.state.node(NodeId{1}).fitness.impairments.at(0) == fitness.impairments.at(0));
+  CHECK(without_parameters(view).state.find("db", NodeId{1})->failures == db.failures);
+}
+
+TEST_CASE("reader events: those of any release lose their quotations", "[duetd][SEC-SECRET]") {
+  const MoveRecord move{1, "db", NodeId{1}, "a", "b", {MoveCause::failure, "db: start failed with 1: \"canary\""}};
+  std::vector<ClusterEvent> events{{.subject = "db", .text = "start failed: error (canary)"}};  // without facts
+  for (const EventFacts& facts : std::vector<EventFacts>{
+           {.action = EventAction::commit, .detail = "resource update db a=canary", .commit = 3},
+           {.action = EventAction::fence, .result = EventResult::failed, .detail = "canary"},
+           {.action = EventAction::reboot, .result = EventResult::failed, .detail = "reboot of a failed: canary"},
+           {.action = EventAction::move, .move = move}}) {
+    events.push_back({.text = event_text(facts), .reason = "canary", .facts = facts});
+  }
+  const std::vector<ClusterEvent> shown = reader_events(events, {});
+  CHECK_FALSE(holds_canary(encode(IpcReply{1, EventsReply{shown}})));
+  CHECK(shown.at(0).text == "start failed: error (" + std::string{hidden_from_readers} + ")");
+  CHECK(shown.at(1).text == "commit 3: resource update db a=<hidden>");
+  CHECK_THAT(shown.at(3).text, Catch::StartsWith("reboot of a failed: <hidden"));
+  CHECK_THAT(shown.at(4).text, Catch::StartsWith("moved from a to b: db: start failed with 1: "));
+}
+
 TEST_CASE("roles: a member of duet-read is a reader and no more", "[duetd][V4]") {
   constexpr uid_t duet = 900;
   constexpr gid_t admins = 901;
@@ -59,9 +108,10 @@ TEST_CASE("roles: a member of duet-read is a reader and no more", "[duetd][V4]")
 
 }  // namespace
 TEST_CASE("reader view: a server's complaint is reduced to its place", "[duetd]") {
+  const std::string place = "its configuration fails the test at /a.cfg:3";
   ClusterView view;
-  view.state.nodes[NodeId{1}].fitness.readiness = Readiness{1, {{"web", "at a.cfg:3", "a.cfg:3: got 'token'"}}};
-  CHECK(reader_view(view).state.node(NodeId{1}).fitness.readiness->faults.at(0).fullest_text() == "at a.cfg:3");
+  view.state.nodes[NodeId{1}].fitness.readiness = Readiness{1, {{"web", place, "/a.cfg:3: got 'token'"}}};
+  CHECK(reader_view(view).state.node(NodeId{1}).fitness.readiness->faults.at(0).fullest_text() == place);
 }
 
 }  // namespace duet
