@@ -26,8 +26,8 @@ constexpr std::string_view public_setting_names =
     // Of nodes.
     "datacenter location rack region room site standby zone "
     // Of commands, operations and Duet's own records.
-    "after before confirm-within group id influence kind lifetime node role score score-attribute sequential "
-    "symmetrical temporary-stop wait";
+    "after before confirm-within format group id influence kind kinds lifetime node role score score-attribute "
+    "sequential summary symmetrical temporary-stop type wait";
 constexpr auto public_setting_prefixes =
     std::to_array<std::string_view>({"#health", "master-", "tag.", "utilization."});
 

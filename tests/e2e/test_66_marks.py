@@ -59,12 +59,11 @@ def _plant(c):
     c.duet("server1", ["resource", "meta", "echo", f"check-url=http://u:{MARK}-refused@h/"], check=False)
 
 
-def _await_administrator(c, node, *places):
-    """An administrator sees these marks. That shows that the failures have happened, too."""
-    def missing():
-        seen = c.sh(node, "duet status --full; duet status --output-format=json; duet events -n 1000", check=False)
-        return [place for place in places if f"{MARK}-{place}" not in seen]
-    c.wait(lambda: not missing(), 60, f"root on {node} sees {places}", 1)
+def _await_administrator(c, node, *texts):
+    """An administrator sees these texts. That shows that the failures have happened, too."""
+    questions = "duet status --full; duet status --output-format=json; duet events -n 1000"
+    for text in texts:
+        c.wait(lambda text=text: text in c.sh(node, questions, check=False), 60, f"root on {node} sees '{text}'", 1)
 
 
 def _outputs(c, node):
@@ -96,14 +95,15 @@ def test_no_mark_is_public(c):
     _install(c)
     _plant(c)
     c.wait_started("echo", "server4", 60)
-    _await_administrator(c, "server1", "unit", "test", "url", "recipient", "attribute", "agent", "quoted")
+    _await_administrator(c, "server1", f"error: {MARK}-unit", f"fails: {MARK}-test", f"token={MARK}-url failed",
+                         f"cannot reach smtp://u:{MARK}-recipient", f"{MARK}-agent", f"DB={MARK}-quoted")
     for node in c.nodes:
         c.sh(node, "touch /run/echo.fence-monitor /run/echo.fence-off /run/echo.fence-reboot")
     c.sh("server4", "touch /run/echo.start; rm /run/echo-echo")
     c.wait_started("echo", "server1", 60)
-    c.wait(lambda: f"{MARK}-device" in c.duet("server4", "status --full").stdout, 60, "the device fails", 1)
-    c.wait(lambda: "start failed" in c.sh("server4", f"cat {ECHOED} /var/lib/duet-alertd/state.json", check=False),
-           60, "the alert of the failed start", 1)
+    _await_administrator(c, "server4", f": options={MARK}-device", f"start with user=a,password={MARK}-parameter")
+    c.wait(lambda: "echo on server4: start failed" in c.sh("server4", "cat /var/lib/duet-alertd/state.json"), 60,
+           "the alert of the failed start", 1)
     for node in c.nodes:
         _expect_no_mark(c, node)
 

@@ -61,7 +61,7 @@ TEST_CASE("reader view: has no typed value and no output of a program, but says 
   db.unavailable = failure;
   Fitness& fitness = view.state.nodes[NodeId{1}].fitness;
   fitness.impairments = {{Ability::store, "/var/lib/duet is full"}, {Ability::unfence, "bmc: canary"}};
-  fitness.checks = {{"db", "check of http://h/canary failed: HTTP status 500"}};
+  fitness.checks = std::vector<ServiceNote>{{"db", "check of http://h/canary failed: HTTP status 500"}};
   fitness.readiness = Readiness{1, {{"db", "canary"}}, {}, {}, {{"db", "canary"}}};
   view.state.devices["bmc"].seen[NodeId{1}].detail = "canary";
   view.devices = {{"bmc", NodeId{1}, true, false, "canary"}};
