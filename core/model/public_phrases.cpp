@@ -40,6 +40,7 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "the agent {timed out|is not installed here|cannot be executed}",
     "the agent exited with code {n}",
     // Units.
+    "{active|inactive|activating|deactivating}",
     "{name} {failed to start|is masked|does not exist|is in a restart loop}",
     "{name} is {failed|inactive} right after starting",
     "systemd unit {name} did not complete within {n}",

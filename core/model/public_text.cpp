@@ -303,7 +303,7 @@ std::string PublicText::command(std::string_view typed) const {
     std::string_view word = typed.substr(at, end - at);
     const bool is_last = word.ends_with(';');
     word.remove_suffix(is_last ? 1 : 0);
-    if (position == 0) names_object = word == "resource" || word == "stonith";
+    if (position == 0) names_object = is_one_of(word, "alert constraint resource stonith tag");
     // The id of an object that does not exist yet, or no longer, is not among the names.
     shown += argument(word, names_object && (position == 2 || deletes));
     shown.append(is_last ? ";" : "").append(end < typed.size() ? " " : "");

@@ -64,6 +64,7 @@ TEST_CASE("public text: a command keeps its words, ids and listed values", "[mod
             "target-role=Stopped"},
            {"resource update web 'cut=in the middle", "resource update web cut=<hidden>"},
            {"resource delete gone too", "resource delete gone too"},
+           {"alert delete gone", "alert delete gone"},
            {"alert recipient add x c2VjcmV0== -phunter2 --password hunter2 1234567",
             "alert recipient add <hidden> <hidden> <hidden> --password <hidden> <hidden>"},
            {"constraint location web prefers server1=100", "constraint location web prefers server1=100"},
