@@ -33,7 +33,7 @@ and sees no secret.
 	The line of *duet status --check*. The HTTP status is 200 if the health is OK or WARNING, and 503 otherwise.
 
 */api/status*, */api/events*
-	The output of *duet status* and *duet events* with *--output-format=json*. Without duetd, 503 and an error in JSON.
+	A reader's output of *duet status* and *duet events* with *--output-format=json*. Without duetd, 503 and an error in JSON.
 
 # ACCESS
 

@@ -50,16 +50,18 @@ test_unit_is_opt_in_and_unprivileged.fresh = True
 
 
 def test_json_is_that_of_the_command_line(c):
-    """/api/events is the output of `duet events` byte for byte, and /api/status that of `duet status` but for now."""
+    """/api/events is a reader's `duet events` byte for byte, and /api/status a reader's `duet status` but for now."""
     _serving(c)
     c.duet("server1", "resource move hagroup server4 --wait=30")
+    reader = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--groups=duet-read")
 
     def timeless(text):
         return re.sub(r"checked \w+ ago", "checked", re.sub(r'"time": "[^"]*"', "", text, count=1))
 
     for name, node in c.nodes.items():
         def same(name=name, node=node):
-            status, events = (c.duet(name, f"{what} --output-format=json").stdout for what in ("status", "events"))
+            status, events = (node.run([*reader, "duet", what, "--output-format=json"]).stdout
+                              for what in ("status", "events"))
             served = [get(node, f"/api/{what}").text for what in ("status", "events")]
             return timeless(served[0]) == timeless(status) and served[1] == events
         c.wait(same, 10, f"{name}: the same JSON", 0.3)

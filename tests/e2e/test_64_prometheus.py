@@ -112,6 +112,7 @@ def test_clones_and_awkward_text(c):
     """Each series occurs once, and promtool and expat read a status with control characters and U+FFFE."""
     c.ready("server1")
     c.duet("server1", "resource create twin ocf:labtest:Puppet clone --wait=20")
+    c.duet("server1", "constraint location hagroup rule id=public score=0 defined one")  # so the metrics have its value
     c.server1.run(["duet", "node", "attribute", "server1", "one=\x1b[2J\"\\", "other=\ufffe<&"])
     page = c.sh("server1", "systemctl start duet-webd; sleep 2; curl -sf http://127.0.0.1:9664/metrics") + "\n"
     series = [line.rsplit(" ", 1)[0] for line in page.splitlines() if not line.startswith("#")]
@@ -122,6 +123,7 @@ def test_clones_and_awkward_text(c):
     status = ElementTree.fromstring(c.duet("server1", "status xml").stdout)
     expect(status.find(".//attribute[@name='other']").get("value").endswith("<&"), "the attribute is missing")
     c.duet("server1", "node attribute server1 one= other=")
+    c.duet("server1", "constraint delete public")
     c.duet("server1", "resource delete twin")
 
 

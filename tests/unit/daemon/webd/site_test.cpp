@@ -2,6 +2,7 @@
 // What duet-webd answers for a view: metrics, health, JSON and the page.
 #include "daemon/webd/site.hpp"
 
+#include <nlohmann/json.hpp>
 #include <set>
 #include <sstream>
 
@@ -102,7 +103,13 @@ TEST_CASE("webd: in each state a reader's view gives the administrator's status,
     options.daemons = cli::daemon_lines(model, yes, yes);
     visited.view = reader_view(visited.view);
     visited.update();
-    CHECK(visited.get("/api/status") == cli::status_json(model, options));
+    // Only a text may differ, and only by hiding something.
+    const auto served = nlohmann::json::parse(visited.get("/api/status"));
+    for (const auto& change : nlohmann::json::diff(nlohmann::json::parse(cli::status_json(model, options)), served)) {
+      CAPTURE(change.dump());
+      CHECK(change.at("op").get<std::string>() == "replace");
+      CHECK_THAT(change.value("value", ""), Contains("<hidden"));
+    }
     CHECK_THAT(visited.get("/"), Contains("</span>" + std::string{to_string(model.health)} + "</h2>"));
     std::set<std::string> series;
     std::istringstream metrics{visited.get("/metrics")};
