@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <cstdlib>
 #include <list>
 #include <span>
 
@@ -80,6 +81,10 @@ int run(const std::vector<std::string>& arguments) {
   const auto separator = std::ranges::find(arguments, "--");
   const std::vector<std::string> script{separator == arguments.end() ? separator : separator + 1, arguments.end()};
   Attributes settings;
+  for (const CheckOption& option : check_options()) {  // see check_environment()
+    const std::string name{option.name};
+    if (const char* value = std::getenv(name.c_str())) settings[name] = value;
+  }
   bool overlap = false;
   bool once = false;
   for (const std::string& argument : std::span{arguments.begin(), separator}) {

@@ -42,9 +42,7 @@ std::vector<ChangedCheck> changed_checks(const ClusterView& view, const ClusterC
 }
 
 std::optional<CheckReport> attempt_once(Shell& shell, const Attributes& settings) {
-  ProgramCall program{.command = {check_program, "--once"}};
-  for (const auto& [name, value] : settings) program.command.push_back(fmt::format("{}={}", name, value));
-  auto output = shell.machine().run(program);
+  auto output = shell.machine().run({.command = {check_program, "--once"}, .environment = check_environment(settings)});
   return output ? take_check_report(output->text) : std::nullopt;
 }
 

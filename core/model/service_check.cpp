@@ -170,6 +170,12 @@ Attributes check_settings_in_role(const ClusterConfig& config, const Primitive& 
                                                                                                 : settings;
 }
 
+std::vector<std::string> check_environment(const Attributes& settings) {
+  std::vector<std::string> environment;
+  for (const auto& [name, value] : settings) environment.push_back(fmt::format("{}={}", name, value));
+  return environment;
+}
+
 Duration lengthened_start_period(Duration configured, std::uint32_t unanswered_starts) {
   if (unanswered_starts == 0) return configured;
   const Duration doubled = std::max<Duration>(configured, 5s) * (1U << std::min(unanswered_starts, 8U));

@@ -60,6 +60,8 @@ struct CheckOption {
 [[nodiscard]] Attributes check_settings(const Attributes& meta);
 /// check_settings() for the resource in one role; empty if only the other role of a promotable clone is checked.
 [[nodiscard]] Attributes check_settings_in_role(const ClusterConfig& config, const Primitive& primitive, bool promoted);
+/// The settings as the environment of duet-service-check. A URL can hold a token, and every user can read arguments.
+[[nodiscard]] std::vector<std::string> check_environment(const Attributes& settings);
 /// The start period doubles with each start after which the check has never passed: a service that is slow on both
 /// nodes is better left running.
 [[nodiscard]] Duration lengthened_start_period(Duration configured, std::uint32_t unanswered_starts);

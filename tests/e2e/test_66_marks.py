@@ -74,6 +74,7 @@ def _outputs(c, node):
     yield "alerts", c.sh(node, f"cat {ECHOED}")
     queues = "import json; s = json.load(open('/var/lib/duet-alertd/state.json')); print(s['queues']['hook'])"
     yield "the webhook's queue", c.sh(node, f'python3 -c "{queues}"')
+    yield "the checks' arguments", c.sh(node, "ps -ww -o args -C duet-service-check", check=False)
     selection = " ".join(f"-u {unit}" for unit in UNITS)
     yield "journal", c.sh(node, f"journalctl -a -q --no-pager {selection}")
 

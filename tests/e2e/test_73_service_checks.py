@@ -181,7 +181,7 @@ def test_check_of_the_promoted_role(c):
                       "check-role=Promoted check-interval=100ms promotable --wait=30")
     time.sleep(1)
     expect(not c.failed_actions(), "it failed in its start period")
-    checked = [name for name in c.nodes if ":8003" in c.sh(name, "ps -o args= -C duet-service-check", check=False)]
+    checked = [name for name in c.nodes if ":8003" in c.sh(name, "ps eww -o args= -C duet-service-check", check=False)]
     expect(len(checked) == 1, f"checked on {checked}")
     c.duet("server1", "resource meta state check-start-period=2s")
     _wait_said(c, "connection refused")

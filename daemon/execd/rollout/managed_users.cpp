@@ -144,8 +144,10 @@ std::string trial_by_check(Attributes settings, Duration length) {
     }
     return false;
   };
-  const auto ran =
-      run_to_end({.command = *command, .environment = {}, .limit = reload_limit, .has_enough = is_decided});
+  const auto ran = run_to_end({.command = *command,
+                               .environment = check_environment(settings),
+                               .limit = reload_limit,
+                               .has_enough = is_decided});
   if (!ran) return ran.error().what;
   return ran->end.how == Ending::dismissed ? failure : "its check has not passed";
 }

@@ -28,7 +28,6 @@ Result<std::vector<std::string>> check_command(const std::string& program, const
   const auto check = parse_check(settings);
   if (!check) return tl::unexpected{check.error()};
   std::vector<std::string> command{program};
-  for (const auto& [name, value] : settings) command.push_back(fmt::format("{}={}", name, value));
   if (!check->is_script()) return command;
   const auto list = read_readiness_list(readiness_list_path);
   if (!list && list.error().code != Errc::not_found) return tl::unexpected{list.error()};
@@ -82,7 +81,7 @@ void Checker::begin_process() {
   if (pipe2(ends.data(), O_CLOEXEC | O_NONBLOCK) != 0) return retry_later(std::strerror(errno));
   output_ = UniqueFd{ends[0]};
   const UniqueFd input{ends[1]};
-  auto child = spawn({command_.front(), command_, {}, {{1, input.get()}, {2, input.get()}}});
+  auto child = spawn({command_.front(), command_, check_environment(settings_), {{1, input.get()}, {2, input.get()}}});
   if (!child) return retry_later(child.error().what);
   process_ = std::move(child->pidfd);
   auto watch = loop_.watch(output_.get(), POLLIN, [this](short) { read_reports(); });
