@@ -28,10 +28,6 @@ bool is_agent_name(std::string_view name) {
   return consists_of(name, "_.-", 64) && name.front() != '.' && name.front() != '-';
 }
 
-bool is_attribute_name(std::string_view name) {
-  return consists_of(name, "_.:-", 128);
-}
-
 std::string full_unit_name(std::string_view type) {
   const bool complete = std::any_of(unit_suffixes.begin(), unit_suffixes.end(),
                                     [&](std::string_view suffix) { return type.ends_with(suffix); });

@@ -12,9 +12,6 @@ namespace duet {
 /// [A-Za-z0-9_.-]{1,64}, no leading dot or dash (security.md SEC-AGENT 1).
 [[nodiscard]] bool is_agent_name(std::string_view name);
 
-/// Name of a parameter or meta attribute that may become part of an environment variable: [A-Za-z0-9_.:-]{1,128}.
-[[nodiscard]] bool is_attribute_name(std::string_view name);
-
 /// The unit of `systemd:TYPE`: `.service` is added unless the name ends in a kind of unit that can be a resource.
 [[nodiscard]] std::string full_unit_name(std::string_view type);
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <cerrno>
 
-#include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/ocf_agent.hpp"
+#include "core/base/attribute_name.hpp"
 #include "core/base/escape.hpp"
 
 namespace duet {

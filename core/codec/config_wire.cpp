@@ -26,7 +26,7 @@ void take_agent_name(Check& check, const char* field, const std::string& wire, s
   out = wire;
 }
 
-void put_value(Repeated<Pair>& wire, const duet::Attributes& values) {
+void put_value(Repeated<Pair>& wire, const duet::Attributes& values, as::List /*list*/) {
   for (const auto& [name, value] : values) {
     Pair& pair = *wire.Add();
     pair.set_name(name);
@@ -34,9 +34,9 @@ void put_value(Repeated<Pair>& wire, const duet::Attributes& values) {
   }
 }
 
-void take_value(Check& check, const char* field, const Repeated<Pair>& wire, duet::Attributes& out) {
+void take_value(Check& check, const char* field, const Repeated<Pair>& wire, duet::Attributes& out, as::List list) {
   const auto size = static_cast<std::size_t>(wire.size());
-  if (!check.within(field, size, limits::parameters_per_resource)) return;
+  if (!check.within(field, size, list.limit)) return;
   for (std::size_t i = 0; i < size; ++i) {
     const Check::Scope scope{check, field, i};
     const Pair& pair = wire.Get(static_cast<int>(i));

@@ -9,9 +9,10 @@
 namespace duet::v1 {
 
 /// Writes the pairs in the map's order.
-void put_value(Repeated<Pair>& wire, const duet::Attributes& values);
+void put_value(Repeated<Pair>& wire, const duet::Attributes& values, as::List list = {});
 /// Names must be strictly ascending, so that a map has one form only.
-void take_value(Check& check, const char* field, const Repeated<Pair>& wire, duet::Attributes& out);
+void take_value(Check& check, const char* field, const Repeated<Pair>& wire, duet::Attributes& out,
+                as::List list = {limits::parameters_per_resource});
 
 DUET_DECLARE_MESSAGE(AgentRef);
 DUET_DECLARE_MESSAGE(Operation);

@@ -11,6 +11,9 @@ namespace {
 
 struct RunNumber {};
 
+/// An agent gets more pairs than one object can have: those of its clone, and some 40 that Duet adds.
+constexpr as::List pairs_of_a_call{3 * limits::parameters_per_resource};
+
 void take_value(Check& check, const char* field, std::uint64_t wire, std::uint64_t& out, RunNumber) {
   if (wire == 0) check.refuse(field, "0", "the number of a run: it is at least 1");
   out = wire;
@@ -33,7 +36,7 @@ DUET_MESSAGE(RunAgent) {
   DUET_TIME(interval);
   DUET_FIELD(check_level);
   DUET_FIELD(parameters);
-  DUET_FIELD(meta);
+  DUET_FIELD(meta, pairs_of_a_call);
   DUET_FIELD(node_name, as::node_name);
   DUET_TIME(timeout);
   DUET_TIME(not_after);
@@ -57,7 +60,7 @@ DUET_MESSAGE(RunFenceAgent) {
   DUET_FIELD(run, RunNumber{});
   DUET_FIELD(agent, as::agent_name);
   DUET_FIELD(action, as::name);
-  DUET_FIELD(parameters);
+  DUET_FIELD(parameters, pairs_of_a_call);
   DUET_TIME(timeout);
 }
 

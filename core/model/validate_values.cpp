@@ -7,6 +7,7 @@
 #include <array>
 #include <set>
 
+#include "core/base/attribute_name.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
@@ -38,11 +39,6 @@ const AttributeInfo* find_option(std::span<const AttributeInfo> options, std::st
   return it == options.end() ? nullptr : &*it;
 }
 
-bool good_name(std::string_view name) {
-  return !name.empty() && name.size() <= limits::node_name_length &&
-         std::all_of(name.begin(), name.end(), [](char c) { return c > ' ' && c < 0x7F && c != '='; });
-}
-
 std::string shown(std::string_view value) {
   return fmt::format("'{}'", escape_line(value, 80));
 }
@@ -54,7 +50,7 @@ void check_texts(std::string_view subject, std::string_view what, const Attribut
                       limits::parameters_per_resource));
   }
   for (const auto& [name, value] : attributes) {
-    if (!good_name(name)) {
+    if (!is_attribute_name(name)) {
       error(out, subject, fmt::format("{}: {} is not a valid {} name", subject, shown(name), what));
     }
     if (value.size() > limits::parameter_value_length) {

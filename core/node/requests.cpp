@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
+#include "core/admin/agent_input.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/config_codec.hpp"
 #include "core/model/fence_cover.hpp"
@@ -52,6 +53,9 @@ void RequestHandler::ask_edit(ClientId client, const AdminRequest& request, cons
       !edited && edited.error().code != Errc::unchanged && (obstacle || provisional || !state_.prepared);
   if (mistake || (request.dry_run && !edited)) return answer_error(client, edited.error());
   if (auto refusal = transport_refusal(request, edited)) return answer_error(client, std::move(*refusal));
+  if (auto refusal = edited ? agent_input_refusal(config_.effective(), *edited) : std::nullopt) {
+    return answer_error(client, std::move(*refusal));
+  }
   if (obstacle) {
     const ClusterConfig& after = edited ? *edited : config_.effective();
     if (!overrides_.allows(request, after)) return answer_error(client, std::move(*obstacle));

@@ -4,6 +4,8 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <cctype>
+#include <cstring>
 #include <map>
 
 #include "cli/change/change.hpp"
@@ -12,7 +14,6 @@
 #include "cli/words/arguments.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
-#include "core/agentapi/agent_name.hpp"
 #include "core/model/agent_calls.hpp"
 
 namespace duet::cli {
@@ -60,8 +61,8 @@ Outcome<Attributes> parse_amounts(const std::vector<std::string>& words) {
     if (!whole || (digits.empty() && !value.empty())) {
       return usage_failure(fmt::format("{}={} is not a whole number", name, cited(value)), name + "=2");
     }
-    // Meta attributes reach the agents as variables of their environment.
-    if (!is_attribute_name(std::string{utilization_prefix} + name)) {
+    const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || std::strchr("_.:-", c) != nullptr; };
+    if (!std::ranges::all_of(name, is_plain)) {
       return usage_failure(fmt::format("{} is not a valid utilization attribute name", cited(name)),
                            "letters, digits, '_', '-' and '.'");
     }

@@ -2,6 +2,7 @@
 // Names that may become paths, units and environment variables, and those that may not.
 #include "core/agentapi/agent_name.hpp"
 
+#include "core/base/attribute_name.hpp"
 #include "tests/catch.hpp"
 
 namespace duet {
