@@ -6,6 +6,7 @@
 #include "cli/formats/config_text.hpp"
 #include "cli/formats/constraint_json.hpp"
 #include "cli/formats/field_json.hpp"
+#include "core/message/secret_use.hpp"
 #include "core/model/clone.hpp"
 #include "status/json_text.hpp"
 
@@ -36,6 +37,12 @@ Json whole(const ClusterConfig& config, Secrets secrets) {
 
 std::string config_json(const ClusterConfig& config, Secrets secrets) {
   return json_text(whole(config, secrets));
+}
+
+std::string backup_json(const ClusterConfig& config) {
+  Json json = whole(config, Secrets::hidden);
+  for (const auto& [place, reference] : references_by_place(config)) json["secret_references"][place] = reference;
+  return json_text(json);
 }
 
 std::string config_part_json(std::string_view schema, const ClusterConfig& config,

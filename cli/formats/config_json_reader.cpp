@@ -9,10 +9,12 @@
 #include <charconv>
 #include <nlohmann/json.hpp>
 
+#include "cli/formats/config_text.hpp"
 #include "cli/formats/json_input.hpp"
 #include "cli/words/arguments.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/message/secret_use.hpp"
 #include "core/model/config_fields.hpp"
 #include "core/model/similar.hpp"
 #include "core/model/text.hpp"
@@ -285,6 +287,20 @@ void read_alerts(Reader& reader, const Json& json, ClusterConfig& config) {
   std::ranges::stable_sort(config.alerts, {}, &Alert::id);
 }
 
+/// A secret that the administrator has written in place of the mask counts instead of its reference.
+void read_secret_references(Reader& reader, const Json& json, ClusterConfig& config) {
+  const Attributes references = reader.attributes(json, "secret_references");
+  if (references.empty()) return;
+  const auto values = parameters_by_place(config);
+  for (const auto& [place, reference] : references) {
+    if (!is_secret_reference(reference)) {
+      return reader.complain(fmt::format("'{}' of 'secret_references' is not a reference", escape_line(place, 200)));
+    }
+    const auto value = values.find(place);
+    if (value != values.end() && *value->second == hidden_secret) *value->second = reference;
+  }
+}
+
 }  // namespace
 
 Outcome<ClusterConfig> parse_config_json(std::string_view text, const ConfigContext& context) {
@@ -299,8 +315,9 @@ Outcome<ClusterConfig> parse_config_json(std::string_view text, const ConfigCont
   const std::string schema = reader.text(json, "schema");
   if (schema != "duet.config/1" && schema != "duet.config/2")
     return bad("it is not a configuration with schema duet.config/1 or /2");
-  reader.check_keys(json, {"schema", "name", "nodes", "properties", "resource_defaults", "operation_defaults",
-                           "resources", "groups", "devices", "levels", "constraints", "alerts", "clones"});
+  reader.check_keys(
+      json, {"schema", "name", "nodes", "properties", "resource_defaults", "operation_defaults", "resources", "groups",
+             "devices", "levels", "constraints", "alerts", "clones", "secret_references"});
   ClusterConfig config;
   config.name = reader.text(json, "name", "");
   read_nodes(reader, json, context.nodes, config);
@@ -310,6 +327,7 @@ Outcome<ClusterConfig> parse_config_json(std::string_view text, const ConfigCont
   read_objects(reader, json, config);
   read_constraints(reader, json, config);
   read_alerts(reader, json, config);
+  read_secret_references(reader, json, config);
   if (!reader.complaint().empty()) return bad(reader.complaint());
   if (context.warn) std::ranges::for_each(reader.ignored(), context.warn);
   return config;

@@ -37,6 +37,8 @@ inline constexpr std::string_view hidden_secret = "<hidden>";
 enum class Secrets : std::uint8_t { hidden, shown };
 /// Schema duet.config/2.
 [[nodiscard]] std::string config_json(const ClusterConfig& config, Secrets secrets = Secrets::hidden);
+/// With hidden secrets, and their references under the key "secret_references".
+[[nodiscard]] std::string backup_json(const ClusterConfig& config);
 /// Some of its keys ("resources", "levels") under a schema of their own.
 [[nodiscard]] std::string config_part_json(std::string_view schema, const ClusterConfig& config,
                                            std::initializer_list<std::string_view> parts);

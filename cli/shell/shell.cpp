@@ -14,6 +14,7 @@
 #include "cli/shell/remote_connection.hpp"
 #include "cli/shell/secret_parameters.hpp"
 #include "core/base/escape.hpp"
+#include "core/message/secret_use.hpp"
 #include "core/setup/corosync_format.hpp"
 
 namespace duet::cli {
@@ -180,10 +181,10 @@ Outcome<std::vector<ClusterEvent>> Shell::events(std::uint64_t newer_than) {
   return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
 }
 
-Outcome<std::string> Shell::keep_secret(const std::string& value) {
+Outcome<std::string> Shell::keep_secret(KeepSecret secret) {
   const SetupWaiting waiting{
       .progress = [this](const SetupProgress& line) { warn(escape_line(line.node + ": " + line.text, 400)); }};
-  auto result = setup_->call(KeepSecret{value}, waiting);
+  auto result = setup_->call(std::move(secret), waiting);
   if (!result) return tl::unexpected(result.error());
   if (result->error) return failure(to_failure(*result->error));
   return std::move(result->text);
@@ -199,7 +200,8 @@ Outcome<AdminReply> Shell::change(AdminRequest request, const CallOptions& optio
     return cannot_be_taken_back();
   }
   if (!request.dry_run && !is_file_) {  // a preview goes no further than the duetd of this node
-    auto replaced = replace_secrets(request, [this](const std::string& value) { return keep_secret(value); });
+    auto replaced = replace_secrets(request, view_ ? references_of(view_->effective) : SecretReferences{},
+                                    [this](KeepSecret secret) { return keep_secret(std::move(secret)); });
     if (!replaced) return tl::unexpected(replaced.error());
   }
   auto reply = call(std::move(request), options);

@@ -127,6 +127,8 @@ class Shell {
   /// What happened after the event of this number; 0: all that is kept.
   [[nodiscard]] Outcome<std::vector<ClusterEvent>> events(std::uint64_t newer_than);
   [[nodiscard]] Outcome<AdminReply> change(AdminRequest request, const CallOptions& options = {});
+  /// Has the nodes keep a secret, and returns its reference. Error 105: see KeepSecret.
+  [[nodiscard]] Outcome<std::string> keep_secret(KeepSecret secret);
   /// Asks duet-admind, see Setup::call().
   [[nodiscard]] Outcome<SetupResult> setup(SetupRequestBody body, const SetupWaiting& waiting = {});
   /// What was known of the cluster is no longer true.
@@ -162,7 +164,6 @@ class Shell {
 
  private:
   Outcome<IpcReplyBody> call(IpcRequestBody body, const CallOptions& options = {});
-  Outcome<std::string> keep_secret(const std::string& value);
   Sink out_;
   Sink err_;
   Machine machine_;

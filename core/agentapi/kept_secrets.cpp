@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <tuple>
 
 namespace duet {
 
@@ -35,13 +36,62 @@ std::vector<std::string_view> lines_of(std::string_view text) {
   return lines;
 }
 
-/// Empty: it is not there; no value is.
-std::string_view value_of(std::string_view kept, std::string_view reference) {
-  for (const std::string_view text : lines_of(kept)) {
-    const auto line = read_line(text);
-    if (line && line->reference == reference) return line->value;
+/// Why a line deserves room in the file, the strongest reason first.
+enum class Claim : std::uint8_t { untouchable, present, needed, past, none };
+
+struct Candidate {
+  std::string_view text;
+  bool is_new = false;
+  Claim claim = Claim::none;
+  std::size_t age = 0;  ///< among the lines with that claim
+  bool stays = true;
+};
+
+void rank(std::vector<Candidate>& lines, const OfferedSecrets& offer, const std::optional<SecretUse>& use) {
+  std::map<std::string_view, std::pair<Claim, std::size_t>> claims;  // the first entry of a reference counts
+  if (use) {
+    for (const std::string& reference : use->present) claims.try_emplace(reference, Claim::present, 0);
   }
-  return {};
+  for (const std::string& reference : offer.held) claims.try_emplace(reference, Claim::present, 0);
+  for (const std::string_view text : lines_of(offer.needed)) {
+    claims.try_emplace(text.substr(0, reference_size), Claim::needed, claims.size());
+  }
+  for (std::size_t age = 0; use && age < use->past.size(); ++age) {
+    for (const std::string& reference : use->past[age]) claims.try_emplace(reference, Claim::past, age);
+  }
+  for (Candidate& line : lines) {
+    const auto found = claims.find(line.text.substr(0, reference_size));
+    if (found != claims.end()) std::tie(line.claim, line.age) = found->second;
+    if (!line.is_new && (!use || line.claim == Claim::present)) line.claim = Claim::untouchable;
+  }
+}
+
+void share_room(std::vector<Candidate>& lines, std::size_t room) {
+  std::vector<Candidate*> ranked;
+  for (Candidate& line : lines) ranked.push_back(&line);
+  // Among equals the line that is here stays, or two nodes would keep handing each other what they have dropped.
+  std::ranges::stable_sort(ranked, {}, [](const Candidate* line) {
+    return std::tuple{line->claim, line->age, line->is_new};
+  });
+  for (Candidate* line : ranked) {
+    line->stays = line->claim == Claim::untouchable || line->text.size() < room;
+    if (line->stays) {
+      room -= std::min(room, line->text.size() + 1);
+    } else if (!line->is_new) {
+      room = 0;  // no shorter line with a weaker claim outlives it
+    }
+  }
+}
+
+Error lack_of_room(bool use_is_known, std::size_t limit) {
+  if (!use_is_known) {
+    return {Errc::busy, "the secret cannot be stored now",
+            "the file of secrets is full, and only a running duetd knows which of them are in use",
+            "duet cluster start"};
+  }
+  return {Errc::limit, "the secret cannot be stored",
+          "the secrets of the configuration fill the " + std::to_string(limit / 1024) + " KiB of their file",
+          "remove a secret parameter first, or give an agent a file or script for its password"};
 }
 
 }  // namespace
@@ -66,19 +116,70 @@ Result<SecretText> secret_line(std::string_view reference, std::string_view valu
   return SecretText{std::move(line)};
 }
 
-Result<SecretText> add_secrets(std::string_view kept, std::string_view more, std::size_t limit) {
-  std::string all;
-  all.reserve(std::min(limit, kept.size() + more.size() + 2));
-  const auto append = [&](std::string_view line) {
-    if (all.size() + line.size() + 1 <= limit) all.append(line).append("\n");
-  };
-  for (const std::string_view text : lines_of(more)) {
-    const auto line = read_line(text);
-    if (!line) return fail(Errc::malformed, "secrets of agents", "a line is not REFERENCE VALUE");
-    if (value_of(kept, line->reference).empty()) append(text);
+std::string references_text(const SecretReferences& references) {
+  std::string text;
+  for (const std::string& reference : references) text.append(reference).append("\n");
+  return text;
+}
+
+SecretReferences references_in(std::string_view lines) {
+  SecretReferences references;
+  for (const std::string_view line : lines_of(lines)) references.emplace(line.substr(0, reference_size));
+  return references;
+}
+
+Result<AddedSecrets> add_secrets(std::string_view kept, const OfferedSecrets& offer, std::size_t limit,
+                                 const AskSecretUse& ask_use) {
+  std::set<std::string_view> known;
+  for (const std::string_view text : lines_of(kept)) {
+    if (const auto line = read_line(text)) known.insert(line->reference);
   }
-  for (const std::string_view text : lines_of(kept)) append(text);
-  return SecretText{std::move(all)};
+  std::vector<Candidate> lines;
+  for (const std::string_view more : {offer.spare, offer.needed}) {
+    for (const std::string_view text : lines_of(more)) {
+      const auto line = read_line(text);
+      if (!line) return fail(Errc::malformed, "secrets of agents", "a line is not REFERENCE VALUE");
+      if (known.insert(line->reference).second) lines.push_back({text, true});
+    }
+  }
+  AddedSecrets added{kept};
+  if (lines.empty()) return added;
+  for (const std::string_view text : lines_of(kept)) lines.push_back({text});
+  std::size_t size = 0;
+  for (const Candidate& line : lines) size += line.text.size() + 1;
+  if (size > limit) {
+    const std::optional<SecretUse> use = ask_use();
+    rank(lines, offer, use);
+    share_room(lines, limit);
+    const auto lacks = [](const Candidate& line) { return line.is_new && !line.stays && line.claim <= Claim::needed; };
+    if (std::ranges::any_of(lines, lacks)) added.lack = lack_of_room(use.has_value(), limit);
+  }
+  if (std::ranges::none_of(lines, [](const Candidate& line) { return line.is_new && line.stays; })) return added;
+  std::string all;
+  all.reserve(size);  // no copy of it stays behind
+  for (const Candidate& line : lines) {
+    if (line.stays) all.append(line.text).append("\n");
+  }
+  added.file = std::move(all);
+  return added;
+}
+
+SecretText secrets_named(std::string_view kept, const SecretReferences& references) {
+  std::string named;
+  named.reserve(kept.size() + 1);  // no copy of it stays behind
+  for (const std::string_view text : lines_of(kept)) {
+    const auto line = read_line(text);
+    if (line && references.contains(line->reference)) named.append(text).append("\n");
+  }
+  return SecretText{std::move(named)};
+}
+
+std::string_view secret_value(std::string_view kept, std::string_view reference) {
+  for (const std::string_view text : lines_of(kept)) {
+    const auto line = read_line(text);
+    if (line && line->reference == reference) return line->value;
+  }
+  return {};
 }
 
 std::string reference_to(std::string_view kept, std::string_view value) {
@@ -105,7 +206,7 @@ bool refers_to_secret(const std::map<std::string, std::string>& parameters) {
 Result<void> reveal_secrets(std::map<std::string, std::string>& parameters, std::string_view kept) {
   for (auto& [name, value] : parameters) {
     if (!is_secret_reference(value)) continue;
-    const std::string_view secret = value_of(kept, value);
+    const std::string_view secret = secret_value(kept, value);
     if (secret.empty()) {
       return fail(Errc::not_found, "the secret of " + name, "is not on this node",
                   "run 'duet cluster sync' on the node where it was set");

@@ -4,7 +4,10 @@
 // VALUE.
 #pragma once
 
+#include <functional>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,9 +25,42 @@ namespace duet {
 /// A line of the file. Error invalid_argument: the value has a line feed or a NUL, or is longer than 512 bytes.
 [[nodiscard]] Result<SecretText> secret_line(std::string_view reference, std::string_view value);
 
-/// `kept` with those lines of `more` that are not in it yet. What would make it longer than `limit` bytes is left out,
-/// the oldest first. Error malformed: a line of `more` is none.
-[[nodiscard]] Result<SecretText> add_secrets(std::string_view kept, std::string_view more, std::size_t limit);
+using SecretReferences = std::set<std::string, std::less<>>;
+/// As messages have them: one per line.
+[[nodiscard]] std::string references_text(const SecretReferences& references);
+/// The reference with which each line begins.
+[[nodiscard]] SecretReferences references_in(std::string_view lines);
+
+/// What the configurations of a node refer to.
+struct SecretUse {
+  SecretReferences present;                 ///< in force, or may come into force without another command
+  std::vector<SecretReferences> past = {};  ///< the commits of the history, the newest first
+};
+/// Returns nothing if the use is unknown.
+using AskSecretUse = std::function<std::optional<SecretUse>()>;
+
+struct OfferedSecrets {
+  std::string_view needed;      ///< lines that the sender uses, or is about to use; the newest first
+  std::string_view spare = {};  ///< all its lines; new ones keep this order
+  SecretReferences held = {};   ///< of changes on this node that are still to be committed
+};
+
+struct AddedSecrets {
+  SecretText file;
+  std::optional<Error> lack = {};  ///< a needed line found no room: limit, or busy if the use is unknown
+};
+
+/// `kept` with the offered lines that it lacks, in at most `limit` bytes. `ask_use` is called only if they do not all
+/// fit. Then room goes to the present and held secrets, the needed ones, those of the past, and the rest, in that
+/// order. No present or held line of `kept` is dropped, and none at all if the use is unknown.
+/// Error malformed: an offered line is none.
+[[nodiscard]] Result<AddedSecrets> add_secrets(std::string_view kept, const OfferedSecrets& offer, std::size_t limit,
+                                               const AskSecretUse& ask_use);
+
+/// The lines of `kept` that have one of the references.
+[[nodiscard]] SecretText secrets_named(std::string_view kept, const SecretReferences& references);
+/// Empty: it is not there; no value is.
+[[nodiscard]] std::string_view secret_value(std::string_view kept, std::string_view reference);
 
 /// What already refers to this value, so that the same password given again is no change; empty: nothing does.
 [[nodiscard]] std::string reference_to(std::string_view kept, std::string_view value);

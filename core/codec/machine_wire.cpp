@@ -35,6 +35,7 @@ namespace {
 
 constexpr std::size_t sbd_variables_max = 16;
 constexpr std::size_t sbd_value_max = 1024;  // three paths
+constexpr as::Bytes secret_lines{file_size_max(duet::FileKind::agent_secrets)};
 
 }  // namespace
 
@@ -97,7 +98,9 @@ DUET_MESSAGE(TestHaproxy) {
 }
 
 DUET_SECRET_MESSAGE(AddSecrets) {
-  DUET_FIELD(lines, as::Bytes{file_size_max(duet::FileKind::agent_secrets)});
+  DUET_FIELD(lines, secret_lines);
+  DUET_FIELD(spare, secret_lines);
+  DUET_FIELD(held, secret_lines);
 }
 
 DUET_MESSAGE(CauseFault) {
@@ -138,6 +141,7 @@ DUET_SECRET_MESSAGE(FileState) {
   DUET_FIELD(sha256, as::or_empty(as::digest));
   DUET_FIELD(doubts, as::List{duet::RolloutDoubt::doubts_max});
   DUET_FIELD(digests, as::List{duet::ListedContent::files_max}, as::or_empty(as::digest));
+  DUET_FIELD(in_use, secret_lines);
 }
 
 DUET_SECRET_MESSAGE(MachineOrder) {

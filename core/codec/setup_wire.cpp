@@ -96,6 +96,7 @@ DUET_MESSAGE(DescribeNodes) {
 
 DUET_SECRET_MESSAGE(KeepSecret) {
   DUET_FIELD(value, as::Password{});
+  DUET_FIELD(reference, as::or_empty(as::name));
 }
 
 DUET_MESSAGE(CauseFaultOn) {

@@ -63,9 +63,11 @@ struct ReadKey {
   FileKind kind{};  ///< not corosync_conf
 };
 
-/// Secrets that parameters of agents refer to: this machine keeps those that it has not yet.
+/// Secrets that parameters of agents refer to: this machine keeps those that it has not yet, as far as there is room.
 struct AddSecrets {
-  SecretText lines;  ///< as in the file (core/agentapi/kept_secrets.hpp)
+  SecretText lines;       ///< as in the file (core/agentapi/kept_secrets.hpp); the sender needs them
+  SecretText spare = {};  ///< its whole file. 0.5.0 ignores this, and so drops nothing for it
+  std::string held = {};  ///< references that must stay, one per line; only this machine's duet-admind sets it
 };
 
 enum class ClusterVerb : std::uint8_t {
@@ -152,6 +154,7 @@ struct FileState {
   std::string sha256;  ///< 64 hexadecimal digits; empty if there is no file
   std::vector<std::string> digests = {};  ///< of ChangeFile: one for each file
   std::vector<RolloutDoubt> doubts = {};  ///< of ChangeFile
+  std::string in_use = {};  ///< of ReadKey for agent_secrets: the references that duetd uses, one per line
 };
 
 struct MachineReply {

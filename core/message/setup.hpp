@@ -92,9 +92,11 @@ struct DistributeFenceKey {
   std::string domains = {};
 };
 /// A secret among the parameters of an agent: every node keeps it, and `text` of the result is what the configuration
-/// says in its place. A node that cannot be reached gets it by the next one, or by ChangeCorosync.
+/// says in its place. A node that cannot be reached gets it by the next one, or by ChangeCorosync. It is not dropped
+/// while the client stays connected. Error not_found: this node lacks `reference`, and there is no `value`.
 struct KeepSecret {
-  SecretText value;  ///< one line
+  SecretText value;            ///< one line; ignored if this node has `reference`
+  std::string reference = {};  ///< from a backup or the history; empty: the result names one
 };
 /// Facts of the named nodes, or of all of the cluster: `pcsd status`, `doctor`.
 struct DescribeNodes {

@@ -9,6 +9,7 @@ duet_library(admind_parts LAYER 7
           lookup.cpp machine.cpp memory.cpp neighbours.cpp nodes.cpp options.cpp pair_hosts.cpp pairing_desk.cpp
           peer_service.cpp peer_supply.cpp set_up_cluster.cpp tls_introducer.cpp unit_facts.cpp corosync_transition.cpp
           newcomer.cpp ring_facts.cpp client_lists.cpp errand.cpp reboot_desk.cpp reboot_run.cpp roll_out.cpp
+          secret_keeper.cpp
   DEPENDS agentapi base clock codec corosync follow ipc log loop message model net nodename process service setup tls
           health units
   LINKS fmt::fmt Threads::Threads)

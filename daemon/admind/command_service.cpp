@@ -105,8 +105,9 @@ void CommandService::carry_out(Caller caller, const std::string& author, SetupRe
     ConnectedNodes nodes{parts_.identity, parts_.memory, parts_.local, author};
     if (told) nodes.follow_cluster();
     Lines lines{*this, caller};
-    SetupResult result = admind::carry_out(
-        {nodes, lines, parts_.introducer, parts_.machine, parts_.memory, parts_.changes, parts_.keys}, request);
+    SetupResult result = admind::carry_out({nodes, lines, parts_.introducer, parts_.machine, parts_.memory,
+                                            parts_.changes, parts_.keys, parts_.local.secrets(), caller.connection},
+                                           request);
     if (std::holds_alternative<ChangeCorosync>(request)) nodes.follow_cluster();
     if (std::holds_alternative<KeepSecret>(request) || std::holds_alternative<PairHosts>(request)) {
       parts_.local.exchange_secrets();
@@ -118,6 +119,7 @@ void CommandService::carry_out(Caller caller, const std::string& author, SetupRe
       const auto& error = result.error;
       if (told) log::audit_quoting(log::outcome_line(what, error ? &*error : nullptr));
       reply(caller, result);
+      if (server_->peer(caller.connection) == nullptr) parts_.local.secrets().release(caller.connection);
       if (job && !error) follow_job(caller, *job, result);
     });
   };
@@ -139,6 +141,7 @@ void CommandService::follow_job(Caller caller, const ControlJobOn& control, cons
 
 /// The job of a command that was killed ends at once, so that the command can be repeated.
 void CommandService::closed(ipc::ConnectionId connection) {
+  parts_.local.secrets().release(connection);
   if (auto held = held_jobs_.extract(connection))
     carry_out({connection}, "duet-admind@" + local_node_name(), held.mapped());
 }

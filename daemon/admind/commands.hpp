@@ -14,6 +14,7 @@
 #include "daemon/admind/machine.hpp"
 #include "daemon/admind/memory.hpp"
 #include "daemon/admind/nodes.hpp"
+#include "daemon/admind/secret_keeper.hpp"
 
 namespace duet::admind {
 
@@ -26,6 +27,8 @@ struct Tools {
   Memory& memory;
   Changes& changes;
   KeyDesk& keys;
+  SecretKeeper& secrets;
+  std::uint64_t client = 0;  ///< the connection that asked
 };
 
 /// `request` is none of those that are answered at once (MakePairingCode, ListHosts).

@@ -255,7 +255,7 @@ class Transition {
     change.nodes = trusted_;
     change.based_on = based_on;
     return change_files({tools_.nodes, with_lines ? tools_.progress : quiet, tools_.introducer, tools_.machine,
-                         tools_.memory, tools_.changes, tools_.keys},
+                         tools_.memory, tools_.changes, tools_.keys, tools_.secrets},
                         names_, std::move(change));
   }
 

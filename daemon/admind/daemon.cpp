@@ -163,6 +163,7 @@ void Daemon::run() {
   listen_again();
   catch_up();
   supply_in(0s, true);
+  watch_duetd();
   keep_up_jobs();
   notifier_.ready();
   loop_->run();
@@ -206,7 +207,7 @@ void Daemon::supply() {
   const bool taken = supplier().run([this, announce] {
     ConnectedNodes nodes = own_nodes();
     nodes.follow_cluster();
-    loop_->post([this, announce, done = supply_peer(nodes, machine_, changes_, announce)] {
+    loop_->post([this, announce, done = supply_peer(nodes, machine_, changes_, local_.secrets(), announce)] {
       if (done) return supply_fault_.clear();
       const Error& error = done.error();
       const bool away =
@@ -218,6 +219,14 @@ void Daemon::supply() {
     });
   });
   if (!taken) supply_in(supply_retry, announce);
+}
+
+/// Only a running duetd knows which secrets are in use. Without it, a full file takes no new one.
+void Daemon::watch_duetd() {
+  duetd_watch_.arm_in(supply_retry);
+  std::error_code unknown;
+  const bool runs = std::filesystem::exists(beside_executor(options_, "duetd-read.sock"), unknown);
+  if (!std::exchange(duetd_runs_, runs) && runs) supply_in(0s, true);
 }
 
 void Daemon::keep_up_jobs() {

@@ -44,6 +44,7 @@ class Daemon {
   void finish_corosync_change();
   void supply_in(Duration delay, bool announce);
   void supply();
+  void watch_duetd();
   void keep_up_jobs();
   void addresses_changed();
   /// For work that no administrator has asked for.
@@ -66,9 +67,11 @@ class Daemon {
   FdWatch addresses_ready_;
   Timer catch_up_again_;
   Timer supply_;
+  Timer duetd_watch_{*loop_, [this] { watch_duetd(); }};
   Timer jobs_{*loop_, [this] { keep_up_jobs(); }};
   Errand share_clients_;
   Errand finish_rollout_;
+  bool duetd_runs_ = false;
   bool announce_ = false;     ///< of the next supply()
   std::string supply_fault_;  ///< the one that was logged last
   std::vector<SignalWatch> signals_;

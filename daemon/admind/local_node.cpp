@@ -85,9 +85,7 @@ NodeAnswer LocalNode::serve(const ReadFile& request) {
 }
 
 NodeAnswer LocalNode::serve(const AddSecrets& request) {
-  const auto kept = parts_.machine.order(request, file_limit);
-  if (!kept) return tl::unexpected{kept.error()};
-  return NodeReplyBody{};
+  return done(secrets_.receive(request));
 }
 
 NodeAnswer LocalNode::serve(const ControlCluster& request) {

@@ -13,6 +13,7 @@
 #include "daemon/admind/memory.hpp"
 #include "daemon/admind/nodes.hpp"
 #include "daemon/admind/reboot_desk.hpp"
+#include "daemon/admind/secret_keeper.hpp"
 
 namespace duet::admind {
 
@@ -43,6 +44,7 @@ class LocalNode {
   void exchange_secrets() const { parts_.supply_due(true); }
   [[nodiscard]] ClientLists& clients() { return clients_; }
   [[nodiscard]] JobBoard& jobs() { return jobs_; }
+  [[nodiscard]] SecretKeeper& secrets() { return secrets_; }
 
  private:
   NodeAnswer serve(const DescribeNode& request);
@@ -60,6 +62,7 @@ class LocalNode {
 
   Parts parts_;
   ClientLists clients_{parts_.machine};
+  SecretKeeper secrets_{parts_.machine};
   JobBoard jobs_;
   RebootDesk reboots_{jobs_, parts_.duetd_socket, parts_.background, parts_.audit};
   std::atomic<Instant> spared_until_{Instant{}};

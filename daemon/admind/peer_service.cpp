@@ -154,7 +154,8 @@ NodeAnswer PeerService::give_key(const FetchFenceKey& fetch, const setup::Pairin
     void say(const SetupProgress&) override {}
   } silence;
   ConnectedNodes nodes{parts_.identity, parts_.memory, parts_.local, "fence host " + fetch.host};
-  const Tools tools{nodes, silence, parts_.introducer, parts_.machine, parts_.memory, parts_.changes, parts_.keys};
+  const Tools tools{nodes,         silence,        parts_.introducer, parts_.machine,
+                    parts_.memory, parts_.changes, parts_.keys,       parts_.local.secrets()};
   const SetupResult used = use_fence_key(tools, std::move(given->key));
   if (used.error) return tl::unexpected{*used.error};
   return FenceKey{std::move(given->proof), {}};

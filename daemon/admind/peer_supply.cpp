@@ -10,6 +10,8 @@
 namespace duet::admind {
 namespace {
 
+constexpr int offers_max = 128;  ///< a full file has fewer secrets of the greatest length
+
 /// A machine stays paired after `cluster destroy`, and must not get the secrets back.
 Result<bool> shares_cluster(Nodes& nodes, const std::string& peer) {
   for (const FileKind kind : {FileKind::corosync_key, FileKind::corosync_conf}) {
@@ -21,18 +23,6 @@ Result<bool> shares_cluster(Nodes& nodes, const std::string& peer) {
     return theirs && *theirs == *ours;
   }
   return false;
-}
-
-Result<void> supply_secrets(Nodes& nodes, Machine& machine, const std::string& peer) {
-  const auto theirs = digest_on(nodes, peer, FileKind::agent_secrets);
-  if (!theirs) return tl::unexpected{theirs.error()};
-  if (digest_on(nodes, nodes.self(), FileKind::agent_secrets) == *theirs) return {};
-  const auto kept = machine.order(ReadKey{FileKind::agent_secrets}, file_limit);
-  if (!kept) return tl::unexpected{kept.error()};
-  if (kept->content.empty()) return {};
-  const auto sent = nodes.ask(peer, AddSecrets{kept->content}, question_limit);
-  if (!sent) return tl::unexpected{sent.error()};
-  return {};
 }
 
 /// Never replaces an existing key, because it is unknown which of the two keys the fence host has.
@@ -60,7 +50,25 @@ Result<std::string> digest_on(Nodes& nodes, const std::string& node, FileKind ki
   return file->sha256;
 }
 
-Result<void> supply_peer(Nodes& nodes, Machine& machine, Changes& changes, bool announce) {
+Result<void> supply_secrets(Nodes& nodes, SecretKeeper& secrets, const std::string& peer) {
+  const auto ours = digest_on(nodes, nodes.self(), FileKind::agent_secrets);
+  std::optional<std::string> before;
+  // The offer is repeated until it changes nothing: 0.5.0 drops its oldest lines for new ones, even if they are in use.
+  for (int round = 0; round < offers_max; ++round) {
+    const auto theirs = digest_on(nodes, peer, FileKind::agent_secrets);
+    if (!theirs) return tl::unexpected{theirs.error()};
+    if (ours == *theirs || before == *theirs) break;
+    before = *theirs;
+    auto offer = secrets.offer();
+    if (!offer) return tl::unexpected{offer.error()};
+    if (offer->lines.empty() && offer->spare.empty()) break;
+    const auto sent = ask_node(nodes, peer, std::move(*offer));
+    if (!sent) return tl::unexpected{sent.error()};
+  }
+  return {};
+}
+
+Result<void> supply_peer(Nodes& nodes, Machine& machine, Changes& changes, SecretKeeper& secrets, bool announce) {
   const auto names = names_or_cluster(nodes, {}, true);
   if (!names && names.error().code == Errc::not_found) return {};
   if (!names) return tl::unexpected{names.error()};
@@ -76,7 +84,7 @@ Result<void> supply_peer(Nodes& nodes, Machine& machine, Changes& changes, bool 
       return tl::unexpected{told.error()};
     }
   }
-  if (auto sent = supply_secrets(nodes, machine, *peer); !sent) return sent;
+  if (auto sent = supply_secrets(nodes, secrets, *peer); !sent) return sent;
   return supply_fence_key(nodes, machine, changes, *self, *peer);
 }
 

@@ -15,6 +15,7 @@
 #include "core/setup/corosync_format.hpp"
 #include "daemon/execd/machine/machine_reboot.hpp"
 #include "daemon/execd/machine/own_report.hpp"
+#include "daemon/execd/machine/secrets_in_use.hpp"
 #include "daemon/execd/readiness/examination.hpp"
 #include "daemon/execd/readiness/service_test.hpp"
 #include "daemon/execd/sbd/sbd_setup.hpp"
@@ -65,6 +66,16 @@ Result<void> check_own_conf(const NodeFiles& files) {
   const auto file = files.read(FileKind::corosync_conf, false);
   if (!file) return {};
   return setup::check_in_cluster("the machine", file->exists ? std::optional{file->content.view()} : std::nullopt);
+}
+
+Result<FileState> read_secrets(const NodeFiles& files, const Settings& settings) {
+  auto file = files.read(FileKind::agent_secrets, true);
+  auto use = file && file->exists ? secrets_in_use(settings, false) : std::nullopt;
+  if (!use) return file;
+  const SecretReferences kept = references_in(file->content.view());
+  std::erase_if(use->present, [&](const std::string& reference) { return !kept.contains(reference); });
+  file->in_use = references_text(use->present);
+  return file;
 }
 
 /// For the log; nothing for what only looks.
@@ -190,11 +201,15 @@ void MachineService::take(const Order& order, ReadFile& body) {
 
 void MachineService::take(const Order& order, AddSecrets& body) {
   const auto secrets = std::make_shared<AddSecrets>(std::move(body));
-  change_files(order, [secrets](const NodeFiles& files) { return files.add_secrets(secrets->lines.view()); });
+  change_files(order, [this, secrets](const NodeFiles& files) {
+    return files.add_secrets(*secrets, [this] { return secrets_in_use(settings_, true); });
+  });
 }
 
 void MachineService::take(const Order& order, ReadKey& body) {
-  read(order, body.kind, true);
+  if (body.kind != FileKind::agent_secrets) return read(order, body.kind, true);
+  on_disk<FileState>([this](const NodeFiles& files) { return read_secrets(files, settings_); },
+                     [this, order](const Result<FileState>& file) { answer_with(order, file); });
 }
 
 void MachineService::read(const Order& order, FileKind kind, bool with_key) {

@@ -46,7 +46,7 @@ examples, add *--help* to a command.
 	First shows what will be added (+), changed (~) and deleted (-). Applying
 	the same file again changes nothing. Each object in the file replaces the object with the same id. Objects that are
 	not in the file are kept unless *--prune* is given, which needs *--yes*. Secrets that appear as <hidden> in the file
-	keep their values. A running resource is stopped before it is deleted.
+	keep their values, unless the file is a backup that refers to others. A running resource is stopped before it is deleted.
 
 	The file needs _"schema": "duet.config/2"_ or _"duet.config/1"_; empty sections, the cluster's name and its nodes may
 	be omitted. A value may be a bare number or boolean. No default operations are added. A key that is given twice or
@@ -56,12 +56,15 @@ examples, add *--help* to a command.
 	*--skip-check*, *--no-proof* and *--force* apply. The same holds for *config restore* and *rollback*.
 
 *duet config backup* [_FILE_]
-	Save the configuration, without its secrets. _FILE_ is replaced atomically. A node that is not in the cluster saves the
-	configuration that it stored last, with a warning. If it has none, the command fails with 69 and _FILE_ is kept.
+	Save the configuration, with random references in place of its secrets. _FILE_ is replaced atomically, and a backup
+	in it that differs is kept as _FILE_.duet-previous. A backup with resources, fence devices or alerts is never replaced
+	by one without any; the command fails with 1. A node that is not in the cluster saves the configuration that it stored
+	last, with a warning. If it has none, or its store is corrupt, the command fails with 69 and _FILE_ is kept.
 
 *duet config restore* _FILE_
-	Restore a saved configuration. Same as *duet apply --prune*. _/usr/share/doc/duet/backup.md_ explains how to
-	rebuild both nodes.
+	Restore a saved configuration. Same as *duet apply --prune*. A secret that this node no longer has is read from
+	_cluster/duet-secrets_ beside _FILE_. _/usr/share/doc/duet/backup.md_ explains how to make a complete backup, and
+	how to rebuild both nodes.
 
 *duet confirm*
 	Confirm changes made with *--confirm-within* so that they are not rolled back. See OPTIONS in *duet*(8).

@@ -329,7 +329,8 @@ input. Other users can see a command line, so a secret there is refused; only *-
 *pcs*, take it with a warning. Secrets are never displayed.
 
 Each node stores them in _/etc/cluster/duet-secrets_; the configuration contains only a reference. If a node was
-unreachable when a secret was set, it gets the secret as soon as it can be reached again.
+unreachable when a secret was set, it gets the secret as soon as it can be reached again. When the file has
+reached 64 KiB, old secrets are dropped, but never one of the present configuration.
 
 # EXIT STATUS
 

@@ -66,6 +66,11 @@ Outcome<AlertWords> parse_alert_words(const std::vector<std::string>& words, con
 template <class Object>
 Outcome<void> take_alert_words(Shell& shell, AlertWords words, Object& object) {
   if (auto read = read_secrets(shell, words.options); !read) return read;
+  // duetd sees only the reference, and so cannot apply its rule for the options of alerts.
+  for (const auto& [name, value] : words.options) {
+    if (is_utf8(value) && value.find('\r') == std::string::npos) continue;
+    return usage_failure(fmt::format("the value of {} must be one line of UTF-8 text", cited(name)));
+  }
   object.description = words.value("description", object.description);
   for (const auto& [name, value] : words.options) object.options[name] = value;
   for (const auto& [name, value] : words.meta) object.meta[name] = value;

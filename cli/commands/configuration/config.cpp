@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// config show, export, backup, history, show, diff.
+// config show, export, history, show, diff.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -112,20 +112,6 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
   if (file.empty()) {
     shell.out(xml);
   } else if (auto written = write_named_file(file, xml); !written) {
-    return failure({.what = fmt::format("the configuration cannot be written: {}", written.error().what)});
-  }
-  return Exit::ok;
-}
-
-Outcome<Exit> config_backup(Shell& shell, const Invocation& call) {
-  if (call.args.empty() && shell.format == Format::cmd) return export_config(shell, call);
-  auto view = view_with_known_config(shell);
-  if (!view) return tl::unexpected(view.error());
-  if (call.args.empty()) {
-    shell.out(config_json((*view)->effective));
-    return Exit::ok;
-  }
-  if (auto written = write_named_file(call.args[0], config_json((*view)->effective)); !written) {
     return failure({.what = fmt::format("the configuration cannot be written: {}", written.error().what)});
   }
   return Exit::ok;

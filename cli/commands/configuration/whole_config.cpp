@@ -8,6 +8,7 @@
 
 #include "cli/change/change_review.hpp"
 #include "cli/change/declared.hpp"
+#include "cli/change/former_secrets.hpp"
 #include "cli/change/object_checks.hpp"
 #include "cli/change/planned_step.hpp"
 #include "cli/change/removal.hpp"
@@ -114,6 +115,8 @@ Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::st
   if (!view) return tl::unexpected(view.error());
   auto asked = declared_config(shell, (*view)->effective, path, prune);
   if (!asked) return tl::unexpected(asked.error());
+  const auto recovered = recover_secrets(shell, call, (*view)->effective, path, *asked);
+  if (!recovered) return tl::unexpected(recovered.error());
   return change_to(shell, call, *asked, prune);
 }
 
@@ -154,6 +157,8 @@ Outcome<Exit> rollback(Shell& shell, const Invocation& call) {
     if (wanted) wanted = with_node_name(*wanted, node.id, node.name);
   }
   if (!wanted) return failure(to_failure(wanted.error()));
+  const auto recovered = recover_secrets(shell, call, (*view)->effective, {}, *wanted);
+  if (!recovered) return tl::unexpected(recovered.error());
   return change_to(shell, call, *wanted, false, {*commit, reply->items.data() + reply->items.size()});
 }
 
@@ -194,6 +199,8 @@ Outcome<Exit> cib_push(Shell& shell, const Invocation& call) {
   auto asked = completed_config(now, std::move(file->config), true);
   if (asked && !original.empty()) asked = with_difference(shell, now, original, *asked);
   if (!asked) return tl::unexpected(asked.error());
+  const auto recovered = recover_secrets(shell, call, now, words->rest.front(), *asked);
+  if (!recovered) return tl::unexpected(recovered.error());
   // What a copy of the present configuration lacks was deleted from it on purpose. Another file may just not know it.
   const bool is_current = file->commit == (*view)->committed.position || !original.empty();
   if (!is_current && file->commit > ConfigPosition{} && !same_objects(now, *asked)) {

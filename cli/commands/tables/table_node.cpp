@@ -202,7 +202,7 @@ constexpr std::array node_table{
             .run = import_cib},
     Command{.words = "config backup",
             .synopsis = "[FILE]",
-            .summary = "Save the configuration, without its secrets.",
+            .summary = "Save the configuration, with references in place of its secrets.",
             .examples = "config backup cluster.json",
             .json = true,
             .max_args = 1,

@@ -8,7 +8,6 @@
 #include <filesystem>
 #include <system_error>
 
-#include "core/agentapi/kept_secrets.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/wipe.hpp"
 #include "core/setup/corosync_conf.hpp"
@@ -206,16 +205,20 @@ Result<FileState> NodeFiles::read(FileKind kind, bool with_key) const {
   return state;
 }
 
-Result<void> NodeFiles::add_secrets(std::string_view lines) const {
+Result<void> NodeFiles::add_secrets(const AddSecrets& order, const AskSecretUse& ask_use) const {
   const auto kept = read(FileKind::agent_secrets, true);
   if (!kept) return tl::unexpected{kept.error()};
-  const auto all = duet::add_secrets(kept->content.view(), lines, file_size_max(FileKind::agent_secrets));
-  if (!all) return tl::unexpected{all.error()};
-  if (*all == kept->content) return {};
-  const KeptFile& place = place_of(FileKind::agent_secrets);
-  const auto directory = DurableDirectory::make(etc_, place.directory, 0755);
-  if (!directory) return tl::unexpected{directory.error()};
-  return directory->write(place.name, all->view(), place.mode);
+  const OfferedSecrets offer{order.lines.view(), order.spare.view(), references_in(order.held)};
+  const auto added = duet::add_secrets(kept->content.view(), offer, file_size_max(FileKind::agent_secrets), ask_use);
+  if (!added) return tl::unexpected{added.error()};
+  if (added->file != kept->content) {
+    const KeptFile& place = place_of(FileKind::agent_secrets);
+    const auto directory = DurableDirectory::make(etc_, place.directory, 0755);
+    if (!directory) return tl::unexpected{directory.error()};
+    if (auto written = directory->write(place.name, added->file.view(), place.mode); !written) return written;
+  }
+  if (added->lack) return tl::unexpected{*added->lack};
+  return {};
 }
 
 Result<void> NodeFiles::drop_kept_state(const DurableDirectory& own_files) const {

@@ -14,6 +14,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/agentapi/kept_secrets.hpp"
 #include "core/message/machine.hpp"
 #include "platform/process/durable_directory.hpp"
 
@@ -36,8 +37,9 @@ class NodeFiles {
   [[nodiscard]] Result<void> drop(const std::string& change) const;
   /// Of a key its content is told only `with_key`.
   [[nodiscard]] Result<FileState> read(FileKind kind, bool with_key = false) const;
-  /// Keeps those of the lines (core/agentapi/kept_secrets.hpp) that it has not yet. Error: malformed.
-  [[nodiscard]] Result<void> add_secrets(std::string_view lines) const;
+  /// Keeps those of the lines that it has not yet, see duet::add_secrets(). Errors: malformed; limit or busy if a
+  /// needed line found no room, and then the others are kept nevertheless.
+  [[nodiscard]] Result<void> add_secrets(const AddSecrets& order, const AskSecretUse& ask_use) const;
   /// Moves corosync.conf, corosync's key, the secrets of agents and the state of duetd aside, in the place of what was
   /// there from an earlier time. Neither corosync nor duetd may run.
   [[nodiscard]] Result<void> destroy() const;

@@ -108,6 +108,7 @@ class FakeSetup final : public Setup {
     }
     if (const auto* secret = std::get_if<KeepSecret>(&body)) {
       auto& known = admind_.secrets;
+      if (!secret->reference.empty()) return keep_by_reference(*secret);
       const auto found = std::find(known.begin(), known.end(), secret->value.view());
       SetupResult kept;
       kept.text = secret_reference(fmt::format("{:032x}", found - known.begin()));
@@ -125,6 +126,15 @@ class FakeSetup final : public Setup {
   }
 
  private:
+  SetupResult keep_by_reference(const KeepSecret& secret) {
+    const std::size_t index = std::stoul(secret.reference.substr(secret.reference.size() - 2), nullptr, 16);
+    auto& known = admind_.secrets;
+    if (index >= known.size()) known.resize(index + 1);
+    if (known[index].empty()) known[index] = secret.value.view();
+    if (known[index].empty()) return {Error{Errc::not_found, "no such secret"}, {}, {}, {}, {}};
+    return {{}, {}, secret.reference, {}, {}};
+  }
+
   FakeAdmind& admind_;
   Instant& now_;
 };

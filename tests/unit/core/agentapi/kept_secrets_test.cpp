@@ -15,6 +15,22 @@ std::string line(const std::string& reference, const std::string& value) {
   return std::string{secret_line(reference, value).value().view()};
 }
 
+std::string named(char letter) {
+  return secret_reference(std::string(32, letter));
+}
+
+/// One line for each hexadecimal digit.
+std::string lines(std::string_view letters) {
+  std::string text;
+  for (const char letter : letters) text += line(named(letter), "value");
+  return text;
+}
+
+/// The file is full with `kept`.
+AddedSecrets added_to_full(std::string_view kept, const OfferedSecrets& offer, const std::optional<SecretUse>& use) {
+  return add_secrets(lines(kept), offer, lines(kept).size(), [&] { return use; }).value();
+}
+
 }  // namespace
 
 TEST_CASE("kept secrets: a reference has one form, and what is no secret's reference stays as it is", "[agentapi]") {
@@ -52,13 +68,55 @@ TEST_CASE("kept secrets: a value that would break the file is refused", "[agenta
   }
 }
 
-TEST_CASE("kept secrets: more are added, none is replaced, the oldest go when there is no room", "[agentapi]") {
+TEST_CASE("kept secrets: more are added, none is replaced, and duetd is not asked while there is room", "[agentapi]") {
+  const AskSecretUse never = [] {
+    FAIL("the use was asked for");
+    return std::optional<SecretUse>{};
+  };
   const std::string kept = line(one, "first");
-  const auto both = add_secrets(kept, line(two, "second") + line(one, "forged"), 1000);
+  const auto both = add_secrets(kept, {line(two, "second") + line(one, "forged")}, 1000, never);
   REQUIRE(both);
-  CHECK(both->view() == line(two, "second") + kept);
-  CHECK(add_secrets(both->view(), both->view(), 1000).value() == *both);
-  CHECK(add_secrets(kept, line(two, "second"), kept.size() + 5).value().view() == line(two, "second"));
-  CHECK_FALSE(add_secrets(kept, "no secret\n", 1000));
-  CHECK_FALSE(add_secrets(kept, one + "\n", 1000));
+  CHECK(both->file.view() == line(two, "second") + kept);
+  CHECK(add_secrets(both->file.view(), {both->file.view()}, 1000, never)->file == both->file);
+  CHECK(add_secrets(kept, {"", line(two, "second")}, 1000, never)->file == both->file);
+  CHECK_FALSE(add_secrets(kept, {"no secret\n"}, 1000, never));
+  CHECK_FALSE(add_secrets(kept, {"", one + "\n"}, 1000, never));
+}
+
+TEST_CASE("kept secrets: what nothing names goes first, then the oldest of the history, never a present one",
+          "[agentapi]") {
+  // 4 was set before 3, but a later commit names it.
+  const SecretUse use{{named('5')}, {{named('5'), named('4')}, {named('3')}}};
+  CHECK(added_to_full("12345", {lines("a")}, use).file.view() == lines("a1345"));
+  CHECK(added_to_full("12345", {lines("ab")}, use).file.view() == lines("ab345"));
+  CHECK(added_to_full("12345", {lines("abc")}, use).file.view() == lines("abc45"));
+  const AddedSecrets last = added_to_full("12345", {lines("abcd")}, use);
+  CHECK(last.file.view() == lines("abcd5"));
+  CHECK_FALSE(last.lack);
+  const AddedSecrets too_many = added_to_full("12345", {lines("abcde")}, use);
+  CHECK(too_many.file.view() == lines("abcd5"));
+  CHECK(too_many.lack.value().code == Errc::limit);
+}
+
+TEST_CASE("kept secrets: a secret whose commit is still to come stays", "[agentapi]") {
+  const SecretUse use{{named('3')}, {{named('2')}}};
+  CHECK(added_to_full("123", {lines("a"), "", {named('1')}}, use).file.view() == lines("a13"));
+  const AddedSecrets refused = added_to_full("13", {lines("a"), "", {named('1')}}, use);
+  CHECK(refused.file.view() == lines("13"));
+  CHECK(refused.lack.value().code == Errc::limit);
+}
+
+TEST_CASE("kept secrets: while their use is unknown none is dropped", "[agentapi]") {
+  const AddedSecrets refused = added_to_full("123", {lines("a")}, std::nullopt);
+  CHECK(refused.file.view() == lines("123"));
+  CHECK(refused.lack.value().code == Errc::busy);
+  CHECK_FALSE(added_to_full("123", {lines("1"), lines("a")}, std::nullopt).lack);
+}
+
+TEST_CASE("kept secrets: the spare lines of the other node displace only what counts less here", "[agentapi]") {
+  const SecretUse use{{named('3'), named('b')}, {{named('2')}}};
+  CHECK(added_to_full("123", {"", lines("a")}, use).file.view() == lines("123"));
+  CHECK(added_to_full("123", {"", lines("ab")}, use).file.view() == lines("b23"));
+  // 0.5.0 offers its whole file as needed, the newest line first.
+  CHECK(added_to_full("123", {lines("a12")}, use).file.view() == lines("a13"));
 }

@@ -18,11 +18,8 @@ std::vector<NodeFile> Generator::node_files() {
 }
 
 FileState Generator::file_state() {
-  return {flip(),
-          flip() ? text() : std::string{},
-          flip() ? digest() : std::string{},
-          {digest()},
-          {RolloutDoubt{text(), id()}}};
+  return {flip(),     flip() ? text() : std::string{}, flip() ? digest() : std::string{},
+          {digest()}, {RolloutDoubt{text(), id()}},    text()};
 }
 
 CauseFault Generator::cause_fault() {
@@ -102,7 +99,7 @@ MachineOrder Generator::machine_order(std::size_t index) {
     case 7:
       return {u64(), TestHaproxy{flip() ? "a@1.service" : ""}};
     case 8:
-      return {u64(), AddSecrets{text()}};
+      return {u64(), AddSecrets{text(), text(), text()}};
     case 9:
       return {u64(), cause_fault()};
     case 10:

@@ -71,7 +71,7 @@ NodeRequest Generator::node_request(std::size_t index) {
       case 10:
         return FetchFenceKey{name(), digest().substr(0, 32), flip(), flip()};
       case 11:
-        return AddSecrets{text()};
+        return AddSecrets{text(), text(), text()};
       case 12:
         return CauseFault{cause_fault()};
       case 14:
@@ -207,7 +207,7 @@ SetupRequest Generator::setup_request(std::size_t index) {
     case 10:
       return {u64(), UnblockQuorum{}};
     case 11:
-      return {u64(), KeepSecret{"p" + text()}};
+      return {u64(), KeepSecret{"p" + text(), id()}};
     case 12:
       return {u64(), CauseFaultOn{name(), cause_fault()}};
     case 14:

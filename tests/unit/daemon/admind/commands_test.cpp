@@ -168,6 +168,72 @@ TEST_CASE("commands: every node keeps a secret, one that was away gets it with t
 
 namespace {
 
+/// Seven of these fill the file of a fake machine.
+KeepSecret long_secret(char letter) {
+  return {std::string(500, letter)};
+}
+
+bool has_secret(test::TestNode& node, const std::string& reference) {
+  return !secret_value(node.machine.files[FileKind::agent_secrets], reference).empty();
+}
+
+}  // namespace
+
+TEST_CASE("commands: renewals drop no secret that is in use, on either node", "[admind]") {
+  PairOfNodes pair;
+  join(pair);
+  pair.server4.machine.drops_oldest_secrets = GENERATE(false, true);
+  const SecretReferences passwords{pair.run(long_secret('A')).text, pair.run(long_secret('B')).text};
+  pair.server1.machine.secret_use = pair.server4.machine.secret_use = SecretUse{passwords};
+  for (char letter = 'a'; letter <= 'z'; ++letter) {
+    pair.server1.local->secrets().release(0);
+    const auto token = pair.run(long_secret(letter));
+    REQUIRE_FALSE(token.error);
+    for (test::TestNode* node : {&pair.server1, &pair.server4}) {
+      CAPTURE(node->name, letter);
+      REQUIRE(has_secret(*node, token.text));
+      for (const std::string& password : passwords) REQUIRE(has_secret(*node, password));
+    }
+  }
+}
+
+TEST_CASE("commands: a secret stays until its client has gone, whatever others store on either node", "[admind]") {
+  PairOfNodes pair;
+  join(pair);
+  pair.server1.machine.secret_use = pair.server4.machine.secret_use = SecretUse{};
+  pair.server1.machine.client = 1;
+  const std::string pending = pair.run(long_secret('A')).text;
+  pair.server1.machine.client = 0;
+  const auto renew_often = [&](test::TestNode& node) {
+    for (char letter = 'a'; letter <= 'j'; ++letter) {
+      REQUIRE_FALSE(pair.run_on(node, long_secret(letter)).error);
+      node.local->secrets().release(0);
+    }
+  };
+  renew_often(pair.server4);
+  renew_often(pair.server1);
+  CHECK(has_secret(pair.server1, pending));
+  CHECK(has_secret(pair.server4, pending));
+  pair.server1.local->secrets().release(1);
+  for (char letter = 'k'; letter <= 'q'; ++letter) REQUIRE_FALSE(pair.run(long_secret(letter)).error);
+  CHECK_FALSE(has_secret(pair.server1, pending));
+  CHECK(pair.run(long_secret('r')).error.value().code == Errc::limit);  // one change alone fills the file
+}
+
+TEST_CASE("commands: a secret is found, or stored again, under its reference", "[admind]") {
+  PairOfNodes pair;
+  join(pair);
+  const std::string reference = secret_reference(std::string(32, '7'));
+  CHECK(pair.run(KeepSecret{{}, reference}).error.value().code == Errc::not_found);
+  CHECK(pair.run(KeepSecret{"one", "no reference"}).error.value().code == Errc::invalid_argument);
+  CHECK(pair.run(KeepSecret{"one", reference}).text == reference);
+  CHECK(pair.run(KeepSecret{"forged", reference}).text == reference);
+  CHECK(pair.run(KeepSecret{{}, reference}).text == reference);
+  CHECK(pair.server4.machine.files[FileKind::agent_secrets] == reference + " one\n");
+}
+
+namespace {
+
 constexpr const char* host_key = "fingerprint of the host's key";
 
 /// As duet-virtd asks for it, over a connection that proves `caller`.

@@ -78,9 +78,9 @@ struct PairingScene {
   SetupResult ask(PairHosts wanted) {
     lines.text.clear();
     const auto nodes = pair.nodes_of(pair.server1);
-    return admind::pair_hosts(
-        {*nodes, lines, stranger, pair.server1.machine, *pair.server1.memory, *pair.server1.changes, pair.keys},
-        wanted);
+    return admind::pair_hosts({*nodes, lines, stranger, pair.server1.machine, *pair.server1.memory,
+                               *pair.server1.changes, pair.keys, pair.server1.local->secrets()},
+                              wanted);
   }
   [[nodiscard]] bool paired() const {
     return pair.server1.memory->owner_of(pair.server4.fingerprint) &&

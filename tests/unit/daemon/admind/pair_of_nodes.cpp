@@ -26,6 +26,8 @@ class NoIntroducer final : public admind::Introducer {
   KnownNode self_;
 };
 
+constexpr std::size_t secrets_size_max = 4096;
+
 KnownNode known(const TestNode& node) {
   return {node.name, {"192.0.2.1"}, 2224, node.fingerprint};
 }
@@ -48,7 +50,16 @@ Result<FileState> FakeMachine::order(const MachineOrderBody& order, Duration) {
   } else if (const auto* drop = std::get_if<DropFiles>(&order)) {
     if (staged_ && staged_->change == drop->change) staged_.reset();
   } else if (const auto* secrets = std::get_if<AddSecrets>(&order)) {
-    files[FileKind::agent_secrets] = add_secrets(files[FileKind::agent_secrets], secrets->lines.view(), 4096)->view();
+    std::string& file = files[FileKind::agent_secrets];
+    const OfferedSecrets offer{secrets->lines.view(), secrets->spare.view(), references_in(secrets->held)};
+    if (drops_oldest_secrets) {
+      file = add_secrets(file, {offer.needed}, SIZE_MAX, {})->file.view();
+      if (file.size() > secrets_size_max) file.resize(file.rfind('\n', secrets_size_max - 1) + 1);
+      return FileState{};
+    }
+    const auto added = add_secrets(file, offer, secrets_size_max, [this] { return secret_use; }).value();
+    file = added.file.view();
+    if (added.lack) return tl::unexpected{*added.lack};
   } else if (const auto* control = std::get_if<ControlCluster>(&order)) {
     verbs.push_back(control->verb);
     if (control->verb == ClusterVerb::destroy) {
@@ -67,7 +78,9 @@ Result<FileState> FakeMachine::order(const MachineOrderBody& order, Duration) {
     const auto found = files.find(kind);
     if (found == files.end()) return FileState{};
     const bool secret = read != nullptr && kind != FileKind::corosync_conf;
-    return FileState{true, secret ? "" : found->second, to_hex(sha256(as_bytes(found->second)))};
+    FileState file{true, secret ? "" : found->second, to_hex(sha256(as_bytes(found->second)))};
+    if (!secret && kind == FileKind::agent_secrets && secret_use) file.in_use = references_text(secret_use->present);
+    return file;
   }
   return FileState{};
 }
@@ -127,7 +140,9 @@ SetupResult PairOfNodes::run_on(TestNode& node, const SetupRequestBody& request)
   lines.text.clear();
   NoIntroducer introducer{known(node)};
   View nodes{*this, node};
-  return admind::carry_out({nodes, lines, introducer, node.machine, *node.memory, *node.changes, keys}, request);
+  return admind::carry_out({nodes, lines, introducer, node.machine, *node.memory, *node.changes, keys,
+                            node.local->secrets(), node.machine.client},
+                           request);
 }
 
 void PairOfNodes::settle() {

@@ -174,12 +174,12 @@ TEST_CASE("node files: secrets of agents are added and never replaced as a file"
   const Machine machine;
   const std::string one = "secret:" + std::string(32, '1') + " one\n";
   const std::string two = "secret:" + std::string(32, '2') + " two\n";
-  REQUIRE(machine.files.add_secrets(one));
-  REQUIRE(machine.files.add_secrets(two + one));
+  REQUIRE(machine.files.add_secrets({one}, {}));
+  REQUIRE(machine.files.add_secrets({two + one}, {}));
   CHECK(machine.at("etc/cluster/duet-secrets") == two + one);
   CHECK((fs::status(machine.root + "/etc/cluster/duet-secrets").permissions() & fs::perms::all) ==
         (fs::perms::owner_read | fs::perms::owner_write));
-  CHECK(machine.files.add_secrets("anything").error().code == Errc::malformed);
+  CHECK(machine.files.add_secrets({"anything"}, {}).error().code == Errc::malformed);
   CHECK(machine.files.stage({change1, {{FileKind::agent_secrets, one}}}).error().code == Errc::invalid_config);
   CHECK(machine.files.read(FileKind::agent_secrets)->content.empty());
   REQUIRE(machine.files.destroy());
