@@ -5,7 +5,6 @@
 #include "cli/shell/waiting.hpp"
 #include "core/base/escape.hpp"
 #include "core/sbd/judgement.hpp"
-#include "core/sbd/margin.hpp"
 
 namespace duet::cli {
 
@@ -37,9 +36,6 @@ Outcome<void> check_sbd_change(Shell& shell, const Invocation& call, const Clust
     if (!state.fitness.sbd && !has_told) continue;
     const SbdReport report = state.fitness.sbd ? *state.fitness.sbd : await_sbd_report(shell, node, deadline);
     const std::string why = sbd::flaw(after, node, report);
-    if (why.empty() && begins_to_rely) {
-      if (const auto warning = sbd::margin_warning(report); !warning.empty()) shell.warn(warning, sbd::margin_fix);
-    }
     if (why.empty() || (!begins_to_rely && why == sbd::flaw(view.effective, node, report))) continue;
     const std::string text = escape_line(impairment_text(node.name, {Ability::use_sbd, why}), 400);
     if (!shell.force) {

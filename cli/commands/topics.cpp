@@ -82,6 +82,7 @@ constexpr std::string_view two_node = R"(Two nodes: which node survives when the
   Each node keeps corosync quorum on its own (two_node), so fencing decides, not votes: the node that powers the
   other off first survives. A node that runs no resources waits for priority-fencing-delay (5 s) while the other
   node is still powered on, so that the active node wins. Behind one duet-virtd, with notice=yes, it waits 0.8 s.
+  If you have not set that property, a slow fence device raises the delay to up to 30 s.
   A node that is known to be off takes no part in decisions until it has rejoined.
   A node that starts alone starts no resources until the other node has joined or is known to be off (wait_for_all).
   With the property lone-start=true, it powers the other node off after startup-fence-wait and then starts them.

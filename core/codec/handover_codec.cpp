@@ -17,6 +17,7 @@ DUET_MESSAGE_AS(HandoverTurn, duet::Handover::Turn) {
   DUET_TIME(in_time_until);
   DUET_FIELD(after_timeout);
   DUET_FIELD(seen_since_loss);
+  DUET_FIELD(agreed_delay_s);
 }
 
 DUET_MESSAGE(Handover) {

@@ -86,6 +86,14 @@ DUET_MESSAGE(StopProgress) {
   DUET_FIELD(timeout_ms, as::Milliseconds{});
 }
 
+DUET_MESSAGE(DelayStatus) {
+  DUET_FIELD(devices, as::Text{duet::OutletTime::kept * (limits::name_length + 1)});
+  DUET_FIELD(target, as::or_empty(as::node_name));
+  DUET_FIELD(took_ms, as::Milliseconds{});
+  DUET_FIELD(learnt_ms, as::Milliseconds{});
+  DUET_FIELD(agreed);
+}
+
 DUET_MESSAGE(LinkFault) {
   DUET_FIELD(node);
   DUET_FIELD(link, as::Number{0, limits::links - 1});
@@ -125,6 +133,7 @@ DUET_MESSAGE(ClusterView) {
   DUET_FIELD(links_down, as::List{limits::links * limits::nodes});
   DUET_FIELD(stops, as::List{limits::resources * limits::nodes});
   DUET_FIELD(job);
+  DUET_FIELD(delay);
   DUET_FIELD(unequal_files, as::List{warnings_max}, as::Text{limits::name_length});
   DUET_FIELD(retries, as::List{limits::resources * limits::nodes});
 }

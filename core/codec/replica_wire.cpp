@@ -52,6 +52,18 @@ DUET_MESSAGE(Snapshot) {
   DUET_FIELD(state);
 }
 
+DUET_MESSAGE(OutletTime) {
+  DUET_FIELD(outlet);
+  DUET_FIELD(took_ms, as::Number{0, duet::OutletTime::longest_ms});
+}
+
+DUET_MESSAGE(DelayReport) {
+  DUET_FIELD(times, as::List{duet::OutletTime::kept});
+  DUET_FIELD(offered_s);
+  DUET_FIELD(withdrawals);
+  DUET_FIELD(withdrawals_seen);
+}
+
 DUET_MESSAGE(Tick) {
   DUET_FIELD(number);
   DUET_FIELD(digest_number);
@@ -67,6 +79,7 @@ DUET_MESSAGE(Tick) {
   if (pass == Pass::take || value.fitness != duet::Fitness{}) DUET_FIELD(fitness);
   DUET_FIELD(moves, as::List{duet::MoveRecord::per_tick});
   DUET_FIELD(joined_for_ms, as::Number{0, INT64_MAX});
+  if (pass == Pass::take || value.delay != duet::DelayReport{}) DUET_FIELD(delay);
 }
 
 DUET_MESSAGE(ReportedOp) {

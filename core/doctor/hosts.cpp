@@ -68,20 +68,75 @@ void check_host_of(const ClusterView& view, const FenceAgents& agents, const Nod
               "add a fencing level that does not need that host, such as fence_sbd or a power switch");
 }
 
+LevelOffTime level_of(const DelayStatus& status) {
+  return {status.devices, status.target, status.took_ms * 1ms};
+}
+
+std::string set_delay_command(const LevelOffTime& slowest) {
+  return fmt::format("duet property set priority-fencing-delay={}s", shortest_safe_delay(slowest.took) / 1s);
+}
+
+void warn_of_short_delay(const LevelOffTime& slowest, Duration delay, std::string_view why, Report& report) {
+  report.warning({Code::fence_delay_short}, Area::fence, "",
+                 fmt::format("{}; with a fencing delay of {}{}, a network split can power both nodes off",
+                             slowest.text(), format_duration(delay), why),
+                 set_delay_command(slowest));
+}
+
+void note_learnt_delay(const DelayStatus& status, Report& report) {
+  report.passed(Area::fence, "",
+                fmt::format("{}, so Duet has raised the fencing delay to {}", level_of(status).text(),
+                            format_duration(status.learnt_ms * 1ms)));
+}
+
+bool has_raised_delay(const ClusterView& view) {
+  return view.delay && view.delay->agreed && view.delay->learnt_ms * 1ms == delay_to_learn(level_of(*view.delay)) &&
+         !cluster_options(view.effective).priority_fencing_delay;
+}
+
+void check_learnt_delay(const ClusterView& view, Report& report) {
+  const DelayStatus& status = *view.delay;
+  const LevelOffTime slowest = level_of(status);
+  const Duration wanted = delay_to_learn(slowest);
+  if (2 * slowest.took > learnt_delay_max) {
+    warn_of_short_delay(slowest, wanted, ", the longest that Duet chooses", report);
+  } else if (has_raised_delay(view)) {
+    note_learnt_delay(status, report);
+  } else {
+    const Duration present =
+        std::max<Duration>(status.agreed ? status.learnt_ms * 1ms : 0ms, limits::fence_delay_default);
+    const Duration next = std::max(wanted, limits::fence_delay_default);
+    report.hint({Code::fence_delay_short}, Area::fence,
+                fmt::format("{}; the fencing delay changes from {} to {} when both nodes have stored that",
+                            wanted > Duration{0} ? slowest.text() : "the slow fence device has changed",
+                            format_duration(present), format_duration(next)),
+                "duet status");
+  }
+}
+
 void check_off_times(const ClusterView& view, const FenceAgents& agents, const std::vector<ClusterEvent>& events,
                      Report& report) {
-  const auto slowest = slowest_level(view.effective, agents, events);
-  const Duration delay = fence_delay(cluster_options(view.effective));
+  const bool is_configured = cluster_options(view.effective).priority_fencing_delay.has_value();
+  const bool learns = !is_configured && longest_fence_delay(view) > limits::fence_delay_default;
+  if (learns && view.delay) return check_learnt_delay(view, report);
+  auto slowest = slowest_level(view.effective, agents, events);
+  if (view.delay && view.delay->took_ms * 1ms > (slowest ? slowest->took : Duration{0})) {  // it outlasts the events
+    slowest = level_of(*view.delay);
+  }
+  const Duration delay = fence_delay(cluster_options(view.effective), Duration{0});
   if (!slowest || delay == Duration{0}) return;  // without slots, the devices' own delays separate the nodes
-  const Duration safe = shortest_safe_delay(slowest->took);
   if (2 * slowest->took <= delay) {
     return report.passed(Area::fence, "",
                          fmt::format("{}; the fencing delay of {} is enough", slowest->text(), format_duration(delay)));
   }
-  report.warning({Code::fence_delay_short}, Area::fence, "",
-                 fmt::format("{}; with a fencing delay of {}, a network split can power both nodes off",
-                             slowest->text(), format_duration(delay)),
-                 fmt::format("duet property set priority-fencing-delay={}s", safe / 1s));
+  if (!learns) {
+    return warn_of_short_delay(*slowest, delay, is_configured ? "" : " until both nodes are upgraded", report);
+  }
+  report.hint({Code::fence_delay_short}, Area::fence,
+              fmt::format("{}; the fencing delay stays {}, because the device has changed since or was not seen to "
+                          "answer throughout",
+                          slowest->text(), format_duration(delay)),
+              "if it is always that slow: " + set_delay_command(*slowest));
 }
 
 /// A single duet-virtd lets only one node win a fence race, however slow the power-off, unless a device bypasses it.
@@ -179,7 +234,8 @@ void check_hosts(const ClusterView& view, const FenceAgents& agents, const NodeH
     if (hosts.are_separate()) report.passed(Area::fence, "", "the nodes run on different hosts");
     for (const Node& node : config.nodes) check_host_of(view, agents, node, report);
   }
-  if (!host_decides_alone(config, hosts)) check_off_times(view, agents, events(), report);
+  if (!host_decides_alone(config, hosts)) return check_off_times(view, agents, events(), report);
+  if (has_raised_delay(view)) note_learnt_delay(*view.delay, report);
 }
 
 }  // namespace duet::doctor

@@ -238,6 +238,7 @@ void FenceJob::give_order(Instant now, std::uint64_t run) {
   const DeviceStep& step = *supply();
   restorer_.before_off(step, run_->level().fencing_steps() > 1, request_.action, now);
   note(Kind::dispatch, request_.why).step = "off";
+  silence_.begin_order();
   RunFenceAgent order = run_->order(request_, run);
   order.timeout = std::min(order.timeout, watch_order(now).value_or(order.timeout));
   HostHold::ask_for_report(find_agent(context_.agents, step.agent), order);
@@ -250,7 +251,8 @@ std::optional<Duration> FenceJob::watch_order(Instant now) {
       level_ + 1 < levels_.size() && !context_.power.is_refuted(levels_[level_ + 1]) && !mutant::active("TM4");
   const Instant sent = std::max(now, call_->dispatched + supply()->agent_delay);
   const Window within = turn_.overtaken.value_or(window(turn_));
-  return silence_.watch(*supply(), {order_deadline(request_.race, within, sent - now, now), has_next}, sent);
+  const bool is_timed = off_time(*supply(), context_.agents, Duration{0}).has_value();
+  return silence_.watch(*supply(), {order_deadline(request_.race, within, sent - now, now), has_next}, sent, is_timed);
 }
 
 /// A lost peer has windows of its own, and orders that were planned before the loss must not last into them (S5).
@@ -335,7 +337,10 @@ void FenceJob::order_ended(const OpOutcome& outcome, bool was_silent, Instant no
     silence_.order_failed(*supply(), outcome, was_silent);
     return level_failed(agent_failure_text(outcome), now);
   }
-  told.off_time = off_time(*supply(), context_.agents, told.took).value_or(Duration{0});
+  if (const auto took = off_time(*supply(), context_.agents, told.took)) {
+    told.off_time = *took;
+    if (silence_.has_answered(now) || mutant::active("LD3")) told.timed_outlet = timed_outlet(*supply());
+  }
   run_->order_succeeded(request_.action);
   level_advanced(now);
 }

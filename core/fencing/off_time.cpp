@@ -6,6 +6,9 @@
 
 #include <algorithm>
 
+#include "core/base/digest.hpp"
+#include "core/fencing/race.hpp"
+
 namespace duet {
 
 namespace {
@@ -22,6 +25,23 @@ std::optional<Duration> longest_off_run(const ObjectId& device, NodeId target,
   return longest;
 }
 
+std::optional<LevelOffTime> slowest_by(const ClusterConfig& config, const FenceAgents& agents, const auto& time_of) {
+  std::optional<LevelOffTime> slowest;
+  for (const Node& target : config.nodes) {
+    for (const DeviceLevel& level : device_levels(config, target, {}, {}, agents)) {
+      LevelOffTime sum{"", target.name};
+      for (const DeviceStep& step : level.steps) {
+        const std::optional<Duration> took = time_of(step, target.id);
+        if (!took) continue;
+        sum.devices += (sum.devices.empty() ? "" : ",") + step.device;
+        sum.took += *took;
+      }
+      if (!sum.devices.empty() && (!slowest || sum.took > slowest->took)) slowest = std::move(sum);
+    }
+  }
+  return slowest;
+}
+
 }  // namespace
 
 Duration shortest_safe_delay(Duration off_time) {
@@ -30,8 +50,16 @@ Duration shortest_safe_delay(Duration off_time) {
 
 std::optional<Duration> off_time(const DeviceStep& step, const FenceAgents& agents, Duration run) {
   const FenceAgent* agent = find_agent(agents, step.agent);
-  if (step.resets || step.heuristic || (agent != nullptr && !agent->offers("status"))) return std::nullopt;
+  if (step.resets || step.agent == sbd_agent) return std::nullopt;
+  if (step.heuristic || (agent != nullptr && !agent->offers("status"))) return std::nullopt;
   return std::max(run - step.agent_delay, Duration{0});
+}
+
+std::uint64_t timed_outlet(const DeviceStep& step) {
+  QuickDigest digest;
+  digest.add(outlet_digest(step));
+  digest.add(step.off_action);
+  return digest.value();
 }
 
 std::string LevelOffTime::text() const {
@@ -41,21 +69,28 @@ std::string LevelOffTime::text() const {
 
 std::optional<LevelOffTime> slowest_level(const ClusterConfig& config, const FenceAgents& agents,
                                           const std::vector<ClusterEvent>& events) {
-  std::optional<LevelOffTime> slowest;
-  for (const Node& target : config.nodes) {
-    for (const DeviceLevel& level : device_levels(config, target, {}, {}, agents)) {
-      LevelOffTime sum{"", target.name};
-      for (const DeviceStep& step : level.steps) {
-        const auto run = longest_off_run(step.device, target.id, events);
-        const auto took = run ? off_time(step, agents, *run) : std::nullopt;
-        if (!took) continue;
-        sum.devices += (sum.devices.empty() ? "" : ",") + step.device;
-        sum.took += *took;
-      }
-      if (!sum.devices.empty() && (!slowest || sum.took > slowest->took)) slowest = std::move(sum);
-    }
-  }
-  return slowest;
+  return slowest_by(config, agents, [&](const DeviceStep& step, NodeId target) {
+    const auto run = longest_off_run(step.device, target, events);
+    return run ? off_time(step, agents, *run) : std::nullopt;
+  });
+}
+
+std::optional<LevelOffTime> slowest_level(const ClusterConfig& config, const OutletTimes& times) {
+  if (times.empty()) return std::nullopt;
+  return slowest_by(config, {}, [&](const DeviceStep& step, NodeId /*target*/) {
+    const auto found = times.find(timed_outlet(step));
+    return found == times.end() ? std::nullopt : std::optional{found->second};
+  });
+}
+
+Duration delay_to_learn(const std::optional<LevelOffTime>& slowest) {
+  const Duration safe = slowest ? shortest_safe_delay(slowest->took) : Duration{0};
+  return safe > limits::fence_delay_default ? std::min(safe, learnt_delay_max) : Duration{0};
+}
+
+Duration longest_fence_delay(const ClusterView& view) {
+  const auto is_older = [](std::uint16_t minor) { return minor != 0 && minor < learnt_delay_minor; };
+  return longest_fence_delay(cluster_options(view.effective), is_older(view.own_minor) || is_older(view.peer_minor));
 }
 
 }  // namespace duet

@@ -2,6 +2,8 @@
 // How long the devices have needed to power a node off, and which fencing delay keeps the nodes apart with them (S5).
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -18,6 +20,10 @@ namespace duet {
 /// Empty where the run says nothing about that: a reset, or an agent that only waits, such as fence_kdump.
 [[nodiscard]] std::optional<Duration> off_time(const DeviceStep& step, const FenceAgents& agents, Duration run);
 
+/// Identifies the outlet and the way in which it is switched off, so that a time ends with a change of the device.
+[[nodiscard]] std::uint64_t timed_outlet(const DeviceStep& step);
+using OutletTimes = std::map<std::uint64_t, Duration>;
+
 struct LevelOffTime {
   std::string devices;  ///< separated by commas
   std::string target;
@@ -30,5 +36,13 @@ struct LevelOffTime {
 /// The level with the longest time, from the longest power-off of each of its devices among the `events`.
 [[nodiscard]] std::optional<LevelOffTime> slowest_level(const ClusterConfig& config, const FenceAgents& agents,
                                                         const std::vector<ClusterEvent>& events);
+/// The same from the times of the outlets. It depends on no agent's metadata, so both nodes get the same result.
+[[nodiscard]] std::optional<LevelOffTime> slowest_level(const ClusterConfig& config, const OutletTimes& times);
+
+/// The delay that Duet chooses for that level; 0 if the default is enough.
+[[nodiscard]] Duration delay_to_learn(const std::optional<LevelOffTime>& slowest);
+
+/// longest_fence_delay() for the pair of that view.
+[[nodiscard]] Duration longest_fence_delay(const ClusterView& view);
 
 }  // namespace duet

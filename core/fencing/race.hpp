@@ -2,6 +2,7 @@
 // What a node knows about the fencing race with its peer. schedule.hpp computes the time of each power-off from it.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 
@@ -10,9 +11,17 @@
 
 namespace duet {
 
-/// priority-fencing-delay, or its default.
-[[nodiscard]] inline Duration fence_delay(const ClusterOptions& options) {
-  return options.priority_fencing_delay.value_or(limits::fence_delay_default);
+/// The longest delay that Duet chooses by itself. With it, a node still has a slot in each longest back-off (L5).
+inline constexpr Duration learnt_delay_max = limits::fence_backoff_max / 2;
+
+/// priority-fencing-delay; if that is not set, the delay that was learnt from slow devices, or the default.
+[[nodiscard]] inline Duration fence_delay(const ClusterOptions& options, Duration learnt) {
+  return options.priority_fencing_delay.value_or(std::max(learnt, limits::fence_delay_default));
+}
+
+/// The delay up to which Duet follows slow devices by itself. Only the administrator can go beyond it.
+[[nodiscard]] inline Duration longest_fence_delay(const ClusterOptions& options, bool beside_older_node) {
+  return fence_delay(options, beside_older_node ? Duration{0} : learnt_delay_max);
 }
 
 struct PeerLoss {
@@ -44,6 +53,7 @@ struct FenceRace {
   std::optional<PeerLoss> loss = {};
   Duration delay{0};  ///< fence_delay(); 0: there are no slots
   bool delay_is_configured = false;
+  bool delay_is_unsure = false;  ///< `delay` is learnt, and the peer may use either it or the default
   DelaySpread devices = {};
   bool yields = false;             ///< the ring stalled while the preferred survivor ran, so that node may be late
   bool leaves = false;             ///< this node is shutting down: if it won the race, no node would be left to serve

@@ -39,9 +39,10 @@ struct FencerNote {
   bool trusts_off = false;  ///< "off" from all queried devices ends the wait (fence_xvm: only via duet-virtd)
   Duration slot_wait{0};    ///< for `delay` after a failure: the time until this node's next slot
   Duration longest_slot_wait{0};
-  Duration off_time{0};        ///< device_result of a power-off: see off_time()
-  bool at_fabric = false;      ///< for `done`: the machine was cut off, and may still run
-  bool device_failed = false;  ///< for `device_result`: the power-off or its verification has failed
+  Duration off_time{0};            ///< device_result of a power-off: see off_time()
+  std::uint64_t timed_outlet = 0;  ///< set if `off_time` counts for the fencing delay: the device answered throughout
+  bool at_fabric = false;          ///< for `done`: the machine was cut off, and may still run
+  bool device_failed = false;      ///< for `device_result`: the power-off or its verification has failed
 };
 
 }  // namespace duet

@@ -17,13 +17,25 @@ constexpr Duration rejoin_hold = 10s;
 constexpr Duration hold_asked_again = 1s;
 /// An agent that is started at the very end of a window still gets this long.
 constexpr Duration shortest_order = 500ms;
+/// The default slots and those of any learnt delay have a slot of each node in common this often.
+constexpr Duration common_slot_within = 90s;
 
 /// Waits are rounded to tenths of a second, because logs and the status show them.
 using Tenths = std::chrono::duration<std::int64_t, std::deci>;
 
+/// Whether the slots count from a loss that the peer has seen too, and the peer's slots may have either length.
+bool has_two_grids(const FenceRace& race) {
+  return race.delay_is_unsure && race.contest == Contest::loss && race.loss && !mutant::active("LD2");
+}
+
+/// The delay that an order and its device must keep to.
+Duration usable_delay(const FenceRace& race) {
+  return has_two_grids(race) ? limits::fence_delay_default : race.delay;
+}
+
 /// The fence device needs half of the delay, and the nodes' slots may differ by a tenth.
 Duration window_length(const FenceRace& race) {
-  return race.delay * 2 / 5;
+  return usable_delay(race) * 2 / 5;
 }
 
 /// The slots of one node, for one order.
@@ -42,8 +54,11 @@ class Slots {
     if (order_.urgent) return {Rule::uncontested, now};
     if (race_.contest == Contest::none) return {Rule::uncontested, now + order_.level_delay};
     // The nodes' windows are two slots apart here, because each node counts from its own cause.
-    if (race_.contest == Contest::both_failed)
-      return first_from(Rule::both_failed, start_of(race_.is_coordinator ? 1 : 3));
+    if (race_.contest == Contest::both_failed) {
+      // If the peer may use the default delay, the coordinator must be done before that peer's slot 3.
+      const Instant first = race_.delay_is_unsure ? origin() + default_slot() : start_of(1);
+      return first_from(Rule::both_failed, race_.is_coordinator ? first : start_of(3));
+    }
     // A peer that has gone first gets a whole delay to show that it is back.
     if (goes_last()) return first_from(Rule::last, next(late() + round(), now + race_.delay));
     if (host_decides()) return behind_one_host();
@@ -55,8 +70,10 @@ class Slots {
   /// The rest of the first slot, or the next slot of this node's id. The agent is started early by its own delay.
   [[nodiscard]] Window at_or_after(Instant ready) const {
     const Instant open = ready + order_.agent_delay - window_length(race_);
-    Instant start = start_of(own()) + race_.devices.common;
+    const Duration common = race_.devices.common;
+    Instant start = start_of(own()) + common;
     if (start < open) start = next(origin() + longest_slot_wait(race_), open);
+    if (has_two_grids(race_)) start = in_both_grids(std::max(start_of(own()), open - common)) + common;
     start = start - order_.agent_delay;
     return {Rule::own_slot, std::max(ready, start), start + window_length(race_)};
   }
@@ -68,7 +85,8 @@ class Slots {
   /// of the hold later than the other.
   [[nodiscard]] Window after_resume() const {
     const int rounds = race_.favoured.value_or(!race_.peer_was_favoured) || mutant::active("HM16") ? 0 : 2;
-    const Instant start = next(late(), order_.since + rejoin_hold + rounds * round()) + order_.level_delay;
+    const Instant start =
+        in_both_grids(next(late(), order_.since + rejoin_hold + rounds * round())) + order_.level_delay;
     return {Rule::resumed, start, start + window_length(race_)};
   }
 
@@ -86,6 +104,25 @@ class Slots {
   [[nodiscard]] Instant late() const { return start_of(race_.has_lower_id ? 4 : 3); }
   [[nodiscard]] Instant next(Instant start, Instant earliest) const {
     return start >= earliest ? start : start + ((earliest - start) / round() + 1) * round();
+  }
+  [[nodiscard]] Duration default_slot() const { return limits::fence_delay_default + race_.devices.first; }
+  /// The first slot of the default length, from `earliest` on, that belongs to this node whichever delay the peer uses:
+  /// it is one of this node's, and lies within one of this node's longer slots. If the devices' own delays leave none
+  /// for too long, the longer slots count, because a takeover is waiting.
+  [[nodiscard]] Instant in_both_grids(Instant earliest) const {
+    if (!has_two_grids(race_)) return earliest;
+    const auto is_own = [this](std::int64_t slot) {
+      return slot == own() || (slot >= 2 && (slot % 2 == 0) == race_.has_lower_id);
+    };
+    const Duration length = default_slot();
+    const auto first = (std::max(earliest, origin()) - origin() + length - Duration{1}) / length;
+    const Instant limit = earliest + common_slot_within;
+    for (Instant start = origin() + first * length; start < limit; start = start + length) {
+      const auto outer = (start - origin()) / slot_length(race_);
+      const bool fits = start + length <= origin() + (outer + 1) * slot_length(race_);
+      if (fits && is_own(outer) && is_own((start - origin()) / length)) return start;
+    }
+    return next(late(), limit);
   }
   [[nodiscard]] bool is_late_at(Instant at) const { return counts_from_loss() && at > race_.loss->in_time_until; }
 
@@ -105,6 +142,7 @@ class Slots {
   [[nodiscard]] Window first_from(Rule rule, Instant start) const {
     const Instant now = order_.raised;
     if (race_.delay == Duration{0}) return {rule, now + order_.level_delay};
+    start = in_both_grids(start);
     const Instant latest = start + window_length(race_);
     const Instant earliest = std::min(latest, now + std::chrono::ceil<Tenths>(std::max(start, now) - now));
     return {rule, earliest + order_.level_delay, latest + order_.level_delay};
@@ -190,9 +228,9 @@ std::optional<OrderDeadline> order_deadline(const FenceRace& race, const Window&
   if (!window.latest || mutant::active("TM10")) return std::nullopt;
   // A level's further supplies follow the first at once, and share its half of the delay. A level that has used that
   // up is too slow for the slots, which doctor reports; its next supply gets the time of a new window.
-  const Duration for_device = std::max(race.delay / 2, shortest_order);
+  const Duration for_device = std::max(usable_delay(race) / 2, shortest_order);
   const Instant latest = now < *window.latest + for_device ? *window.latest : now + window_length(race);
-  const Instant usual = std::max(latest + race.delay / 10, std::max(latest, now) + shortest_order);
+  const Instant usual = std::max(latest + usable_delay(race) / 10, std::max(latest, now) + shortest_order);
   return OrderDeadline{std::min(usual, latest + for_device) + agent_delay, latest + for_device + agent_delay};
 }
 

@@ -38,10 +38,12 @@ void SilenceWatch::count(const ObjectId& device, PowerStates::Reading reading) {
   known.unanswered = unanswered ? known.unanswered + limits::fence_status_timeout : Duration{0};
 }
 
-std::optional<Duration> SilenceWatch::watch(const DeviceStep& step, const Haste& haste, Instant sent) {
+std::optional<Duration> SilenceWatch::watch(const DeviceStep& step, const Haste& haste, Instant sent, bool is_timed) {
   end_watch();
   Device& device = devices_[step.device];
   const bool was_silent = std::exchange(device.unanswered, Duration{0}) >= shortest_silence;
+  answers_ = has_answered(sent) && device.state != State::responsive;
+  answer_due_.reset();
   if (device.state == State::responsive && !mutant::active("TM6")) return std::nullopt;
   haste_ = haste;
   // The agent fence_sbd is not killed at the end of the fencing window: a reset message that it has written to the
@@ -49,7 +51,7 @@ std::optional<Duration> SilenceWatch::watch(const DeviceStep& step, const Haste&
   if (step.agent == sbd_agent) haste_.deadline.reset();
   if (!context_.offers(step.agent, "status") || step.heuristic) return std::nullopt;
   if (haste_.has_next_level && was_silent) return last_chance + step.agent_delay;
-  if (!haste_.deadline && !haste_.has_next_level) return std::nullopt;
+  if (!haste_.exists() && !is_timed) return std::nullopt;
   // The order keeps a lead over the query, in case the device has only one session.
   beside_at_ = sent + (haste_.deadline ? std::min(query_after, (haste_.deadline->usual - sent) * 2 / 5) : query_after);
   return std::nullopt;
@@ -61,6 +63,7 @@ void SilenceWatch::ask_beside_order(const DeviceStep& step, const std::string& t
   beside_at_.reset();
   const Duration needed = context_.power.answer_limit(step.device);
   Duration limit = std::max(shortest_silence, needed);
+  answer_due_ = now + limit;
   if (const auto& deadline = haste_.deadline; deadline && now < deadline->if_slow) {
     const Duration left = std::max(std::clamp(now + needed, deadline->usual, deadline->if_slow) - now, Duration{1ms});
     limit = std::chrono::ceil<std::chrono::milliseconds>(haste_.has_next_level ? std::min(limit, left) : left);
@@ -70,7 +73,9 @@ void SilenceWatch::ask_beside_order(const DeviceStep& step, const std::string& t
 
 /// A failed query counts as an answer, because a device with one session refuses a second session.
 bool SilenceWatch::ends_order(PowerStates::Reading reading, Instant now) {
-  if (reading == PowerStates::Reading::unanswered || mutant::active("TM7")) return true;
+  answers_ = has_answered(now) && reading != PowerStates::Reading::unanswered;
+  answer_due_.reset();
+  if (reading == PowerStates::Reading::unanswered || mutant::active("TM7")) return haste_.exists();
   context_.power.spend(PowerStates::Reason::order, now);
   beside_at_ = context_.power.next_allowed(PowerStates::Reason::order);
   return false;

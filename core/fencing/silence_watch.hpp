@@ -27,6 +27,8 @@ class SilenceWatch {
   struct Haste {
     std::optional<OrderDeadline> deadline = {};
     bool has_next_level = false;
+
+    [[nodiscard]] bool exists() const { return deadline || has_next_level; }
   };
 
   struct Recovery {
@@ -40,10 +42,18 @@ class SilenceWatch {
   void count(const ObjectId& device, PowerStates::Reading reading);
 
   /// Watches a power-off anew, from the time at which its agent has `sent` the request. Returns a limit for the agent's
-  /// timeout if the device was silent during the wait.
-  [[nodiscard]] std::optional<Duration> watch(const DeviceStep& step, const Haste& haste, Instant sent);
+  /// timeout if the device was silent during the wait. An order that `is_timed` is watched even without haste.
+  [[nodiscard]] std::optional<Duration> watch(const DeviceStep& step, const Haste& haste, Instant sent, bool is_timed);
   void ask_beside_order(const DeviceStep& step, const std::string& target, Instant now, std::uint64_t& next_run);
   [[nodiscard]] bool ends_order(PowerStates::Reading reading, Instant now);
+  /// Whether the order was watched and each query beside it was answered in time. Otherwise its time may include an
+  /// outage.
+  [[nodiscard]] bool has_answered(Instant now) const { return answers_ && (!answer_due_ || now <= *answer_due_); }
+  /// Must precede the first watch() of each order.
+  void begin_order() {
+    answers_ = true;
+    answer_due_.reset();
+  }
   void end_watch();
   /// Records a failed power-off; must precede end_watch(). `was_silent`: ends_order() has ended it.
   void order_failed(const DeviceStep& step, const OpOutcome& outcome, bool was_silent);
@@ -79,8 +89,10 @@ class SilenceWatch {
 
   FenceContext& context_;
   std::map<ObjectId, Device> devices_;
-  Haste haste_;                       ///< applies to the power-off in progress
-  std::optional<Instant> beside_at_;  ///< the next query beside that order
+  Haste haste_;                        ///< applies to the power-off in progress
+  std::optional<Instant> beside_at_;   ///< the next query beside that order
+  std::optional<Instant> answer_due_;  ///< of the open query beside that order
+  bool answers_ = false;
   std::optional<Instant> silent_at_;  ///< the next query of a silent device
 };
 

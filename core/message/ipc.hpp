@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/message/admin.hpp"
+#include "core/message/delay_report.hpp"
 #include "core/message/event_facts.hpp"
 #include "core/message/ledger.hpp"
 #include "core/message/planned_job.hpp"
@@ -116,6 +117,7 @@ struct ClusterView {
   std::vector<std::string> unequal_files = {};  ///< listed files that differ between the nodes; readers get no digests
   std::int64_t longest_heartbeat_gap_ms = 0;    ///< of the peer, since this duetd started; 0: none was measured
   std::int64_t heartbeats_heard_ms = 0;         ///< the sum of all measured gaps
+  std::optional<DelayStatus> delay = {};        ///< absent: no counted power-off needs more than the default
 };
 
 struct HistoryItem {

@@ -10,6 +10,7 @@
 
 #include "core/base/bytes.hpp"
 #include "core/message/admin.hpp"
+#include "core/message/delay_report.hpp"
 #include "core/model/move_record.hpp"
 #include "core/model/state.hpp"
 
@@ -66,6 +67,7 @@ struct Tick {
   Fitness fitness = {};
   std::vector<MoveRecord> moves = {};  ///< for display; the receiver may have them already
   std::int64_t joined_for_ms = 0;      ///< for display: the time since the sender has joined; 0: not known
+  DelayReport delay = {};
 };
 
 /// What the executor of a node says it did with an operation.

@@ -23,7 +23,8 @@ const std::vector<PropertyInfo>& known_properties() {
        "Ask the fence device whether the other node is off as soon as its heartbeat is overdue; auto: only devices "
        "whose answer is known to be exact"},
       {"priority-fencing-delay", "", "duration", "5s",
-       "How long the node that is not the preferred survivor waits before it fences its peer"},
+       "How long the node that is not the preferred survivor waits before it fences its peer; if unset, it grows to up "
+       "to 30s with a slow fence device"},
       {"require-encryption", "", "boolean", "true",
        "Start nothing while corosync's messages are not encrypted and authenticated"},
       {retry_name, "", "boolean", "true",

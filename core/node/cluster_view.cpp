@@ -93,6 +93,7 @@ ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
   view.retries = parts.resources.start_retries.times(now);
   view.job = services.events.running_job(now);
   view.unequal_files = unequal_files_in(view.state);
+  view.delay = parts.base.delay.status();
   view.unsafe = parts.base.transport.findings();
   view.warnings = warnings_of(parts, view);
   return view;

@@ -62,6 +62,7 @@ NodeCore::Impl::Impl(NodeIdentity identity, const StoreImage& stored, std::vecto
   fencing.history.load(stored);
   base.fork.load(writer, stored);
   writer.sync_with_config(services.config.effective());
+  base.delay.load(stored);
   fencing.refuted.load(stored);
   fencing.devices.load(writer, stored);
   if (!mutant::active("M33")) {
@@ -177,6 +178,7 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
 void NodeCore::Impl::apply_tick(NodeId sender, const Tick& tick) {
   if (sender != services.step.identity().id) {
     base.turns.peer_ticked();
+    if (!services.channel.awaits_hellos()) base.delay.received(tick.delay);
     resources.moves.receive(tick.moves);
   }
   // Before the hellos only the sender accepts its tick, so it must not change the state (S16).
@@ -261,6 +263,8 @@ void NodeCore::Impl::poll() {
   fencing.sbd.poll();
   fencing.dlm.poll();
   members.fitness.poll();  // before the heartbeat, so that the peer learns of a fault before its effects
+  base.delay.poll();
+  base.heartbeat.report_delay(base.delay.report());
   base.heartbeat.poll();
   base.solo.poll();
   // 2. Who is a member, and which configuration applies. This changes the policy's input, so it precedes the plan.
@@ -355,6 +359,9 @@ ClusterView NodeCore::view(Instant now, WallTime wall) const {
 }
 std::optional<FencingProgress> NodeCore::startup_wait(Instant now) const {
   return impl_->members.fence_facts.startup_wait(now);
+}
+Duration NodeCore::fencing_delay() const {
+  return impl_->base.delay.value();
 }
 std::uint64_t NodeCore::generation() const {
   return impl_->services.step.generation();

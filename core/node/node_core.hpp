@@ -44,6 +44,7 @@ class NodeCore {
   [[nodiscard]] ClusterView view(Instant now, WallTime wall) const;
   /// A fencing that has no cause yet, and so is not in view(): it begins when startup-fence-wait is over.
   [[nodiscard]] std::optional<FencingProgress> startup_wait(Instant now) const;
+  [[nodiscard]] Duration fencing_delay() const;
   [[nodiscard]] std::uint64_t generation() const;
   [[nodiscard]] HistoryReply history(const GetHistory& wanted) const;
   [[nodiscard]] std::vector<ClusterEvent> events(std::uint64_t newer_than) const;

@@ -33,9 +33,10 @@ struct BaseParts {
   Services& services;
   MessageFilter filter{services};
   TransportGuard transport{services};
-  Planner planner{services, transport};
+  LearntDelay delay{services};
+  Planner planner{services, transport, delay};
   Heartbeat heartbeat{services, planner};
-  FenceTurns turns{services, planner, heartbeat};
+  FenceTurns turns{services, planner, heartbeat, delay};
   SelfFence self_fence{services};
   SoloWatch solo{services};
   ForkRecord fork{services};
@@ -66,7 +67,7 @@ struct FencingParts {
   BaseParts& base;
   ConfigParts& config;
   FencingCauses causes{services, base.planner};
-  ManualFencing manual{services};
+  ManualFencing manual{services, base.delay};
   FenceHistory history{services, writer, config.requests, manual};
   EvidenceLog evidence{services, writer, base.fork, base.turns, config.commits, causes, history};
   AgentCatalog agents{services};
@@ -119,7 +120,7 @@ struct MemberParts {
   FenceFacts fence_facts{services,   base.filter,    base.transport,   base.planner,  base.heartbeat,
                          base.turns, fencing.manual, fencing.evidence, fencing.power, join};
   FenceController fence_controller{services,    fencing.history, fencing.evidence, fencing.devices, fencing.common_host,
-                                   fencing.sbd, fence_facts};
+                                   fencing.sbd, fence_facts,     base.delay};
   Succession succession{services, base.turns, fencing.sbd, fencing.unfencing};
   LoneStart lone_start{services, fence_facts};
   EmergencyCommands emergency{services, fencing.evidence, fence_facts};

@@ -1,24 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // The margin of msgwait. Some watchdogs, such as iTCO, reset only at their second expiry, and Duet cannot tell which
-// kind a node has. A msgwait that covers only the first expiry is sbd's own default, so it is a warning and no flaw.
+// kind a node has. A msgwait that covers only the first expiry is sbd's own default, so Duet waits for the rest itself.
 #pragma once
 
 #include <cstdint>
-#include <string>
 
+#include "core/base/time.hpp"
 #include "core/model/sbd_report.hpp"
 
 namespace duet::sbd {
 
+/// The first stream minor whose nodes wait for the missing margin.
+inline constexpr std::uint16_t margin_minor = 6;
+
 /// Returns sbd's msgwait in seconds: long enough for a watchdog that resets the node only at its second expiry.
 [[nodiscard]] std::uint32_t default_msgwait(std::uint32_t watchdog_s, std::uint32_t loop_s);
 
-/// Returns a warning if the disk's msgwait lacks that margin, else "". `reset_s` comes from longest_reset().
-[[nodiscard]] std::string margin_warning(const SbdDisk& disk, std::uint32_t reset_s);
-/// Returns the warning for the first disk that lacks the margin, among the disks that sbd has read.
-[[nodiscard]] std::string margin_warning(const SbdReport& report);
-
-inline constexpr const char* margin_fix =
-    "initialise all disks with a longer msgwait-timeout: see 'Changing the disks' in /usr/share/doc/duet/sbd.md";
+/// How long after msgwait the node of that report may still run. Each disk that its sbd has read counts.
+[[nodiscard]] Duration missing_margin(const SbdReport& report);
 
 }  // namespace duet::sbd

@@ -16,7 +16,6 @@
 #include "core/codec/exec_codec.hpp"
 #include "core/codec/handover_codec.hpp"
 #include "core/codec/stream_codec.hpp"
-#include "core/fencing/race.hpp"
 #include "core/message/alert.hpp"
 #include "core/model/finding_codes.hpp"
 #include "daemon/duetd/cluster_check.hpp"
@@ -239,7 +238,7 @@ void Driver::follow_attempt() {
 
 /// How long the peer may need to fence this node: its wait for a silent duetd, three slots, and time for the device.
 Duration Driver::time_to_fence() const {
-  return 2 * limits::peer_silence + 3 * fence_delay(cluster_options(core_->committed().config));
+  return 2 * limits::peer_silence + 3 * core_->fencing_delay();
 }
 
 void Driver::opened(const corosync::ClusterInfo& listed, const corosync::VoteSettings& votes) {

@@ -114,7 +114,7 @@ examples, add *--help* to a command.
 	on its own, wrapper and socket units, named stop timeouts below a unit's own, the servers' configurations, addresses in
 	use by another machine, disk space, and other cluster managers. Each finding includes the command that fixes it.
 	It also says what happens if a node's host dies, whether both nodes share a host, and whether
-	*priority-fencing-delay* is long enough for the recorded power-offs.
+	the fencing delay is long enough for the recorded power-offs, or has been raised for them.
 	Ports that firewalld does not open are found only on the node that runs the command. So is what keeps a QEMU
 	guest from reporting a kernel crash to its host: no panic device, no driver for it, or kdump.
 	With -v, checks that passed are shown too. The exit code is 1 for warnings and 2 for errors.

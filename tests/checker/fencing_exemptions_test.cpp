@@ -315,3 +315,13 @@ TEST_CASE("fencing exemptions: a repeated order that strikes the next boot", "[c
   check_limit("L2", done + "@\n" + one, "c", "d");
   check_limit("L2", done + "c\n@" + one, "", "37 n1/a fence_done result=ok cause=F3 target_boot=c\n");
 }
+
+TEST_CASE("fencing exemptions: a slow device is no excuse within a delay that both have learnt", "[checker][S5]") {
+  const auto slow = [](const std::string& of_n1, const std::string& of_n2, const std::string& strike) {
+    return against_b("292", "fence_dispatch cause_kind=lost " + of_n1) +
+           "299.9 n2/b fence_dispatch target=1 target_boot=a cause_kind=lost " + of_n2 + "\n" + strike +
+           " n2/b power_off why=fenced_by_n1_boot_a\n301 n1/a power_off why=fenced_by_n2_boot_b\n";
+  };
+  check_limit("S5", slow("learnt_ms=16000", "learnt_ms=16000", "@"), "300.1", "299.95");
+  check_limit("S5", slow("learnt_ms=17000", "@", "300"), "unsure_ms=17000", "learnt_ms=17000");
+}

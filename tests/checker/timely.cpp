@@ -20,6 +20,13 @@ constexpr Duration question = 1s;         // the longest wait for one answer abo
 constexpr Duration surely_heard = 900ms;  // a slower answer may find its agent killed
 constexpr Duration aftermath = 5s;        // of a fault that has ended
 
+/// Each of up to eight slots is longer by a learnt delay. A node that is unsure of that delay may wait a minute more.
+Duration coarse_bound_of(const TraceEvent& event) {
+  const Duration unsure = std::chrono::milliseconds{number(event, "unsure_ms")};
+  const Duration learnt = std::chrono::milliseconds{number(event, "learnt_ms")};
+  return coarse_bound + 8 * (std::clamp<Duration>(learnt + unsure, 5s, 30s) - 5s) + (unsure > 0s ? 60s : 0s);
+}
+
 /// Neither a load nor a power loss excuses a delay. The trace tells by itself if the waiting node or a daemon ends.
 bool excuses_nothing(const TraceEvent& fault) {
   constexpr auto kinds = std::to_array<std::string_view>(
@@ -45,6 +52,7 @@ class Timely final : public Checker {
   struct Wait {
     std::string boot;  ///< of the target
     Duration raised{0};
+    Duration bound{0};                 ///< the coarse one
     Duration waited{0};                ///< for the coarse bound: while the cause stood, since the last disturbance
     std::optional<Duration> due = {};  ///< nullopt: only the coarse bound holds
     bool stands = true;                ///< false: cancelled
@@ -71,7 +79,7 @@ class Timely final : public Checker {
     wait.waited += passed;
     if (wait.due && now > *wait.due + exact_bound) {
       violated(now, fmt::format("n{} has not fenced its peer, due {} ms ago", id, (now - *wait.due) / 1ms));
-    } else if (wait.waited > coarse_bound) {
+    } else if (wait.waited > wait.bound) {
       violated(now, fmt::format("n{} has put off a fencing for {} s", id, wait.waited / 1s));
     } else {
       return;
@@ -111,7 +119,8 @@ class Timely final : public Checker {
         return self.wait.reset();
       case TraceKind::fence_done:
         self.wait.reset();
-        if (event.get("result") == "failed") self.wait = Wait{std::string{event.get("target_boot")}, now};
+        if (event.get("result") == "failed")
+          self.wait = Wait{std::string{event.get("target_boot")}, now, coarse_bound_of(event)};
         return;
       case TraceKind::config:
       case TraceKind::admin_req:
@@ -143,7 +152,7 @@ class Timely final : public Checker {
   }
 
   static void raised(Duration now, const TraceEvent& event, Node& self) {
-    Wait wait{std::string{event.get("target_boot")}, now};
+    Wait wait{std::string{event.get("target_boot")}, now, coarse_bound_of(event)};
     const auto asked = static_cast<std::int64_t>(number(event, "asked"));
     const Duration delay = std::chrono::milliseconds{number(event, "delay_ms")};
     if (self.can_fence() && now > self.disturbed_until) wait.due = now + std::max(delay, question * asked);

@@ -136,3 +136,12 @@ TEST_CASE("back-off: failures without a pause between them are caught", "[checke
   CHECK(failures(0.5));
   CHECK_FALSE(failures(4));
 }
+
+TEST_CASE("coarse bound: its slots grow with a learnt delay, up to the cap", "[checker][L9]") {
+  const auto waits = [](const std::string& delay) {
+    return against_b("30", "fence_done result=failed " + delay) + dispatch_at("@");
+  };
+  check_limit("L9", waits("learnt_ms=15000"), "259.9", "260.1");
+  check_limit("L9", waits("unsure_ms=15000"), "319.9", "320.1");
+  check_limit("L9", waits("learnt_ms=90000"), "379.9", "380.1");
+}

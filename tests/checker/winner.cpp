@@ -50,6 +50,8 @@ class OneWinner final : public Checker {
     std::string cause_kind = {};
     bool follows_failure = false;
     bool excused = false;  ///< exempt regardless of the other node's request
+    Duration learnt{0};    ///< the delay that its node has learnt and takes for agreed
+    Duration took{0};      ///< by the device; known once it has struck
 
     [[nodiscard]] bool is_for_operation() const { return is_failed_operation(cause_kind); }
   };
@@ -118,7 +120,8 @@ class OneWinner final : public Checker {
     const bool strangers =
         kind == "startup" && !self.asleep_at_start.empty() && self.asleep_at_start == event.get("target_boot");
     self.orders.push_back({now, next_supply ? self.orders.back().began : now, kind, request.has_failed,
-                           kind == "administrator" || strangers || request.misled || self.split.has_no_lead});
+                           kind == "administrator" || strangers || request.misled || self.split.has_no_lead,
+                           std::chrono::milliseconds{number(event, "learnt_ms")}});
   }
 
   void answered(const TraceEvent& event) {
@@ -139,12 +142,14 @@ class OneWinner final : public Checker {
     Order order = *std::prev(later);
     // The time in which an agent repeats its request counts against Duet, not as the latency of a slow device.
     const Duration retried = std::chrono::milliseconds{number(power_off, "retried_ms")};
-    order.excused = order.excused || now - order.began - retried > longest_power_off;
+    order.took = now - order.began - retried;
     return order;
   }
 
   [[nodiscard]] static bool may_overlap(const Order& one, const Order& other) {
-    if (one.excused || other.excused) return true;
+    // A delay counts only if both nodes use it. Then it must keep the orders of a slower device apart too.
+    const Duration allowed = std::max(longest_power_off, std::min(one.learnt, other.learnt) / 2);
+    if (one.excused || other.excused || std::max(one.took, other.took) > allowed) return true;
     if (one.cause_kind == "startup" && other.cause_kind == "startup") return true;  // the delays have no common start
     return one.is_for_operation() && other.is_for_operation() && (one.follows_failure || other.follows_failure);
   }

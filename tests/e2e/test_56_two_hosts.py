@@ -131,7 +131,7 @@ test_the_second_level_takes_over.fresh = True
 
 def test_races_with_slow_controllers(c):
     """Controllers that need 2 s and fail once: exactly one node is powered off in each split. With one that needs 4 s,
-    crash-test names a longer delay, and doctor warns on both nodes until that is set."""
+    crash-test names a longer delay, and both nodes adopt one. doctor warns if the administrator sets less."""
     c.ready("server1")
     bmc.install_agents(c)
     with bmc.controllers(c):
@@ -148,6 +148,8 @@ def test_races_with_slow_controllers(c):
         done = c.duet("server1", "crash-test server4 --method=freeze --yes --output-format=json", timeout=180)
         safe = json.loads(done.stdout)["drills"][0]["shortest_safe_delay_ms"] // 1000
         expect(8 <= safe <= 20, f"the shortest safe delay is {safe} s")
+        race.wait_for_learnt_delay(c)
+        c.duet("server1", "property set priority-fencing-delay=5s")
         for name in c.nodes:
             said = c.duet(name, "doctor fence", check=False)
             expect(said.returncode == 1 and f"priority-fencing-delay={safe}s" in said.stdout, said.stdout)

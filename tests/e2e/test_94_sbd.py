@@ -402,8 +402,7 @@ def test_takeover_from_pacemaker(c):
             target.start()
         for name in c.nodes:
             c.wait(lambda: c.sh(name, "pgrep -cf '^sbd: watcher: /dev.* slot'") == "3", 30, "sbd reads all disks")
-        warnings = c.duet("server1", "cluster take-over --yes", timeout=600).stderr
-        expect(f"msgwait of {SHORT_MSGWAIT} s should exceed" in warnings, warnings)
+        c.duet("server1", "cluster take-over --yes", timeout=600)
         c.wait_settled(60)
         time.sleep(MSGWAIT)
         expect(_boot_ids(c) == boots and len(lives.heard()) == 1, f"a reset or a restart: {lives.heard()}")

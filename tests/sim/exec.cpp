@@ -121,11 +121,13 @@ void SimExec::handle(const QueryMetadata& query) {
 void SimExec::handle(const RunFenceAgent& run) {
   DUET_INVARIANT(run.timeout > Duration{0});
   fence_runs_.insert(run.run);
-  const auto end = [this, number = run.run, connection = connection_](OpStatus status, int code, std::string output) {
+  const auto end = [this, number = run.run, connection = connection_, is_timed = run.action == "off",
+                    began = machine_.clock()](OpStatus status, int code, std::string output) {
     if (connection != connection_ || fence_runs_.erase(number) == 0) return;
     OpOutcome outcome;
     outcome.status = status;
     outcome.exit_code = code;
+    if (is_timed) outcome.took_ms = (machine_.clock() - began) / 1ms;
     reply(RunEnded{number, std::move(outcome), std::move(output)});
   };
   reply(RunBegun{run.run});

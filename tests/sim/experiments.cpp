@@ -53,6 +53,24 @@ void Scenario::link_is_cut() {
   expect("L2", "fenced_at_most", {{"count", "1"}, {"since_ns", fmt::format("{}", since.count())}});
 }
 
+/// From here on a split must leave one node. A pair that cannot learn of its slow device gets a quick one.
+void Scenario::device_is_measured() {
+  if (world_.scheduler.stopped()) return;
+  if (!both_learn_delay() || world_.plan.option("stonith") == 0 || world_.plan.option("inexact_off") == 2 ||
+      fences_through_sbd()) {
+    return world_.fence.make_quick();
+  }
+  announce("S5: a fencing shows how slow the device is");
+  const int asked = static_cast<int>(further_.below(2));
+  const auto request = command_request(asked == 0 ? "fence n2" : "fence n1");
+  static_cast<void>(world_.admin.ask(asked, request->request, request->what, request->target, 120s));
+  heal_for_good();
+  converge(true);
+  if (world_.scheduler.stopped()) return;
+  const Duration took = world_.fence.slow_off() * (world_.plan.option("topology") == 4 ? 2 : 1);
+  expect("S5", checked_delay() >= 2 * took ? "true" : "false", {{"why", "the fencing delay covers the device"}});
+}
+
 void Scenario::plug_is_stale() {
   if (world_.plan.option("stonith") == 0 || world_.scheduler.stopped()) return;
   announce("S7: a plug is stale, and the link is cut");
@@ -141,7 +159,7 @@ void Scenario::device_returns_late() {
   expect("S1a", "fenced_at_most", {{"count", "0"}, {"since_ns", fmt::format("{}", since.count())}});
   world_.fence.repair();
   wait_for_fence_agents(1 - victim);
-  if (world_.plan.option("sbd") != 0) run_for(SimSbd::msgwait);  // F of the second level
+  if (world_.plan.option("sbd") != 0) run_for(SimSbd::fencing_time);  // F of the second level
   run_for(60s + bounds_.fence + bounds_.start + bounds_.own);
   expect_resources("L5", {world_.node(1 - victim).id()});
 }

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "core/xvm/host_mark.hpp"
@@ -59,7 +60,8 @@ SimFence::SimFence(Scheduler& scheduler, const Plan& plan, Recorder& recorder, P
       sbd_{sbd},
       holds_{scheduler, plan},
       rng_{plan.seed, "fence"},
-      routine_rng_{plan.seed, "plug checks"} {}
+      routine_rng_{plan.seed, "plug checks"},
+      slow_off_{plan.ms("slow_off_ms")} {}
 
 void SimFence::request(int requester, const RunFenceAgent& run, Done done, const InAgent& in_agent) {
   Request request{requester,
@@ -108,12 +110,21 @@ void SimFence::send(Request request, Done done, const InAgent& in_agent) {
   Duration time = plan_.ms("fence_ms") + rng.between(1ms, 50ms);
   const bool asks_only = request.action == "status" || request.action == "monitor" || request.action == "list";
   if (asks_only) time = rng.between(2ms, 40ms);
+  if (request.action == "off" && slow_off_ > Duration{0} && request.target >= 0 && !is_off(request)) {
+    time += slow_off_;
+    request.slowly_ends = grid_.boot_of(request.target);
+  }
   if (wrong == DeviceFault::slow) time = rng.between(3s, 70s);
   ++open_;
   scheduler_.after(time, [this, request, done = std::move(done)] {
     --open_;
     execute(request, done);
   });
+}
+
+bool SimFence::is_off(const Request& request) const {
+  const auto supply = supply_off_.find({request.target, request.device});
+  return two_supplies() ? supply != supply_off_.end() && supply->second : !grid_.has_power(request.target);
 }
 
 /// A second level or a power supply knows nothing of the host's jobs.
@@ -182,10 +193,8 @@ int SimFence::act(const Request& request) {
     return request.action == "status" ? code_off : code_ok;
   }
   if (request.action == "status") {
-    const auto supply = supply_off_.find({request.target, request.device});
-    const bool off = two_supplies() ? supply != supply_off_.end() && supply->second : !grid_.has_power(request.target);
     // An inexact host does most harm if it passes the routine queries.
-    return off || (plan_.option("inexact_off") == 2 && !request.routine) ? code_off : code_ok;
+    return is_off(request) || (plan_.option("inexact_off") == 2 && !request.routine) ? code_off : code_ok;
   }
   if (request.action == "off" || request.action == "reboot") switch_off(request);
   if (request.action == "on" || request.action == "reboot") switch_on(request);
@@ -197,6 +206,12 @@ void SimFence::switch_off(const Request& request) {
   const bool other_supply_on = two_supplies() && !supply_off_[{request.target, request.device == "d1" ? "d2" : "d1"}];
   if (other_supply_on || !grid_.has_power(request.target)) return;
   ++switched_off_;
+  // An order that has outlasted one of the two boots is F32 for the count of fencings. S5 judges it all the same.
+  if (request.slowly_ends && (request.slowly_ends != grid_.boot_of(request.target) ||
+                              request.requester_boot != grid_.boot_of(request.requester))) {
+    recorder_.record(scheduler_.now(),
+                     TraceEvent{TraceKind::fault, 0, {}, 0, {{"fault", "fence-slow"}, {"target", request.device}}});
+  }
   grid_.cut_power(request.target, fmt::format("fenced_by_n{}_boot_{}", request.requester + 1, request.requester_boot),
                   scheduler_.now() - request.asked, request.retried);
 }
@@ -209,6 +224,8 @@ void SimFence::switch_on(const Request& request) {
 void SimFence::answer(const Request& request, const Done& done, int code, const std::string& output) {
   if (request.action == "status" && code == code_ok && request.target >= 0 && !request.through_sbd)
     said_on(request.requester, request.target);
+  if (request.action == "off" && code == code_ok && !request.through_sbd)
+    longest_off_ = std::max(longest_off_, scheduler_.now() - request.asked);
   const bool exact = plan_.option("inexact_off") == 0 && !request.through_sbd;
   // The checkers take each status for one about the other node.
   const bool about_itself = request.action == "status" && request.target == request.requester;

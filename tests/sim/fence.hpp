@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -75,7 +76,12 @@ class SimFence {
   [[nodiscard]] bool has_lied() const { return has_lied_; }
 
   /// Longest time that one power action takes while no fault is set.
-  [[nodiscard]] Duration action_time() const { return plan_.ms("fence_ms") + 100ms; }
+  [[nodiscard]] Duration action_time() const { return plan_.ms("fence_ms") + slow_off_ + 100ms; }
+  /// What the power-off of a live outlet takes beyond the other actions, on each device.
+  [[nodiscard]] Duration slow_off() const { return slow_off_; }
+  void make_quick() { slow_off_ = {}; }
+  /// The longest time of a level whose devices each take as long as the slowest successful power-off so far.
+  [[nodiscard]] Duration slowest_level() const { return longest_off_ * (two_supplies() ? 2 : 1); }
 
  private:
   struct Request {
@@ -90,10 +96,12 @@ class SimFence {
     bool through_sbd = false;
     Duration retried{0};
     bool routine = false;
+    std::optional<std::string> slowly_ends = {};  ///< the boot that was running when a slow power-off began
   };
   void send(Request request, Done done, const InAgent& in_agent);
   [[nodiscard]] DeviceFault fault(const std::string& device) const;
   [[nodiscard]] bool two_supplies() const { return plan_.option("topology") == 4; }
+  [[nodiscard]] bool is_off(const Request& request) const;
   [[nodiscard]] bool is_hypervisor(const std::string& device) const;
   [[nodiscard]] bool answers_held(const Request& request, const Done& done);
   void ask_sbd(const Request& request, const Done& done);
@@ -116,6 +124,8 @@ class SimFence {
   std::map<std::string, std::uint64_t> deaths_;
   std::array<bool, 2> network_{true, true};
   std::map<std::pair<int, std::string>, bool> supply_off_;
+  Duration slow_off_;
+  Duration longest_off_{0};
   std::uint64_t switched_off_ = 0;
   std::uint64_t open_ = 0;
   bool has_lied_ = false;

@@ -225,6 +225,7 @@ void draw_equipment(Plan& plan) {
   }
   // A host's pause would stop the watchdog too, which sbd cannot make up for.
   if (one_in(4) && plan.option("sbd") == 0) draw_some(plan, kind_named("job-pause"), rng);
+  o["second_expiry"] = one_in(2) ? plan.option("sbd") : 0;  // the watchdogs reset only then
 }
 
 /// In half of the runs the fence agents repeat their requests. In half of those a switch fails, so that the nodes reach
@@ -265,6 +266,25 @@ void draw_troubled_split(Plan& plan) {
   const char* trouble = troubles.at(rng.below(troubles.size()));
   const std::string node = draw_target("node", rng);
   add(trouble, node, cut + rng.between(-lead, 2 * lead), 200ms, 15s);
+}
+
+/// In an eighth of the runs a power-off takes longer than the default delay allows, and an administrator's fencing
+/// shows that. One cut falls about when the fenced node returns and the nodes agree on a delay, and another later.
+void draw_slow_device(Plan& plan) {
+  Rng rng{plan.seed, "slow-device"};
+  const std::int64_t supplies = plan.option("topology") == 4 ? 2 : 1;
+  plan.options["slow_off_ms"] = rng.chance(1, 8) ? rng.range(2500, 12000) / supplies : 0;
+  if (plan.option("slow_off_ms") == 0) return;
+  const auto cut = [&](Duration at) {
+    const Duration length = std::chrono::floor<milliseconds>(rng.between(5s, 60s));
+    plan.faults.push_back(Fault{"cut-link", "link", std::chrono::floor<milliseconds>(at), length, 0, {}});
+  };
+  const bool first = rng.chance(1, 2);
+  plan.faults.push_back(Fault{"command", first ? "n1" : "n2", safety_begin, 0ms, 0, first ? "fence n2" : "fence n1"});
+  const Duration back =
+      safety_begin + supplies * (plan.ms("slow_off_ms") + 3 * plan.ms("fence_ms")) + plan.ms("boot_ms");
+  if (rng.chance(1, 2)) cut(std::min(back + rng.between(0s, 5s), safety_end(plan)));
+  cut(rng.between(safety_begin, safety_end(plan)));
 }
 
 const FaultKind& any_accident(Rng& rng) {
@@ -332,6 +352,7 @@ void switch_further_off(Plan& plan) {
     plan.options[name] = 0;
   }
   for (const char* name : {"sbd", "fitness", "lone_start", "vote_ms", "agent_retries"}) plan.options[name] = 0;
+  plan.options["slow_off_ms"] = plan.options["second_expiry"] = 0;
   plan.options["hints"] = 1;
   plan.options["minor_n1"] = plan.options["minor_n2"] = stream_minor;
   plan.options["inexact_off"] = 0;
@@ -512,6 +533,7 @@ Plan draw_plan(std::uint64_t seed) {
   Plan plan = draw_scattered(seed);
   draw_slow_join(plan);
   draw_troubled_split(plan);
+  draw_slow_device(plan);
   return in_order(std::move(plan));
 }
 
@@ -528,6 +550,7 @@ Plan draw_storm(std::uint64_t seed) {
   plan.options["liveness"] = 0;
   draw_slow_join(plan);
   draw_troubled_split(plan);
+  draw_slow_device(plan);
   return in_order(std::move(plan));
 }
 

@@ -101,7 +101,9 @@ void SimSbd::loop(int node) {
   if (world_.corosync.running(node) && !machine.paused()) corosync_started(node);  // after a repair
   if (!daemon.running) return;
   if (machine.paused() || !daemon.reads()) {
-    if (world_.scheduler.now() - daemon.fed >= sbd_watchdog) machine.reboot("watchdog");
+    // The worst case: sbd feeds until a read has timed out, and the first expiry passes.
+    const Duration longer = world_.plan.option("second_expiry") != 0 ? sbd_io_timeout + sbd_watchdog : 0s;
+    if (world_.scheduler.now() - daemon.fed >= sbd_watchdog + longer) machine.reboot("watchdog");
     return;
   }
   daemon.fed = world_.scheduler.now();

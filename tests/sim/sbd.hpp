@@ -17,6 +17,8 @@ class World;
 class SimSbd {
  public:
   static constexpr Duration msgwait = 10s;
+  /// F of a fencing through sbd: msgwait, and what it lacks for a watchdog that resets at its second expiry.
+  static constexpr Duration fencing_time = 15s;
 
   explicit SimSbd(World& world);
 

@@ -28,17 +28,6 @@ Duration shutdown_bound(SimNode& node) {
   return stopping_time(view.effective, view.state, node.id()) + 5s;
 }
 
-/// A first level that has called a running node off is tried last.
-bool fences_through_sbd(World& world) {
-  if (world.plan.option("sbd") == 0) return false;
-  return std::ranges::any_of(std::array{0, 1}, [&](int index) {
-    SimNode& node = world.node(index);
-    const auto refutes = [](const Finding& one) { return one.code == Code::fence_device_refuted; };
-    return node.duetd() != nullptr &&
-           std::ranges::any_of(node.duetd()->core().view(node.clock(), {}).warnings, refutes);
-  });
-}
-
 }  // namespace
 
 Scenario::Scenario(World& world)
@@ -47,9 +36,6 @@ Scenario::Scenario(World& world)
   const Duration agent = plan.ms("agent_ms") * 2;
   bounds_.detect =
       plan.ms("token_ms") + plan.ms("consensus_ms") + plan.ms("detect_skew_ms") + plan.ms("vote_ms") + 100ms;
-  bounds_.delay = 5s + 1s;  // W after asking for the power state, which may take 1 s
-  // Told 3 s after the last tick, a node must fear that the other one's delay is ending: it comes last (S5).
-  if (plan.ms("detect_skew_ms") + 1s + 100ms > 3s) bounds_.delay += 3 * 5s;
   bounds_.fence = time_of_power_devices(world);
   bounds_.start = agent * 12 + 500ms;  // up to six stops and six starts, strictly one after the other
   if (plan.option("clones") != 0) bounds_.start += agent * 4 + 2s;  // a demote, a promote, and their notifications
@@ -192,6 +178,10 @@ void Scenario::converge(bool clean) {
     return converge(true);  // S23
   }
   expect_converged("L3");
+  const Duration delay = checked_delay();
+  bounds_.delay = delay + 1s;  // W after asking for the power state, which may take 1 s
+  // Told 3 s after the last tick, a node must fear that the other one's delay is ending: it comes last (S5).
+  if (world_.plan.ms("detect_skew_ms") + 1s + 100ms > 3s) bounds_.delay += 3 * delay;
   // Earlier than L13 wants it, but within two turns of duet-admind's timer.
   expect("L13", "one_key");
   expect("L13", world_.keys.at_rest() ? "true" : "false", {{"why", "no change of files is left half done"}});
@@ -264,6 +254,7 @@ void Scenario::liveness() {
       &Scenario::node_dies,      &Scenario::link_is_cut,   &Scenario::stop_fails,    &Scenario::device_returns_late,
       &Scenario::duetd_dies,     &Scenario::execd_dies,    &Scenario::handle_breaks, &Scenario::both_lose_power,
       &Scenario::leaves_cleanly, &Scenario::resource_dies, &Scenario::short_freeze};
+  if (world_.fence.slow_off() > Duration{0}) device_is_measured();
   while (!over()) {
     Experiment experiment = nullptr;
     if (further_.chance(1, 6)) {
@@ -283,10 +274,40 @@ void Scenario::liveness() {
 
 // ---- expectations ---------------------------------------------------------------------------------------------------
 
+/// A first level that has called a running node off is tried last.
+bool Scenario::fences_through_sbd() {
+  if (world_.plan.option("sbd") == 0) return false;
+  return std::ranges::any_of(std::array{0, 1}, [&](int index) {
+    SimNode& node = world_.node(index);
+    const auto refutes = [](const Finding& one) { return one.code == Code::fence_device_refuted; };
+    return node.duetd() != nullptr &&
+           std::ranges::any_of(node.duetd()->core().view(node.clock(), {}).warnings, refutes);
+  });
+}
+
+bool Scenario::both_learn_delay() {
+  return std::min(world_.node(0).minor, world_.node(1).minor) >= learnt_delay_minor;
+}
+
+Duration Scenario::checked_delay() {
+  Duration delay = 5s;
+  if (!both_joined()) return delay;
+  const Duration of_first = world_.node(0).duetd()->core().fencing_delay();
+  const Duration of_second = world_.node(1).duetd()->core().fencing_delay();
+  // The agent's time includes its own start and end.
+  const Duration reason = std::chrono::ceil<std::chrono::seconds>(2 * world_.fence.slowest_level()) + 1s;
+  const Duration longest = both_learn_delay() ? std::clamp<Duration>(reason, delay, 30s) : delay;
+  const bool is_right = of_first == of_second && of_first >= delay && of_first <= longest;
+  expect("S5", is_right ? "true" : "false",
+         {{"why", fmt::format("the fencing delays of {} and {} s are equal, and from 5 to {} s", of_first / 1s,
+                              of_second / 1s, longest / 1s)}});
+  return of_first;
+}
+
 void Scenario::announce(const std::string& experiment) {
   if (world_.scheduler.stopped()) return;
-  const bool through_sbd = fences_through_sbd(world_);
-  bounds_.fence = through_sbd ? SimSbd::msgwait + 200ms : time_of_power_devices(world_);
+  const bool through_sbd = fences_through_sbd();
+  bounds_.fence = through_sbd ? SimSbd::fencing_time + 200ms : time_of_power_devices(world_);
   bounds_.repeat = through_sbd ? bounds_.fence : 0s;
   world_.record(TraceEvent{TraceKind::fault, 0, {}, 0, {{"fault", "phase"}, {"target", experiment}}});
 }

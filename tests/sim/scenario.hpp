@@ -26,7 +26,7 @@ class Scenario {
  private:
   struct Bounds {
     Duration detect;     ///< D
-    Duration delay;      ///< W of the node that is not favoured
+    Duration delay{0};   ///< W of the node that is not favoured
     Duration fence;      ///< F
     Duration repeat{0};  ///< what F gains if the target still sends after the request
     Duration start;      ///< S: every start after the other, and the stops before them
@@ -70,6 +70,7 @@ class Scenario {
   void short_freeze();
   void change_on_trial();
   void disk_is_full();
+  void device_is_measured();
 
   // -- expectations for the checkers
   void announce(const std::string& experiment);
@@ -79,6 +80,10 @@ class Scenario {
   void tell_plan();
   void expect_converged(const std::string& rule);
   void expect_shown(int node, const std::string& what, const std::function<bool(const ClusterView&)>& shown);
+  /// Returns the fencing delay, after checking that both nodes have it and that the devices have given reason for it.
+  Duration checked_delay();
+  [[nodiscard]] bool both_learn_delay();
+  [[nodiscard]] bool fences_through_sbd();
   void expect_quiet(const std::string& rule, Duration since);
 
   /// Puts the busy node into standby while its stops fail; returns its index.

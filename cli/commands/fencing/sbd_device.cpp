@@ -82,9 +82,6 @@ Outcome<SbdLayout> read_sbd_layout(Shell& shell, const Invocation& call) {
   auto good = sbd::check_disk_paths(layout.disks);
   if (good) good = sbd::check_timeouts(watchdog, loop, msgwait);
   if (!good) return failure(to_failure(good.error()));
-  const std::string warning = sbd::margin_warning({.path = "", .watchdog_s = watchdog, .msgwait_s = msgwait},
-                                                  sbd::longest_reset(watchdog, loop));
-  if (!warning.empty()) shell.warn(warning, sbd::margin_fix);
   return layout;
 }
 

@@ -11,7 +11,6 @@
 #include "cli/grammar/parse.hpp"
 #include "cli/render/simple_json.hpp"
 #include "core/base/escape.hpp"
-#include "core/sbd/margin.hpp"
 #include "core/sbd/settings.hpp"
 
 namespace duet::cli {
@@ -88,9 +87,6 @@ Outcome<Exit> sbd_status(Shell& shell, const Invocation& call) {
     for (const auto& [id, node] : (*view)->state.nodes) {
       if (!node.fitness.sbd || (id != (*view)->self && node.membership == Membership::absent)) continue;
       shell.out(sbd_report_lines((*view)->effective.node_name(id), node.fitness));
-      if (const auto warning = sbd::margin_warning(*node.fitness.sbd); !warning.empty()) {
-        shell.warn(warning, sbd::margin_fix);
-      }
     }
   } else {
     shell.note("The cluster is not running on this node, so watchdogs and disks are not shown.\n");

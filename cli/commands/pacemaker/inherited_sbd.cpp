@@ -9,7 +9,6 @@
 #include "core/base/escape.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "core/sbd/judgement.hpp"
-#include "core/sbd/margin.hpp"
 
 namespace duet::cli {
 
@@ -66,7 +65,6 @@ Outcome<void> check_inherited_sbd(Shell& shell, const ClusterConfig& config) {
     if (const auto lost = sbd::lost_disks(*report); lost && lost->imminent) {
       shell.warn(escape_line(impairment_text(node.name, *lost), 400));
     }
-    if (const auto warning = sbd::margin_warning(*report); !warning.empty()) shell.warn(warning, sbd::margin_fix);
     reports[node.id] = std::move(*report);
   }
   return judge_inherited_sbd(config, reports);

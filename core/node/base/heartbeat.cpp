@@ -57,6 +57,7 @@ void Heartbeat::send_tick() {
   if (joined_at_) tick.joined_for_ms = (now() - *joined_at_) / 1ms;
   tick.awaits_unfencing = awaits_unfencing_;
   tick.fitness = fitness_;
+  tick.delay = delay_;
   const auto newest = unsent_moves_.end() - std::min<std::ptrdiff_t>(std::ssize(unsent_moves_), MoveRecord::per_tick);
   tick.moves.assign(newest, unsent_moves_.end());
   unsent_moves_.erase(newest, unsent_moves_.end());
@@ -216,6 +217,11 @@ bool Heartbeat::is_accepted_by(NodeId other) const {
 void Heartbeat::report_fitness(const Fitness& fitness) {
   fitness_ = fitness;
   send_now();
+}
+
+void Heartbeat::report_delay(DelayReport report) {
+  if (report != delay_) send_now();
+  delay_ = std::move(report);
 }
 
 void Heartbeat::report_alert_problems(const std::vector<std::string>& problems) {

@@ -65,6 +65,7 @@ class Heartbeat : public Component {
   /// The following reports are sent with the heartbeats.
   void report_unfencing(bool pending) { awaits_unfencing_ = pending; }
   void report_fitness(const Fitness& fitness);
+  void report_delay(DelayReport report);
   /// The newest records go first. Those that are unsent at the end of an epoch are dropped.
   void report_move(const MoveRecord& move);
   [[nodiscard]] const Fitness& fitness() const { return fitness_; }
@@ -124,6 +125,7 @@ class Heartbeat : public Component {
   std::string stall_warning_;
   AlertProblems alert_problems_;
   Fitness fitness_;
+  DelayReport delay_;
   std::vector<MoveRecord> unsent_moves_;
   bool awaits_unfencing_ = true;
 };

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "core/fencing/answer.hpp"
-#include "core/fencing/race.hpp"
 #include "core/policy/favoured.hpp"
 #include "core/policy/plan.hpp"
 
@@ -55,7 +54,7 @@ void Planner::poll() {
     if (now() < due) return step_.wake_at(due);
   }
   renewed_at_ = now();
-  if (demand_against(self()) != nullptr) targeted_until_ = now() + fence_delay(config_.options()) / 2;
+  if (demand_against(self()) != nullptr) targeted_until_ = now() + delay_.value() / 2;
   demands_ = fence_demands(input());
   plan_.reset();
   favoured_.reset();

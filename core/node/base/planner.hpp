@@ -7,14 +7,15 @@
 #include <vector>
 
 #include "core/model/plan.hpp"
+#include "core/node/base/learnt_delay.hpp"
 #include "core/node/base/transport_guard.hpp"
 
 namespace duet::node {
 
 class Planner : public Component {
  public:
-  Planner(Services& services, const TransportGuard& transport)
-      : Component{services}, fencer_{services.fencer}, transport_{transport} {}
+  Planner(Services& services, const TransportGuard& transport, const LearntDelay& delay)
+      : Component{services}, fencer_{services.fencer}, transport_{transport}, delay_{delay} {}
 
   [[nodiscard]] PolicyInput input() const;
   /// Planning takes time for every resource. In a large configuration, one plan therefore covers many requests and
@@ -41,6 +42,7 @@ class Planner : public Component {
  private:
   const Fencer& fencer_;
   const TransportGuard& transport_;
+  const LearntDelay& delay_;
   std::function<void(const PolicyInput&, const Plan&)> watcher_;
   std::vector<FenceDemand> demands_;  ///< the part of the plan that both nodes need; as of the last poll()
   Instant targeted_until_;            ///< F_max after the plan last demanded the fencing of this node

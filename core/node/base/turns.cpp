@@ -37,7 +37,8 @@ void FenceTurns::machine_lost(bool witnessed) {
   const Instant expected = usual == Duration{0} ? now() : std::min(now(), heartbeat_.last_delivery() + usual);
   // The peer may know nothing of a meeting that ended before a tick, and still count from the earlier loss.
   const bool in_time = witnessed && !loss_;
-  const Duration slack = std::max(usual_lateness, fence_delay(config_.options()) / 2);  // the device has the other half
+  const Duration delay = delay_.is_unsure() ? limits::fence_delay_default : delay_.value();
+  const Duration slack = std::max(usual_lateness, delay / 2);  // the device has the other half
   // Only the node that gets the vote may fence, so waiting for it moves no node into the other's slot.
   const Duration vote = mutant::active("PM27") ? Duration{0} : view_.transport().vote_wait;
   // A corosync that cannot get a message leaves the ring by itself, and first delivers the own ones that waited behind
@@ -70,10 +71,12 @@ Handover::Turn FenceTurns::handover() const {
           .lost_at = loss_ ? std::optional{loss.reported} : std::nullopt,
           .in_time_until = loss.in_time_until,
           .after_timeout = loss.after_timeout,
-          .seen_since_loss = seen_since_loss_};
+          .seen_since_loss = seen_since_loss_,
+          .agreed_delay_s = static_cast<std::uint32_t>(delay_.agreed() / 1s)};
 }
 
 void FenceTurns::inherit(const Handover::Turn& turn) {
+  delay_.inherit(turn.agreed_delay_s * 1s);
   favoured_ = turn.favoured;
   peer_was_favoured_ = turn.peer_was_favoured;
   ring_stalled_ = turn.ring_stalled;
@@ -93,8 +96,9 @@ FenceRace FenceTurns::race_against(NodeId other) {
   return {.has_lower_id = self() < other,
           .favoured = favoured_,
           .loss = loss,
-          .delay = fence_delay(config_.options()),
+          .delay = delay_.value(),
           .delay_is_configured = config_.options().priority_fencing_delay.has_value(),
+          .delay_is_unsure = delay_.is_unsure(),
           .devices = planner_.device_delays(),
           .yields = ring_stalled_ && peer_was_favoured_,
           .leaves = step_.is_shutting_down(),

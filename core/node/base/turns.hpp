@@ -13,8 +13,8 @@ namespace duet::node {
 
 class FenceTurns : public Component {
  public:
-  FenceTurns(Services& services, Planner& planner, const Heartbeat& heartbeat)
-      : Component{services}, planner_{planner}, heartbeat_{heartbeat} {}
+  FenceTurns(Services& services, Planner& planner, const Heartbeat& heartbeat, LearntDelay& delay)
+      : Component{services}, planner_{planner}, heartbeat_{heartbeat}, delay_{delay} {}
 
   /// Records the preferred survivor. Call before a loss makes the last common state unknown.
   void remember_favoured();
@@ -40,6 +40,7 @@ class FenceTurns : public Component {
  private:
   Planner& planner_;
   const Heartbeat& heartbeat_;
+  LearntDelay& delay_;
   std::optional<bool> favoured_;    ///< see FenceRace::favoured
   std::optional<PeerLoss> loss_;    ///< set from the loss of the peer's machine until its next heartbeat
   bool seen_since_loss_ = false;    ///< corosync has seen the machine after `loss_`

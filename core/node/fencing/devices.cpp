@@ -59,7 +59,8 @@ RunFenceAgent check_call(const ClusterConfig& config, const ClusterState& state,
 void DeviceMonitor::load(StateWriter& writer, const StoreImage& stored) {
   for (const ObjectId& device : stored.verified_devices) {
     const bool exists = config_.committed().device(device) != nullptr;
-    if (exists || !RefutedDevices::is_record(device)) stored_verified_.insert(device);
+    const bool is_record = RefutedDevices::is_record(device) || LearntDelay::is_record(device);
+    if (exists || !is_record) stored_verified_.insert(device);
     if (exists) writer.verify_device(device);
   }
 }

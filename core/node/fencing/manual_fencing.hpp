@@ -4,14 +4,13 @@
 
 #include <optional>
 
-#include "core/fencing/race.hpp"
-#include "core/node/services/component.hpp"
+#include "core/node/base/learnt_delay.hpp"
 
 namespace duet::node {
 
 class ManualFencing : public Component {
  public:
-  explicit ManualFencing(Services& services) : Component{services} {}
+  ManualFencing(Services& services, const LearntDelay& delay) : Component{services}, delay_{delay} {}
 
   /// Both nodes apply the request. It is valid only as long as the administrator waits.
   void order(const FenceNode& request, Instant until) {
@@ -24,7 +23,7 @@ class ManualFencing : public Component {
   /// The fencing of that node has succeeded or failed.
   void ended(NodeId target) {
     if (order_ && order_->request.target == target) order_.reset();
-    if (target == self()) targeted_until_ = now() + fence_delay(config_.options());  // a last query may follow
+    if (target == self()) targeted_until_ = now() + delay_.value();  // a last query may follow
   }
   void peer_rebooted() { order_.reset(); }
 
@@ -45,6 +44,7 @@ class ManualFencing : public Component {
     BootId boot;  ///< the target's boot at delivery; the request does not apply to a later boot
     Instant until;
   };
+  const LearntDelay& delay_;
   std::optional<Ordered> order_;  ///< the request to fence the peer
   Instant targeted_until_;        ///< the peer may fence this node on request until then
 };

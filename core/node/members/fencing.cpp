@@ -4,13 +4,18 @@
 
 #include <fmt/core.h>
 
+#include <utility>
+
 #include "core/base/duration_text.hpp"
 #include "core/base/mutant.hpp"
+#include "core/fencing/answer.hpp"
+#include "core/sbd/margin.hpp"
 #include "core/xvm/host_mark.hpp"
 
 namespace duet::node {
 
 void FenceController::poll(NodeId target) {
+  end_sbd_wait(target);
   record_evidence(target);  // first, because the cause holds until the evidence is pending
   const auto cause = facts_.cause();
   Fencer::Levels levels;
@@ -88,6 +93,8 @@ void FenceController::report(const FencerNote& note) {
                  {"request", note.request_id},
                  {"device", note.device},
                  {"why", note.text}};
+  if (const FenceRace& race = note.request.race; !race.delay_is_configured && race.delay > limits::fence_delay_default)
+    text[race.delay_is_unsure ? "unsure_ms" : "learnt_ms"] = std::to_string(race.delay / 1ms);
   const std::string& target = note.request.target_name;
   switch (note.kind) {
     case FencerNote::Kind::cause:
@@ -115,11 +122,7 @@ void FenceController::report(const FencerNote& note) {
       return;
     case FencerNote::Kind::device_result:
       devices_.note_order(note);
-      if (const Duration delay = fence_delay(config_.options()); delay > Duration{0} && 2 * note.off_time > delay) {
-        step_.log(Level::warning,
-                  fmt::format("{} needed more than half of the fencing delay of {} to power {} off; see duet doctor",
-                              note.device, format_duration(delay), target));
-      }
+      note_off_time(note);
       return step_.log(note.ok ? Level::info : Level::warning,
                        fmt::format("{} {} of {}: ", note.device, note.step, target), note.text);
     case FencerNote::Kind::done:
@@ -141,11 +144,37 @@ void FenceController::report(const FencerNote& note) {
   }
 }
 
+void FenceController::note_off_time(const FencerNote& note) {
+  if (note.timed_outlet != 0) delay_.measured(note.timed_outlet, note.off_time, note.took);
+  const Duration limit = longest_fence_delay(config_.options(), delay_.is_beside_older_node());
+  if (limit == Duration{0} || 2 * note.off_time <= limit) return;
+  step_.log(Level::warning,
+            fmt::format("{} needed more than half of the fencing delay of {} to power {} off; see duet doctor",
+                        note.device, format_duration(delay_.value()), note.request.target_name));
+}
+
 void FenceController::on_fence_agent_ended(const RunEnded& ended) {
   if (const auto target = config_.peer(); target && ended.run == sbd_run_) {
-    if (std::string why = sbd_.reported_flaw(*target); !why.empty()) return fail_call(ended.run, std::move(why));
+    const auto& report = state_.node(*target).fitness.sbd;
+    const bool waits = report && exited_with(ended.outcome, 0) && !mutant::active("SB1");
+    const Duration margin = waits ? sbd::missing_margin(*report) : Duration{0};
+    if (margin > Duration{0}) {
+      step_.log(Level::notice, fmt::format("fencing {}: waiting {} beyond sbd's msgwait, for a watchdog that resets at "
+                                           "its second expiry",
+                                           name_of(*target), format_duration(margin)));
+    }
+    sbd_wait_ = SbdWait{ended, now() + margin};
+    return end_sbd_wait(*target);
   }
   fencer_.ended(ended.run, ended.outcome, now(), xvm::names_duet_virtd(ended.output));
+}
+
+void FenceController::end_sbd_wait(NodeId target) {
+  if (!sbd_wait_) return;
+  if (now() < sbd_wait_->until) return step_.wake_at(sbd_wait_->until);
+  const RunEnded ended = std::exchange(sbd_wait_, std::nullopt)->ended;
+  if (std::string why = sbd_.reported_flaw(target); !why.empty()) return fail_call(ended.run, std::move(why));
+  fencer_.ended(ended.run, ended.outcome, now());
 }
 
 void FenceController::on_executor_lost() {

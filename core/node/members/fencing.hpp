@@ -12,7 +12,7 @@ namespace duet::node {
 class FenceController : public Component {
  public:
   FenceController(Services& services, FenceHistory& history, EvidenceLog& evidence, DeviceMonitor& devices,
-                  CommonHostCheck& common_host, const SbdGuard& sbd, FenceFacts& facts)
+                  CommonHostCheck& common_host, const SbdGuard& sbd, FenceFacts& facts, LearntDelay& delay)
       : Component{services},
         fencer_{services.fencer},
         runs_{services.fence_runs},
@@ -21,7 +21,8 @@ class FenceController : public Component {
         devices_{devices},
         common_host_{common_host},
         sbd_{sbd},
-        facts_{facts} {}
+        facts_{facts},
+        delay_{delay} {}
 
   void poll(NodeId target);
   [[nodiscard]] bool agent_may_still_strike() const { return agent_unsupervised_; }
@@ -33,10 +34,17 @@ class FenceController : public Component {
   void check() const override { fencer_.check(); }
 
  private:
+  /// A success of fence_sbd that counts only when the target's watchdog must have expired twice.
+  struct SbdWait {
+    RunEnded ended;
+    Instant until;
+  };
+  void end_sbd_wait(NodeId target);
   void execute(NodeId target, ExecRequest request);
   void fail_call(std::uint64_t run, std::string why);
   void record_evidence(NodeId target);
   void report(const FencerNote& note);
+  void note_off_time(const FencerNote& note);
   [[nodiscard]] FenceEvent history_event(const FencerNote& note, FenceOutcome outcome) const;
 
   Fencer& fencer_;
@@ -47,6 +55,8 @@ class FenceController : public Component {
   CommonHostCheck& common_host_;
   const SbdGuard& sbd_;
   FenceFacts& facts_;
+  LearntDelay& delay_;
+  std::optional<SbdWait> sbd_wait_;
   std::uint64_t sbd_run_ = 0;        ///< the last call that sent a message through sbd
   bool agent_unsupervised_ = false;  ///< duet-execd exited during a fencing; only its successor kills the agent
 };

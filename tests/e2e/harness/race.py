@@ -2,6 +2,7 @@
 """One split-brain race: the nodes are cut from each other while both reach the fence host, and what came of it."""
 
 import contextlib
+import re
 from dataclasses import asdict, dataclass, field
 
 from . import bmc, links
@@ -109,12 +110,32 @@ def use_controllers(c, impatient=True):
     c.duet("server1", "stonith delete vmfence")
 
 
-def run_with_controllers(c, active, number):
-    """A race with controllers that need 2 s. By `number`, none fails, the active node's order fails once, or the first
-    order of each node does."""
+def wait_for_learnt_delay(c):
+    """Waits until both nodes say that they have raised the fencing delay. Returns doctor's words."""
+    def said(name):
+        return re.search(r"raised the fencing delay to \w+", c.duet(name, "doctor fence -v", check=False).stdout)
+    c.wait(lambda: all(said(name) for name in c.nodes), 30, "both nodes have learnt a fencing delay")
+    return said("server1")[0]
+
+
+def measure_controller(c, seconds):
+    """Fences server4 once, through a controller that needs `seconds`. Returns what doctor then says."""
+    c.ready("server1")
+    bmc.behave(c, "server4", seconds)
+    boot = c.boots()["server4"]
+    c.duet("server1", "stonith fence server4", timeout=180)
+    c.wait(lambda: c.boots()["server4"] not in (boot, None), 60, "server4 is on again")
+    c.nodes["server4"].wait_booted(60)
+    c.wait_online(60)
+    return wait_for_learnt_delay(c)
+
+
+def run_with_controllers(c, active, number, seconds=2):
+    """A race with controllers that need `seconds`. By `number`, none fails, the active node's order fails once, or the
+    first order of each node does."""
     failing = ((), (c.other(active),), tuple(c.nodes))[number % 3]
     for name in c.nodes:
-        bmc.behave(c, name, 2, fails_once=name in failing)
+        bmc.behave(c, name, seconds, fails_once=name in failing)
 
     def power_offs():
         return {node.spec.domain: bmc.orders(c, name).count("off") for name, node in c.nodes.items()}

@@ -152,6 +152,7 @@ TEST_CASE("crash-test: the safe delay allows for the slowest recorded power-off"
   }
   SECTION("earlier, by the observer") {
     events = {power_off(server1, 1, 3200)};
+    pair.daemon.view.effective.properties["priority-fencing-delay"] = "5s";
     CHECK_THAT(duet(pair.daemon, command).out,
                Contains("up to 3.2 s to power server1 off (this test's power-off took 0.9 s)") &&
                    Contains("priority-fencing-delay: 7s, which is more"));

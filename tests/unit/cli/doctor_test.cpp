@@ -145,12 +145,32 @@ TEST_CASE("doctor: a power-off by the other node that took too long for the dela
                                 .subject = "vmfence",
                                 .text = "powered off",
                                 .facts = EventFacts{EventAction::power_off, EventResult::ok}}};
+  const auto uncounted = pair.run("doctor fence -v");
+  CHECK(uncounted.code == 0);
+  CHECK_THAT(uncounted.out, Catch::Contains("the fencing delay stays 5s"));
+  if (GENERATE(false, true)) {
+    pair.daemon.view.peer_minor = 5;
+  } else {
+    pair.daemon.view.effective.properties["priority-fencing-delay"] = "5s";
+  }
   const auto slow = pair.run("doctor fence");
   CHECK(slow.code == 1);
   CHECK_THAT(slow.out, Catch::Contains("vmfence has needed up to 3.2 s to power server1 off") &&
                            Catch::Contains("duet property set priority-fencing-delay=7s"));
   pair.daemon.view.effective.properties["priority-fencing-delay"] = "7s";
   CHECK(pair.run("doctor fence").code == 0);
+}
+
+TEST_CASE("doctor: a learnt delay is shown with its reason, and is a warning only at its cap", "[cli][doctor]") {
+  const auto [took_ms, learnt_ms, code, text] = GENERATE(table<std::int64_t, std::int64_t, int, std::string>(
+      {{8000, 16000, 0, "8.0 s to power server1 off, so Duet has raised the fencing delay to 16s"},
+       {8000, 0, 0, "changes from 5s to 16s when both nodes have stored that"},
+       {20000, 30000, 1, "duet property set priority-fencing-delay=40s"}}));
+  Patients pair;
+  pair.daemon.view.delay = DelayStatus{"vmfence", "server1", took_ms, learnt_ms, learnt_ms > 0};
+  const auto said = pair.run("doctor fence -v");
+  CHECK(said.code == code);
+  CHECK_THAT(said.out, Catch::Contains(text));
 }
 
 TEST_CASE("doctor: an agent that the other node lacks or refuses is an error", "[cli][doctor]") {

@@ -184,28 +184,18 @@ TEST_CASE_METHOD(SbdCluster, "sbd: no prediction for a dead host counts on it un
   CHECK(fails());
 }
 
-TEST_CASE_METHOD(SbdCluster, "sbd: a msgwait without margin is a warning, and refuses nothing", "[cli][sbd]") {
+TEST_CASE_METHOD(SbdCluster, "sbd: a msgwait without margin is a warning only beside 0.5.0", "[cli][sbd]") {
   use_sbd();
-  const auto warning = Catch::Contains("msgwait of 10 s should exceed 14 s");
-  const Printed status = duet(daemon, "stonith sbd status");
-  CHECK(status.code == 0);
-  CHECK_THAT(status.err, warning);
+  const auto warning = Catch::Contains("resources could run twice");
+  daemon.view.own_minor = daemon.view.peer_minor = 6;
+  CHECK(duet(daemon, "stonith sbd status").err.empty());
+  CHECK_THAT(duet(daemon, "doctor fence -v").out, Catch::Contains("msgwait is 5 s too short") && !warning);
+  daemon.view.peer_minor = 5;
   CHECK_THAT(duet(daemon, "doctor fence").out, warning);
-  CHECK_THAT(duet(daemon, "property set stonith-timeout=50s").err, !warning);
 
   // The check of the disk follows that of the timeouts, so its refusal shows that they were accepted.
-  const std::string set_up = "stonith sbd device setup device=/dev/null";
-  const auto accepted = Catch::Contains("not a block device");
-  CHECK_THAT(duet(daemon, set_up).err, accepted && !Catch::Contains("msgwait"));
-  CHECK_THAT(duet(daemon, set_up + " msgwait-timeout=10").err, accepted && warning);
-  daemon.view.state.nodes[server1].fitness.sbd->disks[0].path = "/dev/null";
-  CHECK_THAT(duet(daemon, set_up).err, accepted && warning);
-
-  daemon.view.effective.properties["stonith-enabled"] = "false";
-  daemon.view.committed.config = daemon.view.effective;
-  const Printed enabled = duet(daemon, "property set stonith-enabled=true");
-  CHECK(enabled.code == 0);
-  CHECK_THAT(enabled.err, warning);
+  CHECK_THAT(duet(daemon, "stonith sbd device setup device=/dev/null msgwait-timeout=10").err,
+             Catch::Contains("not a block device") && !Catch::Contains("msgwait"));
 }
 
 }  // namespace duet::cli::test

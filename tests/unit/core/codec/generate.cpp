@@ -515,6 +515,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = Tick{u64(),  node(),    u64(),          next(), u32(), list<std::string>(2, [this] { return name(); }),
                       flip(), fitness(), {move_record()}};
       std::get<Tick>(out.body).joined_for_ms = u32();
+      std::get<Tick>(out.body).delay = {{{u64(), u32() % OutletTime::longest_ms}}, u32(), u32(), u32()};
       break;
     case 3:
       out.body = JoinReport{list<ReportedOp>(3, reported), ids(), flip(), list<ReportedFailures>(2, failures), ids()};

@@ -114,6 +114,30 @@ TEST_CASE("schedule pairs: all windows after one loss are apart", "[fencing][S5]
                         Rule::resumed});
 }
 
+TEST_CASE("schedule pairs: a node that is unsure of a learnt delay avoids both kinds of slot", "[fencing][S5][LD2]") {
+  const Duration learnt = GENERATE(as<Duration>{}, 6s, 7s, 16s, 29s, 30s);
+  for (const auto& [own, other] : roles) {
+    for (const bool lower_id : {true, false}) {
+      FenceRace unsure = race_of(lower_id, own, learnt);
+      unsure.delay_is_unsure = true;
+      Spans ours;
+      for (Duration at{0}; at < 120s; at += 2500ms) add_every_order(ours, unsure, lost + at);
+      for (const Duration delay : {Duration{5s}, learnt}) {
+        Spans theirs;
+        for (Duration at{0}; at < 400s; at += delay)
+          add_every_order(theirs, race_of(!lower_id, other, delay), lost + at);
+        CHECK(closest(ours, theirs) >= 3s);
+      }
+    }
+  }
+}
+
+TEST_CASE("schedule pairs: the devices' own delays cost an unsure node no more than minutes", "[fencing][L9]") {
+  FenceRace unsure = race_of(true, false, 6s, {30s, 0s, 0s});
+  unsure.delay_is_unsure = true;
+  CHECK(power_off_window(unsure, {.raised = lost}).earliest == lost + 4 * slot_length(unsure));
+}
+
 TEST_CASE("schedule pairs: a node that is told late comes after the first window of its peer", "[fencing][S5]") {
   Duration gap = 1h;
   for (const auto& [own, other] : roles) {

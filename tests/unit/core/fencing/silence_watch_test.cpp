@@ -57,7 +57,33 @@ TEST_CASE("fencer silence: a dead level costs 3 s", "[fencing][TM4]") {
   CHECK(second.agent == "fence_apc");
   CHECK(bench.now == began + 3s);
   CHECK_FALSE(bench.fencer.take_success());
+  bench.time_out(bench.call(1s));
   CHECK(bench.advance(30s).empty());  // the last level has its whole timeout
+}
+
+TEST_CASE("fencer silence: a power-off is timed only if its device has answered meanwhile", "[fencing][LD3]") {
+  FencerBench bench;
+  bench.fencer.power_states().know_answer_time("vmfence", 20ms);
+  bench.request.cause = CauseKind::administrator;
+  bench.want();
+  const auto off = bench.call();
+  const auto beside = bench.call(1s);
+  bool counts = false;
+  SECTION("the query is answered") {
+    bench.end(beside, 0);
+    counts = true;
+  }
+  SECTION("it times out, which does not end an order that has no window") {
+    bench.now = bench.now + beside.timeout;
+    bench.end(beside, 0, OpStatus::timed_out);
+  }
+  SECTION("it is still open") {}
+  CHECK(bench.advance(3s).empty());
+  static_cast<void>(bench.fencer.take_notes());
+  bench.end(off, 0);
+  const std::vector<FencerNote> notes = bench.fencer.take_notes();
+  REQUIRE(notes.at(0).ok);
+  CHECK((notes[0].timed_outlet != 0) == counts);
 }
 
 TEST_CASE("fencer silence: a device that answers keeps its whole timeout", "[fencing][TM7]") {
@@ -121,17 +147,21 @@ TEST_CASE("fencer silence: a device that answers after its order was ended gets 
   bench.end(off, 0);
 }
 
-TEST_CASE("fencer silence: nothing is asked beside a power-off that cannot give way", "[fencing]") {
+TEST_CASE("fencer silence: nothing is asked beside a power-off whose agent has no status", "[fencing]") {
   TwoLevelFencer bench;
-  SECTION("the agent has no status") {
-    bench.fencer.know_agent("fence_xvm", {.actions = {"off"}});
-  }
-  SECTION("the next level has called a running node off") {
-    bench.fencer.power_states().distrust({"pdu"});
-  }
+  bench.fencer.know_agent("fence_xvm", {.actions = {"off"}});
   bench.want();
   CHECK(bench.call().timeout == 60s);
   CHECK(bench.advance(59s).empty());
+}
+
+TEST_CASE("fencer silence: a power-off does not give way to a level that has called a running node off", "[fencing]") {
+  TwoLevelFencer bench;
+  bench.fencer.power_states().distrust({"pdu"});
+  bench.want();
+  CHECK(bench.call().timeout == 60s);
+  bench.time_out(bench.call(1s));
+  CHECK(bench.advance(50s).empty());
 }
 
 TEST_CASE("fencer silence: only an order of fence_sbd outlasts its window unwatched", "[fencing][S5]") {

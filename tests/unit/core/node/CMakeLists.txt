@@ -4,6 +4,7 @@ duet_test(node_test LABEL unit
   SOURCES clones_test.cpp cluster_view_test.cpp driver_trace_test.cpp live_changes_test.cpp node_core_test.cpp
           notifications_test.cpp pair.cpp requests_test.cpp resource_use_test.cpp results_test.cpp roles_test.cpp
           stream_test.cpp tied_resources_test.cpp base/alert_problems_test.cpp base/heartbeat_test.cpp
+          base/learnt_delay_test.cpp
           base/planner_test.cpp base/self_fence_test.cpp base/solo_watch_test.cpp base/transport_guard_test.cpp
           base/trust_test.cpp base/turns_test.cpp config/abandoned_stops_test.cpp config/attributes_test.cpp
           config/commits_test.cpp config/dampening_test.cpp config/failed_stops_test.cpp config/large_proposals_test.cpp

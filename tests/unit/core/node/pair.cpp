@@ -315,6 +315,7 @@ void Pair::fence_now(NodeId id, const RunFenceAgent& call) {
   if (!fence_works) {
     outcome.exit_code = 1;
   } else if (target != plugs.end() && call.action == "off") {
+    outcome.took_ms = static_cast<decltype(outcome.took_ms)>(power_off_takes / 1ms);
     powered_off.insert(target->second);
     nodes_[target->second].up = false;
     nodes_[target->second].running.clear();

@@ -103,6 +103,7 @@ class Pair {
       [](NodeId, const RunFenceAgent&) { return std::nullopt; };
   bool fence_is_slow = false;  ///< agents answer when answer_fencing() says so
   void answer_fencing();
+  Duration power_off_takes{0};  ///< as its agent reports
   bool plug_checks_hang = false;
   bool survivor_is_quorate = true;
   std::function<void(const StreamMessage&)> spy = [](const StreamMessage&) {};  ///< sees every multicast

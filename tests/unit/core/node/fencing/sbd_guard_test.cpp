@@ -46,6 +46,21 @@ TEST_CASE_METHOD(SbdPair, "sbd: a node that has said that it would reset is fenc
   CHECK(node(other).running["haproxy"]);
 }
 
+TEST_CASE_METHOD(SbdPair, "sbd: a takeover waits for what msgwait lacks", "[node][S7][SB1]") {
+  const auto [msgwait_s, missing] = GENERATE(table<std::uint32_t, Duration>({{10, 5s}, {14, 1s}, {15, 0s}}));
+  for (auto& [id, report] : reports) {
+    for (SbdDisk& disk : report.disks) disk.msgwait_s = msgwait_s;
+  }
+  pass(2s);
+  lose(active);
+  for (int tenth = 0; tenth < 200 && !sent_message(); ++tenth) advance(100ms);
+  const Instant reported = now;  // the agent of this pair answers at once
+  while (now < reported + 10s && !state(other).node(active).evidence) advance(100ms);
+  CHECK(now - reported == missing);
+  pass(1s);
+  CHECK(node(other).running["haproxy"]);
+}
+
 TEST_CASE_METHOD(SbdPair, "sbd: a new duetd relies on the peer's report only if its predecessor could", "[node][S7]") {
   const bool daemon_went_first = GENERATE(false, true);
   lose(active, daemon_went_first ? LeaveReason::process_down : LeaveReason::node_down);
@@ -101,6 +116,7 @@ TEST_CASE_METHOD(SbdPair, "sbd: a message proves nothing if the target's daemon 
   reports[active] = {};
   pass(1s);
   answer_fencing();
+  pass(6s);  // the margin
   CHECK_FALSE(state(other).node(active).evidence);
   CHECK(std::ranges::any_of(node(other).log, [](const std::string& line) {
     return line.starts_with("fencing") && line.ends_with("the daemon is not running");

@@ -144,7 +144,7 @@ TEST_CASE("fencing: the victim's orderly leave while it is switched off takes no
   pair.node(active).next_exit["haproxy stop"] = 1;
   static_cast<void>(pair.edit(other, {SetNodeAttributes{{active}, {{"standby", "on"}}}}));
   pair.advance(1s);
-  REQUIRE(pair.node(other).fence_calls.back() == (active == n1 ? "off vm1" : "off vm4"));
+  REQUIRE(std::ranges::count(pair.node(other).fence_calls, active == n1 ? "off vm1" : "off vm4") == 1);
   const auto calls = pair.node(other).fence_calls.size();
   pair.lose(active, LeaveReason::leave);
   pair.advance(1s);
