@@ -4,6 +4,8 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <linux/fs.h>
+#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -46,6 +48,25 @@ Result<void> sync_directory(const std::string& path) {
   return fail(Errc::storage, path, std::strerror(errno));
 }
 
+/// btrfs needs free space to overwrite a file, unless the file has inherited this flag. Other file systems refuse it.
+void overwrite_in_place(const std::string& path) {
+  const UniqueFd directory{::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
+  int flags = 0;
+  if (ioctl(directory.get(), FS_IOC_GETFLAGS, &flags) != 0) return;
+  flags |= FS_NOCOW_FL;
+  static_cast<void>(ioctl(directory.get(), FS_IOC_SETFLAGS, &flags));
+}
+
+/// Another program that closes the database deletes the log, and with it the ledger's space. SQLite ignores the zeros
+/// after the last frame. A disk that is full already is asked again after the next write.
+void reserve_log(const std::string& path) {
+  constexpr off_t size = (longest_log + log_margin + 1) * log_frame;
+  struct stat found {};
+  if (stat(path.c_str(), &found) != 0 || found.st_size >= size) return;
+  const UniqueFd log{::open(path.c_str(), O_RDWR | O_CLOEXEC | O_NOFOLLOW)};
+  static_cast<void>(posix_fallocate(log.get(), 0, size));
+}
+
 /// A name for a damaged file that does not overwrite an earlier one; the last of nine is overwritten.
 std::string aside_name(const std::string& path) {
   std::string name = path + ".damaged";
@@ -59,6 +80,7 @@ Result<StoreFile> StoreFile::open(StateDirectory directory) {
   for (const char* const name : {"store.db", "store.db-wal", "store.witness", "store.db.damaged"}) {
     if (auto ok = directory.check_file(name); !ok) return tl::unexpected{ok.error()};
   }
+  overwrite_in_place(directory.path());
   auto witness = Witness::open(directory.file("store.witness"));
   if (!witness) return tl::unexpected{witness.error()};
   StoreFile store{std::move(directory), std::move(*witness)};
@@ -190,6 +212,7 @@ Result<void> StoreFile::write(const std::vector<StoreRecord>& records) {
 
 void StoreFile::maintain() {
   if (!rows_) return;
+  reserve_log(path() + "-wal");
   if (rows_->log_pages() >= longest_log) static_cast<void>(rows_->checkpoint());
   const auto free = rows_->free_pages();
   if (!free || *free >= ledger_pages + quiet_growth_pages / 2) return;

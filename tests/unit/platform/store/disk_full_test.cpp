@@ -93,6 +93,25 @@ TEST_CASE("disk full: configurations are refused with a reason, the ledger is wr
   }
 }
 
+TEST_CASE("disk full: the ledger has its space after another program has deleted the log", "[store][F44][S20]") {
+  const SmallDisk disk;
+  const auto entries = chain(1);
+  REQUIRE(open_store(disk.path()).write(commit(entries, 0)));
+  REQUIRE(unlink((disk.path() + "/store.db-wal").c_str()) == 0);
+  {
+    StoreFile store = open_store(disk.path());
+    disk.fill();
+    for (std::uint32_t i = 0; i < 100; ++i) {
+      const auto written = store.write({StoreEvidence{evidence(i)}, StoreJoin{NodeId{2}, {boot('c'), i + 1}}});
+      store.maintain();
+      if (!written) FAIL("ledger record " << i << ": " << written.error().why);
+    }
+  }
+  const StoreImage image = open_store(disk.path()).take_image();
+  CHECK(image.damaged.empty());
+  CHECK(image.evidence.back() == evidence(99));
+}
+
 TEST_CASE("disk read-only: refused with a reason, and goes on when it is writable again", "[store][F45][L10]") {
   const SmallDisk disk;
   const auto entries = chain(2);
