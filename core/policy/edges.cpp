@@ -261,6 +261,7 @@ class EdgeFinder {
                          id(edge.with));
     }
     if (joining_ == nullptr || !together || progress_.is_up(edge.with, node)) return {};
+    if (awaits_peers_disk(picture_, *joining_)) return {};
     return fmt::format("it is colocated with {}, which is not placed until {} has joined", id(edge.with),
                        joining_->name);
   }

@@ -131,7 +131,7 @@ class PhasePlanner {
       return;
     }
     reachable_.push_back(node.id);
-    busy_ = busy_ || place.pending || (!node.joined && !is_stuck(node));
+    busy_ = busy_ || place.pending || (!node.joined && !is_stuck(node) && !awaits_peers_disk(picture_, node));
     const Copy& copy = facts_.at(instance_on(n), n);
     if (copy.occupies()) wanted_.active.push_back(node.id);
     if (copy.occupies() && copy.control == Control::managed) recipients_.push_back(node.id);

@@ -48,6 +48,14 @@ bool is_stuck(const NodeInfo& node) {
   return node.live && !node.joined && node.state->fitness.lacks(Ability::join);
 }
 
+bool awaits_peers_disk(const Picture& picture, const NodeInfo& node) {
+  const auto cannot_store = [](const NodeInfo& other) {
+    return other.joined && other.state->fitness.lacks(Ability::store);
+  };
+  return node.live && !node.joined && std::ranges::count(node.state->join_acks, node.id) > 0 &&
+         std::ranges::any_of(picture.nodes, cannot_store);
+}
+
 bool has_taker(const Picture& picture, std::size_t resource, std::size_t from) {
   for (std::size_t n = 0; n < picture.nodes.size(); ++n) {
     if (n == from || !takes_resources(picture.nodes[n])) continue;

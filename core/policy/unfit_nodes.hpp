@@ -8,6 +8,9 @@ namespace duet::policy {
 
 /// Whether the node has reported its resources but cannot complete its join. Such a node runs stops, but no starts.
 [[nodiscard]] bool is_stuck(const NodeInfo& node);
+/// Whether the node has done its part of its join, which the other node cannot store. No recovery waits for such a
+/// join.
+[[nodiscard]] bool awaits_peers_disk(const Picture& picture, const NodeInfo& node);
 /// Whether the other node is online and fit, and no ban or colocation keeps the resource's group off that node.
 [[nodiscard]] bool has_taker(const Picture& picture, std::size_t resource, std::size_t from);
 /// Why the resource is not to be placed on that node; null if its fitness is no obstacle.

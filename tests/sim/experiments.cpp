@@ -226,6 +226,14 @@ void Scenario::leaves_cleanly() {
   world_.node(leaver).start_duetd();
 }
 
+bool Scenario::restarts_failures() {
+  // At its migration-threshold it may be allowed nowhere.
+  const auto limited = [](const Primitive& one) { return one.meta.contains("migration-threshold"); };
+  const ClusterConfig* present = config();
+  const bool ruled = world_.plan.option("on_fail") != 0;  // what follows is the rule's affair
+  return !ruled && present != nullptr && std::ranges::none_of(present->primitives, limited);
+}
+
 void Scenario::resource_dies() {
   announce("L12: a resource dies");
   const Duration since = world_.scheduler.now();
@@ -236,13 +244,7 @@ void Scenario::resource_dies() {
   }
   world_.node(busy_node()).exec()->kill_resource();
   run_for((told ? 0s : longest_monitor()) + bounds_.start + bounds_.own + 1s);
-  // At its migration-threshold it may be allowed nowhere.
-  const auto limited = [](const Primitive& one) { return one.meta.contains("migration-threshold"); };
-  const ClusterConfig* present = config();
-  const bool ruled = world_.plan.option("on_fail") != 0;  // what follows is the rule's affair
-  if (!ruled && present != nullptr && std::none_of(present->primitives.begin(), present->primitives.end(), limited)) {
-    expect_resources("L12", {NodeId{1}, NodeId{2}});
-  }
+  if (restarts_failures()) expect_resources("L12", {NodeId{1}, NodeId{2}});
   const bool fences = has_rule("monitor", {OnFail::fence}) || has_rule("start", {OnFail::fence});
   expect("L2", "fenced_at_most", {{"count", fences ? "1" : "0"}, {"since_ns", fmt::format("{}", since.count())}});
   ask_anybody(action_request(CleanupResource{}, "resource cleanup"), "cleanup");
@@ -301,6 +303,36 @@ void Scenario::disk_is_full() {
     run_for(200ms);
   }
   expect("L10", accepted ? "true" : "false", {{"why", "changes are accepted again when there is space"}});
+}
+
+/// The disk fails before the fencing or after it. In half of the runs the victim dies while it stores a change.
+void Scenario::survivor_cannot_store(Rng& rng) {
+  if (world_.plan.option("stonith") == 0 || world_.scheduler.stopped()) return;
+  announce("L12: the survivor cannot store, and the other node returns");
+  const int victim = static_cast<int>(rng.below(2));
+  SimNode& survivor = world_.node(1 - victim);
+  const auto break_disk = [&] { survivor.disk_broken_until = world_.scheduler.now() + 1h; };
+  if (rng.chance(3, 4)) break_disk();
+  if (rng.chance(1, 2)) {
+    world_.admin.send(victim, harmless_change(), "edit", "");
+    run_for(rng.between(0ms, world_.plan.ms("disk_ms") * 2));
+  }
+  world_.keep_dead(victim);
+  world_.node(victim).power_off("experiment");
+  run_for(bounds_.take_over());
+  expect_resources("L1", {survivor.id()});
+  break_disk();
+  const Duration since = world_.scheduler.now();
+  world_.power_up(victim, world_.plan.ms("boot_ms"));
+  run_for(world_.plan.ms("boot_ms") + rng.between(5s, 60s));
+  if (restarts_failures()) {
+    survivor.exec()->kill_resource();
+    run_for(longest_monitor() + bounds_.start + bounds_.own + 1s);
+    expect_resources("L12", {survivor.id()});
+  }
+  expect("L2", "fenced_at_most", {{"count", "0"}, {"since_ns", fmt::format("{}", since.count())}});
+  heal_for_good();
+  converge(true);
 }
 
 void Scenario::short_freeze() {

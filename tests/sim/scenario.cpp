@@ -269,6 +269,7 @@ void Scenario::liveness() {
     // resource that had a node fenced (S23).
     converge(world_.plan.option("on_fail") != 0 || experiment == &Scenario::stop_fails);
   }
+  if (Rng rng{world_.plan.seed, "unwritable"}; rng.chance(1, 2)) survivor_cannot_store(rng);
   if (further_.chance(1, 3)) plug_is_stale();  // last, because the distrust of the device outlasts a repair
 }
 

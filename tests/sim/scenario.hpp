@@ -71,6 +71,9 @@ class Scenario {
   void change_on_trial();
   void disk_is_full();
   void device_is_measured();
+  void survivor_cannot_store(Rng& rng);
+  /// Whether a resource that dies is simply restarted.
+  [[nodiscard]] bool restarts_failures();
 
   // -- expectations for the checkers
   void announce(const std::string& experiment);

@@ -64,6 +64,13 @@ bool EvidenceLog::opens_solo(EvidenceKind kind) const {
   return (peer_.had_common_join() && !step_.is_shutting_down()) || kind == EvidenceKind::administrator;
 }
 
+bool EvidenceLog::lacks_solo_record() const {
+  const auto other = config_.peer();
+  if (!other || state_.solo) return false;
+  const auto& evidence = state_.node(*other).evidence;
+  return evidence && evidence->kind == EvidenceKind::fenced && opens_solo(evidence->kind);
+}
+
 void EvidenceLog::record(Evidence evidence, std::optional<ClientId> client) {
   store({std::move(evidence), now(), client});
 }

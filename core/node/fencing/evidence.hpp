@@ -54,6 +54,8 @@ class EvidenceLog : public Component {
   void poll_refused();
 
   [[nodiscard]] bool is_pending() const { return pending_.has_value(); }
+  /// Whether the fencing of the peer would have opened a solo epoch, had the disk taken the record.
+  [[nodiscard]] bool lacks_solo_record() const;
   [[nodiscard]] std::optional<Instant> retry_at() const { return retry_at_; }
   [[nodiscard]] bool may_be_on_disk() const { return may_be_on_disk_; }
   /// The newest fencing of `node`. A boot that has survived its fencing must be notified (S6).

@@ -11,6 +11,12 @@
 
 namespace duet::node {
 
+namespace {
+
+constexpr std::uint16_t survivor_donor_minor = 6;
+
+}  // namespace
+
 void JoinProtocol::abort() {
   abort_snapshot();
   hellos_.clear();
@@ -57,6 +63,9 @@ Hello JoinProtocol::own_hello() {
   } else {
     if (state_.prepared) hello.prepared = ChainLink{state_.prepared->entry.position, state_.prepared->entry.hash};
     hello.solo_base = chain.solo_base();
+    // A survivor ranks as if its disk worked. As the joiner it would need that disk, and recover nothing meanwhile.
+    if (hello.has_state && evidence_.lacks_solo_record())
+      hello.solo_base = {chain.epoch() + 1, chain.link().position.index};
   }
   if (const auto other = config_.peer()) hello.evidence_against_you = evidence_.last_fencing_of(*other);
   return hello;
@@ -102,11 +111,14 @@ std::optional<VersionRefusal> JoinProtocol::apply(StateWriter& writer, const Str
 }
 
 /// The higher chain, then the incarnation that joined earlier, then the lower node id. An empty solo epoch does not
-/// make a chain higher than one with further commits.
+/// make a chain higher than one with further commits, unless a survivor has prepared the only further one.
 NodeId JoinProtocol::choose_donor() const {
   for (const auto& [id, one] : hellos_) {
     for (const auto& [other_id, other] : hellos_) {
-      if (overtakes_empty_epoch(one.hello, other.hello)) return id;
+      const auto& prepared = other.hello.prepared;
+      const bool catches_up = common_level() >= survivor_donor_minor && other.hello.has_state && prepared &&
+                              prepared->hash == one.hello.committed.hash;
+      if (overtakes_empty_epoch(one.hello, other.hello) && !catches_up) return id;
     }
   }
   const auto rank = [](const auto& item) {

@@ -150,6 +150,35 @@ TEST_CASE("fitness: a disk that holds evidence against the peer's boot admits no
   CHECK(pair.state(n1).joined() == std::vector{pair.active});
 }
 
+TEST_CASE("fitness: a survivor that cannot store goes on recovering when its peer returns", "[node][L12]") {
+  SickPair pair;
+  const NodeId lost = pair.other;
+  if (GENERATE(false, true)) {
+    // Only the peer has prepared a change, which puts its chain ahead.
+    pair.hear_only(lost);
+    AdminRequest change;
+    change.body = timeout_edit("70s");
+    pair.ask(lost, change);
+    pair.run();
+  }
+  pair.break_disk(pair.active, GENERATE(true, false));
+  pair.lose(lost);
+  pair.advance(10s);
+  REQUIRE(pair.state(pair.active).node(lost).evidence);
+  pair.boot(lost, "again");
+  pair.meet();
+  pair.advance(45s);
+  REQUIRE_FALSE(pair.node(pair.active).stopped);
+  CHECK(pair.state(n1).joined() == std::vector{pair.active});
+  pair.kill_haproxy();
+  pair.advance(2s);
+  CHECK(pair.runs_on("haproxy") == pair.active);
+  pair.node(pair.active).disk_slow = pair.node(pair.active).disk_fails = false;
+  pair.flush_disk(pair.active);
+  pair.advance(6s);
+  CHECK(pair.state(n1).joined().size() == 2);
+}
+
 TEST_CASE("fitness: a joiner that cannot report leaves the group", "[node][L3]") {
   SickPair pair;
   // Its disk does not have the peer's present boot, so it cannot vouch for that without a write.
