@@ -256,6 +256,7 @@ DUET_MESSAGE(ResourceOnNode) {
   DUET_FIELD(retries);
   DUET_FIELD(failback_due);
   DUET_FIELD(outdated_parameters);
+  DUET_FIELD(sibling_ran);
 }
 
 DUET_MESSAGE(ResourceState) {

@@ -180,7 +180,7 @@ void Executor::finish_monitor(Lane& lane, const RunAgent& job, const OpOutcome& 
            result.message.interval == job.interval;
   });
   if (slot.reported && same_result(slot.last, outcome)) return;
-  results_.push_back({OpResult{{}, job.resource, Action::monitor, job.interval, lane.highest, outcome}, 0, false});
+  results_.push_back({OpResult{{}, job.resource, job.action, job.interval, lane.highest, outcome}, 0, false});
 }
 
 void Executor::hint(const ObjectId& resource, Instant) {

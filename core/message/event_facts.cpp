@@ -100,7 +100,7 @@ std::string event_text(const EventFacts& facts) {
     case EventAction::expire:
       return facts.detail.empty() ? "failures expired (failure-timeout)" : facts.detail;
     case EventAction::clear:
-      return "failures cleared: its network is back";
+      return facts.detail.empty() ? "failures cleared: its network is back" : facts.detail;
     case EventAction::disable:
       return "start at boot disabled: removed " + facts.detail;
     case EventAction::join:

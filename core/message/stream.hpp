@@ -168,7 +168,7 @@ struct FenceReport {
 struct FailureExpired {
   enum class Cause : std::uint8_t {
     timeout,
-    network_back,  ///< the network that an address needs was missing when it failed, and is there again
+    network_back,  ///< what the node lacked is there again: the network of an address, or the resource's software
     stable,        ///< it has run for limits::stable_after, and answers: only its failed starts are forgotten
     retry,         ///< its failed start is to be tried again
     failback,      ///< failback-delay has passed for a move to that node; nothing is forgotten

@@ -14,6 +14,8 @@ namespace duet {
 inline constexpr std::uint16_t stream_minor = 6;
 /// The floor: a peer with a lower minor is refused. debian/refuse-older.sh names the same release.
 inline constexpr std::uint16_t oldest_minor = 5;
+/// From this minor on, forgetting a failure calls for probes.
+inline constexpr std::uint16_t probed_retry_minor = 6;
 inline constexpr std::string_view oldest_release = "0.5.0";
 
 /// A setting that is newer than the floor. It is refused until both nodes know it, and then bars an older node's join.

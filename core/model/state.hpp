@@ -131,7 +131,7 @@ struct ResourceOnNode {
   OpId highest_op;                   ///< highest operation id that any result from there named
   std::optional<MayRun> may_run;     ///< the node's element of MR(r), if any
   bool stop_failed = false;          ///< S2: only evidence clears it
-  bool hard_ban = false;             ///< a result 2, 4, 5: not here until cleaned up
+  bool hard_ban = false;             ///< a result 2, 4, 5: not here until its failures are forgotten
   bool needs_stop = false;           ///< failed monitor: stop before the next start, although activity may be `stopped`
   std::vector<FailureRecord> failures;
   /// The last probe found that the agent, its software or what the parameters name is missing. That is no failure, but
@@ -154,6 +154,8 @@ struct ResourceOnNode {
   std::uint64_t outdated_parameters = 0;
   std::uint32_t retries = 0;  ///< how often in a row its failed start was forgotten, to be tried again
   bool failback_due = false;  ///< failback-delay has passed for a move to this node; until the resource's next start
+  /// Of a clone, while this node is lost: the other node's instance ran at the loss. So it is in no common state.
+  bool sibling_ran = false;
   friend bool operator==(const ResourceOnNode&, const ResourceOnNode&) = default;
   [[nodiscard]] std::int32_t fail_count() const;  ///< sum, capped at Score::infinite
   void forget_failed_starts() { quick_failures = unanswered_starts = retries = 0; }

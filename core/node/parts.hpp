@@ -91,14 +91,16 @@ struct ResourceParts {
   ConfigParts& config;
   FencingParts& fencing;
   RetryTimers retries{services};
+  SoftwareProbes software{services};
   FailureExpiry expiry{services};
   StartRetries start_retries{services, base.planner, base.heartbeat};
   FailbackTimers failbacks{services, base.planner};
   RoleFlaps flaps{services};
   MoveLog moves{services, base.heartbeat};
   OrderDispatcher orders{services, base.filter, base.planner, base.heartbeat, retries, moves};
-  OperationRunner operations{services, base.heartbeat, config.failed_stops, fencing.unfencing, fencing.sbd, retries};
-  MonitorScheduler monitors{services, config.resources, base.planner};
+  OperationRunner operations{services, base.heartbeat, config.failed_stops, fencing.unfencing, fencing.sbd,
+                             retries,  software};
+  MonitorScheduler monitors{services, config.resources, base.planner, software};
   BootStarts boot_starts{services};
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which failed starts are tried again, and when. A retry only forgets the failure: the start that follows is planned
-// like any other, and needs the same evidence.
+// Which failed starts are tried again, and when. A retry only forgets the failure and calls for probes. The start that
+// follows is planned like any other, and needs the same evidence.
 #pragma once
 
 #include <algorithm>

@@ -6,6 +6,7 @@
 #include <fmt/core.h>
 
 #include "core/base/mutant.hpp"
+#include "core/policy/instance_restart.hpp"
 
 namespace duet::policy {
 
@@ -23,7 +24,8 @@ Claim claim_of(const NodeInfo& node, const Copy& copy) {
   return state.membership == Membership::present && !proven && !state.reported ? Claim::unreported : Claim::none;
 }
 
-/// The other instance of a clone excludes nothing. But its state must be known, or its node be known to be down.
+/// The other instance of a clone excludes nothing. But its state must be known, or its node be known to be down,
+/// except for a restart in place (S1c).
 Claim claim_of_sibling(const Assessment& facts, const Resource& resource, std::size_t n) {
   const NodeInfo& node = facts.picture.nodes[n];
   if (facts.nodes[n].to_be_fenced) return Claim::to_be_fenced;
@@ -33,7 +35,8 @@ Claim claim_of_sibling(const Assessment& facts, const Resource& resource, std::s
     return is_known && place->second.probed && place->second.activity != Activity::unknown ? Claim::none
                                                                                            : Claim::unprobed;
   }
-  if (is_known && place->second.may_run && !node.state->evidence) return Claim::unreachable;
+  if (is_known && place->second.may_run && !node.state->evidence)
+    return restarts_beside_lost_node(facts.picture, resource, n) ? Claim::none : Claim::unreachable;
   return node.state->membership == Membership::present && !node.state->evidence ? Claim::unreported : Claim::none;
 }
 

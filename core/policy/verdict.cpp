@@ -171,6 +171,13 @@ bool is_banned_from(const Picture& picture, const Resource& resource, std::size_
   return !verdict.allowed;
 }
 
+bool is_excluded_from(const Picture& picture, const Resource& resource, std::size_t node) {
+  NodeVerdict verdict;
+  verdict.allowed = true;
+  locations(picture, resource, node, verdict);
+  return !verdict.allowed;
+}
+
 NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node, LastResort accepted, bool unscored) {
   const Picture& picture = facts.picture;
   const Resource& resource = picture.resources[i];

@@ -20,6 +20,9 @@ enum class LastResort : std::uint8_t {
 /// By its failures or its location constraints, whatever the state of the node.
 [[nodiscard]] bool is_banned_from(const Picture& picture, const Resource& resource, std::size_t node);
 
+/// By its location constraints or the node's health alone.
+[[nodiscard]] bool is_excluded_from(const Picture& picture, const Resource& resource, std::size_t node);
+
 /// Adds an obstacle: not allowed any more, score -INFINITY.
 void forbid(NodeVerdict& verdict, Why why, std::string fix = {});
 

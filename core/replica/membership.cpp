@@ -11,6 +11,7 @@
 #include "core/model/maintenance.hpp"
 #include "core/model/migration.hpp"
 #include "core/model/options.hpp"
+#include "core/model/ties.hpp"
 
 namespace duet {
 
@@ -67,6 +68,13 @@ bool is_fenced_for_a_check(const ClusterConfig& config, const Primitive& primiti
   };
   return std::ranges::any_of(on.failures, fences) && !on.stop_failed &&
          std::ranges::count(on.failures, Action::stop, &FailureRecord::action) == 0;
+}
+
+/// Where the resource may run, a stop precedes any start elsewhere. An operation that is under way gives a new result.
+void look_where_idle(const ClusterState& state, ResourceState& resource) {
+  for (auto& [id, on] : resource.on) {
+    if (state.node(id).membership == Membership::joined && !on.may_run && !on.pending) on.probed = false;
+  }
 }
 
 /// A move to a node that has gone is over: it would take place when the node is back, unexpectedly.
@@ -156,9 +164,25 @@ void look_before_leaving(ClusterState& state, const ClusterConfig& config, NodeI
 
 void look_beside_joiner(ClusterState& state, const ClusterConfig& config, const ObjectId& resource, NodeId joiner) {
   if (is_left_alone(config, cluster_options(config), resource, joiner)) return;  // both look when that ends
-  for (auto& [id, on] : state.resources.at(resource).on) {
-    if (state.nodes[id].membership == Membership::joined && !on.may_run && !on.pending) on.probed = false;
+  look_where_idle(state, state.resources.at(resource));
+}
+
+void look_before_retry(ClusterState& state, const ClusterConfig& config, const std::vector<ObjectId>& resources) {
+  if (state.level < probed_retry_minor) return;
+  for (const ObjectId& id : related_primitives(config, resources)) {
+    ResourceState& resource = state.resources[id];
+    const bool is_down =
+        std::ranges::none_of(resource.on, [](const auto& on) { return on.second.may_run.has_value(); });
+    if (is_down || std::ranges::count(resources, id) > 0) look_where_idle(state, resource);
   }
+}
+
+bool has_sibling(const ClusterState& state, const ResourceState& resource, NodeId node) {
+  return resource.cloned && std::ranges::any_of(resource.on, [&](const auto& place) {
+           const auto& [id, on] = place;
+           const bool ran = on.activity == Activity::running || on.needs_stop;
+           return id != node && state.node(id).membership == Membership::joined && ran;
+         });
 }
 
 /// The resource must have been probed on `node`: an administrator may have moved it there in maintenance (S11).
@@ -195,6 +219,7 @@ void mark_lost(ClusterState& state, NodeId node, bool node_down, std::string why
     ResourceOnNode& on = resource.on[node];
     resource.note_departure(node);
     on.activity = Activity::unknown;
+    on.sibling_ran = has_sibling(before, resource, node);
     if (stays_down_if_lost(before, before.resources.at(id), node)) on.may_run.reset();
   }
 }
@@ -269,6 +294,7 @@ std::optional<BootId> begin_incarnation(ClusterState& state, NodeId id, const In
     if (new_boot && resource.last_node == id) resource.last_node.reset();  // a start there is no restart in place (S6)
     ResourceOnNode& on = resource.on[id];
     on.probed = mutant::active("M13");
+    on.sibling_ran = false;
     on.pending.reset();
     on.activity = mutant::active("M13") ? Activity::stopped : Activity::unknown;
     for (const auto& [other, there] : resource.on) {

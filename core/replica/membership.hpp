@@ -24,6 +24,9 @@ void sync_with_config(ClusterState& state, const ClusterConfig& config);
 void look_after_maintenance(ClusterState& state, const ClusterConfig& before, const ClusterConfig& now);
 /// What nobody manages on some node is looked for on this one before it leaves: somebody may have moved it here (S11).
 void look_before_leaving(ClusterState& state, const ClusterConfig& config, NodeId node);
+/// Failures of these resources are forgotten. While they were down, somebody may have started them by hand, and what is
+/// tied to them too. So each member looks before a start (S10).
+void look_before_retry(ClusterState& state, const ClusterConfig& config, const std::vector<ObjectId>& resources);
 /// A node that joins does not run it, so the other one looks, too: somebody may have moved it there, in a maintenance
 /// of which only the joiner knew (S11).
 void look_beside_joiner(ClusterState& state, const ClusterConfig& config, const ObjectId& resource, NodeId joiner);
@@ -35,6 +38,8 @@ void look_beside_joiner(ClusterState& state, const ClusterConfig& config, const 
 void mark_lost(ClusterState& state, NodeId node, bool node_down, std::string why);
 /// Whether mark_lost() would rule out that `node` runs the resource, which then may restart without a fencing.
 [[nodiscard]] bool stays_down_if_lost(const ClusterState& state, const ResourceState& resource, NodeId node);
+/// Whether the resource is a clone whose instance runs on a joined node other than `node`.
+[[nodiscard]] bool has_sibling(const ClusterState& state, const ResourceState& resource, NodeId node);
 /// corosync lost the node after its daemon had gone.
 void mark_node_down(ClusterState& state, NodeId node);
 

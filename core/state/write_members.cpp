@@ -59,6 +59,10 @@ void StateWriter::recall_peer(NodeId id, const Handover& handover) {
     const auto resource = state.resources.find(name);
     if (resource != state.resources.end()) resource->second.on[id].may_run.reset();
   }
+  for (const ObjectId& name : handover.instances) {
+    const auto resource = state.resources.find(name);
+    if (resource != state.resources.end()) resource->second.on[id].sibling_ran = true;
+  }
 }
 
 void StateWriter::next_epoch() {

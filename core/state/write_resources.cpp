@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The changes of resources. See writer.hpp.
 #include <algorithm>
+#include <utility>
 
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
@@ -8,6 +9,7 @@
 #include "core/model/members.hpp"
 #include "core/model/migration.hpp"
 #include "core/model/move.hpp"
+#include "core/policy/missing_software.hpp"
 #include "core/policy/monitors.hpp"
 #include "core/policy/start_retry.hpp"
 #include "core/replica/membership.hpp"
@@ -18,12 +20,12 @@ namespace duet {
 namespace {
 
 /// Failures are forgotten and a new probe decides. A failed stop stays, because only that probe can show that nothing
-/// runs (S2).
-void clean_up_place(ResourceOnNode& on, bool refresh, bool node_is_absent) {
-  on.caused_fencing = false;
+/// runs (S2). Returns whether anything was forgotten.
+bool clean_up_place(ResourceOnNode& on, bool refresh, bool node_is_absent) {
+  const bool was_banned = std::exchange(on.caused_fencing, false);
   on.forget_failed_starts();
   const bool failed = !on.failures.empty() || on.hard_ban || on.stop_failed || on.unavailable;
-  if (!failed && !refresh) return;
+  if (!failed && !refresh) return was_banned;
   on.failures.clear();
   on.hard_ban = false;
   if (mutant::active("M35") && on.stop_failed) {
@@ -33,6 +35,7 @@ void clean_up_place(ResourceOnNode& on, bool refresh, bool node_is_absent) {
   } else if (!on.pending && !node_is_absent) {
     on.probed = false;
   }
+  return failed || was_banned;
 }
 
 }  // namespace
@@ -112,9 +115,13 @@ bool StateWriter::expire_failures(const ClusterConfig& config, const FailureExpi
   const bool is_retry = expired.cause == FailureExpired::Cause::retry;
   if (is_retry && (!is_idle(on) || !is_retriable(config, read(), expired.resource, expired.node))) return false;
   const std::uint32_t retries = is_retry ? on.retries + 1 : 0;
+  const Primitive* primitive = config.primitive(expired.resource);
+  const bool was_missing =
+      read().level >= probed_retry_minor && primitive != nullptr && awaits_software(config, *primitive, on);
   resource.forget_failures(expired.node);
   on.retries = retries;
-  if (on.unavailable) on.probed = false;
+  if (on.unavailable || was_missing) on.probed = false;
+  if (on.activity != Activity::running) look_before_retry(edit(), config, {expired.resource});
   return true;
 }
 
@@ -129,14 +136,18 @@ void StateWriter::prefer_node(const ClusterConfig& config, const MoveResource& r
 void StateWriter::clean_up(const ClusterConfig& config, const CleanupResource& request) {
   std::vector<ObjectId> chosen;
   if (request.id) chosen = request.strict ? primitives_of(config, *request.id) : with_its_group(config, *request.id);
+  std::vector<ObjectId> cleaned;
   for (auto& [id, resource] : edit().resources) {
     if (request.id && std::ranges::count(chosen, id) == 0) continue;
-    resource.fatal = false;
+    bool may_start_anew = std::exchange(resource.fatal, false);
     for (auto& [node, on] : resource.on) {
       if (request.node && *request.node != node) continue;
-      clean_up_place(on, request.refresh, read().node(node).membership == Membership::absent);
+      const bool is_absent = read().node(node).membership == Membership::absent;
+      if (clean_up_place(on, request.refresh, is_absent) && on.activity != Activity::running) may_start_anew = true;
     }
+    if (may_start_anew) cleaned.push_back(id);
   }
+  look_before_retry(edit(), config, cleaned);
 }
 
 }  // namespace duet

@@ -6,7 +6,9 @@
 
 #include <algorithm>
 
+#include "core/model/known_agents.hpp"
 #include "core/model/text.hpp"
+#include "core/model/ties.hpp"
 #include "core/policy/edges.hpp"
 #include "core/policy/phases.hpp"
 #include "core/policy/verdict.hpp"
@@ -44,10 +46,43 @@ class PlacementCheck {
       faults.push_back(fmt::format("{} is not placed on {}, but has a {} there", op.resource,
                                    picture_.input.config.node_name(op.node), to_string(op.action)));
     }
+    for (std::size_t i = 0; i < placed_.size(); ++i) {
+      const std::string_view obstacle = obstacle_beside_lost_node(i);
+      if (obstacle.empty()) continue;
+      faults.push_back(fmt::format("{} starts beside a lost node, but {}", picture_.resources[i].id(), obstacle));
+    }
     return faults;
   }
 
  private:
+  /// S1c. Empty unless resource `i` is an instance that begins to start although the lost node may run the other one.
+  [[nodiscard]] std::string_view obstacle_beside_lost_node(std::size_t i) const {
+    const policy::Resource& instance = picture_.resources[i];
+    if (!instance.home || instance.is_role || picture_.nodes.size() != 2 || !begins(i, *instance.home)) return {};
+    const std::size_t other = 1 - *instance.home;
+    const ClusterConfig& config = picture_.input.config;
+    const ResourceOnNode* there = picture_.input.state.find(instance.id(), picture_.nodes[other].id);
+    if (picture_.nodes[other].live || picture_.nodes[other].state->evidence || there == nullptr || !there->may_run)
+      return {};
+    if (!there->sibling_ran) return "it did not run at the loss";
+    const AgentRef& agent = instance.primitive->agent;
+    if (agent.standard == "ocf" && agent_kind(agent) == AgentKind::other) return "its agent is unknown";
+    if (is_notified(config, *instance.primitive)) return "it gets notifications";
+    for (const ObjectId& id : related_primitives(config, {instance.id()})) {
+      if (is_promotable(config, id)) return "it is tied to a role";
+      if (handles_storage(config.primitive(id)->agent)) return "it is tied to storage or DLM";
+    }
+    const policy::Resource& sibling = picture_.resources[picture_.sibling(i, other)];
+    const auto bans = [](const LocationConstraint* one) { return one->score.is_minus_infinity(); };
+    const auto confines = [&](std::size_t index) {
+      const policy::ColocationEdge& edge = picture_.colocations[index];
+      return edge.score.is_minus_infinity() || (edge.score.is_infinity() && !edge.on);
+    };
+    const bool is_confined =
+        std::ranges::any_of(sibling.locations, bans) || std::ranges::any_of(sibling.colocations, confines);
+    return is_confined ? "it is not allowed on both nodes" : "";
+  }
+
   [[nodiscard]] std::string placed_text(std::size_t i) const {
     return fmt::format("{} is placed on {}", picture_.resources[i].name(), picture_.nodes[*placed_[i]].name);
   }

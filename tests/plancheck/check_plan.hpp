@@ -12,7 +12,7 @@
 namespace duet::plancheck {
 
 /// A sentence for each fault: a ban, group, mandatory colocation or mandatory order that the placement breaks, a start
-/// where the resource is not placed, a cycle of waits, or a resource that could run.
+/// where the resource is not placed or that S1c forbids, a cycle of waits, or a resource that could run.
 [[nodiscard]] std::vector<std::string> check_plan(const policy::Picture& picture, const Plan& plan);
 
 /// Finds operations that wait for each other, so that none of them ever begins.

@@ -126,7 +126,7 @@ void draw_further(Plan& plan) {
   o["salvage"] = 1;  // 0: nothing is saved of a damaged store
   o["clock"] = 0;    // 1: every reading of the wall clock is noise (S13)
   o["liveness"] = 1;  // 0: the run ends when all is well after the faults
-  for (const char* name : {"clones", "notify", "permanent_scores", "migration", "dlm"})
+  for (const char* name : {"clones", "notify", "permanent_scores", "migration", "dlm", "known_web"})
     o[name] = 0;  // see with_clones()
   draw_faults(plan, rng, o["further"], &FaultKind::further);
   draw_steps(plan, rng, "word", o["words"]);
@@ -581,6 +581,7 @@ Plan with_clones(Plan plan) {
   plan.options["notify"] = rng.range(0, 1);
   plan.options["permanent_scores"] = rng.range(0, 1);
   plan.options["migration"] = rng.range(0, 1);
+  plan.options["known_web"] = Rng{plan.seed, "known-web"}.range(0, 1);  // 1: `web` may restart without a fencing (S1c)
   plan.options["resources"] = std::min<std::int64_t>(plan.option("resources"), 2);
   draw_clone_removal(plan);
   if (plan.option("migration") == 0) return in_order(std::move(plan));

@@ -110,6 +110,7 @@ void add_clones(const Plan& plan, std::vector<ConfigEdit>& edits) {
   db.operations.push_back(std::move(promoted));
   edits.emplace_back(CreateResource{std::move(db), std::nullopt});
   Primitive web = primitive("web", plan, rng);
+  if (plan.option("known_web") != 0) web.agent.type = "dnsmasq";
   if (plan.option("dlm") != 0) web.agent = {"ocf", "pacemaker", "controld"};
   edits.emplace_back(CreateResource{std::move(web), std::nullopt});
   edits.emplace_back(CreateResource{primitive("db-ip", plan, rng), std::nullopt});

@@ -19,6 +19,7 @@ constexpr Duration handover_gap_max = 60s;
 /// record of the peer's loss stays valid.
 void keep_only_loss(Handover& handover) {
   handover.not_on_peer.clear();
+  handover.instances.clear();
   handover.had_common_join = false;
   handover.peer_sbd.reset();
 }
@@ -100,7 +101,9 @@ std::optional<Handover> Succession::handover() {
   const std::set<ObjectId>& manual = left_alone(*other);
   for (const auto& [id, resource] : state_.resources) {
     const auto there = resource.on.find(*other);
-    if (there == resource.on.end() || there->second.may_run || manual.contains(id)) continue;
+    if (there == resource.on.end()) continue;
+    if (is_absent ? there->second.sibling_ran : has_sibling(state_, resource, *other)) next.instances.push_back(id);
+    if (there->second.may_run || manual.contains(id)) continue;
     if (is_absent || stays_down_if_lost(state_, resource, *other)) next.not_on_peer.push_back(id);
   }
   return next;

@@ -3,5 +3,5 @@
 duet_library(node_resources LAYER 9
   SOURCES boot_starts.cpp
           failback_timers.cpp failure_expiry.cpp monitor_scheduler.cpp move_log.cpp move_reason.cpp operations.cpp
-          orders.cpp peer_hardware.cpp retries.cpp role_flaps.cpp start_retries.cpp
+          orders.cpp peer_hardware.cpp retries.cpp role_flaps.cpp start_retries.cpp software_probes.cpp
   DEPENDS node_fencing)

@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <set>
 
+#include "core/model/network_need.hpp"
 #include "core/model/ties.hpp"
+#include "core/policy/missing_software.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -49,10 +51,16 @@ void FailureExpiry::advance(const ObjectId& resource, NodeId node, const Resourc
 }
 
 void FailureExpiry::apply(StateWriter& writer, const FailureExpired& expired) {
+  const ResourceOnNode* on = state_.find(expired.resource, expired.node);
+  const Primitive* primitive = config_.committed().primitive(expired.resource);
+  const bool was_missing =
+      on != nullptr && primitive != nullptr && awaits_software(config_.committed(), *primitive, *on);
   if (!writer.expire_failures(config_.committed(), expired)) return;
   if (expired.node == self()) executor_.tell_again(expired.resource);  // the resource may still be failing
   const bool network = expired.cause == FailureExpired::Cause::network_back;
   const char* detail = expired.cause == FailureExpired::Cause::retry ? "its failed start is tried again" : "";
+  if (network && was_missing && !network_need(primitive->agent, primitive->parameters))
+    detail = "its ban is lifted: a probe has found what was missing";
   events_.record_trigger({.kind = EventKind::resource, .node = expired.node, .subject = expired.resource},
                          {network ? EventAction::clear : EventAction::expire, EventResult::ok, detail},
                          related_primitives(config_.committed(), {expired.resource}));

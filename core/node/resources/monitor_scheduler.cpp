@@ -42,6 +42,7 @@ void MonitorScheduler::poll() {
     job.check_level = monitor.check_level;
     wanted.push_back({std::move(job), monitor.start_delay});
   }
+  software_.add_to(wanted);
   executor_.forget_all_but([this](const ObjectId& resource) { return resources_.is_configured(resource); });
   executor_.want_monitors(std::move(wanted), now());
 }

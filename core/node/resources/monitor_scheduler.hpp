@@ -7,14 +7,19 @@
 
 #include "core/node/base/planner.hpp"
 #include "core/node/config/local_resources.hpp"
+#include "core/node/resources/software_probes.hpp"
 #include "core/policy/monitors.hpp"
 
 namespace duet::node {
 
 class MonitorScheduler : public Component {
  public:
-  MonitorScheduler(Services& services, const LocalResources& resources, Planner& planner)
-      : Component{services}, executor_{services.executor}, resources_{resources}, planner_{planner} {}
+  MonitorScheduler(Services& services, const LocalResources& resources, Planner& planner, SoftwareProbes& software)
+      : Component{services},
+        executor_{services.executor},
+        resources_{resources},
+        planner_{planner},
+        software_{software} {}
 
   void poll();
 
@@ -34,6 +39,7 @@ class MonitorScheduler : public Component {
   Executor& executor_;
   const LocalResources& resources_;
   Planner& planner_;
+  SoftwareProbes& software_;
   bool hears_peer_ = false;
   Watches watched_;  ///< as sent to the current duet-execd
 };

@@ -133,6 +133,7 @@ void OperationRunner::poll() {
   const NodeState& own = state_.node(self());
   if (channel_.can_send() && !channel_.is_merging() && own.membership != Membership::absent && own.reported) {
     for (OpResult& result : executor_.to_propose()) {
+      if (software_.take(result)) continue;
       result.soon_after_start = result.action == Action::monitor && retries_.is_soon_after_start(result.resource);
       // A process that has exited is restarted by the rules for crashes.
       result.never_answered = result.soon_after_start && retries_.has_never_answered(result.resource) &&

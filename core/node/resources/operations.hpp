@@ -10,6 +10,7 @@
 #include "core/node/fencing/unfencing.hpp"
 #include "core/node/resources/peer_hardware.hpp"
 #include "core/node/resources/retries.hpp"
+#include "core/node/resources/software_probes.hpp"
 
 namespace duet::node {
 
@@ -20,7 +21,7 @@ namespace duet::node {
 class OperationRunner : public Component {
  public:
   OperationRunner(Services& services, Heartbeat& heartbeat, FailedStopLedger& stops, const UnfenceController& unfencing,
-                  const SbdGuard& sbd, RetryTimers& retries)
+                  const SbdGuard& sbd, RetryTimers& retries, SoftwareProbes& software)
       : Component{services},
         executor_{services.executor},
         fencer_{services.fencer},
@@ -28,7 +29,8 @@ class OperationRunner : public Component {
         failed_stops_{stops},
         unfencing_{unfencing},
         sbd_{sbd},
-        retries_{retries} {}
+        retries_{retries},
+        software_{software} {}
 
   /// Call for each action request that has become pending, on either node.
   void run(const Order& order);
@@ -66,6 +68,7 @@ class OperationRunner : public Component {
   const UnfenceController& unfencing_;
   const SbdGuard& sbd_;
   RetryTimers& retries_;
+  SoftwareProbes& software_;
   PeerHardware peer_hardware_;
   std::map<std::pair<ObjectId, NodeId>, OrderedStop> ordered_stops_;  ///< the latest of each copy; display only
 };

@@ -64,7 +64,7 @@ OcfCall ocf_call(const RunAgent& order, const std::string& action, Attributes pa
           .provider = order.agent.provider,
           .type = order.agent.type,
           .action = action,
-          .interval = order.interval,
+          .interval = order.action == Action::probe ? Duration{0} : order.interval,  // also of a repeated probe
           .timeout = order.timeout,
           .check_level = order.check_level,
           .node_name = order.node_name,

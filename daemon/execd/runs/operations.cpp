@@ -98,7 +98,8 @@ std::string title(const RunAgent& order) {
 
 void log_end(const RunAgent& order, const OpOutcome& outcome) {
   const bool expected = !has_failed(order.action, outcome);
-  const bool quiet = expected && order.interval > Duration{0};
+  // A probe is repeated only for a fault that has been logged.
+  const bool quiet = (expected || order.action == Action::probe) && order.interval > Duration{0};
   log_with_reason(quiet ? log::Level::debug : (expected ? log::Level::info : log::Level::warning),
                   fmt::format("{}: {}, exit code {}, {} ms", title(order), op_status_words(outcome.status),
                               outcome.exit_code, outcome.took_ms),

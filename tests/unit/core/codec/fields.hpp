@@ -47,7 +47,7 @@ DUET_FIELDS(OpOutcome, 6);
 DUET_FIELDS(PendingOp, 3);
 DUET_FIELDS(FailureRecord, 4);
 DUET_FIELDS(MayRun, 2);
-DUET_FIELDS(ResourceOnNode, 22);
+DUET_FIELDS(ResourceOnNode, 23);
 DUET_FIELDS(ResourceState, 9);
 DUET_FIELDS(Evidence, 7);
 DUET_FIELDS(Impairment, 4);

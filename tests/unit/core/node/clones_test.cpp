@@ -7,8 +7,10 @@ namespace duet::test {
 namespace {
 
 struct WebClone : Fenced {
-  explicit WebClone(const Attributes& meta = {}) {
-    change({CreateResource{primitive("web"), std::nullopt}, CreateClone{{"web-clone", "web", meta}},
+  explicit WebClone(const Attributes& meta = {}, const std::string& agent = "Dummy") {
+    Primitive web = primitive("web");
+    web.agent.type = agent;
+    change({CreateResource{web, std::nullopt}, CreateClone{{"web-clone", "web", meta}},
             CreateResource{primitive("ip"), std::nullopt},
             AddColocation{{"with", "ip", "web-clone", Score::infinity()}},
             AddOrder{{.id = "after", .first = "web-clone", .then = "ip"}}});
@@ -38,6 +40,57 @@ TEST_CASE("clones: the failure of one instance does not touch the other node", "
   pair.advance(12s);
   CHECK(pair.changes_on(other) == Words{"stop web", "start web"});
   CHECK(pair.changes_on(active).empty());
+}
+
+TEST_CASE("clones: an instance and its address restart beside an unfenced peer", "[node][S1c]") {
+  const std::string agent = GENERATE("nginx", "Dummy");
+  WebClone pair{{}, agent};
+  const NodeId active = pair.runs_on("ip").value();
+  const NodeId other = active == n1 ? n4 : n1;
+  pair.fence_works = false;
+  pair.lose(other);
+  for (int crash = 0; crash < 2; ++crash) {
+    pair.advance(10s);
+    pair.forget_operations();
+    pair.node(active).running["web"] = false;
+    pair.advance(12s);
+    REQUIRE(pair.node(active).running["web"] == (agent == "nginx"));
+    if (agent == "nginx") CHECK(pair.changes_on(active) == Words{"stop ip", "stop web", "start web", "start ip"});
+    // The next duetd knows it too.
+    pair.replace(active, pair.node(active).core->handover());
+    pair.alone(active);
+  }
+}
+
+TEST_CASE("clones: an instance that was stopped at the loss waits for the fencing", "[node][S1c]") {
+  WebClone pair{{}, "nginx"};
+  pair.node(n1).always_exit["web start"] = 1;
+  pair.node(n1).running["web"] = false;
+  pair.advance(12s);
+  pair.fence_works = false;
+  pair.lose(n4);
+  pair.node(n1).always_exit.clear();
+  REQUIRE_FALSE(pair.act(n1, CleanupResource{}).error);
+  pair.advance(10s);
+  CHECK_FALSE(pair.node(n1).running["web"]);
+  pair.fence_works = true;
+  pair.advance(60s);
+  CHECK(pair.node(n1).running["web"]);
+}
+
+TEST_CASE("clones: a survivor that cannot store its peer's join recovers a notified instance", "[node][L12]") {
+  WebClone pair{{{"notify", "true"}}};
+  pair.node(n1).disk_fails = true;
+  pair.lose(n4);
+  pair.advance(10s);
+  pair.boot(n4, "again");
+  pair.meet();
+  pair.advance(5s);
+  pair.node(n1).running["web"] = false;
+  pair.advance(12s);
+  REQUIRE(pair.state(n1).joined() == std::vector{n1});
+  CHECK(pair.node(n1).running["web"]);
+  CHECK(pair.runs_on("ip") == n1);
 }
 
 TEST_CASE("clones: clone-max limits the instances, and a running one stays", "[node]") {

@@ -278,6 +278,8 @@ class Reader {
         resource.last_promoted = at.id;
       } else if (word == "may-run") {
         item.may_run = MayRun{boot, {}};
+      } else if (word == "sibling-ran") {
+        item.sibling_ran = true;
       } else if (word == "retried") {
         item.retries = 1;
       } else if (word == "needs-stop") {

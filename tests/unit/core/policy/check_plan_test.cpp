@@ -77,6 +77,38 @@ TEST_CASE("check_plan: a start away from the chosen node is found", "[policy][S1
   CHECK(plancheck::check_plan(scene.picture, plan).at(0) == "A is not placed on server4, but has a start there");
 }
 
+TEST_CASE("check_plan: an instance starts beside a lost node only as a restart of a plain clone", "[policy][S1c]") {
+  const std::string lost = "state server4 absent unclean\non A server4 unknown may-run";
+  const std::string web = "primitive A agent=systemd:haproxy\n";
+  const std::string clone = "clone C A\n";
+  const Scene allowed{web + clone + lost + " sibling-ran\n"};
+  const Plan restart = allowed.plan();
+  REQUIRE(restart.operations.at(0).ready);
+  CHECK(plancheck::check_plan(allowed.picture, restart).empty());
+
+  const std::string ran = lost + " sibling-ran\n";
+  const std::string after_b = "on B server1 running\norder o B then C\n";
+  const auto [text, fault] = GENERATE_COPY(table<std::string, std::string>({
+      {web + clone + lost + "\n", "it did not run at the loss"},
+      {"primitive A\n" + clone + ran, "its agent is unknown"},
+      {"primitive A agent=ocf:heartbeat:nginx\nclone C A notify=true\n" + ran, "it gets notifications"},
+      {"primitive A agent=ocf:pacemaker:controld\n" + clone + ran, "it is tied to storage or DLM"},
+      {web + "primitive B agent=ocf:heartbeat:Filesystem\n" + clone + ran + after_b, "it is tied to storage or DLM"},
+      {web + "primitive B\n" + clone + "clone D B promotable=true\n" + ran + "on B server1 running\norder o D then C\n",
+       "it is tied to a role"},
+      {web + clone + ran + "location l C server4 -INFINITY\n", "it is not allowed on both nodes"},
+      {web + "primitive B\n" + clone + ran + "on B server1 running\ncolocation c C with B INFINITY\n",
+       "it is not allowed on both nodes"},
+  }));
+  CAPTURE(text);
+  const Scene scene{text};
+  Plan plan = scene.plan();
+  CHECK(plancheck::check_plan(scene.picture, plan).empty());
+  plan.operations = restart.operations;
+  CHECK_THAT(plancheck::check_plan(scene.picture, plan),
+             Catch::VectorContains("A starts beside a lost node, but " + fault));
+}
+
 TEST_CASE("check_plan: a cycle of waits is found", "[policy][S14]") {
   const std::string order = a_and_b + "order o A then B\n";
   CHECK(fault_of(order, "", "").empty());

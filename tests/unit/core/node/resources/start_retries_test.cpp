@@ -10,9 +10,9 @@ namespace {
 
 /// The start of "web" has just failed on both nodes, and fails again until repair().
 struct UnstartablePair : Serving {
-  UnstartablePair() {
+  explicit UnstartablePair(const Attributes& meta = {{retry_name, "true"}}) {
     Primitive web = primitive("web");
-    web.meta[retry_name] = "true";
+    web.meta = meta;
     for (const NodeId id : {n1, n4}) node(id).always_exit["web start"] = 1;
     REQUIRE_FALSE(edit(n1, {CreateResource{web, std::nullopt}}).error);
   }
@@ -48,6 +48,58 @@ TEST_CASE_METHOD(UnstartablePair, "start retries: the delay doubles up to 300 s,
   lose(n4);
   advance(10s);
   CHECK(node(n1).running["web"]);
+}
+
+TEST_CASE("start retries: whatever lifts a failure, a copy that was started by hand is found first", "[node][S10]") {
+  const std::string cause = GENERATE("retry", "failure-timeout", "network", "cleanup");
+  const NodeId by_hand = GENERATE(n1, n4);
+  const NodeId lifted = by_hand == n1 ? n4 : n1;
+  CAPTURE(cause, by_hand.get());
+  Attributes meta;
+  if (cause == "retry") meta[retry_name] = "true";
+  if (cause == "failure-timeout") meta[cause] = "5s";
+  UnstartablePair pair{meta};
+  pair.advance(1s);
+  for (const NodeId id : {n1, n4}) pair.repair(id);
+  pair.node(by_hand).running["web"] = true;
+  if (cause == "network") pair.step(lifted, ExecReplied{ResourceHint{"web", "its network is back", true}});
+  if (cause == "cleanup") REQUIRE_FALSE(pair.act(n1, CleanupResource{"web", lifted, false, false}).error);
+  pair.advance(8s);
+  CHECK(pair.runs_on("web"));
+}
+
+TEST_CASE_METHOD(UnstartablePair, "start retries: a member that waits behind the failed one is probed too",
+                 "[node][S10]") {
+  REQUIRE_FALSE(edit(n1, {CreateResource{primitive("app"), std::nullopt},
+                          AddOrder{{.id = "after", .first = "web", .then = "app"}}})
+                    .error);
+  advance(1s);
+  for (const NodeId id : {n1, n4}) node(id).operations.clear();
+  advance(5s);
+  for (const NodeId id : {n1, n4}) CHECK_THAT(node(id).operations, Catch::VectorContains(std::string{"probe app"}));
+}
+
+TEST_CASE_METHOD(UnstartablePair, "start retries: they go on if the probe fails as the start did", "[node]") {
+  const int code = GENERATE(1, 4, 5, 6);
+  CAPTURE(code);
+  for (const NodeId id : {n1, n4}) node(id).always_exit["web probe"] = code;
+  advance(30s);
+  for (const NodeId id : {n1, n4}) repair(id);
+  advance(90s, 500ms);
+  CHECK(runs_on("web"));
+}
+
+TEST_CASE("start retries: beside a peer of minor 5 the shared state changes as it does there", "[node][S17]") {
+  UnstartablePair pair;
+  pair.node(n4).minor = 5;
+  pair.lose(n4, LeaveReason::process_down);
+  pair.restart(n4);
+  pair.meet();
+  pair.advance(1s);
+  pair.node(n1).operations.clear();
+  pair.advance(20s);
+  CHECK(pair.starts_on(n1) > 0);
+  CHECK(std::ranges::count(pair.node(n1).operations, "probe web") == 0);
 }
 
 TEST_CASE_METHOD(Serving, "start retries: an address that has run leaves a node where it is not configured", "[node]") {
