@@ -193,6 +193,7 @@ ResourceOnNode Generator::on_node() {
   out.retries = u32();
   out.failback_due = flip();
   out.outdated_parameters = u32();
+  out.sibling_ran = flip();
   return out;
 }
 

@@ -19,6 +19,8 @@ TEST_CASE("handover: it is read whole or not at all", "[codec]") {
   CHECK((decode_handover(bytes) == left));
   test::refuses_other_lengths(bytes, decode_handover);
   test::check_vector("ledger.hex", "handover", bytes);
+  left.instances = {"web"};
+  CHECK((decode_handover(encode(left)) == left));
   ++bytes.front();  // the kind
   CHECK_FALSE(decode_handover(bytes).has_value());
 }

@@ -22,7 +22,7 @@ TEST_CASE("writer: neither an expiry nor a cleanup clears a failed stop", "[stat
   CHECK(pair.on(n1).failures.empty());
   CHECK(pair.on(n1).stop_failed);
   CHECK_FALSE(pair.on(n1).probed);
-  CHECK(pair.on(n4).probed);
+  CHECK_FALSE(pair.on(n4).probed);
 }
 
 }  // namespace duet::state_test
