@@ -42,8 +42,9 @@ constexpr std::array warnings_in_own_words{Code::commit_not_stored,
                                            Code::role_flapping,
                                            Code::store_corrupt};
 
-constexpr std::array events_in_own_words{EventAction::confirm, EventAction::daemon, EventAction::expire,
-                                         EventAction::power,   EventAction::remove, EventAction::self_fence};
+constexpr std::array events_in_own_words{EventAction::clear,   EventAction::confirm,   EventAction::daemon,
+                                         EventAction::disable, EventAction::expire,    EventAction::power,
+                                         EventAction::remove,  EventAction::self_fence};
 
 void make_public(const PublicText& filter, std::string& text) {
   text = filter.sentence(text, hidden_from_readers);
