@@ -280,7 +280,7 @@ DUET_FIELDS(SetupReply, 2);
 /// References to all fields. A wrong number in the list above does not compile here.
 template <class T>
 auto fields(const T& value) {
-  static_assert(field_count<T> >= 1 && field_count<T> <= 27, "not in the list above");
+  static_assert(field_count<T> >= 1 && field_count<T> <= 28, "not in the list above");
 #define DUET_TIE(count, ...)                 \
   if constexpr (field_count<T> == (count)) { \
     const auto& [__VA_ARGS__] = value;       \
@@ -313,6 +313,7 @@ auto fields(const T& value) {
   DUET_TIE(25, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y)
   DUET_TIE(26, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z)
   DUET_TIE(27, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, aa)
+  DUET_TIE(28, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, aa, ab)
 #undef DUET_TIE
 }
 

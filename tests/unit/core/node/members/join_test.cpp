@@ -4,6 +4,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/codec/stream_codec.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/replica/chain.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/node/pair.hpp"
