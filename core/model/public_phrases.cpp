@@ -71,6 +71,11 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "{connection refused|the expected text is missing|the script's output lacks the check-text}",
     "the script {exited with code|was killed by signal} {n}",
     "duet-service-check {has exited|reports nothing}",
+    // libcurl, for checks and webhooks.
+    "Failed to connect to {word} port {n} after {n} ms",
+    "{Couldn't|Could not} {connect to server|resolve host|resolve proxy}",
+    "{Connection refused|Empty reply from server|Timeout was reached|SSL certificate problem}",
+    "{certificate has expired|self-signed certificate|unable to get local issuer certificate}",
     // Readiness.
     "its configuration fails the test",
     "its configuration fails the test at {place}",
@@ -105,6 +110,10 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "no power state of {name}",
     "{it did not answer a test|unfencing failed, so no resource starts on this node}",
     "duet-execd was lost while the agent ran",
+    "the device answers neither the power-off nor a status query",
+    "the device was silent until now, so the node may yet rejoin",
+    "its agent {timed out|has no result}",
+    "its agent exited with code {n} and no message",
     // Duet's own fence agents.
     "{Timed out waiting for response|Operation failed|Invalid response to challenge|Permission denied}",
     "No host called back within {n} s",

@@ -147,7 +147,8 @@ bool is_public_setting(std::string_view name, std::string_view value) {
   if (name.empty() || is_one_of(name, "check-text check-url description")) return false;
   if (is_one_of(name, "ip ipaddr ipv6addr vip")) return leading_address(value) == value;
   const auto begins_name = [name](std::string_view prefix) { return name.starts_with(prefix); };
-  if (is_own_option(name) || name.starts_with("pcmk_") || name == "plug") return true;
+  if (is_own_option(name)) return value.find('=') == std::string_view::npos;  // a comma in place of a space
+  if (name.starts_with("pcmk_") || name == "plug") return true;
   // An agent may mean something else by these names, such as a URL.
   return (is_one_of(name, public_setting_names) || std::ranges::any_of(public_setting_prefixes, begins_name)) &&
          leading_word(value, "_.:,+- ") == value;

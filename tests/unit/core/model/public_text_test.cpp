@@ -24,6 +24,8 @@ TEST_CASE("public text: Duet's own reasons stay whole", "[model][SEC-SECRET]") {
   for (const char* text : {"", "Resource agent did not complete within 1min30s", "server1 was fenced (unreachable)",
                            "haproxy.service failed to start (systemd: failed); see journalctl -u haproxy.service",
                            "check of tcp://127.0.0.1:25 failed 3 times: connection refused; checking",
+                           "fencing failed: the device answers neither the power-off nor a status query",
+                           "Failed to connect to hook.example port 443 after 2 ms: Couldn't connect to server",
                            "its configuration fails the test at /etc/haproxy/haproxy.cfg:31",
                            "server1 is in standby, after 'node standby server1' by root@server4",
                            "web: it failed once on server1, migration-threshold is 1; 10s-interval monitor timed out",
@@ -63,6 +65,7 @@ TEST_CASE("public text: a command keeps its words, ids and listed values", "[mod
             "resource meta web check-url=http://h/<hidden> check-text=<hidden> description=<hidden> "
             "target-role=Stopped"},
            {"resource update web 'cut=in the middle", "resource update web cut=<hidden>"},
+           {"resource meta web target-role=Started,password=x", "resource meta web target-role=<hidden>"},
            {"resource delete gone too", "resource delete gone too"},
            {"alert delete gone", "alert delete gone"},
            {"alert recipient add x c2VjcmV0== -phunter2 --password hunter2 1234567",
