@@ -44,7 +44,7 @@ void fill_objects(Secretary& secretary, std::vector<Object>& asked, const std::v
     if constexpr (requires { object.parameters; }) {
       secretary.fill(object.id, object.parameters, there ? &old->parameters : nullptr);
     }
-    secretary.fill(object.id, object.meta, there ? &old->meta : nullptr);
+    secretary.fill("the meta attributes of " + object.id, object.meta, there ? &old->meta : nullptr);
   }
 }
 

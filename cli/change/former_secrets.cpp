@@ -15,24 +15,28 @@ namespace duet::cli {
 
 namespace {
 
-/// Empty if the file has no copy of /etc/cluster beside it.
-Outcome<std::string> secrets_beside(const std::string& file) {
-  const auto path = std::filesystem::path{file}.replace_filename("cluster/duet-secrets");
-  std::error_code unknown;
-  if (file.empty() || file == "-" || !std::filesystem::exists(path, unknown)) return std::string{};
-  return read_small_file(path);
+/// Looks in the copy of /etc/cluster beside the file, also in the earlier versions of duet-secrets. Empty if not found.
+Outcome<std::string> secret_beside(const std::string& file, const std::string& reference) {
+  if (file.empty() || file == "-") return std::string{};
+  const auto folder = std::filesystem::path{file}.replace_filename("cluster");
+  std::error_code absent;
+  for (const auto& entry : std::filesystem::directory_iterator{folder, absent}) {
+    if (!entry.path().filename().string().starts_with("duet-secrets")) continue;
+    auto saved = read_small_file(entry.path());
+    if (!saved) return saved;
+    if (const std::string_view value = secret_value(*saved, reference); !value.empty()) return std::string{value};
+  }
+  return std::string{};
 }
 
 /// What to put in place of the reference. Error 105: neither the node nor the backup has that secret.
 Outcome<std::string> recover_secret(Shell& shell, bool dry_run, const std::string& file, const std::string& reference) {
   auto known = shell.keep_secret({{}, reference});
   if (known || known.error().code != Exit::not_found) return known;
-  const auto saved = secrets_beside(file);
-  if (!saved) return tl::unexpected(saved.error());
-  const std::string_view value = secret_value(*saved, reference);
-  if (value.empty()) return known;
-  if (dry_run) return std::string{value};
-  return shell.keep_secret({value, reference});
+  auto saved = secret_beside(file, reference);
+  if (saved && saved->empty()) return known;
+  if (!saved || dry_run) return saved;
+  return shell.keep_secret({std::string_view{*saved}, reference});
 }
 
 }  // namespace

@@ -61,13 +61,15 @@ def test_a_full_file_keeps_what_is_in_use(c):
 def test_a_backup_brings_back_a_secret_that_the_nodes_have_lost(c):
     """The documented backup restores a password on both nodes, and its JSON file does not hold it."""
     _prepare(c)
-    c.sh("server1", "mkdir -p -m 700 /root/saved && cd /root/saved && duet config backup cluster.json && "
-                    "cp -a /etc/cluster .")
+    back_up = ("mkdir -p -m 700 /root/saved && cd /root/saved && duet config backup cluster.json && "
+               "cp -au --backup=numbered /etc/cluster .")
+    c.sh("server1", back_up)
     expect("the-password" not in c.sh("server1", "cat /root/saved/cluster.json"), "the backup holds the password")
     c.duet("server1", "resource delete echo-clone")
     for node in c.nodes:
-        c.sh(node, f"rm {SECRETS}")
-    c.duet("server1", "config restore /root/saved/cluster.json --yes")
+        c.sh(node, f": >{SECRETS}")
+    c.sh("server1", back_up)  # a nightly job must not spoil the last good backup
+    c.duet("server1", "config restore /root/saved/cluster.json.duet-previous --yes")
     _check_agents_get(c, "the-password")
     c.duet("server1", "resource delete echo-clone")
 

@@ -66,7 +66,8 @@ TEST_CASE("backup: a secret that the nodes lack comes from the copy beside the f
   CHECK(pair.daemon.view.effective.alerts.empty());
 
   std::filesystem::create_directory(pair.folder + "/cluster");
-  std::ofstream{pair.folder + "/cluster/duet-secrets"} << pair.reference << " first\n";
+  std::ofstream{pair.folder + "/cluster/duet-secrets"} << "";
+  std::ofstream{pair.folder + "/cluster/duet-secrets" + GENERATE("", ".~1~")} << pair.reference << " first\n";
   const Printed preview = pair.restore(" --dry-run");
   CHECK(preview.code == 0);
   CHECK_THAT(preview.out + preview.err, !Catch::Contains("first"));
