@@ -156,6 +156,12 @@ Outcome<Exit> show_preview(Shell& shell, const Invocation& call, const Change& c
   return Exit::ok;
 }
 
+void warn_of_trial(Shell& shell, const Unconfirmed& trial, std::string_view what) {
+  if (shell.confirm_within) return;
+  shell.warn(fmt::format("commit {} is on trial, and {} goes back with it", trial.since.index, what),
+             "to keep the changes on trial: duet confirm");
+}
+
 void report(Shell& shell, const Invocation& call, const Change& change, const AdminReply& reply) {
   if (shell.format == Format::json) {
     shell.out(result_json({.changed = true, .dry_run = false, .reply = reply}));
@@ -277,7 +283,8 @@ bool may_be_behind(const ClusterView& view) {
   const auto in_doubt = [&](const auto& node) {
     return node.second.membership != Membership::joined && (node.first == view.self || !view.state.solo);
   };
-  return view.state.prepared || std::ranges::any_of(view.state.nodes, in_doubt);
+  // Beside a change on trial, the daemon must also compare the configuration that it would go back to.
+  return view.state.prepared || view.committed.unconfirmed || std::ranges::any_of(view.state.nodes, in_doubt);
 }
 
 Outcome<Exit> unchanged(Shell& shell) {
@@ -292,6 +299,7 @@ Outcome<Exit> unchanged(Shell& shell) {
 Outcome<Exit> unchanged_config(Shell& shell, const Invocation& call) {
   const auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
+  if (const auto& trial = (*view)->committed.unconfirmed) warn_of_trial(shell, *trial, "whatever it has brought");
   if (!shell.is_file() && may_be_behind(**view) && !call.has("dry-run")) {
     const auto reply = send_change(shell, call, std::vector<ConfigEdit>{}, false, {}, (*view)->committed.position);
     if (!reply) return tl::unexpected(reply.error());
@@ -321,6 +329,11 @@ Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& c
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   const auto after = apply_edits((*view)->effective, *edits, true);
+  if (const auto& trial = (*view)->committed.unconfirmed; trial && after) {
+    const auto alone = apply_edits(trial->before, *edits, true);
+    if (!alone && alone.error().code != Errc::unchanged)
+      warn_of_trial(shell, *trial, "the part of this change that needs it");
+  }
   return after ? review_result(shell, call, **view, *after) : Outcome<void>{};
 }
 

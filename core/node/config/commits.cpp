@@ -71,6 +71,10 @@ Result<ClusterConfig> ConfigReplicator::edited_by(const AdminRequest& request) c
                 "review it and try again: duet config show");
   }
   auto edited = changed_by(request, base.config, base.unconfirmed);
+  if (!edited && edited.error().code == Errc::unchanged) {  // it may ask for good for what is only on trial
+    if (const auto fallback = fallback_after(request); fallback && *fallback != base.unconfirmed->before)
+      return base.config;
+  }
   if (auto obstacle = edited ? running_obstacle(*edited) : std::nullopt) return tl::unexpected{std::move(*obstacle)};
   return edited;
 }

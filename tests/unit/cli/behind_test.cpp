@@ -33,4 +33,19 @@ TEST_CASE("node, property: where this node may be behind the other, the daemon s
   CHECK(asks_daemon(without(server1, true)));
 }
 
+TEST_CASE("trial: a command that repeats or needs a change on trial does not go back unseen", "[cli]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.view.committed.unconfirmed = Unconfirmed{{1, 7}, 5min, daemon.view.effective};
+  REQUIRE(duet(daemon, "resource group ungroup hagroup --confirm-within=5min").code == 0);
+  REQUIRE(duet(daemon, "resource group add other VIP haproxy --confirm-within=5min").code == 0);
+  const auto warns = Catch::Contains("commit 7 is on trial");
+  CHECK_THAT(duet(daemon, "resource meta other priority=1").err, warns);
+  CHECK_THAT(duet(daemon, "resource group add other haproxy").err, warns);
+  CHECK_THAT(duet(daemon, "resource meta VIP priority=1").err, !warns);
+  daemon.requests.clear();
+  CHECK(duet(daemon, "node unstandby").code == 0);
+  CHECK(daemon.requests.size() == 1);
+}
+
 }  // namespace duet::cli::test

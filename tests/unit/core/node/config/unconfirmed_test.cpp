@@ -90,6 +90,16 @@ TEST_CASE("unconfirmed: what is changed meanwhile stays, unless it is on trial t
   CHECK(pair.node(n1).core->committed() == pair.node(n4).core->committed());
 }
 
+TEST_CASE("unconfirmed: a change on trial stays if somebody asks for it without a trial", "[node]") {
+  Serving pair;
+  REQUIRE_FALSE(asked(pair, n1, on_trial({stickiness("7")})).error);
+  CHECK_FALSE(pair.edit(n4, {stickiness("7")}).error);
+  CHECK(pair.edit(n4, {stickiness("7")}).error.value_or(Error{}).code == Errc::unchanged);
+  pair.advance(6min, 1s);
+  CHECK_FALSE(newest_commit(pair, n1).unconfirmed);
+  CHECK(stickiness_of(pair, n1) == "7");
+}
+
 TEST_CASE("unconfirmed: of a later change, only what needs the change on trial goes with it", "[node]") {
   Serving pair;
   REQUIRE_FALSE(asked(pair, n1, on_trial({CreateResource{primitive("extra"), std::nullopt}}, 1min)).error);
