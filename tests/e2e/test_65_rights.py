@@ -192,7 +192,7 @@ def test_drop_in_of_a_managed_unit(c):
     """While systemd:haproxy is managed a run-time drop-in keeps systemd from restarting it; deleted, it is gone."""
     c.ready("server1")
     text = _drop_in(c, "server1")
-    for line in ("Restart=no", "Before=duetd.service"):
+    for line in ("Restart=no", "Before=duetd-leave.service"):
         expect(line in text.splitlines(), f"the drop-in has no line {line}: {text!r}")
     expect(c.sh("server1", "systemctl show -p Restart --value haproxy") == "no", "Restart= is not in force")
     expect(c.sh("server1", "systemctl show -p NeedDaemonReload --value haproxy") == "no", "systemd has not read it")

@@ -169,7 +169,7 @@ def test_doctor_warns_of_units_that_mislead(c):
                           ("knock", "knock.socket can start knock.service outside the cluster"),
                           ("slow.socket", "duet resource update odd op stop timeout=310s"),
                           ("slow", "duet resource update odd op stop timeout=310s")):
-        created = c.duet("server1", f"resource create odd systemd:{unit} --disabled")
+        created = c.duet("server1", f"resource create odd systemd:{unit} op stop timeout=60s --disabled")
         done = c.duet("server1", "doctor service", check=False)
         expect(done.returncode == 1 and finding in done.stdout, done.stdout)
         expect(finding in created.stderr, created.stderr)

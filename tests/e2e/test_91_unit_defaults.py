@@ -111,3 +111,38 @@ def test_a_unit_gets_its_own_time_to_stop(c):
     c.duet("server4", "resource delete queue spool")
     c.sh("server1", "systemctl start duetd")
     c.wait_online(60)
+
+
+def test_a_slow_unit_does_not_hold_up_the_restart_of_duetd(c):
+    """duetd crashes while a unit stops, and is back before that stop has ended."""
+    c.ready("server1")
+    held = SLEEPER + "ExecStop=/bin/sh -c 'until rm /run/release; do sleep 0.2; done'\nTimeoutStopSec=infinity\n"
+    _install(c, {f"{UNITS}/held.service": held})
+    fencings = c.fencings()
+    c.duet("server1", "resource create held systemd:held --group hagroup --wait=60")
+    c.duet("server1", "resource disable held")
+    c.wait(lambda: "deactivating" in c.sh("server1", "systemctl is-active held", check=False), 20, "the stop begins")
+    crashed = c.sh("server1", "systemctl show -P MainPID duetd").strip()
+    c.sh("server1", f"kill -9 {crashed}")
+    c.wait(lambda: c.sh("server1", "systemctl show -P MainPID duetd").strip() not in ("0", crashed), 10, "a new duetd")
+    c.sh("server1", "touch /run/release")
+    c.wait_online(60)
+    c.duet("server1", "resource delete held")
+    expect(c.fencings() == fencings, "a node was fenced")
+
+
+def test_the_bans_for_a_missing_unit_end(c):
+    """Both bans end without a cleanup, although the unit has returned during maintenance."""
+    c.ready("server1")
+    unit = {f"{UNITS}/absent.service": SLEEPER}
+    _install(c, unit)
+    c.duet("server1", "resource create absent systemd:absent --disabled --wait=60")
+    for node in c.nodes:
+        c.sh(node, f"rm {UNITS}/absent.service; systemctl daemon-reload")
+    c.duet("server1", "resource enable absent")
+    c.wait(lambda: len(c.failed_actions()) == 2, 30, "the start has failed on both nodes")
+    c.duet("server1", "property set maintenance-mode=true")
+    _install(c, unit)
+    c.duet("server1", "property set maintenance-mode=false")
+    c.wait(lambda: not c.failed_actions(), 40, "the bans have ended", 0.5)
+    c.duet("server1", "resource delete absent")

@@ -255,4 +255,4 @@ def test_table(c):
         _expect_no_failure(c, way)
     expect(not _running(c, c.other(source)), "a service has moved")
     before = c.sh(source, "systemctl show -P Before 'odd\\.service'")
-    expect("duetd.service" in before, f"the drop-in has lost a line: Before={before}")
+    expect("duetd-leave.service" in before, f"the drop-in has lost a line: Before={before}")

@@ -2,6 +2,8 @@
 // See software_probes.hpp.
 #include "core/node/resources/software_probes.hpp"
 
+#include <algorithm>
+
 #include "core/model/maintenance.hpp"
 #include "core/node/resources/operations.hpp"
 #include "core/policy/failure.hpp"
@@ -13,6 +15,11 @@ namespace duet::node {
 namespace {
 
 constexpr Duration software_interval = 15s;
+
+/// The agent or unit itself was missing, which every probe would have noticed too.
+bool lacked_agent(const FailureRecord& failure) {
+  return failure.last.status == OpStatus::not_installed;
+}
 
 }  // namespace
 
@@ -26,8 +33,10 @@ void SoftwareProbes::add_to(std::vector<WantedMonitor>& monitors) {
   std::set<ObjectId> missed;
   for (const Primitive& primitive : config_.effective().primitives) {
     if (!is_awaited(primitive)) continue;
-    const bool has_just_looked = state_.find(primitive.id, self())->unavailable.has_value();
-    if (has_just_looked || missed_.contains(primitive.id)) missed.insert(primitive.id);
+    const ResourceOnNode& here = *state_.find(primitive.id, self());
+    const bool has_just_looked = here.unavailable.has_value();
+    if (has_just_looked || missed_.contains(primitive.id) || std::ranges::any_of(here.failures, lacked_agent))
+      missed.insert(primitive.id);
     RunAgent job = job_for(config_.effective(), primitive, step_.identity(), Action::probe, Duration{0});
     job.interval = software_interval;
     std::erase_if(monitors, [&](const WantedMonitor& one) { return one.job.resource == primitive.id; });

@@ -43,14 +43,15 @@ std::string drop_in_directory(const Settings& settings, const std::string& unit)
   return settings.drop_in_directory + '/' + unit + ".d";
 }
 
-/// `Before=` makes systemd stop us, and with us the resources, before it touches the unit at shutdown. The start limit
-/// would refuse our restarts; how often is the business of migration-threshold. No target wants the unit, so
+/// `Before=` makes systemd stop us, and with us the resources, before it touches the unit at shutdown. It does not name
+/// duetd itself, whose restart would then wait for a slow start or stop of the unit until the node is fenced. The start
+/// limit would refuse our restarts; how often is the business of migration-threshold. No target wants the unit, so
 /// `systemctl isolate` would stop it.
 std::string drop_in_text(const std::string& unit) {
   const std::string stem = unit.substr(0, unit.rfind('.'));
   // A backslash at the end of a line would join the next line to it.
   std::string text = "[Unit]\nDescription=Cluster Controlled " + (stem.ends_with('\\') ? unit : stem) +
-                     "\nBefore=" + duetd_unit + "\nStartLimitIntervalSec=0\nIgnoreOnIsolate=yes\n";
+                     "\nBefore=duetd-leave.service\nStartLimitIntervalSec=0\nIgnoreOnIsolate=yes\n";
   if (unit.ends_with(".service")) text += "\n[Service]\nRestart=no\n";
   return text;
 }
@@ -333,6 +334,9 @@ void UnitOperation::begin_start() {
 }
 
 void UnitOperation::take_job(const Result<std::string>& job) {
+  // The unit itself is there, so what is missing is a unit that it requires. No probe could see that.
+  if (!job && job.error().code == Errc::not_found)
+    return finish(OpStatus::done, code(OcfExit::installed), unit_ + " cannot start: " + job.error().what);
   if (!job) return take_error(job.error());
   job_ = *job;
 }

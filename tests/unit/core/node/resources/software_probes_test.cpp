@@ -81,6 +81,20 @@ TEST_CASE("software probes: the ban of a failed start ends too, unless on-fail w
   CHECK(pair.runs_on("shop") == (bans ? n1 : n4));
 }
 
+TEST_CASE("software probes: the ban ends also if the agent has returned during maintenance", "[node]") {
+  ShopPair pair;
+  pair.remove_software(n4, -1);
+  pair.prefer_n4();
+  pair.advance(20s);
+  REQUIRE(pair.on(n4).hard_ban);
+  pair.change({SetNodeAttributes{{n4}, {{"maintenance", "on"}}}});
+  pair.node(n4).always_exit.clear();
+  pair.advance(20s);
+  pair.change({SetNodeAttributes{{n4}, {{"maintenance", ""}}}});
+  pair.advance(17s);
+  CHECK(pair.runs_on("shop") == n4);
+}
+
 TEST_CASE("software probes: a probe that never missed the software lifts no ban", "[node]") {
   ShopPair pair;
   pair.node(n4).always_exit["shop start"] = 5;
