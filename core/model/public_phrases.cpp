@@ -174,12 +174,12 @@ constexpr auto phrases = std::to_array<std::string_view>({
 constexpr std::string_view command_words =
     "add adopt alert all and apply attribute authkey avoids backup ban cancel checkpoint cib-push cleanup clear clone "
     "cluster colocation config confirm constraint corosync crash-test create defaults defined delete demote destroy "
-    "disable dry-run duet enable eq failcount fence group gt gte hand-back history init key level link location lt lte "
+    "disable dry-run enable eq failcount fence group gt gte hand-back history init key level link location lt lte "
     "maintenance manage master meta monitor move move-with-constraint ne node not_defined op options or order others "
     "prefers promotable promote promoted property quorum reboot recipient refresh reload relocate remove rename "
     "rename-cib replace reprobe reset resource restart restore rm rollback rollout rule run safe-disable sbd set "
     "setoptions setup standby start started stonith stop tag take-over test then unblock unclone ungroup unmaintenance "
-    "unmanage unmove unpromoted unset unstandby update utilization with";
+    "unmanage unmove unpromoted unset unstandby update utilization with duet";
 
 }  // namespace
 

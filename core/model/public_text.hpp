@@ -17,7 +17,7 @@ namespace duet {
 
 inline constexpr std::string_view hidden_text = "<hidden>";
 /// Ends a sentence for readers, who need to know where the rest is.
-inline constexpr std::string_view hidden_from_readers = "<hidden: see duet status or duet events as root>";
+inline constexpr std::string_view hidden_from_readers = "<hidden: root sees it in duet status and duet events>";
 
 class PublicText {
  public:

@@ -97,7 +97,7 @@ def test_foreign_text_stays_text(c):
             _shows(c, browser, "#stopped", name)
             browser.script("document.querySelector('#stopped details:not([open]) summary')?.click()")
             for selector in ("#failures", "#stopped pre"):
-                _shows(c, browser, selector, "<hidden: see duet status")
+                _shows(c, browser, selector, "<hidden: root sees it")
             for selector in ("#events", "footer"):
                 _shows(c, browser, selector, HOSTILE)
             found = browser.script("return [window.injected ?? 0, "

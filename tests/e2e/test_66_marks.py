@@ -117,7 +117,7 @@ def test_no_mark_is_public(c):
     outputs = _expect_no_mark(c, "server4")
     for source, words in (
             ("duet events -n 1000", "resource create echo ocf:labtest:Echo options=<hidden> op monitor interval=2s"),
-            ("duet events -n 1000", "start failed: error (<hidden: see duet status or duet events as root>)"),
+            ("duet events -n 1000", "start failed: error (<hidden: root sees it in duet status and duet events>)"),
             ("duet events -n 1000", "check of http://127.0.0.1:9/<hidden> failed"),
             ("/api/events", "server1 was fenced (echo on server1: stop failed with 1 (error)"),
             ("journal", "root@server4 (uid 0): resource disable echo"),

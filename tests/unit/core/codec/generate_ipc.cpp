@@ -57,6 +57,7 @@ ClusterView Generator::view() {
     return LinkFault{node(), static_cast<std::uint32_t>(below(8)), "10.0.0.1", "10.0.0.4"};
   });
   out.warnings = list<Finding>(2, finding);
+  if (flip()) out.delay = DelayStatus{id(), "server4", milliseconds(), milliseconds(), flip()};
   return out;
 }
 

@@ -12,7 +12,7 @@ using DeviceAnswer = std::optional<std::pair<int, std::string>>;
 
 void add_device_for_n4(Pair& pair, const std::string& agent, Attributes parameters = {}) {
   parameters["pcmk_host_map"] = "server4:vm4";
-  REQUIRE_FALSE(pair.edit(n1, {CreateDevice{{"second", agent, std::move(parameters), {}, {}}}}).error);
+  REQUIRE_FALSE(pair.edit(n1, {CreateDevice{{"second", agent, parameters, {}, {}}}}).error);
 }
 
 }  // namespace

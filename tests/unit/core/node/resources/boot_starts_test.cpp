@@ -18,7 +18,7 @@ struct PairWithUnit : Pair {
     node(id).not_at_boot.clear();
     restart(id, {1, BootId{node(id).boot}, node(id).starts + 1, {}, "", true});
   }
-  void change(ConfigEdit one) { REQUIRE_FALSE(edit(n1, {std::move(one)}).error); }
+  void change(const ConfigEdit& one) { REQUIRE_FALSE(edit(n1, {one}).error); }
   bool disables(NodeId id) { return std::ranges::count(node(id).not_at_boot, "queue", &ManagedUnit::resource) == 1; }
 };
 
