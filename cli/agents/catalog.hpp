@@ -21,7 +21,7 @@ struct AgentOutput {
   std::string text;
 };
 
-/// Asks this node only; cli/change/machine_check.hpp asks both.
+/// Asks this node only; cli/change/checks/machine_check.hpp asks both.
 class AgentCatalog {
  public:
   AgentCatalog() = default;

@@ -1,9 +1,20 @@
 # SPDX-License-Identifier: Apache-2.0
-# cli/change: the steps of a change: check, ask, stop, commit, wait.
+# cli/change: the steps of a change. change.cpp takes them in this order:
+#   declared  the configuration that a file or an old commit asks for
+#   checks    what is wrong with its objects, asked of the agents and the nodes
+#   forecast  what the cluster would do, and which services that endangers; pure
+#   guard     what the options make of those objections
+#   commit    changes that need several commits
+#   waiting   --wait
 duet_library(cli_change LAYER 10
-  SOURCES agent_check.cpp alert_check.cpp change.cpp change_review.cpp declared.cpp deleting.cpp device_trial.cpp
-          duplicates.cpp machine_check.cpp object_checks.cpp removal.cpp set_gaps.cpp temporary_stop.cpp wait.cpp
-          sbd_check.cpp planned_step.cpp foundations.cpp dlm_check.cpp
-          check_trial.cpp edit_guard.cpp prospect.cpp safe_wait.cpp start_obstacles.cpp undone_failures.cpp
-          host_groups.cpp unworkable.cpp former_secrets.cpp
+  SOURCES change.cpp edit_guard.cpp planned_step.cpp prospect.cpp
+          declared/declared.cpp declared/former_secrets.cpp
+          checks/agent_check.cpp checks/alert_check.cpp checks/change_review.cpp checks/check_trial.cpp
+          checks/device_trial.cpp checks/dlm_check.cpp checks/duplicates.cpp checks/foundations.cpp
+          checks/host_groups.cpp checks/machine_check.cpp checks/object_checks.cpp checks/sbd_check.cpp
+          checks/start_obstacles.cpp checks/unworkable.cpp
+          guard/guard.cpp
+          commit/deleting.cpp commit/removal.cpp commit/set_gaps.cpp commit/temporary_stop.cpp
+          commit/undone_failures.cpp
+          waiting/safe_wait.cpp waiting/wait.cpp
   DEPENDS cli_shell cli_grammar cli_render sbd)

@@ -7,13 +7,13 @@
 
 #include <algorithm>
 
-#include "cli/change/change_review.hpp"
-#include "cli/change/check_trial.hpp"
+#include "cli/change/checks/change_review.hpp"
+#include "cli/change/checks/check_trial.hpp"
+#include "cli/change/checks/sbd_check.hpp"
 #include "cli/change/edit_guard.hpp"
 #include "cli/change/planned_step.hpp"
-#include "cli/change/safe_wait.hpp"
-#include "cli/change/sbd_check.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/safe_wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/render/outage.hpp"
 #include "cli/render/result_json.hpp"
 #include "cli/words/words.hpp"
@@ -407,20 +407,6 @@ Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& chang
   if (change.planned == Change::Planned::yes) warn_of_failed_services(shell);
   if (tell_at_end) tell();
   return Exit::ok;
-}
-
-Outcome<void> confirm(Shell& shell, std::string_view what, std::string_view name) {
-  if (shell.yes || shell.force) {
-    if (shell.force && !shell.yes) shell.note("Note: --force is taken as --yes here\n");
-    return {};
-  }
-  if (!shell.machine().input_is_terminal) {
-    return failure({.code = Exit::dangerous, .what = std::string{what}, .fix = "add --yes to proceed"});
-  }
-  shell.note(fmt::format("{}\nType {} to continue: ", what, name));
-  const auto typed = shell.machine().read_line(false);
-  if (typed && *typed == name) return {};
-  return failure({.code = Exit::dangerous, .what = "not confirmed, nothing was done"});
 }
 
 Outcome<Exit> not_yet(Shell& /*shell*/, const Invocation& call) {

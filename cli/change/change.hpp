@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/change/guard/guard.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
 
@@ -87,10 +88,6 @@ struct Change {
 
 /// duetd's preview of the change, corrected by what only the client knows.
 [[nodiscard]] Outcome<AdminReply> preview_change(Shell& shell, const Invocation& call, const Change& change);
-
-/// 107 unless --yes (or --force, as pcs up to 0.11 used it) was given. On a terminal the administrator is asked to type
-/// `name`; without one the option is needed.
-[[nodiscard]] Outcome<void> confirm(Shell& shell, std::string_view what, std::string_view name);
 
 /// Answer for what is known and comes later: exit 64.
 [[nodiscard]] Outcome<Exit> not_yet(Shell& shell, const Invocation& call);

@@ -7,11 +7,11 @@
 #include <algorithm>
 #include <iterator>
 
-#include "cli/change/change_review.hpp"
-#include "cli/change/check_trial.hpp"
+#include "cli/change/checks/change_review.hpp"
+#include "cli/change/checks/check_trial.hpp"
+#include "cli/change/checks/start_obstacles.hpp"
+#include "cli/change/checks/unworkable.hpp"
 #include "cli/change/planned_step.hpp"
-#include "cli/change/start_obstacles.hpp"
-#include "cli/change/unworkable.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/agentapi/secrets.hpp"

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/escape.hpp"
 #include "core/health/serving.hpp"

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "cli/agents/catalog.hpp"
-#include "cli/change/agent_check.hpp"
+#include "cli/change/checks/agent_check.hpp"
 #include "cli/commands/completion_scripts.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/tables/table.hpp"

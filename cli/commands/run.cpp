@@ -8,7 +8,7 @@
 #include <array>
 
 #include "cli/change/change.hpp"
-#include "cli/change/declared.hpp"
+#include "cli/change/declared/declared.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/tables/table.hpp"
 #include "cli/commands/topics.hpp"
@@ -174,6 +174,7 @@ Outcome<void> apply_options(Shell& shell, const Invocation& call) {
   if (call.command != nullptr && call.command->kind != Kind::later && !call.has("help")) {
     if (auto good = check_format(shell, call); !good) return good;
   }
+  if (auto known = need_known_checks(call); !known) return known;
   if (call.has("corosync_conf") && !works_on_corosync_conf(call)) {
     return usage_failure(fmt::format("'{}' does not work on a corosync.conf", call.words),
                          "--corosync_conf is for 'cluster config', 'cluster link', 'cluster rename' and 'quorum'");
@@ -242,7 +243,9 @@ int run(Shell& shell, const std::vector<std::string>& typed) {
     shell.out(top_help(command_table(), topic_names()));
     return arguments.empty() ? 0 : static_cast<int>(Exit::usage);
   }
-  return finish(shell, call->command->run(shell, *call));
+  const auto result = call->command->run(shell, *call);
+  if (auto refusal = std::exchange(shell.held_refusal, {})) return finish(shell, failure(std::move(*refusal)));
+  return finish(shell, result);
 }
 
 }  // namespace duet::cli

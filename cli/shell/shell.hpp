@@ -161,6 +161,7 @@ class Shell {
   bool force = false;
   std::optional<Duration> confirm_within;  ///< changes of the configuration are taken back after this
   std::optional<Duration> answer_within;   ///< for duetd's answers; absent: --request-timeout
+  std::optional<Failure> held_refusal;     ///< what a dry run ends with, after its preview
 
  private:
   Outcome<IpcReplyBody> call(IpcRequestBody body, const CallOptions& options = {});

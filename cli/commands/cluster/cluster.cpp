@@ -7,10 +7,10 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
-#include "cli/change/dlm_check.hpp"
+#include "cli/change/checks/dlm_check.hpp"
 #include "cli/change/planned_step.hpp"
-#include "cli/change/safe_wait.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/safe_wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
 #include "cli/commands/handlers.hpp"
@@ -237,7 +237,7 @@ Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
     return only_shown(shell, fmt::format("Stop the cluster and remove its configuration on {}\n", names));
   }
   const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", names);
-  if (auto sure = confirm(shell, what, "destroy"); !sure) return tl::unexpected(sure.error());
+  if (auto sure = confirm(shell, call, what, "destroy"); !sure) return tl::unexpected(sure.error());
   return carry_out(shell, std::move(*which));
 }
 

@@ -6,9 +6,9 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
-#include "cli/change/device_trial.hpp"
-#include "cli/change/dlm_check.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/checks/device_trial.hpp"
+#include "cli/change/checks/dlm_check.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/cluster.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
@@ -78,7 +78,7 @@ Outcome<Exit> node_remove(Shell& shell, const Invocation& call) {
                       fmt::format("Stop the cluster on {0}, remove its configuration there, forget {0}\n", name));
   }
   const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", name);
-  if (auto sure = confirm(shell, what, name); !sure) return tl::unexpected(sure.error());
+  if (auto sure = confirm(shell, call, what, name); !sure) return tl::unexpected(sure.error());
   auto gone = order(shell, removal);
   if (!gone) {
     Failure why = gone.error();

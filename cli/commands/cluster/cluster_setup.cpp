@@ -3,7 +3,7 @@
 #include <fmt/core.h>
 
 #include "cli/change/change.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/cluster.hpp"
 #include "cli/commands/cluster/setup_words.hpp"
@@ -29,7 +29,7 @@ Outcome<void> may_overwrite(Shell& shell, const Invocation& call, const SetupRes
     if (what.fix.empty()) what.fix = "--overwrite destroys that cluster first";
     return failure(std::move(what));
   }
-  return confirm(shell, what.what, old_cluster(refused));
+  return confirm(shell, call, what.what, old_cluster(refused));
 }
 
 Outcome<SetupResult> set_up(Shell& shell, const Invocation& call, SetUpCluster request) {

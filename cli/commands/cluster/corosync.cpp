@@ -7,8 +7,8 @@
 #include <charconv>
 
 #include "cli/change/change.hpp"
-#include "cli/change/device_trial.hpp"
-#include "cli/change/host_groups.hpp"
+#include "cli/change/checks/device_trial.hpp"
+#include "cli/change/checks/host_groups.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
 #include "cli/commands/cluster/setup_words.hpp"

@@ -5,8 +5,8 @@
 #include <fmt/core.h>
 
 #include "cli/change/change.hpp"
-#include "cli/change/dlm_check.hpp"
-#include "cli/change/foundations.hpp"
+#include "cli/change/checks/dlm_check.hpp"
+#include "cli/change/checks/foundations.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/render/corosync_text.hpp"
 #include "cli/shell/files.hpp"

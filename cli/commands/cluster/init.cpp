@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "cli/change/safe_wait.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/safe_wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/init_on_both.hpp"
 #include "cli/commands/cluster/init_plan.hpp"

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
-#include "cli/change/device_trial.hpp"
+#include "cli/change/checks/device_trial.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
 #include "cli/commands/cluster/planned_job.hpp"

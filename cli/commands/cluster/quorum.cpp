@@ -90,7 +90,7 @@ Outcome<Exit> quorum_unblock(Shell& shell, const Invocation& call) {
   const std::string risk = fmt::format(
       "{0} will continue without {1}. No resource starts here until {1} is fenced or you confirm that it is off",
       (*view)->node_name, other);
-  if (auto sure = confirm(shell, risk, other); !sure) return tl::unexpected(sure.error());
+  if (auto sure = confirm(shell, call, risk, other); !sure) return tl::unexpected(sure.error());
   auto result = order(shell, UnblockQuorum{});
   if (!result) return tl::unexpected(result.error());
   if (shell.format == Format::text) shell.out("Quorum unblocked\n");

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "cli/change/planned_step.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/planned_job.hpp"
 #include "cli/commands/handlers.hpp"

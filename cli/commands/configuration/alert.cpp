@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <map>
 
-#include "cli/change/alert_check.hpp"
 #include "cli/change/change.hpp"
+#include "cli/change/checks/alert_check.hpp"
 #include "cli/commands/configuration/known_config.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/alert_text.hpp"

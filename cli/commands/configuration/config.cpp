@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
-#include "cli/change/declared.hpp"
+#include "cli/change/declared/declared.hpp"
 #include "cli/commands/configuration/known_config.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/cib_xml.hpp"
@@ -123,7 +123,7 @@ Outcome<Exit> config_adopt(Shell& shell, const Invocation& call) {
   const ClusterAction request = GiveUpBranch{};
   if (call.has("dry-run")) return submit(shell, call, {.body = request});
   if ((*view)->state.fork) {
-    auto sure = confirm(shell,
+    auto sure = confirm(shell, call,
                         fmt::format("The changes made only on {0} will be discarded. Resources that exist only in its "
                                     "configuration keep running on {0}, unmanaged",
                                     (*view)->node_name),

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
-#include "cli/change/change_review.hpp"
+#include "cli/change/checks/change_review.hpp"
 #include "cli/commands/configuration/show.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/render/simple_json.hpp"

@@ -6,13 +6,13 @@
 
 #include <algorithm>
 
-#include "cli/change/change_review.hpp"
-#include "cli/change/declared.hpp"
-#include "cli/change/former_secrets.hpp"
-#include "cli/change/object_checks.hpp"
+#include "cli/change/checks/change_review.hpp"
+#include "cli/change/checks/object_checks.hpp"
+#include "cli/change/commit/removal.hpp"
+#include "cli/change/commit/undone_failures.hpp"
+#include "cli/change/declared/declared.hpp"
+#include "cli/change/declared/former_secrets.hpp"
 #include "cli/change/planned_step.hpp"
-#include "cli/change/removal.hpp"
-#include "cli/change/undone_failures.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/cib_xml.hpp"
 #include "cli/formats/config_text.hpp"
@@ -58,7 +58,7 @@ Outcome<void> confirm_deletion(Shell& shell, const Invocation& call, const std::
   if (gone == 0) return {};
   const std::string what =
       fmt::format("this deletes configuration that is not in the file ({} {})", gone, gone == 1 ? "line" : "lines");
-  if (!call.has("dry-run")) return confirm(shell, what, now.name);
+  if (!call.has("dry-run")) return confirm(shell, call, what, now.name);
   if (!shell.yes && !shell.force) shell.warn("this needs --yes: " + what);
   return {};
 }

@@ -8,7 +8,7 @@
 #include <set>
 
 #include "cli/agents/catalog.hpp"
-#include "cli/change/device_trial.hpp"
+#include "cli/change/checks/device_trial.hpp"
 #include "cli/change/planned_step.hpp"
 #include "cli/commands/diagnosis/doctor_health.hpp"
 #include "cli/commands/diagnosis/firewalld.hpp"

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
-#include "cli/change/declared.hpp"
+#include "cli/change/declared/declared.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/render/simple_json.hpp"
 #include "cli/shell/config_file.hpp"

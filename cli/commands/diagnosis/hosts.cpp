@@ -2,7 +2,7 @@
 // See hosts.hpp.
 #include "cli/commands/diagnosis/hosts.hpp"
 
-#include "cli/change/device_trial.hpp"
+#include "cli/change/checks/device_trial.hpp"
 #include "core/codec/ipc_codec.hpp"
 
 namespace duet::cli {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "cli/change/declared.hpp"
+#include "cli/change/declared/declared.hpp"
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "cli/commands/diagnosis/suppose.hpp"
 #include "cli/commands/handlers.hpp"

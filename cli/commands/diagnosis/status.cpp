@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/configuration/show.hpp"
 #include "cli/commands/diagnosis/status_sections.hpp"
 #include "cli/commands/handlers.hpp"

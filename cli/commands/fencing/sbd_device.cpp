@@ -145,7 +145,7 @@ Outcome<Exit> sbd_device_setup(Shell& shell, const Invocation& call) {
   if (!initialised.empty()) {
     const std::string risk =
         join(initialised, ", ") + ": initialised for sbd already; another cluster that uses it would reset";
-    if (auto sure = confirm(shell, risk, "sbd"); !sure) return tl::unexpected(sure.error());
+    if (auto sure = confirm(shell, call, risk, "sbd"); !sure) return tl::unexpected(sure.error());
   }
   arguments.insert(arguments.end(), {"-1", seconds("watchdog-timeout"), "-2", seconds("allocate-timeout"), "-3",
                                      seconds("loop-timeout"), "-4", seconds("msgwait-timeout"), "create"});

@@ -85,7 +85,7 @@ Outcome<Exit> sbd_watchdog_test(Shell& shell, const Invocation& call) {
   }
   const std::string& node = shell.machine().host_name;
   if (call.has("dry-run")) return only_shown(shell, fmt::format("Reset {} through {}", node, *path));
-  if (auto sure = confirm(shell, fmt::format("this resets {} without a shutdown", node), node); !sure) {
+  if (auto sure = confirm(shell, call, fmt::format("this resets {} without a shutdown", node), node); !sure) {
     return tl::unexpected(sure.error());
   }
   sync();

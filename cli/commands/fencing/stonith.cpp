@@ -5,12 +5,12 @@
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
-#include "cli/change/agent_check.hpp"
 #include "cli/change/change.hpp"
-#include "cli/change/deleting.hpp"
-#include "cli/change/device_trial.hpp"
-#include "cli/change/object_checks.hpp"
-#include "cli/change/sbd_check.hpp"
+#include "cli/change/checks/agent_check.hpp"
+#include "cli/change/checks/device_trial.hpp"
+#include "cli/change/checks/object_checks.hpp"
+#include "cli/change/checks/sbd_check.hpp"
+#include "cli/change/commit/deleting.hpp"
 #include "cli/commands/configuration/show.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/resources/agent_show.hpp"
@@ -244,7 +244,7 @@ Outcome<Exit> set_role(Shell& shell, const Invocation& call, const std::string& 
     edits.emplace_back(UpdateResource{id, {}, {{"target-role", role}}, {}});
   }
   if (!role.empty() && !call.has("dry-run")) {
-    auto good = check_last_device(shell, (*view)->effective, call.args, "disable");
+    auto good = check_last_device(shell, call, (*view)->effective, call.args, "disable");
     if (!good) return tl::unexpected(good.error());
   }
   return submit(shell, call, {.body = std::move(edits)});

@@ -6,9 +6,9 @@
 #include <set>
 
 #include "cli/change/change.hpp"
-#include "cli/change/device_trial.hpp"
+#include "cli/change/checks/device_trial.hpp"
 #include "cli/change/planned_step.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/configuration/show.hpp"
 #include "cli/commands/handlers.hpp"
@@ -169,7 +169,7 @@ Outcome<Exit> stonith_confirm(Shell& shell, const Invocation& call) {
   if (call.value("skip-check") != "power-state") {
     if (auto off = refuse_if_on(shell, call, *target, name); !off) return tl::unexpected(off.error());
   }
-  auto sure = confirm(shell,
+  auto sure = confirm(shell, call,
                       fmt::format("If node '{}' is not powered off or it does have access to shared resources, data "
                                   "corruption and/or cluster failure may occur",
                                   name),

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "cli/change/host_groups.hpp"
+#include "cli/change/checks/host_groups.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/commands/handlers.hpp"

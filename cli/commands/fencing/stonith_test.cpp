@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "cli/change/device_trial.hpp"
-#include "cli/change/host_groups.hpp"
+#include "cli/change/checks/device_trial.hpp"
+#include "cli/change/checks/host_groups.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/base/escape.hpp"

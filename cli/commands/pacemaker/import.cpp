@@ -5,7 +5,7 @@
 #include <array>
 
 #include "cli/agents/unusable.hpp"
-#include "cli/change/device_trial.hpp"
+#include "cli/change/checks/device_trial.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/cib.hpp"
 #include "cli/formats/config_text.hpp"

@@ -6,9 +6,9 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
-#include "cli/change/change_review.hpp"
-#include "cli/change/declared.hpp"
-#include "cli/change/object_checks.hpp"
+#include "cli/change/checks/change_review.hpp"
+#include "cli/change/checks/object_checks.hpp"
+#include "cli/change/declared/declared.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "cli/commands/handlers.hpp"
@@ -212,7 +212,7 @@ Outcome<Exit> cluster_take_over(Shell& shell, const Invocation& call) {
   if (ready && call.has("dry-run")) {
     return only_shown(shell, repeats ? "Undo the interrupted takeover, and begin again\n" : takeover.preview());
   }
-  if (ready) ready = confirm(shell, "this replaces Pacemaker with duet on both nodes", "duet");
+  if (ready) ready = confirm(shell, call, "this replaces Pacemaker with duet on both nodes", "duet");
   if (ready && repeats) {
     shell.note("Undoing the interrupted takeover...\n");
     ready = return_to_pacemaker(shell, call);

@@ -8,9 +8,9 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/change/change.hpp"
+#include "cli/change/commit/removal.hpp"
 #include "cli/change/edit_guard.hpp"
-#include "cli/change/removal.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/tags.hpp"

@@ -7,8 +7,8 @@
 
 #include "cli/change/change.hpp"
 #include "cli/change/planned_step.hpp"
-#include "cli/change/safe_wait.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/safe_wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/render/result_json.hpp"

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
-#include "cli/change/deleting.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/commit/deleting.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/render/result_json.hpp"
 #include "cli/words/arguments.hpp"

@@ -7,11 +7,11 @@
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
-#include "cli/change/agent_check.hpp"
 #include "cli/change/change.hpp"
-#include "cli/change/change_review.hpp"
-#include "cli/change/machine_check.hpp"
-#include "cli/change/object_checks.hpp"
+#include "cli/change/checks/agent_check.hpp"
+#include "cli/change/checks/change_review.hpp"
+#include "cli/change/checks/machine_check.hpp"
+#include "cli/change/checks/object_checks.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/resources/clone.hpp"
 #include "cli/render/difference.hpp"

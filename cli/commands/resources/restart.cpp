@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
+#include "cli/change/commit/temporary_stop.hpp"
 #include "cli/change/edit_guard.hpp"
-#include "cli/change/safe_wait.hpp"
-#include "cli/change/temporary_stop.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/safe_wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/render/result_json.hpp"
 #include "cli/words/lookup.hpp"

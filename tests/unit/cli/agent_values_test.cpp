@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Validation of parameter values against agent metadata, with declarations like those of Debian's agents.
 #include "cli/agents/values.hpp"
-#include "cli/change/agent_check.hpp"
+#include "cli/change/checks/agent_check.hpp"
 #include "tests/catch.hpp"
 
 namespace duet::cli::test {

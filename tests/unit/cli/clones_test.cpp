@@ -2,7 +2,7 @@
 // Clones, roles, rules and sets on the command line: what is stored, exported and shown.
 #include <nlohmann/json.hpp>
 
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/drills/drill_watch.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/node_attributes.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // --wait: what counts as done, as impossible, as under way.
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 
 #include "core/health/status_model.hpp"
 #include "core/policy/forecast.hpp"

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // See temporary_stop.hpp.
-#include "cli/change/temporary_stop.hpp"
+#include "cli/change/commit/temporary_stop.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <iterator>
 
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/shell/waiting.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See duplicates.hpp. Each resource has a few claims, and no two resources may have the same one.
-#include "cli/change/duplicates.hpp"
+#include "cli/change/checks/duplicates.hpp"
 
 #include <fmt/core.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See host_groups.hpp.
-#include "cli/change/host_groups.hpp"
+#include "cli/change/checks/host_groups.hpp"
 
 #include <fmt/core.h>
 

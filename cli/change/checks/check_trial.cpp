@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // See check_trial.hpp.
-#include "cli/change/check_trial.hpp"
+#include "cli/change/checks/check_trial.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
-#include "cli/change/change_review.hpp"
+#include "cli/change/checks/change_review.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/service_check.hpp"
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // See removal.hpp.
-#include "cli/change/removal.hpp"
+#include "cli/change/commit/removal.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
+#include "cli/change/commit/temporary_stop.hpp"
 #include "cli/change/edit_guard.hpp"
-#include "cli/change/temporary_stop.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"

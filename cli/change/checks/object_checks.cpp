@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // See object_checks.hpp.
-#include "cli/change/object_checks.hpp"
+#include "cli/change/checks/object_checks.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <set>
 
-#include "cli/change/agent_check.hpp"
-#include "cli/change/alert_check.hpp"
-#include "cli/change/change_review.hpp"
-#include "cli/change/device_trial.hpp"
-#include "cli/change/machine_check.hpp"
-#include "cli/change/sbd_check.hpp"
+#include "cli/change/checks/agent_check.hpp"
+#include "cli/change/checks/alert_check.hpp"
+#include "cli/change/checks/change_review.hpp"
+#include "cli/change/checks/device_trial.hpp"
+#include "cli/change/checks/machine_check.hpp"
+#include "cli/change/checks/sbd_check.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/agentapi/secrets.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // One question to duet-admind, which asks both machines; the same facts as those of `duet doctor`.
-#include "cli/change/machine_check.hpp"
+#include "cli/change/checks/machine_check.hpp"
 
 #include <fmt/core.h>
 
@@ -8,8 +8,8 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/agents/unusable.hpp"
-#include "cli/change/change_review.hpp"
-#include "cli/change/foundations.hpp"
+#include "cli/change/checks/change_review.hpp"
+#include "cli/change/checks/foundations.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/escape.hpp"

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // See start_obstacles.hpp.
-#include "cli/change/start_obstacles.hpp"
+#include "cli/change/checks/start_obstacles.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
-#include "cli/change/change_review.hpp"
-#include "cli/change/unworkable.hpp"
+#include "cli/change/checks/change_review.hpp"
+#include "cli/change/checks/unworkable.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/agent_output.hpp"

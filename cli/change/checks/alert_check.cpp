@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The checks of an alert before it is committed, and `alert test` afterwards.
-#include "cli/change/alert_check.hpp"
+#include "cli/change/checks/alert_check.hpp"
 
 #include <fmt/core.h>
 #include <unistd.h>
@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <cerrno>
 
-#include "cli/change/change_review.hpp"
+#include "cli/change/checks/change_review.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"

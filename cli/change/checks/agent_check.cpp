@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Checks against the agent's metadata.
-#include "cli/change/agent_check.hpp"
+#include "cli/change/checks/agent_check.hpp"
 
 #include <arpa/inet.h>
 #include <fmt/core.h>

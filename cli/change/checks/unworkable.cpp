@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // See unworkable.hpp.
-#include "cli/change/unworkable.hpp"
+#include "cli/change/checks/unworkable.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <bit>
 
-#include "cli/change/change_review.hpp"
-#include "cli/change/start_obstacles.hpp"
+#include "cli/change/checks/change_review.hpp"
+#include "cli/change/checks/start_obstacles.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/number_text.hpp"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // See foundations.hpp.
-#include "cli/change/foundations.hpp"
+#include "cli/change/checks/foundations.hpp"
 
 #include <fmt/core.h>
 
 #include <map>
 
-#include "cli/change/change_review.hpp"
+#include "cli/change/checks/change_review.hpp"
 #include "core/agentapi/agent_name.hpp"
 #include "core/xvm/address.hpp"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See device_trial.hpp. The nodes test the device (core/fencing/trial.hpp); this file turns the results into messages.
-#include "cli/change/device_trial.hpp"
+#include "cli/change/checks/device_trial.hpp"
 
 #include <fmt/core.h>
 
@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "cli/agents/catalog.hpp"
-#include "cli/change/foundations.hpp"
-#include "cli/change/host_groups.hpp"
+#include "cli/change/checks/foundations.hpp"
+#include "cli/change/checks/host_groups.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/fence_error.hpp"
 #include "core/base/escape.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See undone_failures.hpp.
-#include "cli/change/undone_failures.hpp"
+#include "cli/change/commit/undone_failures.hpp"
 
 #include <fmt/core.h>
 

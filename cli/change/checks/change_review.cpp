@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // See change_review.hpp. These checks are not in core/admin, which both nodes run on every commit: a node of an older
 // version must come to the same result there.
-#include "cli/change/change_review.hpp"
+#include "cli/change/checks/change_review.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <set>
 
-#include "cli/change/dlm_check.hpp"
-#include "cli/change/duplicates.hpp"
-#include "cli/change/foundations.hpp"
-#include "cli/change/unworkable.hpp"
+#include "cli/change/checks/dlm_check.hpp"
+#include "cli/change/checks/duplicates.hpp"
+#include "cli/change/checks/foundations.hpp"
+#include "cli/change/checks/unworkable.hpp"
 #include "cli/words/arguments.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/option_review.hpp"

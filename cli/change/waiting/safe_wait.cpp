@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // See safe_wait.hpp.
-#include "cli/change/safe_wait.hpp"
+#include "cli/change/waiting/safe_wait.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
 #include "cli/change/prospect.hpp"
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "core/base/escape.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/status_parts.hpp"

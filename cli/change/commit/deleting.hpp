@@ -11,7 +11,7 @@ namespace duet::cli {
 [[nodiscard]] Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted);
 
 /// 107 with the consequence if no enabled device would be left while fencing is on.
-[[nodiscard]] Outcome<void> check_last_device(Shell& shell, const ClusterConfig& config,
+[[nodiscard]] Outcome<void> check_last_device(Shell& shell, const Invocation& call, const ClusterConfig& config,
                                               const std::vector<std::string>& going, std::string_view verb);
 
 }  // namespace duet::cli

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // --wait. Asks the daemon for the next change of the view (it answers at once when there is one) and judges each view
 // by the policy itself: so it knows when nothing more will happen, and need not wait for the time-out.
-#include "cli/change/wait.hpp"
+#include "cli/change/waiting/wait.hpp"
 
 #include <fmt/core.h>
 

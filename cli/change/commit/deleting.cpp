@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Deleting: stop, wait, remove. A resource that would vanish from the configuration while it runs could not be stopped
 // any more, so a resource that does not stop is not deleted.
-#include "cli/change/deleting.hpp"
+#include "cli/change/commit/deleting.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <iterator>
 
-#include "cli/change/removal.hpp"
-#include "cli/change/set_gaps.hpp"
+#include "cli/change/commit/removal.hpp"
+#include "cli/change/commit/set_gaps.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/model/fence_cover.hpp"
@@ -48,8 +48,8 @@ void warn_of_unconfirmed_stops(Shell& shell, const ClusterView& view, const std:
 
 }  // namespace
 
-Outcome<void> check_last_device(Shell& shell, const ClusterConfig& config, const std::vector<std::string>& going,
-                                std::string_view verb) {
+Outcome<void> check_last_device(Shell& shell, const Invocation& call, const ClusterConfig& config,
+                                const std::vector<std::string>& going, std::string_view verb) {
   if (!cluster_options(config).stonith_enabled) return {};
   bool some_go = false;
   for (const auto& device : config.devices) {
@@ -58,7 +58,7 @@ Outcome<void> check_last_device(Shell& shell, const ClusterConfig& config, const
     some_go = true;
   }
   if (!some_go) return {};
-  return confirm(shell,
+  return confirm(shell, call,
                  fmt::format("this would {} the last fence device while stonith-enabled=true: "
                              "nothing could be started any more",
                              verb),
@@ -75,7 +75,7 @@ Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted
   std::vector<ConfigEdit> edits{DeleteObjects{*ids, call.has("if-exists")}};
   const bool dry_run = call.has("dry-run");
   if (wanted == Wanted::device) {
-    if (auto good = dry_run ? Outcome<void>{} : check_last_device(shell, config, *ids, "delete"); !good)
+    if (auto good = dry_run ? Outcome<void>{} : check_last_device(shell, call, config, *ids, "delete"); !good)
       return tl::unexpected(good.error());
     return submit(shell, call, {.body = std::move(edits)});
   }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See sbd_check.hpp.
-#include "cli/change/sbd_check.hpp"
+#include "cli/change/checks/sbd_check.hpp"
 
 #include "cli/shell/waiting.hpp"
 #include "core/base/escape.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See set_gaps.hpp.
-#include "cli/change/set_gaps.hpp"
+#include "cli/change/commit/set_gaps.hpp"
 
 #include <fmt/core.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The file is completed with what is there, not the other way round: so whatever the file says holds as it stands.
-#include "cli/change/declared.hpp"
+#include "cli/change/declared/declared.hpp"
 
 #include <fmt/core.h>
 

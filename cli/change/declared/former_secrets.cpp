@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See former_secrets.hpp.
-#include "cli/change/former_secrets.hpp"
+#include "cli/change/declared/former_secrets.hpp"
 
 #include <fmt/core.h>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // See dlm_check.hpp.
-#include "cli/change/dlm_check.hpp"
+#include "cli/change/checks/dlm_check.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
-#include "cli/change/removal.hpp"
+#include "cli/change/commit/removal.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/options.hpp"
