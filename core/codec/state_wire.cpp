@@ -165,6 +165,7 @@ DUET_MESSAGE(ServiceNote) {
   DUET_FIELD(resource, as::id);
   DUET_FIELD(text, as::Text{duet::ServiceNote::text_length});
   DUET_FIELD(quote, as::Text{duet::ServiceNote::text_length});
+  DUET_FIELD(is_doubt);
 }
 
 DUET_MESSAGE(FileDigest) {

@@ -47,6 +47,8 @@ struct ServiceNote {
   /// A server's own words in place of `text`. They can repeat a secret of its configuration, so readers, alerts and the
   /// log do not get them.
   std::string quote = {};
+  /// Of a readiness fault: the resource may start and serve in spite of it. A node of 0.5.0 never says so.
+  bool is_doubt = false;
 
   [[nodiscard]] const std::string& fullest_text() const { return quote.empty() ? text : quote; }
   friend bool operator==(const ServiceNote&, const ServiceNote&) = default;

@@ -73,8 +73,8 @@ std::optional<Readiness> OwnReadiness::report() const {
   for (const auto& [file, since] : differs_since_) {
     if (!report || now() - since < file_grace || report->faults.size() >= Readiness::faults_max) continue;
     if (runs_on(file.first, self()) && !runs_on(file.first, *config_.peer())) continue;
-    report->faults.push_back(
-        {file.first, fmt::format("the file {} differs from that on {}", file.second, name_of(*config_.peer()))});
+    const std::string text = fmt::format("the file {} differs from that on {}", file.second, name_of(*config_.peer()));
+    report->faults.push_back({.resource = file.first, .text = text, .is_doubt = true});
   }
   return report;
 }

@@ -107,8 +107,10 @@ class Examiner {
     for (const ReadinessSubject& subject : subjects_) {
       machine_.turns_to(subject.resource);
       if (is_switched_on(subject, readiness_name)) examine(subject);
-      for (const TestVerdict& one : run_listed_tests(subject)) {
-        if (one.verdict == TestOutcome::failed) fault(subject, one.text);
+      for (const std::string& name : listed_names(value_in(subject.settings, ready_test_name))) {
+        const TestVerdict tested = run_listed_test(subject, name);
+        if (tested.verdict != TestOutcome::failed) continue;
+        listed(&ReadinessList::tests, "test", name) ? fault(subject, tested.text) : doubt(subject, tested.text);
       }
       digest_listed_files(subject);
     }
@@ -188,14 +190,23 @@ class Examiner {
     return escape_line(text, ServiceNote::text_length - 3);  // "..." may follow
   }
 
+  void add(ServiceNote fault) {
+    if (!fault.text.empty() && found_.faults.size() < Readiness::faults_max) found_.faults.push_back(std::move(fault));
+  }
+
+  /// The resource could not serve on this node.
   void fault(const ReadinessSubject& subject, std::string_view text, std::string_view quote = {}) {
-    if (text.empty() || found_.faults.size() >= Readiness::faults_max) return;
-    found_.faults.push_back({.resource = subject.resource, .text = note_text(text), .quote = note_text(quote)});
+    add({.resource = subject.resource, .text = note_text(text), .quote = note_text(quote)});
+  }
+
+  /// Something needs a repair, but the resource may serve all the same.
+  void doubt(const ReadinessSubject& subject, std::string_view text) {
+    add({.resource = subject.resource, .text = note_text(text), .is_doubt = true});
   }
 
   void add_digest(const ReadinessSubject& subject, const std::string& name, const std::string& content) {
     if (found_.files.size() >= Readiness::files_max) {
-      if (!name.empty()) fault(subject, fmt::format("the file {} is not compared: at most 64 are", name));
+      if (!name.empty()) doubt(subject, fmt::format("the file {} is not compared: at most 64 are", name));
       return;
     }
     found_.files.push_back({subject.resource, name, to_hex(sha256(as_bytes(content)))});
@@ -210,15 +221,17 @@ class Examiner {
                                 : fmt::format("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state));
     }
     if (!subject.may_start_at_boot()) examine_boot(subject);
-    if (agent_kind(subject.agent) == AgentKind::volume_group)
-      fault(subject, volume_group_fault(subject, managed_mounts_, machine_));
-    if (is_dlm_agent(subject.agent)) fault(subject, dlm_fault(subject, machine_));
+    if (agent_kind(subject.agent) == AgentKind::volume_group) {
+      const ServiceNote found = volume_group_fault(subject, managed_mounts_, machine_);
+      found.is_doubt ? doubt(subject, found.text) : fault(subject, found.text);
+    }
+    if (is_dlm_agent(subject.agent)) doubt(subject, dlm_fault(subject, machine_));
     if (subject.uses_dlm() && std::ranges::none_of(subjects_, is_dlm_agent, &ReadinessSubject::agent))
-      fault(subject, outside_dlm_fault(machine_));
+      doubt(subject, outside_dlm_fault(machine_));
     if (!subject.active) examine_ports(subject);
     examine_configuration(subject);
     if (const auto mount = mount_of(subject); mount && subject.active)
-      fault(subject, renamed_device_fault(*mount, machine_.root_directory));
+      doubt(subject, renamed_device_fault(*mount, machine_.root_directory));
     if (subject.active) return;
     if (subject.agent.address_parameter() != nullptr && machine_.network)
       fault(subject, address_fault(subject, *machine_.network));
@@ -236,19 +249,19 @@ class Examiner {
   /// Finds a start at boot. That matters on the active node too, which may next boot while its peer runs the resource.
   void examine_boot(const ReadinessSubject& subject) {
     if (agent_kind(subject.agent) == AgentKind::file_system)
-      fault(subject, fstab_fault(subject, machine_.etc_directory + "/fstab"));
+      doubt(subject, fstab_fault(subject, machine_.etc_directory + "/fstab"));
     std::vector<std::string> names = packaged_units(subject.agent, subject.parameters);
     if (!unit_name_of(subject).empty()) names.push_back(unit_name_of(subject));
     for (const std::string& name : names) {
       const auto& unit = describe(name);
       if (!unit || unit->load_state != "loaded") continue;
       if (const AgentTraits& traits = traits_of(subject.agent); traits.shares_pid_file) {
-        return fault(subject, fmt::format("a restart of {} would break the cluster's {}; systemctl mask {}", name,
+        return doubt(subject, fmt::format("a restart of {} would break the cluster's {}; systemctl mask {}", name,
                                           subject.agent.type, traits.units));
       }
       const auto cause = units::boot_cause(*unit, [this](const std::string& other) { return describe(other); });
       if (!cause) continue;
-      return fault(subject, cause->empty()
+      return doubt(subject, cause->empty()
                                 ? fmt::format("{0} starts at boot, outside the cluster; systemctl disable {0}", name)
                                 : fmt::format("{} is started at boot by {}, outside the cluster", name, *cause));
     }
@@ -320,7 +333,10 @@ class Examiner {
 
   /// haproxy's test opens no socket.
   void examine_binds(const ReadinessSubject& subject, const std::string& configuration) {
-    if (!machine_.network || std::ranges::count(found_.faults, subject.resource, &ServiceNote::resource) > 0) return;
+    const auto keeps_it_down = [&](const ServiceNote& one) {
+      return one.resource == subject.resource && !one.is_doubt;
+    };
+    if (!machine_.network || std::ranges::any_of(found_.faults, keeps_it_down)) return;
     std::vector<net::Listener> foreign = machine_.listeners;
     std::erase_if(foreign, [&](const auto& one) { return subject.active || managed_cgroups_.contains(one.cgroup); });
     const std::string wrong = new_bind_fault(
@@ -376,12 +392,12 @@ class Examiner {
   void digest_listed_files(const ReadinessSubject& subject) {
     for (const std::string& name : listed_names(value_in(subject.settings, ready_files_name))) {
       if (name == machine_.unfinished_rollout)
-        fault(subject, fmt::format("the roll-out of {} is unfinished; it ends by itself once both nodes answer", name));
+        doubt(subject, fmt::format("the roll-out of {} is unfinished; it ends by itself once both nodes answer", name));
       const auto path = listed(&ReadinessList::files, "file", name);
-      if (!path) fault(subject, path.error().what);
+      if (!path) doubt(subject, path.error().what);
       if (!path || (later_.contain(*path) && !subject.active)) continue;
       const auto content = read_listed(*path);
-      content ? add_digest(subject, name, *content) : fault(subject, content.error().what);
+      content ? add_digest(subject, name, *content) : doubt(subject, content.error().what);
     }
   }
 

@@ -31,9 +31,10 @@ class VolumeGroup {
   VolumeGroup(const ReadinessSubject& subject, const ReadinessMachine& machine)
       : subject_{subject}, machine_{machine}, name_{subject.parameter("vgname")} {}
 
-  std::string fault(const std::vector<Mount>& managed) {
+  ServiceNote fault(const std::vector<Mount>& managed) {
+    const auto doubt = [&](std::string text) { return ServiceNote{subject_.resource, std::move(text), {}, true}; };
     if (std::string wrong = subject_.active ? mount_fault(managed) : double_activation_fault(); !wrong.empty())
-      return wrong;
+      return doubt(wrong);
     report_ = vgs("vg_all");
     if (report_ && !visibility_fault().empty()) {
       // LVM's hints file may lack a disk that the other node has added. LVM-activate scans all disks at its start, so
@@ -41,17 +42,20 @@ class VolumeGroup {
       overrides_ += " devices/hints=none";
       report_ = vgs("vg_all");
     }
-    if (!report_) return report_.error().code == Errc::timeout ? report_.error().what : "";
+    if (!report_) return doubt(report_.error().code == Errc::timeout ? report_.error().what : "");
+    if (std::string wrong = start_fault(); !wrong.empty()) return {subject_.resource, std::move(wrong)};
+    return doubt(has_system_id() && field("NAME") == name_ ? activation_fault() : "");
+  }
+
+ private:
+  std::string start_fault() {
     if (const auto file = lvm_value(*report_, "Failed to load config file"))
       return fmt::format("LVM cannot load {}; lvmconfig shows the error", *file);
     if (std::string wrong = visibility_fault(); !wrong.empty()) return wrong;
     if (std::string wrong = read_only_disk_fault(); !wrong.empty()) return wrong;
-    if (!has_system_id()) return {};
-    if (std::string wrong = system_id_fault(); !wrong.empty()) return wrong;
-    return field("NAME") == name_ ? activation_fault() : "";
+    return has_system_id() ? system_id_fault() : "";
   }
 
- private:
   [[nodiscard]] bool has_system_id() const { return subject_.parameter("vg_access_mode") == "system_id"; }
 
   /// Returns whether the LVM-activate resource activates the logical volume at `device`, a path in /dev/mapper.
@@ -181,9 +185,9 @@ class VolumeGroup {
 
 }  // namespace
 
-std::string volume_group_fault(const ReadinessSubject& subject, const std::vector<Mount>& managed,
+ServiceNote volume_group_fault(const ReadinessSubject& subject, const std::vector<Mount>& managed,
                                const ReadinessMachine& machine) {
-  return subject.parameter("vgname").empty() ? "" : VolumeGroup{subject, machine}.fault(managed);
+  return subject.parameter("vgname").empty() ? ServiceNote{} : VolumeGroup{subject, machine}.fault(managed);
 }
 
 }  // namespace duet::execd

@@ -12,7 +12,7 @@ namespace duet::execd {
 
 /// Returns the first fault of an LVM-activate resource on this node; empty if there is none, or LVM cannot be asked.
 /// `managed` has the mounts of all resources.
-[[nodiscard]] std::string volume_group_fault(const ReadinessSubject& subject, const std::vector<Mount>& managed,
+[[nodiscard]] ServiceNote volume_group_fault(const ReadinessSubject& subject, const std::vector<Mount>& managed,
                                              const ReadinessMachine& machine);
 
 }  // namespace duet::execd

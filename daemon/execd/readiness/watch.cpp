@@ -148,8 +148,9 @@ void ReadinessWatch::report_hang() {
   lock.unlock();
   if (!stands_still || !order_ || order_->subjects.empty()) return;
   report_(Readiness{order_->round,
-                    {{resource.empty() ? order_->subjects.front().resource : resource,
-                      "its examination does not end; a file system may be hanging"}}});
+                    {{.resource = resource.empty() ? order_->subjects.front().resource : resource,
+                      .text = "its examination does not end; a file system may be hanging",
+                      .is_doubt = true}}});
 }
 
 }  // namespace duet::execd

@@ -242,7 +242,7 @@ Fitness Generator::fitness() {
   }
   const auto disk = [this] { return SbdDisk{id(), id(), id(), id(), u32(), u32()}; };
   out.sbd = maybe<SbdReport>([&] { return SbdReport{flip(), id(), id(), u32(), list<SbdDisk>(3, disk)}; });
-  const auto notes = [this] { return list<ServiceNote>(3, [this] { return ServiceNote{id(), id(), id()}; }); };
+  const auto notes = [this] { return list<ServiceNote>(3, [this] { return ServiceNote{id(), id(), id(), flip()}; }); };
   const auto file = [this] { return FileDigest{id(), id(), digest()}; };
   if (flip()) out.mute = {id()};
   if (flip()) out.uncheckable = {id()};
