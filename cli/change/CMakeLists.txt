@@ -7,14 +7,15 @@
 #   commit    changes that need several commits
 #   waiting   --wait
 duet_library(cli_change LAYER 10
-  SOURCES change.cpp edit_guard.cpp planned_step.cpp prospect.cpp
+  SOURCES change.cpp
           declared/declared.cpp declared/former_secrets.cpp
           checks/agent_check.cpp checks/alert_check.cpp checks/change_review.cpp checks/check_trial.cpp
           checks/device_trial.cpp checks/dlm_check.cpp checks/duplicates.cpp checks/foundations.cpp
           checks/host_groups.cpp checks/machine_check.cpp checks/object_checks.cpp checks/sbd_check.cpp
           checks/start_obstacles.cpp checks/unworkable.cpp
-          guard/guard.cpp
+          forecast/delays.cpp forecast/doubts.cpp forecast/outages.cpp forecast/outlook.cpp forecast/preview.cpp
+          guard/examination.cpp guard/guard.cpp
           commit/deleting.cpp commit/removal.cpp commit/set_gaps.cpp commit/temporary_stop.cpp
           commit/undone_failures.cpp
-          waiting/safe_wait.cpp waiting/wait.cpp
+          waiting/services.cpp waiting/wait.cpp
   DEPENDS cli_shell cli_grammar cli_render sbd)

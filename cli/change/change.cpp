@@ -8,94 +8,23 @@
 #include <algorithm>
 
 #include "cli/change/checks/change_review.hpp"
-#include "cli/change/checks/check_trial.hpp"
 #include "cli/change/checks/sbd_check.hpp"
-#include "cli/change/edit_guard.hpp"
-#include "cli/change/planned_step.hpp"
-#include "cli/change/waiting/safe_wait.hpp"
+#include "cli/change/forecast/preview.hpp"
+#include "cli/change/guard/examination.hpp"
+#include "cli/change/waiting/services.hpp"
 #include "cli/change/waiting/wait.hpp"
-#include "cli/render/outage.hpp"
 #include "cli/render/result_json.hpp"
-#include "cli/words/words.hpp"
+#include "cli/words/lookup.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
-#include "core/model/move.hpp"
-#include "core/model/options.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {
 
 namespace {
 
-AdminRequest make_request(Shell& shell, const Invocation& call,
-                          std::variant<std::vector<ConfigEdit>, ClusterAction> body, bool dry_run) {
-  AdminRequest request;
-  request.command = call.typed;
-  request.dry_run = dry_run;
-  request.confirmed = shell.yes || shell.force;
-  request.body = std::move(body);
-  return request;
-}
-
-Failure reply_failure(const Error& error) {
-  Failure what = to_failure(error);
-  if (error.code == Errc::dangerous && what.fix.empty()) {
-    what.id = "E20";
-    what.fix = "add --yes to proceed";
-  }
-  return what;
-}
-
-/// Whether `word` stands in `line` as a whole word.
-bool mentions(std::string_view line, std::string_view word) {
-  const auto inside = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-' ||
-           c == '.';
-  };
-  for (auto at = line.find(word); at != std::string_view::npos; at = line.find(word, at + 1)) {
-    const bool begins = at == 0 || !inside(line[at - 1]);
-    const bool ends = at + word.size() == line.size() || !inside(line[at + word.size()]);
-    if (begins && ends) return true;
-  }
-  return false;
-}
-
-/// The steps of a preview. Their lines have the same fixed form in every version of the daemon.
-struct PreviewSteps {
-  std::vector<OutageStep> planned;  ///< "Stop VIP server1"
-  std::vector<OutageStep> waiting;  ///< "Waits: Start VIP server4: REASON"
-};
-
-PreviewSteps steps_in(std::string_view preview) {
-  PreviewSteps steps;
-  for (const auto line : split(preview, '\n')) {
-    const auto words = split(line, ' ');
-    const bool waits = words.size() > 3 && words[0] == "Waits:";
-    if (!waits && words.size() != 3) continue;
-    const std::size_t verb = waits ? 1 : 0;
-    if (words[verb] != "Stop" && words[verb] != "Start") continue;
-    (waits ? steps.waiting : steps.planned).push_back({words[verb] == "Start", ObjectId{words[verb + 1]}});
-  }
-  return steps;
-}
-
-/// duetd previews one commit and does not ask for --yes.
-Outcome<void> complete_preview(Shell& shell, const Invocation& call, const Change& change, AdminReply& reply) {
-  const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body);
-  if (edits == nullptr) return {};
-  auto found = shell.view();
-  if (!found) return tl::unexpected(found.error());
-  const ClusterView& view = **found;
-  const auto first = apply_edits(view.effective, *edits, shell.yes || shell.force);
-  if (!first && first.error().code == Errc::dangerous) shell.warn("this needs --yes: " + first.error().what);
-  if (auto examined = examined_preview(shell, call, view, change)) {
-    reply.preview = std::move(*examined);
-  } else if (change.then) {
-    reply.preview =
-        preview_in_steps(view.effective, first.value_or(view.effective), *change.then, view.state, view.quorate);
-  }
-  return {};
-}
+/// How often a standby or ban is examined, while other commits keep overtaking it.
+constexpr int attempts_max = 10;
 
 /// Why duetd would refuse the action, as far as the view tells.
 std::optional<Error> action_obstacle(const ClusterView& view, const ClusterAction& action) {
@@ -120,40 +49,33 @@ std::optional<Error> action_obstacle(const ClusterView& view, const ClusterActio
   return move == nullptr ? std::nullopt : move_obstacle(view.effective, view.state, *move, view.quorate);
 }
 
-void note_delays(Shell& shell, const ClusterView& before, const Change& change, AdminReply& reply) {
-  if (shell.is_file()) return;
-  for (std::string& delay : delays_of(before, change)) {
-    shell.note(fmt::format("Note: {}\n", delay));
-    reply.notes.push_back(std::move(delay));
+/// The preview of an action that has no forecast.
+std::string action_preview(const ClusterView& view, const ClusterAction& action) {
+  const auto name = [&](NodeId node) { return view.effective.node_name(node); };
+  if (const auto* fence = std::get_if<FenceNode>(&action)) {
+    return fmt::format("Fence {} ({})\n", name(fence->target), to_string(fence->action));
   }
+  if (const auto* confirm = std::get_if<ConfirmFenced>(&action)) {
+    return fmt::format("{} would be considered off: its resources would be started elsewhere\n", name(confirm->target));
+  }
+  if (const auto* clean = std::get_if<CleanupResource>(&action)) {
+    return fmt::format("Probe {}\n", clean->id.value_or("all resources"));
+  }
+  if (std::holds_alternative<ClearFenceHistory>(action)) return "The fencing history would be cleared\n";
+  if (const auto* stop = std::get_if<StopFencing>(&action)) {
+    return fmt::format("Fencing of {} would be cancelled: its resources would stay blocked\n", name(stop->target));
+  }
+  if (std::holds_alternative<GiveUpBranch>(action)) {
+    return fmt::format("{} would adopt the configuration of the other node\n", view.node_name);
+  }
+  return {};
 }
 
-Outcome<Exit> show_preview(Shell& shell, const Invocation& call, const Change& change) {
-  auto reply = preview_change(shell, call, change);
-  if (!reply) return tl::unexpected(reply.error());
-  if (const auto now = shell.view(); now && !change.then) note_delays(shell, **now, change, *reply);
-  // Without a timeline, as of a file, there is just no estimate.
-  if (const auto events = shell.events(0)) reply->preview += expected_outage(steps_in(reply->preview).planned, *events);
-  if (shell.format == Format::json) {
-    shell.out(result_json({.changed = false, .dry_run = true, .reply = *reply}));
-    return Exit::ok;
+void note_delays(Shell& shell, const Outlook& outlook, AdminReply& reply) {
+  for (const std::string& delay : outlook.delays) {
+    shell.note(fmt::format("Note: {}\n", delay));
+    reply.notes.push_back(delay);
   }
-  if (call.has("brief")) {
-    auto view = shell.view();
-    if (!view) return tl::unexpected(view.error());
-    for (const auto& primitive : (*view)->effective.primitives) {
-      if (mentions(reply->preview, primitive.id)) shell.out(primitive.id + "\n");
-    }
-    return Exit::ok;
-  }
-  if (reply->preview.empty()) {
-    shell.out("No operation would follow.\n");
-  } else {
-    shell.out(reply->preview);
-    if (!reply->preview.ends_with('\n')) shell.out("\n");
-  }
-  shell.out("Nothing was changed.\n");
-  return Exit::ok;
 }
 
 void warn_of_trial(Shell& shell, const Unconfirmed& trial, std::string_view what) {
@@ -180,68 +102,65 @@ void report(Shell& shell, const Invocation& call, const Change& change, const Ad
   }
 }
 
-}  // namespace
-
-Outcome<void> check_safe(Shell& shell, const Invocation& call, const Change& change) {
-  if (!call.has("safe")) return {};
-  auto reply = send_change(shell, call, change.body, true);
-  if (!reply) return tl::unexpected(reply.error());
+/// Applies the command's configuration edits to a copy, and checks that copy with review_result(). If the edits are
+/// invalid, this function reports no error: duetd will reject them with a more precise message.
+Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& change) {
+  const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body);
+  if (edits == nullptr || change.reviewed) return {};
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
-  std::vector<std::string> others;
-  const bool moving_is_fine = call.has("no-strict");
-  const PreviewSteps steps = steps_in(reply->preview);
-  for (const auto& primitive : (*view)->effective.primitives) {
-    const auto& own = change.goal.ids;
-    if (std::find(own.begin(), own.end(), primitive.id) != own.end()) continue;
-    const auto has = [&](const std::vector<OutageStep>& list, bool start) {
-      return std::any_of(list.begin(), list.end(),
-                         [&](const OutageStep& step) { return step.start == start && step.resource == primitive.id; });
-    };
-    const bool stops = has(steps.planned, false) || has(steps.waiting, false);
-    const bool starts = has(steps.planned, true);
-    if (stops && !(starts && moving_is_fine)) others.push_back(primitive.id);
+  const auto after = apply_edits((*view)->effective, *edits, true);
+  if (const auto& trial = (*view)->committed.unconfirmed; trial && after) {
+    const auto alone = apply_edits(trial->before, *edits, true);
+    if (!alone && alone.error().code != Errc::unchanged)
+      warn_of_trial(shell, *trial, "the part of this change that needs it");
   }
-  if (others.empty()) return {};
-  return failure({.code = Exit::dangerous,
-                  .what = fmt::format("this would also stop {}", join(others, ", ")),
-                  .fix = "omit --safe to proceed; --dry-run shows what would happen"});
+  return after ? review_result(shell, call, **view, *after) : Outcome<void>{};
 }
 
-std::string action_preview(const ClusterView& view, const ClusterAction& action) {
-  const auto name = [&](NodeId node) { return view.effective.node_name(node); };
-  if (const auto* move = std::get_if<MoveResource>(&action)) {
-    return preview(view.effective, view.state, *move, view.quorate);
+/// Absent for the actions that only clean up, fence, or repair the cluster itself.
+std::optional<Proposal> proposal_of(const Change& change) {
+  Proposal proposal{.then = change.then, .asks = change.asks, .goal = change.goal};
+  if (const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body)) {
+    proposal.edits = *edits;
+  } else if (const auto* move = std::get_if<MoveResource>(&std::get<ClusterAction>(change.body))) {
+    proposal.moves = {*move};
+  } else {
+    return std::nullopt;
   }
-  if (const auto* fence = std::get_if<FenceNode>(&action)) {
-    return fmt::format("Fence {} ({})\n", name(fence->target), to_string(fence->action));
-  }
-  if (const auto* confirm = std::get_if<ConfirmFenced>(&action)) {
-    return fmt::format("{} would be considered off: its resources would be started elsewhere\n", name(confirm->target));
-  }
-  if (const auto* clean = std::get_if<CleanupResource>(&action)) {
-    return fmt::format("Probe {}\n", clean->id.value_or("all resources"));
-  }
-  if (std::holds_alternative<ClearFenceHistory>(action)) return "The fencing history would be cleared\n";
-  if (const auto* stop = std::get_if<StopFencing>(&action)) {
-    return fmt::format("Fencing of {} would be cancelled: its resources would stay blocked\n", name(stop->target));
-  }
-  if (std::holds_alternative<GiveUpBranch>(action)) {
-    return fmt::format("{} would adopt the configuration of the other node\n", view.node_name);
-  }
-  return leaving_preview(view, {view.self});
+  return proposal;
 }
 
-ClusterConfig as_if_left(ClusterConfig config, const std::vector<NodeId>& nodes) {
-  for (auto& node : config.nodes) {
-    if (std::find(nodes.begin(), nodes.end(), node.id) != nodes.end()) node.attributes["standby"] = "on";
-  }
-  return config;
+/// The approval that a command has before anything is examined.
+Outcome<Approval> begin_approval(Shell& shell, const Invocation& call) {
+  if (shell.format == Format::cmd) return no_commands_of_change();  // of a command that can show, too
+  const auto limit = wait_limit(call);
+  if (!limit) return tl::unexpected(limit.error());
+  if (call.has("brief") && !call.has("dry-run")) shell.warn("--brief has no effect without --dry-run");
+  if (call.has("no-strict") && !call.has("safe")) shell.warn("--no-strict has no effect without --safe");
+  return Approval{.wait_limit = *limit};
 }
 
-std::string leaving_preview(const ClusterView& view, const std::vector<NodeId>& nodes) {
-  return preview(view.effective, as_if_left(view.effective, nodes), view.state, view.quorate);
+Outcome<void> add_outlook(Shell& shell, const Invocation& call, const Proposal& proposal, Approval& approval) {
+  auto outlook = examine(shell, call, proposal);
+  if (!outlook) return tl::unexpected(outlook.error());
+  approval.outlook = std::move(*outlook);
+  return shell.view().map([&](const ClusterView* view) { approval.before = *view; });
 }
+
+/// Two commands that each take one node away must not both pass. duetd takes no such condition with an emergency
+/// change, or beside a failing disk.
+std::optional<ConfigPosition> basis_of(const Change& change, const ClusterView& view) {
+  const auto can_commit = [](const auto& node) {
+    return node.second.membership == Membership::joined && !node.second.fitness.lacks(Ability::store);
+  };
+  if (change.based_on || change.goal.leave.empty() || view.state.joined().size() < 2 ||
+      !std::ranges::all_of(view.state.nodes, can_commit) || view.effective != view.committed.config)
+    return change.based_on;
+  return view.committed.position;
+}
+
+}  // namespace
 
 Outcome<AdminReply> send_change(Shell& shell, const Invocation& call,
                                 std::variant<std::vector<ConfigEdit>, ClusterAction> body, bool dry_run,
@@ -255,12 +174,16 @@ Outcome<AdminReply> send_change(Shell& shell, const Invocation& call,
     reply.preview = action_preview(**view, *action);
     return reply;
   }
-  AdminRequest request = make_request(shell, call, std::move(body), dry_run);
+  AdminRequest request;
+  request.command = call.typed;
+  request.dry_run = dry_run;
+  request.confirmed = true;  // the guard has asked
+  request.body = std::move(body);
   request.based_on = based_on;
   auto reply = shell.change(std::move(request), waiting);
   if (!reply) return tl::unexpected(reply.error());
   for (const auto& note : reply->notes) shell.warn(note);
-  if (reply->error && reply->error->code != Errc::unchanged) return failure(reply_failure(*reply->error));
+  if (reply->error && reply->error->code != Errc::unchanged) return failure(to_failure(*reply->error));
   return std::move(*reply);
 }
 
@@ -307,79 +230,116 @@ Outcome<Exit> unchanged_config(Shell& shell, const Invocation& call) {
   return unchanged(shell);
 }
 
-Outcome<AdminReply> preview_change(Shell& shell, const Invocation& call, const Change& change) {
-  auto reply = send_change(shell, call, change.body, true, {}, change.based_on);
-  if (!reply) return reply;
-  if (auto complete = complete_preview(shell, call, change, *reply); !complete) return tl::unexpected(complete.error());
-  return reply;
-}
-
 Outcome<void> review_result(Shell& shell, const Invocation& call, const ClusterView& view, const ClusterConfig& after) {
   if (auto good = check_sbd_change(shell, call, view, after); !good) return good;
   return review_change(shell, call, view.effective, after);
 }
 
-namespace {
-
-/// Applies the command's configuration edits to a copy, and checks that copy with review_result(). If the edits are
-/// invalid, this function reports no error: duetd will reject them with a more precise message.
-Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& change) {
-  const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body);
-  if (edits == nullptr || change.reviewed) return {};
-  auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
-  const auto after = apply_edits((*view)->effective, *edits, true);
-  if (const auto& trial = (*view)->committed.unconfirmed; trial && after) {
-    const auto alone = apply_edits(trial->before, *edits, true);
-    if (!alone && alone.error().code != Errc::unchanged)
-      warn_of_trial(shell, *trial, "the part of this change that needs it");
-  }
-  return after ? review_result(shell, call, **view, *after) : Outcome<void>{};
-}
-
-Outcome<void> guard_change(Shell& shell, const Invocation& call, const Change& change) {
-  if (change.planned == Change::Planned::no) return guard_edits(shell, call, change);
-  const auto step = [&change](ClusterConfig& config, ClusterState& state) {
-    if (const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body)) {
-      config = apply_edits(config, *edits, true).value_or(config);
-    } else if (const auto* move = std::get_if<MoveResource>(&std::get<ClusterAction>(change.body))) {
-      begin_move(config, state, move->id, move->target);
-    }
-  };
-  return guard_planned_step(shell, call, step, change.planned == Change::Planned::all_nodes);
-}
-
-void warn_of_idle_options(Shell& shell, const Invocation& call) {
-  if (call.has("brief") && !call.has("dry-run")) shell.warn("--brief has no effect without --dry-run");
-  if (call.has("no-strict") && !call.has("safe")) shell.warn("--no-strict has no effect without --safe");
-}
-
-}  // namespace
-
-Outcome<Exit> submit(Shell& shell, const Invocation& call, Change change) {
-  if (shell.format == Format::cmd) return no_commands_of_change();  // of a command that can show, too
-  auto limit = wait_limit(call);
-  if (!limit) return tl::unexpected(limit.error());
-  warn_of_idle_options(shell, call);
+Outcome<Approval> approve(Shell& shell, const Invocation& call, const Change& change) {
+  auto approval = begin_approval(shell, call);
+  if (!approval) return approval;
   if (auto good = review_edits(shell, call, change); !good) return tl::unexpected(good.error());
-  if (auto safe = check_safe(shell, call, change); !safe) {
-    if (!call.has("dry-run") || safe.error().code != Exit::dangerous) return tl::unexpected(safe.error());
-    shell.warn("--safe would refuse this: " + safe.error().what);
+  Objections& objections = approval->outlook.objections;
+  if (const auto proposal = proposal_of(change)) {
+    if (auto good = add_outlook(shell, call, *proposal, *approval); !good) return tl::unexpected(good.error());
+  } else if (const auto view = shell.view()) {  // some actions are meant for a duetd that has no configuration
+    approval->before = **view;
+    if (call.has("wait")) approval->outlook.to_serve = foresee(**view, {.goal = change.goal}).to_serve;
   }
-  if (auto good = guard_change(shell, call, change); !good) return tl::unexpected(good.error());
-  if (call.has("dry-run")) return show_preview(shell, call, change);
-  // Some actions are meant for a duetd that has no configuration, and so no view.
-  const auto view = shell.view();
-  const ClusterView before = view ? **view : ClusterView{};
-  auto reply = send_change(shell, call, change.body, false, change.waiting, change.based_on);
-  if (!reply) return tl::unexpected(reply.error());
-  return conclude(shell, call, change, before, std::move(*reply), *limit);
+  const auto refuses = [&](const Objection& one) { return would_refuse(shell, call, one.check, one.weight); };
+  // duetd's own refusal comes first, because no option overrides it.
+  if (call.has("dry-run") || std::ranges::any_of(objections, refuses)) {
+    auto tried = send_change(shell, call, change.body, true, {}, change.based_on);
+    if (!tried) return tl::unexpected(tried.error());
+    approval->tried = std::move(*tried);
+  }
+  for (Objection& objection : objections) {
+    if (approval->tried.emergency && objection.weight == Weight::outage) objection.weight = Weight::doubt;
+  }
+  objections.insert(objections.end(), change.questions.begin(), change.questions.end());
+  if (auto good = judge(shell, call, objections); !good) return tl::unexpected(good.error());
+  return approval;
 }
 
-Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& change, const ClusterView& before,
-                       AdminReply reply, Duration limit) {
+Outcome<Approval> approve(Shell& shell, const Invocation& call, const Proposal& proposal) {
+  auto approval = begin_approval(shell, call);
+  if (!approval) return approval;
+  auto good = add_outlook(shell, call, proposal, *approval);
+  if (good) good = judge(shell, call, approval->outlook.objections);
+  if (!good) return tl::unexpected(good.error());
+  return approval;
+}
+
+Outcome<std::optional<Approval>> approve_exit(Shell& shell, const Invocation& call, const ControlNodes& which) {
+  const bool is_forced = which.verb == ClusterVerb::kill;
+  // A kill or a fencing is for emergencies, so it waits for no examination that could not refuse it.
+  if (is_forced && !would_refuse(shell, call, Check::outage, Weight::doubt)) return std::nullopt;
+  auto view = shell.view();
+  if (!view && view.error().code != Exit::not_running && which.verb != ClusterVerb::destroy)
+    return tl::unexpected(view.error());
+  if (!view && which.names.size() == 1 && which.names.front() != shell.machine().host_name) {
+    shell.look_from(which.names.front());
+    view = shell.view();
+  }
+  if (!view) return std::nullopt;
+  auto nodes = find_nodes(**view, which.names, which.all);
+  if (!nodes) return tl::unexpected(nodes.error());
+  Proposal proposal{.asks = is_forced ? Asks::at_any_cost : nodes->size() > 1 ? Asks::everything : Asks::by_name};
+  if (nodes->size() == 1) proposal.goal = goal_of_node(**view, *nodes);
+  std::erase_if(*nodes, [&](NodeId node) { return (*view)->state.node(node).membership == Membership::absent; });
+  if (nodes->empty()) return std::nullopt;
+  (is_forced ? proposal.lost : proposal.leaving) = std::move(*nodes);
+  return approve(shell, call, proposal).map([](Approval approval) { return std::optional{std::move(approval)}; });
+}
+
+Goal goal_of_node(const ClusterView& view, const std::vector<NodeId>& nodes) {
+  Goal goal{.leave = nodes};
+  for (const Primitive& primitive : nodes.size() == 1 ? view.effective.primitives : std::vector<Primitive>{})
+    goal.ids.push_back(primitive.id);
+  return goal;
+}
+
+Outcome<Exit> show_preview(Shell& shell, const Invocation& call, const Approval& approval) {
+  const Outlook& outlook = approval.outlook;
+  AdminReply reply = approval.tried;
+  note_delays(shell, outlook, reply);
+  if (reply.preview.empty())
+    reply.preview = preview_text(approval.before, outlook) +
+                    expected_outage(outlook, shell.events(0).value_or(std::vector<ClusterEvent>{}));
+  if (shell.format == Format::json) {
+    shell.out(result_json({.changed = false, .dry_run = true, .reply = reply}));
+  } else if (call.has("brief")) {
+    for (const Primitive& primitive : approval.before.effective.primitives) {
+      if (std::ranges::count(outlook.steps, primitive.id, &Step::resource) > 0 ||
+          std::ranges::count(outlook.rest.operations, primitive.id, &PlannedOp::resource) > 0)
+        shell.out(primitive.id + "\n");
+    }
+  } else {
+    shell.out(reply.preview + "Nothing was changed.\n");
+  }
+  return Exit::ok;
+}
+
+Outcome<Exit> submit(Shell& shell, const Invocation& call, const Change& change) {
+  for (int attempt = 1;; ++attempt) {
+    const auto approval = approve(shell, call, change);
+    if (!approval) return tl::unexpected(approval.error());
+    if (call.has("dry-run")) return show_preview(shell, call, *approval);
+    const auto basis = basis_of(change, approval->before);
+    auto reply = send_change(shell, call, change.body, false, change.waiting, basis);
+    if (reply) return conclude(shell, call, change, *approval, std::move(*reply));
+    if (basis == change.based_on || reply.error().code != Exit::failed || attempt == attempts_max)
+      return tl::unexpected(reply.error());
+    const auto view = shell.refresh(1s);
+    if (!view || (*view)->committed.position == basis) return tl::unexpected(reply.error());
+  }
+}
+
+Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& change, const Approval& approval,
+                       AdminReply reply) {
   const Instant began = shell.machine().now();
-  note_delays(shell, before, change, reply);
+  const ClusterView& before = approval.before;
+  note_delays(shell, approval.outlook, reply);
   const auto tell = [&] {
     if (!reply.error) return report(shell, call, change, reply);
     [[maybe_unused]] const auto said = unchanged(shell);
@@ -397,14 +357,10 @@ Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& chang
   };
   if (auto done = change.after_commit ? change.after_commit(before) : Outcome<void>{}; !done)
     return too_late(done.error());
-  if (const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body); edits != nullptr && !reply.error) {
-    if (const auto after = apply_edits(before.effective, *edits, true)) watch_changed_checks(shell, before, *after);
-  }
   if (!waits) return Exit::ok;
-  if (auto reached = wait_for(shell, change.goal, limit); !reached) return too_late(reached.error());
-  if (auto served = await_services(shell, call, before, limit - (shell.machine().now() - began)); !served)
-    return too_late(served.error());
-  if (change.planned == Change::Planned::yes) warn_of_failed_services(shell);
+  if (auto reached = wait_for(shell, change.goal, approval.wait_limit); !reached) return too_late(reached.error());
+  const Duration left = approval.wait_limit - (shell.machine().now() - began);
+  if (auto served = await_services(shell, before, approval.outlook, left); !served) return too_late(served.error());
   if (tell_at_end) tell();
   return Exit::ok;
 }

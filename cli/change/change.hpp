@@ -2,27 +2,15 @@
 // Sending a change and reporting what came of it: one place for --dry-run, --safe, --wait, notes and JSON results.
 #pragma once
 
-#include <set>
 #include <string>
 #include <vector>
 
+#include "cli/change/forecast/outlook.hpp"
 #include "cli/change/guard/guard.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
 
 namespace duet::cli {
-
-/// What --wait waits for, and what is said at the end.
-struct Goal {
-  std::vector<ObjectId> ids = {};      ///< primitives; empty: until nothing is to be done any more
-  bool say_where = false;              ///< "resource 'VIP' is running on node 'server1'" when done
-  std::string named = {};              ///< the id that the administrator typed, for that sentence
-  std::optional<NodeId> target = {};   ///< they must run there
-  std::optional<NodeId> leave = {};    ///< they must not run there
-  bool stopped = false;                ///< they must not run anywhere
-  bool promoted = false;               ///< `target` and `leave` are about the promoted role
-  std::set<ObjectId> companions = {};  ///< their operations are awaited too
-};
 
 /// One change. `stdout_text` is printed when it was accepted (the lines that pcs prints).
 struct Change {
@@ -32,44 +20,54 @@ struct Change {
   CallOptions waiting = {};  ///< for actions that are answered only when they are done
   /// The commit that the edits were worked out from: refused if somebody has made another one since.
   std::optional<ConfigPosition> based_on = {};
-  /// For --dry-run of a command whose `body` only stops resources: the configuration that it commits afterwards.
+  /// Of a command whose `body` only stops resources: the configuration that it commits afterwards.
   std::optional<ClusterConfig> then = {};
   bool reviewed = false;  ///< the caller has run review_change() itself
-  /// Whether the change is a standby, move or ban for guard_planned_step(). `all_nodes`: the standby of both nodes.
-  enum class Planned : std::uint8_t { no, yes, all_nodes } planned = Planned::no;
+  Asks asks = Asks::by_name;
+  Objections questions = {};  ///< are asked only if nothing refuses the change
   /// Runs between the commit and --wait. Its argument is the view from before the command.
   std::function<Outcome<void>(const ClusterView&)> after_commit = {};
 };
 
 /// Sends the change; handles --dry-run, --safe, --yes, --wait. Returns the exit code.
-[[nodiscard]] Outcome<Exit> submit(Shell& shell, const Invocation& call, Change change);
+[[nodiscard]] Outcome<Exit> submit(Shell& shell, const Invocation& call, const Change& change);
 
-/// The end of submit(): reports the reply and what its effect waits for, and handles --wait. `before` is a copy of the
-/// view from before the command's first commit.
+/// What the guard has let pass.
+struct Approval {
+  ClusterView before = {};
+  Outlook outlook = {};
+  Duration wait_limit;
+  AdminReply tried = {};  ///< duetd's answer to a dry run
+};
+
+/// The first half of submit(): the checks, the forecast and the guard. For commands that are made of several changes.
+[[nodiscard]] Outcome<Approval> approve(Shell& shell, const Invocation& call, const Change& change);
+/// The same for a command that is no single request to duetd.
+[[nodiscard]] Outcome<Approval> approve(Shell& shell, const Invocation& call, const Proposal& proposal);
+/// approve() for nodes that stop, are destroyed, or are killed or fenced. Absent if there is nothing to examine.
+[[nodiscard]] Outcome<std::optional<Approval>> approve_exit(Shell& shell, const Invocation& call,
+                                                            const ControlNodes& which);
+
+/// The goal of a standby or leave. For one node it names all resources, because all may move.
+[[nodiscard]] Goal goal_of_node(const ClusterView& view, const std::vector<NodeId>& nodes);
+
+/// The end of a dry run.
+[[nodiscard]] Outcome<Exit> show_preview(Shell& shell, const Invocation& call, const Approval& approval);
+
+/// The second half of submit(): reports the reply and what its effect waits for, and handles --wait.
 [[nodiscard]] Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& change,
-                                     const ClusterView& before, AdminReply reply, Duration limit);
+                                     const Approval& approval, AdminReply reply);
 
 /// Checks the configuration that a change would produce, and prints warnings or returns an error. submit() calls this
 /// function.
 [[nodiscard]] Outcome<void> review_result(Shell& shell, const Invocation& call, const ClusterView& view,
                                           const ClusterConfig& after);
 
-/// With --safe: error 107 if duetd says that the change would stop resources outside its goal. submit() calls it.
-[[nodiscard]] Outcome<void> check_safe(Shell& shell, const Invocation& call, const Change& change);
-
 /// submit() without options and texts: for commands that are made of several changes. The reply's notes are printed.
 [[nodiscard]] Outcome<AdminReply> send_change(Shell& shell, const Invocation& call,
                                               std::variant<std::vector<ConfigEdit>, ClusterAction> body, bool dry_run,
                                               const CallOptions& waiting = {},
                                               const std::optional<ConfigPosition>& based_on = {});
-
-/// What would follow from a change, one line each, computed here from the view: duetd previews edits only, and an
-/// action must not travel to it just to be looked at.
-[[nodiscard]] std::string action_preview(const ClusterView& view, const ClusterAction& action);
-/// Leaving is a standby that ends with the daemon.
-[[nodiscard]] ClusterConfig as_if_left(ClusterConfig config, const std::vector<NodeId>& nodes);
-/// What would move or stop if these nodes left the cluster.
-[[nodiscard]] std::string leaving_preview(const ClusterView& view, const std::vector<NodeId>& nodes);
 
 /// Exit 64: --output-format=cmd is for what commands show.
 [[nodiscard]] tl::unexpected<Failure> no_commands_of_change();
@@ -85,9 +83,6 @@ struct Change {
 /// The same for a command that found nothing to edit in the view. If the other node may have a newer configuration,
 /// duetd has to confirm that it has not.
 [[nodiscard]] Outcome<Exit> unchanged_config(Shell& shell, const Invocation& call);
-
-/// duetd's preview of the change, corrected by what only the client knows.
-[[nodiscard]] Outcome<AdminReply> preview_change(Shell& shell, const Invocation& call, const Change& change);
 
 /// Answer for what is known and comes later: exit 64.
 [[nodiscard]] Outcome<Exit> not_yet(Shell& shell, const Invocation& call);

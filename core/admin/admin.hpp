@@ -44,16 +44,6 @@ namespace duet {
 /// Equal but for the order in which objects were created.
 [[nodiscard]] bool same_objects(const ClusterConfig& a, const ClusterConfig& b);
 
-/// What would happen if `after` were committed now and every operation succeeded. One line for each step in order
-/// ("Stop VIP server1"), then "Fence NODE: reason", then what moves or would not run any more, then "Waits: ..." for
-/// what would be wanted and cannot be done. One line that says so if nothing would happen.
-[[nodiscard]] std::string preview(const ClusterConfig& before, const ClusterConfig& after, const ClusterState& state,
-                                  bool quorate = true);
-
-/// The same for a command that first commits `stopping`, waits until the cluster is at rest, and then commits `after`.
-[[nodiscard]] std::string preview_in_steps(const ClusterConfig& before, const ClusterConfig& stopping,
-                                           const ClusterConfig& after, const ClusterState& state, bool quorate = true);
-
 /// The state right after `after` is committed: a resource with another agent or other parameters is to be restarted.
 [[nodiscard]] ClusterState state_after_commit(const ClusterConfig& before, const ClusterConfig& after,
                                               ClusterState state);
@@ -70,9 +60,5 @@ namespace duet {
 /// Why a clone cannot be changed like this while its instances run.
 [[nodiscard]] std::optional<Error> clone_obstacle(const ClusterConfig& before, const ClusterState& state,
                                                   const ClusterConfig& after);
-
-/// The preview for `resource move`.
-[[nodiscard]] std::string preview(const ClusterConfig& config, const ClusterState& state, const MoveResource& request,
-                                  bool quorate = true);
 
 }  // namespace duet

@@ -10,6 +10,7 @@
 #include "core/admin/node_names.hpp"
 #include "core/admin/steps.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/policy/failure.hpp"
 #include "core/policy/starting.hpp"
 
 namespace duet {
@@ -114,6 +115,16 @@ ClusterConfig fallback_after(ClusterConfig fallback, const ClusterConfig& config
   });
   apply_fitting_edits(fallback, edits);
   return fallback;
+}
+
+ClusterState state_after_commit(const ClusterConfig& before, const ClusterConfig& after, ClusterState state) {
+  for (const Primitive& now : after.primitives) {
+    const Primitive* was = before.primitive(now.id);
+    const auto resource = state.resources.find(now.id);
+    if (was == nullptr || resource == state.resources.end()) continue;
+    if (was->agent != now.agent || was->parameters != now.parameters) note_changed_parameters(state, *was, now);
+  }
+  return state;
 }
 
 }  // namespace duet

@@ -59,13 +59,16 @@ void RequestHandler::ask_edit(ClientId client, const AdminRequest& request, cons
   if (obstacle) {
     const ClusterConfig& after = edited ? *edited : config_.effective();
     if (!overrides_.allows(request, after)) return answer_error(client, std::move(*obstacle));
-    return request.dry_run ? dry_run(client, after) : overrides_.add(client, request, after);
+    if (!request.dry_run) return overrides_.add(client, request, after);
+    AdminReply reply = new_reply();
+    reply.emergency = true;
+    return answer(client, std::move(reply));
   }
   if (!request.dry_run) return requests_.add(client, request);
   auto running =
       request.stops_first ? clone_obstacle(config_.committed(), state_, *edited) : commits_.running_obstacle(*edited);
   if (running) return answer_error(client, std::move(*running));
-  request.stops_first ? answer(client, new_reply()) : dry_run(client, *edited);
+  answer(client, new_reply());
 }
 
 /// Why the change cannot be sent to the peer.
@@ -78,12 +81,6 @@ std::optional<Error> RequestHandler::transport_refusal(const AdminRequest& reque
   if (size <= limits::config_size || size <= encode(config_.effective()).size()) return std::nullopt;
   return Error{Errc::limit, "the configuration would be too large",
                fmt::format("at most {} MiB", limits::config_size >> 20U), "keep long values in files on the nodes"};
-}
-
-void RequestHandler::dry_run(ClientId client, const ClusterConfig& edited) {
-  AdminReply reply = new_reply();
-  reply.preview = preview(config_.effective(), edited, state_, view_.is_quorate());
-  answer(client, std::move(reply));
 }
 
 void RequestHandler::ask_action(ClientId client, const AdminRequest& request, const ClusterAction& action) {

@@ -34,7 +34,6 @@ class RequestHandler : public Component {
   void ask_edit(ClientId client, const AdminRequest& request, const std::vector<ConfigEdit>& edits);
   [[nodiscard]] std::optional<Error> transport_refusal(const AdminRequest& request,
                                                        const Result<ClusterConfig>& edited) const;
-  void dry_run(ClientId client, const ClusterConfig& edited);
   void ask_action(ClientId client, const AdminRequest& request, const ClusterAction& action);
   [[nodiscard]] std::optional<Error> action_refusal(const ClusterAction& action) const;
   void order_fencing(NodeId origin, std::uint64_t number, const FenceNode& fence);

@@ -3,6 +3,7 @@
 #include "core/policy/forecast.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
@@ -16,10 +17,14 @@ namespace duet {
 
 namespace {
 
+constexpr std::int32_t start_failed = 1;
 constexpr std::int32_t not_running = 7;
 constexpr std::int32_t running_promoted = 8;
+/// With start-failure-is-fatal=false, the cluster may repeat a failing start for ever.
+constexpr int failing_starts_max = 10;
 
-void succeed(const ClusterConfig& config, ClusterState& state, const ObjectId& id, NodeId node, Action action) {
+void carry_out(const ClusterConfig& config, ClusterState& state, const ObjectId& id, NodeId node, Action action,
+               bool fails = false) {
   const Primitive* primitive = config.primitive(id);
   if (primitive == nullptr) return;
   ResourceState& resource = state.resources[id];
@@ -30,6 +35,7 @@ void succeed(const ClusterConfig& config, ClusterState& state, const ObjectId& i
   if (action == Action::reload) place.needs_stop = false;
   const bool active = place.activity == Activity::running || place.activity == Activity::failed || has_arrived_unseen;
   OpOutcome outcome;
+  if (fails) outcome.exit_code = start_failed;
   if (action == Action::probe && !active) outcome.exit_code = not_running;
   if (action == Action::probe && active && place.promotion != Promotion::none) outcome.exit_code = running_promoted;
   if (action == Action::probe && place.unavailable) outcome = *place.unavailable;
@@ -38,10 +44,10 @@ void succeed(const ClusterConfig& config, ClusterState& state, const ObjectId& i
   const bool looked_again = action == Action::probe && place.failures.empty();
   if (action == Action::stop || looked_again) place.stop_failed = false;
   apply_effect(resource, node, action, Duration{0}, outcome, effect);
-  if (place.activity == Activity::running) {
+  if (fails || place.activity == Activity::running) {
     place.may_run = MayRun{state.nodes[node].incarnation.boot, place.highest_op};
     const bool move_is_over = action == Action::demote || !is_promotable(config, id);
-    if (resource.preferred == node && move_is_over) resource.preferred.reset();
+    if (resource.preferred == node && move_is_over && !fails) resource.preferred.reset();
   } else if (action == Action::migrate_to) {
     end_migration(state, resource, node, MigrationEnd::succeeded);
   } else if (action != Action::demote) {
@@ -54,7 +60,7 @@ void finish_pending(const ClusterConfig& config, ClusterState& state) {
     for (auto& [node, place] : resource.on) {
       const auto info = state.nodes.find(node);
       const bool here = info != state.nodes.end() && info->second.membership != Membership::absent;
-      if (place.pending && here) succeed(config, state, id, node, place.pending->action);
+      if (place.pending && here) carry_out(config, state, id, node, place.pending->action);
     }
   }
 }
@@ -88,8 +94,14 @@ void fence(ClusterState& state, NodeId target, const BootId& boot) {
 
 }  // namespace
 
-Forecast forecast(const PolicyInput& input, std::size_t max_rounds, const std::set<NodeId>& not_fenced) {
+Forecast forecast(const PolicyInput& input, std::size_t max_rounds, const std::set<NodeId>& not_fenced,
+                  const std::set<ResourceAt>& failing) {
   Forecast result;
+  std::map<ResourceAt, int> failures;
+  const auto fails = [&](const PlannedOp& step) {
+    return (step.action == Action::start || step.action == Action::reload) &&
+           failing.contains({step.resource, step.node});
+  };
   result.end = input.state;
   finish_pending(input.config, result.end);
   for (auto& [id, node] : result.end.nodes) node.awaits_unfencing = false;  // that succeeds too
@@ -101,7 +113,8 @@ Forecast forecast(const PolicyInput& input, std::size_t max_rounds, const std::s
       const bool twice = std::any_of(ready.begin(), ready.end(), [&](const PlannedOp& other) {
         return other.resource == step.resource && other.node == step.node;
       });
-      if (step.ready && !twice) ready.push_back(step);
+      if (step.ready && !twice && (!fails(step) || ++failures[{step.resource, step.node}] <= failing_starts_max))
+        ready.push_back(step);
     }
     const bool fencing = std::any_of(plan.fences.begin(), plan.fences.end(),
                                      [&](const FenceDemand& demand) { return !not_fenced.contains(demand.target); });
@@ -110,7 +123,8 @@ Forecast forecast(const PolicyInput& input, std::size_t max_rounds, const std::s
       result.settled = true;
       return result;
     }
-    for (const PlannedOp& step : ready) succeed(input.config, result.end, step.resource, step.node, step.action);
+    for (const PlannedOp& step : ready)
+      carry_out(input.config, result.end, step.resource, step.node, step.action, fails(step));
     for (const FenceDemand& demand : plan.fences) {
       if (not_fenced.contains(demand.target)) continue;  // told at the end, if it is still demanded then
       const bool known = std::any_of(result.fences.begin(), result.fences.end(),

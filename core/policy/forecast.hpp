@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// What would happen if every operation succeeded: for `--dry-run`, `duet simulate` and tests.
+// What the policy would do until the cluster is at rest: for `--dry-run`, `duet simulate` and tests.
 #pragma once
 
 #include <cstddef>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "core/model/plan.hpp"
@@ -17,11 +18,13 @@ struct Forecast {
   bool settled = false;  ///< false: did not come to rest within the limit of rounds
 };
 
+using ResourceAt = std::pair<ObjectId, NodeId>;
+
 /// Starts from a copy of the state; what is pending there ends with success first. Probes find what the state already
 /// believes (stopped if it believes nothing). Fencings that resources demand succeed, but for nodes that are
-/// `not_fenced`: those stay as they are.
+/// `not_fenced`: those stay as they are. A start or reload at one of `failing` fails.
 [[nodiscard]] Forecast forecast(const PolicyInput& input, std::size_t max_rounds = 200,
-                                const std::set<NodeId>& not_fenced = {});
+                                const std::set<NodeId>& not_fenced = {}, const std::set<ResourceAt>& failing = {});
 
 /// The state as if the node were lost now. True: it is known to be off at once, because a device that has proven itself
 /// covers it, or because fencing is switched off. False: nobody can tell, and what it may run is taken over by nobody.

@@ -66,12 +66,11 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 
 *--wait*[=_N_]
 	Wait until the change has taken effect, at most _N_ (30, 30s, 2min; default 60 minutes), and show each step. If the
-	requested state cannot be reached, exit immediately and print the reason.
+	requested state cannot be reached, or a service that should run ends up down, exit with 1 and print the reason.
 
 *--dry-run*
-	Show what would happen, including restarts, without changing anything. A change that would be refused fails with the
-	same error; one that only needs *--yes* is shown with a warning. With *--brief*, list only the ids of the affected
-	resources.
+	Show what would happen, including restarts, without changing anything, and exit as the command would. With
+	*--brief*, list only the ids of the affected resources.
 
 *--confirm-within*=_T_
 	Make the change provisional: after _T_ (5min, 30s) it is rolled back on both nodes unless you run *duet confirm*.
@@ -80,10 +79,9 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 	to the cluster.
 
 *--safe* [*--no-strict*]
-	Refuse the change if it would stop or move resources that were not named. With *--no-strict*, moving them is
-	allowed. A standby, move, ban or stop is also refused if it would leave a service without a ready node.
-	Any other change is refused if a running service could not start again after it. With *--wait*, the command also
-	fails if a running resource ends up down, unless the command was meant to stop that resource.
+	Without this option, duet refuses a command that would leave down a service that it does not ask to stop. With it,
+	duet also refuses any doubt, and a stop, move or demotion of resources that were not named. With *--no-strict*,
+	moving them is allowed. A repair is never refused. See /usr/share/doc/duet/safe-changes.md.
 
 *--output-format*=*text*|*json*|*cmd*|*xml*|*classic*
 	Output format. _json_ is available for every command that shows something and for the result of every change; the
@@ -92,17 +90,21 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 	A command that does not support the format exits with code 64.
 
 *-y*, *--yes*
-	Confirm a dangerous action without a prompt. Required when standard input is not a terminal.
+	Answer a question without a prompt. Required when standard input is not a terminal. It overrides no refusal.
 
 *--force*
-	Skip the validation of parameters, as in pcs. Implies *--yes*.
+	Run the checks, print what they refuse, and go on. Implies *--yes*. It overrides neither *--safe* nor the check
+	_power-state_.
 
 *--skip-check*=_ID_
-	Skip one check. An error that can be overridden names its check: _parameters_, _address_ (the address matches an
-	interface on each node and no other machine uses it), _service_ (the unit, the server's own configuration
-	test and the trial of a new check), _power-state_,
-	_agent_ (both nodes would run the agent),
-	_unique_ (no other resource has the same address, unit or unique parameter) or
+	Skip one check; the option can be repeated. An unknown _ID_ is an error. The checks are:
+	_address_ (the address matches an interface on each node and no other machine uses it),
+	_agent_ (both nodes would run the agent), _device_ (the settings of a fence device), _dlm_,
+	_last-device_ (each node keeps a fence device), _outage_ (a node is left for each service), _parameters_,
+	_power-state_, _proof_ (the same as *--no-proof*), _readiness_, _sbd_,
+	_service_ (the unit, the server's own configuration test and the trial of a new check),
+	_side-effect_ (*--safe* lets no other resource stop or move),
+	_unique_ (no other resource has the same address, unit or unique parameter) and
 	_values_ (every meta attribute and operation option has a value that can be read).
 
 *--color*=*auto*|*always*|*never*
@@ -359,7 +361,7 @@ reached 64 KiB, old secrets are dropped, but never one of the present configurat
 |  *106*
 :< no quorum, or the other node is unreachable and not known to be down
 |  *107*
-:< dangerous: needs --yes, or refused by --safe
+:< dangerous: would leave a service down, needs --yes, or refused by --safe
 |  *108*
 :< exists with different settings
 |  *109*

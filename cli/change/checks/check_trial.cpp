@@ -48,9 +48,12 @@ std::optional<CheckReport> attempt_once(Shell& shell, const Attributes& settings
 
 }  // namespace
 
-std::vector<std::string> try_changed_checks(Shell& shell, const Invocation& call, const ClusterView& view,
-                                            const ClusterConfig& after) {
-  std::vector<std::string> objections;
+Objections try_changed_checks(Shell& shell, const Invocation& call, const ClusterView& view,
+                              const ClusterConfig& after) {
+  Objections objections;
+  const auto doubt = [&](std::string text) {
+    objections.push_back({Check::service, Weight::doubt, {.what = std::move(text)}});
+  };
   if (skips_check(shell, call, "service")) return objections;
   for (const ChangedCheck& check : changed_checks(view, after)) {
     if (!check.settings.contains(check_url_name)) continue;  // only duet-execd runs a script
@@ -58,15 +61,14 @@ std::vector<std::string> try_changed_checks(Shell& shell, const Invocation& call
     const std::string node = view.effective.node_name(check.node);
     if (check.node != view.self) {
       if (call.has("safe") || call.has("dry-run"))
-        objections.push_back(fmt::format("{} can be tried only on {}, where {} runs", name, node, check.resource));
+        doubt(fmt::format("{} can be tried only on {}, where {} runs", name, node, check.resource));
       continue;
     }
     const auto report = attempt_once(shell, check.settings);
     if (!report || report->verdict == CheckVerdict::impossible) {
-      objections.push_back(fmt::format("{} cannot run on {}: {}", name, node, report ? report->why : "no result"));
+      doubt(fmt::format("{} cannot run on {}: {}", name, node, report ? report->why : "no result"));
     } else if (report->verdict != CheckVerdict::passed) {
-      objections.push_back(
-          fmt::format("{} fails on {}, so {} would be restarted: {}", name, node, check.resource, report->why));
+      doubt(fmt::format("{} fails on {}, so {} would be restarted: {}", name, node, check.resource, report->why));
     }
   }
   return objections;

@@ -7,7 +7,6 @@
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
-#include "cli/change/checks/change_review.hpp"
 #include "cli/change/checks/unworkable.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/agent_name.hpp"
@@ -65,6 +64,11 @@ std::string obstacle_on(const NodeFacts& facts, const Primitive& primitive) {
   return {};
 }
 
+Check check_of(const Primitive& primitive) {
+  if (primitive.agent.address_parameter() != nullptr) return Check::address;
+  return doctor::unit_of(primitive).empty() ? Check::agent : Check::service;
+}
+
 std::set<ObjectId> awaiting_providers(const ClusterView& view, const ClusterConfig& after, NodeId node) {
   std::vector<ObjectId> providers;
   for (const Primitive& primitive : after.primitives) {
@@ -86,9 +90,8 @@ StartObstacles start_obstacles(Shell& shell, const Invocation& call, const Clust
     const Primitive* primitive = after.primitive(id);
     if (primitive == nullptr) continue;
     const std::string unit = doctor::unit_of(*primitive);
-    const bool is_address = primitive->agent.address_parameter() != nullptr;
-    if (skips_check(shell, call, is_address ? "address" : unit.empty() ? "agent" : "service")) continue;
-    if (!is_address && unit.empty()) {
+    if (is_skipped(call, check_of(*primitive))) continue;
+    if (check_of(*primitive) == Check::agent) {
       if (view.effective.primitive(id) != nullptr) continue;  // its probes have shown where its agent is missing
       if (std::ranges::count(wanted.agents, primitive->agent.text()) == 0)
         wanted.agents.push_back(primitive->agent.text());
@@ -110,7 +113,10 @@ StartObstacles start_obstacles(Shell& shell, const Invocation& call, const Clust
     const std::set<ObjectId> unknown = awaiting_providers(view, after, node->id);
     for (const Primitive* primitive : subjects) {
       const std::string why = unknown.contains(primitive->id) ? "" : obstacle_on(*answer.facts, *primitive);
-      if (!why.empty()) obstacles.found.emplace(ResourceAt{primitive->id, node->id}, escape_line(why, 300));
+      if (why.empty()) continue;
+      obstacles.found[{primitive->id, node->id}] = {
+          check_of(*primitive),
+          fmt::format("{} could not start on {}: {}", primitive->id, node->name, escape_line(why, 300))};
     }
   }
   return obstacles;

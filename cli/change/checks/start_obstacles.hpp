@@ -2,15 +2,14 @@
 // Asks the nodes and the agent, before a commit, whether the resources could start with the changed configuration.
 #pragma once
 
-#include <map>
-
-#include "cli/change/prospect.hpp"
+#include "cli/change/forecast/outlook.hpp"
+#include "cli/change/guard/guard.hpp"
 
 namespace duet::cli {
 
 struct StartObstacles {
-  std::map<ResourceAt, std::string> found;  ///< why the resource could not start on that node
-  std::vector<std::string> unexamined;      ///< names of the members that did not answer
+  Obstacles found;
+  std::vector<std::string> unexamined;  ///< names of the members that did not answer
 };
 
 /// Examines the interfaces and units of those primitives of `after`, on all members. A resource is left out on a node

@@ -12,9 +12,7 @@
 #include "cli/change/commit/set_gaps.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
-#include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
-#include "core/model/options.hpp"
 #include "core/policy/failure.hpp"
 
 namespace duet::cli {
@@ -48,23 +46,6 @@ void warn_of_unconfirmed_stops(Shell& shell, const ClusterView& view, const std:
 
 }  // namespace
 
-Outcome<void> check_last_device(Shell& shell, const Invocation& call, const ClusterConfig& config,
-                                const std::vector<std::string>& going, std::string_view verb) {
-  if (!cluster_options(config).stonith_enabled) return {};
-  bool some_go = false;
-  for (const auto& device : config.devices) {
-    if (!device_enabled(device)) continue;
-    if (std::find(going.begin(), going.end(), device.id) == going.end()) return {};
-    some_go = true;
-  }
-  if (!some_go) return {};
-  return confirm(shell, call,
-                 fmt::format("this would {} the last fence device while stonith-enabled=true: "
-                             "nothing could be started any more",
-                             verb),
-                 going.front());
-}
-
 Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
@@ -73,22 +54,17 @@ Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted
   if (!ids) return tl::unexpected(ids.error());
   if (ids->empty()) return unchanged_config(shell, call);
   std::vector<ConfigEdit> edits{DeleteObjects{*ids, call.has("if-exists")}};
-  const bool dry_run = call.has("dry-run");
-  if (wanted == Wanted::device) {
-    if (auto good = dry_run ? Outcome<void>{} : check_last_device(shell, call, config, *ids, "delete"); !good)
-      return tl::unexpected(good.error());
-    return submit(shell, call, {.body = std::move(edits)});
-  }
+  if (wanted == Wanted::device) return submit(shell, call, {.body = std::move(edits), .asks = Asks::for_device});
   std::ranges::move(edits_closing_sets(config, apply_edits(config, edits, true).value_or(config)),
                     std::back_inserter(edits));
   if (edits.size() > 1) shell.note("Note: the other members of its resource sets stay tied; see duet constraint\n");
-  if (!dry_run) warn_of_unconfirmed_stops(shell, **view, *ids);
+  if (!call.has("dry-run")) warn_of_unconfirmed_stops(shell, **view, *ids);
   if (call.has("no-stop")) ids->clear();
   Change change{.body = std::move(edits)};
   if (std::ranges::none_of(*ids, [&](const ObjectId& id) { return may_run(**view, primitives_of(config, id)); })) {
     for (const ObjectId& id : *ids) change.stdout_text += fmt::format("Deleting Resource - {}\n", id);
   }
-  return submit_removal(shell, call, {std::move(change), std::move(*ids), {}});
+  return submit_removal(shell, call, change, *ids);
 }
 
 }  // namespace duet::cli

@@ -7,8 +7,6 @@
 #include <algorithm>
 
 #include "cli/change/commit/temporary_stop.hpp"
-#include "cli/change/edit_guard.hpp"
-#include "cli/change/waiting/wait.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
@@ -16,7 +14,6 @@
 #include "core/model/members.hpp"
 #include "core/model/ties.hpp"
 #include "core/policy/failure.hpp"
-#include "core/policy/forecast.hpp"
 
 namespace duet::cli {
 
@@ -35,11 +32,7 @@ std::string command_to_let_stop(const ClusterView& view, const ObjectId& id) {
 Outcome<ClusterConfig> check_removal(Shell& shell, const Invocation& call, const ClusterView& view,
                                      const Change& change, const Change& stopping) {
   const auto& edits = std::get<std::vector<ConfigEdit>>(change.body);
-  auto after = apply_edits(view.effective, edits, shell.yes || shell.force);
-  if (!after && after.error().code == Errc::dangerous && call.has("dry-run")) {
-    shell.warn("this needs --yes: " + after.error().what);
-    after = apply_edits(view.effective, edits, true);
-  }
+  auto after = apply_edits(view.effective, edits, true);
   if (!after) return failure(to_failure(after.error()));
   if (!change.reviewed) {
     if (auto good = review_result(shell, call, view, *after); !good) return tl::unexpected(good.error());
@@ -56,10 +49,9 @@ Outcome<ClusterConfig> check_removal(Shell& shell, const Invocation& call, const
   return std::move(*after);
 }
 
-Outcome<AdminReply> stop_and_commit(Shell& shell, const Invocation& call, const ClusterView& view,
-                                    const Removal& removal, const std::vector<ObjectId>& running) {
-  const Change& change = removal.change;
-  TemporaryStop pause{shell, call, view, removal.going};
+Outcome<AdminReply> stop_and_commit(Shell& shell, const Invocation& call, const ClusterView& view, const Change& change,
+                                    const std::vector<ObjectId>& going, const std::vector<ObjectId>& running) {
+  TemporaryStop pause{shell, call, view, going};
   const auto stopped = pause.stop(change.based_on);
   // Print the whole line after the wait, so that progress output cannot land in the middle of it.
   if (shell.format != Format::json)
@@ -84,16 +76,14 @@ bool may_run(const ClusterView& view, const std::vector<ObjectId>& primitives) {
   });
 }
 
-Outcome<void> check_that_they_stop(ClusterView view, const Change& stopping, Staying staying) {
+Outcome<void> check_that_they_stop(const ClusterView& now, const Change& stopping, Staying staying) {
   const auto is_in_flux = [](const auto& node) {
     return node.second.unclean || node.second.membership == Membership::present;
   };
-  if (std::ranges::any_of(view.state.nodes, is_in_flux)) return {};
-  view.effective =
-      apply_edits(view.effective, std::get<std::vector<ConfigEdit>>(stopping.body), true).value_or(view.effective);
-  Forecast rest = forecast({view.effective, view.state, view.quorate, {}});
-  if (!rest.settled) return {};
-  view.state = std::move(rest.end);
+  if (std::ranges::any_of(now.state.nodes, is_in_flux)) return {};
+  const Outlook outlook = foresee(now, {.edits = std::get<std::vector<ConfigEdit>>(stopping.body)});
+  if (!outlook.settled) return {};
+  const ClusterView& view = outlook.end;
   const bool one_stays = staying == Staying::one_instance;
   for (const ObjectId& id : stopping.goal.ids) {
     // Beside an instance that it may not stop, the cluster would stop the other one, even if that one serves.
@@ -114,29 +104,26 @@ std::vector<ConfigEdit> one_instance_of(const Clone& clone) {
   return {UpdateResource{clone.id, {}, {{"clone-max", "1"}}, {}}};
 }
 
-Outcome<Exit> submit_removal(Shell& shell, const Invocation& call, Removal removal) {
-  if (shell.format == Format::cmd) return no_commands_of_change();
-  const auto limit = wait_limit(call);
-  if (!limit) return tl::unexpected(limit.error());
+Outcome<Exit> submit_removal(Shell& shell, const Invocation& call, const Change& change,
+                             const std::vector<ObjectId>& going) {
   const auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
-  Change stopping = disabling(shell, **view, removal.going);
+  Change stopping = disabling(shell, **view, going);
   std::vector<ObjectId> running = stopping.goal.ids;
   std::erase_if(running, [&](const ObjectId& id) { return !may_run(**view, {id}); });
-  if (!running.empty()) {
-    auto after = check_removal(shell, call, **view, removal.change, stopping);
-    if (!after) return tl::unexpected(after.error());
-    stopping.then = std::move(*after);
-  }
-  if (auto yes = removal.ask ? removal.ask() : Outcome<void>{}; !yes) return tl::unexpected(yes.error());
-  if (running.empty()) return submit(shell, call, std::move(removal.change));
-  if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
-  if (auto safe = check_safe(shell, call, stopping); !safe) return tl::unexpected(safe.error());
-  const ClusterView before = **view;
-  if (auto good = guard_edits(shell, call, stopping); !good) return tl::unexpected(good.error());
-  const auto reply = stop_and_commit(shell, call, before, removal, running);
+  if (running.empty()) return submit(shell, call, change);
+  auto after = check_removal(shell, call, **view, change, stopping);
+  if (!after) return tl::unexpected(after.error());
+  stopping.then = std::move(*after);
+  stopping.asks = change.asks;
+  stopping.questions = change.questions;
+  if (change.based_on) stopping.goal = {};  // a whole configuration names no resource
+  const auto approval = approve(shell, call, stopping);
+  if (!approval) return tl::unexpected(approval.error());
+  if (call.has("dry-run")) return show_preview(shell, call, *approval);
+  const auto reply = stop_and_commit(shell, call, approval->before, change, going, running);
   if (!reply) return tl::unexpected(reply.error());
-  return conclude(shell, call, removal.change, before, *reply, *limit);
+  return conclude(shell, call, change, *approval, *reply);
 }
 
 }  // namespace duet::cli

@@ -3,8 +3,6 @@
 // be running, because it could no longer be stopped.
 #pragma once
 
-#include <functional>
-
 #include "cli/change/change.hpp"
 
 namespace duet::cli {
@@ -15,18 +13,14 @@ namespace duet::cli {
 enum class Staying { none, one_instance };
 
 /// Refuses the edits of `stopping` if the resources of its goal would keep running, as unmanaged and blocked ones do.
-[[nodiscard]] Outcome<void> check_that_they_stop(ClusterView view, const Change& stopping, Staying staying);
+[[nodiscard]] Outcome<void> check_that_they_stop(const ClusterView& now, const Change& stopping, Staying staying);
 
 /// The edits that stop the second instance, which has to happen before a clone ends.
 [[nodiscard]] std::vector<ConfigEdit> one_instance_of(const Clone& clone);
 
-struct Removal {
-  Change change;                       ///< its body must be a list of edits
-  std::vector<ObjectId> going;         ///< the resources that must stop before the change is committed
-  std::function<Outcome<void>()> ask;  ///< called after the checks, also in a dry run
-};
-
-/// Like submit(). All predictable refusals come before the first resource is stopped, and --dry-run ends there.
-[[nodiscard]] Outcome<Exit> submit_removal(Shell& shell, const Invocation& call, Removal removal);
+/// Like submit(), for edits before which the resources `going` must stop. All predictable refusals come before the
+/// first resource is stopped, and --dry-run ends there.
+[[nodiscard]] Outcome<Exit> submit_removal(Shell& shell, const Invocation& call, const Change& change,
+                                           const std::vector<ObjectId>& going);
 
 }  // namespace duet::cli

@@ -47,7 +47,8 @@ LocationConstraint temporary_ban(const ClusterConfig& config, const ObjectId& id
 
 Change disabling(Shell& shell, const ClusterView& view, const std::vector<ObjectId>& ids,
                  std::optional<NodeId> only_on) {
-  Goal goal{.named = join(ids, "', '"), .leave = only_on, .stopped = !only_on};
+  Goal goal{.named = join(ids, "', '"), .stopped = !only_on};
+  if (only_on) goal.leave = {*only_on};
   std::vector<ConfigEdit> edits;
   for (const ObjectId& id : ids) {
     std::ranges::copy(primitives_of(view.effective, id), std::back_inserter(goal.ids));
@@ -62,7 +63,7 @@ Change disabling(Shell& shell, const ClusterView& view, const std::vector<Object
     edits.emplace_back(UpdateResource{id, {}, std::move(meta), {}});
   }
   // based_on rules out an emergency change, with which a lone node could stop the service but not start it again.
-  return {.body = std::move(edits), .goal = std::move(goal), .based_on = view.committed.position};
+  return {.body = std::move(edits), .goal = std::move(goal), .based_on = view.committed.position, .reviewed = true};
 }
 
 TemporaryStop::TemporaryStop(Shell& shell, const Invocation& call, const ClusterView& view,
@@ -104,7 +105,7 @@ Outcome<AdminReply> TemporaryStop::resume() {
     if (own_target_role(before_, id) == "Stopped") continue;
     reply.error().detail.push_back(
         fmt::format("{0} {1} disabled now, until the cluster can commit its start. Or run: duet resource {2} {0}", id,
-                    certainty_, disabling_.goal.leave ? "clear" : "enable"));
+                    certainty_, disabling_.goal.stopped ? "enable" : "clear"));
   }
   return reply;
 }

@@ -29,6 +29,8 @@ constexpr auto check_names = std::to_array<std::pair<std::string_view, Check>>({
                                                                                 {"unique", Check::unique},
                                                                                 {"values", Check::values}});
 
+constexpr std::size_t others_named = 10;
+
 enum class Ruling : std::uint8_t { drop, warn, override, ask, refuse };
 
 Ruling ruling(const Shell& shell, const Invocation& call, Check check, Weight weight) {
@@ -84,7 +86,7 @@ Failure refusal_for(const Invocation& call, const std::vector<const Objection*>&
   refusal.code = Exit::dangerous;
   for (const Objection* other : refused) {
     const bool is_told = other == &worst || (other->weight < Weight::doubt && worst.weight == Weight::outage);
-    if (!is_told) refusal.detail.push_back("Also: " + other->text.what);
+    if (!is_told && refusal.detail.size() < others_named) refusal.detail.push_back("Also: " + other->text.what);
   }
   const char* const way = worst.weight != Weight::outage ? "omit --safe"
                           : call.has("safe")             ? "use --force instead of --safe"

@@ -9,7 +9,7 @@
 #include <map>
 #include <utility>
 
-#include "cli/change/prospect.hpp"
+#include "cli/change/forecast/outlook.hpp"
 #include "cli/shell/interrupt.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
@@ -55,26 +55,23 @@ Seen seen_on(const ResourceOnNode& on) {
 }
 
 /// Stopped, and known to be: after a failed stop, or with a lost result, it may still run.
-bool stopped_everywhere(const ClusterView& view, std::string_view id) {
-  return std::all_of(view.effective.nodes.begin(), view.effective.nodes.end(), [&](const Node& node) {
-    const ResourceOnNode* on = view.state.find(id, node.id);
-    if (on == nullptr) return true;
-    const Seen seen = seen_on(*on);
-    return !seen.running && !seen.failed && !on->may_run;
-  });
+bool is_stopped_on(const ClusterView& view, std::string_view id, NodeId node) {
+  const ResourceOnNode* on = view.state.find(id, node);
+  return on == nullptr || (!seen_on(*on).running && !seen_on(*on).failed && !on->may_run);
 }
 
 bool wanted(const ClusterView& view, const Goal& goal, const Primitive& primitive) {
   const auto running = goal.promoted ? promoted_nodes(view, primitive.id) : serving_nodes(view, primitive.id);
   const auto on = [&](NodeId node) { return std::find(running.begin(), running.end(), node) != running.end(); };
-  if (goal.stopped || resource_options(view.effective, primitive).stopped) {
-    return stopped_everywhere(view, primitive.id);
-  }
-  if (goal.leave && on(*goal.leave)) return false;
+  const auto is_off = [&](NodeId node) { return is_stopped_on(view, primitive.id, node); };
+  if (!goal.leave.empty())
+    return goal.promoted ? std::ranges::none_of(goal.leave, on) : std::ranges::all_of(goal.leave, is_off);
+  if (goal.stopped || resource_options(view.effective, primitive).stopped)
+    return std::ranges::all_of(view.effective.nodes, is_off, &Node::id);
   const std::size_t most = clone_options(view.effective, primitive.id).value_or(CloneOptions{.max = 1}).max;
   if (goal.target) return running.size() <= (goal.promoted ? 1 : most) && on(*goal.target);
   // "Until nothing is to be done" asks only that nothing goes on; a named resource must run.
-  return goal.ids.empty() || goal.leave || (running.size() <= most && (!running.empty() || most == 0));
+  return goal.ids.empty() || (running.size() <= most && (!running.empty() || most == 0));
 }
 
 /// Something goes on, or may begin, for the resources of the goal.
@@ -191,8 +188,9 @@ Failure unreachable(const ClusterView& view, const Goal& goal, const std::string
   } else if (goal.target) {
     what.what = fmt::format("resource '{}' is not {} on {}", goal.named, goal.promoted ? "promoted" : "running",
                             view.effective.node_name(*goal.target));
-  } else if (!goal.promoted &&
-             std::ranges::none_of(goal.ids, [&](const auto& id) { return serving_nodes(view, id).empty(); })) {
+  } else if (!goal.leave.empty() || (!goal.promoted && std::ranges::none_of(goal.ids, [&](const auto& id) {
+               return serving_nodes(view, id).empty();
+             }))) {
     what.what = fmt::format("resource '{}' still runs where it should stop", goal.named);
   } else {
     what.what = fmt::format("resource '{}' is not running on any node", goal.named);
@@ -216,7 +214,8 @@ Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
   std::string why = stopped_reason(view, plan, not_yet);
   // That it is disabled is why it should stop, not why it did not.
   if (const std::string lost = lost_node_clause(view);
-      !lost.empty() && (goal.stopped || resource_options(view.effective, *view.effective.primitive(not_yet)).stopped)) {
+      !lost.empty() && (goal.stopped || !goal.leave.empty() ||
+                        resource_options(view.effective, *view.effective.primitive(not_yet)).stopped)) {
     why = lost;
   }
   for (const FenceDemand& demand : plan.fences) {
@@ -236,6 +235,8 @@ Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
       return {Progress::unreachable, (id == not_yet ? "" : id + ": ") + bans.front().text};
     }
   }
+  if (goal.named.empty() && !goal.leave.empty())
+    why = fmt::format("{} has not stopped{}{}", not_yet, why.empty() ? "" : ": ", why);
   return {Progress::unreachable, why};
 }
 

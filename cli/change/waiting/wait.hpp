@@ -6,7 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/change/change.hpp"
+#include "cli/change/forecast/proposal.hpp"
+#include "cli/grammar/parse.hpp"
+#include "cli/shell/shell.hpp"
 #include "core/health/slow_stops.hpp"
 #include "core/model/plan.hpp"
 

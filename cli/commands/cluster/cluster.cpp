@@ -8,8 +8,8 @@
 
 #include "cli/change/change.hpp"
 #include "cli/change/checks/dlm_check.hpp"
-#include "cli/change/planned_step.hpp"
-#include "cli/change/waiting/safe_wait.hpp"
+#include "cli/change/forecast/preview.hpp"
+#include "cli/change/waiting/services.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
@@ -95,37 +95,6 @@ Outcome<void> wait_until_joined(Shell& shell, const Invocation& call, std::vecto
 
 // ---- stop -----------------------------------------------------------------------------------------------------------
 
-/// Ids of groups and single resources that run on these nodes.
-std::vector<std::string> running_on(const ClusterView& view, const std::vector<NodeId>& nodes) {
-  std::vector<std::string> running;
-  for (const auto& primitive : view.effective.primitives) {
-    const bool there = std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) {
-      const ResourceOnNode* on = view.state.find(primitive.id, node);
-      return on != nullptr && on->activity == Activity::running;
-    });
-    if (!there) continue;
-    const Group* group = view.effective.group_of(primitive.id);
-    std::string name = group == nullptr ? primitive.id : group->id;
-    if (std::find(running.begin(), running.end(), name) == running.end()) running.push_back(std::move(name));
-  }
-  return running;
-}
-
-/// E20: a node goes whose resources nobody else could take. Who names all nodes means it.
-Outcome<void> check_last_node(Shell& shell, const ClusterView& view, const std::vector<NodeId>& leaving) {
-  const auto leaves = [&](NodeId node) { return std::find(leaving.begin(), leaving.end(), node) != leaving.end(); };
-  const auto& nodes = view.effective.nodes;
-  const bool all = std::all_of(nodes.begin(), nodes.end(), [&](const Node& node) { return leaves(node.id); });
-  const bool others = std::any_of(nodes.begin(), nodes.end(),
-                                  [&](const Node& node) { return !leaves(node.id) && is_joined(view, node.id); });
-  const auto running = running_on(view, leaving);
-  if (all || others || running.empty() || shell.yes || shell.force) return {};
-  return failure({.code = Exit::dangerous,
-                  .id = "E20",
-                  .what = fmt::format("this would stop {} on the only online node", join(running, ", ")),
-                  .fix = "add --yes to proceed"});
-}
-
 /// Steps of the resources, one line each, while the daemons are stopped.
 class StepNotes {
  public:
@@ -144,17 +113,15 @@ class StepNotes {
   StepPrinter printer_;
 };
 
-/// For --safe --wait. If this node has left, only the other one knows what runs.
-Outcome<void> await_takeover(Shell& shell, const Invocation& call, const ClusterView& before,
-                             const ControlNodes& which) {
+/// If this node has left, only the other one knows what runs.
+Outcome<void> await_takeover(Shell& shell, const Approval& approval, const ControlNodes& which) {
+  const ClusterView& before = approval.before;
   const auto left = find_nodes(before, which.names, which.all);
   if (!left) return tl::unexpected(left.error());
   for (const NodeId node : before.state.joined()) {
     if (std::ranges::count(*left, node) > 0) continue;
-    const auto limit = wait_limit(call);
-    if (!limit) return tl::unexpected(limit.error());
     if (node != before.self) shell.look_from(before.effective.node_name(node));
-    return await_services(shell, call, before, *limit);
+    return await_services(shell, before, approval.outlook, approval.wait_limit);
   }
   return {};
 }
@@ -187,36 +154,27 @@ Outcome<Exit> cluster_start(Shell& shell, const Invocation& call) {
 Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
   auto which = which_nodes(shell, call, ClusterVerb::stop);
   if (!which) return tl::unexpected(which.error());
-  auto view = shell.view();
-  if (!view && view.error().code != Exit::not_running) return tl::unexpected(view.error());
-  std::string preview;
-  if (view) {  // else nothing is known of resources here, and nothing of them runs on this node
-    auto leaving = find_nodes(**view, which->names, which->all);
-    if (!leaving) return tl::unexpected(leaving.error());
-    if (auto good = check_dlm_stops(shell, *which); !good) return tl::unexpected(good.error());
-    preview = leaving_preview(**view, *leaving);
-    if (!call.has("dry-run")) {
-      if (auto good = check_last_node(shell, **view, *leaving); !good) return tl::unexpected(good.error());
-    }
-    if (auto good = guard_leave(shell, call, *leaving); !good) return tl::unexpected(good.error());
-  }
-  if (call.has("dry-run")) {
-    return only_shown(shell, preview + fmt::format("Stop duetd and corosync on {}\n", names_text(shell, *which)));
-  }
-  for (auto at = preview.find(" would "); at != std::string::npos; at = preview.find(" would ", at))
-    preview.replace(at + 1, 5, "will");
-  shell.note(preview);
+  if (auto good = check_dlm_stops(shell, *which); !good) return tl::unexpected(good.error());
+  const auto approval = approve_exit(shell, call, *which);
+  if (!approval) return tl::unexpected(approval.error());
+  const auto preview = [&](std::string_view would) {
+    return *approval ? preview_text((*approval)->before, (*approval)->outlook, would) : "";
+  };
+  if (call.has("dry-run"))
+    return only_shown(shell,
+                      fmt::format("{}Stop duetd and corosync on {}\n", preview("would"), names_text(shell, *which)));
+  shell.note(preview("will"));
   StepNotes steps{shell};
-  const auto before = view && call.has("safe") && call.has("wait") ? std::optional{**view} : std::nullopt;
   auto result = order(shell, *which, [&] { steps.look(); });
   if (!result) return tl::unexpected(result.error());
-  if (auto served = before ? await_takeover(shell, call, *before, *which) : Outcome<void>{}; !served)
+  if (auto served = *approval && call.has("wait") ? await_takeover(shell, **approval, *which) : Outcome<void>{};
+      !served)
     return tl::unexpected(served.error());
   return ordered(shell, *result);
 }
 
 Outcome<Exit> cluster_kill(Shell& shell, const Invocation& call) {
-  if (auto good = guard_forced_leave(shell, call, NodeEnd::loss, {}); !good) return tl::unexpected(good.error());
+  if (auto good = approve_exit(shell, call, {ClusterVerb::kill, {}, false}); !good) return tl::unexpected(good.error());
   return control(shell, call, ClusterVerb::kill, "Kill duetd and corosync");
 }
 Outcome<Exit> cluster_enable(Shell& shell, const Invocation& call) {
@@ -230,14 +188,13 @@ Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
   auto which = which_nodes(shell, call, ClusterVerb::destroy);
   if (!which) return tl::unexpected(which.error());
   if (auto good = check_dlm_stops(shell, *which); !good) return tl::unexpected(good.error());
-  if (auto good = guard_forced_leave(shell, call, NodeEnd::leave, which->names, which->all); !good)
-    return tl::unexpected(good.error());
+  if (auto good = approve_exit(shell, call, *which); !good) return tl::unexpected(good.error());
   const std::string names = names_text(shell, *which);
+  const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", names);
+  if (auto sure = confirm(shell, call, what, "destroy"); !sure) return tl::unexpected(sure.error());
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Stop the cluster and remove its configuration on {}\n", names));
   }
-  const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", names);
-  if (auto sure = confirm(shell, call, what, "destroy"); !sure) return tl::unexpected(sure.error());
   return carry_out(shell, std::move(*which));
 }
 

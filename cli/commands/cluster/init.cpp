@@ -5,7 +5,8 @@
 
 #include <algorithm>
 
-#include "cli/change/waiting/safe_wait.hpp"
+#include "cli/change/forecast/preview.hpp"
+#include "cli/change/waiting/services.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/init_on_both.hpp"
@@ -208,11 +209,8 @@ Outcome<InitPlan> commit_resources(Shell& shell, const Invocation& call, Duratio
   shell.note("As one change:\n" + command_lines({}, *plan));
   auto change = checked_change(shell, call, **view, *plan);
   if (!change) return tl::unexpected(change.error());
-  if (!(*view)->effective.primitives.empty()) {
-    const auto foreseen = preview_change(shell, call, *change);
-    if (!foreseen) return tl::unexpected(foreseen.error());
-    shell.note(foreseen->preview);
-  }
+  if (!(*view)->effective.primitives.empty())
+    shell.note(preview_text(**view, foresee(**view, {.edits = std::get<std::vector<ConfigEdit>>(change->body)})));
   const ClusterView before = **view;
   if (auto done = submit(shell, call, *change); !done) return tl::unexpected(done.error());
   if (plan->converted.empty()) return plan;
@@ -244,7 +242,7 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
     if (!change) return tl::unexpected(change.error());
     if (call.has("dry-run")) {
       shell.out(command_lines(forming, *plan));
-      return submit(shell, call, std::move(*change));
+      return submit(shell, call, *change);
     }
   }
   if (call.has("dry-run")) return only_shown(shell, command_lines(forming, *plan));

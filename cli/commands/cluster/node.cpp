@@ -34,18 +34,12 @@ Outcome<Exit> set_attribute(Shell& shell, const Invocation& call, const std::str
   const bool nothing =
       std::all_of(nodes->begin(), nodes->end(), [&](NodeId id) { return is_set(id) == !value.empty(); });
   if (nothing && !may_be_behind(**view) && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
-  Goal goal;
-  if (name == "standby" && !value.empty() && nodes->size() == 1) {
-    for (const auto& primitive : (*view)->effective.primitives) {
-      if (!resource_options((*view)->effective, primitive).stopped) goal.ids.push_back(primitive.id);
-    }
-    goal.leave = nodes->front();
+  Change change{.body = std::vector<ConfigEdit>{SetNodeAttributes{*nodes, {{name, value}}}}};
+  if (name == "standby" && !value.empty()) {
+    change.goal = goal_of_node(**view, *nodes);
+    if (nodes->size() > 1) change.asks = Asks::everything;
   }
-  std::vector<ConfigEdit> edits{SetNodeAttributes{*nodes, {{name, value}}}};
-  Change change{.body = std::move(edits), .goal = std::move(goal)};
-  if (name == "standby" && !value.empty())
-    change.planned = nodes->size() > 1 ? Change::Planned::all_nodes : Change::Planned::yes;
-  return submit(shell, call, std::move(change));
+  return submit(shell, call, change);
 }
 
 /// A value that an agent has written hides the configured one. A permanent one is therefore replaced as well.

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "cli/change/planned_step.hpp"
+#include "cli/change/guard/examination.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/planned_job.hpp"
 #include "cli/commands/handlers.hpp"
@@ -122,9 +122,7 @@ Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
     return find_reboots(shell, call.has("cancel") ? RebootVerb::cancel : RebootVerb::query);
   }
   if (auto idle = refuse_beside_job(shell); !idle) return tl::unexpected(idle.error());
-  Invocation thorough = call;
-  thorough.options.emplace_back("safe", "");
-  if (!renew_readiness(shell, thorough))
+  if (!renew_readiness(shell, call, thorough_renewal))
     return failure({.what = "a node has not finished examining its readiness", .fix = "duet status"});
   const auto view = shell.view();
   auto planned = view ? plan_reboots(**view, call) : tl::unexpected(view.error());

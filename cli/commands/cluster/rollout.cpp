@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "cli/change/planned_step.hpp"
+#include "cli/change/guard/examination.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/planned_job.hpp"
@@ -123,11 +123,7 @@ Outcome<std::vector<ListedContent>> read_drafts(const ClusterView& view, const s
 
 /// A warning of duet-admind refuses the roll-out under --safe, and is a question on a terminal.
 Outcome<SetupResult> order_with_consent(Shell& shell, const Invocation& call, RollOutFile wanted) {
-  wanted.needs_evidence = call.has("safe") || can_ask(shell, call);
-  auto result = order(shell, wanted);
-  if (result || result.error().code != Exit::dangerous || call.has("safe") || !wanted.needs_evidence) return result;
-  if (const auto agreed = ask_to_continue(shell); !agreed) return tl::unexpected(agreed.error());
-  wanted.needs_evidence = false;
+  wanted.needs_evidence = call.has("safe");
   return order(shell, std::move(wanted));
 }
 

@@ -12,7 +12,6 @@
 #include "cli/change/commit/undone_failures.hpp"
 #include "cli/change/declared/declared.hpp"
 #include "cli/change/declared/former_secrets.hpp"
-#include "cli/change/planned_step.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/cib_xml.hpp"
 #include "cli/formats/config_text.hpp"
@@ -52,20 +51,17 @@ Outcome<void> check_ended_clones(const ClusterView& view, const ClusterConfig& a
   return {};
 }
 
-Outcome<void> confirm_deletion(Shell& shell, const Invocation& call, const std::vector<std::string>& plan,
-                               const ClusterConfig& now) {
+Objections deletion_question(const std::vector<std::string>& plan, const ClusterConfig& now) {
   const auto gone = std::count_if(plan.begin(), plan.end(), [](const auto& line) { return line.starts_with('-'); });
   if (gone == 0) return {};
   const std::string what =
       fmt::format("this deletes configuration that is not in the file ({} {})", gone, gone == 1 ? "line" : "lines");
-  if (!call.has("dry-run")) return confirm(shell, call, what, now.name);
-  if (!shell.yes && !shell.force) shell.warn("this needs --yes: " + what);
-  return {};
+  return {{Check::confirmation, Weight::question, {.what = what}, now.name}};
 }
 
 /// Shows the plan, stops what is to go, and makes the rest in one commit. `ask`: deleting needs --yes.
 /// `undone`: of a rollback, the restored commit and all later ones.
-Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig asked, bool ask,
+Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig asked, bool ask, Asks asks = Asks::by_name,
                         std::span<const HistoryItem> undone = {}) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
@@ -91,33 +87,23 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   if (auto good = check_ended_clones(**view, asked); !good) return tl::unexpected(good.error());
   if (auto good = review_change(shell, call, now, asked); !good) return tl::unexpected(good.error());
   if (auto good = check_changed_objects(shell, call, **view, asked); !good) return tl::unexpected(good.error());
-  Removal removal{{.body = std::move(*edits), .based_on = based_on, .reviewed = true}, to_stop(**view, asked), {}};
-  std::vector<std::string> running = removal.going;
-  std::erase_if(running, [&](const std::string& id) { return !may_run(**view, {id}); });
-  const std::string stop = fmt::format("this would stop {}", join(running, ", "));
-  if (call.has("safe") && !running.empty())
-    return failure({.code = Exit::dangerous, .what = stop, .fix = "leave out --safe to proceed"});
+  Change change{.body = std::move(*edits), .based_on = based_on, .reviewed = true, .asks = asks};
   if (!undone.empty()) {
-    // A number does not name what it deletes, and one wrong digit reaches back to before the first service.
-    if (!running.empty()) {
-      if (auto sure = raise_objections(shell, call, {stop}); !sure) return tl::unexpected(sure.error());
-    }
-    removal.change.after_commit = [&](const ClusterView& before) {
-      return clear_undone_failures(shell, call, before, undone);
-    };
+    change.after_commit = [&](const ClusterView& before) { return clear_undone_failures(shell, call, before, undone); };
   }
-  if (ask) removal.ask = [&] { return confirm_deletion(shell, call, plan, now); };
-  return submit_removal(shell, call, std::move(removal));
+  if (ask) change.questions = deletion_question(plan, now);
+  return submit_removal(shell, call, change, to_stop(**view, asked));
 }
 
-Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::string& path, bool prune) {
+Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::string& path, bool prune,
+                             Asks asks = Asks::by_name) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   auto asked = declared_config(shell, (*view)->effective, path, prune);
   if (!asked) return tl::unexpected(asked.error());
   const auto recovered = recover_secrets(shell, call, (*view)->effective, path, *asked);
   if (!recovered) return tl::unexpected(recovered.error());
-  return change_to(shell, call, *asked, prune);
+  return change_to(shell, call, *asked, prune, asks);
 }
 
 /// The cluster's configuration with the changes that lead from the original file to `changed`.
@@ -159,7 +145,7 @@ Outcome<Exit> rollback(Shell& shell, const Invocation& call) {
   if (!wanted) return failure(to_failure(wanted.error()));
   const auto recovered = recover_secrets(shell, call, (*view)->effective, {}, *wanted);
   if (!recovered) return tl::unexpected(recovered.error());
-  return change_to(shell, call, *wanted, false, {*commit, reply->items.data() + reply->items.size()});
+  return change_to(shell, call, *wanted, false, Asks::nothing, {*commit, reply->items.data() + reply->items.size()});
 }
 
 Outcome<Exit> confirm_changes(Shell& shell, const Invocation& call) {
@@ -213,7 +199,7 @@ Outcome<Exit> cib_push(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> config_restore(Shell& shell, const Invocation& call) {
-  return change_to_file(shell, call, call.args[0], true);
+  return change_to_file(shell, call, call.args[0], true, Asks::everything);
 }
 
 }  // namespace duet::cli

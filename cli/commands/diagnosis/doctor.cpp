@@ -9,7 +9,7 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/change/checks/device_trial.hpp"
-#include "cli/change/planned_step.hpp"
+#include "cli/change/guard/examination.hpp"
 #include "cli/commands/diagnosis/doctor_health.hpp"
 #include "cli/commands/diagnosis/firewalld.hpp"
 #include "cli/commands/diagnosis/hosts.hpp"

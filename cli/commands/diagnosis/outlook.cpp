@@ -4,11 +4,10 @@
 
 #include <fmt/core.h>
 
-#include "core/health/serving.hpp"
+#include <algorithm>
+
 #include "core/model/clone.hpp"
 #include "core/model/text.hpp"
-#include "core/policy/forecast.hpp"
-#include "core/policy/plan.hpp"
 
 namespace duet::cli {
 
@@ -28,36 +27,36 @@ std::vector<std::pair<std::string, bool>> nodes_and_promotion(const ClusterConfi
   return found;
 }
 
-void add_steps(const ClusterConfig& config, const Forecast& result, const std::set<NodeId>& not_fenced,
-               Simulation& simulation) {
-  for (const auto& demand : result.fences) {
+void add_steps(const Outlook& outlook, Simulation& simulation) {
+  const ClusterConfig& config = outlook.end.effective;
+  for (const auto& demand : outlook.fences) {
     const std::string name = config.node_name(demand.target);
-    if (not_fenced.contains(demand.target)) {
+    // A fencing that has succeeded is no longer demanded at the end.
+    if (std::ranges::count(outlook.rest.fences, demand.target, &FenceDemand::target) > 0) {
       simulation.waits.push_back(fmt::format("{} would have to be fenced, but cannot be: {}", name, demand.why));
     } else {
       simulation.steps.push_back({"fence", "", name, demand.why});
     }
   }
-  for (const auto& round : result.rounds) {
-    for (const PlannedOp& step : round) {
-      if (step.action == Action::probe || step.action == Action::migrate_to) continue;
-      simulation.steps.push_back({step.action == Action::migrate_from ? "migrate" : std::string{to_string(step.action)},
-                                  step.resource, config.node_name(step.node), step.why.text});
-    }
+  for (const Step& step : outlook.steps) {
+    simulation.steps.push_back({step.action == Action::migrate_from ? "migrate" : std::string{to_string(step.action)},
+                                step.resource, config.node_name(step.node),
+                                step.fails ? "it would fail: " + step.fails->text : step.why});
   }
 }
 
 /// Places at rest, with the reasons of the last plan, and what still waits then.
-void add_end(const ClusterView& view, const ClusterConfig& config, const Forecast& result, const Plan& rest,
-             Simulation& simulation) {
+void add_end(const ClusterView& view, const Outlook& outlook, Simulation& simulation) {
+  const ClusterConfig& config = outlook.end.effective;
+  const Plan& rest = outlook.rest;
   for (const Primitive& primitive : config.primitives) {
     auto& roles = simulation.final_roles[primitive.id];
-    for (const auto& [node, is_promoted] : nodes_and_promotion(config, result.end, primitive.id)) {
+    for (const auto& [node, is_promoted] : nodes_and_promotion(config, outlook.end.state, primitive.id)) {
       roles[node] = is_promoted ? "Promoted" : is_promotable(config, primitive.id) ? "Unpromoted" : "Started";
     }
     const auto decision = rest.placement.find(primitive.id);
     simulation.places.push_back({primitive.id, place_name(view.effective, view.state, primitive.id),
-                                 place_name(config, result.end, primitive.id),
+                                 place_name(config, outlook.end.state, primitive.id),
                                  decision == rest.placement.end() ? "" : decision->second.why.text});
   }
   for (const PlannedOp& step : rest.operations) {
@@ -79,18 +78,14 @@ std::string place_name(const ClusterConfig& config, const ClusterState& state, c
   return names;
 }
 
-void add_outlook(const ClusterView& view, const ClusterConfig& config, const ClusterState& state,
-                 const std::set<NodeId>& not_fenced, Simulation& simulation) {
-  const std::string unsafe = view.unsafe.empty() ? "" : view.unsafe.front().text;
-  constexpr std::size_t rounds = 200;  // as a forecast has by default
-  const Forecast result = forecast({config, state, view.quorate, unsafe}, rounds, not_fenced);
-  simulation.settled = result.settled;
-  add_steps(config, result, not_fenced, simulation);
-  add_end(view, config, result, make_plan({config, result.end, view.quorate, unsafe, false}), simulation);
-  for (const ServiceRisk& risk : service_risks(view, config, make_plan({config, state, view.quorate, {}, false}))) {
-    if (risk.stops) continue;  // its place shows that
+void add_outlook(const ClusterView& view, const Outlook& outlook, Simulation& simulation) {
+  simulation.settled = outlook.settled;
+  add_steps(outlook, simulation);
+  add_end(view, outlook, simulation);
+  for (const Objection& objection : outlook.objections) {
+    if (objection.check != Check::readiness) continue;
     simulation.unready = true;
-    simulation.notes.push_back(risk.text);
+    simulation.notes.push_back(objection.text.what);
   }
 }
 

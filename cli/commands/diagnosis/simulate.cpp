@@ -5,11 +5,11 @@
 #include <algorithm>
 
 #include "cli/change/declared/declared.hpp"
+#include "cli/change/forecast/preview.hpp"
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "cli/commands/diagnosis/suppose.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/status.hpp"
-#include "cli/render/outage.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/admin/admin.hpp"
 
@@ -91,15 +91,10 @@ Outcome<void> predict(Shell& shell, const Invocation& call, Simulation& simulati
     }
     return {};
   }
-  add_outlook(view, *config, state, *not_fenced, simulation);
-  std::vector<OutageStep> steps;
-  for (const auto& step : simulation.steps) {
-    if (step.action == "start" || step.action == "stop") steps.push_back({step.action == "start", step.resource});
-  }
-  if (const auto events = shell.events(0)) {
-    std::string outage = expected_outage(steps, *events);
-    if (!outage.empty()) simulation.notes.push_back(outage.substr(0, outage.size() - 1));
-  }
+  const Outlook outlook = foresee(view, {.then = *config, .supposed = state, .not_fenced = *not_fenced});
+  add_outlook(view, outlook, simulation);
+  const std::string outage = expected_outage(outlook, shell.events(0).value_or(std::vector<ClusterEvent>{}));
+  if (!outage.empty()) simulation.notes.push_back(outage.substr(0, outage.size() - 1));
   return {};
 }
 

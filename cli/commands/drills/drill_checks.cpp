@@ -38,7 +38,7 @@ Outcome<void> check_take_over(const ClusterView& view, const Node& target) {
   ClusterState lost = view.state;
   const bool off = lose_node(view.effective, lost, target.id);
   Simulation after;
-  add_outlook(view, view.effective, lost, {}, after);
+  add_outlook(view, foresee(view, {.lost = {target.id}}), after);
   if (off && after.all_served()) return {};
   Failure alone{.code = Exit::dangerous,
                 .what = fmt::format("{} could not take over everything from {}", view.node_name, target.name),

@@ -243,11 +243,7 @@ Outcome<Exit> set_role(Shell& shell, const Invocation& call, const std::string& 
     if (auto found = need((*view)->effective, id, Wanted::device); !found) return tl::unexpected(found.error());
     edits.emplace_back(UpdateResource{id, {}, {{"target-role", role}}, {}});
   }
-  if (!role.empty() && !call.has("dry-run")) {
-    auto good = check_last_device(shell, call, (*view)->effective, call.args, "disable");
-    if (!good) return tl::unexpected(good.error());
-  }
-  return submit(shell, call, {.body = std::move(edits)});
+  return submit(shell, call, {.body = std::move(edits), .asks = Asks::for_device});
 }
 
 }  // namespace

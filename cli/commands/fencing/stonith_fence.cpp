@@ -7,7 +7,6 @@
 
 #include "cli/change/change.hpp"
 #include "cli/change/checks/device_trial.hpp"
-#include "cli/change/planned_step.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/configuration/show.hpp"
@@ -113,7 +112,7 @@ void stop_waiting_for(Shell& shell, const std::string& name) {
 }  // namespace
 
 Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
-  if (auto good = guard_forced_leave(shell, call, NodeEnd::loss, {call.args[0]}); !good)
+  if (auto good = approve_exit(shell, call, {ClusterVerb::kill, {call.args[0]}, false}); !good)
     return tl::unexpected(good.error());
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());

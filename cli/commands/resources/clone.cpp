@@ -9,7 +9,6 @@
 #include "cli/agents/catalog.hpp"
 #include "cli/change/change.hpp"
 #include "cli/change/commit/removal.hpp"
-#include "cli/change/edit_guard.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/lookup.hpp"
@@ -169,13 +168,11 @@ Outcome<Exit> resource_unclone(Shell& shell, const Invocation& call) {
   Change first{.body = fewer, .goal = goal, .based_on = (*view)->committed.position, .then = std::move(*rest)};
   if (auto good = check_that_they_stop(**view, first, Staying::one_instance); !good)
     return tl::unexpected(good.error());
-  if (call.has("dry-run")) return submit(shell, call, std::move(first));
-  if (auto safe = check_safe(shell, call, first); !safe) return tl::unexpected(safe.error());
-  const auto limit = wait_limit(call);
-  if (!limit) return tl::unexpected(limit.error());
-  if (auto good = guard_edits(shell, call, first); !good) return tl::unexpected(good.error());
+  const auto approval = approve(shell, call, first);
+  if (!approval) return tl::unexpected(approval.error());
+  if (call.has("dry-run")) return show_preview(shell, call, *approval);
   if (auto sent = send_change(shell, call, std::move(fewer), false); !sent) return tl::unexpected(sent.error());
-  if (auto done = wait_for(shell, {.ids = goal.ids, .named = clone->id}, *limit); !done) {
+  if (auto done = wait_for(shell, {.ids = goal.ids, .named = clone->id}, approval->wait_limit); !done) {
     // wait_for() also fails if the clone's remaining instance has failed, but the clone can still be removed then.
     if (view = shell.view(); !view || active_nodes(**view, goal.ids).size() > 1) {
       shell.warn(fmt::format("{} is still a clone, now with clone-max=1", clone->id),

@@ -6,8 +6,7 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
-#include "cli/change/planned_step.hpp"
-#include "cli/change/waiting/safe_wait.hpp"
+#include "cli/change/waiting/services.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "cli/commands/handlers.hpp"
@@ -15,7 +14,6 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/model/members.hpp"
-#include "core/model/move.hpp"
 #include "core/policy/plan.hpp"
 
 namespace duet::cli {
@@ -67,30 +65,6 @@ Outcome<std::vector<MoveResource>> moves_to_best(const ClusterView& view, const 
   return moves;
 }
 
-Simulation outlook_of(const ClusterView& view, const std::vector<MoveResource>& moves) {
-  ClusterState state = view.state;
-  for (const auto& move : moves) begin_move(view.effective, state, move.id, move.target);
-  Simulation simulation;
-  add_outlook(view, view.effective, state, {}, simulation);
-  return simulation;
-}
-
-/// --safe: others than the named ones must stay; with --no-strict they may move, but not stop.
-Outcome<void> check_others(const ClusterView& view, const Invocation& call, const std::vector<MoveResource>& moves) {
-  std::vector<std::string> others;
-  for (const auto& place : outlook_of(view, moves).places) {
-    const Group* group = view.effective.group_of(place.resource);
-    const ObjectId unit = group == nullptr ? place.resource : group->id;
-    const bool own = std::any_of(moves.begin(), moves.end(), [&](const MoveResource& move) { return move.id == unit; });
-    const bool stays = place.before == place.after || (call.has("no-strict") && !place.after.empty());
-    if (!own && !stays) others.push_back(place.resource);
-  }
-  if (others.empty()) return {};
-  return failure({.code = Exit::dangerous,
-                  .what = fmt::format("this would also stop or move {}", join(others, ", ")),
-                  .fix = "omit --safe to proceed; duet resource relocate dry-run shows what would happen"});
-}
-
 Outcome<void> send_all(Shell& shell, const Invocation& call, const std::vector<MoveResource>& moves,
                        const ClusterConfig& config) {
   AdminReply last;
@@ -105,7 +79,9 @@ Outcome<void> send_all(Shell& shell, const Invocation& call, const std::vector<M
   return {};
 }
 
-void show(Shell& shell, const Simulation& simulation) {
+void show(Shell& shell, const ClusterView& view, const Outlook& outlook) {
+  Simulation simulation;
+  add_outlook(view, outlook, simulation);
   shell.out(shell.format == Format::json ? simulation_json(simulation) : simulation_text(simulation));
 }
 
@@ -116,39 +92,35 @@ Outcome<Exit> relocate_show(Shell& shell, const Invocation& call) {
   if (!view) return tl::unexpected(view.error());
   auto moves = moves_to_best(**view, call.args);
   if (!moves) return tl::unexpected(moves.error());
-  show(shell, outlook_of(**view, *moves));
+  show(shell, **view, foresee(**view, {.moves = *moves}));
   return Exit::ok;
 }
 
 Outcome<Exit> relocate_run(Shell& shell, const Invocation& call) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
-  auto limit = wait_limit(call);
-  if (!limit) return tl::unexpected(limit.error());
   auto moves = moves_to_best(**view, call.args);
   if (!moves) return tl::unexpected(moves.error());
-  const auto step = [&moves](ClusterConfig& config, ClusterState& state) {
-    for (const MoveResource& move : *moves) begin_move(config, state, move.id, move.target);
-  };
-  if (!moves->empty()) {
-    if (auto good = guard_planned_step(shell, call, step); !good) return tl::unexpected(good.error());
-    if (view = shell.view(); !view) return tl::unexpected(view.error());
+  Proposal proposal{.moves = *moves};
+  for (const MoveResource& move : *moves)
+    std::ranges::copy(primitives_of((*view)->effective, move.id), std::back_inserter(proposal.goal.ids));
+  const auto approval = approve(shell, call, proposal);
+  if (!approval) return tl::unexpected(approval.error());
+  if (call.has("dry-run")) {
+    show(shell, approval->before, approval->outlook);
+    return Exit::ok;
   }
-  if (call.has("dry-run")) return relocate_show(shell, call);
   if (moves->empty()) return unchanged(shell);
-  if (call.has("safe")) {
-    if (auto safe = check_others(**view, call, *moves); !safe) return tl::unexpected(safe.error());
-  }
-  const ClusterView before = **view;
-  const ClusterConfig& config = before.effective;
+  const ClusterConfig& config = approval->before.effective;
   if (auto sent = send_all(shell, call, *moves, config); !sent) return tl::unexpected(sent.error());
+  if (!call.has("wait")) return Exit::ok;
   for (const auto& move : *moves) {
-    if (!call.has("wait")) break;
     const Goal goal{.ids = primitives_of(config, move.id), .say_where = true, .named = move.id, .target = move.target};
-    auto done = wait_for(shell, goal, *limit);
+    auto done = wait_for(shell, goal, approval->wait_limit);
     if (!done || *done != Exit::ok) return done;
   }
-  if (auto served = await_services(shell, call, before, *limit); !served) return tl::unexpected(served.error());
+  if (auto served = await_services(shell, approval->before, approval->outlook, approval->wait_limit); !served)
+    return tl::unexpected(served.error());
   return Exit::ok;
 }
 
@@ -169,7 +141,7 @@ Outcome<Exit> relocate_clear(Shell& shell, const Invocation& call) {
   }
   if (waiting.empty()) return unchanged(shell);
   if (call.has("dry-run")) {
-    show(shell, outlook_of(**view, waiting));
+    show(shell, **view, foresee(**view, {.moves = waiting}));
     return Exit::ok;
   }
   const ClusterConfig config = (*view)->effective;

@@ -165,7 +165,18 @@ bool is_there_for_good(const ClusterConfig& config, const Invocation& call, cons
 /// duetd counts a lifetime from the commit that changed it. So a repeated command first commits a longer one.
 Outcome<Exit> submit_location(Shell& shell, const Invocation& call, const ClusterConfig& config,
                               LocationConstraint constraint, Goal goal) {
-  Change change{.body = put_in_place(config, constraint), .goal = std::move(goal), .planned = Change::Planned::yes};
+  Change change{.body = put_in_place(config, constraint), .goal = std::move(goal)};
+  if (constraint.score.is_minus_infinity()) {
+    change.after_commit = [&shell, constraint](const ClusterView& before) {
+      const std::string node = before.effective.node_name(constraint.node);
+      const Duration lifetime = constraint.lifetime;
+      shell.warn(fmt::format("{} will not {} on {} any more, not even if it is the last node; {}", constraint.resource,
+                             constraint.role == ResourceRole::promoted ? "be promoted" : "run", node,
+                             lifetime == Duration{0} ? "this is permanent" : "for " + format_duration(lifetime)),
+                 fmt::format("duet resource clear {} {}", constraint.resource, node));
+      return Outcome<void>{};
+    };
+  }
   const LocationConstraint* same = find_location(config, constraint.id);
   if (same != nullptr && *same == constraint && constraint.lifetime > Duration{0} && !shell.is_file()) {
     if (const auto limit = wait_limit(call); !limit) return tl::unexpected(limit.error());
@@ -174,7 +185,7 @@ Outcome<Exit> submit_location(Shell& shell, const Invocation& call, const Cluste
     const auto sent = send_change(shell, call, put_in_place(config, std::move(constraint)), false);
     if (!sent) return tl::unexpected(sent.error());
   }
-  return submit(shell, call, std::move(change));
+  return submit(shell, call, change);
 }
 
 Outcome<NodeId> other_node(const ClusterView& view, NodeId node) {
@@ -266,7 +277,7 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
     if (const auto refusal = move_in_vain(config, state, move, (*view)->quorate)) return failure(to_failure(*refusal));
   }
   goal.companions = moving_together(config, id);
-  return submit(shell, strict, {.body = ClusterAction{move}, .goal = std::move(goal), .planned = Change::Planned::yes});
+  return submit(shell, strict, {.body = ClusterAction{move}, .goal = std::move(goal)});
 }
 
 Outcome<Exit> resource_move_with_constraint(Shell& shell, const Invocation& call) {
@@ -317,14 +328,8 @@ Outcome<Exit> resource_ban(Shell& shell, const Invocation& call) {
   const std::string name = config.node_name(*node);
   LocationConstraint ban{ban_id(id, name), id, *node, Score::minus_infinity(), *lifetime, *role};
   if (is_there_for_good(config, call, ban)) return unchanged_config(shell, call);
-  if (!call.has("dry-run")) {
-    const std::string how_long = *lifetime == Duration{0} ? "this is permanent" : "for " + format_duration(*lifetime);
-    shell.warn(fmt::format("{} will not {} on {} any more, not even if it is the last node; {}", id,
-                           promoted ? "be promoted" : "run", name, how_long),
-               fmt::format("duet resource clear {} {}", id, name));
-  }
   Goal goal = goal_of_all(config, {id});
-  goal.leave = *node;
+  goal.leave = {*node};
   goal.promoted = promoted;
   return submit_location(shell, call, config, std::move(ban), std::move(goal));
 }

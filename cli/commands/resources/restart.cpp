@@ -5,8 +5,7 @@
 #include <algorithm>
 
 #include "cli/change/commit/temporary_stop.hpp"
-#include "cli/change/edit_guard.hpp"
-#include "cli/change/waiting/safe_wait.hpp"
+#include "cli/change/waiting/services.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/render/result_json.hpp"
@@ -70,14 +69,13 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   const auto only_on = instance_to_restart(**view, call.args);
   if (!only_on) return tl::unexpected(only_on.error());
   if (auto good = check_enabled(config, id, "is disabled"); !good) return tl::unexpected(good.error());
-  auto limit = wait_limit(call);
-  if (!limit) return tl::unexpected(limit.error());
-  const ClusterView before = **view;
   Change stopping = disabling(shell, **view, {id}, *only_on);
   stopping.then = config;
-  if (call.has("dry-run")) return submit(shell, call, std::move(stopping));
-  if (auto safe = check_safe(shell, call, stopping); !safe) return tl::unexpected(safe.error());
-  if (auto good = guard_edits(shell, call, stopping); !good) return tl::unexpected(good.error());
+  const auto approval = approve(shell, call, stopping);
+  if (!approval) return tl::unexpected(approval.error());
+  if (call.has("dry-run")) return show_preview(shell, call, *approval);
+  const ClusterView& before = approval->before;
+  const Duration limit = approval->wait_limit;
   std::optional<TemporaryStop> pause{std::in_place, shell, call, before, std::vector{id}, *only_on};
   if (const auto stopped = pause->stop(stopping.based_on); !stopped) return pause->give_up(stopped.error());
   const auto started = pause->resume();
@@ -89,9 +87,10 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   if (auto good = check_enabled((*view)->effective, id, "was disabled during the restart and stays stopped"); !good) {
     return tl::unexpected(good.error());
   }
-  auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id, .target = *only_on}, *limit);
+  auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id, .target = *only_on}, limit);
   if (up && *up == Exit::ok) {
-    if (auto served = await_services(shell, call, before, *limit); !served) return tl::unexpected(served.error());
+    const auto served = call.has("wait") ? await_services(shell, before, approval->outlook, limit) : Outcome<void>{};
+    if (!served) return tl::unexpected(served.error());
     warn_of_new_failures(shell, before.state, stopping.goal.ids);
     shell.out(shell.format == Format::json ? result_json({.changed = true, .dry_run = false, .reply = *started})
                                            : fmt::format("{} successfully restarted\n", id));

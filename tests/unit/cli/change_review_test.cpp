@@ -140,13 +140,15 @@ TEST_CASE("resource enable, manage: warn where another setting still decides", "
   CHECK_THAT(duet(daemon, "resource enable VIP").err, Catch::Contains("target-role is set in the resource defaults"));
 }
 
-TEST_CASE("dry run: shows both halves of a restart, and what needs --yes or --safe would refuse", "[cli][review]") {
+TEST_CASE("dry run: shows both halves of a restart, and exits as the command would", "[cli][review]") {
   FakeDaemon daemon = daemon_for_review();
   CHECK_THAT(duet(daemon, "resource restart haproxy --dry-run").out,
              Catch::StartsWith("Stop haproxy server1\nStart haproxy server1\n"));
-  CHECK_THAT(duet(daemon, "stonith delete vmfence --dry-run").err, Catch::Contains("this needs --yes"));
-  daemon.preview = "Stop haproxy server1\nStop VIP server1\n";
-  CHECK_THAT(duet(daemon, "resource disable VIP --safe --dry-run").err, Catch::Contains("--safe would refuse this"));
+  CHECK(duet(daemon, "stonith delete vmfence --dry-run").code == 107);
+  CHECK(duet(daemon, "stonith delete vmfence --dry-run --yes").code == 0);
+  const Printed refused = duet(daemon, "resource disable VIP --safe --dry-run");
+  CHECK(refused.code == 107);
+  CHECK_THAT(refused.out, Catch::StartsWith("Stop haproxy server1\nStop VIP server1\n"));
 }
 
 TEST_CASE("dry run: an action that would be refused is refused", "[cli][review]") {
@@ -164,7 +166,6 @@ TEST_CASE("dry run: an action that would be refused is refused", "[cli][review]"
 TEST_CASE("--safe: restart and delete obey it", "[cli][review]") {
   for (const std::string line : {"resource restart VIP --safe", "resource delete VIP --safe"}) {
     FakeDaemon daemon = daemon_for_review();
-    daemon.preview = "Stop haproxy server1\nStop VIP server1\n";
     CAPTURE(line);
     CHECK(duet(daemon, line).code == 107);
     CHECK(daemon.view.effective == tutorial_view().effective);

@@ -17,7 +17,6 @@ struct GuardedPair : FakeDaemon {
 
   GuardedPair() {
     view = tutorial_view();
-    preview.clear();
     admind.answer = [this](const SetupRequestBody& request, const auto&) {
       SetupResult result;
       for (const std::string& name : std::get<DescribeNodes>(request).names) {
@@ -33,21 +32,28 @@ struct GuardedPair : FakeDaemon {
   }
   Printed run(const std::string& line, const Call& call = {}) { return duet(*this, line, call); }
 
-  void check_objection(const std::string& line, const std::string& words, Call call = {}) {
-    CAPTURE(line);
+  /// Each of `refusing` ends with 107, and `passing` goes on. All of them print `words`.
+  void check_options(const std::string& line, const std::string& words, const Call& call,
+                     const std::vector<std::string>& refusing, const std::string& passing) {
     const ClusterConfig before = view.effective;
-    const Printed refused = run(line + " --safe", call);
-    CHECK(refused.code == 107);
-    CHECK_THAT(refused.err, Contains(words));
-    CHECK_THAT(run(line + " --dry-run", call).err, Contains(words));
-    call.input_terminal = call.err_terminal = true;
-    CHECK(run(line, call).code == 107);
-    CHECK(view.effective == before);
-    call.input_terminal = false;
-    const Printed scripted = run(line, call);
-    CHECK(scripted.code == 0);
-    CHECK_THAT(scripted.err, Contains(words));
+    for (const std::string& options : refusing) {
+      CAPTURE(line, options);
+      const Printed refused = run(line + options, call);
+      CHECK(refused.code == 107);
+      CHECK_THAT(refused.err, Contains(words));
+      CHECK(view.effective == before);
+    }
+    CAPTURE(line);
+    const Printed done = run(line + passing, call);
+    CHECK(done.code == 0);
+    CHECK_THAT(done.err, Contains(words));
     view.effective = before;
+  }
+  void check_refusal(const std::string& line, const std::string& words, const Call& call = {}) {
+    check_options(line, words, call, {"", " --yes", " --dry-run", " --safe", " --safe --force"}, " --force");
+  }
+  void check_doubt(const std::string& line, const std::string& words, const Call& call = {}) {
+    check_options(line, words, call, {" --safe", " --safe --dry-run"}, "");
   }
 
   ResourceOnNode& fail_haproxy(NodeId node, Action action, std::int64_t unix_ms = 0) {
@@ -60,37 +66,38 @@ struct GuardedPair : FakeDaemon {
 
 }  // namespace
 
-TEST_CASE_METHOD(GuardedPair, "edits: one that endangers a service is treated like a planned step", "[cli][edits]") {
-  check_objection("resource update VIP nic=ens3", "VIP could not start on server1: it has no interface ens3");
-  check_objection("resource update VIP nic=vlan7 cidr_netmask=", "cidr_netmask is not set");
-  check_objection("resource update VIP iflabel=frontends --skip-check=parameters", "enp1s0:frontends");
-  check_objection("resource update VIP arp_count=0", "rejects arp_count=0 on server1: bad arp_count",
-                  {.rejected = "arp_count"});
-  check_objection("resource update haproxy op stop timeout=500ms", "the stop timeout of 500ms");
-  check_objection("constraint location hagroup avoids server1 server4", "VIP would stop");
-  check_objection("property set symmetric-cluster=false", "VIP would stop");
-  check_objection("resource create D Dummy --disabled --group hagroup --before haproxy", "haproxy would stop");
-  check_objection("resource meta haproxy check-url=http://localhost:81/", "http://localhost:81/ fails on server1",
-                  {.check_report = "refused 0 0 no\n"});
+TEST_CASE_METHOD(GuardedPair, "edits: one that would end a service is refused, and a doubt is a warning",
+                 "[cli][edits]") {
+  check_refusal("resource update VIP nic=ens3", "VIP could not start on server1: it has no interface ens3");
+  check_refusal("resource update VIP nic=vlan7 cidr_netmask=", "cidr_netmask is not set");
+  check_refusal("resource update VIP iflabel=frontends --skip-check=parameters", "enp1s0:frontends");
+  check_refusal("resource update VIP arp_count=0", "rejects arp_count=0 on server1: bad arp_count",
+                {.rejected = "arp_count"});
+  check_doubt("resource update haproxy op stop timeout=500ms", "the stop timeout of 500ms");
+  check_refusal("constraint location hagroup avoids server1 server4", "VIP would stop");
+  check_refusal("property set symmetric-cluster=false", "VIP would stop");
+  check_refusal("resource create D Dummy --disabled --group hagroup --before haproxy", "haproxy would stop");
+  check_doubt("resource meta haproxy check-url=http://localhost:81/", "http://localhost:81/ fails on server1",
+              {.check_report = "refused 0 0 no\n"});
   SECTION("a dependant that could not start again") {
     complaint = "unknown keyword";
-    check_objection("resource update VIP arp_count=3", "haproxy could not start on server1: unknown keyword");
-    CHECK(run("resource restart haproxy --safe").code == 107);
+    check_refusal("resource update VIP arp_count=3", "haproxy could not start on server1: unknown keyword");
+    CHECK(run("resource restart haproxy").code == 107);
   }
   SECTION("a new member, whose failed start would move or stop its group") {
-    check_objection("resource create B IPaddr2 ip=192.168.122.9 nic=ens3 --group hagroup", "no interface ens3");
+    check_doubt("resource create B IPaddr2 ip=192.168.122.9 nic=ens3 --group hagroup", "no interface ens3");
   }
   SECTION("in maintenance") {
     view.effective.properties["maintenance-mode"] = "true";
-    check_objection("resource update VIP nic=ens3", "no interface ens3");
+    check_doubt("resource update VIP nic=ens3", "no interface ens3");
   }
   SECTION("nodes that do not list their interfaces") {
     interfaces.clear();
-    check_objection("resource update VIP nic=ens3", "no interface ens3 with an address");
+    check_refusal("resource update VIP nic=ens3", "no interface ens3 with an address");
   }
   SECTION("nodes that do not answer") {
     admind.down = true;
-    CHECK_THAT(run("resource update VIP nic=ens3 --safe").err, Contains("Error: the change was not examined"));
+    CHECK_THAT(run("resource update VIP nic=ens3 --safe").err, Contains("the change was not examined"));
   }
 }
 
@@ -164,7 +171,7 @@ TEST_CASE_METHOD(GuardedPair, "edits: a command says what its effect waits for",
   }
 }
 
-TEST_CASE_METHOD(GuardedPair, "edits: --safe --wait fails if a service ends up down", "[cli][edits]") {
+TEST_CASE_METHOD(GuardedPair, "edits: --wait fails if a service ends up down", "[cli][edits]") {
   int expected = 0;
   SECTION("it moves") {}
   SECTION("it cannot start") {
@@ -182,21 +189,22 @@ TEST_CASE_METHOD(GuardedPair, "edits: --safe --wait fails if a service ends up d
     stop_everywhere(now, "haproxy");
     fail_haproxy(server4, Action::start);
   };
-  const Printed done = run("node standby server1 --safe --wait=20");
+  const Printed done = run("node standby server1 --wait=20");
   CHECK(done.code == expected);
   if (expected != 0) CHECK_THAT(done.err, Contains("stays in force as commit"));
 }
 
-TEST_CASE_METHOD(GuardedPair, "edits: a rollback that deletes a running resource is questioned", "[cli][edits]") {
+TEST_CASE_METHOD(GuardedPair, "edits: a rollback that deletes a running resource is refused", "[cli][edits]") {
   ClusterConfig empty = view.effective;
   empty.primitives.clear();
   empty.groups.clear();
   history.items = {{{1, 1}, "", "", "", 1000, empty}, {{1, 2}, "", "", "", 2000, view.effective}};
-  CHECK_THAT(run("rollback 1 --dry-run").err, Contains("Warning: this would stop VIP, haproxy"));
   const ClusterConfig before = view.effective;
-  Call terminal;
-  terminal.input_terminal = terminal.err_terminal = true;
-  CHECK(run("rollback 1", terminal).code == 107);
+  for (const std::string option : {"", " --yes", " --dry-run"}) {
+    const Printed refused = run("rollback 1" + option);
+    CHECK(refused.code == 107);
+    CHECK_THAT(refused.err, Contains("Error: hagroup would be stopped and deleted"));
+  }
   CHECK(view.effective == before);
 }
 

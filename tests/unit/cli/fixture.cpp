@@ -67,15 +67,14 @@ class FakeConnection final : public Connection {
     reply.notes = daemon_.notes;
     reply.error = daemon_.refuse;
     if (reply.error) return reply;
-    if (request.dry_run) {
-      reply.preview = daemon_.preview;
-      return reply;
-    }
+    reply.emergency = daemon_.emergency;
+    if (request.dry_run) return reply;
     if (request.verdict == Verdict::keep) {
       reply.position = daemon_.view.committed.position;
       return reply;
     }
     if (const auto* edits = std::get_if<std::vector<ConfigEdit>>(&request.body)) {
+      if (daemon_.overtake) std::exchange(daemon_.overtake, {})(daemon_.view);
       if (request.based_on && *request.based_on != daemon_.view.committed.position) {
         reply.error = Error{Errc::refused, "the configuration was changed in the meantime"};
         return reply;

@@ -40,14 +40,16 @@ struct FakeDaemon {
   std::vector<std::string> notes;          ///< of every change
   std::vector<FenceDevice> tried;          ///< devices that it was asked to try; not in `requests`
   std::vector<TrialFinding> trial{{server1, TrialFault::none, "", "", ""}, {server4, TrialFault::none, "", "", ""}};
-  AdminReply power_state;  ///< answer to AskPowerState, which is not in `requests`
-  std::string preview = "Stop VIP server1\nStart VIP server4\n";
+  AdminReply power_state;             ///< answer to AskPowerState, which is not in `requests`
+  bool emergency = false;             ///< it can commit nothing, and would apply a change to itself alone
   std::vector<std::string> programs;  ///< that were run, with their arguments
   bool programs_work = false;
   bool down = false;          ///< no daemon is there
   bool lose_changes = false;  ///< the connection ends after a change was sent
   /// Called at each later question for the view: what the cluster did meanwhile.
   std::function<void(ClusterView&)> later;
+  /// Called once, just before the next edits are applied: what another administrator did meanwhile.
+  std::function<void(ClusterView&)> overtake;
   int questions = 0;
   FakeAdmind admind;
   std::vector<AlertResult> alert_results{{"ops", ""}};  ///< what duet-alertd answers

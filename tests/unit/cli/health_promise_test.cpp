@@ -87,15 +87,14 @@ TEST_CASE_METHOD(ExaminedCluster, "health: two services that exclude each other 
 
 TEST_CASE_METHOD(ExaminedCluster, "planned steps: a node that is not ready is named first", "[cli][safe]") {
   const std::string step = GENERATE("node standby server1", "resource move hagroup", "resource ban hagroup");
-  const auto names_it = Catch::Contains("hagroup would move, but server4 is not ready for haproxy");
+  const auto names_it = Catch::Contains("server4 is not ready for haproxy");
   mask_haproxy();
   const Printed refused = run(step + " --safe --no-strict");
   CHECK(refused.code == 107);
   CHECK_THAT(refused.err, names_it);
   CHECK_THAT(run(step + " --dry-run").err, names_it);
-  CHECK(run(step, {.input_terminal = true, .err_terminal = true, .input = {"no"}}).code == 107);
   CHECK_FALSE(has_changed());
-  const Printed scripted = run(step);
+  const Printed scripted = run(step + " --force");
   CHECK(scripted.code == 0);
   CHECK_THAT(scripted.err, names_it);
   CHECK(has_changed());

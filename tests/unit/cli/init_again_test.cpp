@@ -43,7 +43,7 @@ TEST_CASE("init again: a second service gets an address and a group of its own",
   const ClusterConfig before = pair.config();
   const std::string second = "--vip=192.168.122.101/24 --service=nginx";
   CHECK_THAT(pair.init(second, 1).err, Catch::Contains("duet resource create VIP2") &&
-                                           Catch::Contains(pair.daemon.preview) && !Catch::Contains("fence device"));
+                                           Catch::Contains("Start VIP2 server") && !Catch::Contains("fence device"));
   CHECK(pair.config().group("nginx-group")->members == std::vector<ObjectId>{"VIP2", "nginx"});
   CHECK(*pair.config().primitive("VIP") == *before.primitive("VIP"));
   CHECK(*pair.config().group("hagroup") == *before.group("hagroup"));

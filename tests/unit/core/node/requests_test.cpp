@@ -94,7 +94,8 @@ TEST_CASE("requests: a dry run tells what would happen and changes nothing", "[n
   request.body = std::vector<ConfigEdit>{SetNodeAttributes{{*pair.runs_on("VIP")}, {{"standby", "on"}}}};
   const auto client = pair.ask(n1, request);
   REQUIRE(pair.node(n1).answers.contains(client));
-  CHECK_FALSE(pair.node(n1).answers[client].preview.empty());
+  CHECK_FALSE(pair.node(n1).answers[client].error);
+  CHECK_FALSE(pair.node(n1).answers[client].emergency);
   CHECK(pair.node(n1).core->committed().position == before);
 }
 
@@ -122,7 +123,7 @@ TEST_CASE("requests: a dry run meets the refusals of the real change", "[node]")
   CHECK(alone.error->code == Errc::no_quorum);
   const AdminReply emergency = dry_run(UpdateResource{"VIP", {}, {{"target-role", "Stopped"}}, {}});
   CHECK_FALSE(emergency.error);
-  CHECK_FALSE(emergency.preview.empty());
+  CHECK(emergency.emergency);
   CHECK(pair.node(n1).disk.overrides.empty());
 }
 

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// See safe_wait.hpp.
-#include "cli/change/waiting/safe_wait.hpp"
+// See services.hpp.
+#include "cli/change/waiting/services.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
-#include "cli/change/prospect.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "core/base/escape.hpp"
 #include "core/health/clones.hpp"
@@ -35,33 +34,37 @@ std::string awaited_check(const ClusterView& view, const ObjectId& id, NodeId no
   return fitness.lacks(Ability::check) ? "" : "its check has not passed yet";
 }
 
+struct Awaited {
+  std::vector<ObjectId> ids;
+  std::set<ObjectId> promoted = {};  ///< these must have a promoted instance too
+  bool everywhere = false;           ///< it is not enough that one instance of a clone has passed its check
+  bool has_starts = true;            ///< without a start, nothing can turn out to have failed a moment later
+};
+
 struct Outage {
   ObjectId resource;
   std::string why;
   bool may_end = false;  ///< without a step of the cluster
 };
 
-std::optional<Outage> first_outage(const ClusterView& before, const ClusterView& view, const Plan& plan,
-                                   const std::vector<ObjectId>& ids, bool everywhere) {
-  for (const ObjectId& id : ids) {
+std::optional<Outage> first_outage(const ClusterView& view, const Plan& plan, const Awaited& wanted, const Goal& goal) {
+  for (const ObjectId& id : goal.ids) {
     const std::vector<NodeId> nodes = serving_nodes(view, id);
     if (nodes.empty()) return Outage{id, stopped_reason(view, plan, id)};
     const auto role = plan.promotion.find(id);
-    if (role != plan.promotion.end() && !promoted_nodes(before, id).empty() && promoted_nodes(view, id).empty() &&
+    if (role != plan.promotion.end() && wanted.promoted.contains(id) && promoted_nodes(view, id).empty() &&
         !resource_options(view.effective, *view.effective.primitive(id)).unpromoted &&
         clone_options(view.effective, id)->promoted_max > 0)
       return Outage{id, "it is not promoted: " + role->second.why.text, true};
     const auto is_awaited = [&](NodeId node) { return !awaited_check(view, id, node).empty(); };
     const auto awaited = std::ranges::find_if(nodes, is_awaited);
-    if (everywhere ? awaited != nodes.end() : std::ranges::all_of(nodes, is_awaited))
+    if (wanted.everywhere ? awaited != nodes.end() : std::ranges::all_of(nodes, is_awaited))
       return Outage{id, awaited_check(view, id, *awaited), true};
   }
   return std::nullopt;
 }
 
-/// `everywhere`: it is not enough that one instance of a clone has passed its check.
-Outcome<void> await_serving(Shell& shell, const ClusterView& before, const std::vector<ObjectId>& ids, bool everywhere,
-                            Duration limit) {
+Outcome<void> await_serving(Shell& shell, const Awaited& wanted, Duration limit) {
   const Instant began = shell.machine().now();
   Instant since = began;
   bool was_down = false;
@@ -73,7 +76,7 @@ Outcome<void> await_serving(Shell& shell, const ClusterView& before, const std::
     const ClusterView& view = **fresh;
     Goal goal;
     for (const auto& [id, resource] : view.state.resources) {
-      if (std::ranges::count(ids, id) == 0 || is_meant_to_stop(view.effective, id)) continue;
+      if (std::ranges::count(wanted.ids, id) == 0 || is_meant_to_stop(view.effective, id)) continue;
       goal.ids.push_back(id);
       for (const auto& [node, on] : resource.on) {
         std::int32_t& known = fail_counts.try_emplace({id, node}, on.fail_count()).first->second;
@@ -82,13 +85,13 @@ Outcome<void> await_serving(Shell& shell, const ClusterView& before, const std::
     }
     if (goal.ids.empty()) return {};
     const Plan plan = plan_of(view);
-    const auto outage = first_outage(before, view, plan, goal.ids, everywhere);
+    const auto outage = first_outage(view, plan, wanted, goal);
     const bool is_working = standing(view, plan, goal).progress == Progress::working;
     const Instant now = shell.machine().now();
     if (std::exchange(was_down, outage.has_value()) != outage.has_value() || is_working) since = now;
     const bool lasts = now - since >= believed_after;
     const bool is_late = now - began >= limit;
-    if (!outage && (lasts || (is_late && !is_working))) return {};
+    if (!outage && (lasts || ((is_late || !wanted.has_starts) && !is_working))) return {};
     if (!outage && is_late)
       return failure(
           {.code = Exit::timeout, .what = "the services are still moving or restarting", .fix = "duet status"});
@@ -105,17 +108,16 @@ Outcome<void> await_serving(Shell& shell, const ClusterView& before, const std::
 
 }  // namespace
 
-Outcome<void> await_services(Shell& shell, const Invocation& call, const ClusterView& before, Duration limit) {
-  if (!call.has("safe") || !call.has("wait")) return {};
-  std::vector<ObjectId> ids;
-  for (const auto& [id, resource] : before.state.resources) {
-    if (!serving_nodes(before, id).empty()) ids.push_back(id);
+Outcome<void> await_services(Shell& shell, const ClusterView& before, const Outlook& outlook, Duration limit) {
+  Awaited wanted{.ids = outlook.to_serve, .has_starts = std::ranges::any_of(outlook.steps, &Step::starts)};
+  for (const ObjectId& id : wanted.ids) {
+    if (!promoted_nodes(before, id).empty()) wanted.promoted.insert(id);
   }
-  return await_serving(shell, before, ids, false, limit);
+  return await_serving(shell, wanted, limit);
 }
 
 Outcome<void> await_checks(Shell& shell, const std::vector<ObjectId>& ids, Duration limit) {
-  return await_serving(shell, ClusterView{}, ids, true, limit);
+  return await_serving(shell, {.ids = ids, .everywhere = true}, limit);
 }
 
 }  // namespace duet::cli

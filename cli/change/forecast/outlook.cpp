@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+// See outlook.hpp.
+#include "cli/change/forecast/outlook.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "cli/change/forecast/parts.hpp"
+#include "core/admin/admin.hpp"
+#include "core/health/serving.hpp"
+#include "core/health/status_model.hpp"
+#include "core/model/clone.hpp"
+#include "core/model/move.hpp"
+#include "core/model/readiness.hpp"
+#include "core/model/ties.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr std::size_t forecast_rounds = 200;
+
+ClusterConfig edited(const ClusterConfig& config, const Proposal& proposal) {
+  return proposal.edits.empty() ? config : apply_edits(config, proposal.edits, true).value_or(config);
+}
+
+/// Commits `config`, and lets the cluster come to rest.
+void run_to_rest(ClusterConfig config, ClusterState state, const Proposal& proposal, const Obstacles& obstacles,
+                 Outlook& outlook) {
+  ClusterView& end = outlook.end;
+  for (const FenceDevice& device : config.devices) {  // a new device is tested before its commit
+    if (end.effective.device(device.id) == nullptr) state.devices[device.id].verified = true;
+  }
+  std::set<ResourceAt> failing;
+  for (const auto& obstacle : obstacles) failing.insert(obstacle.first);
+  Forecast rest = forecast({config, state, end.quorate, end.unsafe.empty() ? "" : end.unsafe.front().text},
+                           forecast_rounds, proposal.not_fenced, failing);
+  for (const auto& round : rest.rounds) {
+    for (const PlannedOp& op : round) {
+      if (op.action == Action::probe || op.action == Action::migrate_to) continue;
+      Step& step = outlook.steps.emplace_back(Step{op.resource, op.node, op.action, op.why.text});
+      if (const auto obstacle = obstacles.find({op.resource, op.node});
+          obstacle != obstacles.end() && (op.action == Action::start || op.action == Action::reload))
+        step.fails = obstacle->second;
+    }
+  }
+  outlook.fences.insert(outlook.fences.end(), rest.fences.begin(), rest.fences.end());
+  outlook.settled = outlook.settled && rest.settled;
+  end.effective = std::move(config);
+  end.state = std::move(rest.end);
+}
+
+/// Adds the obstacles that the nodes have reported. Their reports say nothing about new parameters.
+void add_reported(const ClusterView& now, const Proposal& proposal, Obstacles& obstacles) {
+  for (const NodeId node : now.state.joined()) {
+    const Fitness& fitness = now.state.node(node).fitness;
+    if (fitness.mute.empty() && (!fitness.readiness || fitness.readiness->faults.empty())) continue;
+    const ClusterConfig after = proposal.then.value_or(edited(now.effective, proposal));
+    const std::string name = after.node_name(node);
+    for (const ServiceNote& fault : fitness.readiness.value_or(Readiness{}).faults) {
+      if (!fault.is_doubt && is_same_resource(now.effective, after, fault.resource))
+        obstacles.try_emplace({fault.resource, node}, Obstacle{Check::readiness, unready_text(name, fault)});
+    }
+    for (const ObjectId& mute : fitness.mute) {
+      for (const Primitive& follower : after.primitives) {
+        if (follower.id == mute || !serves_through(after, follower.id, mute)) continue;
+        obstacles.try_emplace({follower.id, node},
+                              Obstacle{Check::readiness, fmt::format("{} does not answer on {}", mute, name)});
+      }
+    }
+  }
+}
+
+}  // namespace
+
+Outlook play(const ClusterView& now, const Proposal& proposal, const Obstacles& obstacles) {
+  Outlook outlook{now};
+  const ClusterView& end = outlook.end;
+  if (!proposal.supposed) {
+    ClusterConfig config = edited(now.effective, proposal);
+    for (Node& node : config.nodes) {  // leaving is a standby that ends with the daemon
+      if (std::ranges::count(proposal.leaving, node.id) > 0) node.attributes["standby"] = "on";
+    }
+    ClusterState state = state_after_commit(now.effective, config, now.state);
+    for (const MoveResource& move : proposal.moves) begin_move(config, state, move.id, move.target);
+    for (const NodeId node : proposal.lost) static_cast<void>(lose_node(config, state, node));
+    run_to_rest(std::move(config), std::move(state), proposal, obstacles, outlook);
+  }
+  if (const auto& then = proposal.then) {
+    run_to_rest(*then, proposal.supposed.value_or(state_after_commit(end.effective, *then, end.state)), proposal,
+                obstacles, outlook);
+  }
+  outlook.rest = plan_of(end);
+  return outlook;
+}
+
+Outlook foresee(const ClusterView& now, const Proposal& proposal, Obstacles obstacles) {
+  if (now.state.joined().size() == 2) add_reported(now, proposal, obstacles);  // a node alone renews no report
+  Outlook outlook = play(now, proposal, obstacles);
+  add_outages(now, proposal, obstacles, outlook);
+  add_doubts(now, proposal.goal, obstacles, outlook);
+  add_delays(now, proposal.goal, outlook);
+  return outlook;
+}
+
+std::vector<NodeId> serving_nodes(const ClusterView& view, const ObjectId& id) {
+  std::vector<NodeId> nodes = view.state.joined();
+  std::erase_if(nodes, [&](NodeId node) {
+    const ResourceOnNode* on = view.state.find(id, node);
+    return on == nullptr || on->activity != Activity::running;
+  });
+  return nodes;
+}
+
+bool answers(const ClusterView& view, const ObjectId& id, const std::vector<NodeId>& nodes) {
+  return std::ranges::any_of(
+      nodes, [&](NodeId node) { return std::ranges::count(view.state.node(node).fitness.mute, id) == 0; });
+}
+
+std::set<ObjectId> served(const ClusterView& view) {
+  const ClusterConfig& config = view.effective;
+  std::set<ObjectId> servers;
+  std::set<ObjectId> addresses;
+  std::set<ObjectId> down;
+  for (const Primitive& one : config.primitives) {
+    const bool is_address = one.agent.address_parameter() != nullptr;
+    if (answers(view, one.id, serving_nodes(view, one.id))) {
+      (is_address ? addresses : servers).insert(one.id);
+    } else if (!is_address && !is_meant_to_stop(config, one.id)) {
+      down.insert(one.id);
+    }
+  }
+  while (!down.empty() && !addresses.empty()) {
+    const std::set<ObjectId> service = moving_together(config, down.extract(down.begin()).value());
+    const bool is_down = std::ranges::none_of(service, [&](const ObjectId& id) { return servers.contains(id); });
+    for (const ObjectId& id : service) {
+      down.erase(id);
+      if (is_down) addresses.erase(id);
+    }
+  }
+  servers.merge(addresses);
+  return servers;
+}
+
+bool is_meant_to_stop(const ClusterConfig& config, const ObjectId& id) {
+  const Primitive* primitive = config.primitive(id);
+  return primitive == nullptr || resource_options(config, *primitive).stopped ||
+         cluster_options(config).stop_all_resources || clone_options(config, id).value_or(CloneOptions{}).max == 0;
+}
+
+bool is_same_resource(const ClusterConfig& one, const ClusterConfig& other, const ObjectId& id) {
+  const Primitive* first = one.primitive(id);
+  const Primitive* second = other.primitive(id);
+  return first != nullptr && second != nullptr && first->agent == second->agent &&
+         first->parameters == second->parameters;
+}
+
+}  // namespace duet::cli

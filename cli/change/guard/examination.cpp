@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+// See examination.hpp.
+#include "cli/change/guard/examination.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "cli/change/checks/check_trial.hpp"
+#include "cli/change/checks/start_obstacles.hpp"
+#include "cli/change/checks/unworkable.hpp"
+#include "cli/change/guard/guard.hpp"
+#include "cli/shell/waiting.hpp"
+#include "cli/words/words.hpp"
+#include "core/agentapi/secrets.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/clone.hpp"
+#include "core/model/ties.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr Duration join_patience = 10s;
+
+std::map<NodeId, std::uint32_t> readiness_rounds(const ClusterView& view) {
+  std::map<NodeId, std::uint32_t> rounds;
+  for (const NodeId node : view.state.joined()) {
+    if (const auto& readiness = view.state.node(node).fitness.readiness) rounds.emplace(node, readiness->round);
+  }
+  return rounds;
+}
+
+bool has_outage(const Outlook& outlook) {
+  return std::ranges::count(outlook.objections, Weight::outage, &Objection::weight) > 0;
+}
+
+/// A node that is joining can take a service in a moment.
+bool await_join(Shell& shell, const ClusterView& now) {
+  const auto is_joining = [](const ClusterView& view) {
+    return std::ranges::any_of(view.state.nodes,
+                               [](const auto& node) { return node.second.membership == Membership::present; });
+  };
+  if (!is_joining(now)) return false;
+  for (Waiting wait{shell, join_patience}; wait.again();) {
+    if (const auto view = shell.refresh(wait.left()); !view || !is_joining(**view)) break;
+  }
+  return true;
+}
+
+/// Whether what the nodes have reported decides about a service.
+bool depends_on_readiness(const ClusterView& now, const Outlook& outlook) {
+  const auto takes_over = [&](const Step& step) {
+    return step.action == Action::promote || (step.starts() && !serving_nodes(now, step.resource).empty());
+  };
+  return std::ranges::any_of(outlook.steps, takes_over) ||
+         std::ranges::count(outlook.objections, Check::readiness, &Objection::check) > 0;
+}
+
+/// The resources about which the readiness says too little: they are new or changed, or restart where they run.
+std::set<ObjectId> to_examine(const ClusterView& now, const Outlook& outlook, bool is_shown) {
+  const ClusterConfig& after = outlook.end.effective;
+  std::vector<ObjectId> running;
+  for (const Primitive& primitive : after.primitives) {
+    const Primitive* was = now.effective.primitive(primitive.id);
+    if (was != nullptr && !serving_nodes(now, was->id).empty()) running.push_back(was->id);
+  }
+  const std::set<ObjectId> at_stake = related_primitives(after, running);
+  std::set<ObjectId> ids;
+  for (const Step& step : outlook.steps) {
+    const std::vector<NodeId> nodes = serving_nodes(now, step.resource);
+    const bool moves_as_it_is = !nodes.empty() && std::ranges::count(nodes, step.node) == 0 &&
+                                is_same_resource(now.effective, after, step.resource);
+    if (step.starts() && !moves_as_it_is && (is_shown || at_stake.contains(step.resource))) ids.insert(step.resource);
+  }
+  // An address that does not start now, as in maintenance, is examined too. check_on_machines() leaves nic= out.
+  for (const Primitive& primitive : after.primitives) {
+    const auto address = address_settings(primitive);
+    if (address && !is_same_resource(now.effective, after, primitive.id) &&
+        (now.effective.primitive(primitive.id) != nullptr || !address->nic.empty()))
+      ids.insert(primitive.id);
+  }
+  return ids;
+}
+
+/// An agent that also rejects the present settings, with which the resource runs, cannot judge on this node.
+std::string rejection(Shell& shell, const ClusterView& now, const ClusterConfig& after, const Primitive& wanted) {
+  const Primitive& was = *now.effective.primitive(wanted.id);
+  const auto instances = [&](const ClusterConfig& config) {
+    return clone_options(config, was.id).value_or(CloneOptions{.max = 0}).max;
+  };
+  std::vector<std::string> changes;
+  for (const auto& [name, value] : wanted.parameters) {
+    const auto old = was.parameters.find(name);
+    if (old == was.parameters.end() || old->second != value)
+      changes.push_back(is_secret(name) ? name : fmt::format("{}={}", name, value));
+  }
+  if (instances(after) > instances(now.effective)) changes.emplace_back("the clone");
+  if (changes.empty() && was.parameters == wanted.parameters) return {};
+  const std::string complaint = agent_complaint(shell, after, wanted);
+  if (complaint.empty() || !agent_complaint(shell, now.effective, was).empty()) return {};
+  return fmt::format("the agent of {} rejects {} on {}: {}", was.id,
+                     changes.empty() ? "the change" : escape_line(join(changes, " "), 200), now.node_name, complaint);
+}
+
+void examine_settings(Shell& shell, const Invocation& call, const ClusterView& now, const ClusterConfig& after,
+                      Obstacles& obstacles, Objections& found) {
+  for (const Primitive& wanted : after.primitives) {
+    if (const auto timeout = shortened_timeout(now.effective, after, wanted, 1s)) {
+      found.push_back(
+          {Check::values,
+           Weight::doubt,
+           {.what = fmt::format("{} may exceed {} and fail; a failed stop has its node fenced", wanted.id, *timeout)}});
+    }
+    const Primitive* was = now.effective.primitive(wanted.id);
+    const auto is_explained = [&](const Node& node) { return obstacles.contains({wanted.id, node.id}); };
+    if (was == nullptr || serving_nodes(now, was->id).empty() || std::ranges::any_of(after.nodes, is_explained) ||
+        is_skipped(call, Check::parameters))
+      continue;
+    const auto nic_of = [](const Primitive& one) { return address_settings(one).value_or(AddressSettings{}).nic; };
+    if (nic_of(wanted) == "lo" && nic_of(*was) != "lo") {
+      found.push_back(
+          {Check::parameters,
+           Weight::doubt,
+           {.what = fmt::format("with nic=lo, {} would not be announced to its clients after a move", was->id)}});
+    }
+    if (const std::string text = rejection(shell, now, after, wanted); !text.empty()) {
+      for (const Node& node : after.nodes)
+        obstacles.try_emplace({wanted.id, node.id}, Obstacle{Check::parameters, text});
+    }
+  }
+}
+
+}  // namespace
+
+bool renew_readiness(Shell& shell, const Invocation& call, Duration limit) {
+  auto view = shell.view();
+  if (!view || !(*view)->corosync_connected) return true;
+  const auto before = readiness_rounds(**view);
+  if (before.size() < 2) return true;  // a node alone sends no report
+  const Instant deadline = shell.machine().now() + limit;
+  AdminRequest request;
+  request.command = call.typed;
+  request.body = ClusterAction{RenewReadiness{}};
+  const auto reply = shell.change(std::move(request), {.timeout = 5s, .progress = {}});
+  shell.forget_view();
+  if (reply ? reply->error && reply->error->code == Errc::not_permitted : reply.error().code == Exit::not_permitted)
+    return true;  // a read-only user has to rely on the latest reports
+  while (reply && !reply->error && (view = shell.refresh(deadline - shell.machine().now()))) {
+    const auto is_unchanged = [&](const auto& node) {
+      return before.contains(node.first) && before.at(node.first) == node.second;
+    };
+    if (std::ranges::none_of(readiness_rounds(**view), is_unchanged)) return true;
+    if (shell.machine().now() >= deadline) break;
+  }
+  return false;
+}
+
+Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& proposal) {
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  Outlook outlook = foresee(**view, proposal);
+  if (shell.is_file()) {  // nothing runs there, and the push of the file is examined
+    std::erase_if(outlook.objections, [](const Objection& one) { return one.weight != Weight::question; });
+    outlook.delays.clear();
+    return outlook;
+  }
+  Objections found;
+  const auto look_again = [&](const Obstacles& obstacles) {
+    if ((view = shell.view())) outlook = foresee(**view, proposal, obstacles);
+  };
+  if (has_outage(outlook) && await_join(shell, **view)) look_again({});
+  if (view && depends_on_readiness(**view, outlook) && !is_skipped(call, Check::readiness)) {
+    const bool is_renewed = would_refuse(shell, call, Check::readiness, Weight::doubt)
+                                ? renew_readiness(shell, call, thorough_renewal)
+                                : renew_readiness(shell, call);
+    if (!is_renewed) {
+      found.push_back({Check::readiness,
+                       Weight::doubt,
+                       {.what = "a node has not finished examining its readiness; one of its tests may be slow"}});
+    }
+    look_again({});
+  }
+  if (!view) return tl::unexpected(view.error());
+  const ClusterView& now = **view;
+  const ClusterConfig after = outlook.end.effective;
+  auto [obstacles, unexamined] =
+      start_obstacles(shell, call, now, after, to_examine(now, outlook, call.has("dry-run")));
+  if (!unexamined.empty() && std::ranges::any_of(outlook.steps, &Step::interrupts)) {
+    found.push_back({Check::readiness,
+                     Weight::doubt,
+                     {.what = fmt::format("the change was not examined on {}, because duet-admind did not answer",
+                                          join(unexamined, " and "))}});
+  }
+  examine_settings(shell, call, now, after, obstacles, found);
+  std::ranges::move(try_changed_checks(shell, call, now, after), std::back_inserter(found));
+  if (!obstacles.empty()) look_again(obstacles);
+  std::ranges::move(found, std::back_inserter(outlook.objections));
+  // A repair cannot make anything worse, so not even --safe holds it back.
+  if (outlook.is_repair) {
+    std::erase_if(outlook.objections, [](const Objection& one) { return one.check == Check::side_effect; });
+    for (Objection& objection : outlook.objections) {
+      if (objection.weight == Weight::doubt) objection.weight = Weight::warning;
+    }
+  }
+  return outlook;
+}
+
+}  // namespace duet::cli
