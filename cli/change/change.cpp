@@ -315,7 +315,7 @@ Outcome<AdminReply> preview_change(Shell& shell, const Invocation& call, const C
 }
 
 Outcome<void> review_result(Shell& shell, const Invocation& call, const ClusterView& view, const ClusterConfig& after) {
-  if (auto good = check_sbd_change(shell, call, view, after); !good) return good;
+  if (auto good = judge(shell, call, check_sbd_change(shell, call, view, after)); !good) return good;
   return review_change(shell, call, view.effective, after);
 }
 

@@ -100,7 +100,7 @@ class EditExamination {
         changes.push_back(is_secret(name) ? name : fmt::format("{}={}", name, value));
     }
     if (instances(after_) > instances(view_.effective)) changes.emplace_back("the clone");
-    if ((changes.empty() && was.parameters == wanted.parameters) || skips_check(shell_, call_, "parameters")) return;
+    if ((changes.empty() && was.parameters == wanted.parameters) || is_skipped(call_, Check::parameters)) return;
     const auto nic_of = [](const Primitive& one) { return address_settings(one).value_or(AddressSettings{}).nic; };
     if (nic_of(wanted) == "lo" && nic_of(was) != "lo")
       found_.push_back(fmt::format("with nic=lo, {} would not be announced to its clients after a move", was.id));

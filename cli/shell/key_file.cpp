@@ -89,13 +89,18 @@ Outcome<KeyFacts> read_key_facts(const std::string& path) {
        .fix = refused ? "run the command as root" : ""});
 }
 
-Outcome<KeyFacts> make_key_file(const std::string& path, bool replace) {
+Outcome<void> check_key_path(const std::string& path, bool replace) {
   struct stat info {};
   const bool there = ::lstat(path.c_str(), &info) == 0;
   if (there && !replace) return is_there(path);
   if (there && !S_ISREG(info.st_mode)) {
     return failure({.what = fmt::format("{} is not a regular file", escape_line(path, 200)), .fix = "move it away"});
   }
+  return {};
+}
+
+Outcome<KeyFacts> make_key_file(const std::string& path, bool replace) {
+  if (auto good = check_key_path(path, replace); !good) return tl::unexpected(good.error());
   const std::string directory = directory_of(path);
   if (auto made = make_directory(directory); !made) return tl::unexpected(made.error());
   KeyBytes key;

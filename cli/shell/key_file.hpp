@@ -22,6 +22,9 @@ inline constexpr std::size_t new_key_bytes = 4096;
 /// empty, all zero, no regular file), 1.
 [[nodiscard]] Outcome<KeyFacts> read_key_facts(const std::string& path);
 
+/// The error of make_key_file() for what is at `path` already.
+[[nodiscard]] Outcome<void> check_key_path(const std::string& path, bool replace);
+
 /// Makes the file with a fresh key, mode 0600, and its directory (0700) if that is missing. It appears whole and
 /// synced, or not at all; with `replace` it takes the place of another. Errors: 108 (there is one; `replace` was not
 /// said), 77, 1 with the system's words.

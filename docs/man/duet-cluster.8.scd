@@ -104,7 +104,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 *duet cluster take-over* [--yes]
 	Replace the running Pacemaker on both nodes, without restarting a resource. The nodes must be paired. If a step
-	fails, Pacemaker gets the resources back. *--dry-run* only makes the checks.
+	fails, Pacemaker gets the resources back. *--dry-run* only makes the checks; in a script it needs
+	*--yes* too.
 
 *duet cluster hand-back* [--yes]
 	Give the resources back to the Pacemaker that they were taken over from. It continues with the configuration that

@@ -36,7 +36,7 @@ examples, add *--help* to a command.
 
 	Nothing is changed if one of these actions gets no response, if the device does not know a machine, or if the map is
 	demonstrably wrong: the machine mapped to a node that is in the cluster is off, or its UUID is that of another node.
-	*--no-proof* skips the test and the wait.
+	*--no-proof* skips the test and the wait. With *--force*, a failed test is only a warning.
 
 *duet stonith update* _ID_ [name=value]... [op _ACTION_ name=value...]... [meta name=value...] [--no-proof]
 	Change a fence device, even while an unreachable node is waiting to be fenced. Unless *--no-proof* is given, changed

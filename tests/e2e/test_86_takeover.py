@@ -80,7 +80,8 @@ def test_haproxy_group(c):
         refused = _take_over(c, check=False)
         expect(refused.returncode == 65 and "ticket" in refused.stderr, refused.stderr)
         c.sh("server1", "pcs constraint ticket remove site marker; crm_resource --wait")
-        expect(f"haproxy stays on {active}" in c.duet("server1", "cluster take-over --dry-run").stdout, "no preview")
+        preview = c.duet("server1", "cluster take-over --dry-run --yes").stdout
+        expect(f"haproxy stays on {active}" in preview, "no preview")
         expect(c.duet("server1", "cluster take-over", check=False).returncode == 107, "no confirmation is needed")
         on_trial = c.duet("server1", "cluster take-over --yes --confirm-within=1min", check=False)
         expect(on_trial.returncode == 64, on_trial.stderr)
@@ -234,7 +235,7 @@ def test_dlm_is_imported_and_named_at_the_hand_back(c):
     _take_over(c)
     exported = c.duet("server1", "export cmd").stdout
     expect(all(word in exported for word in ("controld", "on-fail=fence", "no-quorum-policy=freeze")), exported)
-    said = c.duet("server1", "cluster hand-back --dry-run").stderr
+    said = c.duet("server1", "cluster hand-back --dry-run --yes").stderr
     expect("dlm_controld" in said and "standby" in said, said)
 
 

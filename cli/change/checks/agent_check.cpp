@@ -10,8 +10,7 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/agents/values.hpp"
-#include "cli/shell/secret_input.hpp"
-#include "cli/shell/shell.hpp"
+#include "cli/words/arguments.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/ascii.hpp"
@@ -61,7 +60,7 @@ bool may_be_traced(std::string_view agent) {
 }
 
 Outcome<void> check_trace_parameter(const ParameterCheck& check, const std::string& name, const std::string& value,
-                                    std::vector<std::string>& warnings) {
+                                    Objections& found) {
   if (value.empty()) return {};
   if (!may_be_traced(check.agent)) {
     return failure({.id = "E03",
@@ -83,16 +82,12 @@ Outcome<void> check_trace_parameter(const ParameterCheck& check, const std::stri
     return usage_failure(fmt::format("{} is not a value of trace_ra", cited(value)), "1 or 0");
   }
   if (traced) {
-    warnings.push_back(
-        fmt::format("{} is traced if its agent uses ocf-shellfuncs. Traces contain secret parameters "
-                    "and are never deleted; their default directory is /var/lib/heartbeat/trace_ra",
-                    check.id));
+    found.warn(Check::parameters,
+               fmt::format("{} is traced if its agent uses ocf-shellfuncs. Traces contain secret parameters "
+                           "and are never deleted; their default directory is /var/lib/heartbeat/trace_ra",
+                           check.id));
   }
   return {};
-}
-
-std::string short_agent(const std::string& agent) {
-  return agent.substr(agent.rfind(':') + 1);
 }
 
 /// A hint for a name that belongs after another keyword, or that other programs use for a parameter.
@@ -114,8 +109,8 @@ std::string parameter_hint(const ParameterCheck& check, const std::string& name,
 /// E03
 tl::unexpected<Failure> unknown_parameter(const ParameterCheck& check, const std::string& name,
                                           const std::string& value) {
-  const std::string describe =
-      fmt::format("duet {} describe {}", check.fence ? "stonith" : "resource", short_agent(check.agent));
+  const std::string describe = fmt::format("duet {} describe {}", check.fence ? "stonith" : "resource",
+                                           check.agent.substr(check.agent.rfind(':') + 1));
   const std::string guess = parameter_hint(check, name, value);
   std::string fix = fmt::format("all {}: {}", check.metadata.parameters.size(), describe);
   if (check.metadata.parameters.empty()) fix = fmt::format("{} has no parameters", check.agent);
@@ -141,42 +136,41 @@ std::vector<std::string> undeclared_choices(std::string_view agent, std::string_
 }
 
 Outcome<void> check_one(const ParameterCheck& check, const std::string& name, const std::string& value,
-                        std::vector<std::string>& warnings) {
+                        Objections& found) {
   if (check.fence && name == "action") {
     const AgentParameter* action = check.metadata.parameter(name);
     if (value.empty()) return {};
     if (action != nullptr && ascii_lower(value) == ascii_lower(action->default_value)) {
-      warnings.emplace_back("stonith option 'action' has no effect: the property stonith-action decides");
+      found.warn(Check::parameters, "stonith option 'action' has no effect: the property stonith-action decides");
       return {};
     }
     return failure({.what = "stonith option 'action' is deprecated and should not be used",
                     .fix = "use 'pcmk_off_action', 'pcmk_reboot_action' instead",
                     .subject = check.id});
   }
-  const auto& manager = manager_parameters();
-  if (check.fence && std::find(manager.begin(), manager.end(), name) != manager.end()) {
+  if (check.fence && std::ranges::count(manager_parameters(), name) > 0) {
     const bool time = name.ends_with("_timeout") || name == "stonith-timeout" || name == "pcmk_delay_max";
     if (time && !value.empty() && !parse_duration(value)) {
       return usage_failure(fmt::format("{} {} is not a time", name, cited(value)), "30s, 2min, 500ms");
     }
     // Accepted, so that a set-up of the field works unchanged; said, so that nobody relies on it.
     if (name.ends_with("_retries")) {
-      warnings.push_back(fmt::format("{} has no effect: fencing is retried until it succeeds", name));
+      found.warn(Check::parameters, fmt::format("{} has no effect: fencing is retried until it succeeds", name));
     } else if (name == "pcmk_action_limit") {
-      warnings.push_back(fmt::format("{} has no effect: a device runs one action at a time", name));
+      found.warn(Check::parameters, fmt::format("{} has no effect: a device runs one action at a time", name));
     }
     return {};
   }
   const AgentParameter* parameter = check.metadata.parameter(name);
   if (parameter == nullptr && !check.fence && std::ranges::count(trace_parameters, name) > 0) {
-    return check_trace_parameter(check, name, value, warnings);
+    return check_trace_parameter(check, name, value, found);
   }
   if (parameter == nullptr) return unknown_parameter(check, name, value);
   if (parameter->deprecated) {
     const std::string newer = replacement(check.metadata, *parameter);
-    warnings.push_back(fmt::format("{} option '{}' is deprecated and should not be used{}",
-                                   check.fence ? "stonith" : "resource", name,
-                                   newer.empty() ? "" : fmt::format(", use '{}' instead", newer)));
+    found.warn(Check::parameters, fmt::format("{} option '{}' is deprecated and should not be used{}",
+                                              check.fence ? "stonith" : "resource", name,
+                                              newer.empty() ? "" : fmt::format(", use '{}' instead", newer)));
   }
   if (const auto choices = undeclared_choices(check.agent, name);
       !choices.empty() && !value.empty() && std::ranges::count(choices, value) == 0) {
@@ -205,58 +199,25 @@ bool is_given(const AgentMetadata& metadata, const AgentParameter& wanted, const
   });
 }
 
-/// E05
-Outcome<void> check_required(const ParameterCheck& check, const Attributes& parameters,
-                             std::vector<std::string>& warnings) {
-  for (const auto& wanted : check.metadata.parameters) {
-    const bool needed =
-        wanted.required && !wanted.deprecated && !(check.fence && given_by_manager(check.agent, wanted.name));
-    if (!needed || is_given(check.metadata, wanted, parameters)) continue;
-    if (!wanted.default_value.empty()) {
-      warnings.push_back(fmt::format("required parameter '{}' is not set: the agent's default {} applies",
-                                     escape_line(wanted.name, 80), cited(wanted.default_value)));
-      continue;
-    }
-    std::string words = fmt::format("{}={}", wanted.name, wanted.name == "ip" ? "ADDRESS" : "VALUE");
-    const std::string_view group = check.fence ? "stonith" : "resource";
-    if (check.update) {
-      return failure({.id = "E05",
-                      .what = fmt::format("{} needs parameter '{}'", check.id, wanted.name),
-                      .fix = fmt::format("duet {} update {} {}", group, check.id, words),
-                      .subject = check.id});
-    }
-    for (const auto& [name, value] : parameters) {
-      words += fmt::format(" {}", shell_word(is_secret(name) ? name + "=-" : name + "=" + value));
-    }
-    if (wanted.name == "ip" && check.metadata.parameter("cidr_netmask") != nullptr &&
-        !parameters.contains("cidr_netmask")) {
-      words += " cidr_netmask=24";
-    }
-    return failure(
-        {.id = "E05",
-         .what = fmt::format("{} needs parameter '{}'", check.id, wanted.name),
-         .fix = fmt::format("duet {} create {} {} {}", group, check.id, check.agent, escape_line(words, 200)),
-         .subject = check.id});
-  }
-  return {};
+std::string way_to_add(const ParameterCheck& check, const std::string& missing, const Attributes& parameters) {
+  if (check.origin == Origin::file) return "add it; to skip this check: --skip-check=parameters";
+  std::string words = fmt::format("{}={}", missing, missing == "ip" ? "ADDRESS" : "VALUE");
+  const std::string_view group = check.fence ? "stonith" : "resource";
+  if (check.origin == Origin::update) return fmt::format("duet {} update {} {}", group, check.id, words);
+  for (const auto& [name, value] : parameters) words += " " + shell_word(name + "=" + (is_secret(name) ? "-" : value));
+  if (missing == "ip" && check.metadata.parameter("cidr_netmask") != nullptr && !parameters.contains("cidr_netmask"))
+    words += " cidr_netmask=24";
+  return fmt::format("duet {} create {} {} {}", group, check.id, check.agent, escape_line(words, 200));
 }
 
-Outcome<void> add_operation(std::vector<Operation>& operations, Operation operation) {
-  const bool twice = std::any_of(operations.begin(), operations.end(), [&](const Operation& known) {
-    return known.action == operation.action && known.interval == operation.interval;
-  });
-  if (twice) {
-    return usage_failure(
-        fmt::format("{} is given twice with interval {}", operation.action, format_duration(operation.interval)),
-        "operations of one action need different intervals");
-  }
-  operations.push_back(std::move(operation));
-  return {};
-}
-
-std::optional<Duration> time_of(const std::string& text) {
-  const auto parsed = parse_duration(text);
-  return parsed && parsed->count() > 0 ? std::optional{*parsed} : std::nullopt;
+/// Agents refuse to look without a target: the first one of the host map, else the first node.
+void add_target(const ClusterConfig& config, const AgentMetadata& metadata, Attributes& values) {
+  const char* const name = metadata.parameter("plug") != nullptr ? "plug" : "port";
+  if (metadata.parameter(name) == nullptr || values.contains(name) || config.nodes.empty()) return;
+  values[name] = config.nodes.front().name;
+  const auto map = values.find("pcmk_host_map");
+  const auto entries = parse_host_map(map == values.end() ? "" : map->second);
+  if (entries && !entries->empty() && !entries->front().plugs.empty()) values[name] = entries->front().plugs.front();
 }
 
 }  // namespace
@@ -269,26 +230,58 @@ std::vector<std::string> parameter_names(const ParameterCheck& check) {
   return names;
 }
 
-Outcome<void> check_parameters(const ParameterCheck& check, const Attributes& parameters,
-                               std::vector<std::string>& warnings) {
-  for (const auto& [name, value] : parameters) {
-    if (auto good = check_one(check, name, value, warnings); !good) return good;
-  }
+Objections check_parameters(const ParameterCheck& check, const Attributes& parameters) {
+  Objections found;
+  for (const auto& [name, value] : parameters)
+    found.add(as_flaw(Check::parameters, check_one(check, name, value, found)));
   const auto ip = parameters.find("ip");
   if (ip != parameters.end() && traits_of_text(check.agent).is_ipaddr2() && !ip->second.empty() &&
       !is_address(ip->second)) {
-    if (const auto parts = split(ip->second, '/'); parts.size() == 2 && is_address(std::string{parts[0]})) {
-      return usage_failure(fmt::format("ip {} is not an address", cited(ip->second)),
-                           fmt::format("did you mean 'ip={} cidr_netmask={}'?", parts[0], escape_line(parts[1], 40)));
-    }
-    return usage_failure(fmt::format("ip {} is not an address", cited(ip->second)),
-                         "ip=192.168.122.100, ip=2001:db8::10");
+    const auto parts = split(ip->second, '/');
+    const std::string fix =
+        parts.size() == 2 && is_address(std::string{parts[0]})
+            ? fmt::format("did you mean 'ip={} cidr_netmask={}'?", parts[0], escape_line(parts[1], 40))
+            : "ip=192.168.122.100, ip=2001:db8::10";
+    found.flaw(Check::parameters,
+               usage_failure(fmt::format("ip {} is not an address", cited(ip->second)), fix).value());
   }
-  return check.complete ? check_required(check, parameters, warnings) : Outcome<void>{};
+  for (const auto& wanted : check.metadata.parameters) {
+    const bool needed =
+        wanted.required && !wanted.deprecated && !(check.fence && given_by_manager(check.agent, wanted.name));
+    if (!needed || is_given(check.metadata, wanted, parameters)) continue;
+    if (wanted.default_value.empty()) {
+      found.flaw(Check::parameters, {.id = "E05",
+                                     .what = fmt::format("{} needs parameter '{}'", check.id, wanted.name),
+                                     .fix = way_to_add(check, wanted.name, parameters),
+                                     .subject = check.id});
+    } else {
+      found.warn(Check::parameters, fmt::format("required parameter '{}' is not set: the agent's default {} applies",
+                                                escape_line(wanted.name, 80), cited(wanted.default_value)));
+    }
+  }
+  return found;
 }
 
-Outcome<void> check_host_map(const ClusterConfig& config, const Attributes& parameters,
-                             std::vector<std::string>& warnings) {
+Objections check_with_agent(Shell& shell, const Invocation& call, const AgentRef& agent, const std::string& id,
+                            Attributes parameters, Origin origin) {
+  const bool validates = call.has("agent-validation") && (agent.standard == "ocf" || agent.standard == "stonith");
+  if (is_skipped(call, Check::parameters) && !validates) return {};
+  const auto metadata = shell.agents().metadata(agent);
+  if (!metadata) return as_flaw(Check::parameters, metadata);
+  const bool fence = agent.standard == "stonith";
+  Objections found = check_parameters({*metadata, fence ? agent.type : agent.text(), id, fence, origin}, parameters);
+  if (!validates) return found;
+  if (metadata->action("validate-all") == nullptr) {
+    found.warn(Check::agent, fmt::format("{} has no validate-all action: the values were not validated", agent.text()));
+    return found;
+  }
+  drop_empty(parameters);
+  if (const auto view = shell.view(); view && fence) add_target((*view)->effective, *metadata, parameters);
+  found.add(as_flaw(Check::agent, shell.agents().validate(agent, id, parameters)));
+  return found;
+}
+
+Outcome<Objections> check_host_map(const ClusterConfig& config, const Attributes& parameters) {
   std::vector<std::string> names;
   if (const auto map = parameters.find("pcmk_host_map"); map != parameters.end() && !map->second.empty()) {
     auto entries = parse_host_map(map->second);
@@ -302,84 +295,14 @@ Outcome<void> check_host_map(const ClusterConfig& config, const Attributes& para
   }
   std::vector<std::string> known;
   for (const auto& node : config.nodes) known.push_back(node.name);
+  Objections found;
   for (const auto& name : names) {
-    if (std::find(known.begin(), known.end(), name) != known.end()) continue;
+    if (std::ranges::count(known, name) > 0) continue;
     const std::string guess = did_you_mean(name, known);
-    warnings.push_back(
-        fmt::format("{} is not a node of this cluster{}", cited(name), guess.empty() ? "" : "; " + guess));
+    found.warn(Check::device,
+               fmt::format("{} is not a node of this cluster{}", cited(name), guess.empty() ? "" : "; " + guess));
   }
-  return {};
-}
-
-Operation default_monitor() {
-  Operation monitor;
-  monitor.action = "monitor";
-  monitor.interval = 60s;
-  return monitor;
-}
-
-Outcome<std::vector<Operation>> typed_operations(const std::vector<OperationWords>& typed) {
-  std::vector<Operation> operations;
-  for (const auto& words : typed) {
-    auto operation = to_operation(words);
-    if (!operation) return tl::unexpected(operation.error());
-    if (auto added = add_operation(operations, std::move(*operation)); !added) return tl::unexpected(added.error());
-  }
-  return operations;
-}
-
-Outcome<void> validate_by_agent(Shell& shell, const AgentMetadata& metadata, const AgentRef& agent,
-                                const std::string& id, const Attributes& parameters) {
-  if (agent.standard != "ocf" && agent.standard != "stonith") return {};
-  if (metadata.action("validate-all") == nullptr) {
-    shell.warn(fmt::format("{} has no validate-all action: the values were not validated", agent.text()));
-    return {};
-  }
-  return shell.agents().validate(agent, id, parameters);
-}
-
-Outcome<UpdateWords> parse_update_words(Shell& shell, const std::vector<std::string>& typed, std::string_view command) {
-  auto words = parse_resource_words(typed);
-  if (!words) return tl::unexpected(words.error());
-  if (words->clone) return usage_failure(fmt::format("'{}' does not clone", command), "duet resource clone ID");
-  auto operations = typed_operations(words->operations);
-  if (!operations) return tl::unexpected(operations.error());
-  if (auto secrets = read_secrets(shell, words->parameters); !secrets) return tl::unexpected(secrets.error());
-  if (words->parameters.empty() && words->meta.empty() && operations->empty()) {
-    return usage_failure("no changes were specified", fmt::format("duet {} --help", command));
-  }
-  return UpdateWords{std::move(*words), std::move(*operations)};
-}
-
-Outcome<std::vector<Operation>> with_default_operations(const std::vector<OperationWords>& typed,
-                                                        const AgentMetadata& metadata, bool monitors_only) {
-  auto operations = typed_operations(typed);
-  if (!operations) return operations;
-  // A monitor with role=Stopped does not watch the running resource, so it replaces no default.
-  const auto has = [](const std::vector<Operation>& list, std::string_view action) {
-    return std::ranges::any_of(list,
-                               [&](const Operation& item) { return item.action == action && !watches_stopped(item); });
-  };
-  const std::vector<Operation> given = *operations;
-  for (const auto& action : metadata.actions) {
-    const bool monitor = action.name == "monitor";
-    constexpr std::array<std::string_view, 6> usual{"start",        "stop",   "migrate_to",
-                                                    "migrate_from", "reload", "reload-agent"};
-    const bool wanted = monitor || (!monitors_only && std::ranges::count(usual, action.name) > 0);
-    const bool other_role = !action.role.empty() && action.role != "Started";
-    if (!wanted || other_role || has(given, action.name)) continue;
-    Operation operation;
-    operation.action = action.name;
-    operation.timeout = time_of(action.timeout);
-    if (monitor) operation.interval = time_of(action.interval).value_or(60s);
-    if (monitor && !action.depth.empty() && action.depth != "0") operation.extra["OCF_CHECK_LEVEL"] = action.depth;
-    // Agents that offer two monitors of one interval mean different depths; the first is the one to have.
-    if (auto added = add_operation(*operations, std::move(operation)); !added) continue;
-  }
-  for (Operation monitor = default_monitor(); !has(*operations, "monitor"); monitor.interval += 1s) {
-    static_cast<void>(add_operation(*operations, monitor));  // fails while a role=Stopped monitor has the interval
-  }
-  return operations;
+  return found;
 }
 
 }  // namespace duet::cli

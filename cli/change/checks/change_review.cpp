@@ -6,6 +6,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <functional>
 #include <set>
 
 #include "cli/change/checks/dlm_check.hpp"
@@ -33,60 +34,55 @@ bool is_monitored(const Primitive& primitive) {
   });
 }
 
-void warn_of_unmonitored(Shell& shell, const ClusterConfig& before, const ClusterConfig& after) {
+Objections check_monitors(const ClusterConfig& before, const ClusterConfig& after) {
+  Objections found;
   for (const Primitive& primitive : after.primitives) {
-    if (is_monitored(primitive)) continue;
-    if (const Primitive* old = before.primitive(primitive.id); old != nullptr && !is_monitored(*old)) continue;
-    shell.warn(fmt::format("{} has no recurring monitor: a failure would not be noticed", primitive.id),
+    const Primitive* old = before.primitive(primitive.id);
+    if (is_monitored(primitive) || (old != nullptr && !is_monitored(*old))) continue;
+    found.warn(Check::advice, fmt::format("{} has no recurring monitor: a failure would not be noticed", primitive.id),
                fmt::format("duet resource op add {} monitor interval=TIME", primitive.id));
   }
+  return found;
 }
 
 }  // namespace
 
-bool skips_check(const Shell& shell, const Invocation& call, std::string_view check) {
-  return shell.force || std::ranges::any_of(call.options, [&](const auto& option) {
-           return option.first == "skip-check" && option.second == check;
-         });
-}
-
 Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterConfig& before,
                             const ClusterConfig& after) {
-  std::vector<Finding> found = added_findings(review_options(before), review_options(after));
-  const auto unreadable = std::ranges::find_if(found, &Finding::is_error);
-  if (unreadable != found.end() && !skips_check(shell, call, "values")) {
-    return failure({.code = Exit::usage,
-                    .what = escape_line(unreadable->text, 300),
-                    .why = "the default would apply instead",
-                    .fix = unreadable->fix + "; to store it anyway: --skip-check=values",
-                    .subject = unreadable->subject});
+  std::vector<Finding> warnings = added_findings(validate(before), validate(after));
+  std::erase_if(warnings, std::mem_fn(&Finding::is_error));  // duetd refuses those
+  Objections flaws;
+  for (const Finding& finding : added_findings(review_options(before), review_options(after))) {
+    const auto repeats = [&](const Finding& told) { return told.repeats(finding); };
+    if (finding.is_error()) {
+      std::erase_if(warnings, repeats);
+      flaws.flaw(Check::values, {.code = Exit::usage,
+                                 .what = escape_line(finding.text, 300),
+                                 .why = "the default would apply instead",
+                                 .fix = finding.fix + "; to store it anyway: --skip-check=values",
+                                 .subject = finding.subject});
+    } else if (std::ranges::none_of(warnings, repeats)) {
+      warnings.push_back(finding);
+    }
   }
-  if (!skips_check(shell, call, "unique")) {
-    if (auto good = check_duplicates(shell.agents(), before, after); !good) return good;
-  }
-  if (auto good = check_workable(shell, call, before, after); !good) return good;
-  if (auto good = check_foundations(shell, call, before, after); !good) return good;
-  if (auto good = check_dlm_change(shell, before, after); !good) return good;
-  for (const Finding& finding : added_findings(validate(before), validate(after))) {
-    if (finding.is_error()) continue;
-    std::erase_if(found, [&](const Finding& same) { return finding.repeats(same); });
-    shell.warn(escape_line(finding.text, 300), escape_line(finding.fix, 300));
-  }
-  for (const Finding& finding : found) shell.warn(escape_line(finding.text, 300), escape_line(finding.fix, 300));
-  warn_of_unmonitored(shell, before, after);
-  if (cluster_options(before).stonith_enabled && !cluster_options(after).stonith_enabled) {
+  if (!is_skipped(call, Check::unique)) flaws.add(check_duplicates(shell.agents(), before, after));
+  flaws.add(check_workable(shell, before, after));
+  flaws.add(check_foundations(shell, before, after));
+  flaws.add(check_dlm_change(shell, before, after));
+  if (auto good = judge(shell, call, flaws); !good) return good;
+  // These describe the new configuration, and would mislead beside a refusal.
+  Objections advice;
+  for (const Finding& one : warnings) advice.warn(Check::advice, escape_line(one.text, 300), escape_line(one.fix, 300));
+  advice.add(check_monitors(before, after));
+  if (cluster_options(before).stonith_enabled && !cluster_options(after).stonith_enabled)
     warn_of_disabled_fencing(shell, after);
-  }
-  return {};
+  return judge(shell, call, advice);
 }
 
 void warn_of_disabled_fencing(Shell& shell, const ClusterConfig& config) {
-  std::string unit = "the same resource";
-  if (!config.groups.empty()) {
-    unit = config.groups.front().id;
-  } else if (!config.primitives.empty()) {
-    unit = config.primitives.front().id;
-  }
+  const std::string unit = !config.groups.empty()       ? config.groups.front().id
+                           : !config.primitives.empty() ? config.primitives.front().id
+                                                        : "the same resource";
   shell.warn(fmt::format("fencing is disabled: if the nodes lose contact, both may run {}", unit), {}, "W01");
 }
 

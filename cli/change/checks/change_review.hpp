@@ -2,16 +2,9 @@
 // What every change of the configuration is checked for before it is sent, whichever command makes it.
 #pragma once
 
-#include <string_view>
-
-#include "cli/grammar/parse.hpp"
-#include "cli/shell/shell.hpp"
-#include "core/model/config.hpp"
+#include "cli/change/guard/guard.hpp"
 
 namespace duet::cli {
-
-/// Whether --force is given, or a --skip-check option names `check`.
-[[nodiscard]] bool skips_check(const Shell& shell, const Invocation& call, std::string_view check);
 
 /// Refuses values that cannot be read (64) and two resources for one thing (E29), and warns of options without effect.
 /// Only what `after` adds counts: a flaw that is stored already blocks no other change.

@@ -51,7 +51,7 @@ std::optional<CheckReport> attempt_once(Shell& shell, const Attributes& settings
 std::vector<std::string> try_changed_checks(Shell& shell, const Invocation& call, const ClusterView& view,
                                             const ClusterConfig& after) {
   std::vector<std::string> objections;
-  if (skips_check(shell, call, "service")) return objections;
+  if (is_skipped(call, Check::service)) return objections;
   for (const ChangedCheck& check : changed_checks(view, after)) {
     if (!check.settings.contains(check_url_name)) continue;  // only duet-execd runs a script
     const std::string name = "the check of " + escape_line(check.settings.at(check_url_name), 120);

@@ -1,294 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
-// See device_trial.hpp. The nodes test the device (core/fencing/trial.hpp); this file turns the results into messages.
+// See device_trial.hpp.
 #include "cli/change/checks/device_trial.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <array>
-#include <cstdint>
-#include <vector>
 
 #include "cli/agents/catalog.hpp"
 #include "cli/change/checks/foundations.hpp"
 #include "cli/change/checks/host_groups.hpp"
+#include "cli/render/device_failure.hpp"
 #include "cli/words/words.hpp"
-#include "core/agentapi/fence_error.hpp"
+#include "core/agentapi/kept_secrets.hpp"
+#include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
-#include "core/base/firewall_ports.hpp"
 #include "core/base/limits.hpp"
-#include "core/base/number_text.hpp"
 #include "core/fencing/device.hpp"
 #include "core/fencing/device_check.hpp"
 #include "core/fencing/trial.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/virt_agent.hpp"
 #include "core/xvm/agent_options.hpp"
-#include "core/xvm/request.hpp"
 
 namespace duet::cli {
 
 namespace {
 
-constexpr std::size_t line_shown = 300;
-
-std::string shown(std::string_view text) {
-  return escape_line(text, 64);
-}
-
-/// What stands between two texts; empty if it is not there.
-std::string between(std::string_view text, std::string_view before, std::string_view after) {
-  const auto begin = text.find(before);
-  if (begin == std::string_view::npos) return {};
-  const std::string_view rest = text.substr(begin + before.size());
-  return std::string{rest.substr(0, rest.find(after))};
-}
-
-/// What fence_xvm's error output says. Fields that the output does not contain are empty.
-struct XvmDiagnosis {
-  enum class Kind : std::uint8_t {
-    other,
-    no_callback,
-    callback_dropped,
-    no_connection,
-    rejected,
-    wrong_key,
-    unknown_domain
-  };
-  Kind kind = Kind::other;
-  std::string seconds_waited;
-  std::string callback_port;
-  std::string host;
-  std::string visible_domains;
-};
-
-/// The only code that reads fence_xvm's text. An agent has no other channel for its reason, and the output may come
-/// from fence-virt or from Duet 0.5.0 on the other node, so agents/fence_xvm/diagnosis.cpp must keep these phrases.
-XvmDiagnosis parse_xvm_output(std::string_view output) {
-  using Kind = XvmDiagnosis::Kind;
-  const auto says = [&](std::string_view phrase) { return output.find(phrase) != std::string_view::npos; };
-  XvmDiagnosis diagnosis;
-  if (says("drops that connection")) {
-    diagnosis.kind = Kind::callback_dropped;
-    diagnosis.callback_port = between(output, "called back to TCP port ", ",");
-  } else if (says("Timed out waiting for response")) {
-    diagnosis.kind = Kind::no_callback;
-    diagnosis.seconds_waited = between(output, "No host called back within ", " s.");
-  } else if (says("Unable to connect to the host") || says("Unable to connect to fence_virtd host")) {
-    diagnosis.kind = Kind::no_connection;
-  } else if (says("is in none of its groups")) {
-    diagnosis.kind = Kind::rejected;
-  } else if (says("Invalid response to challenge")) {
-    diagnosis.kind = Kind::wrong_key;
-  } else if (says("knows no domain")) {
-    diagnosis.kind = Kind::unknown_domain;
-    diagnosis.host = between(output, "The host ", " knows no domain");
-    diagnosis.visible_domains = between(output, "It shows this node: ", ". Names are");
-  }
-  return diagnosis;
-}
-
-std::vector<std::string> lines_of(std::string_view said) {
-  std::vector<std::string> lines;
-  for (const auto line : split(said, '\n')) {
-    if (line.find_first_not_of(" \t\r") != std::string_view::npos) lines.push_back(escape_line(line, line_shown));
-  }
-  return lines;
-}
-
-/// One kind of failure, with the nodes that found it.
-struct Trouble {
-  const FenceDevice& device;
-  const TrialFinding& finding;
-  std::string where;  ///< "server1", "server1 and server4"
-  std::string reporter;
-  bool works_elsewhere = false;  ///< the other node has tested it, and found no fault
-  bool for_commit = false;       ///< the device is about to be committed, which could be done without a proof
-
-  [[nodiscard]] std::string fix(std::string cure) const {
-    return for_commit ? std::move(cure) + "; to skip this test: --no-proof" : cure;
-  }
-  [[nodiscard]] std::string value(const char* name, std::string_view usual) const {
-    const auto found = device.parameters.find(name);
-    return found == device.parameters.end() ? std::string{usual} : found->second;
-  }
-};
-
-std::string opening(std::string_view service, std::string_view protocol, std::string_view port,
-                    std::string_view zone = {}) {
-  return firewall::open_command(service, protocol, parse_number<std::uint16_t>(port).value_or(xvm::default_port), zone);
-}
-
-/// E12: silence. The agent's lines say what it tried; which node heard nothing tells where to look.
-Failure nobody_answered(const Trouble& trouble, const std::string& limit) {
-  // A host that answers one node is running, and ignores requests that are signed with another key.
-  // Doctor compares the keys itself.
-  const std::string keys = trouble.works_elsewhere && trouble.for_commit
-                               ? "if the keys differ, on the node that was answered: duet stonith key distribute; else "
-                               : "";
-  return {
-      .id = "E12",
-      .what =
-          fmt::format("{}: no host answered on {}:{} within {} s", trouble.device.id,
-                      shown(trouble.value("multicast_address", xvm::default_group(xvm::Family::ipv4))),
-                      shown(trouble.value("ipport", std::to_string(xvm::default_port))), limit.empty() ? "4" : limit),
-      .detail = lines_of(trouble.finding.said),
-      .why = fmt::format(
-          "{} received no answer{}", trouble.where,
-          trouble.works_elsewhere ? "; the other node did, so compare their keys and their networks to the host" : ""),
-      .fix = trouble.fix(keys + "on the host: duet-virtd --check; with firewalld there: " +
-                         opening(firewall::host_service, "udp", trouble.value("ipport", ""), "libvirt") +
-                         "; if another firewall is in between, set callback_port to an open TCP port")};
-}
-
-/// `port` is a free one, not the wanted one, with callback_port=0 or after the agent has refused a callback.
-Failure callback_dropped(const Trouble& trouble, const std::string& port) {
-  std::string wanted = shown(trouble.value("callback_port", "0"));
-  if (wanted == "0") wanted = shown(trouble.value("ipport", std::to_string(xvm::default_port)));
-  const std::string allow = fmt::format("on {}: allow TCP port {} from the host", trouble.where, wanted);
-  const std::string update = fmt::format("callback_port={} on {}", wanted, trouble.device.id);
-  return {
-      .id = "E12",
-      .what = fmt::format("{}: the host's callback does not reach {}", trouble.device.id, trouble.where),
-      .detail = lines_of(trouble.finding.said),
-      .why = fmt::format("a firewall on {} drops connections to TCP port {}", trouble.reporter, shown(port)),
-      .fix = trouble.fix(allow + (port == wanted ? ", or set callback_port to an open port" : ", and set " + update) +
-                         "; with firewalld: " + opening(firewall::node_service, "tcp", wanted))};
-}
-
-Failure no_connection(const Trouble& trouble) {
-  const std::string port = shown(trouble.value("ipport", std::to_string(xvm::default_port)));
-  return {.id = "E12",
-          .what = fmt::format("{}: no connection to TCP port {} of the host {}", trouble.device.id, port,
-                              shown(trouble.value("ipaddr", ""))),
-          .detail = lines_of(trouble.finding.said),
-          .why = fmt::format("{} could not connect{}", trouble.where,
-                             trouble.works_elsewhere ? "; the other node could, so check the network to the host" : ""),
-          .fix = trouble.fix(fmt::format("on the host: duet-virtd setup --listener=tcp, and allow TCP port {}", port))};
-}
-
-Failure request_rejected(const Trouble& trouble) {
-  return {.id = "E13",
-          .what = fmt::format("{}: the host rejects the requests of {}", trouble.device.id, trouble.where),
-          .detail = lines_of(trouble.finding.said),
-          .why = "its key or hash type differs, or its groups lack the node's address; its log says which",
-          .fix = trouble.fix("duet stonith key distribute HOST")};
-}
-
-Failure other_key(const Trouble& trouble) {
-  return {.id = "E13",
-          .what = fmt::format("{}: a host answered, but the key differs", trouble.device.id),
-          .detail = lines_of(trouble.finding.said),
-          .why = fmt::format("the key or hash type on {} differs from the host's", trouble.where),
-          .fix = trouble.fix("duet stonith key distribute HOST")};
-}
-
-Failure no_such_machine(const Trouble& trouble, const std::string& host, const std::string& has) {
-  const std::string plug =
-      trouble.finding.plug.empty() ? "of the cluster's nodes" : fmt::format("'{}'", shown(trouble.finding.plug));
-  std::string cure = "correct pcmk_host_map=\"NODE:VM;NODE2:VM2\" (names are case-sensitive)";
-  if (trouble.device.agent == "fence_virt") cure += ", or ipaddr if the VM is on another host";
-  if (trouble.device.agent == "fence_xvm") cure += "; if the VM is on another host, that one does not answer";
-  return {.id = "E14",
-          .what = fmt::format("{}: {} has no VM {}", trouble.device.id,
-                              host.empty() ? "the device" : "host " + shown(host), plug),
-          .why = has.empty() ? fmt::format("no VM is visible to {}", trouble.where)
-                             : fmt::format("it has: {}", escape_line(has, line_shown)),
-          .fix = trouble.fix(std::move(cure))};
-}
-
-/// E16: what the map says is proven wrong.
-Failure wrong_map(const Trouble& trouble) {
-  const TrialFinding& finding = trouble.finding;
-  const std::string claim = fmt::format("map says {} is VM {}", finding.target, shown(finding.plug));
-  if (finding.fault == TrialFault::alive_but_off) {
-    return {
-        .id = "E16",
-        .what = fmt::format("{}, but {} is off and {} is in the cluster", claim, shown(finding.plug), finding.target),
-        .why = "fencing would power off the wrong machine, or none",
-        .fix = fmt::format("give {} its own VM in pcmk_host_map", finding.target)};
-  }
-  const auto identity = lines_of(finding.said);
-  const std::string uuid = identity.empty() ? "" : fmt::format("UUID {}", identity[0]);
-  if (finding.target != trouble.reporter) {
-    return {.id = "E16",
-            .what = fmt::format("{}, but {} is {} ({})", claim, shown(finding.plug), trouble.reporter, uuid),
-            .fix = "swap the entries"};
-  }
-  const std::string own = identity.size() > 1 ? identity[1] : "";
-  return {.id = "E16",
-          .what = fmt::format("{}, but {} is VM {} ({})", claim, finding.target, own, uuid),
-          .fix = fmt::format("\"{}:{}\" in pcmk_host_map", finding.target, own)};
-}
-
-Failure no_agent(const Trouble& trouble) {
-  return {.id = "E02",
-          .what = fmt::format("agent {} is not installed on {}", shown(trouble.device.agent), trouble.where),
-          .fix = trouble.fix("install it there")};
-}
-
-/// Any other agent: its own words.
-Failure no_answer(const Trouble& trouble) {
-  const TrialFinding& finding = trouble.finding;
-  auto lines = lines_of(finding.said);
-  const bool error_comes_first = is_virt_agent(trouble.device.agent) && !lines.empty();  // hints or options follow
-  std::string why = error_comes_first ? lines[0] : escape_line(fence_agent_error(finding.said), line_shown);
-  if (why.empty()) why = "its agent printed no error message";
-  std::erase_if(lines, [&](const std::string& line) {
-    return line.ends_with(why) || (!error_comes_first && fence_agent_error(line).empty());
-  });
-  const std::string what = finding.target.empty()
-                               ? "no answer"
-                               : fmt::format("no power state of {} ({})", finding.target, shown(finding.plug));
-  return {.what = fmt::format("{}: {} on {}{}", trouble.device.id, what, trouble.where,
-                              trouble.for_commit ? "; nothing is changed" : ""),
-          .detail = std::move(lines),
-          .why = std::move(why),
-          .fix = trouble.fix("check the device and its parameters")};
-}
-
-Failure words_for(const Trouble& trouble) {
-  switch (trouble.finding.fault) {
-    case TrialFault::no_agent:
-      return no_agent(trouble);
-    case TrialFault::unknown_plug:
-      return no_such_machine(trouble, "", trouble.finding.said);
-    case TrialFault::alive_but_off:
-    case TrialFault::other_machine:
-      return wrong_map(trouble);
-    case TrialFault::none:
-    case TrialFault::not_tried:
-    case TrialFault::no_answer:
-    case TrialFault::no_power_state:
-      break;
-  }
-  const XvmDiagnosis diagnosis = parse_xvm_output(trouble.finding.said);
-  switch (diagnosis.kind) {
-    case XvmDiagnosis::Kind::no_callback:
-      return nobody_answered(trouble, diagnosis.seconds_waited);
-    case XvmDiagnosis::Kind::callback_dropped:
-      return callback_dropped(trouble, diagnosis.callback_port);
-    case XvmDiagnosis::Kind::no_connection:
-      return no_connection(trouble);
-    case XvmDiagnosis::Kind::rejected:
-      return request_rejected(trouble);
-    case XvmDiagnosis::Kind::wrong_key:
-      return other_key(trouble);
-    case XvmDiagnosis::Kind::unknown_domain:
-      return no_such_machine(trouble, diagnosis.host, diagnosis.visible_domains);
-    case XvmDiagnosis::Kind::other:
-      break;
-  }
-  return no_answer(trouble);
-}
-
-/// The one that says most: a proof against the map before silence.
-int weight(TrialFault fault) {
-  constexpr std::array<TrialFault, 6> order{TrialFault::no_answer,     TrialFault::no_power_state,
-                                            TrialFault::unknown_plug,  TrialFault::no_agent,
-                                            TrialFault::alive_but_off, TrialFault::other_machine};
-  const auto* const found = std::find(order.begin(), order.end(), fault);
-  return found == order.end() ? 0 : static_cast<int>(found - order.begin()) + 1;
+/// Has duetd ask the fence devices, and shows `doing` meanwhile.
+Outcome<AdminReply> ask_devices(Shell& shell, const Invocation& call, ClusterAction question, Duration limit,
+                                const std::string& doing) {
+  AdminRequest request;
+  request.command = call.typed;
+  request.body = std::move(question);
+  shell.live(doing);
+  auto reply = shell.change(std::move(request), {.timeout = limit, .progress = {}});
+  shell.end_live();
+  return reply;
 }
 
 }  // namespace
@@ -307,78 +54,59 @@ std::optional<FenceAgent> installed_fence_agent(Shell& shell, const FenceDevice&
   return agent;
 }
 
-Outcome<void> check_device_use(Shell& shell, const ClusterConfig& config, const FenceDevice& device) {
+Objections check_device_use(Shell& shell, const ClusterConfig& config, const FenceDevice& device) {
   const auto installed = installed_fence_agent(shell, device);
   const FenceAgent* agent = installed ? &*installed : nullptr;
   const FenceDevice* before = config.device(device.id);
   std::vector<Finding> known;
   if (before != nullptr && before->agent == device.agent) known = check_fence_device(config, *before, agent);
+  Objections found;
   for (const Finding& finding : check_fence_device(config, device, agent)) {
-    const std::string text = fmt::format("{}: {}", device.id, finding.text);
-    const bool is_new =
-        std::none_of(known.begin(), known.end(), [&](const Finding& old) { return old.text == finding.text; });
-    if (finding.is_error() && is_new && !shell.force)
-      return failure({.what = text, .fix = finding.fix, .subject = device.id});
-    shell.warn(text, finding.fix);
+    const bool is_flaw = finding.is_error() && std::ranges::count(known, finding.text, &Finding::text) == 0;
+    found.push_back(
+        {Check::device,
+         is_flaw ? Weight::flaw : Weight::warning,
+         {.what = fmt::format("{}: {}", device.id, finding.text), .fix = finding.fix, .subject = device.id}});
   }
-  return {};
+  return found;
 }
 
 Outcome<std::vector<TrialFinding>> ask_nodes(Shell& shell, const Invocation& call, const FenceDevice& device) {
   const auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
-  CallOptions waiting;
-  waiting.timeout = trial_limit((*view)->effective, device) + limits::trial_answer;
-  AdminRequest request;
-  request.command = call.typed;
-  request.body = ClusterAction{TryDevice{device}};
-  shell.live(fmt::format("{}: querying the power state of each machine from both nodes", device.id));
-  auto reply = shell.change(std::move(request), waiting);
-  shell.end_live();
+  auto reply =
+      ask_devices(shell, call, TryDevice{device}, trial_limit((*view)->effective, device) + limits::trial_answer,
+                  fmt::format("{}: querying the power state of each machine from both nodes", device.id));
   if (!reply) return tl::unexpected(reply.error());
   if (reply->error) return tl::unexpected(to_failure(*reply->error));
   return std::move(reply->trial);
 }
 
-std::optional<Failure> worst_of(const std::vector<TrialFinding>& findings, const ClusterConfig& config,
-                                const FenceDevice& device, bool for_commit) {
-  const TrialFinding* worst = nullptr;
-  for (const TrialFinding& finding : findings) {
-    const int weighs = weight(finding.fault);
-    if (weighs > (worst == nullptr ? 0 : weight(worst->fault))) worst = &finding;
-  }
-  if (worst == nullptr) return std::nullopt;
-  std::vector<std::string> where;
-  for (const TrialFinding& finding : findings) {
-    if (finding.fault == worst->fault) where.push_back(config.node_name(finding.node));
-  }
-  Failure failed = words_for({device, *worst, join(where, " and "), config.node_name(worst->node),
-                              std::ranges::count(findings, TrialFault::none, &TrialFinding::fault) > 0, for_commit});
-  failed.subject = device.id;
-  return failed;
-}
-
-Outcome<void> try_device(Shell& shell, const Invocation& call, const ClusterConfig& config, const FenceDevice& device,
-                         bool for_commit) {
-  if (for_commit) {
-    if (auto good = check_device_use(shell, config, device); !good) return good;
-  }
-  const auto findings = ask_nodes(shell, call, device);
+Outcome<void> trial_result(Shell& shell, const Outcome<std::vector<TrialFinding>>& findings,
+                           const ClusterConfig& config, const FenceDevice& device, bool for_commit) {
   if (!findings) return tl::unexpected(findings.error());
-  return judge_trial(shell, *findings, config, device, for_commit);
-}
-
-Outcome<void> judge_trial(Shell& shell, const std::vector<TrialFinding>& findings, const ClusterConfig& config,
-                          const FenceDevice& device, bool for_commit) {
-  for (const TrialFinding& finding : findings) {
+  for (const TrialFinding& finding : *findings) {
     if (finding.fault != TrialFault::not_tried) continue;
     shell.warn(fmt::format("{} was not tested on {}: {}", device.id, config.node_name(finding.node),
-                           escape_line(finding.said, line_shown)));
+                           escape_line(finding.said, 300)));
   }
-  if (auto failed = worst_of(findings, config, device, for_commit)) {
-    return failure(with_host_command(shell, config, device, std::move(*failed)));
+  auto failed = worst_of(*findings, config, device, for_commit);
+  if (!failed) return {};
+  return failure(with_host_command(shell, config, device, std::move(*failed)));
+}
+
+Objections check_by_trial(Shell& shell, const Invocation& call, const ClusterConfig& config,
+                          const FenceDevice& device) {
+  if (is_skipped(call, Check::proof) || shell.is_file()) return {};
+  const auto is_new_secret = [](const auto& given) {
+    return is_secret(given.first) && !is_secret_reference(given.second);
+  };
+  if (call.has("dry-run") && std::ranges::any_of(device.parameters, is_new_secret)) {
+    return {{Check::proof,
+             Weight::warning,
+             {.what = fmt::format("{} was not tested: a dry run does not store its secret on the nodes", device.id)}}};
   }
-  return {};
+  return as_flaw(Check::proof, trial_result(shell, ask_nodes(shell, call, device), config, device, true));
 }
 
 void warn_unless_fencing_works(Shell& shell, const Invocation& call, const std::set<std::string>& former) {
@@ -395,27 +123,23 @@ void warn_unless_fencing_works(Shell& shell, const Invocation& call, const std::
   for (FenceDevice device : view->effective.devices) {
     if (!device_enabled(device)) continue;
     if (!former.empty() && may_reach_duet_virtd(device)) device.parameters[xvm::avoid_parameter] = join(avoided, ",");
-    const auto tried = try_device(shell, call, view->effective, device, false);
+    const auto tried = trial_result(shell, ask_nodes(shell, call, device), view->effective, device);
     if (!tried) shell.warn(fmt::format("fencing fails{}: {}", without, tried.error().what), tried.error().fix);
   }
 }
 
-Outcome<void> refuse_if_on(Shell& shell, const Invocation& call, NodeId node, const std::string& name) {
-  CallOptions waiting;
-  waiting.timeout = AskPowerState::limit + limits::trial_call;
-  AdminRequest request;
-  request.command = call.typed;
-  request.body = ClusterAction{AskPowerState{node}};
-  shell.live(fmt::format("{}: asking its fence devices for the power state, for at most {} s", name,
-                         AskPowerState::limit / 1s));
-  const auto reply = shell.change(std::move(request), waiting);
-  shell.end_live();
-  if (!reply) return tl::unexpected(reply.error());
-  for (const std::string& note : reply->notes) shell.warn(note);
-  if (!reply->error) return {};
-  Failure refused = to_failure(*reply->error);
-  refused.subject = name;
-  return failure(std::move(refused));
+Objections check_power_state(Shell& shell, const Invocation& call, NodeId node, const std::string& name) {
+  if (is_skipped(call, Check::power_state)) return {};
+  const auto reply = ask_devices(shell, call, AskPowerState{node}, AskPowerState::limit + limits::trial_call,
+                                 fmt::format("{}: asking its fence devices for the power state, for at most {} s", name,
+                                             AskPowerState::limit / 1s));
+  if (!reply) return {{Check::power_state, Weight::veto, reply.error()}};
+  Objections found;
+  for (const std::string& note : reply->notes) found.warn(Check::power_state, note);
+  if (!reply->error) return found;
+  found.push_back({Check::power_state, Weight::veto, to_failure(*reply->error)});
+  found.back().text.subject = name;
+  return found;
 }
 
 }  // namespace duet::cli

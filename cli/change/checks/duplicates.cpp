@@ -6,13 +6,13 @@
 
 #include <algorithm>
 #include <map>
-#include <optional>
+#include <set>
 
+#include "cli/change/checks/foundations.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/known_agents.hpp"
-#include "core/xvm/address.hpp"
 
 namespace duet::cli {
 
@@ -25,27 +25,6 @@ struct Claim {
   bool by_default = false;
 };
 
-std::string parameter_or_empty(const Primitive& primitive, const std::string& name) {
-  const auto found = primitive.parameters.find(name);
-  return found == primitive.parameters.end() ? "" : found->second;
-}
-
-/// The claim on an IP address. It is independent of the agent and of how the address is spelt.
-std::optional<Claim> address_claim(const Primitive& primitive) {
-  const char* const name = primitive.agent.address_parameter();
-  if (name == nullptr) return {};
-  const auto address = xvm::parse_address(parameter_or_empty(primitive, name));
-  if (!address) return {};
-  const std::string text = "the address " + xvm::to_text(*address);
-  return Claim{text, text};
-}
-
-/// systemd also runs init scripts, as the service of the same name.
-Claim unit_claim(AgentCatalog& agents, const Primitive& primitive) {
-  const std::string text = "the unit " + agents.own_name(unit_file_name(primitive.agent.type));
-  return {text, text};
-}
-
 /// The parameters of one unique group count together (OCF 1.1); in OCF 1.0 each is a group of its own.
 std::vector<Claim> unique_claims(const Primitive& primitive, const AgentMetadata& metadata) {
   std::map<std::string, Claim> groups;
@@ -53,7 +32,7 @@ std::vector<Claim> unique_claims(const Primitive& primitive, const AgentMetadata
     if (!parameter.unique) continue;
     const std::string name = parameter.unique_group.empty() ? "=" + parameter.name : parameter.unique_group;
     Claim& claim = groups.try_emplace(name, Claim{primitive.agent.text(), {}, true}).first->second;
-    const std::string given = parameter_or_empty(primitive, parameter.name);
+    const std::string given = parameter_of(primitive, parameter.name);
     const std::string& value = given.empty() ? parameter.default_value : given;
     claim.by_default = claim.by_default && given.empty();
     claim.key += fmt::format("\n{}={}", parameter.name, value);
@@ -71,78 +50,75 @@ std::vector<Claim> unique_claims(const Primitive& primitive, const AgentMetadata
 /// In those modes, the agent activates the volume group even while the other node uses it.
 bool is_cloned_exclusive_volume(const ClusterConfig& config, const Primitive& primitive) {
   if (agent_kind(primitive.agent) != AgentKind::volume_group) return false;
-  const std::string mode = parameter_or_empty(primitive, "vg_access_mode");
+  const std::string mode = parameter_of(primitive, "vg_access_mode");
   const auto clone = clone_options(config, primitive.id);
   return (mode == "system_id" || mode == "tagging") && clone && clone->max > 1;
 }
 
-class DuplicateSearch {
- public:
-  explicit DuplicateSearch(AgentCatalog& agents) : agents_{agents} {}
+/// Reading metadata runs the agent, so only two resources of one agent get `metadata`.
+std::vector<Claim> claims_of(AgentCatalog& agents, const Primitive& primitive, const AgentMetadata* metadata) {
+  std::vector<Claim> claims = metadata == nullptr ? std::vector<Claim>{} : unique_claims(primitive, *metadata);
+  // systemd also runs init scripts, as the service of the same name. An address is independent of its agent.
+  const bool is_unit = primitive.agent.standard != "ocf";
+  const std::string name = is_unit ? agents.own_name(unit_file_name(primitive.agent.type)) : managed_address(primitive);
+  const std::string text = (is_unit ? "the unit " : "the address ") + name;
+  if (!name.empty()) claims.insert(claims.begin(), Claim{text, text});
+  return claims;
+}
 
-  /// Describes the claims that both resources have.
-  std::vector<std::string> shared(const Primitive& one, const Primitive& other) {
-    // Reading metadata runs the agent, so read it only if both resources use the same agent.
-    const bool same_agent = one.agent == other.agent;
-    const std::vector<Claim> theirs = claims(other, same_agent);
-    std::vector<std::string> found;
-    for (const Claim& claim : claims(one, same_agent)) {
-      const auto same = std::ranges::find(theirs, claim.key, &Claim::key);
-      if (same != theirs.end() && !(claim.by_default && same->by_default)) found.push_back(claim.shown);
-    }
-    return found;
+/// Describes the claims that both resources have. `known` keeps the metadata, also of agents that could not be asked.
+std::vector<std::string> shared_claims(AgentCatalog& agents, std::map<AgentRef, AgentMetadata>& known,
+                                       const Primitive& one, const Primitive& other) {
+  const bool same_agent = one.agent == other.agent && one.agent.standard == "ocf";
+  if (same_agent && !known.contains(one.agent)) known[one.agent] = agents.metadata(one.agent).value_or(AgentMetadata{});
+  const AgentMetadata* metadata = same_agent ? &known[one.agent] : nullptr;
+  const std::vector<Claim> theirs = claims_of(agents, other, metadata);
+  std::vector<std::string> shared;
+  for (const Claim& claim : claims_of(agents, one, metadata)) {
+    const auto same = std::ranges::find(theirs, claim.key, &Claim::key);
+    if (same != theirs.end() && !(claim.by_default && same->by_default)) shared.push_back(claim.shown);
   }
-
- private:
-  std::vector<Claim> claims(const Primitive& primitive, bool with_metadata) {
-    if (primitive.agent.standard != "ocf") return {unit_claim(agents_, primitive)};
-    std::vector<Claim> all;
-    if (auto address = address_claim(primitive)) all.push_back(std::move(*address));
-    if (!with_metadata) return all;
-    auto known = metadata_.find(primitive.agent);
-    if (known == metadata_.end()) {  // an agent that cannot be asked is reported by the check of its parameters
-      known = metadata_.emplace(primitive.agent, agents_.metadata(primitive.agent).value_or(AgentMetadata{})).first;
-    }
-    for (Claim& claim : unique_claims(primitive, known->second)) all.push_back(std::move(claim));
-    return all;
-  }
-
-  AgentCatalog& agents_;
-  std::map<AgentRef, AgentMetadata> metadata_;
-};
+  return shared;
+}
 
 }  // namespace
 
-Outcome<void> check_duplicates(AgentCatalog& agents, const ClusterConfig& before, const ClusterConfig& after) {
-  DuplicateSearch search{agents};
+Objections check_duplicates(AgentCatalog& agents, const ClusterConfig& before, const ClusterConfig& after) {
+  std::map<AgentRef, AgentMetadata> known;
+  Objections found;
+  std::set<ObjectId> told;  // as the second of a pair
   for (const Primitive& changed : after.primitives) {
     const Primitive* was = before.primitive(changed.id);
     if (is_cloned_exclusive_volume(after, changed) && (was == nullptr || !is_cloned_exclusive_volume(before, *was))) {
-      return failure(
+      found.flaw(
+          Check::unique,
           {.what = fmt::format("a clone of {} would activate the volume group {} on both nodes", changed.id,
-                               escape_line(parameter_or_empty(changed, "vgname"), 200)),
+                               escape_line(parameter_of(changed, "vgname"), 200)),
            .why = "its vg_access_mode has no locks, so both nodes could write to the same disk",
            .fix = "keep it out of the clone, or use lvmlockd; if each node has its own disk: --skip-check=unique",
            .subject = changed.id});
     }
     if (was != nullptr && was->agent == changed.agent && was->parameters == changed.parameters) continue;
+    if (told.contains(changed.id)) continue;
     for (const Primitive& other : after.primitives) {
       if (&other == &changed) continue;
-      std::vector<std::string> shared = search.shared(changed, other);
+      std::vector<std::string> shared = shared_claims(agents, known, changed, other);
       if (shared.empty()) continue;
       if (const Primitive* other_was = before.primitive(other.id); was != nullptr && other_was != nullptr) {
-        for (const std::string& old : search.shared(*was, *other_was)) std::erase(shared, old);
+        for (const std::string& old : shared_claims(agents, known, *was, *other_was)) std::erase(shared, old);
       }
       if (shared.empty()) continue;
-      return failure(
+      found.flaw(
+          Check::unique,
           {.id = "E29",
            .what = fmt::format("{} and {} would both have {}", changed.id, other.id, escape_line(shared.front(), 200)),
            .why = "two resources are placed independently, so it could be active on both nodes at once",
            .fix = fmt::format("give {} its own; to skip this check: --skip-check=unique", changed.id),
            .subject = changed.id});
+      told.insert(other.id);
     }
   }
-  return {};
+  return found;
 }
 
 }  // namespace duet::cli

@@ -3,15 +3,15 @@
 #pragma once
 
 #include "cli/agents/catalog.hpp"
-#include "cli/words/failure.hpp"
+#include "cli/change/guard/objection.hpp"
 #include "core/model/config.hpp"
 
 namespace duet::cli {
 
-/// Error 1 if two resources of `after` have the same address or unit, or the same agent and equal values where its
+/// Objects if two resources of `after` have the same address or unit, or the same agent and equal values where its
 /// metadata demands unique ones, or if it clones an exclusive volume group. A duplicate that `before` has already is
 /// let through.
-[[nodiscard]] Outcome<void> check_duplicates(AgentCatalog& agents, const ClusterConfig& before,
-                                             const ClusterConfig& after);
+[[nodiscard]] Objections check_duplicates(AgentCatalog& agents, const ClusterConfig& before,
+                                          const ClusterConfig& after);
 
 }  // namespace duet::cli

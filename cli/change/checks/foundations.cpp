@@ -6,7 +6,6 @@
 
 #include <map>
 
-#include "cli/change/checks/change_review.hpp"
 #include "core/agentapi/agent_name.hpp"
 #include "core/xvm/address.hpp"
 
@@ -38,54 +37,57 @@ bool is_cluster_daemon(const AgentRef& agent) {
 
 }  // namespace
 
-std::string managed_address(const Primitive& primitive) {
-  const char* name = primitive.agent.address_parameter();
-  return name != nullptr && primitive.parameters.contains(name) ? usual_spelling(primitive.parameters.at(name)) : "";
+std::string parameter_of(const Primitive& primitive, const std::string& name) {
+  const auto found = primitive.parameters.find(name);
+  return found == primitive.parameters.end() ? "" : found->second;
 }
 
-Outcome<void> check_foundations(Shell& shell, const Invocation& call, const ClusterConfig& before,
-                                const ClusterConfig& after) {
+std::string managed_address(const Primitive& primitive) {
+  const char* name = primitive.agent.address_parameter();
+  return name == nullptr ? "" : usual_spelling(parameter_of(primitive, name));
+}
+
+Objections check_foundations(Shell& shell, const ClusterConfig& before, const ClusterConfig& after) {
   // A configuration file given with -f may be meant for a cluster with other links.
   const bool checks_links = shell.machine().corosync_conf && !shell.is_file();
   const std::string conf = checks_links ? shell.machine().corosync_conf().value_or("") : "";
   const auto nodes = nodes_by_address(setup::read_conf(conf).value_or(setup::ConfEntry{}));
+  Objections found;
   for (const Primitive& primitive : after.primitives) {
     const auto node = nodes.find(managed_address(primitive));
-    if (node == nodes.end() && (!is_cluster_daemon(primitive.agent) || skips_check(shell, call, "agent"))) continue;
+    if (node == nodes.end() && !is_cluster_daemon(primitive.agent)) continue;
     const Primitive* old = before.primitive(primitive.id);
     if (old != nullptr && old->agent == primitive.agent && managed_address(*old) == managed_address(primitive))
       continue;
     const bool is_address = node != nodes.end();
-    if (is_address && skips_check(shell, call, "address")) {
-      shell.warn(fmt::format("{} is corosync's address of {}: a stop of {} would have a node fenced", node->first,
-                             node->second, primitive.id));
-      continue;
-    }
-    return failure({.what = is_address ? fmt::format("{} is corosync's address of {}", node->first, node->second)
-                                       : fmt::format("{} is part of the cluster itself", primitive.agent.text()),
-                    .why = fmt::format("a stop of {} would have a node fenced", primitive.id),
-                    .fix = is_address ? "use another address; to skip this check: --skip-check=address"
-                                      : "leave it to systemd; to skip this check: --skip-check=agent",
-                    .subject = primitive.id});
+    found.flaw(is_address ? Check::address : Check::agent,
+               {.what = is_address ? fmt::format("{} is corosync's address of {}", node->first, node->second)
+                                   : fmt::format("{} is part of the cluster itself", primitive.agent.text()),
+                .why = fmt::format("a stop of {} would have a node fenced", primitive.id),
+                .fix = is_address ? "use another address; to skip this check: --skip-check=address"
+                                  : "leave it to systemd; to skip this check: --skip-check=agent",
+                .subject = primitive.id});
   }
-  return {};
+  return found;
 }
 
-Outcome<void> check_link_addresses(Shell& shell, const Invocation& call, const setup::ConfEntry& before,
-                                   const setup::ConfEntry& after) {
+Objections check_link_addresses(Shell& shell, const Invocation& call, const setup::ConfEntry& before,
+                                const setup::ConfEntry& after) {
   auto added = nodes_by_address(after);
   for (const auto& known : nodes_by_address(before)) added.erase(known.first);
-  if (added.empty() || call.has("corosync_conf") || skips_check(shell, call, "address")) return {};
+  if (added.empty() || call.has("corosync_conf")) return {};
   const auto view = shell.view();
   if (!view) return {};
+  Objections found;
   for (const Primitive& primitive : (*view)->effective.primitives) {
     const std::string address = managed_address(primitive);
     if (!added.contains(address)) continue;
-    return failure({.what = fmt::format("{} is the address of the resource {}", address, primitive.id),
-                    .why = "its next move would break the link, which can have a node fenced",
-                    .fix = "use an address that stays on the node; to skip this check: --skip-check=address"});
+    found.flaw(Check::address,
+               {.what = fmt::format("{} is the address of the resource {}", address, primitive.id),
+                .why = "its next move would break the link, which can have a node fenced",
+                .fix = "use an address that stays on the node; to skip this check: --skip-check=address"});
   }
-  return {};
+  return found;
 }
 
 }  // namespace duet::cli

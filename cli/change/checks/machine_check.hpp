@@ -3,19 +3,33 @@
 // fits and is free, whether its service would start.
 #pragma once
 
-#include "cli/grammar/parse.hpp"
-#include "cli/shell/shell.hpp"
-#include "core/model/config.hpp"
+#include <string>
+#include <vector>
+
+#include "cli/change/guard/guard.hpp"
+#include "core/doctor/doctor.hpp"
 
 namespace duet::cli {
 
-/// E21, E22, E23, and an agent that a node would refuse to run; a warning if the other node lacks it. `before`: the
-/// resource as it is, when it is changed; what stays the same is not asked about. Nothing is found where duet-admind
-/// does not answer within 2 s, and nothing is asked with -f, --force or --skip-check=address, service or agent. With
-/// --disabled only the agent is checked, which is still needed for the probe.
-/// A target that would leave units running is refused, unless they are resources in `asked`, or else in the view.
-[[nodiscard]] Outcome<void> check_on_machines(Shell& shell, const Invocation& call, const ClusterView& view,
-                                              const Primitive& wanted, const Primitive* before,
-                                              const ClusterConfig* asked = nullptr);
+struct NodeAnswers {
+  std::vector<doctor::Machine> machines;  ///< that have answered; each has facts, and those have `examined`
+  std::vector<std::string> late;          ///< whose duet-admind runs, but has not answered in time
+};
+/// Asks the machines that are in the cluster now: one that is off would only take the time.
+[[nodiscard]] NodeAnswers examine_nodes(Shell& shell, const ClusterView& view, ExamineMachine question, Duration limit);
+
+/// What is new about a resource, and therefore examined.
+struct Novelty {
+  bool agent = false;
+  bool service = false;
+  bool address = false;
+};
+/// Of a new resource that is disabled, only the agent counts, which is needed for the probe.
+[[nodiscard]] Novelty novelty_of(const Primitive& wanted, const Primitive* before, bool is_disabled = false);
+
+/// Judges E21, E22, E23, an agent that a node would refuse to run or lacks, and a target that would leave units running
+/// that are no resources in `config`. Nothing is asked with -f.
+[[nodiscard]] Outcome<void> review_on_machines(Shell& shell, const Invocation& call, const ClusterView& view,
+                                               const ClusterConfig& config, const Primitive& wanted, Novelty novelty);
 
 }  // namespace duet::cli

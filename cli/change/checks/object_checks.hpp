@@ -6,9 +6,7 @@
 #include <string_view>
 
 #include "cli/agents/catalog.hpp"
-#include "cli/grammar/parse.hpp"
-#include "cli/shell/shell.hpp"
-#include "core/model/config.hpp"
+#include "cli/change/checks/agent_check.hpp"
 
 namespace duet::cli {
 
@@ -16,9 +14,12 @@ namespace duet::cli {
 [[nodiscard]] Outcome<ResolvedAgent> resolve_resource_agent(Shell& shell, std::string_view typed,
                                                             const ClusterView& view);
 
-/// Whether a new or changed device is to be tested before the commit. A dry run also tests the device, unless the test
-/// would store a new secret on the nodes; in that case this function warns.
-[[nodiscard]] bool wants_device_trial(Shell& shell, const Invocation& call, const FenceDevice& device);
+/// Whether the change enables the device, or gives an enabled one other settings than it has in `config`.
+[[nodiscard]] bool needs_trial(const ClusterConfig& config, const FenceDevice& wanted);
+
+/// Judges a new or changed device: its parameters, its use, and then its test. An empty parameter is being removed.
+[[nodiscard]] Outcome<void> review_device(Shell& shell, const Invocation& call, const ClusterView& view,
+                                          FenceDevice wanted, Origin origin);
 
 /// Runs the checks and device tests of `create` and `update` on each resource and device that `asked` adds or changes.
 [[nodiscard]] Outcome<void> check_changed_objects(Shell& shell, const Invocation& call, const ClusterView& view,

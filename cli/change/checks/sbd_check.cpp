@@ -25,11 +25,12 @@ SbdReport await_sbd_report(Shell& shell, const Node& node, Instant deadline) {
 
 }  // namespace
 
-Outcome<void> check_sbd_change(Shell& shell, const Invocation& call, const ClusterView& view,
-                               const ClusterConfig& after) {
-  if (call.has("no-proof") || shell.is_file() || !sbd::is_relied_on(after)) return {};
+Objections check_sbd_change(Shell& shell, const Invocation& call, const ClusterView& view, const ClusterConfig& after) {
+  if (is_skipped(call, Check::sbd) || is_skipped(call, Check::proof) || shell.is_file() || !sbd::is_relied_on(after))
+    return {};
   const bool begins_to_rely = !sbd::is_relied_on(view.effective);
   const Instant deadline = begins_to_rely ? shell.machine().now() + sbd_report_patience : Instant{};
+  Objections found;
   for (const Node& node : after.nodes) {
     const NodeState& state = view.state.node(node.id);
     const bool has_told = state.membership == Membership::joined && !state.awaits_unfencing;
@@ -37,16 +38,13 @@ Outcome<void> check_sbd_change(Shell& shell, const Invocation& call, const Clust
     const SbdReport report = state.fitness.sbd ? *state.fitness.sbd : await_sbd_report(shell, node, deadline);
     const std::string why = sbd::flaw(after, node, report);
     if (why.empty() || (!begins_to_rely && why == sbd::flaw(view.effective, node, report))) continue;
-    const std::string text = escape_line(impairment_text(node.name, {Ability::use_sbd, why}), 400);
-    if (!shell.force) {
-      return failure({.what = text,
-                      .why = "fence_sbd could not fence that node, which would therefore start no resource",
-                      .fix = "see 'duet stonith sbd status' and /usr/share/doc/duet/sbd.md; to go on anyway: --force",
-                      .subject = node.name});
-    }
-    shell.warn(text);
+    found.flaw(Check::sbd,
+               {.what = escape_line(impairment_text(node.name, {Ability::use_sbd, why}), 400),
+                .why = "fence_sbd could not fence that node, which would therefore start no resource",
+                .fix = "see 'duet stonith sbd status' and /usr/share/doc/duet/sbd.md; to go on anyway: --force",
+                .subject = node.name});
   }
-  return {};
+  return found;
 }
 
 }  // namespace duet::cli

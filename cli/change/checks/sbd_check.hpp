@@ -2,13 +2,12 @@
 // Whether sbd, as it runs on the nodes, fits the fence devices of a changed configuration.
 #pragma once
 
-#include "cli/grammar/parse.hpp"
-#include "cli/shell/shell.hpp"
+#include "cli/change/guard/guard.hpp"
 
 namespace duet::cli {
 
-/// Refuses a change after which a node would start nothing because of sbd. With --force it only warns.
-[[nodiscard]] Outcome<void> check_sbd_change(Shell& shell, const Invocation& call, const ClusterView& view,
-                                             const ClusterConfig& after);
+/// Objects to a change after which a node would start nothing because of sbd.
+[[nodiscard]] Objections check_sbd_change(Shell& shell, const Invocation& call, const ClusterView& view,
+                                          const ClusterConfig& after);
 
 }  // namespace duet::cli

@@ -87,7 +87,7 @@ StartObstacles start_obstacles(Shell& shell, const Invocation& call, const Clust
     if (primitive == nullptr) continue;
     const std::string unit = doctor::unit_of(*primitive);
     const bool is_address = primitive->agent.address_parameter() != nullptr;
-    if (skips_check(shell, call, is_address ? "address" : unit.empty() ? "agent" : "service")) continue;
+    if (is_skipped(call, is_address ? Check::address : unit.empty() ? Check::agent : Check::service)) continue;
     if (!is_address && unit.empty()) {
       if (view.effective.primitive(id) != nullptr) continue;  // its probes have shown where its agent is missing
       if (std::ranges::count(wanted.agents, primitive->agent.text()) == 0)

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "cli/change/checks/change_review.hpp"
+#include "cli/change/checks/foundations.hpp"
 #include "cli/change/checks/start_obstacles.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
@@ -72,20 +72,23 @@ std::optional<Flaw> address_flaw(const Primitive& primitive) {
   return std::nullopt;
 }
 
-std::optional<Flaw> added_flaw(Shell& shell, const ClusterConfig& before, const ClusterConfig& after,
-                               const Primitive& primitive) {
+std::vector<Flaw> added_flaws(Shell& shell, const ClusterConfig& before, const ClusterConfig& after,
+                              const Primitive& primitive) {
+  std::vector<Flaw> flaws;
   if (const auto timeout = shortened_timeout(before, after, primitive, least_workable_timeout))
-    return Flaw{*timeout + " is too short for any agent", "give it in seconds, such as timeout=20s"};
+    flaws.push_back({*timeout + " is too short for any agent", "give it in seconds, such as timeout=20s"});
   const Primitive* was = before.primitive(primitive.id);
-  if (auto flaw = address_flaw(primitive); flaw && (was == nullptr || address_flaw(*was) != flaw)) return flaw;
+  if (auto flaw = address_flaw(primitive); flaw && (was == nullptr || address_flaw(*was) != flaw))
+    flaws.push_back(*flaw);
   const auto label_of = [](const Primitive& one) { return address_settings(one).value_or(AddressSettings{}).label; };
   const std::string label = label_of(primitive);
   // Not every agent refuses such a label.
-  if (label.find(':') == std::string::npos || (was != nullptr && label_of(*was) == label) ||
-      agent_complaint(shell, after, primitive).empty())
-    return std::nullopt;
-  return Flaw{fmt::format("iflabel {} must not include the interface", cited(label)),
-              shell_word("iflabel=" + label.substr(label.rfind(':') + 1))};
+  if (label.find(':') != std::string::npos && (was == nullptr || label_of(*was) != label) &&
+      !agent_complaint(shell, after, primitive).empty()) {
+    flaws.push_back({fmt::format("iflabel {} must not include the interface", cited(label)),
+                     shell_word("iflabel=" + label.substr(label.rfind(':') + 1))});
+  }
+  return flaws;
 }
 
 bool is_address_of_both(const ClusterConfig& config, const Primitive& primitive) {
@@ -127,10 +130,7 @@ std::string cloning_fault(Shell& shell, const ClusterConfig& before, const Clust
 
 std::optional<AddressSettings> address_settings(const Primitive& primitive) {
   if (primitive.agent.address_parameter() == nullptr) return std::nullopt;
-  const auto value = [&](const char* name) {
-    const auto found = primitive.parameters.find(name);
-    return found == primitive.parameters.end() ? std::string{} : found->second;
-  };
+  const auto value = [&](const char* name) { return parameter_of(primitive, name); };
   const std::string nic = value("nic");
   const std::size_t colon = nic.find(':');  // eth0:web is the old spelling of a label
   return AddressSettings{.ip = xvm::parse_address(value(primitive.agent.address_parameter())),
@@ -154,25 +154,25 @@ std::optional<std::string> shortened_timeout(const ClusterConfig& before, const 
   return std::nullopt;
 }
 
-Outcome<void> check_workable(Shell& shell, const Invocation& call, const ClusterConfig& before,
-                             const ClusterConfig& after) {
+Objections check_workable(Shell& shell, const ClusterConfig& before, const ClusterConfig& after) {
+  Objections found;
   for (const Primitive& primitive : after.primitives) {
     const ObjectId& id = primitive.id;
-    const auto flaw = skips_check(shell, call, "values") ? std::nullopt : added_flaw(shell, before, after, primitive);
-    if (flaw) {
-      return failure({.code = Exit::usage,
-                      .what = fmt::format("{}: {}", id, flaw->what),
-                      .fix = flaw->fix + "; to store it anyway, add --force",
-                      .subject = id});
+    for (const Flaw& flaw : added_flaws(shell, before, after, primitive)) {
+      found.flaw(Check::values, {.code = Exit::usage,
+                                 .what = fmt::format("{}: {}", id, flaw.what),
+                                 .fix = flaw.fix + "; to store it anyway, add --force",
+                                 .subject = id});
     }
-    const std::string why = skips_check(shell, call, "unique") ? "" : cloning_fault(shell, before, after, primitive);
+    const std::string why = cloning_fault(shell, before, after, primitive);
     if (why.empty()) continue;
-    return failure({.what = fmt::format("the floating address {} would run on both nodes", id),
-                    .why = why,
-                    .fix = "keep the address out of the clone; --on-both clones only the service: duet init --help",
-                    .subject = id});
+    found.flaw(Check::unique,
+               {.what = fmt::format("the floating address {} would run on both nodes", id),
+                .why = why,
+                .fix = "keep the address out of the clone; --on-both clones only the service: duet init --help",
+                .subject = id});
   }
-  return {};
+  return found;
 }
 
 }  // namespace duet::cli

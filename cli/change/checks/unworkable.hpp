@@ -3,8 +3,7 @@
 // stored configuration stays valid.
 #pragma once
 
-#include "cli/grammar/parse.hpp"
-#include "cli/shell/shell.hpp"
+#include "cli/change/guard/guard.hpp"
 #include "core/xvm/address.hpp"
 
 namespace duet::cli {
@@ -27,8 +26,7 @@ struct AddressSettings {
 [[nodiscard]] std::optional<std::string> shortened_timeout(const ClusterConfig& before, const ClusterConfig& after,
                                                            const Primitive& primitive, Duration least);
 
-/// Refuses the first such setting that `after` adds.
-[[nodiscard]] Outcome<void> check_workable(Shell& shell, const Invocation& call, const ClusterConfig& before,
-                                           const ClusterConfig& after);
+/// Objects to each such setting that `after` adds.
+[[nodiscard]] Objections check_workable(Shell& shell, const ClusterConfig& before, const ClusterConfig& after);
 
 }  // namespace duet::cli

@@ -18,6 +18,7 @@ constexpr auto check_names = std::to_array<std::pair<std::string_view, Check>>({
                                                                                 {"device", Check::device},
                                                                                 {"dlm", Check::dlm},
                                                                                 {"last-device", Check::last_device},
+                                                                                {"member", Check::member},
                                                                                 {"outage", Check::outage},
                                                                                 {"parameters", Check::parameters},
                                                                                 {"power-state", Check::power_state},
@@ -32,7 +33,8 @@ constexpr auto check_names = std::to_array<std::pair<std::string_view, Check>>({
 enum class Ruling : std::uint8_t { drop, warn, override, ask, refuse };
 
 Ruling ruling(const Shell& shell, const Invocation& call, Check check, Weight weight) {
-  if (is_skipped(call, check)) return Ruling::drop;
+  // A name covers several flaws, and whoever skips one of them must learn of the others that were found.
+  if (is_skipped(call, check)) return weight == Weight::flaw ? Ruling::override : Ruling::drop;
   const bool safe = call.has("safe");
   switch (weight) {
     case Weight::warning:
@@ -105,7 +107,8 @@ Outcome<void> decide(Shell& shell, const Invocation& call, const Objections& obj
         shell.warn(text.what, text.fix, text.id);
         break;
       case Ruling::override:
-        shell.warn(fmt::format("--force overrides: {}{}{}", text.what, text.why.empty() ? "" : ": ", text.why));
+        shell.warn(fmt::format("{} overrides: {}{}{}", shell.force ? "--force" : "--skip-check", text.what,
+                               text.why.empty() ? "" : ": ", text.why));
         break;
       case Ruling::ask:
         questions.push_back(&objection);

@@ -17,7 +17,7 @@ namespace duet::cli {
 /// Whether judge() would refuse the command for such an objection. For work that duet-admind judges on its way.
 [[nodiscard]] bool would_refuse(const Shell& shell, const Invocation& call, Check check, Weight weight);
 
-/// Whether judge() would drop every objection of this check. A check that asks the nodes or an agent need not run then.
+/// Whether the options skip this check. A check that asks the nodes or an agent need not run then.
 [[nodiscard]] bool is_skipped(const Invocation& call, Check check);
 
 /// Error 64 if --skip-check names no check.

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "cli/words/failure.hpp"
@@ -13,11 +14,13 @@ namespace duet::cli {
 /// The id of an objection. guard.cpp has the names for --skip-check.
 enum class Check : std::uint8_t {
   address,
+  advice,  ///< of a warning that belongs to no check; it has no name, because it refuses nothing
   agent,
   confirmation,  ///< of a question; it has no name, because --yes answers it
   device,        ///< the settings of a fence device
   dlm,
   last_device,
+  member,  ///< the machine still belongs to a cluster
   outage,
   parameters,
   power_state,
@@ -49,6 +52,19 @@ struct Objection {
   std::string answer = {};  ///< of a question: what is to be typed on a terminal
 };
 
-using Objections = std::vector<Objection>;
+struct Objections : std::vector<Objection> {
+  using vector::vector;
+  void add(const Objections& more) { insert(end(), more.begin(), more.end()); }
+  void flaw(Check check, Failure text) { push_back({check, Weight::flaw, std::move(text)}); }
+  void warn(Check check, std::string what, std::string fix = {}) {
+    push_back({check, Weight::warning, {.what = std::move(what), .fix = std::move(fix)}});
+  }
+};
+
+/// The error of `result`, if it has one.
+template <class T>
+[[nodiscard]] Objections as_flaw(Check check, const Outcome<T>& result) {
+  return result ? Objections{} : Objections{{check, Weight::flaw, result.error()}};
+}
 
 }  // namespace duet::cli

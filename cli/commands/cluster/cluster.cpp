@@ -193,7 +193,7 @@ Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
   if (view) {  // else nothing is known of resources here, and nothing of them runs on this node
     auto leaving = find_nodes(**view, which->names, which->all);
     if (!leaving) return tl::unexpected(leaving.error());
-    if (auto good = check_dlm_stops(shell, *which); !good) return tl::unexpected(good.error());
+    if (auto good = judge(shell, call, check_dlm_stops(shell, *which)); !good) return tl::unexpected(good.error());
     preview = leaving_preview(**view, *leaving);
     if (!call.has("dry-run")) {
       if (auto good = check_last_node(shell, **view, *leaving); !good) return tl::unexpected(good.error());
@@ -229,7 +229,7 @@ Outcome<Exit> cluster_disable(Shell& shell, const Invocation& call) {
 Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
   auto which = which_nodes(shell, call, ClusterVerb::destroy);
   if (!which) return tl::unexpected(which.error());
-  if (auto good = check_dlm_stops(shell, *which); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, check_dlm_stops(shell, *which)); !good) return tl::unexpected(good.error());
   if (auto good = guard_forced_leave(shell, call, NodeEnd::leave, which->names, which->all); !good)
     return tl::unexpected(good.error());
   const std::string names = names_text(shell, *which);

@@ -72,7 +72,7 @@ Outcome<Exit> node_remove(Shell& shell, const Invocation& call) {
         {.what = "a node cannot remove itself", .fix = "run the command on the other node, or: duet cluster destroy"});
   }
   const ControlNodes removal{ClusterVerb::destroy, {name}, false};
-  if (auto good = check_dlm_stops(shell, removal); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, check_dlm_stops(shell, removal)); !good) return tl::unexpected(good.error());
   if (call.has("dry-run")) {
     return only_shown(shell,
                       fmt::format("Stop the cluster on {0}, remove its configuration there, forget {0}\n", name));
@@ -92,11 +92,13 @@ Outcome<Exit> node_clear(Shell& shell, const Invocation& call) {
   if (auto place = need_place(shell, call); !place) return tl::unexpected(place.error());
   const auto view = shell.view();
   const Node* node = view ? (*view)->effective.node(call.args[0]) : nullptr;
-  if (node != nullptr && (*view)->state.node(node->id).membership == Membership::joined && !shell.force) {
-    return failure({.code = Exit::dangerous,
-                    .what = fmt::format("{} is still a member of the cluster", node->name),
-                    .why = "without its key, no command could reach it any longer",
-                    .fix = "name a machine that is permanently lost, or add --force"});
+  if (node != nullptr && (*view)->state.node(node->id).membership == Membership::joined) {
+    const Failure member{.code = Exit::dangerous,
+                         .what = fmt::format("{} is still a member of the cluster", node->name),
+                         .why = "without its key, no command could reach it any longer",
+                         .fix = "name a machine that is permanently lost, or add --force"};
+    if (auto good = judge(shell, call, {{Check::member, Weight::flaw, member}}); !good)
+      return tl::unexpected(good.error());
   }
   if (call.has("dry-run")) return only_shown(shell, fmt::format("Forget the key of {}\n", call.args[0]));
   return carry_out(shell, ForgetHosts{{call.args[0]}});

@@ -25,9 +25,9 @@ std::string old_cluster(const SetupResult& refused) {
 /// A node is in another cluster: `--overwrite`, or the --force of pcs up to 0.11, and then the name of that cluster.
 Outcome<void> may_overwrite(Shell& shell, const Invocation& call, const SetupResult& refused) {
   Failure what = to_failure(*refused.error);
-  if (!call.has("overwrite") && !shell.force) {
+  if (!call.has("overwrite")) {
     if (what.fix.empty()) what.fix = "--overwrite destroys that cluster first";
-    return failure(std::move(what));
+    if (auto good = judge(shell, call, {{Check::member, Weight::flaw, what}}); !good) return good;
   }
   return confirm(shell, call, what.what, old_cluster(refused));
 }
@@ -55,7 +55,7 @@ Outcome<Exit> cluster_setup(Shell& shell, const Invocation& call) {
   if (call.value("encryption") == "0") shell.warn("corosync's messages are always encrypted");
   if (call.has("dry-run")) {
     request->dry_run = true;
-    auto result = order(shell, std::move(*request));
+    auto result = set_up(shell, call, std::move(*request));
     if (!result) return tl::unexpected(result.error());
     return only_shown(shell, result->text);
   }

@@ -148,11 +148,13 @@ Outcome<Exit> cluster_rename(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> corosync_uuid(Shell& shell, const Invocation& call) {
+  if (const auto now = load_conf(shell, call); now && setup::find_option(now->tree, "totem.cluster_uuid") != nullptr) {
+    const Failure risk{.what = "the cluster already has a UUID",
+                       .why = "monitoring systems may identify the cluster by it"};
+    auto sure = judge(shell, call, {{Check::confirmation, Weight::question, risk, "replace"}});
+    if (!sure) return tl::unexpected(sure.error());
+  }
   return change_conf(shell, call, [&](ConfEntry& conf) -> Result<void> {
-    if (setup::find_option(conf, "totem.cluster_uuid") != nullptr && !shell.force && !shell.yes) {
-      return fail(Errc::dangerous, "the cluster already has a UUID",
-                  "monitoring systems may identify the cluster by it", "add --yes to replace it");
-    }
     setup::set_option(conf, "totem.cluster_uuid", new_uuid());
     return {};
   });

@@ -43,8 +43,9 @@ Outcome<Exit> change_conf(Shell& shell, const Invocation& call,
     return failure(to_failure(done.error()));
   if (changed == conf->tree) return unchanged(shell);
   if (auto good = setup::check_startable(changed); !good) return failure(to_failure(good.error()));
-  if (auto good = check_link_addresses(shell, call, conf->tree, changed); !good) return tl::unexpected(good.error());
-  if (auto good = check_dlm_follows(shell, call, conf->tree, changed); !good) return tl::unexpected(good.error());
+  Objections found = check_link_addresses(shell, call, conf->tree, changed);
+  found.add(check_dlm_follows(shell, call, conf->tree, changed));
+  if (auto good = judge(shell, call, found); !good) return tl::unexpected(good.error());
   auto text = setup::write_conf(changed);
   if (!text) return failure(to_failure(text.error()));
   if (call.has("dry-run")) return only_shown(shell, changed_lines(conf->text, *text));

@@ -84,11 +84,13 @@ Outcome<ClusterView> formed_cluster(Shell& shell, const Invocation& call) {
     }
     return view;
   }
-  if (shell.force) return ClusterView{};  // `cluster setup` then replaces the cluster
-  return failure(
-      {.code = Exit::dangerous,
-       .what = fmt::format("this node is in cluster {} with {}", config.name, peer->name),
-       .fix = fmt::format("to extend it, begin the command with: duet init {} {}", config.name, peer->name)});
+  const Failure member{
+      .code = Exit::dangerous,
+      .what = fmt::format("this node is in cluster {} with {}", config.name, peer->name),
+      .fix = fmt::format("to extend it, begin the command with: duet init {} {}", config.name, peer->name)};
+  if (auto good = judge(shell, call, {{Check::member, Weight::flaw, member}}); !good)
+    return tl::unexpected(good.error());
+  return ClusterView{};  // `cluster setup` then replaces the cluster
 }
 
 void add_fencing(std::vector<Words>& steps, const Invocation& call, const ClusterConfig& config) {

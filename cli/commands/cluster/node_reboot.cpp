@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "cli/change/guard/guard.hpp"
 #include "cli/change/planned_step.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/planned_job.hpp"
@@ -107,8 +108,7 @@ Outcome<RebootOrder> plan_reboots(const ClusterView& view, const Invocation& cal
                      {.runner_boot = view.state.node(other).incarnation.boot,
                       .target_boot = view.state.node(*first).incarnation.boot,
                       .both = call.has("all"),
-                      .time_left = *time,
-                      .force = call.has("force")}};
+                      .time_left = *time}};
 }
 
 }  // namespace
@@ -130,7 +130,13 @@ Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
   auto planned = view ? plan_reboots(**view, call) : tl::unexpected(view.error());
   if (!planned) return tl::unexpected(planned.error());
   const auto checked = ask_reboot(shell, planned->runner, RebootVerb::check, planned->job);
-  if (!checked) return tl::unexpected(checked.error());
+  // duet-admind lets a service stop that may run only on the rebooted node, and nothing else.
+  planned->job.force = !would_refuse(shell, call, Check::outage, Weight::flaw);
+  if (!checked && planned->job.force) {
+    const auto forced = ask_reboot(shell, planned->runner, RebootVerb::check, planned->job);
+    if (!forced) return tl::unexpected(forced.error());
+  }
+  if (auto good = judge(shell, call, as_flaw(Check::outage, checked)); !good) return tl::unexpected(good.error());
   const std::string sequence = planned->target + (planned->job.both ? ", then " + planned->runner : "");
   if (call.has("dry-run")) return only_shown(shell, "Would reboot " + sequence + ".");
   const auto begun = ask_reboot(shell, planned->runner, RebootVerb::begin, planned->job);

@@ -74,7 +74,10 @@ class NodeRename {
     const auto tried = send_change(shell_, call_, naming_edits(after_), true);
     if (!tried) return tl::unexpected(tried.error());
     warn_of_old_name();
-    if (call_.has("dry-run")) return only_shown(shell_, changes_text() + tried->preview);
+    if (call_.has("dry-run")) {
+      if (auto good = prove_fencing(view_.effective); !good) return tl::unexpected(good.error());
+      return only_shown(shell_, changes_text() + tried->preview);
+    }
     const PlannedJob job{PlannedJob::Kind::corosync_change,
                          fmt::format("rename of {} to {}", call_.args[0], call_.args[1])};
     return run_planned_job(shell_, "", job, rename_limit, [this](const std::string& id) {
@@ -153,10 +156,10 @@ class NodeRename {
   }
 
   Outcome<void> prove_fencing(const ClusterConfig& config) {
-    if (call_.has("no-proof")) return {};
+    if (is_skipped(call_, Check::proof)) return {};
     for (const FenceDevice& device : config.devices) {
       if (!device_covers(device, *config.node(node_))) continue;
-      auto proven = try_device(shell_, call_, config, device, false);
+      auto proven = trial_result(shell_, ask_nodes(shell_, call_, device), config, device);
       if (proven) continue;
       proven.error().detail.emplace_back("To rename the node without a test of its fence devices: --no-proof");
       return proven;

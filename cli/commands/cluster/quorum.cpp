@@ -86,11 +86,11 @@ Outcome<Exit> quorum_unblock(Shell& shell, const Invocation& call) {
   for (const auto& node : (*view)->effective.nodes) {
     if (node.id != (*view)->self) other = node.name;
   }
-  if (call.has("dry-run")) return only_shown(shell, fmt::format("Continue without {} until the next start\n", other));
   const std::string risk = fmt::format(
       "{0} will continue without {1}. No resource starts here until {1} is fenced or you confirm that it is off",
       (*view)->node_name, other);
   if (auto sure = confirm(shell, call, risk, other); !sure) return tl::unexpected(sure.error());
+  if (call.has("dry-run")) return only_shown(shell, fmt::format("Continue without {} until the next start\n", other));
   auto result = order(shell, UnblockQuorum{});
   if (!result) return tl::unexpected(result.error());
   if (shell.format == Format::text) shell.out("Quorum unblocked\n");

@@ -102,8 +102,24 @@ Outcome<Exit> submit_alert(Shell& shell, const Invocation& call, const ClusterVi
   const SetAlert edit{alert};
   const auto valid = apply_edit(view.effective, edit, true);
   if (!valid && valid.error().code != Errc::unchanged) return failure(to_failure(valid.error()));
-  if (auto good = check_alert(shell, call, view, alert); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, check_alert(shell, call, view, alert)); !good) return tl::unexpected(good.error());
   return submit(shell, call, {.body = std::vector<ConfigEdit>{edit}, .based_on = view.committed.position});
+}
+
+/// `kind` is "alert", "recipient" or both.
+tl::unexpected<Failure> no_such_alert(const ClusterConfig& config, std::string_view kind, const std::string& id) {
+  std::vector<std::string> known;
+  for (const Alert& alert : config.alerts) {
+    if (kind != "recipient") known.push_back(alert.id);
+    for (const AlertRecipient& recipient : alert.recipients) {
+      if (kind != "alert") known.push_back(recipient.id);
+    }
+  }
+  const std::string guess = did_you_mean(id, known);
+  return failure({.code = Exit::not_found,
+                  .what = fmt::format("no such {}: {}", kind, cited(id)),
+                  .fix = guess.empty() ? "duet alert config" : guess,
+                  .subject = id});
 }
 
 tl::unexpected<Failure> exists_differently(const char* kind, const std::string& id) {
@@ -127,8 +143,8 @@ Outcome<void> check_alert_type(const AlertWords& words) {
 }
 
 /// As in pcs, the same value twice needs --force.
-Outcome<void> check_recipient_value(const Shell& shell, const Alert& alert, const std::string& value) {
-  if (shell.force || std::ranges::count(alert.recipients, value, &AlertRecipient::value) < 2) return {};
+Outcome<void> check_recipient_value(const Alert& alert, const std::string& value) {
+  if (std::ranges::count(alert.recipients, value, &AlertRecipient::value) < 2) return {};
   return failure({.code = Exit::exists,
                   .what = fmt::format("recipient {} in alert {} already exists", cited(value), cited(alert.id)),
                   .fix = "use 'duet alert recipient update', or add it a second time with --force"});
@@ -217,7 +233,8 @@ Outcome<Exit> recipient_add(Shell& shell, const Invocation& call) {
     *now = recipient;
   } else {
     alert.recipients.push_back(recipient);
-    if (auto good = check_recipient_value(shell, alert, recipient.value); !good) return tl::unexpected(good.error());
+    if (auto good = judge(shell, call, as_flaw(Check::unique, check_recipient_value(alert, recipient.value))); !good)
+      return tl::unexpected(good.error());
   }
   return submit_alert(shell, call, **view, alert);
 }
@@ -234,7 +251,8 @@ Outcome<Exit> recipient_update(Shell& shell, const Invocation& call) {
   if (auto good = take_alert_words(shell, *words, recipient); !good) return tl::unexpected(good.error());
   if (const std::string value = words->value("value", recipient.value); value != recipient.value) {
     recipient.value = value;
-    if (auto good = check_recipient_value(shell, alert, value); !good) return tl::unexpected(good.error());
+    if (auto good = judge(shell, call, as_flaw(Check::unique, check_recipient_value(alert, value))); !good)
+      return tl::unexpected(good.error());
   }
   return submit_alert(shell, call, **view, alert);
 }

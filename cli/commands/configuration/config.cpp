@@ -121,7 +121,6 @@ Outcome<Exit> config_adopt(Shell& shell, const Invocation& call) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   const ClusterAction request = GiveUpBranch{};
-  if (call.has("dry-run")) return submit(shell, call, {.body = request});
   if ((*view)->state.fork) {
     auto sure = confirm(shell, call,
                         fmt::format("The changes made only on {0} will be discarded. Resources that exist only in its "

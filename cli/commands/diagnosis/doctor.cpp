@@ -27,7 +27,6 @@ namespace duet::cli {
 namespace {
 
 using doctor::Area;
-using doctor::Check;
 
 struct Wish {
   std::set<Area> areas;
@@ -93,8 +92,7 @@ void try_devices(Shell& shell, const Invocation& call, const ClusterView& view, 
   for (const FenceDevice& device : view.effective.devices) {
     const auto findings = ask_nodes(shell, call, device);
     if (findings) hosts.learn(view.effective, device, *findings);
-    const Outcome<void> tried = findings ? judge_trial(shell, *findings, view.effective, device, /*for_commit=*/false)
-                                         : Outcome<void>{tl::unexpected(findings.error())};
+    const Outcome<void> tried = trial_result(shell, findings, view.effective, device);
     if (tried) {
       report.passed(Area::fence, "", fmt::format("{} answers and reports the power state of each node", device.id));
       continue;
@@ -137,7 +135,7 @@ void check_own_firewall(Shell& shell, const doctor::Facts& facts, doctor::Report
   }
 }
 
-std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wish) {
+std::vector<doctor::Check> examine(Shell& shell, const Invocation& call, const Wish& wish) {
   doctor::Report report;
   doctor::Facts facts;
   const bool wants_readiness = wish.looks_at(Area::services) || wish.looks_at(Area::config);
@@ -167,24 +165,12 @@ std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wis
   if (facts.view) check_health(facts, report);
   std::vector<std::string> names;
   for (const doctor::Machine& machine : facts.machines) names.push_back(machine.name);
-  std::vector<Check> checks = report.checks(names);
-  std::erase_if(checks, [&](const Check& check) {
+  std::vector<doctor::Check> checks = report.checks(names);
+  std::erase_if(checks, [&](const doctor::Check& check) {
     const bool elsewhere = !wish.node.empty() && !check.node.empty() && check.node != "both" && check.node != wish.node;
     return !wish.looks_at(check.area) || elsewhere;
   });
   return checks;
-}
-
-/// True: yes. Without a terminal it has to be said beforehand.
-Outcome<bool> may_mend(Shell& shell, const std::string& command) {
-  if (shell.yes) return true;
-  if (!shell.machine().input_is_terminal) {
-    return failure({.code = Exit::dangerous,
-                    .what = "nothing was fixed",
-                    .fix = "add --yes to apply all fixes without confirmation"});
-  }
-  shell.note(fmt::format("{}\nRun this command (yes/no)? ", command));
-  return shell.machine().read_line(false) == "yes";
 }
 
 /// Runs "systemctl enable|disable ... UNIT" and looks whether the unit is what it should be then.
@@ -199,18 +185,21 @@ bool carried_out(Shell& shell, const std::string& command) {
 }
 
 /// Carries out what loses nothing, on this machine. What is mended is no finding any more.
-Outcome<void> mend(Shell& shell, std::vector<Check>& checks) {
+Outcome<void> mend(Shell& shell, const Invocation& call, std::vector<doctor::Check>& checks) {
   const auto view = shell.view();
   const std::string here = view ? (*view)->node_name : shell.machine().host_name;
-  for (Check& check : checks) {
+  for (doctor::Check& check : checks) {
     if (!check.safe || check.has_passed()) continue;
     if (check.node != here && check.node != "both" && check.node != shell.machine().host_name) {
       shell.note(fmt::format("on {}: duet doctor --fix\n", check.node));
       continue;
     }
-    const auto wanted = may_mend(shell, check.fix);
-    if (!wanted) return tl::unexpected(wanted.error());
-    if (!*wanted) continue;
+    if (!confirm(shell, call, "This runs: " + check.fix, "yes")) {
+      if (shell.machine().input_is_terminal) continue;
+      return failure({.code = Exit::dangerous,
+                      .what = "nothing was fixed",
+                      .fix = "add --yes to apply all fixes without confirmation"});
+    }
     if (!carried_out(shell, check.fix)) {
       shell.warn(fmt::format("'{}' had no effect", check.fix), "run it as root to see the error");
       continue;
@@ -230,14 +219,14 @@ Outcome<void> mend(Shell& shell, std::vector<Check>& checks) {
 Outcome<Exit> doctor_command(Shell& shell, const Invocation& call) {
   const auto wish = read_wish(call);
   if (!wish) return tl::unexpected(wish.error());
-  std::vector<Check> checks = examine(shell, call, *wish);
+  std::vector<doctor::Check> checks = examine(shell, call, *wish);
   shell.out(shell.format == Format::json ? doctor_json(checks)
                                          : doctor_text(checks, shell.verbose, shell.color(), shell.out_columns()));
   if (call.has("fix")) {
-    if (auto mended = mend(shell, checks); !mended) return tl::unexpected(mended.error());
+    if (auto mended = mend(shell, call, checks); !mended) return tl::unexpected(mended.error());
   }
-  if (std::ranges::any_of(checks, &Check::is_error)) return Exit{2};
-  return !std::ranges::all_of(checks, &Check::has_passed) && wish->warnings_fail ? Exit{1} : Exit::ok;
+  if (std::ranges::any_of(checks, &doctor::Check::is_error)) return Exit{2};
+  return !std::ranges::all_of(checks, &doctor::Check::has_passed) && wish->warnings_fail ? Exit{1} : Exit::ok;
 }
 
 }  // namespace duet::cli

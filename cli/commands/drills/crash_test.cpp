@@ -311,8 +311,8 @@ Outcome<Exit> crash_test(Shell& shell, const Invocation& call) {
   const ClusterView view = **shell.view();
   if (auto good = may_begin(shell, *wish, view, *observer); !good) return tl::unexpected(good.error());
   const std::string what = announcement(view, *wish);
-  if (call.has("dry-run")) return would(shell, what);
   if (auto sure = confirm(shell, call, what, wish->target); !sure) return tl::unexpected(sure.error());
+  if (call.has("dry-run")) return would(shell, what);
   if (shell.yes) shell.note(what + "\n");
   const PlannedJob job{PlannedJob::Kind::crash_test,
                        fmt::format("crash test of {} ({})", wish->target, wish->method->name)};

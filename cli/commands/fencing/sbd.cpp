@@ -8,6 +8,7 @@
 #include <map>
 
 #include "cli/change/change.hpp"
+#include "cli/change/guard/guard.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/words.hpp"
@@ -84,7 +85,7 @@ Outcome<Attributes> sbd_variables_for(SbdWish wish, const std::string& node, con
 Outcome<void> check_sbd_keeps_disks(Shell& shell, const std::string& name, const std::string& disks) {
   const auto view = shell.view();
   const Node* node = view ? (*view)->effective.node(name) : nullptr;
-  if (node == nullptr || shell.force || !sbd::is_relied_on((*view)->effective)) return {};
+  if (node == nullptr || !sbd::is_relied_on((*view)->effective)) return {};
   const auto running = sbd::disk_paths((*view)->state.node(node->id).fitness.sbd.value_or(SbdReport{}));
   if (running.empty() || std::ranges::is_permutation(running, sbd::split_disks(disks, ';'))) return {};
   return failure({.what = fmt::format("sbd runs with other disks on {}, and a fence device relies on it", name),
@@ -174,20 +175,22 @@ Outcome<Exit> sbd_enable(Shell& shell, const Invocation& call) {
     disks_of_first = *disks;
     orders[node.name] = {SbdVerb::enable, *variables, check_watchdog};
   }
-  for (const auto& [node, control] : orders) {
-    const auto kept = check_sbd_keeps_disks(shell, node, control.variables.at("SBD_DEVICE"));
-    if (!kept) return tl::unexpected(kept.error());
-  }
+  Objections found;
+  for (const auto& [node, control] : orders)
+    found.add(as_flaw(Check::sbd, check_sbd_keeps_disks(shell, node, control.variables.at("SBD_DEVICE"))));
+  if (auto good = judge(shell, call, found); !good) return tl::unexpected(good.error());
   return change_sbd(shell, call, orders, "enable");
 }
 
 Outcome<Exit> sbd_disable(Shell& shell, const Invocation& call) {
-  if (const auto view = shell.view(); view && sbd::is_configured((*view)->effective) && !shell.force) {
+  if (const auto view = shell.view(); view && sbd::is_configured((*view)->effective)) {
     const ObjectId& id = std::ranges::find_if((*view)->effective.devices, sbd::is_sbd_device)->id;
-    return failure({.what = fmt::format("fence device {} needs sbd", id),
-                    .why = "without it, neither node would start a resource",
-                    .fix = fmt::format("first: duet stonith delete {}; to go on anyway: --force", id),
-                    .subject = id});
+    const Failure needed{.what = fmt::format("fence device {} needs sbd", id),
+                         .why = "without it, neither node would start a resource",
+                         .fix = fmt::format("first: duet stonith delete {}; to go on anyway: --force", id),
+                         .subject = id};
+    if (auto good = judge(shell, call, {{Check::sbd, Weight::flaw, needed}}); !good)
+      return tl::unexpected(good.error());
   }
   const auto nodes = sbd_nodes(shell, true);
   if (!nodes) return tl::unexpected(nodes.error());

@@ -141,12 +141,12 @@ Outcome<Exit> sbd_device_setup(Shell& shell, const Invocation& call) {
   const std::string what =
       fmt::format("{} with a watchdog timeout of {} s and a msgwait of {} s", join(layout->disks, ", "),
                   seconds("watchdog-timeout"), seconds("msgwait-timeout"));
-  if (call.has("dry-run")) return only_shown(shell, "Initialise " + what);
   if (!initialised.empty()) {
     const std::string risk =
         join(initialised, ", ") + ": initialised for sbd already; another cluster that uses it would reset";
     if (auto sure = confirm(shell, call, risk, "sbd"); !sure) return tl::unexpected(sure.error());
   }
+  if (call.has("dry-run")) return only_shown(shell, "Initialise " + what);
   arguments.insert(arguments.end(), {"-1", seconds("watchdog-timeout"), "-2", seconds("allocate-timeout"), "-3",
                                      seconds("loop-timeout"), "-4", seconds("msgwait-timeout"), "create"});
   if (auto done = run_sbd(shell, arguments, 2min); !done) return tl::unexpected(done.error());

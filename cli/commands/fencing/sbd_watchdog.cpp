@@ -84,10 +84,10 @@ Outcome<Exit> sbd_watchdog_test(Shell& shell, const Invocation& call) {
         {.what = own.error().what, .why = own.error().why, .fix = "use sbd only on physical or virtual machines"});
   }
   const std::string& node = shell.machine().host_name;
-  if (call.has("dry-run")) return only_shown(shell, fmt::format("Reset {} through {}", node, *path));
   if (auto sure = confirm(shell, call, fmt::format("this resets {} without a shutdown", node), node); !sure) {
     return tl::unexpected(sure.error());
   }
+  if (call.has("dry-run")) return only_shown(shell, fmt::format("Reset {} through {}", node, *path));
   sync();
   shell.note(fmt::format("If {} works, it resets {} in 5 s...\n", *path, node));
   const auto said = run_sbd(shell, {"-w", *path, "-1", "5", "test-watchdog"}, 1min);

@@ -5,15 +5,15 @@
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
+#include "cli/agents/operations.hpp"
 #include "cli/change/change.hpp"
-#include "cli/change/checks/agent_check.hpp"
-#include "cli/change/checks/device_trial.hpp"
 #include "cli/change/checks/object_checks.hpp"
 #include "cli/change/checks/sbd_check.hpp"
 #include "cli/change/commit/deleting.hpp"
 #include "cli/commands/configuration/show.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/resources/agent_show.hpp"
+#include "cli/commands/resources/resource_create.hpp"
 #include "cli/formats/config_text.hpp"
 #include "cli/render/difference.hpp"
 #include "cli/shell/secret_input.hpp"
@@ -42,42 +42,6 @@ Outcome<std::vector<Operation>> device_operations(const std::vector<OperationWor
   return operations;
 }
 
-/// Agents refuse to look without a target: the first one of the host map, else the first node.
-void add_target(const ClusterConfig& config, const AgentMetadata& metadata, Attributes& values) {
-  const char* const name = metadata.parameter("plug") != nullptr ? "plug" : "port";
-  if (metadata.parameter(name) == nullptr || values.contains(name) || config.nodes.empty()) return;
-  values[name] = config.nodes.front().name;
-  const auto map = values.find("pcmk_host_map");
-  const auto entries = parse_host_map(map == values.end() ? "" : map->second);
-  if (entries && !entries->empty() && !entries->front().plugs.empty()) values[name] = entries->front().plugs.front();
-}
-
-enum class Purpose : std::uint8_t { create, update };
-
-Outcome<void> check_device(Shell& shell, const Invocation& call, const ClusterConfig& config, const AgentRef& agent,
-                           const Attributes& typed, const Attributes& complete, Purpose purpose) {
-  const std::string& id = call.args[0];
-  const bool update = purpose == Purpose::update;
-  std::vector<std::string> warnings;
-  if (!shell.force) {
-    auto metadata = shell.agents().metadata(agent);
-    if (!metadata) return tl::unexpected(metadata.error());
-    const ParameterCheck given{*metadata, agent.type, id, true, update, false};
-    if (auto good = check_parameters(given, typed, warnings); !good) return good;
-    const ParameterCheck all{*metadata, agent.type, id, true, update, true};
-    std::vector<std::string> repeated;
-    if (auto good = check_parameters(all, complete, repeated); !good) return good;
-    if (call.has("agent-validation")) {
-      Attributes values = complete;
-      add_target(config, *metadata, values);
-      if (auto good = validate_by_agent(shell, *metadata, agent, id, values); !good) return good;
-    }
-  }
-  if (auto good = check_host_map(config, complete, warnings); !good) return good;
-  for (const auto& warning : warnings) shell.warn(warning);
-  return {};
-}
-
 Outcome<FenceDevice> build_device(Shell& shell, const Invocation& call, const ClusterView& view) {
   auto words = parse_resource_words(call.args_from(2));
   if (!words) return tl::unexpected(words.error());
@@ -95,8 +59,6 @@ Outcome<FenceDevice> build_device(Shell& shell, const Invocation& call, const Cl
   drop_empty(words->parameters);
   normalize_device_parameters(words->parameters);
   drop_empty(words->meta);
-  auto good = check_device(shell, call, view.effective, *agent, words->parameters, words->parameters, Purpose::create);
-  if (!good) return tl::unexpected(good.error());
   FenceDevice device;
   device.id = call.args[0];
   device.agent = agent->type;
@@ -153,6 +115,13 @@ void await_proof(Shell& shell, const std::string& id) {
   shell.warn(fmt::format("{}: no answer yet{}", id, where), "duet stonith status");
 }
 
+Outcome<Exit> submit_device(Shell& shell, const Invocation& call, ConfigEdit edit, bool is_to_prove) {
+  auto done = submit(shell, call, {.body = std::vector<ConfigEdit>{std::move(edit)}});
+  const bool is_in_force = done && *done == Exit::ok && !call.has("dry-run") && !shell.is_file();
+  if (is_in_force && is_to_prove && !is_skipped(call, Check::proof)) await_proof(shell, call.args[0]);
+  return done;
+}
+
 }  // namespace
 
 Outcome<Exit> stonith_create(Shell& shell, const Invocation& call) {
@@ -168,23 +137,19 @@ Outcome<Exit> stonith_create(Shell& shell, const Invocation& call) {
   }
   ClusterConfig after = config;
   after.devices.push_back(*device);
-  // Before the trial, in which fence_sbd would only complain that it has no disks.
-  if (auto sound = shell.force ? Outcome<void>{} : check_sbd_change(shell, call, **view, after); !sound) {
-    return tl::unexpected(sound.error());
+  // Before the trial, in which fence_sbd would only complain that it has no disks. submit() checks this again.
+  if (would_refuse(shell, call, Check::sbd, Weight::flaw)) {
+    if (auto good = judge(shell, call, check_sbd_change(shell, call, **view, after)); !good)
+      return tl::unexpected(good.error());
   }
-  const bool proof = device_enabled(*device) && !call.has("no-proof") && !call.has("dry-run") && !call.has("file");
-  auto good = wants_device_trial(shell, call, *device) ? try_device(shell, call, config, *device)
-                                                       : check_device_use(shell, config, *device);
-  if (!good) return tl::unexpected(good.error());
+  if (auto good = review_device(shell, call, **view, *device, Origin::create); !good)
+    return tl::unexpected(good.error());
   for (const Node& node : config.nodes) {
     if (!device_covers(*device, node) || !levels_leave_out(config, *device, node)) continue;
     shell.warn(fmt::format("{} is not used for {} until it is in one of that node's fencing levels", id, node.name),
                fmt::format("duet stonith level add N {} {}", node.name, id));
   }
-  std::vector<ConfigEdit> edits{CreateDevice{std::move(*device)}};
-  auto done = submit(shell, call, {.body = std::move(edits)});
-  if (done && *done == Exit::ok && proof) await_proof(shell, id);
-  return done;
+  return submit_device(shell, call, CreateDevice{*device}, device_enabled(*device));
 }
 
 Outcome<Exit> stonith_update(Shell& shell, const Invocation& call) {
@@ -197,25 +162,13 @@ Outcome<Exit> stonith_update(Shell& shell, const Invocation& call) {
   if (!update) return tl::unexpected(update.error());
   normalize_device_parameters(update->words.parameters);
   const ResourceWords& words = update->words;
-  Attributes merged = config.device(id)->parameters;
-  for (const auto& [name, value] : words.parameters) merged[name] = value;
-  drop_empty(merged);
-  const AgentRef agent{"stonith", "", config.device(id)->agent};
-  if (auto valid = check_device(shell, call, config, agent, words.parameters, merged, Purpose::update); !valid) {
-    return tl::unexpected(valid.error());
-  }
   FenceDevice changed = *config.device(id);
-  const bool same = changed.parameters == merged;
-  changed.parameters = std::move(merged);
-  const bool proof =
-      device_enabled(changed) && !same && !call.has("no-proof") && !call.has("dry-run") && !call.has("file");
-  auto good = !same && wants_device_trial(shell, call, changed) ? try_device(shell, call, config, changed)
-                                                                : check_device_use(shell, config, changed);
-  if (!good) return tl::unexpected(good.error());
-  std::vector<ConfigEdit> edits{UpdateResource{id, words.parameters, words.meta, std::move(update->operations)}};
-  auto done = submit(shell, call, {.body = std::move(edits)});
-  if (done && *done == Exit::ok && proof) await_proof(shell, id);
-  return done;
+  for (const auto& [name, value] : words.parameters) changed.parameters[name] = value;
+  if (auto good = review_device(shell, call, **view, changed, Origin::update); !good)
+    return tl::unexpected(good.error());
+  drop_empty(changed.parameters);
+  return submit_device(shell, call, UpdateResource{id, words.parameters, words.meta, std::move(update->operations)},
+                       needs_trial(config, changed));
 }
 
 Outcome<Exit> stonith_meta(Shell& shell, const Invocation& call) {
@@ -243,7 +196,7 @@ Outcome<Exit> set_role(Shell& shell, const Invocation& call, const std::string& 
     if (auto found = need((*view)->effective, id, Wanted::device); !found) return tl::unexpected(found.error());
     edits.emplace_back(UpdateResource{id, {}, {{"target-role", role}}, {}});
   }
-  if (!role.empty() && !call.has("dry-run")) {
+  if (!role.empty()) {
     auto good = check_last_device(shell, call, (*view)->effective, call.args, "disable");
     if (!good) return tl::unexpected(good.error());
   }

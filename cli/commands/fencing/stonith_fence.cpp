@@ -165,16 +165,15 @@ Outcome<Exit> stonith_confirm(Shell& shell, const Invocation& call) {
                     .subject = name});
   }
   const ClusterAction request = ConfirmFenced{*target};
-  if (call.has("dry-run")) return submit(shell, call, {.body = request});
-  if (call.value("skip-check") != "power-state") {
-    if (auto off = refuse_if_on(shell, call, *target, name); !off) return tl::unexpected(off.error());
-  }
+  if (auto off = judge(shell, call, check_power_state(shell, call, *target, name)); !off)
+    return tl::unexpected(off.error());
   auto sure = confirm(shell, call,
                       fmt::format("If node '{}' is not powered off or it does have access to shared resources, data "
                                   "corruption and/or cluster failure may occur",
                                   name),
                       name);
   if (!sure) return tl::unexpected(sure.error());
+  if (call.has("dry-run")) return submit(shell, call, {.body = request});
   shell.yes = true;
   const Change change{.body = request, .stdout_text = fmt::format("Node: {} confirmed fenced\n", name)};
   if (!(*view)->waiting_for_all) return submit(shell, call, change);
@@ -294,20 +293,22 @@ Outcome<Exit> level_add(Shell& shell, const Invocation& call) {
   const auto devices = device_ids(config, call.args, 2);
   if (!devices) return tl::unexpected(devices.error());
   std::vector<ConfigEdit> edits;
+  Objections found;
   for (const NodeId target : *targets) {
     const Node& node = *config.node(target);
     for (const ObjectId& id : *devices) {
       FenceDevice device = *config.device(id);
       device.meta.erase("target-role");
       if (device_covers(device, node)) continue;
-      const std::string what = fmt::format("{} cannot fence {}, so this level would never be used", id, node.name);
-      const std::string fix = fmt::format("add {} to the pcmk_host_map or pcmk_host_list of {}", node.name, id);
-      if (!shell.force) return failure({.what = what, .fix = fix, .subject = id});
-      shell.warn(what, fix);
+      found.flaw(Check::device,
+                 {.what = fmt::format("{} cannot fence {}, so this level would never be used", id, node.name),
+                  .fix = fmt::format("add {} to the pcmk_host_map or pcmk_host_list of {}", node.name, id),
+                  .subject = id});
     }
     const FenceLevel wanted{target, *level, *devices};
     if (std::ranges::count(config.levels, wanted) == 0) edits.emplace_back(AddLevel{wanted});
   }
+  if (auto good = judge(shell, call, found); !good) return tl::unexpected(good.error());
   if (edits.empty()) return unchanged_config(shell, call);
   return submit(shell, call, {.body = std::move(edits)});
 }

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/change/checks/host_groups.hpp"
+#include "cli/change/guard/guard.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/commands/handlers.hpp"
@@ -47,6 +48,7 @@ Outcome<Exit> stonith_key_generate(Shell& shell, const Invocation& call) {
   auto path = key_path(call);
   if (!path) return tl::unexpected(path.error());
   if (call.has("dry-run")) {
+    if (auto good = check_key_path(*path, shell.force); !good) return tl::unexpected(good.error());
     AdminReply shown;
     shown.preview = fmt::format("Write {} random bytes to {}, mode 0600{}\n", new_key_bytes, escape_line(*path, 200),
                                 shell.force ? ", replacing any existing file" : "");
@@ -108,19 +110,14 @@ Outcome<void> check_one_host(Shell& shell, const Invocation& call) {
   if (view && !std::ranges::all_of(config.nodes, is_fenced)) return {};
   const doctor::NodeHosts hosts = ask_for_hosts(shell, call, config);
   if (hosts.common()) return {};
-  const std::string what =
-      hosts.are_separate() ? "the nodes run on two hosts" : "no test shows that both nodes run on one host";
-  const std::string why = "a host that does not get the new key can no longer fence";
-  const std::string both = "duet stonith key rotate HOST1 HOST2";
-  if (shell.force) {
-    shell.warn(what + "; " + why, both);
-    return {};
-  }
-  return failure({.code = Exit::dangerous,
-                  .what = what,
-                  .why = why,
-                  .fix = hosts.are_separate() ? both + "; to copy the key to the other host yourself, add --force"
-                                              : "duet stonith test; if there is only one host, add --force"});
+  const Failure risk{
+      .code = Exit::dangerous,
+      .what = hosts.are_separate() ? "the nodes run on two hosts" : "no test shows that both nodes run on one host",
+      .why = "a host that does not get the new key can no longer fence",
+      .fix = hosts.are_separate()
+                 ? "duet stonith key rotate HOST1 HOST2; to copy the key to the other host yourself, add --force"
+                 : "duet stonith test; if there is only one host, add --force"};
+  return judge(shell, call, {{Check::device, Weight::flaw, risk}});
 }
 
 /// The machines to which a host limits the key: from --fence-map, else from the devices. Empty if neither has a map.

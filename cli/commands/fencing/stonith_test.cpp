@@ -8,6 +8,7 @@
 #include "cli/change/checks/device_trial.hpp"
 #include "cli/change/checks/host_groups.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/render/device_failure.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/base/escape.hpp"
 #include "core/fencing/trial.hpp"

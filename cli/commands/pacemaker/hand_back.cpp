@@ -153,10 +153,10 @@ Outcome<Exit> cluster_hand_back(Shell& shell, const Invocation& call) {
         "a dlm_controld that duet has started asks duetd to fence a lost node; afterwards, put each node in standby "
         "and back");
   }
-  if (call.has("dry-run")) return only_shown(shell, "Stop duetd and start Pacemaker on all nodes\n");
   auto done = confirm(shell, call,
                       "this gives the resources back to Pacemaker, with the configuration that it had at the takeover",
                       "pacemaker");
+  if (done && call.has("dry-run")) return only_shown(shell, "Stop duetd and start Pacemaker on all nodes\n");
   if (done) done = return_to_pacemaker(shell, call);
   if (!done) return tl::unexpected(done.error());
   shell.note("Pacemaker is in charge again\n");

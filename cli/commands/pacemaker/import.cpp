@@ -44,7 +44,10 @@ void note_refused_objects(Shell& shell, Cib& cib) {
   for (const Primitive& primitive : cib.config.primitives) note(primitive.id + ": ", check_usable(primitive.agent));
   ClusterConfig before = cib.config;
   before.devices.clear();
-  for (const FenceDevice& device : cib.config.devices) note("", check_device_use(shell, before, device));
+  for (const FenceDevice& device : cib.config.devices) {
+    for (const Objection& one : check_device_use(shell, before, device))
+      one.weight == Weight::flaw ? note("", failure(one.text)) : shell.warn(one.text.what, one.text.fix);
+  }
 }
 
 }  // namespace

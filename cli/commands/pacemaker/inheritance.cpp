@@ -6,6 +6,7 @@
 #include <pwd.h>
 #include <sys/stat.h>
 
+#include "cli/change/guard/guard.hpp"
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "cli/commands/pacemaker/inherited_sbd.hpp"
 #include "cli/formats/cib/status.hpp"
@@ -60,7 +61,8 @@ Outcome<void> check_encrypted(Shell& shell, const ClusterConfig& config) {
 }
 
 /// Checks that duet-alert can write the alerts' log files. Pacemaker's manuals make hacluster their owner.
-Outcome<void> check_alert_files(const ClusterConfig& config) {
+Objections check_alert_files(const ClusterConfig& config) {
+  Objections found;
   const passwd* user = getpwnam("duet-alert");
   for (const Alert& alert : config.alerts) {
     for (const AlertRecipient& recipient : alert.recipients) {
@@ -68,14 +70,14 @@ Outcome<void> check_alert_files(const ClusterConfig& config) {
       if (user == nullptr || !recipient.value.starts_with('/') || stat(recipient.value.c_str(), &file) != 0) continue;
       const mode_t needed = file.st_uid == user->pw_uid ? S_IWUSR : file.st_gid == user->pw_gid ? S_IWGRP : S_IWOTH;
       if (!S_ISREG(file.st_mode) || (file.st_mode & needed) != 0) continue;
-      return failure(
-          {.what = fmt::format("alert {} could not write to {}", alert.id, escape_line(recipient.value, 200)),
-           .why = "duet runs alert agents as duet-alert, not as hacluster",
-           .fix = "on both nodes: chgrp duet-alert FILE && chmod g+w FILE; to skip this check: --force",
-           .subject = alert.id});
+      found.flaw(Check::agent,
+                 {.what = fmt::format("alert {} could not write to {}", alert.id, escape_line(recipient.value, 200)),
+                  .why = "duet runs alert agents as duet-alert, not as hacluster",
+                  .fix = "on both nodes: chgrp duet-alert FILE && chmod g+w FILE; to skip this check: --force",
+                  .subject = alert.id});
     }
   }
-  return {};
+  return found;
 }
 
 }  // namespace
@@ -93,7 +95,7 @@ Outcome<void> check_at_rest(const ClusterView& view, const ClusterConfig& config
                   .fix = "clean up failures, or hold the resources in place with resource-stickiness or a constraint"});
 }
 
-Outcome<Inheritance> read_inheritance(Shell& shell) {
+Outcome<Inheritance> read_inheritance(Shell& shell, const Invocation& call) {
   auto root = Pacemaker{shell}.cib();
   if (!root) return tl::unexpected(root.error());
   if (online_in_cib(*root) != 2) {
@@ -112,7 +114,7 @@ Outcome<Inheritance> read_inheritance(Shell& shell) {
   }
   auto usable = check_encrypted(shell, cib->config);
   if (usable) usable = check_inherited_sbd(shell, cib->config);
-  if (usable && !shell.force) usable = check_alert_files(cib->config);
+  if (usable) usable = judge(shell, call, check_alert_files(cib->config));
   if (!usable) return tl::unexpected(usable.error());
   found.without_effect = cib->texts(Fate::no_effect);
   Simulation due;

@@ -4,6 +4,7 @@
 
 #include "cli/commands/pacemaker/handover.hpp"
 #include "cli/formats/simulation.hpp"
+#include "cli/grammar/parse.hpp"
 
 namespace duet::cli {
 
@@ -15,7 +16,7 @@ struct Inheritance {
 };
 
 /// Fails if Duet could not continue with Pacemaker's configuration and state.
-[[nodiscard]] Outcome<Inheritance> read_inheritance(Shell& shell);
+[[nodiscard]] Outcome<Inheritance> read_inheritance(Shell& shell, const Invocation& call);
 /// Fails if Duet, given `config`, would not leave all resources as they are.
 [[nodiscard]] Outcome<void> check_at_rest(const ClusterView& view, const ClusterConfig& config, Simulation simulation);
 

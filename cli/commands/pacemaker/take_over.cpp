@@ -109,7 +109,7 @@ class Takeover {
   [[nodiscard]] const ClusterConfig& config() const { return inherited_.view.effective; }
 
   Outcome<void> read_pacemaker() {
-    return read_inheritance(shell_).map([this](Inheritance found) { inherited_ = std::move(found); });
+    return read_inheritance(shell_, call_).map([this](Inheritance found) { inherited_ = std::move(found); });
   }
 
   [[nodiscard]] std::vector<std::string> nodes_at_boot() const {
@@ -209,10 +209,10 @@ Outcome<Exit> cluster_take_over(Shell& shell, const Invocation& call) {
   const bool repeats = *stage == TakeoverStage::interrupted;
   Takeover takeover{shell, call};
   auto ready = repeats ? Outcome<void>{} : takeover.check();
+  if (ready) ready = confirm(shell, call, "this replaces Pacemaker with duet on both nodes", "duet");
   if (ready && call.has("dry-run")) {
     return only_shown(shell, repeats ? "Undo the interrupted takeover, and begin again\n" : takeover.preview());
   }
-  if (ready) ready = confirm(shell, call, "this replaces Pacemaker with duet on both nodes", "duet");
   if (ready && repeats) {
     shell.note("Undoing the interrupted takeover...\n");
     ready = return_to_pacemaker(shell, call);

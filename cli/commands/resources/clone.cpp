@@ -44,15 +44,16 @@ Outcome<Exit> clone_existing(Shell& shell, const Invocation& call, const std::st
   if (!clone) return tl::unexpected(clone.error());
   if (const Clone* same = config.clone(clone->id)) keep_notes(same->meta, clone->meta);
   std::vector<ConfigEdit> edits;
+  Objections found;
   for (const ObjectId& id : primitives_of(config, child)) {
     const Primitive& primitive = *config.primitive(id);
     const auto metadata = shell.agents().metadata(primitive.agent);
     if (!metadata || primitive.agent.standard != "ocf") continue;
-    if (auto good = check_promotable(primitive, *metadata, *clone); !good && !shell.force)
-      return tl::unexpected(good.error());
+    found.add(check_promotable(primitive, *metadata, *clone));
     if (call.has("no-default-ops")) continue;
     edits.emplace_back(UpdateResource{id, {}, {}, clone_operations(primitive, *metadata, *clone, false)});
   }
+  if (auto good = judge(shell, call, found); !good) return tl::unexpected(good.error());
   Goal goal = goal_of_clone(config, child, clone->id);
   edits.emplace_back(CreateClone{std::move(*clone)});
   return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
@@ -104,13 +105,15 @@ std::vector<Operation> clone_operations(const Primitive& primitive, const AgentM
   return {all.begin() + static_cast<std::ptrdiff_t>(primitive.operations.size()), all.end()};
 }
 
-Outcome<void> check_promotable(const Primitive& primitive, const AgentMetadata& metadata, const Clone& clone) {
+Objections check_promotable(const Primitive& primitive, const AgentMetadata& metadata, const Clone& clone) {
   const bool can = metadata.actions.empty() || std::ranges::count(metadata.actions, "promote", &AgentAction::name) > 0;
-  if (can || !clone_options(ClusterConfig{}, clone).promotable) return {};
-  return failure({.what = fmt::format("{} cannot be promoted", primitive.id),
-                  .why = fmt::format("{} has no action promote", primitive.agent.text()),
-                  .fix = "make it a plain clone, or use --force",
-                  .subject = primitive.id});
+  if (can || primitive.agent.standard != "ocf" || !clone_options(ClusterConfig{}, clone).promotable) return {};
+  return {{Check::agent,
+           Weight::flaw,
+           {.what = fmt::format("{} cannot be promoted", primitive.id),
+            .why = fmt::format("{} has no action promote", primitive.agent.text()),
+            .fix = "make it a plain clone, or use --force",
+            .subject = primitive.id}}};
 }
 
 Outcome<Exit> resource_create_by_syntax(Shell& shell, const Invocation& call) {

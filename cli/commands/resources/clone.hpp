@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "cli/change/guard/objection.hpp"
 #include "cli/words/arguments.hpp"
 #include "core/agentapi/metadata.hpp"
 
@@ -16,8 +17,8 @@ namespace duet::cli {
 [[nodiscard]] std::vector<Operation> clone_operations(const Primitive& primitive, const AgentMetadata& metadata,
                                                       const Clone& clone, bool monitors_only);
 
-/// Refuses a promotable clone of an agent that cannot promote.
-[[nodiscard]] Outcome<void> check_promotable(const Primitive& primitive, const AgentMetadata& metadata,
-                                             const Clone& clone);
+/// Objects to a promotable clone of an OCF agent that cannot promote.
+[[nodiscard]] Objections check_promotable(const Primitive& primitive, const AgentMetadata& metadata,
+                                          const Clone& clone);
 
 }  // namespace duet::cli

@@ -7,9 +7,9 @@
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
+#include "cli/agents/operations.hpp"
 #include "cli/change/change.hpp"
 #include "cli/change/checks/agent_check.hpp"
-#include "cli/change/checks/change_review.hpp"
 #include "cli/change/checks/machine_check.hpp"
 #include "cli/change/checks/object_checks.hpp"
 #include "cli/commands/handlers.hpp"
@@ -112,34 +112,24 @@ Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const C
   if (resolved->assumed) {
     shell.note(fmt::format("Assumed agent name '{}' (deduced from '{}')\n", primitive.agent.text(), call.args[1]));
   }
-  auto metadata = shell.agents().metadata(primitive.agent);
-  if (!metadata) {
-    if (!shell.force) return tl::unexpected(metadata.error());
-    shell.warn(metadata.error().what);
-    metadata = AgentMetadata{};
-  }
   if (auto secrets = read_secrets(shell, words.parameters); !secrets) return tl::unexpected(secrets.error());
-  std::vector<std::string> warnings;
-  if (!skips_check(shell, call, "parameters")) {
-    const ParameterCheck check{*metadata, primitive.agent.text(), primitive.id};
-    if (auto good = check_parameters(check, words.parameters, warnings); !good) return tl::unexpected(good.error());
-  }
+  // The default operations need the metadata, even if the parameters are not to be checked.
+  auto described = shell.agents().metadata(primitive.agent);
+  Objections found =
+      described ? check_with_agent(shell, call, primitive.agent, primitive.id, words.parameters, Origin::create)
+                : as_flaw(Check::agent, described);
+  AgentMetadata metadata = std::move(described).value_or(AgentMetadata{});
+  if (clone) found.add(check_promotable(primitive, metadata, *clone));
+  if (auto good = judge(shell, call, found); !good) return tl::unexpected(good.error());
   drop_empty(words.parameters);
-  if (call.has("agent-validation")) {
-    auto good = validate_by_agent(shell, *metadata, primitive.agent, primitive.id, words.parameters);
-    if (!good) return tl::unexpected(good.error());
-  }
-  for (AgentAction& action : metadata->actions) {
+  for (AgentAction& action : metadata.actions) {
     if (clone && parse_role(action.role) == ResourceRole::unpromoted) action.role.clear();
   }
-  auto operations = with_default_operations(words.operations, *metadata, call.has("no-default-ops"));
+  auto operations = with_default_operations(words.operations, metadata, call.has("no-default-ops"));
   if (!operations) return tl::unexpected(operations.error());
-  for (const auto& warning : warnings) shell.warn(warning);
   primitive.operations = std::move(*operations);
   if (clone && primitive.agent.standard == "ocf") {
-    if (auto good = check_promotable(primitive, *metadata, *clone); !good && !shell.force)
-      return tl::unexpected(good.error());
-    for (Operation& operation : clone_operations(primitive, *metadata, *clone, call.has("no-default-ops"))) {
+    for (Operation& operation : clone_operations(primitive, metadata, *clone, call.has("no-default-ops"))) {
       primitive.operations.push_back(std::move(operation));
     }
   }
@@ -218,9 +208,9 @@ Outcome<Creation> read_creation(Shell& shell, const Invocation& call) {
 }
 
 Outcome<std::vector<ConfigEdit>> checked_creation(Shell& shell, const Invocation& call, const Creation& asked) {
-  if (auto good = check_on_machines(shell, call, asked.view, asked.primitive, nullptr); !good) {
-    return tl::unexpected(good.error());
-  }
+  const Novelty novelty = novelty_of(asked.primitive, nullptr, call.has("disabled"));
+  auto good = review_on_machines(shell, call, asked.view, asked.view.effective, asked.primitive, novelty);
+  if (!good) return tl::unexpected(good.error());
   if (!asked.place && !asked.clone) warn_if_alone(shell, asked.view.effective, asked.primitive);
   std::vector<ConfigEdit> edits{CreateResource{asked.primitive, asked.place}};
   if (asked.clone) edits.emplace_back(CreateClone{*asked.clone});
@@ -255,6 +245,19 @@ Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
   return submit(shell, call, {.body = std::move(*edits), .goal = std::move(goal)});
 }
 
+Outcome<UpdateWords> parse_update_words(Shell& shell, const std::vector<std::string>& typed, std::string_view command) {
+  auto words = parse_resource_words(typed);
+  if (!words) return tl::unexpected(words.error());
+  if (words->clone) return usage_failure(fmt::format("'{}' does not clone", command), "duet resource clone ID");
+  auto operations = typed_operations(words->operations);
+  if (!operations) return tl::unexpected(operations.error());
+  if (auto secrets = read_secrets(shell, words->parameters); !secrets) return tl::unexpected(secrets.error());
+  if (words->parameters.empty() && words->meta.empty() && operations->empty()) {
+    return usage_failure("no changes were specified", fmt::format("duet {} --help", command));
+  }
+  return UpdateWords{std::move(*words), std::move(*operations)};
+}
+
 Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
   const std::string& id = call.args[0];
   auto view = shell.view();
@@ -273,25 +276,13 @@ Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
         fmt::format("{} {} has no parameters or operations", config.group(id) != nullptr ? "group" : "clone", id),
         fmt::format("for a meta attribute: duet resource meta {} NAME=VALUE; else name one of its members", id));
   }
-  if (primitive != nullptr && !words.parameters.empty() && !skips_check(shell, call, "parameters")) {
-    auto metadata = shell.agents().metadata(primitive->agent);
-    if (!metadata) return tl::unexpected(metadata.error());
-    Attributes merged = primitive->parameters;
-    for (const auto& [name, value] : words.parameters) merged[name] = value;
-    drop_empty(merged);
-    std::vector<std::string> warnings;
-    const ParameterCheck typed{*metadata, primitive->agent.text(), id, false, true, false};
-    if (auto good = check_parameters(typed, words.parameters, warnings); !good) return tl::unexpected(good.error());
-    const ParameterCheck all{*metadata, primitive->agent.text(), id, false, true};
-    if (auto good = check_parameters(all, merged, warnings); !good) return tl::unexpected(good.error());
-    for (const auto& warning : warnings) shell.warn(warning);
-  }
-  if (primitive != nullptr) {
+  if (primitive != nullptr && !words.parameters.empty()) {
     Primitive changed = *primitive;
     for (const auto& [name, value] : words.parameters) changed.parameters[name] = value;
-    if (auto good = check_on_machines(shell, call, **view, changed, primitive); !good) {
-      return tl::unexpected(good.error());
-    }
+    auto good =
+        judge(shell, call, check_with_agent(shell, call, changed.agent, id, changed.parameters, Origin::update));
+    if (good) good = review_on_machines(shell, call, **view, config, changed, novelty_of(changed, primitive));
+    if (!good) return tl::unexpected(good.error());
   }
   std::vector<ConfigEdit> edits;
   if (primitive != nullptr) edits = replace_first(*primitive, words.operations, update->operations);

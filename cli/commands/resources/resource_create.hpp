@@ -1,15 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
-// `resource create` as a part of a larger commit.
+// What other commands share with `resource create` and `resource update`.
 #pragma once
 
 #include <vector>
 
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
+#include "cli/words/arguments.hpp"
 
 namespace duet::cli {
 
 /// The edits of `call`, a `resource create` with an unused id, after its checks of the agent and the machines.
 [[nodiscard]] Outcome<std::vector<ConfigEdit>> creation_edits(Shell& shell, const Invocation& call);
+
+struct UpdateWords {
+  ResourceWords words;
+  std::vector<Operation> operations;
+};
+/// The words of an update, with their secrets read; at least one thing must change. Errors: usage, E28. `command`:
+/// "resource update", for the hints.
+[[nodiscard]] Outcome<UpdateWords> parse_update_words(Shell& shell, const std::vector<std::string>& typed,
+                                                      std::string_view command);
 
 }  // namespace duet::cli

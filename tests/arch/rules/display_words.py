@@ -11,7 +11,7 @@ _COMPARISON = re.compile(rf"[=!]=\s*{_WORD}|{_WORD}\s*[=!]=|{_SEARCH}(?:[^();]|\
 _SENTENCE = re.compile(rf"\b(?:reason|finding|warning|check)(?:\.|->)(?:text|fix)\.{_SEARCH}")
 # In these files the word is input: a target-role, the role of an operation, or a value in a CIB.
 _READERS = {
-    "cli/change/checks/agent_check.cpp": "Started", "cli/change/commit/temporary_stop.cpp": "Stopped",
+    "cli/agents/operations.cpp": "Started", "cli/change/commit/temporary_stop.cpp": "Stopped",
     "cli/commands/resources/resource_change.cpp": "Stopped", "cli/formats/cib/status.cpp": "online",
     "cli/words/arguments.cpp": "Stopped", "core/model/fence_cover.cpp": "Stopped",
     "core/node/config/overrides.cpp": "Stopped", "core/node/config/unconfirmed.cpp": "Stopped",

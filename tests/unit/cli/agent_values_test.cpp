@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Validation of parameter values against agent metadata, with declarations like those of Debian's agents.
+#include <algorithm>
+
 #include "cli/agents/values.hpp"
 #include "cli/change/checks/agent_check.hpp"
 #include "tests/catch.hpp"
@@ -41,22 +43,20 @@ TEST_CASE("agent values: the default of a required parameter or of action passes
   metadata.parameters = {declared_as("vmtype", "string", "qemu"), declared_as("action", "string", "reboot")};
   metadata.parameters.front().required = true;
   const ParameterCheck check{metadata, "fence_pve", "pve", true};
-  std::vector<std::string> warnings;
-  CHECK(check_parameters(check, {{"action", "reboot"}}, warnings));
-  CHECK(warnings.size() == 2);
-  CHECK_FALSE(check_parameters(check, {{"action", "off"}}, warnings));
+  const Objections found = check_parameters(check, {{"action", "reboot"}});
+  CHECK(found.size() == 2);
+  CHECK(std::ranges::count(found, Weight::warning, &Objection::weight) == 2);
+  CHECK(check_parameters(check, {{"action", "off"}}).at(0).weight == Weight::flaw);
 }
 
 TEST_CASE("agent values: the modes of LVM-activate are checked, although it declares strings", "[cli][values]") {
   AgentMetadata metadata;
   metadata.parameters = {declared_as("vg_access_mode", "string", ""), declared_as("activation_mode", "string", "")};
   const ParameterCheck check{metadata, "ocf:heartbeat:LVM-activate", "volume"};
-  std::vector<std::string> warnings;
-  CHECK(check_parameters(check, {{"vg_access_mode", "system_id"}, {"activation_mode", ""}}, warnings));
-  CHECK_FALSE(check_parameters(check, {{"activation_mode", "exlusive"}}, warnings));
-  const auto refused = check_parameters(check, {{"vg_access_mode", "systemid"}}, warnings);
-  REQUIRE_FALSE(refused);
-  CHECK_THAT(refused.error().fix, Catch::Contains("system_id"));
+  CHECK(check_parameters(check, {{"vg_access_mode", "system_id"}, {"activation_mode", ""}}).empty());
+  const Objections found = check_parameters(check, {{"activation_mode", "exlusive"}, {"vg_access_mode", "systemid"}});
+  REQUIRE(std::ranges::count(found, Weight::flaw, &Objection::weight) == 2);
+  CHECK_THAT(found[1].text.fix, Catch::Contains("system_id"));
 }
 
 }  // namespace duet::cli::test

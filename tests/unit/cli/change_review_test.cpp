@@ -55,8 +55,9 @@ TEST_CASE("review: a stored value that cannot be read blocks no other change", "
   FakeDaemon daemon = daemon_for_review();
   const Printed forced = duet(daemon, "resource meta VIP is-managed=flase --skip-check=values");
   CHECK(forced.code == 0);
-  CHECK(forced.err ==
-        "Warning: VIP: 'flase' is not a value of is-managed; the default applies\n  Fix:  true or false\n");
+  CHECK(
+      forced.err ==
+      "Warning: --skip-check overrides: VIP: 'flase' is not a value of is-managed: the default would apply instead\n");
   const Printed other = duet(daemon, "resource meta VIP priority=3");
   CHECK(other.code == 0);
   CHECK(other.err.empty());

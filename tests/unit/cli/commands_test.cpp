@@ -211,7 +211,7 @@ TEST_CASE("stonith create: nothing is committed before both nodes have proven th
   daemon.view = empty_view();
   daemon.tried.clear();
   daemon.trial[1].fault = TrialFault::no_answer;
-  for (const char* option : {"--no-proof", "--force", "--dry-run", "--disabled"}) {
+  for (const char* option : {"--no-proof", "--skip-check=proof", "--dry-run", "--disabled"}) {
     CAPTURE(option);
     auto words = create;
     words.emplace_back(option);
@@ -510,9 +510,9 @@ TEST_CASE("dry run: an action never reaches the daemon", "[cli][dry-run]") {
   daemon.view.state.nodes[server4].membership = Membership::absent;
   daemon.view.fencing.emplace_back().target = server4;
   daemon.view.state.fork = "two branches";
-  CHECK(duet(daemon, "stonith confirm server4 --dry-run").code == 0);
+  CHECK(duet(daemon, "stonith confirm server4 --dry-run --yes").code == 0);
   CHECK(duet(daemon, "stonith cancel server4 --dry-run").code == 0);
-  CHECK(duet(daemon, "config adopt --dry-run").code == 0);
+  CHECK(duet(daemon, "config adopt --dry-run --yes").code == 0);
   CHECK(duet(daemon, "resource cleanup --dry-run").out == "Probe all resources\nNothing was changed.\n");
   CHECK(duet(daemon, "stonith history cleanup --dry-run").code == 0);
   CHECK(daemon.requests.empty());

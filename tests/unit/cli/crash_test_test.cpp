@@ -252,7 +252,8 @@ TEST_CASE("crash-test: a picture shows what was away, and for how long", "[cli][
 
 TEST_CASE("crash-test: --dry-run only asks, what is missing or does not fit is a mistake", "[cli][drill]") {
   Pair pair;
-  const auto shown = duet(pair.daemon, "crash-test server1 --method=freeze --dry-run");
+  CHECK(duet(pair.daemon, "crash-test server1 --method=freeze --dry-run").code == 107);
+  const auto shown = duet(pair.daemon, "crash-test server1 --method=freeze --dry-run --yes");
   CHECK(shown.code == 0);
   CHECK_THAT(shown.out, Contains("Nothing was changed"));
   for (const char* line : {"server1", "--method=sysrq", "server1 --method=axe", "server1 --method=resource",

@@ -107,7 +107,8 @@ TEST_CASE("machines: they are asked only when something new is to be known", "[c
   Machines machines;
   machines.complaint = "broken";
   machines.occupied = {{"192.168.122.101", "52:54:00:ab:cd:ef"}};
-  for (const auto* line : {"resource create D Dummy --skip-check=agent", "resource create N systemd:nginx --force",
+  for (const auto* line : {"resource create D Dummy --skip-check=agent",
+                           "resource create N systemd:nginx --skip-check=agent --skip-check=service",
                            "resource update VIP op monitor interval=5s", "resource update haproxy meta priority=1"}) {
     CAPTURE(line);
     CHECK(machines.run(line).code == 0);

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// See operations.hpp.
+#include "cli/agents/operations.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+
+#include "core/base/duration_text.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+Outcome<void> add_operation(std::vector<Operation>& operations, Operation operation) {
+  const bool twice = std::any_of(operations.begin(), operations.end(), [&](const Operation& known) {
+    return known.action == operation.action && known.interval == operation.interval;
+  });
+  if (twice) {
+    return usage_failure(
+        fmt::format("{} is given twice with interval {}", operation.action, format_duration(operation.interval)),
+        "operations of one action need different intervals");
+  }
+  operations.push_back(std::move(operation));
+  return {};
+}
+
+std::optional<Duration> time_of(const std::string& text) {
+  const auto parsed = parse_duration(text);
+  return parsed && parsed->count() > 0 ? std::optional{*parsed} : std::nullopt;
+}
+
+}  // namespace
+
+Operation default_monitor() {
+  Operation monitor;
+  monitor.action = "monitor";
+  monitor.interval = 60s;
+  return monitor;
+}
+
+Outcome<std::vector<Operation>> typed_operations(const std::vector<OperationWords>& typed) {
+  std::vector<Operation> operations;
+  for (const auto& words : typed) {
+    auto operation = to_operation(words);
+    if (!operation) return tl::unexpected(operation.error());
+    if (auto added = add_operation(operations, std::move(*operation)); !added) return tl::unexpected(added.error());
+  }
+  return operations;
+}
+
+Outcome<std::vector<Operation>> with_default_operations(const std::vector<OperationWords>& typed,
+                                                        const AgentMetadata& metadata, bool monitors_only) {
+  auto operations = typed_operations(typed);
+  if (!operations) return operations;
+  // A monitor with role=Stopped does not watch the running resource, so it replaces no default.
+  const auto has = [](const std::vector<Operation>& list, std::string_view action) {
+    return std::ranges::any_of(list,
+                               [&](const Operation& item) { return item.action == action && !watches_stopped(item); });
+  };
+  const std::vector<Operation> given = *operations;
+  for (const auto& action : metadata.actions) {
+    const bool monitor = action.name == "monitor";
+    constexpr std::array<std::string_view, 6> usual{"start",        "stop",   "migrate_to",
+                                                    "migrate_from", "reload", "reload-agent"};
+    const bool wanted = monitor || (!monitors_only && std::ranges::count(usual, action.name) > 0);
+    const bool other_role = !action.role.empty() && action.role != "Started";
+    if (!wanted || other_role || has(given, action.name)) continue;
+    Operation operation;
+    operation.action = action.name;
+    operation.timeout = time_of(action.timeout);
+    if (monitor) operation.interval = time_of(action.interval).value_or(60s);
+    if (monitor && !action.depth.empty() && action.depth != "0") operation.extra["OCF_CHECK_LEVEL"] = action.depth;
+    // Agents that offer two monitors of one interval mean different depths; the first is the one to have.
+    if (auto added = add_operation(*operations, std::move(operation)); !added) continue;
+  }
+  for (Operation monitor = default_monitor(); !has(*operations, "monitor"); monitor.interval += 1s) {
+    static_cast<void>(add_operation(*operations, monitor));  // fails while a role=Stopped monitor has the interval
+  }
+  return operations;
+}
+
+}  // namespace duet::cli

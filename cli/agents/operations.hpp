@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// The operations of a new resource or fence device: those that were typed, and those that its agent advises.
+#pragma once
+
+#include <vector>
+
+#include "cli/words/arguments.hpp"
+#include "core/agentapi/metadata.hpp"
+
+namespace duet::cli {
+
+/// Errors: as to_operation(); same action and interval twice.
+[[nodiscard]] Outcome<std::vector<Operation>> typed_operations(const std::vector<OperationWords>& typed);
+
+/// The typed operations and the agent's defaults (cluster-semantics 13.4): start, stop and, if none was typed,
+/// monitors; `monitors_only` for --no-default-ops.
+[[nodiscard]] Outcome<std::vector<Operation>> with_default_operations(const std::vector<OperationWords>& typed,
+                                                                      const AgentMetadata& metadata,
+                                                                      bool monitors_only);
+
+/// What is added if the agent proposes no monitor, and to fence devices: each 60 s.
+[[nodiscard]] Operation default_monitor();
+
+}  // namespace duet::cli
