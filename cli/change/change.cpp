@@ -231,7 +231,7 @@ Outcome<Exit> unchanged_config(Shell& shell, const Invocation& call) {
 }
 
 Outcome<void> review_result(Shell& shell, const Invocation& call, const ClusterView& view, const ClusterConfig& after) {
-  if (auto good = check_sbd_change(shell, call, view, after); !good) return good;
+  if (auto good = judge(shell, call, check_sbd_change(shell, call, view, after)); !good) return good;
   return review_change(shell, call, view.effective, after);
 }
 

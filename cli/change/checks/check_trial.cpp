@@ -54,7 +54,7 @@ Objections try_changed_checks(Shell& shell, const Invocation& call, const Cluste
   const auto doubt = [&](std::string text) {
     objections.push_back({Check::service, Weight::doubt, {.what = std::move(text)}});
   };
-  if (skips_check(shell, call, "service")) return objections;
+  if (is_skipped(call, Check::service)) return objections;
   for (const ChangedCheck& check : changed_checks(view, after)) {
     if (!check.settings.contains(check_url_name)) continue;  // only duet-execd runs a script
     const std::string name = "the check of " + escape_line(check.settings.at(check_url_name), 120);

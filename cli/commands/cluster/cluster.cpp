@@ -154,7 +154,7 @@ Outcome<Exit> cluster_start(Shell& shell, const Invocation& call) {
 Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
   auto which = which_nodes(shell, call, ClusterVerb::stop);
   if (!which) return tl::unexpected(which.error());
-  if (auto good = check_dlm_stops(shell, *which); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, check_dlm_stops(shell, *which)); !good) return tl::unexpected(good.error());
   const auto approval = approve_exit(shell, call, *which);
   if (!approval) return tl::unexpected(approval.error());
   const auto preview = [&](std::string_view would) {
@@ -187,7 +187,7 @@ Outcome<Exit> cluster_disable(Shell& shell, const Invocation& call) {
 Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
   auto which = which_nodes(shell, call, ClusterVerb::destroy);
   if (!which) return tl::unexpected(which.error());
-  if (auto good = check_dlm_stops(shell, *which); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, check_dlm_stops(shell, *which)); !good) return tl::unexpected(good.error());
   if (auto good = approve_exit(shell, call, *which); !good) return tl::unexpected(good.error());
   const std::string names = names_text(shell, *which);
   const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", names);
