@@ -58,12 +58,15 @@ bool is_told_to_stop(const ClusterConfig& before, const ClusterConfig& after, co
          (was == nullptr || !is_disabled(*was) || std::ranges::count(was->members, loss.id) > 0);
 }
 
-/// If the change puts a node in standby: those of `losses` that their own constraints keep from the other node. Bans
+bool is_available(const ClusterView& view, NodeId node) {
+  const NodeState& state = view.state.node(node);
+  return state.membership == Membership::joined && !state.leaving && !node_options(*view.effective.node(node)).standby;
+}
+
+/// If the change takes a node away: those of `losses` that their own constraints keep from the other node. Bans
 /// and moves are left out. So is a rule that only follows an agent's attribute, such as that of a failing ping.
-std::vector<Loss> bound_to_taken_node(const ClusterView& now, const ClusterConfig& after, std::vector<Loss> losses) {
-  const auto is_taken = [&](const Node& node) {
-    return !node_options(node).standby && node_options(*after.node(node.id)).standby;
-  };
+std::vector<Loss> bound_to_taken_node(const ClusterView& now, const ClusterView& end, std::vector<Loss> losses) {
+  const auto is_taken = [&](const Node& node) { return is_available(now, node.id) && !is_available(end, node.id); };
   const std::vector<Node>& nodes = now.effective.nodes;
   const auto taken = std::ranges::find_if(nodes, is_taken);
   if (taken == nodes.end() || nodes.size() != 2) return {};
@@ -205,11 +208,11 @@ void add_outages(const ClusterView& now, const Proposal& proposal, const Obstacl
   }
   if (!others.empty()) {
     const bool asks_all = proposal.asks == Asks::everything;
-    std::ranges::copy(bound_to_taken_node(now, after, others), std::back_inserter(asked));
+    std::ranges::copy(bound_to_taken_node(now, outlook.end, others), std::back_inserter(asked));
     const Outlook meant =
         asks_all ? play(now, proposal, {}) : play(now, only_stopping(before, after, asked), obstacles);
-    const auto is_available = [&](NodeId node) { return !node_options(*after.node(node)).standby; };
-    const bool has_node = std::ranges::any_of(outlook.end.state.joined(), is_available);
+    const bool has_node =
+        std::ranges::any_of(after.nodes, [&](const Node& node) { return is_available(outlook.end, node.id); });
     const std::set<ObjectId> unknown = unforeseeable(after, outlook.rest);
     std::set<std::pair<ObjectId, bool>> told;
     for (const Loss& loss : others) {

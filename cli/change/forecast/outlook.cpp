@@ -79,10 +79,8 @@ Outlook play(const ClusterView& now, const Proposal& proposal, const Obstacles& 
   const ClusterView& end = outlook.end;
   if (!proposal.supposed) {
     ClusterConfig config = edited(now.effective, proposal);
-    for (Node& node : config.nodes) {  // leaving is a standby that ends with the daemon
-      if (std::ranges::count(proposal.leaving, node.id) > 0) node.attributes["standby"] = "on";
-    }
     ClusterState state = state_after_commit(now.effective, config, now.state);
+    for (const NodeId node : proposal.leaving) state.nodes[node].leaving = true;
     for (const MoveResource& move : proposal.moves) begin_move(config, state, move.id, move.target);
     for (const NodeId node : proposal.lost) static_cast<void>(lose_node(config, state, node));
     run_to_rest(std::move(config), std::move(state), proposal, obstacles, outlook);

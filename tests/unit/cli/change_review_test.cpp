@@ -156,7 +156,7 @@ TEST_CASE("dry run: an action that would be refused is refused", "[cli][review]"
   FakeDaemon daemon = daemon_for_review();
   REQUIRE(duet(daemon, "node standby server4").code == 0);
   for (const std::string line :
-       {"resource move hagroup server4", "stonith confirm server4", "stonith cancel server4", "config adopt"}) {
+       {"resource move hagroup server4", "stonith confirm server4 --yes", "stonith cancel server4", "config adopt"}) {
     const Printed done = duet(daemon, line + " --dry-run");
     CAPTURE(line);
     CHECK(done.code == 1);

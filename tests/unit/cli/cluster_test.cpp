@@ -103,10 +103,13 @@ TEST_CASE("cluster stop: refuses to stop the service for good, unless that is wh
   cluster.daemon.view.state.nodes[server4].membership = Membership::absent;
   const auto refused = cluster.run("cluster stop");
   CHECK(refused.code == 107);
-  CHECK(refused.err == "Error: this would stop hagroup on the only online node\n  Fix:  add --yes to proceed\n");
+  CHECK(refused.err ==
+        "Error: VIP would stop: server1 is leaving the cluster; server4 is not in the cluster\n"
+        "  Fix:  to stop it: duet resource disable hagroup; to proceed anyway, add --force\n");
   CHECK(cluster.daemon.admind.requests.empty());
   CHECK(cluster.run("cluster stop server4").code == 0);
-  CHECK(cluster.run("cluster stop --yes").code == 0);
+  CHECK(cluster.run("cluster stop --yes").code == 107);
+  CHECK(cluster.run("cluster stop --force").code == 0);
   CHECK(cluster.run("cluster stop --all").code == 0);
   cluster.daemon.down = true;  // corosync may still run
   CHECK(cluster.run("cluster stop").code == 0);
@@ -199,13 +202,13 @@ TEST_CASE("--safe refuses to take the only node of a service away by force", "[c
     CAPTURE(line);
     const auto refused = cluster.run(line + " --safe");
     CHECK(refused.code == 107);
-    CHECK_THAT(refused.err, Catch::Contains("would stop"));
+    CHECK_THAT(refused.err, Catch::Contains(" stop"));
     CHECK(cluster.run(line + " --dry-run").err.find("Warning") == std::string::npos);
   }
   CHECK(cluster.daemon.admind.requests.size() == asked);
   SECTION("the fencing of a lost node is not held up") {
     cluster.daemon.view.state.nodes.at(server1).membership = Membership::absent;
-    CHECK(cluster.run("stonith fence server1 --safe --dry-run").err.find("--safe") == std::string::npos);
+    CHECK(cluster.run("stonith fence server1 --safe --dry-run").code == 0);
   }
 }
 

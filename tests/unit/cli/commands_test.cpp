@@ -327,13 +327,14 @@ TEST_CASE("stonith create: what has no effect here is taken with a warning", "[c
         "Warning: pcmk_off_retries has no effect: fencing is retried until it succeeds\n");
 }
 
-TEST_CASE("stonith delete: the last device goes only with --yes", "[cli][stonith]") {
+TEST_CASE("stonith delete: the last device goes only with --yes, or when its name is typed", "[cli][stonith]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
   CHECK(duet(daemon, "stonith delete vmfence --yes").code == 0);
   CHECK(daemon.view.effective.devices.empty());
   daemon.view = tutorial_view();
-  CHECK(duet(daemon, "stonith delete vmfence", {.input_terminal = true, .input = {"vmfence"}}).code == 107);
+  CHECK(duet(daemon, "stonith delete vmfence", {.input_terminal = true, .input = {"no"}}).code == 107);
+  CHECK(duet(daemon, "stonith delete vmfence", {.input_terminal = true, .input = {"vmfence"}}).code == 0);
 }
 
 TEST_CASE("stonith history: by time, whichever became known first", "[cli][stonith]") {

@@ -124,7 +124,7 @@ TEST_CASE_METHOD(GuardedPair, "edits: what can never work needs --force, and the
   CHECK(run(line + " --force").code == 0);
   // The fixture's agent does not list iflabel, and an update checks the names of all stored parameters.
   const std::string skip = line.ends_with("--skip-check=parameters") ? " --skip-check=parameters" : "";
-  CHECK(run("resource update VIP arp_count=3" + skip, {.rejected = "iflabel"}).code == 0);
+  CHECK(run("resource update VIP arp_count=3 --skip-check=address" + skip, {.rejected = "iflabel"}).code == 0);
 }
 
 TEST_CASE_METHOD(GuardedPair, "edits: other ways to an address on both nodes", "[cli][edits]") {

@@ -109,7 +109,7 @@ std::vector<IdRow> all_rows() {
       {"E16", device, "Error: map says server1 is VM web3, but web3 is off and server1 is in the cluster",
        trial_finds(TrialFault::alive_but_off, "web3", "")},
       {"E17", "stonith fence server4", "Error: fencing server4 failed after ", fencing_fails},
-      {"E20", "cluster stop", "Error: this would stop hagroup on the only online node",
+      {"E20", "cluster stop", "Error: VIP would stop: server1 is leaving the cluster",
        [](FakeDaemon& daemon) { daemon.view.state.nodes[server4].membership = Membership::absent; }},
       {"E21", address + "192.168.123.100",
        "Error: 192.168.123.100/24 fits no interface of server1 (has 192.168.122.11/24 on enp1s0)", examined},

@@ -89,7 +89,7 @@ TEST_CASE_METHOD(PcsCaller, "patterns: a location neither replaces a plain one n
   pcs("constraint location hagroup avoids server4");
   pcs("constraint location regexp%^ha prefers server4=20");
   pcs("constraint location regexp%^ha prefers server4=50");
-  pcs("constraint location add away regexp%p$ server1 -INFINITY");
+  pcs("constraint location add away regexp%p$ server1 -INFINITY --force");
   pcs("constraint location hagroup prefers server1=50");
   CHECK(config().locations.at(0).score == Score::minus_infinity());
   REQUIRE(config().rules.size() == 2);

@@ -42,7 +42,7 @@ TEST_CASE("relocate: --safe refuses to take others along", "[cli][relocate]") {
   for (auto& primitive : daemon.view.effective.primitives) primitive.meta["resource-stickiness"] = "1000";
   const auto refused = duet(daemon, "resource relocate run hagroup --safe");
   CHECK(refused.code == 107);
-  CHECK_THAT(refused.err, Contains("this would also stop or move web"));
+  CHECK_THAT(refused.err, Contains("this would also stop web"));
   CHECK(daemon.requests.empty());
   CHECK(duet(daemon, "resource relocate run hagroup --safe --no-strict").code == 0);
 }

@@ -65,7 +65,7 @@ TEST_CASE("rollback: what runs and goes is stopped first", "[cli][rollback]") {
   FakeDaemon daemon = two_commits();
   run_on(daemon.view, "web", server1);
   CHECK(duet(daemon, "rollback 1 --safe").code == 107);
-  CHECK(daemon.requests.empty());
+  CHECK(std::ranges::all_of(daemon.requests, &AdminRequest::dry_run));
   CHECK_THAT(duet(daemon, "rollback 1 --dry-run").out,
              Contains("Stop web server1\n") && Contains("web would be deleted\n") && Contains("Start VIP server1\n"));
   for (const auto& edit : std::get<std::vector<ConfigEdit>>(daemon.requests.at(0).body)) {
@@ -77,7 +77,7 @@ TEST_CASE("rollback: what runs and goes is stopped first", "[cli][rollback]") {
     const auto* web = view.effective.primitive("web");
     if (web != nullptr && web->meta.contains("target-role")) stop_everywhere(view, "web");
   };
-  const auto done = duet(daemon, "rollback 1");
+  const auto done = duet(daemon, "rollback 1 --force");
   CAPTURE(done.err);
   CHECK(done.code == 0);
   CHECK(done.out == "Attempting to stop: web... Stopped\n");
@@ -93,7 +93,7 @@ TEST_CASE("rollback: refused if another administrator changes something while it
     stop_everywhere(view, "web");
     ++view.committed.position.index;
   };
-  const auto refused = duet(daemon, "rollback 1");
+  const auto refused = duet(daemon, "rollback 1 --force");
   CHECK(refused.code == 1);
   CHECK_THAT(refused.err, Contains("the configuration was changed in the meantime"));
   CHECK(daemon.view.effective.primitive("web") != nullptr);
@@ -136,7 +136,7 @@ TEST_CASE("apply: what the file does not have stays, and --prune needs --yes", "
   CHECK(refused.code == 107);
   CHECK_THAT(refused.err, Contains("- resource web\n") && Contains("- property no-quorum-policy\n"));
   CHECK(duet(daemon, "config restore " + plan.path()).code == 107);
-  CHECK(duet(daemon, "config restore --dry-run " + plan.path()).code == 0);
+  CHECK(duet(daemon, "config restore --yes --dry-run " + plan.path()).code == 0);
   CHECK(daemon.view.effective != before);
   CHECK(duet(daemon, "apply --prune --yes -f " + plan.path()).code == 0);
   CHECK(daemon.view.effective == before);
