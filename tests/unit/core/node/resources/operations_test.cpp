@@ -134,8 +134,12 @@ TEST_CASE("operations: what has no monitor is not watched: a hint would have nob
 
 TEST_CASE("operations: where the agent is missing nothing was started: the other node starts it", "[node][S2]") {
   Serving pair;
-  pair.node(pair.other).next_exit["web start"] = -1;
-  REQUIRE_FALSE(pair.edit(n1, {CreateResource{primitive("web"), std::nullopt}}).error);
+  Primitive web = primitive("web");
+  web.meta["target-role"] = "Stopped";
+  REQUIRE_FALSE(pair.edit(n1, {CreateResource{web, std::nullopt}}).error);
+  pair.advance(1s);
+  for (const char* call : {"web start", "web probe"}) pair.node(pair.other).always_exit[call] = -1;
+  REQUIRE_FALSE(pair.edit(n1, {UpdateResource{"web", {}, {{"target-role", ""}}, {}}}).error);
   pair.advance(1s);
   CHECK(pair.state(n1).resources.at("web").on.at(pair.other).hard_ban);
   CHECK(pair.runs_on("web") == pair.active);
