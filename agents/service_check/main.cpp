@@ -53,7 +53,7 @@ bool wait_for_news(CURLM* transfers, const std::list<Attempt>& attempts, Instant
                          static_cast<int>(limit.count()), nullptr) == CURLM_OK;
 }
 
-int keep_asking(CURLM* transfers, const ServiceCheck& check, bool overlap, bool once) {
+int keep_asking(CURLM* transfers, const ServiceCheck& check, bool overlap) {
   std::list<Attempt> attempts;
   Instant next = boot_now();
   const auto may_begin = [&] { return overlap || attempts.empty(); };
@@ -70,7 +70,7 @@ int keep_asking(CURLM* transfers, const ServiceCheck& check, bool overlap, bool 
     }
     for (auto attempt = attempts.begin(); attempt != attempts.end();) {
       const auto report = attempt->advance();
-      if (report && (!print(*report) || once)) return 0;
+      if (report && !print(*report)) return 0;
       attempt = report ? attempts.erase(attempt) : std::next(attempt);
     }
   } while (wait_for_news(transfers, attempts, may_begin() ? next : attempts.front().deadline()));
@@ -86,17 +86,14 @@ int run(const std::vector<std::string>& arguments) {
     if (const char* value = std::getenv(name.c_str())) settings[name] = value;
   }
   bool overlap = false;
-  bool once = false;
   for (const std::string& argument : std::span{arguments.begin(), separator}) {
     const std::size_t equals = argument.find('=');
     if (argument == "--overlap") {
       overlap = true;
-    } else if (argument == "--once") {
-      once = true;
     } else if (equals != std::string::npos && check_option(argument.substr(0, equals)) != nullptr) {
       settings[argument.substr(0, equals)] = argument.substr(equals + 1);
     } else {
-      return give_up("usage: duet-service-check [--overlap] [--once] check-url=URL [check-NAME=VALUE]...", EX_USAGE);
+      return give_up("usage: duet-service-check [--overlap] check-url=URL [check-NAME=VALUE]...", EX_USAGE);
     }
   }
   const auto check = parse_check(settings);
@@ -110,7 +107,7 @@ int run(const std::vector<std::string>& arguments) {
   if (!drop_privileges()) return give_up("cannot change to the user duet-check", EX_NOUSER);
   CURLM* const transfers = curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK ? curl_multi_init() : nullptr;
   if (transfers == nullptr) return give_up("libcurl cannot be initialized", EX_SOFTWARE);
-  const int status = keep_asking(transfers, *check, overlap, once);
+  const int status = keep_asking(transfers, *check, overlap);
   curl_multi_cleanup(transfers);
   return status;
 }

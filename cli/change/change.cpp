@@ -8,10 +8,10 @@
 #include <algorithm>
 
 #include "cli/change/checks/change_review.hpp"
-#include "cli/change/checks/check_trial.hpp"
 #include "cli/change/checks/sbd_check.hpp"
 #include "cli/change/edit_guard.hpp"
 #include "cli/change/planned_step.hpp"
+#include "cli/change/prospect.hpp"
 #include "cli/change/waiting/safe_wait.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "cli/render/outage.hpp"
@@ -397,9 +397,6 @@ Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& chang
   };
   if (auto done = change.after_commit ? change.after_commit(before) : Outcome<void>{}; !done)
     return too_late(done.error());
-  if (const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body); edits != nullptr && !reply.error) {
-    if (const auto after = apply_edits(before.effective, *edits, true)) watch_changed_checks(shell, before, *after);
-  }
   if (!waits) return Exit::ok;
   if (auto reached = wait_for(shell, change.goal, limit); !reached) return too_late(reached.error());
   if (auto served = await_services(shell, call, before, limit - (shell.machine().now() - began)); !served)

@@ -5,7 +5,6 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <iterator>
 
 #include "cli/change/checks/change_review.hpp"
 #include "cli/change/checks/check_trial.hpp"
@@ -40,7 +39,6 @@ class EditExamination {
       if (was != nullptr && !explained_.contains(was->id) && !serving_nodes(view_, was->id).empty())
         examine_settings(*was, primitive);
     }
-    std::ranges::move(try_changed_checks(shell_, call_, view_, after_), std::back_inserter(found_));
     return std::move(found_);
   }
 
@@ -139,6 +137,8 @@ Outcome<void> guard_edits(Shell& shell, const Invocation& call, const Change& ch
   if (!view) return tl::unexpected(view.error());
   const auto prospect = prospect_of(**view, change);
   if (!prospect) return {};
+  if (auto good = judge(shell, call, try_changed_checks(shell, call, **view, prospect->end.effective)); !good)
+    return good;
   std::vector<std::string> objections = EditExamination{shell, call, **view, *prospect}.objections();
   if (objections.empty() && moves_as_it_is(**view, *prospect)) {
     return guard_planned_step(

@@ -4,6 +4,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/codec/config_wire.hpp"
+#include "core/codec/machine_wire.hpp"
 
 namespace duet::v1 {
 
@@ -51,10 +52,16 @@ DUET_MESSAGE(RingFact) {
   DUET_FIELD(key_unread);
 }
 
+DUET_MESSAGE(CheckFact) {
+  DUET_FIELD(tried);
+  DUET_FIELD(complaint, as::Text{limits::reason_length});
+}
+
 DUET_MESSAGE(ExamineMachine) {
   DUET_FIELD(units, as::List{units_max}, as::unit_name);
   DUET_FIELD(vacant, as::List{vacant_max}, as::name);
   DUET_FIELD(agents, as::List{agents_max}, as::ExactText{agent_text_length});
+  DUET_FIELD(checks, as::List{limits::resources});
 }
 
 DUET_MESSAGE(Examination) {
@@ -65,6 +72,7 @@ DUET_MESSAGE(Examination) {
   DUET_FIELD(agents, as::List{agents_max});
   DUET_FIELD(ring);
   DUET_FIELD(interfaces, as::List{duet::Examination::interfaces_max}, as::Text{limits::reason_length});
+  DUET_FIELD(checks, as::List{limits::resources});
 }
 
 }  // namespace duet::v1

@@ -7,6 +7,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/codec/config_wire.hpp"
+#include "core/model/service_check.hpp"
 
 namespace duet::v1 {
 
@@ -97,6 +98,16 @@ DUET_MESSAGE(TestHaproxy) {
   DUET_FIELD(unit, as::or_empty(as::unit_name));
 }
 
+DUET_MESSAGE(TryCheck) {
+  DUET_FIELD(settings);
+  if constexpr (pass == Pass::take) {
+    // The settings become the environment of a program that root starts.
+    for (const auto& [name, text] : value.settings) {
+      if (check_option(name) == nullptr) check.refuse("settings", name, "a setting of a service check");
+    }
+  }
+}
+
 DUET_SECRET_MESSAGE(AddSecrets) {
   DUET_FIELD(lines, secret_lines);
   DUET_FIELD(spare, secret_lines);
@@ -152,7 +163,7 @@ DUET_SECRET_MESSAGE(MachineOrder) {
                DUET_CASE(read_key, ReadKey), DUET_CASE(test_haproxy, TestHaproxy), DUET_CASE(add_secrets, AddSecrets),
                DUET_CASE(cause_fault, CauseFault), DUET_CASE(control_sbd, ControlSbd),
                DUET_CASE(client_list, ClientList), DUET_CASE(reboot_machine, RebootMachine),
-               DUET_CASE(change_file, ChangeFile), DUET_CASE(read_report, ReadReport));
+               DUET_CASE(change_file, ChangeFile), DUET_CASE(read_report, ReadReport), DUET_CASE(try_check, TryCheck));
 }
 
 DUET_SECRET_MESSAGE(MachineReply) {

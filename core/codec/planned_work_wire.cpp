@@ -123,12 +123,14 @@ DUET_SECRET_MESSAGE(ListedContent) {
 DUET_MESSAGE(RolloutDoubt) {
   DUET_FIELD(text, as::Text{});
   DUET_FIELD(untested, as::or_empty(as::id));
+  DUET_FIELD(resource, as::or_empty(as::id));
 }
 
 DUET_SECRET_MESSAGE(ChangeFile) {
   DUET_FIELD(step, as::Choice{FileStep::restore});
   DUET_FIELD(change, as::change);
   describe_listed_files<pass>(check, wire, value);
+  DUET_FIELD(guarded, as::List{limits::resources}, as::id);
 }
 
 DUET_SECRET_MESSAGE(RollOutFile) {
@@ -137,6 +139,8 @@ DUET_SECRET_MESSAGE(RollOutFile) {
   DUET_FIELD(last, as::name);
   DUET_FIELD(dry_run);
   DUET_FIELD(needs_evidence);
+  DUET_FIELD(is_strict);
+  DUET_FIELD(serving, as::List{limits::resources}, as::id);
 }
 
 DUET_MESSAGE(ReadReport) {

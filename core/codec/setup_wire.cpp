@@ -165,6 +165,7 @@ DUET_MESSAGE(SetupResult) {
   DUET_FIELD(hosts, as::List{limits::nodes});
   DUET_FIELD(answer, as::Bytes{duetd_answer_max});
   DUET_FIELD(reboot);
+  DUET_FIELD(doubt, as::Text{});
 }
 
 DUET_MESSAGE(SetupReply) {

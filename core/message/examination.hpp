@@ -7,12 +7,15 @@
 #include <string>
 #include <vector>
 
+#include "core/message/machine.hpp"
+
 namespace duet {
 
 struct ExamineMachine {
   std::vector<std::string> units;        ///< of systemd, with their ending: haproxy.service
   std::vector<std::string> vacant;       ///< numeric addresses that no machine should have now
   std::vector<std::string> agents = {};  ///< as AgentRef::text()
+  std::vector<TryCheck> checks = {};
 };
 
 /// Of an agent that is a file. There is none for a unit, for a file that duet-admind may not look at, and from a node
@@ -56,6 +59,12 @@ struct RingFact {
 };
 inline constexpr std::size_t ring_entries_max = 256;  ///< of each list in a RingFact
 
+/// The outcome of a TryCheck.
+struct CheckFact {
+  bool tried = false;
+  std::string complaint = {};  ///< why it fails, or was not tried; empty: it has passed
+};
+
 struct Examination {
   std::vector<UnitFact> units;
   std::vector<OccupiedAddress> occupied;
@@ -65,6 +74,7 @@ struct Examination {
   std::optional<RingFact> ring = {};  ///< absent: corosync does not answer
   /// The names of all network interfaces. Empty: not known, as with more than `interfaces_max`.
   std::vector<std::string> interfaces = {};
+  std::vector<CheckFact> checks = {};  ///< one for each that was asked; 0.5.0 sends none
   static constexpr std::size_t interfaces_max = 1024;
 };
 

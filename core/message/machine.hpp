@@ -101,6 +101,13 @@ struct TestHaproxy {
   std::string unit = {};
 };
 
+/// Tries a service check until an attempt passes. Error invalid_config: it fails, with the reason; any other: it could
+/// not be tried.
+struct TryCheck {
+  static constexpr Duration patience{10s};
+  std::map<std::string, std::string> settings;  ///< check_settings(); a script is named as in readiness.conf
+};
+
 /// What a drill (`duet crash-test`) does to a machine.
 enum class DrillFault : std::uint8_t {
   panic,      ///< of the kernel, by sysrq; refused in a container, where the host would die
@@ -141,7 +148,7 @@ struct ControlSbd {
 
 using MachineOrderBody =
     std::variant<StageFiles, SwitchFiles, DropFiles, ReadFile, ControlCluster, CheckPassword, ReadKey, TestHaproxy,
-                 AddSecrets, CauseFault, ControlSbd, ClientList, RebootMachine, ChangeFile, ReadReport>;
+                 AddSecrets, CauseFault, ControlSbd, ClientList, RebootMachine, ChangeFile, ReadReport, TryCheck>;
 
 struct MachineOrder {
   std::uint64_t number = 0;  ///< chosen by duet-admind, repeated in the reply; replies may come in any order

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "core/base/error.hpp"
+#include "core/base/result.hpp"
 #include "core/base/secret_text.hpp"
 #include "core/base/time.hpp"
 #include "core/message/planned_job.hpp"
@@ -100,7 +100,11 @@ struct RolloutDoubt {
   static constexpr std::size_t doubts_max = 32;
   std::string text;
   ObjectId untested = {};  ///< if set, the other node's test or trial of this resource removes the doubt
+  ObjectId resource = {};  ///< the service; empty: it may be any that reads the files
 };
+[[nodiscard]] inline auto stopped_at(const std::string& doubt) {
+  return fail(Errc::dangerous, "the roll-out has stopped at a doubt", doubt, "repair that first");
+}
 /// The reply has the digest of the files in force, and a line for people as its content.
 struct ChangeFile {
   FileStep step{};
@@ -108,8 +112,10 @@ struct ChangeFile {
   std::string name;         ///< in the node's readiness.conf
   SecretText content = {};  ///< only for `test`
   std::vector<ListedContent> more = {};
+  /// For `install_last`: a doubt about one of these resources restores the old files, and is Errc::dangerous.
+  std::vector<ObjectId> guarded = {};
 };
-/// `duet rollout`
+/// `duet rollout`. One that stops at a doubt ends with the old files, and with Errc::dangerous.
 struct RollOutFile {
   std::string name;
   SecretText content;
@@ -117,7 +123,9 @@ struct RollOutFile {
   std::string last;
   bool dry_run = false;
   std::vector<ListedContent> more = {};
-  bool needs_evidence = false;  ///< a doubt ends the roll-out with the old files, and with Errc::dangerous
+  bool needs_evidence = false;         ///< stop at a doubt about content that neither node has yet
+  bool is_strict = false;              ///< stop at any doubt, also if the nodes' files differ
+  std::vector<ObjectId> serving = {};  ///< a doubt about any other resource is only a warning
 };
 
 /// All files of a ChangeFile or RollOutFile.

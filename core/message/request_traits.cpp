@@ -173,6 +173,9 @@ RequestTraits traits(const CheckPassword& /*request*/) {
 RequestTraits traits(const TestHaproxy& /*request*/) {
   return {"test the configuration of haproxy", Logged::never, question_limit};
 }
+RequestTraits traits(const TryCheck& /*request*/) {
+  return {"try a service check", Logged::never, TryCheck::patience + 2s};
+}
 RequestTraits traits(const ClientList& /*request*/) {
   return {"tickle the clients", Logged::never, client_list_limit};
 }

@@ -148,6 +148,7 @@ struct SetupResult {
   std::vector<KnownNode> hosts;
   std::string answer = {};  ///< bytes, of AskDuetdOn, ControlSbdOn and ReadReportOn
   std::optional<RebootJob> reboot = {};
+  std::string doubt = {};  ///< of a roll-out: the first doubt of the kind that `needs_evidence` stops at
 };
 
 struct SetupReply {

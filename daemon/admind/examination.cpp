@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <set>
 
+#include "core/base/escape.hpp"
 #include "daemon/admind/agent_facts.hpp"
 #include "daemon/admind/neighbours.hpp"
 #include "daemon/admind/ring_facts.hpp"
@@ -34,6 +35,13 @@ void test_configuration_of(UnitFact& unit, Machine& machine) {
   if (!tested && tested.error().code == Errc::invalid_config) unit.complaint = tested.error().what;
 }
 
+CheckFact try_on_machine(const TryCheck& check, Machine& machine) {
+  const auto tried = machine.order(check, order_traits(check).limit);
+  if (tried) return {true};
+  return {tried.error().code == Errc::invalid_config,
+          escape_line(tried.error().what + (tried.error().why.empty() ? "" : ": " + tried.error().why), 300)};
+}
+
 }  // namespace
 
 Examination examine(const ExamineMachine& wanted, Machine& machine) {
@@ -56,6 +64,10 @@ Examination examine(const ExamineMachine& wanted, Machine& machine, const UnitLo
     auto known = unit_fact(unit, lookup);
     found.units.push_back(known ? std::move(*known) : guess_from_files(unit));
     if (boot_now() < last_test) test_configuration_of(found.units.back(), machine);
+  }
+  for (const TryCheck& check : wanted.checks) {
+    found.checks.push_back(boot_now() < last_test ? try_on_machine(check, machine)
+                                                  : CheckFact{false, "other checks have used up the time"});
   }
   for (const std::string& agent : wanted.agents) {
     if (auto fact = describe_agent(agent, {})) found.agents.push_back(std::move(*fact));

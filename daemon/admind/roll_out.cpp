@@ -23,12 +23,14 @@ struct Rollout {
   std::vector<ListedContent> files = {};
   std::vector<std::string> digests = {};  ///< of the new contents
 
-  [[nodiscard]] Result<FileState> step(const std::string& node, FileStep what) const {
+  [[nodiscard]] Result<FileState> step(const std::string& node, FileStep what,
+                                       const std::vector<ObjectId>& guarded = {}) const {
     std::vector<ListedContent> sent = files;
     for (ListedContent& file : sent) {
       if (what != FileStep::test) file.content = {};
     }
-    const ChangeFile order{what, change, sent.front().name, sent.front().content, {sent.begin() + 1, sent.end()}};
+    const ChangeFile order{what,   change, sent.front().name, sent.front().content, {sent.begin() + 1, sent.end()},
+                           guarded};
     auto state = part_of<FileState>(nodes.ask(node, order, file_step_limit), node);
     const bool has_digests = what != FileStep::keep && what != FileStep::restore;
     if (state && has_digests && state->digests.size() != files.size()) {
@@ -65,8 +67,8 @@ std::string files_in_force(const Rollout& rollout) {
 /// Takes the steps of a new roll-out, and tells the administrator of each.
 class RolloutRun {
  public:
-  RolloutRun(const Rollout& rollout, Progress& progress, bool needs_evidence)
-      : rollout_{rollout}, progress_{progress}, needs_evidence_{needs_evidence} {}
+  RolloutRun(const Rollout& rollout, Progress& progress, const RollOutFile& wanted)
+      : rollout_{rollout}, progress_{progress}, wanted_{wanted} {}
 
   Result<void> test() {
     for (const ListedContent& file : rollout_.files) {
@@ -78,6 +80,7 @@ class RolloutRun {
     const auto first = take(rollout_.first, FileStep::test);
     const auto last = first ? take(rollout_.last, FileStep::test) : first;
     if (!last) return tl::unexpected{last.error()};
+    is_copy_ = first->digests == rollout_.digests || last->digests == rollout_.digests;
     tell_doubts(rollout_.first, *first, *last);
     tell_doubts(rollout_.last, *last, *first);
     tell_differences(first->digests, last->digests);
@@ -88,34 +91,49 @@ class RolloutRun {
   Result<void> install() {
     Result<void> done = install_on(rollout_.first, FileStep::install_first);
     if (done) done = may_go_on();
-    return done ? install_on(rollout_.last, FileStep::install_last) : done;
+    if (!done) return done;
+    // The last installation decides the roll-out, so that node must judge the doubts of its own trial.
+    const bool stops = wanted_.is_strict || (wanted_.needs_evidence && !is_copy_);
+    done = install_on(rollout_.last, FileStep::install_last, stops ? wanted_.serving : std::vector<ObjectId>{});
+    if (!done && done.error().code == Errc::dangerous) count_doubt(done.error().why, !is_copy_);
+    return done;
   }
 
   [[nodiscard]] std::string summary() const {
     return fmt::format("both nodes have the new content{}; to go back: duet rollout {} --back",
-                       first_doubt_.empty() ? "" : ", in spite of a warning", rollout_.files.front().name);
+                       has_warned_ ? ", in spite of a warning" : "", rollout_.files.front().name);
   }
 
+  [[nodiscard]] const std::string& doubt_of_content() const { return doubt_of_content_; }
+
  private:
-  Result<FileState> take(const std::string& node, FileStep what) {
-    auto state = rollout_.step(node, what);
+  Result<FileState> take(const std::string& node, FileStep what, const std::vector<ObjectId>& guarded = {}) {
+    auto state = rollout_.step(node, what, guarded);
     if (state) progress_.say({node, std::string{state->content.view()}});
     return state;
   }
 
-  Result<void> install_on(const std::string& node, FileStep what) {
-    return take(node, what).map([&](const FileState& state) { tell_doubts(node, state, state); });
+  Result<void> install_on(const std::string& node, FileStep what, const std::vector<ObjectId>& guarded = {}) {
+    return take(node, what, guarded).map([&](const FileState& state) { tell_doubts(node, state, state); });
   }
 
-  void doubt(const std::string& node, const std::string& text) {
-    progress_.say({node, text, true});
+  void count_doubt(const std::string& text, bool is_of_content) {
     if (first_doubt_.empty()) first_doubt_ = text;
+    if (is_of_content && doubt_of_content_.empty()) doubt_of_content_ = text;
+  }
+
+  /// A service that is down has nothing to lose, and the file may be its repair.
+  void doubt(const std::string& node, const RolloutDoubt& one, bool is_of_content) {
+    progress_.say({node, one.text, true});
+    has_warned_ = true;
+    if (one.resource.empty() ? !wanted_.serving.empty() : std::ranges::count(wanted_.serving, one.resource) > 0)
+      count_doubt(one.text, is_of_content);
   }
 
   void tell_doubts(const std::string& node, const FileState& own, const FileState& other) {
     for (const RolloutDoubt& one : own.doubts) {
       if (one.untested.empty() || std::ranges::count(other.doubts, one.untested, &RolloutDoubt::untested) > 0)
-        doubt(node, one.text);
+        doubt(node, one, !is_copy_);
     }
   }
 
@@ -124,27 +142,30 @@ class RolloutRun {
       if (of_first[index] == of_last[index]) continue;
       const std::string differs = rollout_.files[index].name + " differs between the nodes, so this overwrites ";
       const bool is_of_first = of_first[index] == rollout_.digests[index];
-      // To roll out the file of one node is the advised repair, which needs no question.
+      // To roll out the file of one node is the advised repair, which is never refused.
       if (is_of_first || of_last[index] == rollout_.digests[index]) {
         progress_.say(
             {"", fmt::format("{}the version that only {} has", differs, is_of_first ? rollout_.last : rollout_.first),
              true});
       } else {
-        doubt("", differs + "an edit that only one of them has");
+        doubt("", {differs + "an edit that only one of them has"}, false);
       }
     }
   }
 
   [[nodiscard]] Result<void> may_go_on() const {
-    if (!needs_evidence_ || first_doubt_.empty()) return {};
-    return fail(Errc::dangerous, "the roll-out has stopped at a warning", first_doubt_,
-                "repair that first, or omit --safe to proceed");
+    if (wanted_.needs_evidence && !doubt_of_content_.empty()) return stopped_at(doubt_of_content_);
+    if (wanted_.is_strict && !first_doubt_.empty()) return stopped_at(first_doubt_);
+    return {};
   }
 
   const Rollout& rollout_;
   Progress& progress_;
-  bool needs_evidence_;
-  std::string first_doubt_;
+  const RollOutFile& wanted_;
+  bool is_copy_ = false;  ///< one node has the content already
+  bool has_warned_ = false;
+  std::string first_doubt_;       ///< about a service that serves
+  std::string doubt_of_content_;  ///< the first of those that is about new content
 };
 
 }  // namespace
@@ -153,19 +174,23 @@ SetupResult roll_out(Nodes& nodes, Progress& progress, const RollOutFile& wanted
   Rollout rollout{nodes, wanted.first, wanted.last, new_id(), listed_contents(wanted)};
   for (const ListedContent& file : rollout.files)
     rollout.digests.push_back(to_hex(sha256(as_bytes(file.content.view()))));
-  const auto failure = [](Error error, const std::string& state) {
+  RolloutRun run{rollout, progress, wanted};
+  SetupResult result;
+  const auto end_with = [&](Error error, const std::string& state) {
     std::string& text = error.why.empty() ? error.what : error.why;
     if (text.ends_with('.') && !text.ends_with("..")) text.pop_back();  // of another program's sentence
     text += "; " + state;
-    return failed(std::move(error));
+    result.error = std::move(error);
   };
-  RolloutRun run{rollout, progress, wanted.needs_evidence};
-  if (const auto tested = run.test(); !tested) return failure(tested.error(), "nothing was changed");
-  if (wanted.dry_run) return {};
-  if (const auto installed = run.install(); !installed) return failure(installed.error(), files_in_force(rollout));
-  static_cast<void>(rollout.step(wanted.first, FileStep::keep));  // if this is lost, that node asks the last one
-  SetupResult result;
-  result.text = run.summary();
+  if (const auto tested = run.test(); !tested) {
+    end_with(tested.error(), "nothing was changed");
+  } else if (const auto installed = wanted.dry_run ? Result<void>{} : run.install(); !installed) {
+    end_with(installed.error(), files_in_force(rollout));
+  } else if (!wanted.dry_run) {
+    static_cast<void>(rollout.step(wanted.first, FileStep::keep));  // if this is lost, that node asks the last one
+    result.text = run.summary();
+  }
+  result.doubt = run.doubt_of_content();
   return result;
 }
 

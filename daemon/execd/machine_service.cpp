@@ -19,6 +19,7 @@
 #include "daemon/execd/readiness/examination.hpp"
 #include "daemon/execd/readiness/service_test.hpp"
 #include "daemon/execd/sbd/sbd_setup.hpp"
+#include "daemon/execd/watches/check_attempts.hpp"
 #include "platform/ipc/client.hpp"
 #include "platform/ipc/listen.hpp"
 #include "platform/log/log.hpp"
@@ -48,6 +49,12 @@ Result<void> test_on_request(const std::string& unit, const std::vector<Readines
 /// Apart from the disk: a configuration with many certificates is read for seconds.
 WorkerPool& test_worker() {
   static WorkerPool* const worker = new WorkerPool{1, 4};
+  return *worker;
+}
+
+/// A check that hangs must not hold up the tests of configurations.
+WorkerPool& check_worker() {
+  static WorkerPool* const worker = new WorkerPool{2, 4};
   return *worker;
 }
 
@@ -233,6 +240,13 @@ void MachineService::take(const Order& order, TestHaproxy& body) {
     loop_.post([this, order, result = std::move(result)] { answer(order, result); });
   });
   if (!taken) answer(order, fail(Errc::busy, "other tests are still running", "", "try again"));
+}
+
+void MachineService::take(const Order& order, TryCheck& body) {
+  const bool taken = check_worker().run([this, order, body] {
+    loop_.post([this, order, result = attempt_check(body.settings, 0s, TryCheck::patience)] { answer(order, result); });
+  });
+  if (!taken) answer(order, fail(Errc::busy, "other checks are still being tried", "", "try again"));
 }
 
 void MachineService::take(const Order& order, CauseFault& body) {

@@ -56,6 +56,7 @@ class MachineService {
   void take(const Order& order, ControlCluster& body);
   void take(const Order& order, CheckPassword& body);
   void take(const Order& order, TestHaproxy& body);
+  void take(const Order& order, TryCheck& body);
   void take(const Order& order, CauseFault& body);
   void take(const Order& order, ControlSbd& body);
   void take(const Order& order, ClientList& body);

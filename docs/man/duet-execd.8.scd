@@ -97,6 +97,7 @@ itself. Only the following requests exist, and none can specify a path to write,
   backup. One backup is kept, readable only by root, until a cluster is destroyed again.
 - Test, replace and reload a file that _/etc/duet/readiness.conf_ marks as *replaceable*, for *duet rollout*.
 - Test the configuration of an installed server's unit.
+- Try a service check before it is committed. A script must be listed in _/etc/duet/readiness.conf_.
 - Reboot the machine, cause the fault of a crash test, collect a report, store secrets, and tickle clients.
 - Check a password for pairing with another machine. Only if the user is in the group _haclient_ does *duet-checkpw*
   check the password and the account through the PAM service _duet_. The password is refused unless PAM accepts it

@@ -158,11 +158,12 @@ examples, add *--help* to a command.
 *duet resource group delete* _G_ [_ID_...]
 	Remove members (default: all) from a group. The resources are not deleted.
 
-*duet rollout* _NAME_ _FILE_ [_NAME_ _FILE_]... [*--safe*]
+*duet rollout* _NAME_ _FILE_ [_NAME_ _FILE_]... [*--safe*] [*--force*]
 	Test _FILE_ on both nodes, put it in the place of the file that /etc/duet/readiness.conf lists as _NAME_ and marks as
 	*replaceable*, and reload the service. If the service then fails, the old file is put back. With *--dry-run*, only
-	test it. Up to four files, such as a certificate and its key, change together. Without evidence that the service works
-	with the file, a terminal asks, *--safe* refuses, and a script is warned. See /usr/share/doc/duet/planned-work.md.
+	test it. Up to four files, such as a certificate and its key, change together. A doubt about the new content ends the
+	command with 107 and the old files, unless *--force* is given. It is only a warning for a service that is down, and, without
+	*--safe*, for a copy of one node's present file. See /usr/share/doc/duet/planned-work.md.
 
 *duet rollout* _NAME_ *--back*
 	Roll out the files that the last roll-out of _NAME_ replaced on this node. Needs root.

@@ -8,4 +8,4 @@ draft=$(mktemp /run/site.pem.XXXXXX)
 trap 'rm -f "$draft"' EXIT
 
 cat "$lineage/fullchain.pem" "$lineage/privkey.pem" >"$draft"
-duet rollout site.pem "$draft" --safe
+duet rollout site.pem "$draft"

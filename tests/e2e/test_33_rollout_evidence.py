@@ -106,22 +106,40 @@ def test_the_check_counts_in_maintenance_and_during_a_move(c):
 
 
 def test_a_service_that_ends_in_maintenance(c):
-    """The roll-out says that it stays down. The dead unit is no evidence against the next file."""
+    """The roll-out says that it stays down. The next file may be its repair, so no doubt stops that."""
     with _pair(c, "file pool /srv/rolled/pool replaceable"):
         _start_pool(c, on_reload="grep -q bad /srv/rolled/pool && exit 1")
         c.sh("server1", "echo bad >/root/bad")
         c.duet("server1", "property set maintenance-mode=true")
-        _roll_out(c, "pool /root/bad", 1, "systemctl start pool.service")
-        _roll_out(c, "pool /root/draft", 0, "nothing tests")
+        _roll_out(c, "pool /root/bad", 107, "nothing tests")
+        _roll_out(c, "pool /root/bad --force", 1, "systemctl start pool.service")
+        _roll_out(c, "pool /root/draft --safe", 0, "nothing tests")
         c.sh("server1", "systemctl start pool.service")
         expect(_on_both(c, "cat /srv/rolled/pool") == ["new"] * 2, "the good file is not in force")
 
 
 def test_a_new_client_error_is_a_doubt(c):
-    """The check accepts a 403, but a file that begins to cause one needs consent."""
+    """The check accepts a 403, but a file that begins to cause one needs --force. Going back does not."""
     with _pair(c):
         c.sh("server1", f"sed 's|monitor-uri /alive|http-request return status 403|' {CONFIG} >/root/draft")
-        _roll_out(c, ROLL_OUT + " --safe", 107, "no longer does")
+        for option in ("", " --yes", " --safe --force"):
+            _roll_out(c, ROLL_OUT + option, 107, "no longer does")
+        _roll_out(c, ROLL_OUT + " --force", 0, "--force overrides")
+        _roll_out(c, "haproxy.cfg --back")
+
+
+def test_a_doubt_about_one_instance_of_a_clone(c):
+    """Both nodes keep their old file, whether the first or the last trial has the doubt."""
+    with _pair(c):
+        commit = c.duet("server1", "history -n 1").stdout.split()[0]
+        c.sh("server1", "duet resource ungroup hagroup && duet resource clone haproxy --wait")
+        try:
+            for node in c.nodes:
+                rules = f"http-request return status 403 if {{ hostname {node} }}\\nhttp-request return status 200"
+                c.sh("server1", f"sed 's|monitor-uri /alive|{rules}|' {CONFIG} >/root/draft")
+                _roll_out(c, ROLL_OUT, 107, "both nodes have their old file")
+        finally:
+            c.duet("server1", f"rollback {commit} --wait=60")
 
 
 def test_a_fault_beside_the_draft(c):
@@ -144,16 +162,20 @@ def test_a_reload_line_needs_new_workers(c):
 
 
 def test_without_evidence(c):
-    """A terminal asks, --safe refuses and a script is warned, until the service has a test and reads the file."""
+    """New content needs --force until the service has a test and reads the file. A node's present file does not."""
     with _pair(c, "file pool /srv/rolled/pool replaceable", "test pool /bin/grep -q . /srv/rolled/pool"):
         _start_pool(c, on_reload="test -e /srv/rolled/reads && cat /srv/rolled/pool")
-        _roll_out(c, "pool /root/draft --safe", 107, "nothing tests")
-        for answer, content in (("no", "old"), ("yes", "new")):
-            said = c.sh("server1", f"echo {answer} | script -qec 'duet rollout pool /root/draft' /dev/null; true")
-            expect("Continue" in said and _on_both(c, "cat /srv/rolled/pool") == [content] * 2, said)
-        _roll_out(c, "pool --back", 0, "Warning: server1: nothing tests")
+        for option in ("", " --dry-run"):
+            _roll_out(c, "pool /root/draft" + option, 107, "add --force")
+        said = c.sh("server1", "echo yes | script -qec 'duet rollout pool /root/draft' /dev/null; echo exit $?")
+        expect(said.endswith("exit 107"), said)
+        _roll_out(c, "pool /root/draft --force", 0, "--force overrides")
+        _roll_out(c, "pool --back", 107, "nothing tests")
+        c.sh("server4", "echo edited >/srv/rolled/pool")
+        _roll_out(c, "pool /srv/rolled/pool --safe", 107, "omit --safe", "server4")
+        _roll_out(c, "pool /srv/rolled/pool", 0, "Warning: server1: nothing tests", "server4")
         c.duet("server1", "resource meta pool ready-test=pool")
-        _roll_out(c, "pool /root/draft --safe", 107, "not seen to open")
+        _roll_out(c, "pool /root/draft", 107, "not seen to open")
         c.sh("server1", "touch /srv/rolled/reads")
         _roll_out(c, "pool /root/draft --safe")
 
@@ -167,7 +189,7 @@ def test_a_file_that_only_the_active_node_has(c):
             c.sh("server4", "systemctl daemon-reload")
             c.sh("server1", "touch /srv/rolled/blocked; sed '/^frontend main/a http-request deny if "
                             f"{{ src -f /srv/rolled/blocked }}' {CONFIG} >/root/draft")
-            _roll_out(c, ROLL_OUT + " --safe", 107, "its unit may provide")
+            _roll_out(c, ROLL_OUT, 107, "its unit may provide")
         finally:
             c.sh("server4", f"rm {drop_in}; systemctl daemon-reload")
 
@@ -178,7 +200,7 @@ def test_a_mounted_file(c):
         _start_pool(c, more="BindReadOnlyPaths=/srv/rolled/pool:/srv/rolled/inside")
         _roll_out(c, "pool /root/draft --dry-run", 1, "mount of the single file")
         _on_both(c, f"echo reload pool /bin/systemctl reload pool >>{LIST}")
-        _roll_out(c, "pool /root/draft", 1, "mount of the single file")
+        _roll_out(c, "pool /root/draft --force", 1, "mount of the single file")
 
 
 def test_nothing_is_lost(c):
@@ -186,6 +208,7 @@ def test_nothing_is_lost(c):
     with _pair(c):
         c.sh("server1", f"echo '# urgent' >>{CONFIG}")
         c.sh("server4", f"sed 's/retries 3/retries 4/' {CONFIG} >/root/draft")
+        _roll_out(c, ROLL_OUT + " --safe", 107, "an edit that only one", "server4")
         _roll_out(c, ROLL_OUT, 0, "an edit that only one", "server4")
         kept = c.sh("server1", "stat -c '%a %U' $(grep -rl '^# urgent' /etc/haproxy /var/lib/duet-execd) | uniq")
         expect(kept == "600 root", kept)

@@ -44,7 +44,6 @@ def test_harmful_changes_are_refused(c):
             c.refused(words, reason)
         for words, reason in (("resource update VIP nic=ens3", "no interface ens3"),
                               ("resource update VIP arp_count=0", "rejects arp_count=0"),
-                              ("resource meta haproxy check-url=http://127.0.0.1:81/", "http://127.0.0.1:81/ fails"),
                               ("resource update VIP iflabel=much-longer", "eth0:much-longer")):
             c.refused(words + " --safe --no-strict", reason)
             expect(reason in c.duet("server1", words + " --dry-run").stderr, words)
@@ -56,13 +55,6 @@ def test_harmful_changes_are_refused(c):
         expect((_commit(c), c.unit_start("server1")) == (commit, started), "a refused command has changed something")
         c.duet("server1", "resource update VIP nic=eth0 --safe --no-strict --wait=60")
         expect(_serves(c), c.text_status("server1"))
-
-
-def test_mistyped_check_is_named_on_the_idle_node(c):
-    """The idle node cannot try the check, so its command reports the first attempt of the other node."""
-    with _rolled_back(c):
-        said = c.duet("server4", "resource meta haproxy check-url=http://127.0.0.1:81/ check-start-period=1min").stderr
-        expect("http://127.0.0.1:81/" in said and "http://127.0.0.1:81/" in c.text_status("server4"), said)
 
 
 def test_rollback_clears_the_failures_of_its_change(c):

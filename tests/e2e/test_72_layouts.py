@@ -61,7 +61,7 @@ def _verdicts(c, server, script):
 
     def verdict(has_failed, is_untested):
         return "failed" if has_failed else "untested" if is_untested else "passed"
-    verdicts = {"dry run": verdict(tried.returncode != 0, "not tested" in said),
+    verdicts = {"dry run": verdict(tried.returncode not in (0, 107), "not tested" in said),
                 "doctor": verdict("would not start" in doctor or f"not ready for {server.unit}" in doctor,
                                   "not tested" in doctor)}
     for node in c.status()["nodes"]:

@@ -62,11 +62,31 @@ def test_check_that_never_passes(c):
     """During the start period nothing is restarted, but the health is not OK."""
     c.ready("server1")
     before = c.unit_start("server1")
-    c.duet("server1", "resource meta haproxy check-text=absent check-start-period=1min")
+    c.duet("server1", "resource meta haproxy check-text=absent check-start-period=1min --force")
     _wait_said(c, "WARNING - haproxy does not answer on server1: its check has not passed yet")
     c.duet("server1", "resource meta haproxy check-text= check-start-period=0s")
     _wait_said(c, "Health: OK")
     expect(c.unit_start("server1") == before, "haproxy was restarted")
+
+
+def test_a_changed_check_is_tried_first(c):
+    """From either node, a URL or a script that fails is refused, and haproxy runs on. Only a listed script is run."""
+    c.ready("server1")
+    c.pair()
+    before, listed = c.unit_start("server1"), "/etc/duet/readiness.conf"
+    c.sh("server1", f"printf 'test well /bin/true\\ntest ill /bin/false\\n' >>{listed}")
+    try:
+        for node in c.nodes:
+            for settings, status, words in (("check-url=http://127.0.0.1:81/", 107, "connection refused"),
+                                            ("check-url= check-script=ill --yes", 107, "fails on server1"),
+                                            ("check-url= check-script=ill --dry-run", 107, "fails on server1"),
+                                            ("check-url= check-script=true --safe", 107, "has no line 'test true"),
+                                            ("check-url= check-script=well --safe --dry-run", 0, "")):
+                done = c.duet(node, "resource meta haproxy " + settings, check=False)
+                expect(done.returncode == status and words in done.stderr, str(done))
+    finally:
+        c.sh("server1", f"sed -i '/^test well /d;/^test ill /d' {listed}")
+    expect(c.unit_start("server1") == before and not _failures(c), c.text_status("server1"))
 
 
 def test_service_that_never_answers_moves(c):

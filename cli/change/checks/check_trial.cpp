@@ -6,92 +6,119 @@
 
 #include <algorithm>
 
-#include "cli/change/checks/change_review.hpp"
+#include "cli/change/prospect.hpp"
 #include "core/base/escape.hpp"
+#include "core/health/serving.hpp"
+#include "core/message/request_traits.hpp"
 #include "core/model/service_check.hpp"
+#include "core/model/ties.hpp"
 
 namespace duet::cli {
 
 namespace {
 
-constexpr Duration first_attempt_limit = 3s;  // the default timeout, and the tick that reports the result
-
 struct ChangedCheck {
-  ObjectId resource;
-  NodeId node;  ///< where it can be tried; this node if possible
+  const Primitive* resource;
+  bool promoted;
   Attributes settings;
+  Attributes present;
 };
 
-std::vector<ChangedCheck> changed_checks(const ClusterView& view, const ClusterConfig& after) {
+/// The check may be meant for an address or a port that the same change brings.
+bool awaits_the_change(const ClusterConfig& before, const ClusterConfig& after, const ObjectId& id) {
+  return std::ranges::any_of(related_primitives(after, {id}), [&](const ObjectId& related) {
+    const Primitive* was = before.primitive(related);
+    return was == nullptr || was->parameters != after.primitive(related)->parameters;
+  });
+}
+
+std::vector<ChangedCheck> changed_checks(const ClusterView& view, const ClusterConfig& after, NodeId node) {
   std::vector<ChangedCheck> checks;
-  if (!has_service_checks(after)) return checks;
   for (const Primitive& primitive : after.primitives) {
     const Primitive* was = view.effective.primitive(primitive.id);
-    // The check may be meant for an address or a port that the same change brings.
-    if (was == nullptr || was->parameters != primitive.parameters) return {};
-    std::optional<ChangedCheck> check;
-    for (const NodeId node : serving_nodes(view, primitive.id)) {
-      const bool promoted = view.state.find(primitive.id, node)->promotion != Promotion::none;
-      Attributes settings = check_settings_in_role(after, primitive, promoted);
-      if (settings.empty() || settings == check_settings_in_role(view.effective, *was, promoted)) continue;
-      if (!check || node == view.self) check = ChangedCheck{primitive.id, node, std::move(settings)};
-    }
-    if (check) checks.push_back(std::move(*check));
+    const ResourceOnNode* on = view.state.find(primitive.id, node);
+    if (was == nullptr || on == nullptr || on->activity != Activity::running) continue;
+    const bool promoted = on->promotion != Promotion::none;
+    ChangedCheck check{&primitive, promoted, check_settings_in_role(after, primitive, promoted),
+                       check_settings_in_role(view.effective, *was, promoted)};
+    if (check.settings.empty() || check.settings == check.present || is_meant_to_stop(after, primitive.id)) continue;
+    if (!awaits_the_change(view.effective, after, primitive.id)) checks.push_back(std::move(check));
   }
   return checks;
 }
 
-std::optional<CheckReport> attempt_once(Shell& shell, const Attributes& settings) {
-  auto output = shell.machine().run({.command = {check_program, "--once"}, .environment = check_environment(settings)});
-  return output ? take_check_report(output->text) : std::nullopt;
+/// One fact for each check.
+std::vector<CheckFact> try_on_node(Shell& shell, const std::string& node, const std::vector<TryCheck>& checks) {
+  const auto untried = [&](const std::string& why) { return std::vector(checks.size(), CheckFact{false, why}); };
+  const auto result = shell.setup(DescribeNodes{{node}, ExamineMachine{{}, {}, {}, checks}},
+                                  {.progress = [](const SetupProgress&) {}, .limit = examination_limit});
+  if (!result) return untried(result.error().what);
+  if (result->nodes.empty()) return untried(result->error ? result->error->what : "duet-admind did not answer");
+  const NodeOutcome& answer = result->nodes.front();
+  if (answer.error) return untried(answer.error->what);
+  const bool is_answered =
+      answer.facts && answer.facts->examined && answer.facts->examined->checks.size() == checks.size();
+  return is_answered ? answer.facts->examined->checks : untried("its version of Duet tries no checks");
+}
+
+/// The node has no verdict of its own in maintenance, or just after a change of the check.
+bool fails_already(Shell& shell, const ClusterView& view, NodeId node, const ChangedCheck& check, bool can_try) {
+  if (check.present.empty()) return false;
+  if (!can_try) return std::ranges::count(view.state.node(node).fitness.mute, check.resource->id) > 0;
+  const CheckFact fact = try_on_node(shell, view.effective.node_name(node), {{check.present}}).front();
+  return fact.tried && !fact.complaint.empty();
+}
+
+bool acts_on_failure(ClusterView view, const ClusterConfig& after, const ChangedCheck& check) {
+  view.effective = after;
+  const auto is_heeded = [](const Operation& one) {
+    return one.is_recurring_monitor() && one.on_fail != OnFail::ignore && one.on_fail != OnFail::block;
+  };
+  return command_to_manage(view, check.resource->id).empty() && is_monitored_as(*check.resource, check.promoted) &&
+         std::ranges::any_of(check.resource->operations, is_heeded);
+}
+
+Objection objection_to_check(Shell& shell, const ClusterView& view, const ClusterConfig& after, NodeId node,
+                             const ChangedCheck& check, const CheckFact& fact) {
+  const ObjectId& id = check.resource->id;
+  const std::string name = view.effective.node_name(node);
+  const std::string reason = escape_line(fact.complaint, 300);
+  const bool is_down = fails_already(shell, view, node, check, fact.tried);
+  if (!fact.tried) {
+    return {Check::service,
+            is_down ? Weight::warning : Weight::doubt,  // the new check may be the repair
+            {.what = fmt::format("the new check of {} could not be tried on {}: {}", id, name, reason)}};
+  }
+  const bool harms = !is_down && acts_on_failure(view, after, check);
+  const std::string effect = harms     ? fmt::format(", so {} would be restarted again and again", id)
+                             : is_down ? ", as its present check does"
+                                       : "";
+  return {Check::service,
+          harms ? Weight::outage : Weight::doubt,
+          {.what = fmt::format("the new check of {} fails on {}{}: {}", id, name, effect, reason),
+           .fix = "correct the check",
+           .subject = id}};
 }
 
 }  // namespace
 
-std::vector<std::string> try_changed_checks(Shell& shell, const Invocation& call, const ClusterView& view,
-                                            const ClusterConfig& after) {
-  std::vector<std::string> objections;
-  if (skips_check(shell, call, "service")) return objections;
-  for (const ChangedCheck& check : changed_checks(view, after)) {
-    if (!check.settings.contains(check_url_name)) continue;  // only duet-execd runs a script
-    const std::string name = "the check of " + escape_line(check.settings.at(check_url_name), 120);
-    const std::string node = view.effective.node_name(check.node);
-    if (check.node != view.self) {
-      if (call.has("safe") || call.has("dry-run"))
-        objections.push_back(fmt::format("{} can be tried only on {}, where {} runs", name, node, check.resource));
-      continue;
-    }
-    const auto report = attempt_once(shell, check.settings);
-    if (!report || report->verdict == CheckVerdict::impossible) {
-      objections.push_back(fmt::format("{} cannot run on {}: {}", name, node, report ? report->why : "no result"));
-    } else if (report->verdict != CheckVerdict::passed) {
-      objections.push_back(
-          fmt::format("{} fails on {}, so {} would be restarted: {}", name, node, check.resource, report->why));
+Objections try_changed_checks(Shell& shell, const Invocation& call, const ClusterView& view,
+                              const ClusterConfig& after) {
+  Objections objections;
+  if (shell.is_file() || is_skipped(call, Check::service)) return objections;
+  for (const NodeId node : view.state.joined()) {
+    const std::vector<ChangedCheck> checks = changed_checks(view, after, node);
+    if (checks.empty()) continue;
+    std::vector<TryCheck> wanted;
+    wanted.reserve(checks.size());
+    for (const ChangedCheck& check : checks) wanted.push_back({check.settings});
+    const std::vector<CheckFact> facts = try_on_node(shell, view.effective.node_name(node), wanted);
+    for (std::size_t index = 0; index < checks.size(); ++index) {
+      if (facts[index].tried && facts[index].complaint.empty()) continue;
+      objections.push_back(objection_to_check(shell, view, after, node, checks[index], facts[index]));
     }
   }
   return objections;
-}
-
-void watch_changed_checks(Shell& shell, const ClusterView& before, const ClusterConfig& after) {
-  const Instant deadline = shell.machine().now() + first_attempt_limit;
-  for (const ChangedCheck& check : changed_checks(before, after)) {
-    const Fitness& earlier = before.state.node(check.node).fitness;
-    if ((check.node == before.self && check.settings.contains(check_url_name)) || !earlier.checks) continue;
-    const ServiceNote* old = earlier.check_of(check.resource);
-    do {
-      const auto view = shell.refresh(250ms);
-      if (!view) return;
-      const ServiceNote* verdict = (*view)->state.node(check.node).fitness.check_of(check.resource);
-      if (verdict == nullptr || (old != nullptr && old->text == verdict->text)) continue;
-      if (!verdict->text.empty()) {
-        shell.warn(
-            fmt::format("{} will be restarted on {} unless it answers: {}", check.resource, after.node_name(check.node),
-                        escape_line(verdict->text, 300)),
-            fmt::format("correct the check, or undo the change: duet rollback {}", before.committed.position.index));
-      }
-      break;
-    } while (shell.machine().now() < deadline);
-  }
 }
 
 }  // namespace duet::cli

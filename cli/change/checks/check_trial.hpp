@@ -2,16 +2,13 @@
 // Tries a new or changed service check against the running service. A mistyped one would have that service restarted.
 #pragma once
 
-#include "cli/change/prospect.hpp"
+#include "cli/change/guard/guard.hpp"
 
 namespace duet::cli {
 
-/// Before the commit: an objection for each check that fails on this node. A check can be tried only where its resource
-/// runs, so with --safe or --dry-run it is also an objection that the resource runs elsewhere.
-[[nodiscard]] std::vector<std::string> try_changed_checks(Shell& shell, const Invocation& call, const ClusterView& view,
-                                                          const ClusterConfig& after);
-
-/// After the commit: awaits the first attempts of the checks that could not be tried here, and warns of a failure.
-void watch_changed_checks(Shell& shell, const ClusterView& before, const ClusterConfig& after);
+/// Has duet-execd try each such check on the nodes where its resource runs. Returns an objection for each that fails
+/// or could not be tried.
+[[nodiscard]] Objections try_changed_checks(Shell& shell, const Invocation& call, const ClusterView& view,
+                                            const ClusterConfig& after);
 
 }  // namespace duet::cli

@@ -5,12 +5,14 @@
 
 #include <algorithm>
 
-#include "cli/change/planned_step.hpp"
+#include "cli/change/guard/guard.hpp"
+#include "cli/change/prospect.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/planned_job.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/words.hpp"
+#include "core/doctor/doctor.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_model.hpp"
 #include "core/model/readiness.hpp"
@@ -102,18 +104,16 @@ Outcome<std::vector<std::string>> arguments_to_go_back(Shell& shell, const Clust
        .fix = fmt::format("try the other node, or to go back anyway: duet rollout {}", fmt::join(arguments, " "))});
 }
 
-Outcome<std::vector<ListedContent>> read_drafts(const ClusterView& view, const std::vector<std::string>& arguments,
-                                                bool may_be_empty) {
+Outcome<std::vector<ListedContent>> read_drafts(const ClusterView& view, const std::vector<std::string>& arguments) {
   std::vector<ListedContent> files;
   std::size_t room = transfer_size_max;
   for (std::size_t at = 0; at < arguments.size(); at += 2) {
     if (const auto named = trial_node(view, arguments[at]); !named) return tl::unexpected(named.error());
     auto content = read_file(arguments[at + 1], room);
-    if (!content || (content->empty() && !may_be_empty)) {
-      return failure(
-          {.what = fmt::format("{} cannot be rolled out", cited(arguments[at + 1])),
-           .why = content ? "it is empty" : content.error().what,
-           .fix = content ? "add --force if that is intended" : "name readable files of at most 512 KiB in all"});
+    if (!content) {
+      return failure({.what = fmt::format("{} cannot be rolled out", cited(arguments[at + 1])),
+                      .why = content.error().what,
+                      .fix = "name readable files of at most 512 KiB in all"});
     }
     room -= content->size();
     files.push_back({arguments[at], std::move(*content)});
@@ -121,14 +121,65 @@ Outcome<std::vector<ListedContent>> read_drafts(const ClusterView& view, const s
   return files;
 }
 
-/// A warning of duet-admind refuses the roll-out under --safe, and is a question on a terminal.
-Outcome<SetupResult> order_with_consent(Shell& shell, const Invocation& call, RollOutFile wanted) {
-  wanted.needs_evidence = call.has("safe") || can_ask(shell, call);
-  auto result = order(shell, wanted);
-  if (result || result.error().code != Exit::dangerous || call.has("safe") || !wanted.needs_evidence) return result;
-  if (const auto agreed = ask_to_continue(shell); !agreed) return tl::unexpected(agreed.error());
-  wanted.needs_evidence = false;
-  return order(shell, std::move(wanted));
+Objections empty_drafts(const std::vector<ListedContent>& files, const std::vector<std::string>& arguments) {
+  Objections objections;
+  for (std::size_t index = 0; index < files.size(); ++index) {
+    if (!files[index].content.view().empty()) continue;
+    objections.push_back({Check::values,
+                          Weight::flaw,
+                          {.what = fmt::format("{} cannot be rolled out", cited(arguments[2 * index + 1])),
+                           .why = "it is empty",
+                           .fix = "add --force if that is intended"}});
+  }
+  return objections;
+}
+
+/// The nodes on which the resource runs. The cluster may not know that of a unit that it does not manage.
+std::vector<NodeId> nodes_running(Shell& shell, const ClusterView& view, const Primitive& primitive) {
+  std::vector<NodeId> nodes = serving_nodes(view, primitive.id);
+  const std::string unit = doctor::unit_of(primitive);
+  if (!primitive.agent.may_be_unit() || command_to_manage(view, primitive.id).empty()) return nodes;
+  const auto result = shell.setup(DescribeNodes{{}, ExamineMachine{{unit}, {}}}, {.progress = [](const auto&) {}});
+  if (!result) return nodes;
+  for (const NodeOutcome& answer : result->nodes) {
+    const Node* node = view.effective.node(answer.node);
+    if (node == nullptr || !answer.facts || !answer.facts->examined) continue;
+    for (const UnitFact& fact : answer.facts->examined->units) {
+      if (fact.installed) std::erase(nodes, node->id);
+      if (fact.active) nodes.push_back(node->id);
+    }
+  }
+  return nodes;
+}
+
+/// The resources that read one of the files, and that run on a node where their check does not keep failing.
+std::vector<ObjectId> serving_users(Shell& shell, const ClusterView& view, const std::vector<ListedContent>& files) {
+  std::vector<ObjectId> serving;
+  for (const Primitive& primitive : view.effective.primitives) {
+    const auto is_read = [&](const ListedContent& file) { return names_file(primitive.meta, file.name); };
+    const auto answers = [&](NodeId node) {
+      return std::ranges::count(view.state.node(node).fitness.mute, primitive.id) == 0;
+    };
+    if (std::ranges::any_of(files, is_read) && std::ranges::any_of(nodes_running(shell, view, primitive), answers))
+      serving.push_back(primitive.id);
+  }
+  return serving;
+}
+
+/// duet-admind must stop at a doubt on its way, so it is told in advance what the guard will say.
+Outcome<SetupResult> order_under_guard(Shell& shell, const Invocation& call, RollOutFile wanted) {
+  wanted.needs_evidence = would_refuse(shell, call, Check::readiness, Weight::outage);
+  wanted.is_strict = would_refuse(shell, call, Check::readiness, Weight::doubt);
+  auto result = order_anyway(shell, std::move(wanted));
+  if (!result) return result;
+  const auto stop = failure_of(*result);
+  if (stop && stop->code != Exit::dangerous) return failure(*stop);
+  if (!stop && result->doubt.empty()) return result;
+  const Objection doubt{Check::readiness, result->doubt.empty() ? Weight::doubt : Weight::outage,
+                        stop.value_or(Failure{.what = "a doubt about the new content", .why = result->doubt})};
+  if (auto verdict = judge(shell, call, {doubt}); !verdict) return tl::unexpected(verdict.error());
+  if (stop && !call.has("dry-run")) return failure(*stop);
+  return result;
 }
 
 }  // namespace
@@ -152,16 +203,18 @@ Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
   static_cast<void>(renew_readiness(shell, call));  // so that both nodes know a ready-files that was just set
   if (view = shell.view(); !view) return tl::unexpected(view.error());
   const auto arguments = goes_back ? arguments_to_go_back(shell, **view, call.args[0]) : call.args;
-  const auto files =
-      arguments ? read_drafts(**view, *arguments, goes_back || shell.force) : tl::unexpected(arguments.error());
+  const auto files = arguments ? read_drafts(**view, *arguments) : tl::unexpected(arguments.error());
   if (!files) return tl::unexpected(files.error());
-  const auto result = order_with_consent(shell, call,
-                                         {files->front().name,
-                                          files->front().content,
-                                          (*view)->effective.node_name(*first),
-                                          (*view)->effective.node_name(nodes[nodes[0] == *first ? 1 : 0]),
-                                          call.has("dry-run"),
-                                          {files->begin() + 1, files->end()}});
+  if (auto good = judge(shell, call, goes_back ? Objections{} : empty_drafts(*files, *arguments)); !good)
+    return tl::unexpected(good.error());
+  const auto result = order_under_guard(shell, call,
+                                        {.name = files->front().name,
+                                         .content = files->front().content,
+                                         .first = (*view)->effective.node_name(*first),
+                                         .last = (*view)->effective.node_name(nodes[nodes[0] == *first ? 1 : 0]),
+                                         .dry_run = call.has("dry-run"),
+                                         .more = {files->begin() + 1, files->end()},
+                                         .serving = serving_users(shell, **view, *files)});
   if (!result) return tl::unexpected(result.error());
   return call.has("dry-run") ? only_shown(shell, "") : ordered(shell, *result);
 }

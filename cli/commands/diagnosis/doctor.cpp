@@ -27,7 +27,6 @@ namespace duet::cli {
 namespace {
 
 using doctor::Area;
-using doctor::Check;
 
 struct Wish {
   std::set<Area> areas;
@@ -137,7 +136,7 @@ void check_own_firewall(Shell& shell, const doctor::Facts& facts, doctor::Report
   }
 }
 
-std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wish) {
+std::vector<doctor::Check> examine(Shell& shell, const Invocation& call, const Wish& wish) {
   doctor::Report report;
   doctor::Facts facts;
   const bool wants_readiness = wish.looks_at(Area::services) || wish.looks_at(Area::config);
@@ -167,8 +166,8 @@ std::vector<Check> examine(Shell& shell, const Invocation& call, const Wish& wis
   if (facts.view) check_health(facts, report);
   std::vector<std::string> names;
   for (const doctor::Machine& machine : facts.machines) names.push_back(machine.name);
-  std::vector<Check> checks = report.checks(names);
-  std::erase_if(checks, [&](const Check& check) {
+  std::vector<doctor::Check> checks = report.checks(names);
+  std::erase_if(checks, [&](const doctor::Check& check) {
     const bool elsewhere = !wish.node.empty() && !check.node.empty() && check.node != "both" && check.node != wish.node;
     return !wish.looks_at(check.area) || elsewhere;
   });
@@ -199,10 +198,10 @@ bool carried_out(Shell& shell, const std::string& command) {
 }
 
 /// Carries out what loses nothing, on this machine. What is mended is no finding any more.
-Outcome<void> mend(Shell& shell, std::vector<Check>& checks) {
+Outcome<void> mend(Shell& shell, std::vector<doctor::Check>& checks) {
   const auto view = shell.view();
   const std::string here = view ? (*view)->node_name : shell.machine().host_name;
-  for (Check& check : checks) {
+  for (doctor::Check& check : checks) {
     if (!check.safe || check.has_passed()) continue;
     if (check.node != here && check.node != "both" && check.node != shell.machine().host_name) {
       shell.note(fmt::format("on {}: duet doctor --fix\n", check.node));
@@ -230,14 +229,14 @@ Outcome<void> mend(Shell& shell, std::vector<Check>& checks) {
 Outcome<Exit> doctor_command(Shell& shell, const Invocation& call) {
   const auto wish = read_wish(call);
   if (!wish) return tl::unexpected(wish.error());
-  std::vector<Check> checks = examine(shell, call, *wish);
+  std::vector<doctor::Check> checks = examine(shell, call, *wish);
   shell.out(shell.format == Format::json ? doctor_json(checks)
                                          : doctor_text(checks, shell.verbose, shell.color(), shell.out_columns()));
   if (call.has("fix")) {
     if (auto mended = mend(shell, checks); !mended) return tl::unexpected(mended.error());
   }
-  if (std::ranges::any_of(checks, &Check::is_error)) return Exit{2};
-  return !std::ranges::all_of(checks, &Check::has_passed) && wish->warnings_fail ? Exit{1} : Exit::ok;
+  if (std::ranges::any_of(checks, &doctor::Check::is_error)) return Exit{2};
+  return !std::ranges::all_of(checks, &doctor::Check::has_passed) && wish->warnings_fail ? Exit{1} : Exit::ok;
 }
 
 }  // namespace duet::cli

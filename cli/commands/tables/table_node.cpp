@@ -65,7 +65,7 @@ constexpr std::array node_table{
                         "rollout haproxy.cfg /root/haproxy.cfg --dry-run | only test it on both nodes\n"
                         "rollout site.crt new.crt site.key new.key | both or neither\n"
                         "rollout haproxy.cfg --back | undo the last roll-out",
-            .exits = "0 both nodes have it   1 refused or put back   78 invalid   105 unknown NAME   107 --safe",
+            .exits = "0 both nodes have it   1 refused or put back   78 invalid   105 unknown NAME   107 a doubt",
             .see = "duet resource meta",
             .json = true,
             .min_args = 1,

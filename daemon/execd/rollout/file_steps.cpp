@@ -5,6 +5,8 @@
 #include <fmt/core.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
+
 #include "core/base/digest.hpp"
 #include "daemon/execd/rollout/file_swap.hpp"
 #include "platform/process/durable_directory.hpp"
@@ -65,6 +67,12 @@ Result<ReadinessList> list_allowing(const std::string& list_path, const std::vec
                   "name each file once");
   }
   return list;
+}
+
+Result<StepReport> unless_doubted(StepReport report, const std::vector<ObjectId>& guarded) {
+  const auto doubt = std::ranges::find_first_of(report.doubts, guarded, {}, &RolloutDoubt::resource);
+  if (doubt == report.doubts.end()) return report;
+  return stopped_at(doubt->text);
 }
 
 }  // namespace
@@ -140,6 +148,7 @@ Result<StepReport> FileSteps::install(const ChangeFile& order, const ReadinessLi
     words.push_back((changes[index] ? "replaced " : "already has ") + path);
   }
   auto report = done ? users_.reload(list, names_of_files(files), true) : tl::unexpected{done.error()};
+  if (report) report = unless_doubted(std::move(*report), order.guarded);
   if (report) {
     done = order.step == FileStep::install_first ? directory->rename(stage_trying, stage_tried) : keep(stage_trying);
     if (done) return StepReport{fmt::format("{}{}", fmt::join(words, ", "), report->words), report->doubts};

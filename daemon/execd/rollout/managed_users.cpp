@@ -17,10 +17,9 @@
 #include "daemon/execd/rollout/file_swap.hpp"
 #include "daemon/execd/rollout/key_pairs.hpp"
 #include "daemon/execd/rollout/load_evidence.hpp"
-#include "daemon/execd/watches/checker.hpp"
+#include "daemon/execd/watches/check_attempts.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/process/read_file.hpp"
-#include "platform/process/run.hpp"
 
 namespace duet::execd {
 
@@ -40,6 +39,10 @@ struct FileUser : ReadinessSubject {
   std::vector<std::string> names = {};
   std::string agent_cgroup = {};
   bool has_ended = false;  ///< the cluster takes it for active here, but its unit is not
+
+  [[nodiscard]] RolloutDoubt doubt(std::string text, bool peer_may_remove_it = false) const {
+    return {std::move(text), peer_may_remove_it ? resource : "", resource};
+  }
 };
 
 bool is_unit_down(const units::UnitDescription& unit) {
@@ -125,31 +128,10 @@ std::string trial_by_workers(const FileUser& user, const std::set<pid_t>& before
 }
 
 /// Why the check fails; empty once an attempt has passed that began after `length`.
-/// Asks more often than the resource's own check, so that the old file is back before that counts a failure.
-std::string trial_by_check(Attributes settings, Duration length) {
-  settings["check-interval"] = "100ms";
-  settings["check-start-period"] = "0s";
-  const auto check = parse_check(settings);
-  if (!check) return "its check cannot run";
-  const auto command = check_command(check_program, settings);
-  if (!command) return "its check cannot run: " + command.error().what;
-  const Instant began = boot_now();
-  CheckTally tally{*check, began};
-  std::string failure;
-  const auto is_decided = [&](std::string& unread) {
-    while (const auto report = take_check_report(unread)) {
-      tally.take(*report);
-      failure = tally.obstacle().empty() ? tally.failure() : "its check cannot run: " + tally.obstacle();
-      if (!failure.empty() || (report->verdict == CheckVerdict::passed && report->began - began >= length)) return true;
-    }
-    return false;
-  };
-  const auto ran = run_to_end({.command = *command,
-                               .environment = check_environment(settings),
-                               .limit = reload_limit,
-                               .has_enough = is_decided});
-  if (!ran) return ran.error().what;
-  return ran->end.how == Ending::dismissed ? failure : "its check has not passed";
+std::string trial_by_check(const Attributes& settings, Duration length) {
+  const auto tried = attempt_check(settings, length, reload_limit);
+  if (tried) return {};
+  return (tried.error().code == Errc::not_found ? "its check cannot run: " : "") + tried.error().what;
 }
 
 /// The check with these statuses in place of its default, which accepts any; nothing if it has no such default.
@@ -210,12 +192,12 @@ Result<void> try_user(const ReadinessList& list, const FileUser& user, StepRepor
   // A new 4xx is only a doubt, because a page may be closed or removed on purpose.
   if (const std::string answer = had_success ? trial_by_check(*success, 0s) : ""; !answer.empty()) {
     report.doubts.push_back(
-        {fmt::format("the check URL of {} answered with 2xx or 3xx before the reload, and no longer does: {}",
-                     user.resource, answer)});
+        user.doubt(fmt::format("the check URL of {} answered with 2xx or 3xx before the reload, and no longer does: {}",
+                               user.resource, answer)));
   }
   for (const std::string& path : readers.unopened())
-    report.doubts.push_back(
-        {fmt::format("{} was not seen to open {} at its reload, so the trial has not tested it", user.resource, path)});
+    report.doubts.push_back(user.doubt(
+        fmt::format("{} was not seen to open {} at its reload, so the trial has not tested it", user.resource, path)));
   report.words += fmt::format("; reloaded {}, {}", user.resource, check ? "whose check passes" : "which has no check");
   return {};
 }
@@ -317,15 +299,14 @@ void report_tests(const FileUser& user, const std::vector<TestVerdict>& verdicts
   report.words += (report.words.empty() ? "" : "; ") + words;
   if (passed.empty() && lacks_file && !user.active) {
     // The other node's trial does not show that this node will have the file.
-    report.doubts.push_back({fmt::format("{} is not tested here, because {}", user.resource, reason)});
+    report.doubts.push_back(user.doubt(fmt::format("{} is not tested here, because {}", user.resource, reason)));
   } else if (passed.empty() && workers_of(user).empty()) {
-    report.doubts.push_back(
-        {fmt::format("nothing tests whether {} can start with the file; give it a ready-test", user.resource),
-         user.resource});
+    report.doubts.push_back(user.doubt(
+        fmt::format("nothing tests whether {} can start with the file; give it a ready-test", user.resource), true));
   } else if (!user.active && !user.runs_on_peer && has_check(user.settings)) {
     // The other node has no doubt of its own while it believes that the service runs here.
-    report.doubts.push_back({user.resource + " runs on neither node, so its check cannot test the file",
-                             user.has_ended ? "" : user.resource});
+    report.doubts.push_back(
+        user.doubt(user.resource + " runs on neither node, so its check cannot test the file", !user.has_ended));
   }
 }
 
@@ -377,7 +358,8 @@ Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::ve
     if (!user.active && !(user.has_ended && user.resource == failed)) {
       if (user.has_ended) report.words += fmt::format("; {} is down here, and was not reloaded", user.resource);
       if (ran_at_test_.contains(user.resource))
-        report.doubts.push_back({user.resource + " has stopped here meanwhile, so no trial has tested the file here"});
+        report.doubts.push_back(
+            user.doubt(user.resource + " has stopped here meanwhile, so no trial has tested the file here"));
     } else if (checked) {
       if (const auto tried = try_user(list, user, report); !tried) {
         failed_trial_ = user.resource;

@@ -70,8 +70,6 @@ TEST_CASE_METHOD(GuardedPair, "edits: one that endangers a service is treated li
   check_objection("constraint location hagroup avoids server1 server4", "VIP would stop");
   check_objection("property set symmetric-cluster=false", "VIP would stop");
   check_objection("resource create D Dummy --disabled --group hagroup --before haproxy", "haproxy would stop");
-  check_objection("resource meta haproxy check-url=http://localhost:81/", "http://localhost:81/ fails on server1",
-                  {.check_report = "refused 0 0 no\n"});
   SECTION("a dependant that could not start again") {
     complaint = "unknown keyword";
     check_objection("resource update VIP arp_count=3", "haproxy could not start on server1: unknown keyword");

@@ -256,7 +256,6 @@ Machine fake_machine(FakeDaemon& daemon, const Call& call, Instant& now) {
   machine.run = [&call](const ProgramCall& program) -> Outcome<ProgramOutput> {
     if (program.command.front().ends_with("/journalctl")) return ProgramOutput{0, call.journal};
     if (program.command.front().ends_with("/tail")) return ProgramOutput{0, call.journal};  // the private logs
-    if (program.command.front().ends_with("/duet-service-check")) return ProgramOutput{0, call.check_report};
     return run_program(program);
   };
   machine.sleep = [&now](Duration time) { now = now + time; };

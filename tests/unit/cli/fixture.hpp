@@ -81,8 +81,7 @@ struct Call {
   std::string trusted_keys = {};  ///< the file
   Duration clock_step{0};         ///< passes whenever the command reads the clock
   std::string host_name = "server1";
-  std::string check_report = "passed 0 0 \n";  ///< what duet-service-check prints
-  std::string rejected = {};                   ///< a parameter or meta attribute with which validate-all fails
+  std::string rejected = {};  ///< a parameter or meta attribute with which validate-all fails
 };
 
 /// Runs `duet ARGUMENTS` against the fake daemon.

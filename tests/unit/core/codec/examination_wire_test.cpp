@@ -21,3 +21,12 @@ TEST_CASE("examination wire: a unit is named, no path", "[codec]") {
     CHECK_THAT(why(unit), Catch::Contains("describe_node.examine.units[0]"));
   }
 }
+
+TEST_CASE("examination wire: a check brings no other variable into the environment of root", "[codec]") {
+  const auto is_taken = [](const std::string& name) {
+    const ExamineMachine wanted{{}, {}, {}, {TryCheck{{{"check-script", "alive"}, {name, "1"}}}}};
+    return decode_node_request(encode(NodeRequest{1, "", DescribeNode{{}, wanted}})).has_value();
+  };
+  CHECK(is_taken("check-failures"));
+  CHECK_FALSE(is_taken("PATH"));
+}

@@ -18,8 +18,8 @@ std::vector<NodeFile> Generator::node_files() {
 }
 
 FileState Generator::file_state() {
-  return {flip(),     flip() ? text() : std::string{}, flip() ? digest() : std::string{},
-          {digest()}, {RolloutDoubt{text(), id()}},    text()};
+  return {flip(),     flip() ? text() : std::string{},    flip() ? digest() : std::string{},
+          {digest()}, {RolloutDoubt{text(), id(), id()}}, text()};
 }
 
 CauseFault Generator::cause_fault() {
@@ -78,7 +78,7 @@ ControlJob Generator::control_job() {
 }
 
 ChangeFile Generator::change_file() {
-  return {static_cast<FileStep>(below(6)), digest().substr(0, 32), id(), text(), {ListedContent{id(), text()}}};
+  return {static_cast<FileStep>(below(6)), digest().substr(0, 32), id(), text(), {ListedContent{id(), text()}}, {id()}};
 }
 
 MachineOrder Generator::machine_order(std::size_t index) {
@@ -112,6 +112,8 @@ MachineOrder Generator::machine_order(std::size_t index) {
       return {u64(), change_file()};
     case 14:
       return {u64(), ReadReport{u32(), u32(), u32()}};
+    case 15:
+      return {u64(), TryCheck{{{"check-url", name()}}}};
     default:
       return {u64(), CheckPassword{name(), "p" + text()}};
   }

@@ -35,12 +35,16 @@ NodeFacts Generator::node_facts() {
                        })};
   });
   if (out.examined) out.examined->interfaces = names();
+  if (out.examined) out.examined->checks = {{flip(), text()}};
   if (out.examined && flip()) out.examined->ring = RingFact{name(), names(), names(), digest(), flip()};
   return out;
 }
 
 ExamineMachine Generator::examine() {
-  return {list<std::string>(3, [] { return std::string{"haproxy.service"}; }), names(), names()};
+  return {list<std::string>(3, [] { return std::string{"haproxy.service"}; }),
+          names(),
+          names(),
+          {TryCheck{{{"check-script", name()}}}}};
 }
 
 NodeRequest Generator::node_request(std::size_t index) {
@@ -215,7 +219,8 @@ SetupRequest Generator::setup_request(std::size_t index) {
     case 15:
       return {u64(), ControlRebootOn{name(), control_reboot()}};
     case 16:
-      return {u64(), RollOutFile{id(), text(), name(), name(), flip(), {ListedContent{id(), text()}}, flip()}};
+      return {u64(),
+              RollOutFile{id(), text(), name(), name(), flip(), {ListedContent{id(), text()}}, flip(), flip(), {id()}}};
     case 17:
       return {u64(), ReadReportOn{name(), ReadReport{u32(), u32(), u32()}}};
     case 18:
@@ -235,7 +240,7 @@ SetupReply Generator::setup_reply(std::size_t index) {
   };
   return {u64(), SetupResult{maybe<Error>([this] { return error(); }), list<Error>(2, [this] { return error(); }),
                              text(), list<NodeOutcome>(2, outcome), list<KnownNode>(2, [this] { return known_node(); }),
-                             text(), maybe<RebootJob>([this] { return control_reboot().job; })}};
+                             text(), maybe<RebootJob>([this] { return control_reboot().job; }), text()}};
 }
 
 }  // namespace duet::test

@@ -13,6 +13,11 @@ class FakeExecd final : public Machine {
  public:
   Result<FileState> order(const MachineOrderBody& order, Duration) override {
     if (std::holds_alternative<TestHaproxy>(order)) return fail(Errc::invalid_config, "haproxy.cfg:31: no");
+    if (const auto* check = std::get_if<TryCheck>(&order)) {
+      const std::string& script = check->settings.at("check-script");
+      if (script == "good") return FileState{};
+      return fail(script == "bad" ? Errc::invalid_config : Errc::not_found, script);
+    }
     const auto* read = std::get_if<ReadFile>(&order);
     REQUIRE(read != nullptr);
     CHECK(read->kind == FileKind::fence_key);
@@ -51,6 +56,17 @@ TEST_CASE("examination: units that are not there, and the digest of the key", "[
   CHECK_FALSE((found.units[0].installed || found.units[0].active || found.units[0].enabled));
   CHECK(found.fence_key_sha256 == std::string(64, 'f'));
   CHECK(found.occupied.empty());
+}
+
+TEST_CASE("examination: a check passes, fails, or could not be tried", "[admind]") {
+  FakeExecd machine;
+  ExamineMachine wanted;
+  for (const char* script : {"good", "bad", "unlisted"}) wanted.checks.push_back({{{"check-script", script}}});
+  const Examination found = examine(wanted, machine, {});
+  REQUIRE(found.checks.size() == 3);
+  CHECK((found.checks[0].tried && found.checks[0].complaint.empty()));
+  CHECK((found.checks[1].tried && found.checks[1].complaint == "bad"));
+  CHECK((!found.checks[2].tried && found.checks[2].complaint == "unlisted"));
 }
 
 }  // namespace duet::admind

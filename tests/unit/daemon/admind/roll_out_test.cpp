@@ -139,25 +139,42 @@ TEST_CASE("roll-out: a node replaces only what its list allows, and nothing afte
   CHECK(read_file(host.path) == "edited");
 }
 
-TEST_CASE("roll-out: a doubt warns, or ends it if evidence is needed", "[admind][rollout]") {
+TEST_CASE("roll-out: a doubt about new content for a service that serves ends it", "[admind][rollout]") {
   duet::test::skip_unless_root();
-  const std::string doubt = GENERATE("untested", "unread", "differs", "tested by the peer");
-  const bool needs_evidence = GENERATE(false, true);
-  CAPTURE(doubt, needs_evidence);
+  const std::string doubt =
+      GENERATE("untested", "unread", "unread by the last", "of 0.5.0", "differs", "tested by the peer");
+  const std::string options = GENERATE("force", "", "safe");
+  const std::string serving = GENERATE("web", "mail", "");
+  const bool is_copy = GENERATE(false, true);
+  if (is_copy && doubt == "differs") return;
+  CAPTURE(doubt, options, serving, is_copy);
   Hosts pair;
   Host& first = pair.hosts["a"];
   Host& last = pair.hosts["b"];
-  first.of_test.doubts = {{"untested", "web"}};
+  first.of_test.doubts = {{"untested", "web", "web"}};
   if (doubt == "untested") last.of_test = first.of_test;
-  if (doubt == "unread") first.of_trial.doubts = {{"unread"}};
+  if (doubt == "unread") first.of_trial.doubts = {{doubt, "", "web"}};
+  if (doubt == "unread by the last") last.of_trial.doubts = {{doubt, "", "web"}};
+  if (doubt == "of 0.5.0") last.of_test.doubts = {{doubt}};
   if (doubt == "differs") std::ofstream{last.path} << "edited";
-  const SetupResult result = admind::roll_out(pair, pair.lines, {"app", "new", "a", "b", false, {}, needs_evidence});
-  const bool counts = doubt != "tested by the peer";
-  const bool ends = counts && needs_evidence;
-  CHECK((pair.lines.text.find(counts ? doubt : "untested") != std::string::npos) == counts);
+  if (is_copy) std::ofstream{last.path} << "new";
+  const std::string of_last = read_file(last.path).value();
+  RollOutFile wanted{"app", "new", "a", "b", false, {}, options != "force", options == "safe"};
+  if (!serving.empty()) wanted.serving = {serving};
+  const SetupResult result = admind::roll_out(pair, pair.lines, wanted);
+
+  const bool is_told = doubt != "tested by the peer";
+  const bool names_no_resource = doubt == "differs" || doubt == "of 0.5.0";
+  const bool counts = is_told && (names_no_resource ? !serving.empty() : serving == "web");
+  const bool is_of_content = counts && !is_copy && doubt != "differs";
+  const bool ends = options == "safe" ? counts : options.empty() && is_of_content;
+  const std::string said = pair.lines.text + result.error.value_or(Error{}).why;
+  CHECK((said.find(is_told ? doubt : "untested") != std::string::npos) == is_told);
   CHECK((result.error && result.error->code == Errc::dangerous) == ends);
+  CHECK(result.doubt == (is_of_content ? doubt : ""));
   CHECK(read_file(first.path) == (ends ? "old" : "new"));
-  CHECK((read_file(last.path) == "new") == !ends);
+  CHECK(read_file(last.path) == (ends ? of_last : "new"));
+  CHECK((first.steps.unfinished().empty() && last.steps.unfinished().empty()));
 }
 
 TEST_CASE("roll-out: the state of the files continues another program's sentence", "[admind][rollout]") {
