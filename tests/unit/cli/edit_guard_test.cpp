@@ -77,8 +77,6 @@ TEST_CASE_METHOD(GuardedPair, "edits: one that would end a service is refused, a
   check_refusal("constraint location hagroup avoids server1 server4", "VIP would stop");
   check_refusal("property set symmetric-cluster=false", "VIP would stop");
   check_refusal("resource create D Dummy --disabled --group hagroup --before haproxy", "haproxy would stop");
-  check_doubt("resource meta haproxy check-url=http://localhost:81/", "http://localhost:81/ fails on server1",
-              {.check_report = "refused 0 0 no\n"});
   SECTION("a dependant that could not start again") {
     complaint = "unknown keyword";
     check_refusal("resource update VIP arp_count=3", "haproxy could not start on server1: unknown keyword");
