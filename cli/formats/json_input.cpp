@@ -12,6 +12,7 @@
 #include "cli/formats/other_formats.hpp"
 #include "cli/formats/size_limits.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/look_alikes.hpp"
 
 namespace duet::cli {
 
@@ -65,7 +66,9 @@ class JsonTreeBuilder final : public nlohmann::json_sax<nlohmann::json> {
   }
 
   bool parse_error(std::size_t read, const std::string& /*token*/, const nlohmann::json::exception& error) override {
-    error_ = fmt::format("invalid JSON in {}: {}", line_and_column(text_, read), reason_in(error.what()));
+    const auto line = std::ranges::count(text_.substr(0, read == 0 ? 0 : read - 1), '\n') + 1;
+    error_ = fmt::format("invalid JSON in {}: {}{}", line_and_column(text_, read), reason_in(error.what()),
+                         look_alike_remark(text_, static_cast<std::size_t>(line)));
     return false;
   }
 

@@ -14,6 +14,7 @@
 #include "cli/shell/remote_connection.hpp"
 #include "cli/shell/secret_parameters.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/look_alikes.hpp"
 #include "core/message/secret_use.hpp"
 #include "core/setup/corosync_format.hpp"
 
@@ -80,14 +81,19 @@ void Shell::note(std::string_view text) {
 void Shell::warn(std::string_view what, std::string_view fix, std::string_view id) {
   if (quiet || std::find(warned_.begin(), warned_.end(), what) != warned_.end()) return;
   warned_.emplace_back(what);
-  err_.write(fmt::format("Warning: {}{}\n", what, verbose && !id.empty() ? fmt::format(" [{}]", id) : ""));
+  err_.write(
+      fmt::format("Warning: {}{}\n", name_look_alikes(what), verbose && !id.empty() ? fmt::format(" [{}]", id) : ""));
   if (!fix.empty()) err_.write(fmt::format("  Fix:  {}\n", fix));
 }
 
 void Shell::fail(const Failure& failure) {
   end_live();
-  err_.write(failure_text(failure, verbose));
-  if (format == Format::json) out_.write(failure_json(failure));
+  Failure shown = failure;  // its fix stays as it is, because it may be a command
+  shown.what = name_look_alikes(shown.what);
+  shown.why = name_look_alikes(shown.why);
+  for (std::string& line : shown.detail) line = name_look_alikes(line);
+  err_.write(failure_text(shown, verbose));
+  if (format == Format::json) out_.write(failure_json(shown));
 }
 
 Outcome<IpcReplyBody> Shell::call(IpcRequestBody body, const CallOptions& options) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/look_alikes.hpp"
 #include "core/base/same_word.hpp"
 
 namespace duet::fencehost {
@@ -57,7 +58,7 @@ class Reader {
   Result<void> item(ConfNode& into, std::size_t depth) {
     const std::size_t began = line_;
     const std::string key = identifier();
-    if (key.empty()) return unexpected("the name of a value or of a section");
+    if (key.empty()) return unexpected("the name of a value or of a section", began);
     skip();
     std::string value;
     if (peek() == '=') {
@@ -71,9 +72,9 @@ class Reader {
         into.values.push_back(ConfValue{key, value, began});
         return {};
       }
-      if (peek() != '{') return unexpected("; after the value of " + escape_line(key, 64));
+      if (peek() != '{') return unexpected("; after the value of " + shown(key, 64), began);
     }
-    if (peek() != '{') return unexpected("= or { after " + escape_line(key, 64));
+    if (peek() != '{') return unexpected("= or { after " + shown(key, 64), began);
     ++pos_;
     ConfNode node;
     node.name = key;
@@ -91,12 +92,13 @@ class Reader {
   }
 
   Result<std::string> quoted() {
+    const std::size_t began = line_;
     skip();
-    if (peek() != '"') return tl::unexpected{unexpected("a value in quotation marks").error()};
+    if (peek() != '"') return tl::unexpected{unexpected("a value in quotation marks", began).error()};
     const std::size_t begin = pos_ + 1;
     const std::size_t end = text_.find('"', begin);
     if (end == std::string_view::npos) {
-      return fail(Errc::malformed, place(), "the quotation mark is not closed");
+      return fail(Errc::malformed, place(), "the quotation mark is not closed" + look_alike_remark(text_, line_));
     }
     if (end == begin) return fail(Errc::malformed, place(), "a value may not be empty");
     const std::string_view value = text_.substr(begin, end - begin);
@@ -121,12 +123,17 @@ class Reader {
 
   [[nodiscard]] bool at_end() const { return pos_ >= text_.size(); }
   [[nodiscard]] char peek() const { return at_end() ? '\0' : text_[pos_]; }
-  [[nodiscard]] std::string place() const { return "syntax error on line " + std::to_string(line_); }
+  [[nodiscard]] std::string place() const { return place(line_); }
+  static std::string place(std::size_t line) { return "syntax error on line " + std::to_string(line); }
+  static std::string shown(std::string_view text, std::size_t limit) {
+    return name_look_alikes(escape_line(text, limit));
+  }
 
-  [[nodiscard]] Result<void> unexpected(const std::string& wanted) const {
-    if (at_end()) return fail(Errc::malformed, place(), wanted + " expected, but the file ends");
-    const std::string found = escape_line(text_.substr(pos_, 16), 48);
-    return fail(Errc::malformed, place(), wanted + " expected before '" + found + "'");
+  /// `began`: the line of the unfinished item. Comments, or a value whose closing quote is missing, may have taken the
+  /// reader far beyond it.
+  [[nodiscard]] Result<void> unexpected(const std::string& wanted, std::size_t began) const {
+    const std::string found = at_end() ? ", but the file ends" : " before '" + shown(text_.substr(pos_, 16), 48) + "'";
+    return fail(Errc::malformed, place(began), wanted + " expected" + found + look_alike_remark(text_, began));
   }
 
   std::string_view text_;

@@ -7,6 +7,7 @@
 #include <charconv>
 
 #include "core/base/escape.hpp"
+#include "core/base/look_alikes.hpp"
 #include "core/base/same_word.hpp"
 
 namespace duet::fencehost {
@@ -19,8 +20,12 @@ const ConfNode& section(const ConfNode& parent, std::string_view name) {
   return found != nullptr ? *found : empty;
 }
 
+std::string shown_setting(std::string_view text) {
+  return name_look_alikes(escape_line(text, 64));
+}
+
 Error bad_value(std::string_view where, const std::string& value, std::string_view allowed) {
-  return Error{Errc::invalid_config, std::string{where} + " = \"" + escape_line(value, 64) + "\" is not valid",
+  return Error{Errc::invalid_config, std::string{where} + " = \"" + shown_setting(value) + "\" is not valid",
                "allowed: " + std::string{allowed}};
 }
 
@@ -153,12 +158,12 @@ Group read_group(const ConfNode& from, std::size_t number, std::vector<std::stri
   Group group;
   const std::string* name = from.find_value("name");
   group.name = name != nullptr ? *name : !from.value.empty() ? from.value : "group " + std::to_string(number);
-  const std::string label = "groups/" + escape_line(group.name, 64);
+  const std::string label = "groups/" + shown_setting(group.name);
   for (const std::string& text : from.all_values("ip")) {
     const auto address = xvm::parse_address(text);
     if (address) group.addresses.push_back(*address);
     if (!address) {
-      warnings.push_back(label + ": ip = \"" + escape_line(text, 64) + "\" is not an IP address and matches no node");
+      warnings.push_back(label + ": ip = \"" + shown_setting(text) + "\" is not an IP address and matches no node");
     }
   }
   group.domains = from.all_values("uuid");
@@ -197,7 +202,7 @@ Result<void> choose(const ConfNode& daemon, const char* key, std::initializer_li
   if (std::ranges::any_of(supported, [&](const char* name) { return same_word(*chosen, name); })) return {};
   const bool known = others.find(std::string{"|"} + *chosen + "|") != std::string_view::npos;
   return fail(known ? Errc::refused : Errc::invalid_config,
-              std::string{"fence_virtd/"} + key + " = \"" + escape_line(*chosen, 64) + "\" is " +
+              std::string{"fence_virtd/"} + key + " = \"" + shown_setting(*chosen) + "\" is " +
                   (known ? "not supported by duet-virtd" : "unknown"),
               "this version supports: " + all, known ? "use fence_virtd for it, or change it to " + usual : "");
 }
@@ -226,7 +231,7 @@ Result<HostConfig> read_host_config(const ConfNode& root) {
   const ConfNode* daemon = root.find_node("fence_virtd");
   if (daemon == nullptr) {
     return fail(Errc::invalid_config, "there is no section fence_virtd",
-                root.nodes.empty() ? "" : "the first section is " + escape_line(root.nodes.front().name, 64));
+                root.nodes.empty() ? "" : "the first section is " + shown_setting(root.nodes.front().name));
   }
   if (auto chosen = choose(*daemon, "listener", {"multicast", "tcp"}, "|serial|vsock|"); !chosen) {
     return tl::unexpected{chosen.error()};

@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/look_alikes.hpp"
 #include "core/base/same_word.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/options.hpp"
@@ -56,6 +57,17 @@ bool has_verified_device(const ClusterConfig& config, const Node& node, const Cl
   });
 }
 
+/// The map that was probably meant, or else the form of one.
+std::string host_map_advice(std::string_view text) {
+  const std::string plain = replace_look_alikes(text);
+  const auto entries = split(plain, ";, \t\"'");
+  const bool is_map = std::ranges::all_of(entries, [](std::string_view entry) {
+    return std::ranges::count(entry, ':') == 1 && entry.front() != ':' && entry.back() != ':';
+  });
+  if (!is_map || entries.empty()) return "\"NODE:PLUG;NODE2:PLUG2\"";
+  return fmt::format("\"{}\"", escape_line(fmt::format("{}", fmt::join(entries, ";")), 200));
+}
+
 }  // namespace
 
 Result<std::vector<HostMapEntry>> parse_host_map(std::string_view text) {
@@ -70,10 +82,7 @@ Result<std::vector<HostMapEntry>> parse_host_map(std::string_view text) {
                   no_semicolon ? fmt::format("pcmk_host_map \"{}\" has no ';'", escape_line(text, 200))
                                : fmt::format("pcmk_host_map \"{}\": '{}' is not NODE:PLUG", escape_line(text, 200),
                                              escape_line(entry, 80)),
-                  {},
-                  no_semicolon
-                      ? fmt::format("\"{}\"", escape_line(fmt::format("{}", fmt::join(split(text, "; \t"), ";")), 200))
-                      : "\"NODE:PLUG;NODE2:PLUG2\"");
+                  {}, host_map_advice(text));
     }
     HostMapEntry parsed{std::string{trimmed(entry.substr(0, colon))}, {}};
     for (const std::string_view plug : split(entry.substr(colon + 1), ",")) {
@@ -83,7 +92,7 @@ Result<std::vector<HostMapEntry>> parse_host_map(std::string_view text) {
       return fail(
           Errc::invalid_argument,
           fmt::format("pcmk_host_map \"{}\": '{}' is not NODE:PLUG", escape_line(text, 200), escape_line(entry, 80)),
-          {}, "\"NODE:PLUG;NODE2:PLUG2\"");
+          {}, host_map_advice(text));
     }
     map.push_back(std::move(parsed));
   }

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "core/base/escape.hpp"
+#include "core/base/look_alikes.hpp"
 
 namespace duet {
 
@@ -26,6 +27,7 @@ constexpr int different_names_limit = 10'000;
 
 struct TreeBuilder {
   XmlKind kind{};
+  std::string_view text = {};
   xmlParserCtxt* parser = nullptr;
   std::vector<XmlElement> open{1};  ///< unclosed elements; the first is a placeholder parent of the root
   std::size_t elements = 0;
@@ -145,7 +147,8 @@ void parser_error(void* user, ParserError* error) {
   if (builder.refusal || error->level < (builder.kind == XmlKind::prose ? XML_ERR_FATAL : XML_ERR_ERROR)) return;
   const std::string_view message = error->message != nullptr ? error->message : "";
   const std::string first_line = escape_line(message.substr(0, message.find('\n')), 200);
-  builder.refusal = fail(Errc::malformed, fmt::format("line {}: {}", error->line, first_line)).value();
+  const std::string remark = look_alike_remark(builder.text, static_cast<std::size_t>(error->line));
+  builder.refusal = fail(Errc::malformed, fmt::format("line {}: {}{}", error->line, first_line, remark)).value();
 }
 
 /// libxml2 makes a document of its own when it meets a declaration.
@@ -220,7 +223,7 @@ Result<XmlElement> read_xml(std::string_view text, XmlKind kind, const XmlQuotas
   if (kind == XmlKind::prose) handler.characters = handler.ignorableWhitespace = keep_text;
   // A shell's here-document often begins with an empty line, which XML forbids before its declaration.
   text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
-  TreeBuilder builder{.kind = kind, .quotas = quotas};
+  TreeBuilder builder{.kind = kind, .text = text, .quotas = quotas};
   if (auto counted = run_parser(text, counting, builder); !counted) return tl::unexpected{counted.error()};
   if (auto built = run_parser(text, handler, builder); !built) return tl::unexpected{built.error()};
   if (builder.open.size() != 1 || builder.open.front().children.empty()) {

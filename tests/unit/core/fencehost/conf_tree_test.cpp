@@ -62,6 +62,10 @@ TEST_CASE("conf_tree: what the language allows and what not", "[fencehost]") {
       {"a { };\n", "name of a value", 1},
       {"}\n", "name of a value", 1},
       {"a = \"x\n\n\";\n= \"y\";", "name of a value", 4},
+      {"a {\n b = \"x\u201D;\n}\n\nc = \"y\";", "the line has a curly quote", 2},
+      {"a {\n b = \u201Cx\u201D;\n}", "before '<curly quote>x<curly quote>", 2},
+      {"a {}\n\u00A0\n# comment\n\nb {}", "after <non-breaking space>", 2},
+      {"a = \"x\"\n# comment\nb = \"y\";", "; after", 1},
       {"a {\r\n b \"x\";\r\n}\r\n", "= or {", 2},
   }));
   CAPTURE(row.text);

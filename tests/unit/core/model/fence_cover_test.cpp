@@ -35,6 +35,11 @@ TEST_CASE("host map: a missing semicolon is told with the right form", "[model]"
   REQUIRE_FALSE(map);
   CHECK(map.error().what == "pcmk_host_map \"server1:Node1 server4:Node4\" has no ';'");
   CHECK(map.error().fix == "\"server1:Node1;server4:Node4\"");
+  for (const auto* slip :
+       {"\u201Cserver1:Node1 server4:Node4\u201D", "server1:Node1\u00A0server4:Node4", "server1:Node1,server4:Node4"}) {
+    CHECK(parse_host_map(slip).error().fix == map.error().fix);
+  }
+  CHECK(parse_host_map("server1:Node1:server4:Node4").error().fix == "\"NODE:PLUG;NODE2:PLUG2\"");
   for (const auto* bad : {"server1", ":Node1", "server1:", "a:b:c;d:e", "server1:,"}) {
     CAPTURE(bad);
     CHECK_FALSE(parse_host_map(bad));
