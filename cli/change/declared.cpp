@@ -145,13 +145,23 @@ ConfigContext config_context(Shell& shell, std::vector<Node> nodes) {
           shell.machine().as_pcs};
 }
 
-Outcome<ClusterConfig> declared_config(Shell& shell, const ClusterConfig& now, const std::string& path, bool prune) {
-  auto read = read_config_file(path, config_context(shell, now.nodes), now);
-  if (!read) return tl::unexpected(read.error());
-  return completed_config(now, std::move(read->config), prune);
+Outcome<Declared> declared_config(Shell& shell, const ClusterConfig& now, const std::string& path, bool prune) {
+  // Whatever is filled in from the cluster comes without its state, so that all of that is kept by one rule.
+  const ClusterConfig plain = without_operating_state(now);
+  auto file = restored_config(shell, plain, path);
+  if (!file) return tl::unexpected(file.error());
+  if (!prune) keep_rest(*file, plain);
+  std::vector<KeptState> kept = keep_operating_state(now, *file);
+  return Declared{std::move(*file), std::move(kept)};
 }
 
-Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig file, bool prune) {
+Outcome<ClusterConfig> restored_config(Shell& shell, const ClusterConfig& now, const std::string& path) {
+  auto read = read_config_file(path, config_context(shell, now.nodes), now);
+  if (!read) return tl::unexpected(read.error());
+  return completed_config(now, std::move(read->config));
+}
+
+Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig file) {
   for (const Node& node : file.nodes) {
     const Node* known = now.node(node.name);
     if (known != nullptr && known->id == node.id) continue;
@@ -186,7 +196,6 @@ Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig 
          .what = fmt::format("{} is masked in the file, and the cluster has no stored value for it", secretary.missing),
          .fix = "write the secret into the file (mode 0600)"});
   }
-  if (!prune) keep_rest(file, now);
   return file;
 }
 

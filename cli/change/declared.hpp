@@ -4,18 +4,28 @@
 
 #include "cli/shell/config_file.hpp"
 #include "core/model/config.hpp"
+#include "core/model/operating_state.hpp"
 
 namespace duet::cli {
 
-/// The configuration that `apply` makes of `now`. An object of the file replaces the one with its id; what the file
-/// does not have stays, unless `prune`. The cluster's name and nodes are not the file's to change. A secret that is
-/// hidden in the file is the one that is there. Error 65: a node that is not in this cluster, a hidden secret that is
-/// not there, and as read_config_file(). "-" is standard input.
-[[nodiscard]] Outcome<ClusterConfig> declared_config(Shell& shell, const ClusterConfig& now, const std::string& path,
-                                                     bool prune);
+struct Declared {
+  ClusterConfig config;
+  std::vector<KeptState> kept = {};  ///< what `config` has of the cluster's operating state, and the file has not
+};
 
-/// The same for what has been read already.
-[[nodiscard]] Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig file, bool prune);
+/// The configuration that `apply` makes of `now`. An object of the file replaces the one with its id; what the file
+/// does not have stays, unless `prune`. The operating state stays in either case, unless the file has its own value.
+/// The cluster's name and nodes are not the file's to change. A secret that is hidden in the file is the one that is
+/// there. Error 65: a node that is not in this cluster, a hidden secret that is not there, and as read_config_file().
+/// "-" is standard input.
+[[nodiscard]] Outcome<Declared> declared_config(Shell& shell, const ClusterConfig& now, const std::string& path,
+                                                bool prune);
+
+/// The same with `prune`, but the operating state is the file's too.
+[[nodiscard]] Outcome<ClusterConfig> restored_config(Shell& shell, const ClusterConfig& now, const std::string& path);
+
+/// The same for a file that has been read already.
+[[nodiscard]] Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig file);
 
 /// For reading a file: its warnings go to the shell.
 [[nodiscard]] ConfigContext config_context(Shell& shell, std::vector<Node> nodes = {});

@@ -25,8 +25,12 @@ constexpr std::size_t largest_file = 16UL * 1024 * 1024;  // 1,000 resources tak
 class FileConnection final : public Connection {
  public:
   /// Without a path it takes no changes.
-  FileConnection(std::string path, ClusterView view, bool is_xml, bool as_pcs = false)
-      : path_{std::move(path)}, view_{std::move(view)}, is_xml_{is_xml}, as_pcs_{as_pcs} {
+  FileConnection(std::string path, ClusterView view, bool is_xml, bool as_pcs = false, std::string fingerprint = {})
+      : path_{std::move(path)},
+        view_{std::move(view)},
+        is_xml_{is_xml},
+        as_pcs_{as_pcs},
+        fingerprint_{std::move(fingerprint)} {
     view_.generation = 2;
     if (!view_.effective.nodes.empty()) {
       view_.self = view_.effective.nodes.front().id;
@@ -68,7 +72,7 @@ class FileConnection final : public Connection {
   [[nodiscard]] Outcome<std::string> as_cib(const ClusterConfig& config) const {
     ClusterView changed = view_;
     changed.effective = config;
-    std::string xml = cib_xml(changed, {}, Secrets::shown);
+    std::string xml = cib_xml(changed, {}, Secrets::shown, fingerprint_);
     if (as_pcs_) xml = with_old_role_names(std::move(xml));
     const auto root = parse_xml(xml);
     CibContext context;
@@ -88,6 +92,7 @@ class FileConnection final : public Connection {
   ClusterView view_;
   bool is_xml_;
   bool as_pcs_;
+  std::string fingerprint_;  ///< of what the file was copied from: edits leave it as it is
 };
 
 Outcome<std::string> text_of_file(const std::string& path) {
@@ -191,8 +196,8 @@ Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path, co
   ClusterView view;
   view.committed.position = file->commit.value_or(ConfigPosition{});
   view.effective = view.committed.config = std::move(file->config);
-  return std::unique_ptr<Connection>{std::make_unique<FileConnection>(path == "-" ? "" : path, std::move(view),
-                                                                      looks_like_xml(*text), context.as_pcs)};
+  return std::unique_ptr<Connection>{std::make_unique<FileConnection>(
+      path == "-" ? "" : path, std::move(view), looks_like_xml(*text), context.as_pcs, file->origin.fingerprint)};
 }
 
 std::unique_ptr<Connection> fixed_connection(ClusterView view) {

@@ -3,5 +3,5 @@
 duet_library(admin LAYER 5
   SOURCES attributes.cpp between.cpp common.cpp constraints.cpp devices.cpp edit.cpp groups.cpp preview.cpp
           move_obstacle.cpp move_outcome.cpp resources.cpp alerts.cpp clones.cpp temporary_stops.cpp node_names.cpp
-          agent_input.cpp
+          agent_input.cpp merge.cpp
   DEPENDS policy message model base)

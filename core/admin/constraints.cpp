@@ -6,15 +6,12 @@
 
 #include "core/admin/common.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/operating_state.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::admin {
 
 namespace {
-
-bool made_by_command(std::string_view id) {
-  return id.rfind("cli-ban-", 0) == 0 || id.rfind("cli-prefer-", 0) == 0;
-}
 
 bool resource_exists(const ClusterConfig& config, std::string_view id) {
   return config.primitive(id) != nullptr || config.group(id) != nullptr || config.clone(id) != nullptr;
@@ -62,10 +59,10 @@ Outcome apply(ClusterConfig& config, const AddLocation& request) {
   if (config.node(asked.node) == nullptr) return not_found(config, "node", config.node_name(asked.node));
   // A second wish about the same resource and node replaces the first, as pcs does; what ban and move have made is
   // theirs and stays beside it.
-  if (!made_by_command(asked.id)) {
+  if (!is_ban_or_move(asked.id)) {
     const auto same_pair = [&](const LocationConstraint& item) {
       return item.resource == asked.resource && item.node == asked.node && item.role == asked.role &&
-             !made_by_command(item.id);
+             !is_ban_or_move(item.id);
     };
     for (const LocationConstraint& item : config.locations) {
       if (same_pair(item) && item.score == asked.score) return unchanged();
@@ -140,7 +137,7 @@ Outcome apply(ClusterConfig& config, const DeleteConstraints& request) {
 Outcome apply(ClusterConfig& config, const ClearResource& request) {
   if (!resource_exists(config, request.id)) return not_found(config, "resource", request.id);
   const auto removed = std::erase_if(config.locations, [&](const LocationConstraint& item) {
-    return item.resource == request.id && made_by_command(item.id) && (!request.node || item.node == *request.node);
+    return item.resource == request.id && is_ban_or_move(item.id) && (!request.node || item.node == *request.node);
   });
   return removed > 0 ? Outcome{} : unchanged();
 }

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/model/operating_state.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/promotion.hpp"
@@ -103,7 +104,7 @@ void forbid_by_location(const Picture& picture, const LocationConstraint& constr
     text += fmt::format(" ({}): {}", escape_line(rule->expression, 200), ban.values);
     fix = std::move(ban.advice);
   }
-  if (constraint.id.starts_with("cli-ban-") || constraint.id.starts_with("cli-prefer-")) {
+  if (is_ban_or_move(constraint.id)) {
     fix = fmt::format("duet resource clear {} {}", constraint.resource, node);
   }
   forbid(verdict, {Reason::location, std::move(text)}, std::move(fix));

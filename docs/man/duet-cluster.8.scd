@@ -170,9 +170,11 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	more than 1 s of processor time is refused with 64.
 
 *duet cluster cib-push* _FILE_ [scope=_PART_ | diff-against=_ORIGINAL_] [--config]
-	Replace the configuration, or one part of it, by that of a CIB, in one commit. With *diff-against* only the
-	difference between the two files is applied. A file that is not a copy of the present configuration deletes nothing
-	without *--yes*.
+	Commit the changes that were made to a copy of the CIB, or to one part of it. What others have changed since the
+	copy was saved is kept. Exit code 108: both have changed the same value, or the file is an unchanged copy of an older
+	configuration, for which there is *duet config restore*. *diff-against* names the original of the file. If the
+	original is unknown, the file is taken as by *duet apply --prune*; a copy that Duet has saved then also needs *--yes*
+	to change a value.
 
 *duet cluster sync*
 	Copy corosync.conf, its key and the secrets from this node to the other node, and the fence key if that node has none.

@@ -48,6 +48,10 @@ examples, add *--help* to a command.
 	not in the file are kept unless *--prune* is given, which needs *--yes*. Secrets that appear as <hidden> in the file
 	keep their values, unless the file is a backup that refers to others. A running resource is stopped before it is deleted.
 
+	A standby, maintenance, ban, move, *disable*, *unmanage* or *stop-all-resources* that the file does not mention is
+	kept, also with *--prune*, and a note says so. A value in the file, such as _target-role=Started_ or _standby=off_,
+	ends that state.
+
 	The file needs _"schema": "duet.config/2"_ or _"duet.config/1"_; empty sections, the cluster's name and its nodes may
 	be omitted. A value may be a bare number or boolean. No default operations are added. A key that is given twice or
 	looks misspelt is an error, and any other unknown key is ignored with a warning.
@@ -62,7 +66,8 @@ examples, add *--help* to a command.
 	last, with a warning. If it has none, or its store is corrupt, the command fails with 69 and _FILE_ is kept.
 
 *duet config restore* _FILE_
-	Restore a saved configuration. Same as *duet apply --prune*. A secret that this node no longer has is read from
+	Restore a saved configuration. Like *duet apply --prune*, but it also ends each standby, maintenance, ban, move,
+	*disable* and *unmanage* that the file does not have. A secret that this node no longer has is read from
 	_cluster/duet-secrets_ beside _FILE_. _/usr/share/doc/duet/backup.md_ explains how to make a complete backup, and
 	how to rebuild both nodes.
 

@@ -30,7 +30,7 @@ def _try_all(c, cases, end=advice.end_finding):
             end(c, case)
             advice.run_steps(c, case.undo)
             c.wait_online(60)
-            c.duet("server1", "apply -f /root/known.json --prune --yes")
+            c.duet("server1", "config restore /root/known.json --yes")
             c.wait_settled(60)
             if c.where("haproxy") != "server1":
                 c.ready("server1")

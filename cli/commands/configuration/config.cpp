@@ -64,7 +64,7 @@ Outcome<Exit> diff_file(Shell& shell, const Invocation& call) {
   const ClusterConfig& now = (*view)->effective;
   auto asked = declared_config(shell, now, *call.value("file"), true);
   if (!asked) return tl::unexpected(asked.error());
-  return print(shell, now, *asked);
+  return print(shell, now, asked->config);
 }
 
 }  // namespace
@@ -107,7 +107,7 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
   if (!view) return tl::unexpected(view.error());
   ClusterView shown = **view;
   shown.effective = exported(std::move(shown.effective));
-  std::string xml = cib_xml(shown, scope);
+  std::string xml = cib_xml(shown, scope, Secrets::hidden, cib_fingerprint((*view)->effective, scope));
   if (shell.machine().as_pcs) xml = with_old_role_names(std::move(xml));
   if (file.empty()) {
     shell.out(xml);

@@ -13,9 +13,9 @@
 #include "cli/change/planned_step.hpp"
 #include "cli/change/removal.hpp"
 #include "cli/change/undone_failures.hpp"
+#include "cli/commands/configuration/pushed.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/cib_xml.hpp"
-#include "cli/formats/config_text.hpp"
 #include "cli/render/plan_text.hpp"
 #include "cli/render/result_json.hpp"
 #include "cli/words/arguments.hpp"
@@ -23,6 +23,7 @@
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/admin/node_names.hpp"
+#include "core/base/escape.hpp"
 #include "core/model/members.hpp"
 
 namespace duet::cli {
@@ -52,20 +53,25 @@ Outcome<void> check_ended_clones(const ClusterView& view, const ClusterConfig& a
   return {};
 }
 
-Outcome<void> confirm_deletion(Shell& shell, const Invocation& call, const std::vector<std::string>& plan,
-                               const ClusterConfig& now) {
-  const auto gone = std::count_if(plan.begin(), plan.end(), [](const auto& line) { return line.starts_with('-'); });
-  if (gone == 0) return {};
+Outcome<void> confirm_plan(Shell& shell, const Invocation& call, const std::vector<std::string>& plan,
+                           const ClusterConfig& now, Asking asking) {
+  const bool overwrites = asking == Asking::overwrites;
+  const auto lost = std::ranges::count_if(
+      plan, [&](const std::string& line) { return line.starts_with('-') || (overwrites && line.starts_with('~')); });
+  if (lost == 0) return {};
   const std::string what =
-      fmt::format("this deletes configuration that is not in the file ({} {})", gone, gone == 1 ? "line" : "lines");
+      fmt::format("{} ({} {})",
+                  overwrites ? "the file is a copy of no recent commit of this cluster, and may overwrite later changes"
+                             : "this deletes configuration that is not in the file",
+                  lost, lost == 1 ? "line" : "lines");
   if (!call.has("dry-run")) return confirm(shell, what, now.name);
   if (!shell.yes && !shell.force) shell.warn("this needs --yes: " + what);
   return {};
 }
 
-/// Shows the plan, stops what is to go, and makes the rest in one commit. `ask`: deleting needs --yes.
+/// Shows the plan, stops what is to go, and makes the rest in one commit.
 /// `undone`: of a rollback, the restored commit and all later ones.
-Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig asked, bool ask,
+Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig asked, Asking asking,
                         std::span<const HistoryItem> undone = {}) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
@@ -106,40 +112,22 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
       return clear_undone_failures(shell, call, before, undone);
     };
   }
-  if (ask) removal.ask = [&] { return confirm_deletion(shell, call, plan, now); };
+  if (asking != Asking::nothing) removal.ask = [&] { return confirm_plan(shell, call, plan, now, asking); };
   return submit_removal(shell, call, std::move(removal));
 }
 
-Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::string& path, bool prune) {
+Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::string& path, Declared wanted,
+                             Asking asking) {
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
-  auto asked = declared_config(shell, (*view)->effective, path, prune);
-  if (!asked) return tl::unexpected(asked.error());
-  const auto recovered = recover_secrets(shell, call, (*view)->effective, path, *asked);
+  const auto recovered = recover_secrets(shell, call, (*view)->effective, path, wanted.config);
   if (!recovered) return tl::unexpected(recovered.error());
-  return change_to(shell, call, *asked, prune);
-}
-
-/// The cluster's configuration with the changes that lead from the original file to `changed`.
-Outcome<ClusterConfig> with_difference(Shell& shell, const ClusterConfig& now, const std::string& original_path,
-                                       const ClusterConfig& changed) {
-  const auto original = declared_config(shell, now, original_path, true);
-  if (!original) return original;
-  const auto edits = edits_between(*original, changed);
-  if (!edits) return failure(to_failure(edits.error()));
-  if (edits->empty()) return now;
-  auto result = apply_edits(now, *edits, true);
-  if (!result)
-    return result.error().code == Errc::unchanged ? Outcome<ClusterConfig>{now} : failure(to_failure(result.error()));
-  // An edit may replace a whole group or list of operations, and with it what others have changed there.
-  const CommandDifference meant = command_difference(*original, changed);
-  std::vector<std::string> lost = command_difference(now, *result).removed;
-  std::erase_if(lost, [&](const std::string& line) { return std::ranges::count(meant.removed, line) > 0; });
-  if (lost.empty()) return std::move(*result);
-  return failure({.code = Exit::exists,
-                  .what = "the push would overwrite what has been changed since the original file was saved",
-                  .detail = std::move(lost),
-                  .fix = "save the CIB again, and repeat your changes"});
+  for (const KeptState& state : wanted.kept) {
+    const std::string text =
+        fmt::format("{} is kept: the file does not mention it (to end it: {})", state.what, state.end);
+    shell.note(fmt::format("Note: {}\n", escape_line(text)));
+  }
+  return change_to(shell, call, std::move(wanted.config), asking);
 }
 
 }  // namespace
@@ -159,7 +147,7 @@ Outcome<Exit> rollback(Shell& shell, const Invocation& call) {
   if (!wanted) return failure(to_failure(wanted.error()));
   const auto recovered = recover_secrets(shell, call, (*view)->effective, {}, *wanted);
   if (!recovered) return tl::unexpected(recovered.error());
-  return change_to(shell, call, *wanted, false, {*commit, reply->items.data() + reply->items.size()});
+  return change_to(shell, call, *wanted, Asking::nothing, {*commit, reply->items.data() + reply->items.size()});
 }
 
 Outcome<Exit> confirm_changes(Shell& shell, const Invocation& call) {
@@ -178,7 +166,12 @@ Outcome<Exit> confirm_changes(Shell& shell, const Invocation& call) {
 Outcome<Exit> apply_file(Shell& shell, const Invocation& call) {
   const auto path = call.value("file");
   if (!path) return usage_failure("no file to apply", "duet apply -f FILE, or -f - for standard input");
-  return change_to_file(shell, call, *path, call.has("prune"));
+  const auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const bool prune = call.has("prune");
+  auto wanted = declared_config(shell, (*view)->effective, *path, prune);
+  if (!wanted) return tl::unexpected(wanted.error());
+  return change_to_file(shell, call, *path, std::move(*wanted), prune ? Asking::deletions : Asking::nothing);
 }
 
 Outcome<Exit> cib_push(Shell& shell, const Invocation& call) {
@@ -193,27 +186,21 @@ Outcome<Exit> cib_push(Shell& shell, const Invocation& call) {
   }
   auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
-  const ClusterConfig& now = (*view)->effective;
-  auto file = read_config_file(words->rest.front(), config_context(shell, now.nodes), now, scope);
-  if (!file) return tl::unexpected(file.error());
-  auto asked = completed_config(now, std::move(file->config), true);
-  if (asked && !original.empty()) asked = with_difference(shell, now, original, *asked);
-  if (!asked) return tl::unexpected(asked.error());
-  const auto recovered = recover_secrets(shell, call, now, words->rest.front(), *asked);
-  if (!recovered) return tl::unexpected(recovered.error());
-  // What a copy of the present configuration lacks was deleted from it on purpose. Another file may just not know it.
-  const bool is_current = file->commit == (*view)->committed.position || !original.empty();
-  if (!is_current && file->commit > ConfigPosition{} && !same_objects(now, *asked)) {
-    shell.warn(fmt::format("the file is a copy of commit {}, and replaces the changes made since", file->commit->index),
-               "to push only your own changes: diff-against=ORIGINAL-FILE");
-  }
-  auto done = change_to(shell, call, std::move(*asked), !is_current);
+  auto pushed = pushed_config(shell, **view, words->rest.front(), scope, original);
+  if (!pushed) return tl::unexpected(pushed.error());
+  Invocation recorded = call;
+  recorded.typed += pushed->source;
+  auto done = change_to_file(shell, recorded, words->rest.front(), std::move(pushed->wanted), pushed->asking);
   if (done && *done == Exit::ok && !call.has("dry-run") && shell.format == Format::text) shell.out("CIB updated\n");
   return done;
 }
 
 Outcome<Exit> config_restore(Shell& shell, const Invocation& call) {
-  return change_to_file(shell, call, call.args[0], true);
+  const auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  auto saved = restored_config(shell, (*view)->effective, call.args[0]);
+  if (!saved) return tl::unexpected(saved.error());
+  return change_to_file(shell, call, call.args[0], {std::move(*saved)}, Asking::deletions);
 }
 
 }  // namespace duet::cli

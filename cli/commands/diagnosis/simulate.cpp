@@ -22,7 +22,7 @@ Outcome<ClusterConfig> wanted_config(Shell& shell, const Invocation& call, const
   const auto path = call.value("file");
   const auto number = call.value("at");
   if (path && number) return usage_failure("-f and --at cannot be given together", "give one of them");
-  if (path) return declared_config(shell, now, *path, false);
+  if (path) return declared_config(shell, now, *path, false).map([](Declared file) { return std::move(file.config); });
   if (!number) return now;
   auto reply = shell.history(all_commits);
   if (!reply) return tl::unexpected(reply.error());

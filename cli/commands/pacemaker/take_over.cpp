@@ -144,7 +144,7 @@ class Takeover {
     const auto view = shell_.view();
     if (!view) return tl::unexpected(view.error());
     const ClusterView now = **view;
-    auto asked = completed_config(now.effective, config(), true);
+    auto asked = completed_config(now.effective, config());
     if (!asked) return tl::unexpected(asked.error());
     asked->properties["maintenance-mode"] = "true";
     if (auto good = check_changed_objects(shell_, call_, now, *asked); !good) return good;

@@ -20,6 +20,7 @@
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/node_attributes.hpp"
+#include "core/model/operating_state.hpp"
 #include "core/model/options.hpp"
 #include "core/model/ties.hpp"
 
@@ -346,8 +347,7 @@ Outcome<Exit> resource_clear(Shell& shell, const Invocation& call) {
   DeleteConstraints of_role;
   std::string text;
   for (const auto& location : config.locations) {
-    const bool ours = location.id.starts_with("cli-ban-") || location.id.starts_with("cli-prefer-");
-    if (!ours || location.resource != id || (edit.node && *edit.node != location.node)) continue;
+    if (!is_ban_or_move(location.id) || location.resource != id || (edit.node && *edit.node != location.node)) continue;
     if (*role == ResourceRole::promoted && location.role != *role) continue;
     of_role.ids.push_back(location.id);
     text += fmt::format("Removing constraint: {}\n", location.id);

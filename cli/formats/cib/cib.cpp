@@ -122,6 +122,11 @@ std::optional<ConfigPosition> commit_of_cib(const XmlElement& root) {
   return ConfigPosition{static_cast<std::uint32_t>(*epoch), *index};
 }
 
+std::string fingerprint_before(const XmlElement& element) {
+  const auto words = split(element.comment, ' ');
+  return words.size() == 3 && words[0] == "duet" && words[1] == "copy" ? std::string{words[2]} : "";
+}
+
 void list_cib_objects(Cib& cib) {
   const ClusterConfig& config = cib.config;
   const auto add = [&](const std::string& text) { cib.notes.push_back({Fate::carried_over, escape_line(text, 500)}); };
@@ -190,6 +195,7 @@ Outcome<Cib> read_cib(const XmlElement& root, const CibContext& context) {
   if (is_section) scope = root.name;
   CibReading reading{root, context};
   reading.cib.commit = commit_of_cib(root);
+  reading.cib.origin = {fingerprint_before(is_section ? root : configuration), is_section ? root.name : ""};
   reading.only(configuration, {},
                {"crm_config", "nodes", "resources", "constraints", "rsc_defaults", "op_defaults", "fencing-topology",
                 "alerts", "tags", "acls"});

@@ -29,11 +29,18 @@ struct CibContext {
   std::int64_t unix_ms = 0;  ///< the current time, for expiring constraints
 };
 
+/// What a file that `cluster cib` has written is a copy of.
+struct CibOrigin {
+  std::string fingerprint;  ///< see cib_fingerprint(); empty if the file has none
+  std::string scope;        ///< the section that it covers; empty: all
+};
+
 struct Cib {
   ClusterConfig config;
   std::vector<CibNote> notes;
   std::optional<ConfigPosition> commit;  ///< set only if Duet wrote the file
   bool is_partial = false;               ///< only one section was read
+  CibOrigin origin = {};
 
   [[nodiscard]] std::vector<std::string> texts(Fate fate) const;
 };

@@ -13,7 +13,9 @@
 #include "cli/formats/config_text.hpp"
 #include "cli/words/arguments.hpp"
 #include "core/agentapi/secrets.hpp"
+#include "core/base/digest.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/model/alerts.hpp"
 #include "core/model/members.hpp"
 #include "core/model/rule.hpp"
 #include "core/model/text.hpp"
@@ -267,15 +269,25 @@ void open_cib_element(const ClusterView& view, CibWriter& writer) {
 
 }  // namespace
 
-std::string cib_xml(const ClusterView& view, std::string_view scope, Secrets secrets) {
+std::string cib_xml(const ClusterView& view, std::string_view scope, Secrets secrets, std::string_view fingerprint) {
   CibWriter writer{view, scope, secrets};
   if (scope.empty()) open_cib_element(view, writer);
+  if (!fingerprint.empty()) writer.out().comment(fmt::format("duet copy {}", fingerprint));
   writer.configuration();
   if (scope.empty()) {
     writer.out().leaf("status", {});
     writer.out().close();
   }
   return writer.out().take();
+}
+
+std::string cib_fingerprint(ClusterConfig config, std::string_view scope) {
+  ClusterView view;
+  view.effective = std::move(config);
+  view.effective.alerts = exported_alerts(std::move(view.effective.alerts));
+  QuickDigest digest;
+  digest.add(cib_xml(view, scope.empty() ? "configuration" : scope));
+  return fmt::format("{:016x}", digest.value());
 }
 
 std::string with_old_role_names(std::string xml) {

@@ -17,8 +17,12 @@ inline constexpr std::array<std::string_view, 9> cib_scopes{"configuration",    
                                                             "fencing-topology", "op_defaults", "alerts"};
 
 /// `scope`: one of cib_scopes; empty: all of it. `status` is empty: `duet status` has that.
+/// `fingerprint` goes into a comment, from which `cib-push` learns what the file is a copy of.
 [[nodiscard]] std::string cib_xml(const ClusterView& view, std::string_view scope = {},
-                                  Secrets secrets = Secrets::hidden);
+                                  Secrets secrets = Secrets::hidden, std::string_view fingerprint = {});
+
+/// Identifies the content of that part of the configuration. Secrets have no influence on it.
+[[nodiscard]] std::string cib_fingerprint(ClusterConfig config, std::string_view scope);
 
 /// With Master and Slave, which scripts expect of pcs 0.10.
 [[nodiscard]] std::string with_old_role_names(std::string xml);

@@ -10,6 +10,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/model/members.hpp"
+#include "core/model/operating_state.hpp"
 #include "core/model/rule.hpp"
 
 namespace duet::cli {
@@ -60,10 +61,6 @@ std::optional<std::int64_t> ban_end_ms(std::string text) {
   return (timegm(&parts) - offset) * 1000;
 }
 
-bool is_made_by_command(const ObjectId& id) {
-  return id.starts_with("cli-ban-") || id.starts_with("cli-prefer-");
-}
-
 void add_cib_location(CibReading& reading, const XmlElement& element, const std::string& node_name,
                       LocationConstraint constraint) {
   ClusterConfig& config = reading.cib.config;
@@ -76,7 +73,7 @@ void add_cib_location(CibReading& reading, const XmlElement& element, const std:
   constraint.node = node->id;
   for (LocationConstraint& known : config.locations) {
     if (known.resource != constraint.resource || known.node != constraint.node || known.role != constraint.role ||
-        is_made_by_command(known.id) || is_made_by_command(constraint.id)) {
+        is_ban_or_move(known.id) || is_ban_or_move(constraint.id)) {
       continue;
     }
     known.score = known.score + constraint.score;
@@ -100,7 +97,7 @@ bool add_expiring_location(CibReading& reading, const XmlElement& rule, Location
     return true;
   }
   // Only bans and moves have a lifetime.
-  if (!is_made_by_command(constraint.id)) return false;
+  if (!is_ban_or_move(constraint.id)) return false;
   constexpr std::int64_t longest_s = std::int64_t{365} * 24 * 3600;
   constraint.lifetime = std::chrono::seconds{std::min((*end - reading.unix_ms) / 1000 + 1, longest_s)};
   add_cib_location(reading, rule, node["value"], std::move(constraint));

@@ -19,7 +19,7 @@ class CibReading {
   CibReading(const XmlElement& root, const CibContext& context);
 
   /// Whether the CIB was not written by Duet, so that its names and values have Pacemaker's meaning.
-  [[nodiscard]] bool is_foreign() const { return !cib.commit; }
+  [[nodiscard]] bool is_foreign() const { return !cib.commit && cib.origin.fingerprint.empty(); }
   /// The note begins with the element's name and id.
   void note(Fate fate, const XmlElement& about, std::string_view text);
   /// Notes the other attributes and children as unsupported, besides `id` and `description`. True if there are none.

@@ -52,7 +52,7 @@ class Duet:
             "order": [{"id": item.key(), **vars(item)} for item in _of_kind(statements, Order)]}
         config = {**self.empty, "operation_defaults": {"timeout": TIMEOUT}, "resources": resources, "groups": groups,
                   "constraints": constraints}
-        _feed(self.lab.node(SECOND), ["duet", "apply", "-f", "-", "--prune", "--yes"], json.dumps(config))
+        _feed(self.lab.node(SECOND), ["duet", "config", "restore", "-", "--yes"], json.dumps(config))
         for move in _of_kind(statements, Move):
             self.cluster.duet(SECOND, f"resource move {move.id} {move.node}", check=False)  # a refusal is an outcome
 

@@ -94,31 +94,6 @@ TEST_CASE("cib-push: changes made to a copy arrive in one commit, and a copy alo
   CHECK(script.config().locations.at(0).lifetime == 1h);
 }
 
-TEST_CASE("cib-push: an outdated copy deletes nothing without --yes, and its difference can be pushed", "[cli][cib]") {
-  Script script;
-  const PlanFile original{script.copy.text()};
-  script.edit("resource create mine Dummy");
-  script.run("resource create theirs Dummy");
-  CHECK(duet(script.daemon, script.push()).code == 107);
-  script.run(script.push() + " diff-against=" + original.path());
-  CHECK(script.config().primitive("mine") != nullptr);
-  CHECK(script.config().primitive("theirs") != nullptr);
-}
-
-TEST_CASE("cib-push: the changes of others are not lost in silence", "[cli][cib]") {
-  Script script;
-  const PlanFile original{script.copy.text()};
-  script.run("constraint location hagroup rule score=5 defined site");
-  CHECK(duet(script.daemon, script.push()).code == 107);
-  script.edit("resource create mine Dummy --group hagroup");
-  CHECK(duet(script.daemon, script.push() + " diff-against=" + original.path()).code == 108);
-  CHECK(script.config().rules.size() == 1);
-  script.run("cluster cib --config " + script.copy.path());
-  script.edit("constraint delete location-hagroup");
-  script.run(script.push());
-  CHECK(script.config().rules.empty());
-}
-
 TEST_CASE("-f: a clone that contains its own id is refused", "[cli][cib]") {
   const PlanFile file{cib_of("<resources><clone id='a'>" + dummy_xml("a") + "</clone></resources>")};
   FakeDaemon daemon;

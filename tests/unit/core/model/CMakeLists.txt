@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Unit tests of core/model.
 duet_test(model_test LABEL unit
-  SOURCES features_test.cpp finding_test.cpp fitness_test.cpp state_check_test.cpp
+  SOURCES operating_state_test.cpp
+          features_test.cpp finding_test.cpp fitness_test.cpp state_check_test.cpp
           config_test.cpp fence_cover_test.cpp maintenance_test.cpp option_tables_test.cpp options_test.cpp
           outcome_text_test.cpp properties_test.cpp score_test.cpp similar_test.cpp state_test.cpp text_test.cpp
           validate_test.cpp validate_graph_test.cpp validate_objects_test.cpp validate_values_test.cpp

@@ -78,3 +78,10 @@
       ansible.builtin.fail:
         msg: "{{ duet_applied.stderr }}{{ duet_applied.stdout }}"
       when: duet_applied.rc | default(0) != 0
+
+    - name: Report the operating state that was kept
+      ansible.builtin.debug:
+        msg: "{{ duet_kept }}"
+      vars:
+        duet_kept: "{{ duet_applied.stderr_lines | default([]) | select('match', 'Note: .* is kept: ') | list }}"
+      when: duet_kept | length > 0
