@@ -72,14 +72,17 @@ line accepts the syntax of pcs. This package is for the two nodes.
 Summary:        Names of Pacemaker's commands for Duet
 BuildArch:      noarch
 Requires:       duet = %{version}-%{release}
-Requires(post): systemd
+Requires(post): coreutils systemd
 Requires(preun): systemd
+Requires(postun): coreutils systemd
+Conflicts:      pacemaker
 Conflicts:      pacemaker-cli
 Conflicts:      pcs
 
 %description pcs
 This package lets scripts that were written for Pacemaker call Duet as pcs,
-crm_mon and Pacemaker's other commands. Its unit pcsd starts duet-admind.
+crm_mon and Pacemaker's other commands. Its unit pcsd starts duet-admind, and
+its unit pacemaker starts and stops the cluster.
 
 %package fence-virt
 Summary:        Names of fence-virt's commands for Duet
@@ -166,16 +169,15 @@ fi
 
 %pre fence-virt -f debian/refuse-older.sh
 
-%post pcs
-if [ -d /run/systemd/system ]; then
-    systemctl daemon-reload || :
-fi
+%post pcs -f debian/duet-pcs.postinst
 
 %preun pcs
 if [ "$1" -eq 0 ]; then
     [ ! -d /run/systemd/system ] || systemctl stop pcsd.service || :
     systemctl --no-reload --quiet disable pcsd.service || :
 fi
+
+%postun pcs -f debian/duet-pcs.postrm
 
 %post virtd
 systemd-sysusers duet-virtd.conf || :

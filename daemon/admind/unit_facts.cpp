@@ -117,6 +117,8 @@ std::optional<UnitFact> unit_fact(const std::string& name, const UnitLookup& loo
   if (!unit) return std::nullopt;
   UnitFact fact;
   fact.name = name;
+  // That of the package duet-pcs is a second name for duetd, also while masked. Whoever asks means the real Pacemaker.
+  if (name == "pacemaker.service" && names_unit(unit->wanted_by, "duetd.service")) return fact;
   fact.installed = unit->load_state != "not-found";
   fact.active = is_running(*unit);
   fact.masked = unit->load_state == "masked";

@@ -111,6 +111,9 @@ _/run/duetd_
 _/usr/libexec/duet/duet-unit-hook_
 	Run by the units at a stop or reload. It keeps *duet-execd*(8) running until duetd has left the cluster.
 
+_pacemaker.service_
+	A unit of the package duet-pcs that starts, stops and is enabled together with _duetd.service_.
+
 _/run/duet/duetd.sock_
 	Socket for *duet*. Owner root, group haclient, mode 0660. Exists only while duetd is running.
 

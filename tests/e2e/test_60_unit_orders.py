@@ -121,3 +121,19 @@ def test_executor_crashes_during_the_leave(c):
         expect(c.fencings() == fencings, f"{command}: a node was fenced")
         c.duet("server4", "resource delete slow")
     c.wait(lambda: not c.server1.is_on(), 30, "server1 has shut down")
+
+
+def test_orders_with_the_pacemaker_unit(c):
+    """The unit of the package duet-pcs changes none of this, also around a crash of duetd."""
+    for node in c.nodes:
+        c.install(node, debs.make(c.build_dir).files["duet-pcs"])
+    crash = "kill -9 $(systemctl show -p MainPID --value duetd)"
+    _play(c, [f"{crash}; sleep {pause}; systemctl {verb} pacemaker"
+              for verb in ("stop", "restart") for pause in (0.05, 0.25)]
+          + [_one_by_one(verb, order) for verb in ("stop", "restart")
+             for order in _orders(("pacemaker", "corosync"), (2,))]
+          + ["systemctl restart 'duet*'", "systemctl stop duetd; systemctl start duetd; systemctl is-active pacemaker",
+             "systemctl reload duetd; systemctl stop pacemaker", COROSYNC_UPGRADE])
+
+
+test_orders_with_the_pacemaker_unit.fresh = True

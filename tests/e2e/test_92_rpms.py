@@ -132,6 +132,7 @@ def test_classic_sequence(c):
     for name in c.nodes:
         c.sh(name, "test -s /var/log/cluster/corosync.log && test ! -e /var/log/corosync")
         c.sh(name, "systemctl enable --now pcsd && systemctl is-active pcsd && systemctl is-active duet-admind")
+        c.sh(name, "systemctl is-active pacemaker && systemctl is-enabled pacemaker")
         expect("Node4" in c.sh(name, "fence_xvm -o list"), "the host does not list the machines")
     first, active = _serving(c)
     c.sh(first, f"pcs cluster standby {first} --wait=30")

@@ -9,6 +9,7 @@
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/shell/waiting.hpp"
+#include "core/base/escape.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/options.hpp"
 
@@ -147,6 +148,12 @@ Outcome<Exit> cluster_hand_back(Shell& shell, const Invocation& call) {
     return failure({.what = "there is no Pacemaker to hand back to",
                     .why = cib ? "its CIB records no takeover by duet" : cib.error().what,
                     .fix = "this works only for root, after 'duet cluster take-over', while Pacemaker is installed"});
+  }
+  for (const Managers& one : *managers) {
+    if (one.pacemaker.installed) continue;
+    return failure({.what = "Pacemaker is not installed on " + escape_line(one.node, 80),
+                    .why = "the resources would be left without a manager there",
+                    .fix = "install the package pacemaker on that node, in place of duet-pcs if it has that"});
   }
   if (const auto view = shell.view(); view && dlm_resource((*view)->effective) != nullptr) {
     shell.warn(

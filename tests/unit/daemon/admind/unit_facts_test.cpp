@@ -36,6 +36,16 @@ TEST_CASE("unit facts: a unit is installed if systemd knows it", "[admind]") {
   CHECK(units.fact("broken.service").complaint == "systemd cannot load it (bad-setting)");
 }
 
+TEST_CASE("unit facts: the pacemaker.service of duet-pcs is no Pacemaker", "[admind]") {
+  KnownUnits units;
+  units.add("pacemaker.service").active_state = "active";
+  units.add("pacemaker.service").file_state = "enabled";
+  const bool is_real = GENERATE(true, false);
+  units.add("pacemaker.service").wanted_by = {is_real ? "multi-user.target" : "duetd.service"};
+  const UnitFact fact = units.fact("pacemaker.service");
+  CHECK(std::vector{fact.installed, fact.active, fact.enabled} == std::vector(3, is_real));
+}
+
 TEST_CASE("unit facts: what starts a unit at boot is named unless it is simply enabled", "[admind]") {
   KnownUnits units;
   units.add("web.service").file_state = "enabled";
