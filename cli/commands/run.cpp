@@ -15,6 +15,7 @@
 #include "cli/grammar/help.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/config_file.hpp"
+#include "cli/shell/forming.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
@@ -182,6 +183,27 @@ Outcome<void> apply_options(Shell& shell, const Invocation& call) {
   return {};
 }
 
+/// Changes of the configuration and of resources. Not those that start or stop a node, or do without the peer.
+bool needs_both_nodes(const Invocation& call) {
+  constexpr auto others = std::to_array<std::string_view>(
+      {"apply", "cluster cib-push", "config restore", "rollback", "stonith cleanup", "stonith refresh"});
+  const std::string_view name = call.command->words;
+  if (call.command->kind != Kind::change || name.starts_with("resource debug-")) return false;
+  return works_on_file(call) || name.starts_with("resource ") || std::ranges::count(others, name) > 0;
+}
+
+/// Scripts make a change in the line after the start. It waits here, so that its checks see the whole cluster too.
+Outcome<void> await_both_nodes(Shell& shell, const Invocation& call) {
+  if (shell.is_file() || !needs_both_nodes(call)) return {};
+  const auto view = shell.refresh(Duration{0});
+  // The command reports any other failure itself, after the mistakes in its words.
+  if (!view && view.error().code == Exit::timeout) return tl::unexpected(view.error());
+  if (!view || !is_forming(**view)) return {};
+  await_forming(shell, **view);
+  shell.forget_view();
+  return {};
+}
+
 int finish(Shell& shell, const Outcome<Exit>& result) {
   if (result) return static_cast<int>(*result);
   Failure failed = result.error();
@@ -242,6 +264,7 @@ int run(Shell& shell, const std::vector<std::string>& typed) {
     shell.out(top_help(command_table(), topic_names()));
     return arguments.empty() ? 0 : static_cast<int>(Exit::usage);
   }
+  if (auto good = await_both_nodes(shell, *call); !good) return finish(shell, tl::unexpected(good.error()));
   return finish(shell, call->command->run(shell, *call));
 }
 

@@ -11,11 +11,12 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/shell/failure_json.hpp"
+#include "cli/shell/forming.hpp"
 #include "cli/shell/remote_connection.hpp"
 #include "cli/shell/secret_parameters.hpp"
+#include "cli/shell/waiting.hpp"
 #include "core/base/escape.hpp"
 #include "core/message/secret_use.hpp"
-#include "core/setup/corosync_format.hpp"
 
 namespace duet::cli {
 
@@ -33,14 +34,19 @@ std::string request_text(const IpcRequestBody& body) {
 
 /// On a machine without a cluster there is nothing to start, so the advice becomes to form one.
 Failure with_forming_advice(const Machine& machine, Failure down) {
-  const auto conf = machine.corosync_conf();
-  if (!conf && conf.error().code != Exit::not_found) return down;
-  const auto member =
-      setup::check_in_cluster("this node", conf ? std::optional<std::string_view>{*conf} : std::nullopt);
-  if (member) return down;
-  down.why = fmt::format("{}: {}", member.error().what, member.error().why);
-  down.fix = member.error().fix;
+  const auto lack = why_no_cluster(machine);
+  if (!lack) return down;
+  down.why = fmt::format("{}: {}", lack->what, lack->why);
+  down.fix = lack->fix;
   return down;
+}
+
+/// A new duetd answers before corosync has named the nodes to it.
+constexpr Duration first_contact_limit = 2s;
+
+bool is_busy(const Outcome<IpcReplyBody>& reply) {
+  const auto* answer = reply ? std::get_if<AdminReply>(&*reply) : nullptr;
+  return answer != nullptr && answer->error && answer->error->code == Errc::busy;
 }
 
 }  // namespace
@@ -125,7 +131,10 @@ Outcome<SetupResult> Shell::setup(SetupRequestBody body, const SetupWaiting& wai
 
 Outcome<const ClusterView*> Shell::view() {
   if (!view_) {
-    if (auto fresh = refresh(Duration{0}); !fresh) return fresh;
+    for (Waiting wait{*this, first_contact_limit}; wait.again();) {
+      if (auto fresh = refresh(wait.left()); !fresh) return fresh;
+      if (is_file_ || !view_->effective.nodes.empty()) break;
+    }
   }
   // A cluster's configuration always has nodes.
   if (is_file_ || !view_->effective.nodes.empty()) return &*view_;
@@ -204,7 +213,12 @@ Outcome<AdminReply> Shell::change(AdminRequest request, const CallOptions& optio
                                     [this](KeepSecret secret) { return keep_secret(std::move(secret)); });
     if (!replaced) return tl::unexpected(replaced.error());
   }
-  auto reply = call(std::move(request), options);
+  auto reply = call(request, options);
+  // The peer has begun to join since the command looked at the cluster. Nothing was changed.
+  if (action == nullptr && is_busy(reply)) {
+    if (auto now = fetch_view()) await_forming(*this, std::move(*now));
+    reply = call(std::move(request), options);
+  }
   if (!reply) return tl::unexpected(reply.error());
   if (auto* answer = std::get_if<AdminReply>(&*reply)) return std::move(*answer);
   return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});

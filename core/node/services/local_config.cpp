@@ -8,6 +8,7 @@
 
 #include "core/admin/admin.hpp"
 #include "core/base/mutant.hpp"
+#include "core/replica/membership.hpp"
 
 namespace duet::node {
 
@@ -94,13 +95,19 @@ std::optional<Error> LocalConfig::commit_obstacle() const {
           "it may lack the latest configuration, or has not stored the fencing",
           fmt::format("start {0}, or continue with this node's configuration: duet stonith confirm {0}", name)};
     }
+    const std::string why = "a change saved on one node only could be lost or conflict with a change on the other";
+    const std::string what = fmt::format("{} is unreachable and not confirmed to be off", name);
+    // Its machine is up, or has never been a member: to confirm it as off is no remedy.
+    if (!node.unclean) {
+      return Error{Errc::no_quorum, has_had_a_boot(node) ? what : name + " has not joined the cluster yet", why,
+                   fmt::format("start it: duet cluster start {}; if it does not join: duet status", name)};
+    }
     const std::string first =
         options_.maintenance_mode
             ? fmt::format("bring {0} back, or fence it, which maintenance mode does not do: duet stonith fence {0};",
                           name)
-            : "restore fencing,";
-    return Error{Errc::no_quorum, fmt::format("{} is unreachable and not confirmed to be off", name),
-                 "a change saved on one node only could be lost or conflict with a change on the other",
+            : fmt::format("start {}, restore fencing,", name);
+    return Error{Errc::no_quorum, what, why,
                  fmt::format("{0} or if {1} is really off: duet stonith confirm {1}", first, name)};
   }
   return std::nullopt;

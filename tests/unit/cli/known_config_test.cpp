@@ -36,7 +36,8 @@ TEST_CASE("configuration: the empty one of a new store counts only once the node
   CHECK(backup.text() == "yesterday");
   CHECK(duet(daemon, "status").code == 0);
 
-  daemon.view = empty_view();
+  daemon.questions = 0;
+  daemon.later = [](ClusterView& view) { view = empty_view(); };  // while the command waits
   CHECK(duet(daemon, "config backup " + backup.path()).code == 0);
   CHECK_THAT(backup.text(), Catch::Contains("TestCluster"));
 }

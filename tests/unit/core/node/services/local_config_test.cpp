@@ -26,12 +26,21 @@ TEST_CASE("local config: in maintenance mode a refusal says that the lost node n
   Rig rig;
   node::LocalConfig& config = rig.services.config;
   rig.state.nodes[n4].membership = Membership::absent;
-  CHECK_THAT(config.commit_obstacle().value().fix, Catch::StartsWith("restore fencing"));
+  rig.state.nodes[n4].unclean = true;
+  CHECK_THAT(config.commit_obstacle().value().fix, Catch::Contains("restore fencing"));
   AdminRequest maintenance;
   maintenance.body = std::vector<ConfigEdit>{SetAttributes{AttributeScope::properties, {{"maintenance-mode", "true"}}}};
   config.add_override(maintenance);
   config.refresh();
   CHECK_THAT(config.commit_obstacle().value().fix, Catch::Contains("duet stonith fence "));
+}
+
+TEST_CASE("local config: a refusal does not advise to confirm a node as off that was not lost", "[node]") {
+  Rig rig;
+  rig.state.nodes[n4] = {};
+  rig.state.nodes[n4].in_corosync = rig.state.nodes[n4].in_ledger = GENERATE(false, true);
+  CHECK_THAT(rig.services.config.commit_obstacle().value().fix,
+             Catch::Contains("duet cluster start ") && !Catch::Contains("confirm"));
 }
 
 }  // namespace duet::test
