@@ -2,6 +2,7 @@
 // `duet cluster setup`: facts of both machines, every check at once, then files on both or on none.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <filesystem>
 
@@ -95,6 +96,18 @@ bool is_same_machine(const Tools& tools, const SetUpCluster& wanted) {
          !known_as(tools, wanted.nodes[0].name).fingerprint.empty();
 }
 
+/// The machines without a cluster on which a script has enabled the future one. An overwrite disables it there too.
+std::vector<std::string> enabled_in_advance(const Tools& tools, const std::vector<std::string>& names) {
+  std::vector<std::string> enabled;
+  ask_all(tools.nodes, names, DescribeNode{{}, ExamineMachine{{"duetd.service"}, {}}}, examination_limit,
+          [&](const std::string& name, const NodeAnswer& answer) {
+            const auto facts = part_of<NodeFacts>(answer, name);
+            if (!facts || !facts->cluster.empty() || !facts->examined) return;
+            if (std::ranges::any_of(facts->examined->units, &UnitFact::enabled)) enabled.push_back(name);
+          });
+  return enabled;
+}
+
 }  // namespace
 
 SetupResult set_up_cluster(const Tools& tools, const SetUpCluster& wanted) {
@@ -127,9 +140,13 @@ SetupResult set_up_cluster(const Tools& tools, const SetUpCluster& wanted) {
     for (const std::string& name : plan.destroyed) lines.push_back({name, "Successfully destroyed cluster"});
   }
   lines.push_back({"", "Sending 'corosync authkey', 'duet keys', 'corosync.conf' to " + quoted_names(names)});
+  const auto enabled = plan.overwrite ? enabled_in_advance(tools, names) : std::vector<std::string>{};
   SetupResult result = change_files(tools, names, std::move(change), lines);
-  if (!result.error) tools.progress.say({"", "Cluster has been successfully set up."});
-  return result;
+  if (result.error) return result;
+  tools.progress.say({"", "Cluster has been successfully set up."});
+  if (enabled.empty()) return result;
+  SetupResult again = control_nodes(tools, {ClusterVerb::enable, enabled, false});
+  return again.error ? again : result;
 }
 
 }  // namespace duet::admind

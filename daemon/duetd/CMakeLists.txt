@@ -6,7 +6,7 @@ duet_library(duetd_parts LAYER 11
           options.cpp reader_view.cpp stored_view.cpp tracer.cpp alert_watch.cpp disk_watch.cpp
           crash_loop.cpp run_record.cpp
   DEPENDS admin agentapi base clock codec corosync fencing ipc log loop message model net node process replica
-          nodename service store trace units xvm
+          nodename service setup store trace units xvm
   LINKS fmt::fmt PkgConfig::SYSTEMD)
 target_include_directories(duet_duetd_parts PUBLIC "${PROJECT_BINARY_DIR}/generated")
 duet_program(duetd DESTINATION sbin SOURCES main.cpp DEPENDS duetd_parts log)

@@ -18,6 +18,7 @@
 #include "core/codec/stream_codec.hpp"
 #include "core/message/alert.hpp"
 #include "core/model/finding_codes.hpp"
+#include "core/setup/replacement.hpp"
 #include "daemon/duetd/cluster_check.hpp"
 #include "daemon/duetd/stored_view.hpp"
 #include "daemon/duetd/version.hpp"
@@ -65,6 +66,14 @@ log::Level level_of(LogLine::Level level) {
 void log_event_file(const std::string& problem) {
   if (problem.empty()) return log::write(log::Level::notice, "the event history is being stored again");
   log::write(log::Level::warning, "the event history on disk is incomplete: " + problem);
+}
+
+/// An enabled duetd meets it at a boot before the set-up, and must not store it as its cluster.
+bool is_sample_ring(const corosync::ClusterInfo& info) {
+  RingFact ring;
+  ring.cluster = info.name;
+  for (const auto& node : info.nodes) ring.addresses.push_back(node.address);
+  return setup::is_packaged_ring(ring);
 }
 
 std::string unstable_links_text(const std::vector<corosync::UnstableLink>& links, const corosync::ClusterInfo& info) {
@@ -249,6 +258,11 @@ void Driver::opened(const corosync::ClusterInfo& listed, const corosync::VoteSet
   refused_.clear();
   if (!core_) {
     if (const std::string why = cluster_mismatch(info, stored_); !why.empty()) return handlers_.ended(why, EX_CONFIG);
+    if (is_sample_ring(info)) {
+      refused_ = "it runs the sample ring of its package, which is no cluster; set one up, or restart corosync";
+      log::write(log::Level::warning, waits_for());
+      return handlers_.changed();
+    }
     make_core(info, std::exchange(stored_, {}));
   } else if (!same_cluster(info)) {
     return handlers_.ended("corosync restarted with a different node id, cluster name or node list", EXIT_FAILURE);

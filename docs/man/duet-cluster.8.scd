@@ -85,7 +85,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 *duet cluster start* [--all | _NODE_...] [--wait[=_N_]]
 	Start corosync and duetd (default: on this node). With *--wait*, wait until the nodes have joined the cluster.
 	A node that has joined alone waits up to 3 seconds more for its peer.
-	A machine that is not in a cluster refuses this command and *cluster enable*; begin with *duet init*.
+	A machine that is not in a cluster refuses this command; begin with *duet init*.
+	Without *--wait*, a change of the configuration or of a resource that follows waits up to 15 seconds for the nodes.
 
 *duet cluster stop* [--all | _NODE_...] [--yes]
 	Move the node's resources to the other node or stop them, then stop duetd and corosync. Shows the effects first.
@@ -94,13 +95,15 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	Kill corosync and duetd on this node. Its resources keep running, and the other node will fence this node.
 
 *duet cluster enable* [--all | _NODE_...]
-	Start the cluster when the node boots.
+	Start the cluster when the node boots. On a machine that is not in a cluster, this is refused unless the program is
+	called as *pcs*; it then applies to the cluster that is set up next.
 
 *duet cluster disable* [--all | _NODE_...]
 	Do not start the cluster when the node boots.
 
 *duet cluster destroy* [--all] [--yes]
-	Stop the cluster on this node and remove its configuration. A backup is kept.
+	Stop the cluster on this node and remove its configuration. A backup is kept. A machine that is not in a cluster
+	needs no *--yes*.
 
 *duet cluster take-over* [--yes]
 	Replace the running Pacemaker on both nodes, without restarting a resource. The nodes must be paired. If a step

@@ -14,6 +14,8 @@
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/commands/pacemaker/hand_back.hpp"
+#include "cli/shell/forming.hpp"
 #include "cli/shell/waiting.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
@@ -83,7 +85,7 @@ Outcome<void> wait_until_joined(Shell& shell, const Invocation& call, std::vecto
       return true;
     });
     if (!names.empty()) continue;
-    // A node joins alone before corosync has found its running peer, and refuses changes until then.
+    // A node joins alone before corosync has found its running peer.
     for (Waiting peer{shell, std::min(peer_found_within, wait.left())}; view && !all_joined(**view) && peer.again();)
       view = shell.refresh(std::min<Duration>(1s, peer.left()));
     return {};
@@ -159,6 +161,14 @@ Outcome<void> await_takeover(Shell& shell, const Invocation& call, const Cluster
   return {};
 }
 
+/// Whether `destroy` finds at most the sample ring of corosync's package. A member may have lost only its file.
+bool has_nothing_to_lose(Shell& shell) {
+  const auto lack = why_no_cluster(shell.machine());
+  if (!lack || lack->code != Errc::not_found || shell.machine().unit_active("pacemaker.service")) return false;
+  const auto view = shell.fetch_view();
+  return view ? view->effective.nodes.empty() : !has_duet_state(shell);
+}
+
 }  // namespace
 
 Outcome<SetupResult> start_nodes(Shell& shell, const Invocation& call, ControlNodes which) {
@@ -220,6 +230,11 @@ Outcome<Exit> cluster_kill(Shell& shell, const Invocation& call) {
   return control(shell, call, ClusterVerb::kill, "Kill duetd and corosync");
 }
 Outcome<Exit> cluster_enable(Shell& shell, const Invocation& call) {
+  if (const auto lack = why_no_cluster(shell.machine()); lack && call.args.empty() && !call.has("all")) {
+    // Scripts for pcs enable the cluster before they set it up.
+    if (!shell.machine().as_pcs || lack->code != Errc::not_found) return failure(to_failure(*lack));
+    shell.warn(lack->what + " yet; a boot starts one only after 'pcs cluster setup'");
+  }
   return control(shell, call, ClusterVerb::enable, "Start the cluster at boot");
 }
 Outcome<Exit> cluster_disable(Shell& shell, const Invocation& call) {
@@ -236,6 +251,7 @@ Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Stop the cluster and remove its configuration on {}\n", names));
   }
+  if (!which->all && has_nothing_to_lose(shell)) return carry_out(shell, std::move(*which));
   const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", names);
   if (auto sure = confirm(shell, what, "destroy"); !sure) return tl::unexpected(sure.error());
   return carry_out(shell, std::move(*which));

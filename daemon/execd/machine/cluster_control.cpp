@@ -72,7 +72,7 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
       return {kill(corosync_unit), kill(duetd_unit), job(JobKind::stop_now, duetd_unit),
               job(JobKind::stop_now, corosync_unit)};
     case ClusterVerb::enable:
-      return {check_conf, [this, both](Sequence&, Done done) { units_.enable(both, std::move(done)); }};
+      return {[this, both](Sequence&, Done done) { units_.enable(both, std::move(done)); }};
     case ClusterVerb::disable:
       return {disable};
     case ClusterVerb::destroy:

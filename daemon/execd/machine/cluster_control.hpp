@@ -24,7 +24,7 @@ class ClusterControl {
     /// What a service logged about its trouble since then; empty if nothing.
     std::function<void(const std::string& service, WallTime since, std::function<void(const std::string&)>)> complaints;
     std::function<void(Done)> retire_state = {};  ///< see NodeFiles::retire_state()
-    /// The first step of `start` and `enable`: corosync would run Debian's sample, and does not name an empty file.
+    /// The first step of `start`: corosync would run Debian's sample, and does not name an empty file.
     std::function<void(Done)> check_conf = [](const Done& done) { done({}); };
   };
   ClusterControl(Loop& loop, units::UnitManager& units, Hooks hooks);

@@ -191,6 +191,63 @@ TEST_CASE("cluster enable, disable, kill, destroy", "[cli][cluster]") {
   CHECK(cluster.daemon.admind.requests.size() == 4);
 }
 
+TEST_CASE("without a cluster, destroy asks nothing, and pcs may enable the future one", "[cli][cluster]") {
+  Cluster cluster;
+  cluster.call = {.stopped_units = {"pacemaker.service"}};
+  CHECK(cluster.run("cluster destroy").code == 107);  // a member that has lost its file
+  cluster.daemon.down = true;
+  CHECK(cluster.run("cluster destroy").code == 0);
+  CHECK(setup_of<ControlNodes>(cluster.daemon).verb == ClusterVerb::destroy);
+  CHECK_THAT(cluster.run("cluster enable").err, Catch::Contains("Fix:  duet init "));
+  cluster.call = {.as_pcs = true};
+  CHECK(cluster.run("cluster destroy").code == 107);  // Pacemaker runs
+  CHECK(cluster.run("cluster enable").code == 0);
+  CHECK(setup_of<ControlNodes>(cluster.daemon, 1).verb == ClusterVerb::enable);
+}
+
+TEST_CASE("a change waits for a node that is starting, and for no other", "[cli][cluster]") {
+  Cluster cluster;
+  ClusterView& view = cluster.daemon.view;
+  NodeState& peer = view.state.nodes[server4];
+  peer = {};
+  int joins_at = 5;
+  cluster.daemon.later = [&](ClusterView&) {
+    if (cluster.daemon.questions >= joins_at) peer.membership = Membership::joined;
+  };
+  const auto has_waited = [&](const char* line = "property set no-quorum-policy=stop") {
+    return cluster.run(line).err.find("Waiting up to 15s for both nodes to join") != std::string::npos;
+  };
+  SECTION("a new cluster") {
+    CHECK(has_waited());
+    CHECK(peer.membership == Membership::joined);
+  }
+  SECTION("a peer that has not been seen since the start, and never comes") {
+    peer.unclean = true;
+    view.quorate = false;
+    joins_at = 1000;
+    CHECK_FALSE(has_waited("stonith confirm server4 --yes"));
+    CHECK(has_waited());
+  }
+  SECTION("a lost peer") {
+    peer.unclean = true;
+    CHECK_FALSE(has_waited());
+  }
+  SECTION("a peer that has left") {
+    view.state.solo = true;
+    CHECK_FALSE(has_waited());
+  }
+}
+
+TEST_CASE("a change is sent again if the peer has begun to join meanwhile", "[cli][cluster]") {
+  Cluster cluster;
+  cluster.daemon.refuse = Error{Errc::busy, "server4 is still joining"};
+  cluster.daemon.later = [&](ClusterView&) {
+    if (!cluster.daemon.requests.empty()) cluster.daemon.refuse.reset();
+  };
+  CHECK(cluster.run("property set no-quorum-policy=stop").code == 0);
+  CHECK(cluster.daemon.view.effective.properties.contains("no-quorum-policy"));
+}
+
 TEST_CASE("--safe refuses to take the only node of a service away by force", "[cli][cluster]") {
   Cluster cluster;
   REQUIRE(cluster.run("node standby server4").code == 0);
