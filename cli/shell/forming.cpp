@@ -28,8 +28,8 @@ bool is_expected_to_join(const ClusterView& view, NodeId id) {
   if (view.state.solo) return false;
   const auto fencing = std::ranges::find(view.fencing, id, &FencingProgress::target);
   if (fencing != view.fencing.end()) return fencing->cause == CauseKind::startup && fencing->attempts == 0;
-  // A peer that has not been seen since the start counts as unclean too. There is no quorum then.
-  return !node.unclean || node.in_corosync || !view.quorate;
+  // A peer that has not been heard since the start counts as unclean too, even once corosync has found it.
+  return !node.unclean || node.in_corosync || view.heartbeats_heard_ms == 0;
 }
 
 }  // namespace

@@ -223,13 +223,14 @@ TEST_CASE("a change waits for a node that is starting, and for no other", "[cli]
   }
   SECTION("a peer that has not been seen since the start, and never comes") {
     peer.unclean = true;
-    view.quorate = false;
+    view.quorate = GENERATE(false, true);
     joins_at = 1000;
     CHECK_FALSE(has_waited("stonith confirm server4 --yes"));
     CHECK(has_waited());
   }
   SECTION("a lost peer") {
     peer.unclean = true;
+    view.heartbeats_heard_ms = 5000;
     CHECK_FALSE(has_waited());
   }
   SECTION("a peer that has left") {
