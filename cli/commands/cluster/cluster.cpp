@@ -14,6 +14,8 @@
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/commands/pacemaker/hand_back.hpp"
+#include "cli/shell/forming.hpp"
 #include "cli/shell/waiting.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
@@ -83,7 +85,7 @@ Outcome<void> wait_until_joined(Shell& shell, const Invocation& call, std::vecto
       return true;
     });
     if (!names.empty()) continue;
-    // A node joins alone before corosync has found its running peer, and refuses changes until then.
+    // A node joins alone before corosync has found its running peer.
     for (Waiting peer{shell, std::min(peer_found_within, wait.left())}; view && !all_joined(**view) && peer.again();)
       view = shell.refresh(std::min<Duration>(1s, peer.left()));
     return {};
@@ -124,6 +126,14 @@ Outcome<void> await_takeover(Shell& shell, const Approval& approval, const Contr
     return await_services(shell, before, approval.outlook, approval.wait_limit);
   }
   return {};
+}
+
+/// Whether `destroy` finds at most the sample ring of corosync's package. A member may have lost only its file.
+bool has_nothing_to_lose(Shell& shell) {
+  const auto lack = why_no_cluster(shell.machine());
+  if (!lack || lack->code != Errc::not_found || shell.machine().unit_active("pacemaker.service")) return false;
+  const auto view = shell.fetch_view();
+  return view ? view->effective.nodes.empty() : !has_duet_state(shell);
 }
 
 }  // namespace
@@ -178,6 +188,11 @@ Outcome<Exit> cluster_kill(Shell& shell, const Invocation& call) {
   return control(shell, call, ClusterVerb::kill, "Kill duetd and corosync");
 }
 Outcome<Exit> cluster_enable(Shell& shell, const Invocation& call) {
+  if (const auto lack = why_no_cluster(shell.machine()); lack && call.args.empty() && !call.has("all")) {
+    // Scripts for pcs enable the cluster before they set it up.
+    if (!shell.machine().as_pcs || lack->code != Errc::not_found) return failure(to_failure(*lack));
+    shell.warn(lack->what + " yet; a boot starts one only after 'pcs cluster setup'");
+  }
   return control(shell, call, ClusterVerb::enable, "Start the cluster at boot");
 }
 Outcome<Exit> cluster_disable(Shell& shell, const Invocation& call) {
@@ -191,7 +206,9 @@ Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
   if (auto good = approve_exit(shell, call, *which); !good) return tl::unexpected(good.error());
   const std::string names = names_text(shell, *which);
   const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", names);
-  if (auto sure = confirm(shell, call, what, "destroy"); !sure) return tl::unexpected(sure.error());
+  if (which->all || !has_nothing_to_lose(shell)) {
+    if (auto sure = confirm(shell, call, what, "destroy"); !sure) return tl::unexpected(sure.error());
+  }
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Stop the cluster and remove its configuration on {}\n", names));
   }
