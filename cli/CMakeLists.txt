@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # cli: the program duet. All of it but main() is in libraries, so that tests can call commands without a daemon.
-foreach(folder words formats grammar agents render shell change commands)
+foreach(folder words forecast formats grammar agents render shell change commands)
   add_subdirectory(${folder})
 endforeach()
 target_compile_definitions(duet_cli PRIVATE DUET_VERSION="${PROJECT_VERSION}")

@@ -2,8 +2,7 @@
 # cli/change: the steps of a change. change.cpp takes them in this order:
 #   declared  the configuration that a file or an old commit asks for
 #   checks    what is wrong with its objects, asked of the agents and the nodes
-#   forecast  what the cluster would do, and which services that endangers; pure
-#   guard     what the options make of those objections
+#   guard     the facts for the forecast (cli/forecast), and what the options make of all objections
 #   commit    changes that need several commits
 #   waiting   --wait
 duet_library(cli_change LAYER 10
@@ -13,7 +12,6 @@ duet_library(cli_change LAYER 10
           checks/device_trial.cpp checks/dlm_check.cpp checks/duplicates.cpp checks/foundations.cpp
           checks/host_groups.cpp checks/machine_check.cpp checks/object_checks.cpp checks/sbd_check.cpp
           checks/start_obstacles.cpp checks/unworkable.cpp
-          forecast/delays.cpp forecast/doubts.cpp forecast/outages.cpp forecast/outlook.cpp forecast/preview.cpp
           guard/examination.cpp guard/guard.cpp
           commit/deleting.cpp commit/removal.cpp commit/set_gaps.cpp commit/temporary_stop.cpp
           commit/undone_failures.cpp

@@ -9,10 +9,10 @@
 
 #include "cli/change/checks/change_review.hpp"
 #include "cli/change/checks/sbd_check.hpp"
-#include "cli/change/forecast/preview.hpp"
 #include "cli/change/guard/examination.hpp"
 #include "cli/change/waiting/services.hpp"
 #include "cli/change/waiting/wait.hpp"
+#include "cli/render/preview.hpp"
 #include "cli/render/result_json.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/admin/admin.hpp"

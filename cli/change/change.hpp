@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/change/forecast/outlook.hpp"
 #include "cli/change/guard/guard.hpp"
+#include "cli/forecast/outlook.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
 

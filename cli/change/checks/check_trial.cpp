@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "cli/change/forecast/outlook.hpp"
+#include "cli/forecast/outlook.hpp"
 #include "core/base/escape.hpp"
 #include "core/health/serving.hpp"
 #include "core/message/request_traits.hpp"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cli/agents/catalog.hpp"
-#include "cli/change/guard/objection.hpp"
+#include "cli/words/objection.hpp"
 #include "core/model/config.hpp"
 
 namespace duet::cli {

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
+#include "cli/change/checks/machine_check.hpp"
 #include "cli/change/checks/unworkable.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/agent_name.hpp"
@@ -84,8 +85,7 @@ std::set<ObjectId> awaiting_providers(const ClusterView& view, const ClusterConf
 StartObstacles start_obstacles(Shell& shell, const Invocation& call, const ClusterView& view,
                                const ClusterConfig& after, const std::set<ObjectId>& ids) {
   std::vector<const Primitive*> subjects;
-  DescribeNodes question;
-  ExamineMachine& wanted = question.examine.emplace();
+  ExamineMachine wanted;
   for (const ObjectId& id : ids) {
     const Primitive* primitive = after.primitive(id);
     if (primitive == nullptr) continue;
@@ -99,20 +99,19 @@ StartObstacles start_obstacles(Shell& shell, const Invocation& call, const Clust
     if (!unit.empty() && unit_name(unit)) wanted.units.push_back(unit);
     subjects.push_back(primitive);
   }
-  for (const NodeId node : view.state.joined()) question.names.push_back(view.effective.node_name(node));
-  if (subjects.empty() || question.names.empty()) return {};
-  const auto result = shell.setup(question, {.progress = [](const SetupProgress&) {}, .limit = examination_patience});
-  if (!result || (result->error && result->nodes.empty())) return {{}, question.names};
+  if (subjects.empty()) return {};
+  const auto machines = examine_nodes(shell, view, std::move(wanted), examination_patience).machines;
   StartObstacles obstacles;
-  for (const NodeOutcome& answer : result->nodes) {
-    const Node* node = view.effective.node(answer.node);
-    if (node == nullptr || !answer.facts || !answer.facts->examined) {
-      obstacles.unexamined.push_back(answer.node);
+  for (const NodeId id : view.state.joined()) {
+    const Node* node = view.effective.node(id);
+    const auto answer = std::ranges::find(machines, node->name, &doctor::Machine::name);
+    if (answer == machines.end()) {
+      obstacles.unexamined.push_back(node->name);
       continue;
     }
     const std::set<ObjectId> unknown = awaiting_providers(view, after, node->id);
     for (const Primitive* primitive : subjects) {
-      const std::string why = unknown.contains(primitive->id) ? "" : obstacle_on(*answer.facts, *primitive);
+      const std::string why = unknown.contains(primitive->id) ? "" : obstacle_on(*answer->facts, *primitive);
       if (why.empty()) continue;
       obstacles.found[{primitive->id, node->id}] = {
           check_of(*primitive),

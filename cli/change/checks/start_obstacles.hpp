@@ -2,8 +2,8 @@
 // Asks the nodes and the agent, before a commit, whether the resources could start with the changed configuration.
 #pragma once
 
-#include "cli/change/forecast/outlook.hpp"
 #include "cli/change/guard/guard.hpp"
+#include "cli/forecast/outlook.hpp"
 
 namespace duet::cli {
 

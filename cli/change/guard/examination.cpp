@@ -11,7 +11,7 @@
 #include "cli/change/checks/start_obstacles.hpp"
 #include "cli/change/checks/unworkable.hpp"
 #include "cli/change/guard/guard.hpp"
-#include "cli/shell/waiting.hpp"
+#include "cli/shell/forming.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
@@ -22,31 +22,12 @@ namespace duet::cli {
 
 namespace {
 
-constexpr Duration join_patience = 10s;
-
 std::map<NodeId, std::uint32_t> readiness_rounds(const ClusterView& view) {
   std::map<NodeId, std::uint32_t> rounds;
   for (const NodeId node : view.state.joined()) {
     if (const auto& readiness = view.state.node(node).fitness.readiness) rounds.emplace(node, readiness->round);
   }
   return rounds;
-}
-
-bool has_outage(const Outlook& outlook) {
-  return std::ranges::count(outlook.objections, Weight::outage, &Objection::weight) > 0;
-}
-
-/// A node that is joining can take a service in a moment.
-bool await_join(Shell& shell, const ClusterView& now) {
-  const auto is_joining = [](const ClusterView& view) {
-    return std::ranges::any_of(view.state.nodes,
-                               [](const auto& node) { return node.second.membership == Membership::present; });
-  };
-  if (!is_joining(now)) return false;
-  for (Waiting wait{shell, join_patience}; wait.again();) {
-    if (const auto view = shell.refresh(wait.left()); !view || !is_joining(**view)) break;
-  }
-  return true;
 }
 
 /// Whether what the nodes have reported decides about a service.
@@ -170,7 +151,13 @@ Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& p
   const auto look_again = [&](const Obstacles& obstacles) {
     if ((view = shell.view())) outlook = foresee(**view, proposal, obstacles);
   };
-  if (has_outage(outlook) && await_join(shell, **view)) look_again({});
+  // A peer that is joining can take a service in a moment. Other changes have waited for it already.
+  if (!proposal.leaving.empty() && is_forming(**view) &&
+      std::ranges::count(outlook.objections, Weight::outage, &Objection::weight) > 0) {
+    await_forming(shell, **view);
+    shell.forget_view();
+    look_again({});
+  }
   if (view && depends_on_readiness(**view, outlook) && !is_skipped(call, Check::readiness)) {
     const bool is_renewed = would_refuse(shell, call, Check::readiness, Weight::doubt)
                                 ? renew_readiness(shell, call, thorough_renewal)

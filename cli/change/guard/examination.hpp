@@ -2,7 +2,7 @@
 // Gathers what the forecast of a command needs to know from the nodes and the agents.
 #pragma once
 
-#include "cli/change/forecast/outlook.hpp"
+#include "cli/forecast/outlook.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
 

@@ -4,9 +4,9 @@
 
 #include <string_view>
 
-#include "cli/change/guard/objection.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
+#include "cli/words/objection.hpp"
 
 namespace duet::cli {
 

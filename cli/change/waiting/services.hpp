@@ -2,7 +2,7 @@
 // The second half of --wait: the services that should be up after a command do serve.
 #pragma once
 
-#include "cli/change/forecast/outlook.hpp"
+#include "cli/forecast/outlook.hpp"
 #include "cli/shell/shell.hpp"
 
 namespace duet::cli {

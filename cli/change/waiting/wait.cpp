@@ -9,17 +9,14 @@
 #include <map>
 #include <utility>
 
-#include "cli/change/forecast/outlook.hpp"
+#include "cli/forecast/outlook.hpp"
 #include "cli/shell/interrupt.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/status_parts.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/options.hpp"
 #include "core/model/text.hpp"
-#include "core/policy/forecast.hpp"
 
 namespace duet::cli {
 
@@ -32,98 +29,9 @@ constexpr Duration settle = 150ms;
 constexpr int hopeless_views = 4;
 constexpr std::ptrdiff_t many_steps = 32;
 
-bool concerns(const Goal& goal, std::string_view id) {
-  return goal.ids.empty() || std::find(goal.ids.begin(), goal.ids.end(), id) != goal.ids.end();
-}
-
-bool awaits_steps_of(const Goal& goal, const ObjectId& id) {
-  return goal.companions.contains(id) || concerns(goal, id);
-}
-
-struct Seen {
-  bool running = false;
-  bool failed = false;
-  bool pending = false;
-};
-
-Seen seen_on(const ResourceOnNode& on) {
-  Seen seen;
-  seen.running = on.activity == Activity::running;
-  seen.failed = on.activity == Activity::failed || on.stop_failed;
-  seen.pending = on.pending && on.pending->action != Action::monitor;
-  return seen;
-}
-
-/// Stopped, and known to be: after a failed stop, or with a lost result, it may still run.
-bool is_stopped_on(const ClusterView& view, std::string_view id, NodeId node) {
-  const ResourceOnNode* on = view.state.find(id, node);
-  return on == nullptr || (!seen_on(*on).running && !seen_on(*on).failed && !on->may_run);
-}
-
-bool wanted(const ClusterView& view, const Goal& goal, const Primitive& primitive) {
-  const auto running = goal.promoted ? promoted_nodes(view, primitive.id) : serving_nodes(view, primitive.id);
-  const auto on = [&](NodeId node) { return std::find(running.begin(), running.end(), node) != running.end(); };
-  const auto is_off = [&](NodeId node) { return is_stopped_on(view, primitive.id, node); };
-  if (!goal.leave.empty())
-    return goal.promoted ? std::ranges::none_of(goal.leave, on) : std::ranges::all_of(goal.leave, is_off);
-  if (goal.stopped || resource_options(view.effective, primitive).stopped)
-    return std::ranges::all_of(view.effective.nodes, is_off, &Node::id);
-  const std::size_t most = clone_options(view.effective, primitive.id).value_or(CloneOptions{.max = 1}).max;
-  if (goal.target) return running.size() <= (goal.promoted ? 1 : most) && on(*goal.target);
-  // "Until nothing is to be done" asks only that nothing goes on; a named resource must run.
-  return goal.ids.empty() || (running.size() <= most && (!running.empty() || most == 0));
-}
-
-/// Something goes on, or may begin, for the resources of the goal.
-bool busy(const ClusterView& view, const Plan& plan, const Goal& goal) {
-  for (const auto& [id, resource] : view.state.resources) {
-    for (const auto& [node, on] : resource.on) {
-      if (seen_on(on).pending && awaits_steps_of(goal, id)) return true;
-    }
-  }
-  const bool any_ready = !plan.ended_changes.empty() ||
-                         std::any_of(plan.operations.begin(), plan.operations.end(),
-                                     [](const PlannedOp& op) { return op.ready && op.action != Action::monitor; });
-  const bool concerned = std::any_of(plan.operations.begin(), plan.operations.end(), [&](const PlannedOp& op) {
-    return awaits_steps_of(goal, op.resource) && op.action != Action::monitor;
-  });
-  if (!concerned) return false;
-  bool others_pending = false;
-  for (const auto& [id, resource] : view.state.resources) {
-    for (const auto& [node, on] : resource.on) others_pending = others_pending || seen_on(on).pending;
-  }
-  const bool joining = std::any_of(view.state.nodes.begin(), view.state.nodes.end(),
-                                   [](const auto& node) { return node.second.membership == Membership::present; });
-  const bool unfencing = std::ranges::any_of(plan.operations, [&](const PlannedOp& op) {
-    const auto node = view.state.nodes.find(op.node);
-    return op.action == Action::migrate_from && node != view.state.nodes.end() && node->second.awaits_unfencing;
-  });
-  // A step of ours waits for a step of another resource, for a node that joins or unfences itself, or for a fencing.
-  return any_ready || others_pending || joining || unfencing || !view.fencing.empty() || !plan.fences.empty();
-}
-
-/// The agent of a clone may set a score or another attribute in any operation, so the plan is not final yet.
-bool clones_are_changing(const ClusterView& view, const Plan& plan) {
-  const auto is_changing = [](const auto& item) {
-    const auto pending = [](const auto& place) { return seen_on(place.second).pending; };
-    return item.second.cloned && std::ranges::any_of(item.second.on, pending);
-  };
-  const auto begins = [&](const PlannedOp& op) { return op.ready && view.effective.clone_around(op.resource); };
-  return std::ranges::any_of(view.state.resources, is_changing) || std::ranges::any_of(plan.operations, begins);
-}
-
-/// Whether a move waits for a check that has no verdict yet. A forecast lets only such a check pass.
-bool awaits_first_check(const ClusterView& view, const Plan& plan, const Goal& goal) {
-  const auto waits = [&](const auto& placed) {
-    return placed.second.why.reason == Reason::awaits_instance && awaits_steps_of(goal, placed.first);
-  };
-  return std::ranges::any_of(plan.placement, waits) &&
-         !forecast({view.effective, view.state, view.quorate, {}}, 1).settled;
-}
-
 std::ptrdiff_t steps_pending(const ClusterView& view) {
   return std::ranges::count_if(view.state.resources, [](const auto& item) {
-    return std::ranges::any_of(item.second.on, [](const auto& place) { return seen_on(place.second).pending; });
+    return std::ranges::any_of(item.second.on, [](const auto& place) { return has_step_pending(place.second); });
   });
 }
 
@@ -200,45 +108,6 @@ Failure unreachable(const ClusterView& view, const Goal& goal, const std::string
 }
 
 }  // namespace
-
-Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
-  std::string not_yet;
-  for (const auto& primitive : view.effective.primitives) {
-    if (!concerns(goal, primitive.id) || wanted(view, goal, primitive)) continue;
-    not_yet = primitive.id;
-    break;
-  }
-  if (busy(view, plan, goal) || awaits_first_check(view, plan, goal)) return {Progress::working, ""};
-  if (not_yet.empty()) return {Progress::reached, ""};
-  if (clones_are_changing(view, plan)) return {Progress::working, ""};
-  std::string why = stopped_reason(view, plan, not_yet);
-  // That it is disabled is why it should stop, not why it did not.
-  if (const std::string lost = lost_node_clause(view);
-      !lost.empty() && (goal.stopped || !goal.leave.empty() ||
-                        resource_options(view.effective, *view.effective.primitive(not_yet)).stopped)) {
-    why = lost;
-  }
-  for (const FenceDemand& demand : plan.fences) {
-    if (demand.resource != not_yet) continue;
-    why = fmt::format("{}; {} is being fenced", demand.why, view.effective.node_name(demand.target));
-  }
-  if (const auto block = plan.blocked.find(not_yet); block != plan.blocked.end()) why = block->second.text;
-  if (goal.target) {
-    const auto& decisions = goal.promoted ? plan.promotion : plan.placement;
-    std::vector<ObjectId> suspects{not_yet};  // a later member may keep the whole group away
-    suspects.insert(suspects.end(), goal.ids.begin(), goal.ids.end());
-    for (const ObjectId& id : suspects) {
-      const auto placed = decisions.find(id);
-      if (placed == decisions.end() || !placed->second.verdicts.contains(*goal.target)) continue;
-      const std::vector<Why>& bans = placed->second.verdicts.at(*goal.target).why;
-      if (bans.empty() || (id != not_yet && bans.front().reason == Reason::group)) continue;
-      return {Progress::unreachable, (id == not_yet ? "" : id + ": ") + bans.front().text};
-    }
-  }
-  if (goal.named.empty() && !goal.leave.empty())
-    why = fmt::format("{} has not stopped{}{}", not_yet, why.empty() ? "" : ": ", why);
-  return {Progress::unreachable, why};
-}
 
 std::vector<std::string> steps_under_way(const ClusterView& view, const Goal& goal) {
   std::vector<std::string> steps;

@@ -6,26 +6,12 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/change/forecast/proposal.hpp"
+#include "cli/forecast/standing.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
 #include "core/health/slow_stops.hpp"
-#include "core/model/plan.hpp"
 
 namespace duet::cli {
-
-/// Where the cluster stands with respect to a goal.
-enum class Progress : std::uint8_t {
-  working,  ///< something is under way, or may begin
-  reached,
-  unreachable,  ///< nothing is under way any more, and the goal is not reached
-};
-struct Standing {
-  Progress progress = Progress::working;
-  std::string why;  ///< of unreachable, or what is waited for
-};
-/// Pure: judges one view.
-[[nodiscard]] Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal);
 
 /// Steps under way ("haproxy: stopping on server1"), in the order of the configuration. Pure.
 [[nodiscard]] std::vector<std::string> steps_under_way(const ClusterView& view, const Goal& goal);

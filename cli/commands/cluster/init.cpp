@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "cli/change/forecast/preview.hpp"
 #include "cli/change/waiting/services.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
@@ -14,6 +13,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/resources/resource_create.hpp"
 #include "cli/commands/tables/table.hpp"
+#include "cli/render/preview.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"

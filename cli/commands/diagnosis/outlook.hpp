@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "cli/change/forecast/outlook.hpp"
+#include "cli/forecast/outlook.hpp"
 #include "cli/formats/simulation.hpp"
 
 namespace duet::cli {

@@ -5,11 +5,11 @@
 #include <algorithm>
 
 #include "cli/change/declared/declared.hpp"
-#include "cli/change/forecast/preview.hpp"
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "cli/commands/diagnosis/suppose.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/status.hpp"
+#include "cli/render/preview.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/admin/admin.hpp"
 

@@ -4,8 +4,8 @@
 
 #include <vector>
 
-#include "cli/change/guard/objection.hpp"
 #include "cli/words/arguments.hpp"
+#include "cli/words/objection.hpp"
 #include "core/agentapi/metadata.hpp"
 
 namespace duet::cli {

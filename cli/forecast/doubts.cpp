@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "cli/change/forecast/parts.hpp"
+#include "cli/forecast/parts.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/join.hpp"
 #include "core/health/serving.hpp"

@@ -2,7 +2,7 @@
 // A forecast in words.
 #pragma once
 
-#include "cli/change/forecast/outlook.hpp"
+#include "cli/forecast/outlook.hpp"
 
 namespace duet::cli {
 

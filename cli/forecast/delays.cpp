@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "cli/change/forecast/parts.hpp"
-#include "cli/change/waiting/wait.hpp"
+#include "cli/forecast/parts.hpp"
+#include "cli/forecast/standing.hpp"
 #include "core/base/escape.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/maintenance.hpp"

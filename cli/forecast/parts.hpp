@@ -2,7 +2,7 @@
 // The parts of foresee().
 #pragma once
 
-#include "cli/change/forecast/outlook.hpp"
+#include "cli/forecast/outlook.hpp"
 
 namespace duet::cli {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See preview.hpp.
-#include "cli/change/forecast/preview.hpp"
+#include "cli/render/preview.hpp"
 
 #include <fmt/core.h>
 

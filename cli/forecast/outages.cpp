@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "cli/change/forecast/parts.hpp"
+#include "cli/forecast/parts.hpp"
 #include "core/base/escape.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/serving.hpp"

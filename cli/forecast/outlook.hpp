@@ -4,8 +4,8 @@
 
 #include <map>
 
-#include "cli/change/forecast/proposal.hpp"
-#include "cli/change/guard/objection.hpp"
+#include "cli/forecast/proposal.hpp"
+#include "cli/words/objection.hpp"
 #include "core/message/ipc.hpp"
 #include "core/policy/forecast.hpp"
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // See outlook.hpp.
-#include "cli/change/forecast/outlook.hpp"
+#include "cli/forecast/outlook.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
-#include "cli/change/forecast/parts.hpp"
+#include "cli/forecast/parts.hpp"
 #include "core/admin/admin.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_model.hpp"
