@@ -38,8 +38,8 @@ bool role_holds_back(std::string_view value) {
 }
 
 constexpr std::array<StateAttribute, 12> state_attributes{{
-    {StateHolder::cluster, "maintenance-mode", state_is_on, "duet property set maintenance-mode=false"},
-    {StateHolder::cluster, "stop-all-resources", state_is_on, "duet property set stop-all-resources=false"},
+    {StateHolder::cluster, "maintenance-mode", state_is_on, "duet property set maintenance-mode="},
+    {StateHolder::cluster, "stop-all-resources", state_is_on, "duet property set stop-all-resources="},
     {StateHolder::node, "standby", state_is_on, "duet node unstandby {}"},
     {StateHolder::node, "maintenance", state_is_on, "duet node unmaintenance {}"},
     {StateHolder::defaults, "target-role", role_holds_back, "duet resource defaults update target-role="},

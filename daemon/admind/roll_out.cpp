@@ -185,6 +185,8 @@ SetupResult roll_out(Nodes& nodes, Progress& progress, const RollOutFile& wanted
   if (const auto tested = run.test(); !tested) {
     end_with(tested.error(), "nothing was changed");
   } else if (const auto installed = wanted.dry_run ? Result<void>{} : run.install(); !installed) {
+    // If the last node had this file before, the first one would follow it in spite of the doubt.
+    if (installed.error().code == Errc::dangerous) static_cast<void>(rollout.step(wanted.first, FileStep::restore));
     end_with(installed.error(), files_in_force(rollout));
   } else if (!wanted.dry_run) {
     static_cast<void>(rollout.step(wanted.first, FileStep::keep));  // if this is lost, that node asks the last one

@@ -139,6 +139,7 @@ def test_a_doubt_about_one_instance_of_a_clone(c):
                 c.sh("server1", f"sed 's|monitor-uri /alive|{rules}|' {CONFIG} >/root/draft")
                 _roll_out(c, ROLL_OUT, 107, "both nodes have their old file")
         finally:
+            c.duet("server1", "resource ban haproxy-clone server4 --wait")
             c.duet("server1", f"rollback {commit} --wait=60")
 
 

@@ -180,7 +180,7 @@ constexpr std::array node_table{
             .run = cluster_cib_query},
     Command{.words = "cluster cib-push",
             .synopsis = "FILE [scope=PART | diff-against=ORIGINAL] [--config]",
-            .summary = "Commit the changes made to a copy of the CIB. What others have changed since is kept.",
+            .summary = "Commit the changes made to a copy of the CIB, and keep those of others.",
             .options = "config no-proof",
             .examples = "cluster cib-push work.xml | after 'cluster cib work.xml' and '-f work.xml ...'\n"
                         "cluster cib-push work.xml diff-against=before.xml | push only the difference of two files",
@@ -209,7 +209,7 @@ constexpr std::array node_table{
             .run = config_backup},
     Command{.words = "config restore",
             .synopsis = "FILE",
-            .summary = "Replace the whole configuration by a saved one, including standby, maintenance and bans.",
+            .summary = "Restore a saved configuration, with its standby and bans.",
             .options = "local no-proof",
             .examples = "config restore cluster.json --dry-run\nconfig restore cluster.json --yes",
             .exits = "0 done or unchanged   65 invalid file   107 objects would be deleted: needs --yes",
