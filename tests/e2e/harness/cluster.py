@@ -100,6 +100,12 @@ class Cluster:
         if done.returncode == 0 or reason not in done.stderr:
             raise Failure(f"{words}: exit {done.returncode}\n{done.stderr}")
 
+    def guarded(self, words, reason, node="server1"):
+        """Checks that the guard refuses `duet WORDS`: exit code 107, and `reason` in the error message."""
+        done = self.duet(node, words, check=False)
+        if done.returncode != 107 or reason not in done.stderr:
+            raise Failure(f"{words}: exit {done.returncode}, expected 107 and '{reason}'\n{done.stderr}")
+
     def install(self, node, path):
         """`dpkg -i` of a package of this machine in a node; what dpkg prints."""
         target = f"/root/{os.path.basename(path)}"
