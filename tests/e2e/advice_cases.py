@@ -30,7 +30,7 @@ AT_BOOT = "[Install]\nWantedBy=multi-user.target\n"
 APP = "duet resource create app systemd:app --disabled"
 NO_UNITS = f"both# rm -f {UNITS}/app* {UNITS}/*.wants/app*; systemctl daemon-reload"
 STOP_4, START_4 = "server4# duet cluster stop", "server4# duet cluster start"
-STOP_ALL, START_ALL = "duet cluster stop --all --yes", "duet cluster start --all --wait"
+STOP_ALL, START_ALL = "duet cluster stop --all", "duet cluster start --all --wait"
 # The finding of a service that is down quotes its cause, which then has no finding of its own.
 NO_SERVICE = "duet resource disable hagroup --wait"
 EXECD = "/usr/sbin/duet-execd"
@@ -144,7 +144,7 @@ RESOURCES = [
                                 f"server4# {IN_JOB}echo 9 >monitor.delay",
                                 "systemd-run duet resource refresh job node=server4"], by_hand=MEND_JOB),
     Case("no_successor", [STATEFUL, "duet resource ban state-clone server4 --promoted --wait"]),
-    Case("not_promoted", [STATEFUL, "both# duet resource ban state-clone $(hostname) --promoted --yes"]),
+    Case("not_promoted", [STATEFUL, "both# duet resource ban state-clone $(hostname) --promoted --force"]),
     Case("commit_unconfirmed", "duet resource meta haproxy priority=1 --confirm-within=5min"),
     Case("maintenance_mode", "duet property set maintenance-mode=true"),
     Case("stop_all_resources", "duet property set stop-all-resources=true --yes --wait"),
@@ -222,7 +222,7 @@ FENCING = [
     Case("emergency_override", [JOB_ON_1, lose_server4, "duet resource disable job"], by_hand=start_host),
     Case("resource_orphaned", [JOB_ON_4, delete_job_unseen], by_hand=f"server4# {IN_JOB}rm running", asked="server4"),
     Case("resource_last_resort", [JOB_ON_4, f"server4# {IN_JOB}echo 1 >stop.exit; rm running",
-                                  until("was fenced because of"), "duet resource ban job server1 --yes"]),
+                                  until("was fenced because of"), "duet resource ban job server1 --force"]),
 ]
 
 NODES = [
@@ -288,7 +288,7 @@ REFUSALS = [
     Refusal(SPARE + " timeout=2", cause=f"server4# head -c 64 /dev/urandom >{KEY}"),
     Refusal(SPARE.replace("Node4", "Node5"), SPARE),
     Refusal(SPARE.replace(":Node4", ""), SPARE),
-    Refusal("duet cluster stop", "duet status", cause=STOP_4, undo=START_4),
+    Refusal("duet cluster stop", cause=STOP_4, undo=START_ALL),
     Refusal("duet status", "duet cluster start --wait", cause="duet cluster stop"),
 ]
 

@@ -211,7 +211,7 @@ def test_stop_and_start(c):
     for daemon in ("duetd", "corosync"):
         expect(f"{active}: Stopping Cluster ({daemon})...\n" in done.stdout, done.stdout)
     c.wait_started("haproxy", other)
-    expect(c.duet(other, "cluster stop", check=False).returncode == 107, "the last node was stopped without a question")
+    c.guarded("cluster stop", "would stop", other)
     c.duet(other, f"cluster start {active} --wait=30")
     c.wait_online()
     expect(c.fencings() == kills, "a node was fenced")

@@ -79,7 +79,7 @@ def test_fault_and_stop_are_told(c):
         c.duet("server1", words)
     c.sh("server1", f"ip address del {FRONT}/32 dev eth0")
     wait_told(["MASTER", "BACKUP", "MASTER"], "server1 front monitor 7")
-    c.duet("server1", "cluster stop --yes")
+    c.duet("server1", "cluster stop")
     wait_told(["MASTER", "BACKUP"] * 2, "server4 front start 0")
     c.duet("server1", "cluster start --wait=60")
     c.duet("server4", "alert remove tell")

@@ -2,6 +2,7 @@
 """The haproxy pair heals itself: failed starts are retried, and the address stays beside an instance that answers."""
 
 import contextlib
+import re
 import time
 
 from harness.runner import expect
@@ -75,7 +76,9 @@ def test_address_follows_the_instance_that_answers(c):
         c.duet("server1", "constraint order haproxy-clone then VIP")
         c.sh("server4", PORTS.format(80, 81))
         _wait_said(c, "WARNING - haproxy does not answer on server4")
-        c.refused("node standby server1 --safe", "haproxy has not passed its check on server4")
+        done = c.duet("server1", "node standby server1 --safe", check=False)
+        reason = re.search("haproxy (does not answer|has not passed its check) on server4", done.stderr)
+        expect(done.returncode == 107 and reason, str(done))
         c.refused("resource move VIP server4 --safe", "but haproxy")
         c.sh("server1", PORTS.format(80, 81))
         _wait_said(c, "DOWN - haproxy does not answer on server1")

@@ -48,8 +48,10 @@ def _plant(c):
             "stonith level add 2 server1 vmfence",
             "resource meta hagroup resource-stickiness=100",
             f"resource create echo ocf:labtest:Echo options=user=a,password={MARK}-parameter "
-            f"op monitor interval=2s description={MARK}-operation meta description={MARK}-meta ready-test=unready",
+            f"op monitor interval=2s description={MARK}-operation meta description={MARK}-meta ready-test=unready "
+            "--disabled",
             "constraint location echo prefers server4",
+            "resource enable echo",
             "resource create leaky systemd:leaky --force"):
         c.duet("server1", command)
     c.duet("server1", ["resource", "create", "box", "ocf:labtest:Echo", f"options=-e 'DB={MARK}-quoted' x"])

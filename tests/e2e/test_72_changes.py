@@ -34,7 +34,7 @@ def _rolled_back(c):
 
 
 def test_harmful_changes_are_refused(c):
-    """What can never work is refused, --safe refuses what would not work here, and haproxy runs on."""
+    """What can never work is refused, so is what would not work here, and haproxy runs on."""
     with _rolled_back(c) as commit:
         started = c.unit_start("server1")
         for words, reason in (("resource clone hagroup --dry-run", "would run on both nodes"),
@@ -45,11 +45,11 @@ def test_harmful_changes_are_refused(c):
         for words, reason in (("resource update VIP nic=ens3", "no interface ens3"),
                               ("resource update VIP arp_count=0", "rejects arp_count=0"),
                               ("resource update VIP iflabel=much-longer", "eth0:much-longer")):
-            c.refused(words + " --safe --no-strict", reason)
-            expect(reason in c.duet("server1", words + " --dry-run").stderr, words)
+            for options in ("", " --dry-run", " --safe --no-strict"):
+                c.guarded(words + options, reason)
         c.sh("server1", f"echo '  blance roundrobin' >>{CONFIG}")
         try:
-            c.refused("resource restart haproxy --safe", "blance", "server4")
+            c.guarded("resource restart haproxy --safe", "blance", "server4")
         finally:
             c.sh("server1", f"sed -i /blance/d {CONFIG}")
         expect((_commit(c), c.unit_start("server1")) == (commit, started), "a refused command has changed something")
@@ -73,7 +73,7 @@ def test_rollback_clears_the_failures_of_its_change(c):
                 c.sh(name, f"sed -i /:9999/d {CONFIG}")
 
 
-def test_safe_wait_tells_of_an_outage(c):
+def test_wait_tells_of_an_outage(c):
     """haproxy passes its test on server4, but cannot start there."""
     for words, undo in (("node standby", "node unstandby"), ("cluster stop", "cluster start")):
         with _rolled_back(c):
@@ -81,7 +81,7 @@ def test_safe_wait_tells_of_an_outage(c):
                 for name in c.nodes:
                     c.sh(name, f"sed -i '/^global/a\\    stats socket {c.server1.spec.address}:9999' {CONFIG}")
                 c.duet("server1", "resource meta haproxy readiness=false")
-                c.refused(f"{words} server1 --safe --wait=40", "haproxy is down")
+                c.refused(f"{words} server1 --wait=40", "haproxy is down")
             finally:
                 for name in c.nodes:
                     c.sh(name, f"sed -i /:9999/d {CONFIG}")

@@ -20,6 +20,8 @@ DRIFTS = [  # (the change on server4, the expected health text, the repair)
         ("ConditionFileNotEmpty=/etc/licence", "ConditionFileNotEmpty=/etc/licence is not met"),
         ("AssertPathExists=!/etc/hosts", "AssertPathExists=!/etc/hosts is not met"))),
     (SQUATTER, "its TCP port 80 is taken", "systemctl stop squatter"),
+]
+DOUBTS = [  # the same, for drifts that prevent no start
     (f"mv {LIST} /root/list", "has no line 'file haproxy.cfg PATH'", f"mv /root/list {LIST}"),
     ("echo 'tmpfs /srv/data tmpfs defaults 0 0' >>/etc/fstab", "/etc/fstab mounts /srv/data",
      "sed -i /srv.data/s/defaults/noauto/ /etc/fstab"),
@@ -32,20 +34,26 @@ def _renewed_health(c):
 
 
 def test_each_drift_is_found(c):
-    """A planned step detects each drift immediately, and --safe refuses. The warning ends with the repair."""
+    """A standby detects each drift immediately, and is refused until the repair; for a doubt only with --safe."""
     c.ready("server1")
     c.duet("server1", "resource create data ocf:heartbeat:Filesystem device=tmpfs directory=/srv/data fstype=tmpfs "
                       "--group hagroup --wait=20")
-    for harm, words, cure in DRIFTS:
+    served = c.unit_start("server1")
+    for drift in DRIFTS + DOUBTS:
+        harm, words, cure = drift
         c.sh("server4", harm)
         try:
-            refused = c.duet("server1", "node standby server1 --safe --no-strict", check=False)
-            expect(refused.returncode == 107 and words in refused.stderr, f"{harm}: {refused.stderr}")
+            c.guarded("node standby server1 --safe --no-strict", words)
+            if drift in DOUBTS:
+                expect(words in c.duet("server1", "node standby server1 --dry-run").stderr, f"no warning: {harm}")
+            else:
+                c.guarded("node standby server1", words)
             expect(words in c.text_status("server4"), c.text_status("server4"))
         finally:
             c.sh("server4", cure)
         expect("OK" in _renewed_health(c), c.text_status("server1"))
     c.sh("server4", "sed -i /srv.data/d /etc/fstab")
+    expect(c.unit_start("server1") == served, "haproxy was stopped")
 
 
 def test_drift_is_found_unasked_and_holds_back_no_failover(c):
@@ -69,12 +77,12 @@ def test_drift_is_found_unasked_and_holds_back_no_failover(c):
 
 
 def test_wait_tells_of_a_start_that_fails_unforeseen(c):
-    """--wait reports an unexpected start failure. The standby has taken effect, so the exit code stays 0."""
+    """--wait fails after an unexpected start failure, and says that the standby stays in force."""
     c.ready("server1")
     c.sh("server4", UNIT_LINE.format("[Service]\nExecStartPre=/bin/false"))
     try:
-        said = c.duet("server1", "node standby server1 --wait=30").stderr
-        expect("haproxy has failed and runs on no node" in said, said)
+        done = c.duet("server1", "node standby server1 --wait=30", check=False)
+        expect(done.returncode == 1 and "haproxy is down" in done.stderr and "stays in force" in done.stderr, str(done))
     finally:
         c.sh("server4", f"rm {DROP_IN}; systemctl daemon-reload")
 

@@ -55,7 +55,7 @@ def test_switches(c):
                          ("node maintenance server1" + stop, "not managed"),
                          ("resource meta hagroup is-managed=false" + stop, "not managed"),
                          ("node standby --all", "standby"),
-                         ("resource ban hagroup server1 --yes", "keeps")):
+                         ("resource ban hagroup server1 --force", "keeps")):
         c.sh("server1", f"duet {cause}; duet status wait 20; true")
         _follow(c, _advice(c, state)[0])
 
@@ -107,7 +107,7 @@ def test_stopped_cluster(c):
     """The cluster was stopped on both nodes, and the first to start waits for the other."""
     c.ready("server1")
     c.duet("server4", "cluster stop")
-    c.duet("server1", "cluster stop --yes")
+    c.duet("server1", "cluster stop --force")
     c.sh("server1", COMMAND.search(c.duet("server1", "status", check=False).stderr.replace(":  ", ": ")).group(1))
     _follow(c, _advice(c, "unblock", "server4")[0], on="server4")
 

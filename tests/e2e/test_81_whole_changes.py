@@ -149,9 +149,12 @@ def test_dry_runs_tell_the_truth(c):
         line = draw.choice(forms).format(*draw.sample(names, 3), node=draw.choice(list(c.nodes)),
                                          score=draw.choice(["INFINITY", "-INFINITY", "30"]))
         before = _commit(c)
-        dry, real = (c.duet("server1", line + more, check=False) for more in (" --dry-run", ""))
-        told = f"{line}: {dry.stdout}{dry.stderr}, then {real.stdout}{real.stderr}"
-        expect(dry.returncode == real.returncode and (real.returncode == 0 or _commit(c) == before), told)
+        for typed in (line, line + " --force"):  # the second only after a refusal by the guard
+            dry, real = (c.duet("server1", typed + more, check=False) for more in (" --dry-run", ""))
+            told = f"{typed}: {dry.stdout}{dry.stderr}, then {real.stdout}{real.stderr}"
+            expect(dry.returncode == real.returncode and (real.returncode == 0 or _commit(c) == before), told)
+            if real.returncode != 107:
+                break
         for verb, name, node in re.findall(r"^(Start|Stop) (\w) (\w+)$", dry.stdout, re.MULTILINE):
             places[name] = [node] if verb == "Start" else []
         c.duet("server1", "status wait 30")

@@ -51,7 +51,7 @@ CASES = [
     ("constraint for a third node", ["constraint", "location", "VIP", "prefers", "server7=5"], 105,
      ["Error: no node 'server7'"]),
     ("last fence device", ["stonith", "delete", "vmfence"], 107,
-     ["Error: this would delete the last fence device while stonith-enabled=true: nothing could be started any more",
+     ["Error: this takes away the last fence device of server1 and server4: nothing could be started any more",
       "  Fix:  add --yes to proceed"]),
     ("bundle", ["resource", "create", "x", PUPPET, "bundle", "b"], 1, ["Error: duet does not support bundles"]),
     ("name with a newline", ["resource", "create", "x\ny", PUPPET], 64,

@@ -89,7 +89,8 @@ def test_newer_words(c):
         printed = c.sh("server1", f"pcs status query resource {query}")
         expect(printed == answer, f"{query}: {printed}")
     node = c.where("one")
-    c.sh("server1", f"pcs resource ban two {node} && pcs status wait 30")
+    c.guarded(f"resource ban two {node}", "two would stop")
+    c.sh("server1", f"pcs resource ban two {node} --force && pcs status wait 30")
     expect(c.where("one") == node and not c.where("two"), c.text_status("server1"))
     for words, trace in (("trace_ra=1", "/var/lib/heartbeat/trace_ra/Dummy/one.*"),
                          ("trace_dir=/var/log/traces", "/var/log/traces/Dummy/one.*"),

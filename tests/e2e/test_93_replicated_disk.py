@@ -81,7 +81,7 @@ def test_panic_and_a_stale_copy(c):
     c.nodes[victim].wait_booted()
     c.wait_online(120)
     c.wait(lambda: "Secondary/" in c.sh(victim, "drbdadm role data", check=False), 60, "DRBD on the returned node")
-    c.duet(heir, f"node standby {heir}")
+    c.duet(heir, f"node standby {heir} --force")
     c.wait(lambda: "Unconfigured" in c.sh(heir, "cat /proc/drbd") or "cs:" not in c.sh(heir, "cat /proc/drbd"), 60,
            "DRBD is stopped on the good copy")
     # The stale copy must not be promoted, even if its agent gives it the highest score.
@@ -94,7 +94,8 @@ def test_panic_and_a_stale_copy(c):
     c.sh(heir, "nft delete table inet drbd")
     c.duet(heir, f"node unstandby {heir}")
     _wait_in_sync(c, victim)
-    c.duet(heir, f"node standby {heir}")
+    # The standby is refused until the agent's next monitor has given the copy a promotion score.
+    c.wait(lambda: c.duet(heir, f"node standby {heir}", check=False).returncode == 0, 60, "the standby is accepted", 5)
     _serves(c, victim)
     _expect_files(c, victim, synced)
     expect(not c.failed_actions(victim), c.text_status(victim))

@@ -266,7 +266,7 @@ def test_cluster_is_stopped_after_corosync_has_died(c):
     _leave_only_sbd(c)
     with Lives(c) as lives:
         time.sleep(1)
-        c.sh(victim, "sync; systemd-run -q sh -c 'pkill -KILL -x corosync; duet cluster stop --yes'")
+        c.sh(victim, "sync; systemd-run -q sh -c 'pkill -KILL -x corosync; duet cluster stop --force'")
         c.wait(lambda: len(lives.heard()) == 2, 45, "the resource is started again")
         time.sleep(2)
         lives.check_exclusive()

@@ -57,7 +57,7 @@ def scale(bench: Bench, journal: Journal, build_dir: str, _rounds: int) -> None:
     first.write("/root/large.json", json.dumps(config))
     _measure(bench, "restore", "duet config restore /root/large.json --yes")
     _measure(bench, "standby", f"duet node standby {second.name}")
-    second.sh("duet cluster stop --yes", timeout=300)
+    second.sh("duet cluster stop", timeout=300)
     _measure(bench, "rejoin", f"duet cluster start {second.name} --wait=600")
     first.sh(f"set -e; for n in $(seq 100); do duet node attribute {first.name} turn=$n; done; "
              "duet history -n 100; duet diff | grep turn=100", timeout=600)

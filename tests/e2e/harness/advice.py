@@ -11,7 +11,7 @@ _PROGRAMS = "duet|systemctl|journalctl|df|ls|ip|corosync-cfgtool"
 _COMMAND = re.compile(rf"(?:^|[:;?] +|'|see )((?:{_PROGRAMS}) .*?)(?=$|[;,.] |'|  )", re.MULTILINE)
 # These only show something, and their exit codes describe what they show.
 _SHOWS = re.compile(r"duet (why|doctor|verify|simulate|(\w+ )?status)|systemctl status")
-_WARNS = re.compile(r"restarts|stops|moves|interrupts|fence")
+_WARNS = re.compile(r"restarts|stops|to stop it|moves|interrupts|fence")
 
 
 @dataclasses.dataclass
