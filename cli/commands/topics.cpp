@@ -31,7 +31,7 @@ constexpr std::string_view exit_codes = R"(Exit codes
     0  done, unchanged, or "yes" to a query   102  connection lost before a response
     1  failed, refused, or "no" to a query    105  no such object
    64  invalid arguments                      106  no quorum, or the peer's state is unknown
-   65  invalid input file                     107  dangerous: needs --yes, or refused by --safe
+   65  invalid input file                     107  needs --yes or --force, or refused by --safe
    69  duetd is not running on this node      108  exists with different settings
    70  internal error                         109  ambiguous name
    75  busy, try again                        112  result unknown: check duet history

@@ -18,7 +18,8 @@ examples, add *--help* to a command.
 	Show health, summary and nodes.
 
 *duet node standby* [--all | _NODE_...]
-	Move all resources off a node (default: this node) and keep them off.
+	Move all resources off a node (default: this node) and keep them off. If the other node cannot take a service, the
+	command is refused without *--all* or *--force*.
 
 *duet node unstandby* [--all | _NODE_...]
 	Allow a node to run resources again. With stickiness set, they do not move back.
@@ -88,8 +89,10 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	A machine that is not in a cluster refuses this command; begin with *duet init*.
 	Without *--wait*, a change of the configuration or of a resource that follows waits up to 15 seconds for the nodes.
 
-*duet cluster stop* [--all | _NODE_...] [--yes]
+*duet cluster stop* [--all | _NODE_...] [--force]
 	Move the node's resources to the other node or stop them, then stop duetd and corosync. Shows the effects first.
+	If the other node cannot take a service, the command is refused without *--all* or *--force*. So are
+	*cluster destroy* and *cluster node remove*.
 
 *duet cluster kill*
 	Kill corosync and duetd on this node. Its resources keep running, and the other node will fence this node.

@@ -75,7 +75,7 @@ examples, add *--help* to a command.
 	Confirm changes made with *--confirm-within* so that they are not rolled back. See OPTIONS in *duet*(8).
 
 *duet rollback* _N_
-	Restore the configuration of commit _N_ as a new commit.
+	Restore the configuration of commit _N_ as a new commit. If that ends a running service, it needs *--force*.
 	Failures that the undone commits caused are cleaned up, except failed stops, blocks and those that had a node fenced.
 
 *duet config adopt* [--yes]

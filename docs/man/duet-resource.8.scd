@@ -44,7 +44,8 @@ examples, add *--help* to a command.
 
 *duet resource restart* _ID_ [_NODE_]
 	Restart a resource or group, waiting for both the stop and the start. With _NODE_, only that instance of a clone.
-	If the command or its node dies, the cluster starts the resource again.
+	If the command or its node dies, the cluster starts the resource again. A restart that is not expected to come back
+	needs *--force*.
 
 *duet resource clone* _ID_ [_CLONE-ID_] [name=value]...
 	Run a resource or group on both nodes. The clone is called _ID_-clone. *duet-options*(7) lists its options.
@@ -70,6 +71,7 @@ examples, add *--help* to a command.
 	Keep a resource off a node until the ban is cleared or expires. When the lifetime ends, the cluster removes the
 	constraint in a separate commit, as soon as a commit is possible. The lifetime is measured from the commit, or from
 	the last start of duetd on the coordinator. Repeating the command begins the lifetime again, in two commits.
+	A ban that would leave a running service without a node needs *--force*.
 
 *duet resource clear* _ID_ [_NODE_] [--expired] [--promoted]
 	Remove the constraints created by ban and move-with-constraint. Expired constraints are removed automatically, so

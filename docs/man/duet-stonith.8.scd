@@ -40,13 +40,14 @@ examples, add *--help* to a command.
 
 *duet stonith update* _ID_ [name=value]... [op _ACTION_ name=value...]... [meta name=value...] [--no-proof]
 	Change a fence device, even while an unreachable node is waiting to be fenced. Unless *--no-proof* is given, changed
-	parameters are first tested as for *stonith create*, on the nodes that are in the cluster.
+	parameters are first tested as for *stonith create*, on the nodes that are in the cluster. While fencing is on, a
+	change that takes away a node's last device needs *--force*.
 
 *duet stonith meta* _ID_ name=value...
 	Set meta attributes of a fence device.
 
 *duet stonith delete* _ID_... [--if-exists]
-	Delete fence devices.
+	Delete fence devices. While fencing is on, deleting or disabling a node's last device needs *--yes*.
 
 *duet stonith enable* _ID_...
 	Enable fence devices.

@@ -17,6 +17,7 @@ constexpr std::array node_table{
             .summary = "Move all resources off a node (default: this node) and keep them off.",
             .options = "all",
             .examples = "node standby server1 --wait\nnode standby server1 --dry-run | show what would happen",
+            .exits = "0 done   107 a service would be left down: needs --all or --force",
             .see = "duet node unstandby, duet node maintenance",
             .kind = Kind::change,
             .run = node_standby},
@@ -224,7 +225,7 @@ constexpr std::array node_table{
             .options = "no-proof",
             .examples = "rollback 12 --dry-run | what would change, start and stop\nrollback 12\n"
                         "rollback 12 --confirm-within=5min | undone after 5 minutes unless you run 'duet confirm'",
-            .exits = "0 done or unchanged   105 no such commit",
+            .exits = "0 done or unchanged   105 no such commit   107 a running service would end: needs --force",
             .see = "duet history, duet diff",
             .kind = Kind::change,
             .min_args = 1,

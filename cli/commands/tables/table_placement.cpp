@@ -41,6 +41,7 @@ constexpr std::array placement_table{
             .options = "lifetime promoted",
             .examples = "resource ban VIP server1\nresource ban hagroup | ban it from its current node\n"
                         "resource ban hagroup server1 lifetime=30min | the ban expires after 30 minutes",
+            .exits = "0 done   107 a service would be left down: needs --force",
             .see = "duet resource clear",
             .kind = Kind::change,
             .min_args = 1,
@@ -68,7 +69,7 @@ constexpr std::array placement_table{
             .synopsis = "[ID...]",
             .summary = "Move resources to their preferred nodes, ignoring stickiness. Adds no constraint.",
             .examples = "resource relocate run --dry-run\nresource relocate run --wait\nresource relocate run hagroup",
-            .exits = "0 moved, or already on the preferred node   107 --safe refused   124 timeout",
+            .exits = "0 moved, or already on the preferred node   107 refused as dangerous   124 timeout",
             .see = "duet resource move",
             .kind = Kind::change,
             .run = relocate_run},

@@ -102,7 +102,7 @@ constexpr std::array resource_table{
             .summary = "Restart a resource or group, waiting for both the stop and the start.",
             .examples = "resource restart haproxy --wait=60\n"
                         "resource restart haproxy server1 | only there: of a clone, that instance",
-            .exits = "0 restarted   1 not restarted   124 timeout",
+            .exits = "0 restarted   1 not restarted   107 it would not come back   124 timeout",
             .kind = Kind::change,
             .min_args = 1,
             .max_args = 2,
