@@ -360,7 +360,8 @@ Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& chang
   if (!waits) return Exit::ok;
   if (auto reached = wait_for(shell, change.goal, approval.wait_limit); !reached) return too_late(reached.error());
   const Duration left = approval.wait_limit - (shell.machine().now() - began);
-  if (auto served = await_services(shell, before, approval.outlook, left); !served) return too_late(served.error());
+  if (auto served = await_services(shell, call, before, approval.outlook, left); !served)
+    return too_late(served.error());
   if (tell_at_end) tell();
   return Exit::ok;
 }

@@ -13,7 +13,9 @@
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/members.hpp"
+#include "core/model/operating_state.hpp"
 #include "core/model/ties.hpp"
+#include "core/policy/check_state.hpp"
 
 namespace duet::cli {
 
@@ -72,9 +74,7 @@ std::vector<Loss> bound_to_taken_node(const ClusterView& now, const ClusterView&
   if (taken == nodes.end() || nodes.size() != 2) return {};
   const NodeId other = nodes[taken == nodes.begin() ? 1 : 0].id;
   ClusterView alike = now;
-  std::erase_if(alike.effective.locations, [](const LocationConstraint& one) {
-    return one.id.starts_with("cli-ban-") || one.id.starts_with("cli-prefer-");
-  });
+  std::erase_if(alike.effective.locations, [](const LocationConstraint& one) { return is_ban_or_move(one.id); });
   std::erase_if(alike.state.attributes, [&](const auto& attribute) { return attribute.first.node == other; });
   for (const auto& [key, value] : now.state.attributes) {
     if (key.node == taken->id) alike.state.attributes.emplace(AttributeKey{key.kind, other, key.name}, value);
@@ -155,7 +155,12 @@ Objection objection_to(const ClusterView& now, const Outlook& outlook, const Los
         is_mute ? "its other instance does not answer" : stopped_reason(outlook.end, outlook.rest, loss.id));
   }
   text.what = escape_line(text.what, 400);
-  if (weight == Weight::outage && failed == nullptr) text.fix = "to stop it: duet resource disable " + service;
+  if (weight == Weight::outage && failed == nullptr) {
+    const auto leaves = [](const auto& node) { return node.second.leaving; };
+    text.fix = std::ranges::any_of(outlook.end.state.nodes, leaves)
+                   ? "to stop it with the cluster: duet cluster stop --all"
+                   : "to stop it: duet resource disable " + service;
+  }
   return {failed != nullptr ? failed->fails->check : Check::outage, weight, std::move(text)};
 }
 
@@ -235,7 +240,14 @@ void add_outages(const ClusterView& now, const Proposal& proposal, const Obstacl
   }
   for (const Primitive& primitive : after.primitives) {
     const ObjectId& id = primitive.id;
-    if ((started.contains(id) || serving.contains(id)) && !excused.contains(id)) outlook.to_serve.push_back(id);
+    // Another service whose check has not passed yet is none of this command's business.
+    const auto is_awaited = [&](NodeId node) {
+      return check_state(before, now.state, *before.primitive(id), node) == CheckState::awaited;
+    };
+    const bool is_touched = std::ranges::count(outlook.steps, id, &Step::resource) > 0;
+    const bool goes_on =
+        serving.contains(id) && (is_touched || !std::ranges::all_of(serving_nodes(now, id), is_awaited));
+    if ((started.contains(id) || goes_on) && !excused.contains(id)) outlook.to_serve.push_back(id);
   }
 }
 

@@ -21,21 +21,19 @@ bool counts_as_passed(const doctor::Check& check) {
   return check.has_passed() && check.code != Code::configuration_untested;
 }
 
-using doctor::Check;
-
 constexpr std::size_t longest_text = 1000;  // parts of it may come from another machine
 constexpr std::size_t short_text = 80;
 
-std::size_t count(const std::vector<Check>& checks, Severity grade) {
+std::size_t count(const std::vector<doctor::Check>& checks, Severity grade) {
   return static_cast<std::size_t>(
-      std::count_if(checks.begin(), checks.end(), [&](const Check& check) { return check.severity == grade; }));
+      std::count_if(checks.begin(), checks.end(), [&](const doctor::Check& check) { return check.severity == grade; }));
 }
 
 std::string counted(std::size_t number, std::string_view word) {
   return fmt::format("{} {}{}", number, word, number == 1 ? "" : "s");
 }
 
-std::string summary(const std::vector<Check>& checks) {
+std::string summary(const std::vector<doctor::Check>& checks) {
   const std::size_t errors = count(checks, Severity::error);
   const std::size_t warnings = count(checks, Severity::warning);
   std::string bad = errors == 0 ? "" : counted(errors, "error");
@@ -78,17 +76,17 @@ std::string colored(std::string_view word, Severity grade, bool color) {
 
 }  // namespace
 
-std::string doctor_text(const std::vector<Check>& checks, bool all, bool color, std::size_t columns) {
+std::string doctor_text(const std::vector<doctor::Check>& checks, bool all, bool color, std::size_t columns) {
   std::size_t node_width = 0;
   std::size_t area_width = 0;
-  const auto shown = [&](const Check& check) { return all || check.severity != Severity::ok; };
-  for (const Check& check : checks) {
+  const auto shown = [&](const doctor::Check& check) { return all || check.severity != Severity::ok; };
+  for (const doctor::Check& check : checks) {
     if (!shown(check)) continue;
     node_width = std::max(node_width, check.node.size());
     area_width = std::max(area_width, to_string(check.area).size());
   }
   std::string out;
-  for (const Check& check : checks) {
+  for (const doctor::Check& check : checks) {
     if (!shown(check)) continue;
     const std::string grade = fmt::format("{:<7}", grade_of(check));
     const std::string text = abridge_line(check.text, longest_text);
@@ -106,13 +104,13 @@ std::string doctor_text(const std::vector<Check>& checks, bool all, bool color, 
   return out + summary(checks);
 }
 
-std::string doctor_json(const std::vector<Check>& checks) {
+std::string doctor_json(const std::vector<doctor::Check>& checks) {
   nlohmann::ordered_json json{{"schema", "duet.doctor/1"},
                               {"passed", std::ranges::count_if(checks, counts_as_passed)},
                               {"warnings", count(checks, Severity::warning)},
                               {"errors", count(checks, Severity::error)},
                               {"checks", nlohmann::ordered_json::array()}};
-  for (const Check& check : checks) {
+  for (const doctor::Check& check : checks) {
     const char* grade = check.severity == Severity::error     ? "error"
                         : check.severity == Severity::warning ? "warning"
                                                               : "ok";

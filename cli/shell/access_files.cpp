@@ -48,7 +48,7 @@ std::vector<AccessFile> access_files(const std::string& directory) {
   return files;
 }
 
-Outcome<std::string> add_access(const std::string& directory, const CorosyncAccess& access) {
+Outcome<std::string> access_text(const CorosyncAccess& access) {
   setup::ConfEntry conf;
   for (const bool group : {false, true}) {
     const std::string& name = group ? access.gid : access.uid;
@@ -62,6 +62,12 @@ Outcome<std::string> add_access(const std::string& directory, const CorosyncAcce
   }
   const auto text = setup::write_conf(conf);
   if (!text) return failure(to_failure(text.error()));
+  return *text;
+}
+
+Outcome<std::string> add_access(const std::string& directory, const CorosyncAccess& access) {
+  auto text = access_text(access);
+  if (!text) return text;
   const std::string path = fmt::format("{}/duet-uidgid-{}-{}", directory, access.uid, access.gid);
   if (auto written = replace_file(AT_FDCWD, path, *text); !written) return failure(to_failure(written.error()));
   ::chmod(path.c_str(), 0644);

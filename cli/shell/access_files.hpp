@@ -29,4 +29,7 @@ struct AccessFile {
 /// start with one that it does not know); what the system says.
 [[nodiscard]] Outcome<std::string> add_access(const std::string& directory, const CorosyncAccess& access);
 
+/// What add_access() would write, or its error for an unknown account.
+[[nodiscard]] Outcome<std::string> access_text(const CorosyncAccess& access);
+
 }  // namespace duet::cli

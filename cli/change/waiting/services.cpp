@@ -38,6 +38,7 @@ struct Awaited {
   std::vector<ObjectId> ids;
   std::set<ObjectId> promoted = {};  ///< these must have a promoted instance too
   bool everywhere = false;           ///< it is not enough that one instance of a clone has passed its check
+  bool needs_proof = true;           ///< a check that cannot run is awaited too
   bool has_starts = true;            ///< without a start, nothing can turn out to have failed a moment later
 };
 
@@ -56,7 +57,10 @@ std::optional<Outage> first_outage(const ClusterView& view, const Plan& plan, co
         !resource_options(view.effective, *view.effective.primitive(id)).unpromoted &&
         clone_options(view.effective, id)->promoted_max > 0)
       return Outage{id, "it is not promoted: " + role->second.why.text, true};
-    const auto is_awaited = [&](NodeId node) { return !awaited_check(view, id, node).empty(); };
+    const auto is_awaited = [&](NodeId node) {
+      const bool cannot_run = std::ranges::count(view.state.node(node).fitness.uncheckable, id) > 0;
+      return (wanted.needs_proof || !cannot_run) && !awaited_check(view, id, node).empty();
+    };
     const auto awaited = std::ranges::find_if(nodes, is_awaited);
     if (wanted.everywhere ? awaited != nodes.end() : std::ranges::all_of(nodes, is_awaited))
       return Outage{id, awaited_check(view, id, *awaited), true};
@@ -108,8 +112,11 @@ Outcome<void> await_serving(Shell& shell, const Awaited& wanted, Duration limit)
 
 }  // namespace
 
-Outcome<void> await_services(Shell& shell, const ClusterView& before, const Outlook& outlook, Duration limit) {
-  Awaited wanted{.ids = outlook.to_serve, .has_starts = std::ranges::any_of(outlook.steps, &Step::starts)};
+Outcome<void> await_services(Shell& shell, const Invocation& call, const ClusterView& before, const Outlook& outlook,
+                             Duration limit) {
+  Awaited wanted{.ids = outlook.to_serve,
+                 .needs_proof = would_refuse(shell, call, Check::service, Weight::doubt),
+                 .has_starts = std::ranges::any_of(outlook.steps, &Step::starts)};
   for (const ObjectId& id : wanted.ids) {
     if (!promoted_nodes(before, id).empty()) wanted.promoted.insert(id);
   }

@@ -116,14 +116,15 @@ class StepNotes {
 };
 
 /// If this node has left, only the other one knows what runs.
-Outcome<void> await_takeover(Shell& shell, const Approval& approval, const ControlNodes& which) {
+Outcome<void> await_takeover(Shell& shell, const Invocation& call, const Approval& approval,
+                             const ControlNodes& which) {
   const ClusterView& before = approval.before;
   const auto left = find_nodes(before, which.names, which.all);
   if (!left) return tl::unexpected(left.error());
   for (const NodeId node : before.state.joined()) {
     if (std::ranges::count(*left, node) > 0) continue;
     if (node != before.self) shell.look_from(before.effective.node_name(node));
-    return await_services(shell, before, approval.outlook, approval.wait_limit);
+    return await_services(shell, call, before, approval.outlook, approval.wait_limit);
   }
   return {};
 }
@@ -177,7 +178,7 @@ Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
   StepNotes steps{shell};
   auto result = order(shell, *which, [&] { steps.look(); });
   if (!result) return tl::unexpected(result.error());
-  if (auto served = *approval && call.has("wait") ? await_takeover(shell, **approval, *which) : Outcome<void>{};
+  if (auto served = *approval && call.has("wait") ? await_takeover(shell, call, **approval, *which) : Outcome<void>{};
       !served)
     return tl::unexpected(served.error());
   return ordered(shell, *result);

@@ -79,10 +79,11 @@ Outcome<Exit> uidgid_add(Shell& shell, const Invocation& call) {
   if (std::any_of(files.begin(), files.end(), [&](const AccessFile& file) { return file.access == *access; })) {
     return unchanged(shell);
   }
+  if (auto root = check_call(shell, call); !root) return tl::unexpected(root.error());
   if (call.has("dry-run")) {
+    if (const auto text = access_text(*access); !text) return tl::unexpected(text.error());
     return would(shell, fmt::format("A file in {} would be written.", access_directory));
   }
-  if (auto root = check_call(shell, call); !root) return tl::unexpected(root.error());
   if (auto path = add_access(access_directory, *access); !path) return tl::unexpected(path.error());
   tell_rest(shell);
   return Exit::ok;
@@ -102,10 +103,10 @@ Outcome<Exit> uidgid_delete(Shell& shell, const Invocation& call) {
   if (access->uid == "duet") {
     return failure({.code = Exit::dangerous, .what = "duetd needs this entry to connect to corosync"});
   }
+  if (auto root = check_call(shell, call); !root) return tl::unexpected(root.error());
   if (call.has("dry-run")) {
     return would(shell, fmt::format("{} would be deleted.", found->path));
   }
-  if (auto root = check_call(shell, call); !root) return tl::unexpected(root.error());
   if (::unlink(found->path.c_str()) != 0) {
     return failure({.what = fmt::format("cannot delete {}", found->path), .why = std::strerror(errno)});
   }

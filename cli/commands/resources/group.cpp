@@ -82,8 +82,7 @@ Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
       return failure({.code = Exit::not_found, .what = fmt::format("{} is not in group {}", cited(*neighbour), id)});
     }
   }
-  if (group != nullptr && !placed && contains_in_order(*group, edit.members) && !call.has("dry-run"))
-    return unchanged_config(shell, call);
+  if (group != nullptr && !placed && contains_in_order(*group, edit.members)) return unchanged_config(shell, call);
   if (group != nullptr && !placed) {
     for (const auto& member : edit.members) {
       if (std::find(group->members.begin(), group->members.end(), member) == group->members.end()) continue;

@@ -119,7 +119,7 @@ Outcome<Exit> relocate_run(Shell& shell, const Invocation& call) {
     auto done = wait_for(shell, goal, approval->wait_limit);
     if (!done || *done != Exit::ok) return done;
   }
-  if (auto served = await_services(shell, approval->before, approval->outlook, approval->wait_limit); !served)
+  if (auto served = await_services(shell, call, approval->before, approval->outlook, approval->wait_limit); !served)
     return tl::unexpected(served.error());
   return Exit::ok;
 }

@@ -89,7 +89,8 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   }
   auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id, .target = *only_on}, limit);
   if (up && *up == Exit::ok) {
-    const auto served = call.has("wait") ? await_services(shell, before, approval->outlook, limit) : Outcome<void>{};
+    const auto served =
+        call.has("wait") ? await_services(shell, call, before, approval->outlook, limit) : Outcome<void>{};
     if (!served) return tl::unexpected(served.error());
     warn_of_new_failures(shell, before.state, stopping.goal.ids);
     shell.out(shell.format == Format::json ? result_json({.changed = true, .dry_run = false, .reply = *started})

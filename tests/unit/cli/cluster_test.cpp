@@ -105,7 +105,7 @@ TEST_CASE("cluster stop: refuses to stop the service for good, unless that is wh
   CHECK(refused.code == 107);
   CHECK(refused.err ==
         "Error: VIP would stop: server1 is leaving the cluster; server4 is not in the cluster\n"
-        "  Fix:  to stop it: duet resource disable hagroup; to proceed anyway, add --force\n");
+        "  Fix:  to stop it with the cluster: duet cluster stop --all; to proceed anyway, add --force\n");
   CHECK(cluster.daemon.admind.requests.empty());
   CHECK(cluster.run("cluster stop server4").code == 0);
   CHECK(cluster.run("cluster stop --yes").code == 107);

@@ -220,6 +220,12 @@ TEST_CASE_METHOD(RuledPair, "rule: a standby that another one has overtaken is e
   CHECK_FALSE(node_options(view.effective.nodes.front()).standby);
 }
 
+TEST_CASE_METHOD(RuledPair, "rule: --wait does not await the check of another service", "[cli][rule]") {
+  view.effective.primitives.back().meta["check-url"] = "http://localhost/";
+  view.state.nodes[server1].fitness.checks.emplace();
+  commit("node standby server4 --wait=20");
+}
+
 TEST_CASE_METHOD(RuledPair, "rule: --wait does not take a failed stop for an empty node", "[cli][rule]") {
   commit("resource op defaults on-fail=block");
   commit(GENERATE("node standby server1", "node standby --all"));
