@@ -14,7 +14,6 @@ struct CheckedPair : FakeDaemon {
 
   CheckedPair() {
     view = tutorial_view();
-    preview.clear();
     for (const char* id : {"VIP", "haproxy"}) run_on(view, id, server4);
     haproxy().meta["check-script"] = "good";
     admind.answer = [this](const SetupRequestBody& request, const auto&) {
