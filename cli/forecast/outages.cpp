@@ -39,12 +39,13 @@ bool is_down(const ClusterView& now, const Outlook& outlook, const Loss& loss) {
   return nodes.empty() || (!answers(now, loss.id, nodes) && answers(now, loss.id, serving_nodes(now, loss.id)));
 }
 
-/// In the middle of a move or a start a sound resource runs nowhere, and still has something to lose.
-bool has_something_to_lose(const ClusterView& now, const std::set<ObjectId>& serving, const ObjectId& id) {
+/// In the middle of a move a sound resource runs nowhere, and still needs the node that a command takes away.
+bool has_something_to_lose(const ClusterView& now, const Goal& goal, const std::set<ObjectId>& serving,
+                           const ObjectId& id) {
   if (!serving_nodes(now, id).empty())
     return serving.contains(id) || now.effective.primitive(id)->agent.address_parameter() == nullptr;
   const auto state = now.state.resources.find(id);
-  return state != now.state.resources.end() && !is_meant_to_stop(now.effective, id) &&
+  return !goal.leave.empty() && state != now.state.resources.end() && !is_meant_to_stop(now.effective, id) &&
          std::ranges::all_of(state->second.on, [](const auto& place) { return place.second.failures.empty(); });
 }
 
@@ -202,7 +203,7 @@ void add_outages(const ClusterView& now, const Proposal& proposal, const Obstacl
     Loss loss{primitive.id};
     if (!is_down(now, outlook, loss)) loss.is_role = true;
     if (loss.is_role ? promoted_nodes(now, loss.id).empty() || !is_down(now, outlook, loss)
-                     : !has_something_to_lose(now, serving, loss.id))
+                     : !has_something_to_lose(now, proposal.goal, serving, loss.id))
       continue;
     (proposal.asks != Asks::nothing && is_told_to_stop(before, after, loss) ? asked : others).push_back(loss);
   }

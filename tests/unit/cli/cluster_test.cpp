@@ -101,6 +101,7 @@ TEST_CASE("cluster stop: first what it means, then the order", "[cli][cluster]")
 TEST_CASE("cluster stop: refuses to stop the service for good, unless that is what was said", "[cli][cluster]") {
   Cluster cluster;
   cluster.daemon.view.state.nodes[server4].membership = Membership::absent;
+  cluster.daemon.view.state.solo = true;
   const auto refused = cluster.run("cluster stop");
   CHECK(refused.code == 107);
   CHECK(refused.err ==

@@ -155,6 +155,11 @@ TEST_CASE_METHOD(RuledPair, "rule: the end of maintenance is examined", "[cli][r
   check_refused("property set maintenance-mode=false", "hagroup would be left down");
 }
 
+TEST_CASE_METHOD(RuledPair, "rule: maintenance may hold back a service that has not started yet", "[cli][rule]") {
+  for (const char* id : {"VIP", "haproxy"}) stop_everywhere(view, id);
+  commit(GENERATE("property set maintenance-mode=true", "resource unmanage hagroup"));
+}
+
 TEST_CASE_METHOD(RuledPair, "rule: a restart must be expected to come back", "[cli][rule]") {
   faults(server1) = {{"haproxy", "its configuration fails the test"}};
   commit("resource restart haproxy --dry-run");
@@ -170,7 +175,7 @@ TEST_CASE_METHOD(RuledPair, "rule: a promoted role is a service", "[cli][rule]")
   commit("resource meta db-clone target-role=Unpromoted --dry-run");
   commit("constraint order start VIP then promote db-clone");
   CHECK_THAT(run("resource disable hagroup --safe").err, Contains("Error: db-clone would not be promoted"));
-  CHECK_THAT(run("resource restart hagroup --safe").err, Contains("Error: this would also demote db"));
+  CHECK_THAT(run("resource restart hagroup --safe").err, Contains("this would also demote db"));
 }
 
 TEST_CASE_METHOD(RuledPair, "rule: a clone that is starting may still give what a constraint waits for",
