@@ -62,6 +62,7 @@ bool FenceJob::asks_in_first_wait() const {
 
 void FenceJob::announce_wait() {
   const Duration delay = wait_.until() - first_.raised;
+  if (delay <= Duration{0}) return;
   note(Kind::delay, concat(wait_text(), ": waiting ", format_duration(delay))).delay = delay;
 }
 
@@ -159,7 +160,8 @@ void FenceJob::rely_on_host(RaceProof proof) {
   wait_.move_end(window(turn_).earliest);
   const Duration delay = wait_.until() - first_.raised;
   const char* why = proof == RaceProof::cut_off ? "sees that the other is paused or unplugged" : "lets only one win";
-  const std::string rest = turn_.after == After::cause ? "waiting only " + format_duration(delay) : "not waiting";
+  const bool waits = turn_.after == After::cause && delay > Duration{0};
+  const std::string rest = waits ? "waiting only " + format_duration(delay) : "not waiting";
   note(Kind::delay, concat("one fence host runs both nodes and ", why, ": ", rest)).delay = delay;
 }
 
