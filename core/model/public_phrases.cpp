@@ -14,6 +14,7 @@ namespace {
 //   {trivial}  a name, a truth value or a small number
 //   {address}  an IP address
 //   {url}      a URL, which is shown without its path
+//   {path}     /FILE
 //   {place}    /FILE:LINE
 //   {command}  a typed command, which is shown as PublicText::command() has it
 //   {author}   USER@NODE
@@ -66,6 +67,7 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "check of {name} failed {n} times",
     "the check of {name} {cannot run|has not passed yet}",
     "its check {has not passed yet|no longer fails}",
+    "{name} does not answer on {name}",
     "HTTP status {n}",
     "{no answer|the host name was not resolved|the script did not end} within {n}",
     "{connection refused|the expected text is missing|the script's output lacks the check-text}",
@@ -79,6 +81,8 @@ constexpr auto phrases = std::to_array<std::string_view>({
     // Readiness.
     "its configuration fails the test",
     "its configuration fails the test at {place}",
+    "its configuration {path} does not exist",
+    "the file {name} differs from that on {name}",
     "it cannot bind an address of its configuration",
     "it has readiness=false",
     "its TCP port {n} is taken; ss -ltnp sport = :{n} shows by whom",

@@ -213,6 +213,7 @@ std::optional<PublicText::Match> PublicText::match_hole(std::string_view hole, s
   if (hole == "author" && is_name(word.substr(word.rfind('@') + 1))) found = word;
   if (hole == "n") found = leading_number(text, score_digits);
   if (hole == "address") found = leading_address(text);
+  if (hole == "path" && text.starts_with('/')) found = leading_word(text, "_.@/+-");
   if (hole == "place") found = leading_place(text);
   if (hole == "url") found = leading_url(text);
   if (hole == "command") found = text.substr(0, std::min(text.find("' by "), text.find("' is dropped")));

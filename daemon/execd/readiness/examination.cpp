@@ -300,12 +300,23 @@ class Examiner {
     return judge_configuration(subject.resource, *config, now, machine_.test);
   }
 
+  /// Without the server's own words, which can repeat a secret.
+  std::string failed_test_text(const ReadinessSubject& subject, const TestVerdict& tested) {
+    const std::string place = place_of_complaint(tested.software, tested.text);
+    if (!place.empty()) return "its configuration fails the test at " + place;
+    const ConfigTest config = config_test(subject, later_).value_or(ConfigTest{});
+    for (const std::string& file : config.files) {
+      if (is_missing(file, later_, machine_.root_directory))
+        return fmt::format("its configuration {} does not exist", file);
+    }
+    return "its configuration fails the test";
+  }
+
   void examine_configuration(const ReadinessSubject& subject) {
     if (!unit_name_of(subject).ends_with(".service") && !is_server(agent_kind(subject.agent))) return;
     const TestVerdict tested = test_configuration(subject, Occasion::routine);
     if (tested.verdict == TestOutcome::failed) {
-      const std::string place = place_of_complaint(tested.software, tested.text);
-      fault(subject, "its configuration fails the test" + (place.empty() ? "" : " at " + place), tested.text);
+      fault(subject, failed_test_text(subject, tested), tested.text);
     } else if (found_.tests.size() < Readiness::tests_max) {
       found_.tests.push_back({subject.resource, tested.verdict == TestOutcome::passed ? "" : note_text(tested.text)});
     }

@@ -395,6 +395,14 @@ TEST_CASE_METHOD(IdleNode, "readiness: a running clone is tested, and only the q
         std::vector<ServiceNote>{{"proxy", "its configuration fails the test at a.cfg:3", complaint}});
 }
 
+TEST_CASE_METHOD(IdleNode, "readiness: a missing configuration is named without the server's words", "[execd]") {
+  complaint = "cannot open a file";
+  write("etc/a.cfg", "");
+  CHECK(examine_readiness({proxy}, machine).faults.at(0).text == "its configuration /etc/b.cfg does not exist");
+  write("etc/b.cfg", "");
+  CHECK(examine_readiness({proxy}, machine).faults.at(0).text == "its configuration fails the test");
+}
+
 TEST_CASE_METHOD(IdleNode, "readiness: a promotable clone has no idle node, so both run its listed test", "[execd]") {
   duet::test::skip_unless_root();
   write("duet/readiness.conf", "test own /bin/own\n");
