@@ -154,8 +154,11 @@ Machine make_machine(const AgentPaths& paths, std::string_view program_name) {
 /// Its view lacks the parameters of resources, so other commands would print an incomplete configuration.
 const char* reader_socket_for(const std::vector<std::string>& arguments) {
   const auto call = parse(command_table(), arguments);
-  if (!call || call->command == nullptr || !call->args.empty()) return "";
-  return call->command->words == "status" || call->command->words == "events" ? "/run/duet/duetd-read.sock" : "";
+  if (!call || call->command == nullptr) return "";
+  const std::string_view words = call->command->words;
+  const bool is_for_readers =
+      words == "why" || words == "why-not" || ((words == "status" || words == "events") && call->args.empty());
+  return is_for_readers ? "/run/duet/duetd-read.sock" : "";
 }
 
 Outcome<AgentOutput> run_agent(const AgentCall& call) {

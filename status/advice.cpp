@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/message/cut_off.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/lone_start.hpp"
 
@@ -59,6 +60,8 @@ std::vector<std::string> missing_node_advice(const ClusterView& view, NodeId nod
   // Without corosync the peer's state is unknown, and the peer may well be running the services.
   if (!view.corosync_connected) return {fmt::format("to resolve: on {}: systemctl start corosync", view.node_name)};
   if (node == view.self) return {};
+  if (const Finding* own = cut_off(view); own != nullptr && !state->second.evidence)
+    return {fmt::format("{} may be healthy, because {}", config->name, own->text), "to resolve: " + own->fix};
   if (is_being_fenced(view, node)) {
     const FencingProgress& progress = view.fencing.front();
     if (progress.cause != CauseKind::startup || progress.next_try_ms == 0) return {};

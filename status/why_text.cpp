@@ -13,6 +13,7 @@
 #include "core/health/serving.hpp"
 #include "core/health/slow_stops.hpp"
 #include "core/health/status_parts.hpp"
+#include "core/message/cut_off.hpp"
 #include "core/message/ipc_compat.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
@@ -98,7 +99,8 @@ std::string fencing_outlook(const ClusterView& view, const Plan& plan, const std
       placed != plan.placement.end() &&
       std::any_of(placed->second.verdicts.begin(), placed->second.verdicts.end(),
                   [&](const auto& entry) { return entry.first != progress.target && entry.second.allowed; });
-  return fmt::format("Fencing of {} {}.{}\n", target, when, can_run_elsewhere ? " No action is needed." : "");
+  return fmt::format("Fencing of {} {}.{}\n", target, when,
+                     can_run_elsewhere && cut_off(view) == nullptr ? " No action is needed." : "");
 }
 
 /// How a running resource is doing: one that was restarted after failures is not simply healthy.
@@ -286,8 +288,15 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
   if (item.active() && item.nodes.size() == 1) {
     const bool right = placed != plan.placement.end() && placed->second.node &&
                        view.effective.node_name(*placed->second.node) == item.nodes.front();
-    out.as_wanted = right;
-    out.text = fmt::format("{}{}, {}.\n", name, member, right ? running_text(item) : "but should not stay there");
+    const auto mute = std::ranges::find_if(view.warnings, [&](const Finding& one) {
+      return one.code == Code::resource_not_answering && one.subject == item.id;
+    });
+    out.as_wanted = right && mute == view.warnings.end();
+    if (mute != view.warnings.end()) {
+      out.text = fmt::format("{}{}, but {}.\n  to resolve: {}\n", name, member, mute->text, mute->fix);
+    } else {
+      out.text = fmt::format("{}{}, {}.\n", name, member, right ? running_text(item) : "but should not stay there");
+    }
     if (placed != plan.placement.end())
       out.text += fmt::format("  {}\n", escape_line(placed->second.why.text, sentence_length));
     out.text += pending_text(view, item.id) + steps_text(view, plan, item.id);
@@ -418,6 +427,10 @@ Explanation why_node(const ClusterView& view, NodeId node) {
   const NodeStatus status = node_status(view, *config);
   out.as_wanted = status.state == NodeCondition::online && !status.leaving && status.is_fit();
   out.text = fmt::format("Node {} is {}.\n", status.name, to_string(status.state));
+  if (const Finding* own = node == view.self ? cut_off(view) : nullptr) {
+    out.as_wanted = false;
+    out.text += fmt::format("  {}\n  to resolve: {}\n", own->text, own->fix);
+  }
   // A clean leave is told below, with what it left running.
   if (!status.why.empty() && status.why != left_cleanly_text)
     out.text += fmt::format("  {}\n", escape_line(status.why, 400));
@@ -440,7 +453,7 @@ Explanation why_node(const ClusterView& view, NodeId node) {
     out.text += fmt::format("  {} {}\n", status.name, fencing_clause(view, node));
     out.text += "  Its resources are not started elsewhere until it is confirmed to be off.\n";
   }
-  if (status.unclean && is_being_fenced(view, node)) {
+  if (status.unclean && is_being_fenced(view, node) && cut_off(view) == nullptr) {
     const std::string doubt = doubt_about_fencing(view, node);
     out.text += fmt::format("  {}\n", doubt.empty() ? "No action is needed." : doubt);
   }

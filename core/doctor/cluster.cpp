@@ -223,7 +223,8 @@ void check_cluster(const Facts& facts, Report& report) {
   add(view.unsafe, Area::corosync, "corosync traffic is encrypted", report);
   for (Finding warning : view.warnings) {
     if (warning.node.empty()) warning.node = view.node_name;
-    report.add(Area::system, std::move(warning));
+    const Area area = warning.code == Code::node_cut_off ? Area::corosync : Area::system;
+    report.add(area, std::move(warning));
   }
   add(fencing_findings(view.effective, view.state), Area::fence, "every node is covered by a fence device", report);
   check_fence_key(facts, report);

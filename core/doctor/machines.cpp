@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/doctor/doctor.hpp"
+#include "core/message/cut_off.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "core/setup/network.hpp"
@@ -88,6 +89,10 @@ NodeState state_of_machine(const Machine& machine, const Facts& facts) {
 /// Silence has many causes, and what corosync knows of the node rules some of them out.
 void report_no_answer(const Machine& machine, const Facts& facts, Report& report) {
   const Error& error = machine.facts.error();
+  if (const Finding* own = facts.view ? cut_off(*facts.view) : nullptr; own != nullptr && own->node != machine.name) {
+    return report.error({Code::node_unreachable}, Area::network, machine.name,
+                        fmt::format("{}, because {}", error.what, own->text), own->fix);
+  }
   if (const LinkFault* link = link_that_explains(machine, facts)) {
     return report.error({Code::link_down}, Area::network, machine.name,
                         fmt::format("{}: corosync's link {} is down too", error.what, link->link),

@@ -9,6 +9,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/doctor/firewall.hpp"
+#include "core/message/cut_off.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/setup/replacement.hpp"
 
@@ -97,6 +98,14 @@ bool explain_absence(const Facts& facts, const std::string& name, const setup::C
   };
   const Machine peer = machine_named(name);
   const Machine here = machine_named(facts.view->node_name);
+  if (peer.facts && peer.facts->cluster_runs && peer.facts->examined && ring_of(peer) == nullptr) {
+    // Its duetd runs, and waits for corosync.
+    report.error({Code::corosync_disconnected}, Area::corosync, name,
+                 fmt::format("corosync on {} is not running, or does not answer", name),
+                 fmt::format("on {}, see why: journalctl -b -u corosync; then: systemctl restart corosync", name));
+    return false;
+  }
+  if (cut_off(*facts.view) != nullptr) return false;  // check_cluster() reports that
   if (peer.facts && peer.facts->cluster_runs) {
     // The node with quorum runs the services, so the other one is to be restarted.
     const Machine& outsider = facts.view->quorate ? peer : here;

@@ -21,13 +21,32 @@ namespace {
 
 constexpr std::size_t clone_reason_length = 300;
 
-std::string why_not_promoted(const ClusterView& view, const Plan& plan, const ObjectId& id) {
+/// The operation that is under way on an instance of the clone; empty if there is none.
+std::string running_operation(const ClusterView& view, const GroupStatus& instance) {
+  for (const ItemStatus& member : instance.items) {
+    for (const Node& node : view.effective.nodes) {
+      const ResourceOnNode* on = view.state.find(member.id, node.id);
+      if (on == nullptr || !on->pending) continue;
+      const Action action = on->pending->action;
+      if (action == Action::promote) return fmt::format("it is being promoted on {}", node.name);
+      if (action == Action::monitor) continue;
+      return fmt::format("the {} of {} on {} is in progress", to_string(action), member.id, node.name);
+    }
+  }
+  return {};
+}
+
+/// What happens now comes before what is planned: a promotion can be minutes of demoting and stopping away.
+std::string why_not_promoted(const ClusterView& view, const Plan& plan, const GroupStatus& instance) {
   if (std::string lost = lost_node_clause(view); !lost.empty()) return lost;
+  const ObjectId& id = instance.items.front().id;
+  const PlacementDecision& role = plan.promotion.at(id);
+  if (!role.node) return role.why.text;
+  if (std::string running = running_operation(view, instance); !running.empty()) return running;
   for (const PlannedOp& op : plan.operations) {
     if (op.resource == id && op.action == Action::promote && !op.waits_for.empty()) return op.waits_for.front().text;
   }
-  const PlacementDecision& role = plan.promotion.at(id);
-  return role.node ? fmt::format("it is being promoted on {}", view.effective.node_name(*role.node)) : role.why.text;
+  return fmt::format("it is to be promoted on {}", view.effective.node_name(*role.node));
 }
 
 /// Warns of an instance that cannot be promoted: the pair looks healthy, but the next failure would lose the role.
@@ -109,6 +128,7 @@ std::vector<Finding> clone_health(const ClusterView& view, const Plan& plan, std
       continue;
     const std::string where = instance.instance_node.empty() ? "" : " on " + instance.instance_node;
     const char* state = item->failed ? "failed" : item->role == RunState::starting ? "is starting" : "is not running";
+    if (item->role == RunState::stopping) state = "is stopping";
     if (item->role == RunState::unknown) state = "is in an unknown state";
     const std::string retry = reasons.empty() ? next_retry(view, item->id) : "";
     const bool has_reason = !item->reason.empty() && item->role != RunState::starting;
@@ -122,7 +142,7 @@ std::vector<Finding> clone_health(const ClusterView& view, const Plan& plan, std
   if (role->second.why.reason == Reason::disabled || role->second.why.reason == Reason::clone_max) return reasons;
   const std::vector<NodeId> promoted = promoted_nodes(view, id);
   if (promoted.empty()) {
-    const std::string reason = escape_line(why_not_promoted(view, plan, id), clone_reason_length);
+    const std::string reason = escape_line(why_not_promoted(view, plan, first), clone_reason_length);
     reasons.push_back({Code::not_promoted, unserved, first.clone, "",
                        fmt::format("{} is not {}promoted: {}", first.clone, any_unknown ? "known to be " : "", reason),
                        why});

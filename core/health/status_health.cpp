@@ -12,6 +12,7 @@
 #include "core/health/clones.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"
+#include "core/message/cut_off.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/options.hpp"
@@ -175,7 +176,7 @@ class Judge {
       add({Code::executor_disconnected, Severity::unknown, "", view_.node_name,
            fmt::format("duet-execd does not answer on {}", view_.node_name), "systemctl status duet-execd"});
     }
-    if (view_.state.joined().empty()) {
+    if (view_.state.joined().empty() && view_.corosync_connected) {
       std::string text = fmt::format("{} is joining the cluster", view_.node_name);
       if (!view_.quorate && view_.waiting_for_all) {
         text = fmt::format("{} waits until both nodes have been seen once (wait_for_all)", view_.node_name);
@@ -217,7 +218,7 @@ class Judge {
       if (unsure) continue;  // said once for the whole node
       add({inactive_code(*item), item->role == RunState::unknown ? Severity::unknown : Severity::error, name,
            item->first_node(), sentence(name, *item, next_retry(view_, item->id)), fmt::format("duet why {}", name)});
-      const bool with_reason = !item->blocked && item->role != RunState::starting;
+      const bool with_reason = !item->blocked && item->role != RunState::starting && item->role != RunState::stopping;
       if (with_reason && !item->reason.empty()) quoted_.insert(stopped_why(view_, plan_, item->id).reason);
     }
   }
@@ -225,6 +226,7 @@ class Judge {
   [[nodiscard]] static std::string sentence(const std::string& name, const ItemStatus& item, const std::string& retry) {
     const std::string where = item.nodes.empty() ? "" : " on " + item.nodes.front();
     if (item.role == RunState::starting) return fmt::format("{} is starting{}", name, where);
+    if (item.role == RunState::stopping) return fmt::format("{} is stopping{}", name, where);
     const std::string what =
         item.role == RunState::failed ? fmt::format("{} failed{}", name, where)
         : item.role == RunState::unknown
@@ -235,6 +237,7 @@ class Judge {
 
   /// One of two nodes gives way; the only one that is left needs the word that the other one is down.
   [[nodiscard]] std::string end_of_fork() const {
+    if (const Finding* own = cut_off(view_)) return own->fix;
     for (const auto& [id, node] : view_.state.nodes) {
       const bool gone = id != view_.self && node.membership == Membership::absent;
       if (gone) return fmt::format("duet stonith confirm {}", view_.effective.node_name(id));
@@ -259,6 +262,7 @@ class Judge {
         add({Code::node_joining, Severity::warning, "", node.name, fmt::format("{} is joining", node.name),
              fmt::format("duet why {}", node.name)});
       } else if (!node.online) {
+        if (!view_.corosync_connected) continue;  // only corosync could tell
         add({Code::node_offline, Severity::warning, "", node.name, fmt::format("{} is offline: no failover", node.name),
              fmt::format("duet why {}", node.name)});
       } else if (node.standby) {
@@ -404,11 +408,13 @@ class Judge {
   void finish() {
     std::ranges::stable_sort(model_.reasons, std::greater{}, &Finding::severity);
     model_.health = model_.reasons.empty() ? Health::ok : health_of(model_.reasons.front().severity);
-    // A block is the cause of what is unknown or missing, and the status shows only the first reasons.
-    const auto block = std::ranges::find(model_.reasons, Code::node_blocked, &Finding::code);
-    if (block == model_.reasons.end()) return;
-    block->severity = model_.reasons.front().severity;
-    std::rotate(model_.reasons.begin(), block, std::next(block));
+    // These cause what is unknown or missing, and the status shows only the first reasons. The node's own fault leads.
+    for (const Code cause : {Code::node_blocked, Code::node_cut_off}) {
+      const auto found = std::ranges::find(model_.reasons, cause, &Finding::code);
+      if (found == model_.reasons.end()) continue;
+      found->severity = model_.reasons.front().severity;
+      std::rotate(model_.reasons.begin(), found, std::next(found));
+    }
   }
 
   const ClusterView& view_;

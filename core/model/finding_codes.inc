@@ -128,6 +128,7 @@ DUET_CODE(no_quorum, "This node has no quorum.")
 DUET_CODE(quorum_device_silent, "The quorum device does not vote.")
 
 // Network
+DUET_CODE(node_cut_off, "This node has no working interface for any corosync link.")
 DUET_CODE(link_down, "A corosync link is down.")
 DUET_CODE(link_unstable, "A corosync link keeps failing.")
 DUET_CODE(name_unresolved, "A node's name cannot be resolved.")

@@ -17,6 +17,7 @@
 #include "core/codec/handover_codec.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "core/message/alert.hpp"
+#include "core/message/cut_off.hpp"
 #include "core/model/finding_codes.hpp"
 #include "daemon/duetd/cluster_check.hpp"
 #include "daemon/duetd/stored_view.hpp"
@@ -101,7 +102,14 @@ struct Driver::Performer {
   void operator()(const LookForProcess& command) const {
     if (has_ended(static_cast<pid_t>(command.pid))) driver.feed(ProcessEnded{command.pid});
   }
-  void operator()(const Answer& command) const { driver.handlers_.answer(command.client, command.reply); }
+  void operator()(Answer& command) const {
+    // The core does not know the interfaces, and would suggest confirming that a peer is off which may be healthy.
+    if (std::optional<Error>& error = command.reply.error; error && error->code == Errc::no_quorum) {
+      const ClusterView view = driver.view();
+      if (const Finding* own = cut_off(view)) error->fix = own->text_with_fix();
+    }
+    driver.handlers_.answer(command.client, command.reply);
+  }
   void operator()(const LogLine& command) const {
     const std::string& text = command.text;
     if (command.quote_length == 0) return log::write(level_of(command.level), text);
@@ -157,6 +165,7 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
       node_name_{local_node_name()} {}
 
 void Driver::start(std::unique_ptr<Store> store, RunRecord handover, RunRecord attempts) {
+  network_.start();
   store_ = std::move(store);
   stored_ = store_->take_image();
   stored_events_ = Timeline{event_file_.load()};
@@ -346,6 +355,7 @@ void Driver::health_changed(const corosync::Health& health) {
                          "corosync.conf, then: duet cluster reload corosync",
                          node_name_)
            : "");
+  if (!health.own_addresses.empty()) link_addresses_ = health.own_addresses;
   tell_links(health.links_down);
   warn(Code::link_unstable, unstable_links_text(health.unstable_links, info_));
   const std::string stall = fmt::format(
@@ -489,6 +499,7 @@ ClusterView Driver::view() const {
                          Finding{.code = Code::duetd_waiting, .node = node_name_, .text = waits_for()});
   }
   for (const auto& [code, text] : warnings_) view.warnings.push_back({.code = code, .node = node_name_, .text = text});
+  std::ranges::move(own_network_findings(network_.network(), link_addresses_, view), std::back_inserter(view.warnings));
   view.links_down = links_down_;
   view.generation = generation();
   return view;

@@ -20,6 +20,7 @@
 #include "daemon/duetd/disk_watch.hpp"
 #include "daemon/duetd/notice_listener.hpp"
 #include "daemon/duetd/options.hpp"
+#include "daemon/duetd/own_network.hpp"
 #include "daemon/duetd/tracer.hpp"
 #include "platform/corosync/health_watch.hpp"
 #include "platform/corosync/session.hpp"
@@ -121,6 +122,8 @@ class Driver {
   NoticeListener notices_;
   AlertWatch alerts_;
   DiskWatch disks_;
+  OwnNetwork network_{loop_};
+  std::vector<std::string> link_addresses_;  ///< this node's, as corosync has last told them
   corosync::VoteSettings votes_;
   corosync::ClusterInfo info_;
   std::size_t machines_ = 0;  ///< in corosync's last membership

@@ -16,31 +16,14 @@ namespace duet {
 
 namespace {
 
-constexpr std::array warnings_in_own_words{Code::commit_not_stored,
-                                           Code::config_forked,
-                                           Code::corosync_no_two_node,
-                                           Code::corosync_no_wait_for_all,
-                                           Code::corosync_node_list,
-                                           Code::corosync_node_names,
-                                           Code::corosync_not_scheduled,
-                                           Code::corosync_unencrypted,
-                                           Code::dlm_at_risk,
-                                           Code::duetd_waiting,
-                                           Code::emergency_override,
-                                           Code::executor_disconnected,
-                                           Code::fence_device_refuted,
-                                           Code::fence_notices_lost,
-                                           Code::fencing_cancelled,
-                                           Code::link_down,
-                                           Code::link_unstable,
-                                           Code::lone_start_blocked,
-                                           Code::messages_refused,
-                                           Code::messages_stalled,
-                                           Code::node_blocked,
-                                           Code::quorum_device_silent,
-                                           Code::resource_orphaned,
-                                           Code::role_flapping,
-                                           Code::store_corrupt};
+constexpr std::array warnings_in_own_words{
+    Code::commit_not_stored,    Code::config_forked,       Code::corosync_no_two_node,   Code::corosync_no_wait_for_all,
+    Code::corosync_node_list,   Code::corosync_node_names, Code::corosync_not_scheduled, Code::corosync_unencrypted,
+    Code::dlm_at_risk,          Code::duetd_waiting,       Code::emergency_override,     Code::executor_disconnected,
+    Code::fence_device_refuted, Code::fence_notices_lost,  Code::fencing_cancelled,      Code::link_down,
+    Code::link_unstable,        Code::lone_start_blocked,  Code::messages_refused,       Code::messages_stalled,
+    Code::node_blocked,         Code::node_cut_off,        Code::quorum_device_silent,   Code::resource_orphaned,
+    Code::role_flapping,        Code::store_corrupt};
 
 constexpr std::array events_in_own_words{EventAction::clear,   EventAction::confirm,   EventAction::daemon,
                                          EventAction::disable, EventAction::expire,    EventAction::power,

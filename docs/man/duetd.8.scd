@@ -115,8 +115,9 @@ _/run/duet/duetd.sock_
 	Socket for *duet*. Owner root, group haclient, mode 0660. Exists only while duetd is running.
 
 _/run/duet/duetd-read.sock_
-	Read-only socket for *duet status*, *duet events* and reporting daemons. Owner root, group duet-read, mode 0660. It
-	accepts no change and reveals neither secrets nor the parameters of resources. Exists only while duetd is running.
+	Read-only socket for *duet status*, *duet why*, *duet events* and reporting daemons. Owner root, group duet-read,
+	mode 0660. It accepts no change and reveals neither secrets nor the parameters of resources.
+	Exists only while duetd is running.
 
 _/etc/corosync/corosync.conf_
 	The names and addresses of the two nodes, and the cluster name.

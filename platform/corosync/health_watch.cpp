@@ -111,6 +111,7 @@ struct HealthWatch::Inquiry {
       for (unsigned link = 0; link < CFG_MAX_LINKS; ++link) {
         const corosync_knet_link_status_v1& one = status.link_status[link];
         if (one.enabled == 0) continue;
+        health.own_addresses.push_back(address(one.src_ipaddr));
         if (statistics != nullptr) {
           const LinkCounters counters = link_counters(*statistics, peer, link, one.connected != 0);
           const LinkQuality quality = links[{peer, link}].add(boot_now(), counters);

@@ -48,7 +48,8 @@ struct Health {
   Duration token{0};                  ///< as it is now; 0: not known
   std::vector<UnstableLink> unstable_links;
   std::map<NodeId, std::string> node_names = {};  ///< empty until a reload has renamed a node
-  bool lists_other_nodes = false;  ///< a reload has changed the node ids, which even a refused one can do
+  bool lists_other_nodes = false;               ///< a reload has changed the node ids, which even a refused one can do
+  std::vector<std::string> own_addresses = {};  ///< numeric: this node's end of each link
   friend bool operator==(const Health&, const Health&) = default;
 };
 

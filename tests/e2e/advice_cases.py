@@ -312,6 +312,7 @@ ELSEWHERE = {
     "host_shared": "test_56_two_hosts.test_one_host_is_named",
     "link_unstable": "test_73_diagnosis.test_links",
     "messages_stalled": "test_44_bad_paths.test_large_packets_of_the_active_node",
+    "node_cut_off": "test_73_diagnosis.test_an_unplugged_node_says_so",
     "port_closed": "test_92_rpms.test_doctor_names_closed_ports",
 }
 

@@ -13,7 +13,9 @@ ALERT_AGENT = "/usr/local/bin/alert_echo"
 ECHOED = "/var/lib/duet-alert/echoed"
 READER = "setpriv --reuid=nobody --regid=nogroup --groups=duet-read"
 QUESTIONS = ("status", "status --full", "status --compact", "status --check", "status --output-format=json",
-             "status --output-format=xml", "events", "events -n 1000", "events -n 1000 --output-format=json")
+             "status --output-format=xml", "events", "events -n 1000", "events -n 1000 --output-format=json", "why",
+             "why echo", "why box", "why leaky", "why echoer", "why server1", "why server4", "why-not echo server4",
+             "why --last-move echo", "why echo --output-format=json")
 ROUTES = ("/", "/healthz", "/api/status", "/api/events", "/metrics")
 UNITS = ("duetd", "duet-execd", "duet-admind", "duet-alertd", "duet-alert-runner", "duet-webd")
 UNIT = f"[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/sh -c 'echo error: {MARK}-unit; exit 1'\n"

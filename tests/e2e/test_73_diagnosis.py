@@ -5,6 +5,7 @@ import time
 
 from harness import links
 from harness.runner import expect
+from lab import fencehost
 
 
 def _health(c):
@@ -12,9 +13,11 @@ def _health(c):
 
 
 def test_reader(c):
-    """A member of duet-read can check the health, but neither export nor change anything."""
+    """A member of duet-read can check the health and ask why, but neither export nor change anything."""
     c.ready("server1")
     for groups, words, code in (("duet-read", "status --check", 0), ("duet-read", "events", 0),
+                                ("duet-read", "why", 1), ("duet-read", "why-not VIP server4", 0),
+                                ("duet-read", "why nothing", 105), ("nogroup", "why", 77),
                                 ("duet-read", "config", 77), ("duet-read", "node standby", 77),
                                 ("nogroup", "status --check", 3)):
         done = c.server1.run(f"setpriv --reuid=nobody --regid=nogroup --groups={groups} duet {words}".split(),
@@ -61,3 +64,38 @@ def test_stall_names_the_present_token(c):
     time.sleep(4)
     c.sh("server1", f"kill -CONT {pid}")
     c.wait(lambda: "its token is 4s" in _health(c), 15, "the stall is reported", 0.5)
+
+
+def test_an_unplugged_node_says_so(c):
+    """The active node loses its cable while the fence host is down. It blames itself, and advises no confirmation."""
+    c.ready("server1")
+    c.pair()
+    c.duet("server1", "stonith update vmfence timeout=2")
+    fencehost.stop(c.journal)
+    port = c.server1.unplug()
+    c.wait(lambda: "could not be fenced" in _health(c), 40, "the fencing has failed", 0.5)
+    first = c.duet("server1", "status --check", check=False).stdout
+    expect(first.startswith("DUET CRITICAL - server1 is cut off") and "has no carrier" in first, first)
+    for words in ("why server4", "why VIP", "doctor corosync network", "resource create spare ocf:heartbeat:Dummy"):
+        done = c.duet("server1", words, check=False)
+        said = done.stdout + done.stderr
+        expect("has no carrier" in said and "stonith confirm" not in said, f"{words}: {said}")
+    said = c.duet("server4", "why server1", check=False).stdout
+    expect("carrier" not in said, f"the peer says: {said}")
+    c.server1.plug(port)
+    c.wait(lambda: "carrier" not in _health(c), 10, "the carrier is back", 0.3)
+    fencehost.start(c.lab.settings, c.journal)
+    c.wait_online(120)
+
+
+def test_doctor_names_a_corosync_that_cannot_start(c):
+    """The peer's duetd runs without corosync. Doctor sends the administrator to its journal, not to the firewall."""
+    c.ready("server1")
+    c.pair()
+    c.duet("server4", "cluster stop")
+    c.server4.write("/run/systemd/system/corosync.service.d/broken.conf", "[Service]\nExecStartPre=/bin/false\n")
+    c.sh("server4", "systemctl daemon-reload; systemctl start duetd")
+    said = c.duet("server1", "doctor corosync", check=False).stdout
+    expect("corosync on server4 is not running" in said and "firewall" not in said, said)
+    c.sh("server4", "rm -r /run/systemd/system/corosync.service.d; systemctl daemon-reload; systemctl restart corosync")
+    c.wait_online(60)

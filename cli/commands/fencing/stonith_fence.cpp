@@ -22,6 +22,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/fencing/device.hpp"
+#include "core/message/cut_off.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/text.hpp"
@@ -89,11 +90,14 @@ Outcome<Exit> outcome_of(Shell& shell, NodeId target, const std::string& name, c
                        : fmt::format("Node: {} fenced\n", name));
         return Exit::ok;
       }
+      const Finding* own = cut_off(**view);
       return failure({.code = Exit::failed,
                       .id = "E17",
                       .what = fmt::format("fencing {} failed after {}", name, took),
                       .why = escape_line(event.detail, 300),
-                      .fix = fmt::format("duet stonith status; if it is certainly off: duet stonith confirm {}", name),
+                      .fix = own != nullptr
+                                 ? own->text_with_fix()
+                                 : "duet stonith status; if it is certainly off: duet stonith confirm " + name,
                       .subject = name});
     }
   }
@@ -164,6 +168,7 @@ Outcome<Exit> stonith_confirm(Shell& shell, const Invocation& call) {
                     .fix = "name the node that is off",
                     .subject = name});
   }
+  if (const Finding* own = cut_off(**view)) shell.warn(fmt::format("{} may be running, because {}", name, own->text));
   const ClusterAction request = ConfirmFenced{*target};
   if (call.has("dry-run")) return submit(shell, call, {.body = request});
   if (call.value("skip-check") != "power-state") {

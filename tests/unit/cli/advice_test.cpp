@@ -2,6 +2,7 @@
 // The remedies that `why` suggests for a missing node, their order, and what the commands do on a lone node.
 #include "status/advice.hpp"
 
+#include "core/model/finding_codes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
@@ -41,6 +42,18 @@ TEST_CASE("advice: the safest command is first, and none is named that would not
   CHECK(advised_commands(view) == "cluster start;quorum unblock;");
   view.corosync_connected = false;
   CHECK(advised_commands(view).empty());
+}
+
+TEST_CASE("advice: a node that is cut off says so first, and presumes nothing about its peer", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = states().at(GENERATE("down-unfenced", "fencing-first-try"))();
+  daemon.view.warnings.push_back({Code::node_cut_off, Severity::warning, "", "server4", "no carrier", "plug it in"});
+  CHECK_THAT(duet(daemon, "status --check").out, Catch::Contains("UNKNOWN - no carrier"));
+  for (const char* command : {"why server1", "why server4", "why hagroup"}) {
+    CAPTURE(command);
+    CHECK_THAT(duet(daemon, command).out, Catch::Contains("to resolve: plug it in") &&
+                                              !Catch::Contains("duet stonith") && !Catch::Contains("No action"));
+  }
 }
 
 TEST_CASE("advice: a confirmation on a lone node ends corosync's wait, or says what does", "[cli][stonith]") {

@@ -52,6 +52,7 @@ TEST_CASE("cluster: a short consensus with knet's default pings is a warning", "
 TEST_CASE("cluster: a node that runs and is not heard, another one that does not run", "[doctor]") {
   Facts facts = healthy_pair();
   facts.view->state.nodes[NodeId{2}].in_corosync = false;
+  facts.machines[1].facts->examined->ring = RingFact{"TestCluster", {"192.168.122.11"}, {}};
   CHECK_THAT(findings(facts, check_cluster).front(),
              Catch::StartsWith("corosync  ERROR server4 runs corosync but is unreachable"));
   facts.machines[1].facts->cluster_runs = false;

@@ -27,6 +27,8 @@ TEST_CASE("membership: each cause of an absence has one finding", "[doctor]") {
   expect("another corosync configuration: it has 'transport: udpu'", "duet cluster stop server4");
   ring = RingFact{"debian", {"127.0.0.1"}, {}};
   expect("server4 runs a foreign ring", "duet cluster node replace server4");
+  facts.machines[1].facts->examined->ring.reset();
+  expect("corosync on server4 is not running", "journalctl -b -u corosync");
 }
 
 }  // namespace duet::doctor

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The health of a clone.
+#include "core/model/finding_codes.hpp"
 #include "tests/unit/core/health/served_pair.hpp"
 
 namespace duet {
@@ -12,6 +13,19 @@ TEST_CASE_METHOD(ServedPair, "clones: each missing instance is a reason, and the
   set("db", a, Activity::failed);
   CHECK(found() == Found{"resource_failed db@a", "resource_stopped db@b"});
   CHECK(model().health == Health::down);
+}
+
+TEST_CASE_METHOD(ServedPair, "clones: the health names the operation that runs, not the next promotion", "[health]") {
+  view.effective.clones = {{"db-clone", "db", {{"promotable", "true"}}}};
+  view.state.resources["db"].cloned = true;
+  for (Node& node : view.effective.nodes) node.attributes["master-db"] = "10";
+  set("db", b, Activity::running);
+  const Action action = GENERATE(Action::demote, Action::stop);
+  set("db", a, Activity::failed).pending.emplace().action = action;
+  const std::vector<Finding> reasons = model().reasons;
+  const auto reason = std::ranges::find(reasons, Code::not_promoted, &Finding::code);
+  REQUIRE(reason != reasons.end());
+  CHECK(reason->text == concat("db-clone is not promoted: the ", to_string(action), " of db on a is in progress"));
 }
 
 }  // namespace duet

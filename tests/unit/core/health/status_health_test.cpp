@@ -39,4 +39,10 @@ TEST_CASE_METHOD(ServedPair, "status health: a name that ends another name hides
   CHECK(found() == Found{"node_standby @ab", "node_standby @b"});
 }
 
+TEST_CASE_METHOD(ServedPair, "health: a node without corosync says that, and nothing about members", "[health]") {
+  view.corosync_connected = false;
+  for (auto& [id, node] : view.state.nodes) node.membership = Membership::absent;
+  CHECK(found() == Found{"corosync_disconnected @a"});
+}
+
 }  // namespace duet
