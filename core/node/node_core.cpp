@@ -112,7 +112,10 @@ void NodeCore::Impl::handle(const Event& event) {
             },
             [&](const AdminAsked& asked) { ask(asked); },
             [&](const AlertsReported& alerts) { base.heartbeat.report_alert_problems(alerts.problems); },
-            [&](const JobList& jobs) { services.events.jobs_reported(jobs); },
+            [&](const JobList& jobs) {
+              services.events.jobs_reported(jobs);
+              members.readiness.jobs_reported(jobs);
+            },
             [&](const DisksChecked& disks) { members.fitness.disks_checked(disks.fitness); },
             [&](const ProcessEnded& process) { config.abandoned.process_ended(process.pid); },
             [&](const StopWanted&) { members.shutdown.begin(); },  //

@@ -84,6 +84,7 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
                      .ended =
                          [this](const RunAgent& order, const OpOutcome& outcome) {
                            watches_->operation_ended(order, outcome);
+                           readiness_->operation_ended(order, outcome);
                            tickler_.operation_ended(order, outcome);
                          },
                      .overrule = [this](const RunAgent& order,

@@ -113,6 +113,36 @@ def test_an_unfinished_rollout_is_no_ok(c):
     _expect_in_force(c, old)
 
 
+def test_no_ok_after_a_broken_rollout(c):
+    """When the command has failed and the files differ, the very next status knows it."""
+    _roll_out(c, [("server1", "good")])
+    for node, fault in (("server4", "systemctl stop duet-admind"), ("server1", "kill -9 $(pidof duet-admind)")):
+        old, new = _files(c), _draft(c, "server1")
+        with c.server1.popen(["duet", *COMMAND], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as command:
+            c.wait(lambda new=new: c.sh("server1", f"cat {CONFIG}") == new, 20, "the file is on trial", 0.1)
+            c.sh(node, fault)
+            command.wait(120)
+        health = c.duet("server1", "status --check", check=False)
+        expect(health.returncode == 1 or len(_files(c)) == 1, f"{fault}: {health.stdout}")
+        c.sh(node, "systemctl start duet-admind")
+        c.wait(lambda old=old: _files(c) == old, 30, "the old file is back", 0.3)
+        c.wait_settled()
+
+
+def test_a_move_does_not_blame_the_file(c):
+    """The service leaves its node during the trial. The roll-out says so, and succeeds when it is repeated."""
+    _roll_out(c, [("server1", "good")])
+    old, new = _files(c), _draft(c, "server1")
+    c.sh("server1", f"(until cmp -s /root/draft {CONFIG}; do sleep 0.02; done; duet resource move hagroup server4) "
+                    ">/dev/null 2>&1 &")
+    done = c.duet("server1", COMMAND, check=False)
+    expect("has moved or stopped haproxy" in done.stderr and "does not work" not in done.stderr, str(done))
+    c.wait_served("server4")
+    _expect_in_force(c, old)
+    c.duet("server1", COMMAND)
+    _expect_in_force(c, {new})
+
+
 def test_trial_rejects_new_server_errors(c):
     """A check without check-status accepts a 500, but a file that begins to cause one is put back."""
     _roll_out(c, [("server1", "good")])

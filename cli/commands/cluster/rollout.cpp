@@ -10,6 +10,7 @@
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/planned_job.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/shell/waiting.hpp"
 #include "cli/words/words.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_model.hpp"
@@ -22,6 +23,7 @@ namespace duet::cli {
 namespace {
 
 constexpr Duration move_patience = 60s;
+constexpr Duration restart_patience = 5s;  ///< for a duet-admind that has ended in the middle of the job
 
 /// The node on which the service tries the file: the one that runs it, or the less busy one if both do.
 Outcome<NodeId> trial_node(const ClusterView& view, const std::string& name) {
@@ -131,6 +133,14 @@ Outcome<SetupResult> order_with_consent(Shell& shell, const Invocation& call, Ro
   return order(shell, std::move(wanted));
 }
 
+/// The status that follows a failure must know that the job has ended, and which files the nodes were left with.
+void await_health(Shell& shell, const Invocation& call, const Failure& ended) {
+  for (Waiting wait{shell, restart_patience, 100ms}; ended.code == Exit::unknown_result && wait.again();) {
+    if (const auto view = shell.refresh(0s); !view || !(*view)->job) break;
+  }
+  static_cast<void>(renew_readiness(shell, call));
+}
+
 }  // namespace
 
 Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
@@ -162,6 +172,7 @@ Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
                                           (*view)->effective.node_name(nodes[nodes[0] == *first ? 1 : 0]),
                                           call.has("dry-run"),
                                           {files->begin() + 1, files->end()}});
+  if (!result && !call.has("dry-run")) await_health(shell, call, result.error());
   if (!result) return tl::unexpected(result.error());
   return call.has("dry-run") ? only_shown(shell, "") : ordered(shell, *result);
 }

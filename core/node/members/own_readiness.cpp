@@ -26,6 +26,14 @@ void OwnReadiness::reported(const std::optional<Readiness>& readiness) {
   if (readiness) of_executor_ = readiness;
 }
 
+void OwnReadiness::jobs_reported(const JobList& jobs) {
+  for (const PlannedJob& job : jobs.jobs) {
+    if (job.kind != PlannedJob::Kind::rollout) continue;
+    const bool broke = !job.is_running() && job.state != PlannedJob::State::succeeded;
+    rollout_broke_ = broke ? std::optional{now()} : std::nullopt;
+  }
+}
+
 /// The last report stays until the new duet-execd has made one.
 void OwnReadiness::on_executor_connected(const ExecWelcome& welcome) {
   is_examined_ = welcome.examines_readiness;
@@ -64,15 +72,18 @@ void OwnReadiness::compare_files() {
 }
 
 /// If only one node runs a resource, that node's file is the reference, and only the other node reports a fault.
+/// After a broken roll-out nobody is about to copy the file, and only one of the nodes may know of that end.
 std::optional<Readiness> OwnReadiness::report() const {
   const auto runs_on = [this](const ObjectId& resource, NodeId node) {
     const ResourceOnNode* on = state_.find(resource, node);
     return on != nullptr && on->may_run;
   };
   std::optional<Readiness> report = of_executor_;
+  const bool follows_rollout = rollout_broke_ && now() - *rollout_broke_ < file_grace;
   for (const auto& [file, since] : differs_since_) {
-    if (!report || now() - since < file_grace || report->faults.size() >= Readiness::faults_max) continue;
-    if (runs_on(file.first, self()) && !runs_on(file.first, *config_.peer())) continue;
+    if (!report || report->faults.size() >= Readiness::faults_max) continue;
+    const bool is_reference = runs_on(file.first, self()) && !runs_on(file.first, *config_.peer());
+    if (!follows_rollout && (is_reference || now() - since < file_grace)) continue;
     report->faults.push_back(
         {file.first, fmt::format("the file {} differs from that on {}", file.second, name_of(*config_.peer()))});
   }

@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/message/planned_job.hpp"
 #include "core/model/readiness.hpp"
 #include "core/node/services/component.hpp"
 
@@ -18,6 +19,7 @@ class OwnReadiness : public Component {
   /// Requests a new examination, for a command that needs a report newer than its own request.
   void renew();
   void reported(const std::optional<Readiness>& readiness);
+  void jobs_reported(const JobList& jobs);
   void poll();
   /// Absent if this node's duet-execd examines nothing.
   [[nodiscard]] std::optional<Readiness> report() const;
@@ -33,6 +35,7 @@ class OwnReadiness : public Component {
   std::optional<ExamineReadiness> asked_;
   std::optional<Instant> ask_at_;
   std::optional<Readiness> of_executor_;
+  std::optional<Instant> rollout_broke_;
   std::map<std::pair<ObjectId, std::string>, Instant> differs_since_;  ///< by resource and name of the file
 };
 

@@ -85,7 +85,12 @@ void ReadinessWatch::clear() {
   report_(std::nullopt);
 }
 
+void ReadinessWatch::operation_ended(const RunAgent& order, const OpOutcome& outcome) {
+  moves_.operation_ended(order, outcome, boot_now());
+}
+
 void ReadinessWatch::operation_began(const RunAgent& order) {
+  moves_.operation_began(order);
   if (local_effect(order.action) != Action::start || !order_) return;
   const auto subject = std::ranges::find(order_->subjects, order.resource, &ReadinessSubject::resource);
   is_outdated_ = is_outdated_ || (subject != order_->subjects.end() && !subject->active);

@@ -8,6 +8,7 @@
 
 #include "core/message/exec.hpp"
 #include "daemon/execd/common/last_starts.hpp"
+#include "daemon/execd/common/planned_moves.hpp"
 #include "daemon/execd/common/settings.hpp"
 #include "platform/loop/loop.hpp"
 
@@ -32,6 +33,8 @@ class ReadinessWatch {
   void clear();
   /// A start invalidates the running examination, which could report the resource's own port as taken.
   void operation_began(const RunAgent& order);
+  void operation_ended(const RunAgent& order, const OpOutcome& outcome);
+  [[nodiscard]] const PlannedMoves& moves() const { return moves_; }
 
  private:
   struct Progress;
@@ -46,6 +49,7 @@ class ReadinessWatch {
   std::optional<ExamineReadiness> order_;
   std::shared_ptr<Progress> progress_;  ///< set while an examination runs
   bool is_outdated_ = false;            ///< the running examination must be repeated
+  PlannedMoves moves_;
   Instant began_;
   Timer next_;
   Timer hang_;

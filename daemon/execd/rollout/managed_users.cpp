@@ -368,6 +368,7 @@ Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::ve
                                         bool checked) {
   const ObjectId failed = checked ? "" : failed_trial_;
   failed_trial_.clear();
+  const Instant began = boot_now();
   ManagedServices services = current_();
   const auto users = users_of(services, names);
   if (!users) return tl::unexpected{users.error()};
@@ -380,6 +381,10 @@ Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::ve
         report.doubts.push_back({user.resource + " has stopped here meanwhile, so no trial has tested the file here"});
     } else if (checked) {
       if (const auto tried = try_user(list, user, report); !tried) {
+        if (current_().moves.has_met(user.resource, began)) {
+          return fail(Errc::busy, fmt::format("the cluster has moved or stopped {} during its trial", user.resource),
+                      "the trial says nothing about the file", "roll it out again once the service runs: duet status");
+        }
         failed_trial_ = user.resource;
         return tl::unexpected{tried.error()};
       }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/model/readiness.hpp"
+#include "daemon/execd/common/planned_moves.hpp"
 #include "daemon/execd/common/settings.hpp"
 #include "daemon/execd/rollout/file_steps.hpp"
 
@@ -16,6 +17,7 @@ namespace duet::execd {
 struct ManagedServices {
   std::vector<ReadinessSubject> subjects;  ///< empty while duetd is away
   std::map<ObjectId, std::string> agent_cgroups;
+  PlannedMoves moves = {};
 };
 
 class ManagedUsers final : public FileUsers {

@@ -54,7 +54,9 @@ void Rollouts::take(ChangeFile order, const Done& done) {
 ManagedServices Rollouts::ask_loop() {
   const auto services = std::make_shared<std::promise<ManagedServices>>();
   auto answer = services->get_future();
-  loop_.post([this, services] { services->set_value({readiness_.subjects(), readiness_.agent_cgroups()}); });
+  loop_.post([this, services] {
+    services->set_value({readiness_.subjects(), readiness_.agent_cgroups(), readiness_.moves()});
+  });
   return answer.get();
 }
 

@@ -72,4 +72,18 @@ TEST_CASE("readiness: a listed file that differs is a fault of the idle node aft
   CHECK(pair.faults_of(pair.idle).empty());
 }
 
+TEST_CASE("readiness: files that a broken roll-out has left different are a fault at once", "[node]") {
+  ExaminedPair pair;
+  pair.report(pair.active, {.round = 1, .files = {{"haproxy", "cfg", std::string(64, 'a')}}});
+  pair.report(pair.idle, {.round = 1, .files = {{"haproxy", "cfg", std::string(64, 'b')}}});
+  const auto faults_with = [&](PlannedJob::State state) {
+    pair.step(pair.active, JobList{{{PlannedJob::Kind::rollout, "roll-out of cfg", "1", "root@n1", state}}});
+    pair.advance(2s);
+    return pair.faults_of(pair.active).size();
+  };
+  CHECK(faults_with(PlannedJob::State::running) == 0);
+  CHECK(faults_with(GENERATE(PlannedJob::State::failed, PlannedJob::State::interrupted)) == 1);
+  CHECK(faults_with(PlannedJob::State::succeeded) == 0);
+}
+
 }  // namespace duet::test
