@@ -4,5 +4,5 @@
 duet_library(status LAYER 6
   SOURCES advice.cpp clone_text.cpp events.cpp fail_overs.cpp json_text.cpp moves.cpp overview.cpp quotes.cpp
           status_classic.cpp status_json.cpp status_lines.cpp status_text.cpp time_text.cpp why_text.cpp
-  DEPENDS base health model message policy
+  DEPENDS base fencing health model message policy
   LINKS fmt::fmt nlohmann_json::nlohmann_json)

@@ -7,16 +7,18 @@
 
 #include <algorithm>
 #include <set>
+#include <sstream>
 
 #include "core/base/escape.hpp"
+#include "core/fencing/device.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/serving.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
 #include "status/moves.hpp"
 #include "status/quotes.hpp"
 #include "status/status_lines.hpp"
-#include "status/style.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::cli {
@@ -25,6 +27,7 @@ namespace {
 
 constexpr std::size_t overview_reasons = 2;
 constexpr std::size_t overview_failures = 2;
+constexpr std::size_t overview_addresses = 4;  ///< lines
 
 bool changes_node(EventAction action) {
   using enum EventAction;
@@ -62,9 +65,26 @@ class LastChanges {
   std::map<ObjectId, std::int64_t> subjects_;
 };
 
-std::string readiness_word(const NodeStatus& node) {
-  if (!node.online || !node.is_fit()) return "no";
-  return node.fitness.readiness && node.fitness.readiness->round > 0 ? "yes" : "unknown";
+bool has_reason(const StatusModel& model, Code code, const NodeStatus& node) {
+  return std::ranges::any_of(model.reasons,
+                             [&](const Finding& reason) { return reason.code == code && reason.node == node.name; });
+}
+
+OverviewCell readiness_cell(const StatusModel& model, const NodeStatus& node) {
+  if (!node.online || !node.is_fit() || has_reason(model, Code::node_cut_off, node)) return {"no", Tone::warning};
+  if (node.fitness.readiness && node.fitness.readiness->round > 0) return {"yes", Tone::ok};
+  return {"unknown", Tone::neutral};
+}
+
+/// Whether all devices of one of the target's fencing levels have last answered `survivor`.
+bool has_working_level(const ClusterView& view, NodeId survivor, NodeId target) {
+  const auto works = [&](const DeviceStep& step) {
+    return std::ranges::any_of(view.devices, [&](const DeviceHealth& health) {
+      return health.device == step.device && health.node == survivor && health.known && health.healthy;
+    });
+  };
+  return std::ranges::any_of(device_levels(view.effective, *view.effective.node(target), "", view.state),
+                             [&](const DeviceLevel& level) { return std::ranges::all_of(level.steps, works); });
 }
 
 /// For each node that could be lost and fenced now, the services that might not serve afterwards.
@@ -72,10 +92,12 @@ using Risks = std::map<std::string, std::vector<ServiceRisk>>;
 
 Risks risks_by_node(const ClusterView& view, const StatusModel& model) {
   Risks risks;
-  if (view.state.joined().size() < 2) return risks;
+  if (view.state.joined().size() < 2 || !view.unsafe.empty()) return risks;
   for (const NodeStatus& node : model.nodes) {
     const auto cannot_fence = [&](const NodeStatus& other) {
-      return other.id != node.id && other.fitness.lacks(Ability::fence);
+      if (has_reason(model, Code::node_cut_off, other)) return true;
+      return other.id != node.id && model.stonith_enabled &&
+             (other.fitness.lacks(Ability::fence) || !has_working_level(view, other.id, node.id));
     };
     ClusterState without = view.state;
     if (std::ranges::any_of(model.nodes, cannot_fence) || !lose_node(view.effective, without, node.id)) continue;
@@ -93,29 +115,59 @@ std::string address_cell(const ClusterConfig& config, const GroupStatus& service
     if (name != nullptr && primitive->parameters.contains(name))
       addresses.push_back(escape_line(primitive->parameters.at(name), 48));
   }
-  if (addresses.empty()) return "-";
-  return addresses.size() == 1 ? addresses.front() : fmt::format("{} +{}", addresses.front(), addresses.size() - 1);
-}
-
-/// The state of the first member that is not as it should be, or else of the first member.
-std::string state_cell(const GroupStatus& service, const StatusModel& model) {
-  const auto faulty = std::ranges::find_if(
-      service.items, [](const ItemStatus& item) { return item.failed || (item.should_run && !item.active()); });
-  const ItemStatus& item = faulty != service.items.end() ? *faulty : service.items.front();
-  if (item.has(ItemFlag::unclean)) return "UNKNOWN";
-  for (const NodeStatus& node : model.nodes) {
-    const auto is_silent = [&](const ItemStatus& member) {
-      const ServiceNote* check = node.fitness.check_of(member.id);
-      return check != nullptr && !check->text.empty() && std::ranges::count(member.nodes, node.name) > 0;
-    };
-    if (item.active() && std::ranges::any_of(service.items, is_silent)) return "No answer";
+  if (addresses.size() > overview_addresses) {
+    addresses[overview_addresses - 1] = fmt::format("and {} more", addresses.size() - (overview_addresses - 1));
+    addresses.resize(overview_addresses);
   }
-  return item.flags.empty() ? shown_role(item)
-                            : fmt::format("{} ({})", shown_role(item), to_string(item.flags.front()));
+  return addresses.empty() ? "-" : fmt::format("{}", fmt::join(addresses, "\n"));
 }
 
-std::vector<std::string> service_row(const ClusterView& view, const Risks& risks, const StatusModel& model,
-                                     const GroupStatus& service, const LastChanges& changes) {
+/// The worst reason of the health why a resource that runs does not serve as it should; null if there is none.
+const Finding* fault_in_service(const StatusModel& model, const GroupStatus& service, const ItemStatus& item) {
+  constexpr std::array codes{Code::resource_not_answering, Code::resource_crash_loop, Code::resource_active_twice,
+                             Code::address_conflict,       Code::not_promoted,        Code::promoted_twice};
+  const auto found = std::ranges::find_if(model.reasons, [&](const Finding& reason) {
+    return std::ranges::count(codes, reason.code) > 0 &&
+           (reason.subject == item.id || reason.subject == service.clone) &&
+           (reason.node.empty() || std::ranges::count(item.nodes, reason.node) > 0);
+  });
+  return item.active() && found != model.reasons.end() ? &*found : nullptr;
+}
+
+OverviewCell member_state(const StatusModel& model, const GroupStatus& service, const ItemStatus& item) {
+  const Tone tone = tone_of(model, service, item);
+  if (item.has(ItemFlag::unclean)) return {"UNKNOWN", tone};
+  const Finding* fault = fault_in_service(model, service, item);
+  if (fault != nullptr && fault->code == Code::resource_not_answering) return {"No answer", tone};
+  if (item.flags.empty()) return {shown_role(item), tone};
+  return {fmt::format("{} ({})", shown_role(item), to_string(item.flags.front())), tone};
+}
+
+/// The state of the first of the members that are worst off.
+OverviewCell state_cell(const GroupStatus& service, const StatusModel& model) {
+  std::vector<OverviewCell> states;
+  for (const ItemStatus& item : service.items) states.push_back(member_state(model, service, item));
+  const auto first_with = [&](Tone tone) { return std::ranges::find(states, tone, &OverviewCell::tone); };
+  // A member that is starting explains why those after it are not running.
+  const auto changing = std::ranges::find_if(service.items, [](const ItemStatus& item) {
+    return item.failed || item.role == RunState::starting || item.role == RunState::stopping;
+  });
+  if (changing != service.items.end()) return member_state(model, service, *changing);
+  const bool runs = std::ranges::any_of(service.items, &ItemStatus::active);
+  const bool is_partly_off = runs && std::ranges::any_of(service.items, &ItemStatus::disabled);
+  for (const Tone tone : {Tone::unknown, Tone::down}) {
+    if (first_with(tone) == states.end()) continue;
+    // The members after a disabled one cannot run either.
+    const bool is_intended = is_partly_off && first_with(tone)->text == to_string(RunState::stopped);
+    return is_intended ? OverviewCell{"Partly disabled", tone} : *first_with(tone);
+  }
+  if (is_partly_off) return {"Partly disabled", Tone::warning};
+  if (first_with(Tone::warning) != states.end()) return *first_with(Tone::warning);
+  return states.front();
+}
+
+std::vector<OverviewCell> service_row(const ClusterView& view, const Risks& risks, const StatusModel& model,
+                                      const GroupStatus& service, const LastChanges& changes) {
   const std::string& inner = service.id.empty() ? service.items.front().id : service.id;
   const std::string& name = service.clone.empty() ? inner : service.clone;
   std::set<std::string> nodes;
@@ -130,31 +182,55 @@ std::vector<std::string> service_row(const ClusterView& view, const Risks& risks
   const auto is_covered = [&](const std::string& node) {
     return risks.contains(node) && std::ranges::count(risks.at(node), name, &ServiceRisk::service) == 0;
   };
-  const auto is_movable = [](const ItemStatus& item) {
-    return item.managed && !item.blocked && !(item.should_run && item.role == RunState::stopped);
+  const auto is_movable = [&](const ItemStatus& item) {
+    const Finding* fault = fault_in_service(model, service, item);
+    const bool lacks_role = fault != nullptr && fault->code == Code::not_promoted;
+    return item.managed && !item.blocked && !item.disabled && item.active() && !lacks_role;
   };
-  const bool is_ready = std::ranges::all_of(nodes, is_covered) && std::ranges::all_of(service.items, is_movable);
-  const char* const failover = nodes.empty() ? "-" : is_ready ? "ready" : "not ready";
+  OverviewCell failover{"not ready", Tone::warning};
+  if (std::ranges::all_of(nodes, is_covered) && std::ranges::all_of(service.items, is_movable))
+    failover = model.stonith_enabled ? OverviewCell{"ready", Tone::ok} : OverviewCell{"no fencing", Tone::warning};
+  if (nodes.empty()) failover = {"-"};
   if (nodes.empty()) nodes.insert(service.instance_node.empty() ? "-" : service.instance_node);
-  return {name,
+  return {{name},
           state_cell(service, model),
-          fmt::format("{}", fmt::join(nodes, ",")),
-          address_cell(view.effective, service),
+          {fmt::format("{}", fmt::join(nodes, ","))},
+          {address_cell(view.effective, service)},
           failover,
-          changes.age(changed)};
+          {changes.age(changed)}};
 }
 
-std::string table_text(const OverviewTable& table, bool color) {
+/// Gives each further line of a cell a row of its own.
+OverviewTable in_single_lines(const OverviewTable& table) {
+  OverviewTable lines;
+  for (const auto& row : table) {
+    const std::size_t top = lines.size();
+    for (std::size_t column = 0; column < row.size(); ++column) {
+      std::size_t at = top;
+      std::istringstream text{row[column].text};
+      for (std::string line; std::getline(text, line);) {
+        if (at == lines.size()) lines.emplace_back();
+        lines[at].resize(column);
+        lines[at++].push_back({line, row[column].tone});
+      }
+    }
+  }
+  return lines;
+}
+
+std::string table_text(const OverviewTable& cells, bool color) {
+  const OverviewTable table = in_single_lines(cells);
   std::vector<std::size_t> widths(table.front().size());
   for (const auto& row : table) {
     for (std::size_t column = 0; column < row.size(); ++column)
-      widths[column] = std::max(widths[column], row[column].size());
+      widths[column] = std::max(widths[column], row[column].text.size());
   }
   std::string text;
   for (const auto& row : table) {
     for (std::size_t column = 0; column < row.size(); ++column) {
-      text += styled(row[column], color && column == 1 && &row != &table.front());
-      if (column + 1 < row.size()) text.append(widths[column] + 2 - row[column].size(), ' ');
+      const OverviewCell& cell = row[column];
+      text += styled(cell.text, cell.tone.value_or(Tone::neutral), color);
+      if (column + 1 < row.size()) text.append(widths[column] + 2 - cell.text.size(), ' ');
     }
     text += '\n';
   }
@@ -200,15 +276,42 @@ std::string failure_lines(const StatusModel& model, const std::string& above, st
 
 }  // namespace
 
+Tone tone_of(const StatusModel& model, const NodeStatus& node) {
+  if (node.unclean || (!node.online && !node.pending)) return Tone::down;
+  const bool is_well = node.is_fit() && !node.leaving && !has_reason(model, Code::node_cut_off, node);
+  return node.state == NodeCondition::online && is_well ? Tone::ok : Tone::warning;
+}
+
+Tone tone_of(const StatusModel& model, const GroupStatus& service, const ItemStatus& item) {
+  if (item.role == RunState::unknown) return Tone::unknown;
+  if (item.failed) return Tone::down;
+  if (item.role == RunState::stopped) {
+    // An unmanaged resource that is stopped is an outage unless it is disabled.
+    const auto is_outage = [&](const Finding& reason) { return reason.subject == item.id && reason.is_error(); };
+    return item.should_run || std::ranges::any_of(model.reasons, is_outage) ? Tone::down : Tone::neutral;
+  }
+  if (const Finding* fault = fault_in_service(model, service, item))
+    return fault->is_error() ? Tone::down : Tone::warning;
+  return item.active() && item.flags.empty() && !item.changing_role ? Tone::ok : Tone::warning;
+}
+
 std::array<OverviewTable, 2> overview_tables(const ClusterView& view, const StatusModel& model,
                                              const std::vector<ClusterEvent>& events, bool hide_inactive) {
   const LastChanges changes{view, events};
   const Risks risks = risks_by_node(view, model);
-  OverviewTable nodes{{"Node", "State", "Ready", "Since"}};
-  for (const NodeStatus& node : model.nodes)
-    nodes.push_back(
-        {node.name, std::string{to_string(node.state)}, readiness_word(node), changes.age(changes.of(node.id))});
-  OverviewTable services{{"Service", "State", "Node", "Address", "Failover", "Since"}};
+  const auto with_headings = [](std::initializer_list<const char*> headings) {
+    OverviewTable table(1);
+    for (const char* heading : headings) table.front().push_back({heading});
+    return table;
+  };
+  OverviewTable nodes = with_headings({"Node", "State", "Ready", "Since"});
+  for (const NodeStatus& node : model.nodes) {
+    nodes.push_back({{node.name},
+                     {std::string{to_string(node.state)}, tone_of(model, node)},
+                     readiness_cell(model, node),
+                     {changes.age(changes.of(node.id))}});
+  }
+  OverviewTable services = with_headings({"Service", "State", "Node", "Address", "Failover", "Since"});
   for (const GroupStatus& service : model.resources) {
     if (service.items.empty() || is_device(service.items.front())) continue;
     if (hide_inactive && service.items.front().nodes.empty()) continue;

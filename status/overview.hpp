@@ -3,15 +3,25 @@
 #pragma once
 
 #include <array>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "core/health/status_model.hpp"
+#include "status/style.hpp"
 
 namespace duet::cli {
 
-/// The first row has the headings, and the second column a state.
-using OverviewTable = std::vector<std::vector<std::string>>;
+struct OverviewCell {
+  std::string text;               ///< may have several lines
+  std::optional<Tone> tone = {};  ///< of a state or a verdict
+};
+/// The first row has the headings.
+using OverviewTable = std::vector<std::vector<OverviewCell>>;
+
+/// Green only for a node that could take over, and for a resource that serves.
+[[nodiscard]] Tone tone_of(const StatusModel& model, const NodeStatus& node);
+[[nodiscard]] Tone tone_of(const StatusModel& model, const GroupStatus& service, const ItemStatus& item);
 
 /// The table of the nodes, and that of the services.
 [[nodiscard]] std::array<OverviewTable, 2> overview_tables(const ClusterView& view, const StatusModel& model,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Colours of state words: green, yellow, red, magenta.
+// Colours of state words: green, yellow, red, magenta, and none for what is off on purpose.
 #pragma once
 
 #include <array>
@@ -9,7 +9,7 @@
 
 namespace duet::cli {
 
-enum class Tone : std::uint8_t { ok, warning, down, unknown };
+enum class Tone : std::uint8_t { ok, warning, down, unknown, neutral };
 
 [[nodiscard]] inline Tone tone_of_word(std::string_view word) {
   const auto is = [&](std::string_view other) { return word.starts_with(other); };
@@ -18,11 +18,15 @@ enum class Tone : std::uint8_t { ok, warning, down, unknown };
   return is("UNKNOWN") ? Tone::unknown : Tone::warning;
 }
 
-/// The word in the colour of its tone, or plain.
-[[nodiscard]] inline std::string styled(std::string_view word, bool color) {
-  if (!color) return std::string{word};
+/// The word in the colour of the tone, or plain.
+[[nodiscard]] inline std::string styled(std::string_view word, Tone tone, bool color) {
+  if (!color || tone == Tone::neutral) return std::string{word};
   constexpr std::array codes{"\033[32m", "\033[33m", "\033[31m", "\033[35m"};
-  return codes.at(static_cast<std::size_t>(tone_of_word(word))) + std::string{word} + "\033[0m";
+  return codes.at(static_cast<std::size_t>(tone)) + std::string{word} + "\033[0m";
+}
+
+[[nodiscard]] inline std::string styled(std::string_view word, bool color) {
+  return styled(word, tone_of_word(word), color);
 }
 
 }  // namespace duet::cli

@@ -4,6 +4,7 @@
 #include "daemon/webd/page.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "core/base/ascii.hpp"
 #include "daemon/webd/built_in.hpp"
@@ -29,16 +30,9 @@ Html tag(std::string_view word) {
   return Html{R"(<span class="tag">{}</span>)", word};
 }
 
-std::string_view tone_of(const ItemStatus& item) {
-  if (item.active()) return "ok";
-  if (item.role == RunState::unknown) return "unknown";
-  if (item.role == RunState::stopped && !item.should_run) return "neutral";
-  return item.failed || item.role == RunState::stopped ? "down" : "warning";
-}
-
-std::string_view tone_of(const NodeStatus& node) {
-  if (node.unclean || (!node.online && !node.pending)) return "down";
-  return node.state == NodeCondition::online && !node.leaving && node.is_fit() ? "ok" : "warning";
+std::string_view class_of(cli::Tone tone) {
+  constexpr std::array classes{"ok", "warning", "down", "unknown", "neutral"};
+  return classes.at(static_cast<std::size_t>(tone));
 }
 
 /// A row that opens to the text of `duet why`.
@@ -56,7 +50,7 @@ Html resource_row(const Snapshot& snapshot, const GroupStatus& group, const Item
   if (const auto count = item.fail_counts.find(node); count != item.fail_counts.end()) {
     state += tag("fail count " + cli::count_text(count->second));
   }
-  state += pill(tone_of(item), cli::shown_role(item));
+  state += pill(class_of(cli::tone_of(snapshot.model, group, item)), cli::shown_role(item));
   // A resource that is active twice has a row on each node.
   const bool first = item.nodes.empty() || item.nodes.front() == node;
   return explained(
@@ -86,11 +80,12 @@ Html node_card(const Snapshot& snapshot, const NodeStatus& node) {
   if (node.name == snapshot.model.from) tags += tag("this node");
   if (node.dc) tags += tag("coordinator");
   if (node.leaving) tags += tag("leaving");
+  const std::string_view tone = class_of(cli::tone_of(snapshot.model, node));
   Html resources = resources_on(snapshot, node.name);
   if (resources.empty()) resources = Html{R"(<p class="empty">No resources on this node.</p>)"};
-  return Html{R"(<section class="card node {}" id="node-{}">{}{}</section>)", tone_of(node), node.name,
-              explained("why-" + node.name, Html{"<h2>{}</h2>{}", node.name, tags},
-                        pill(tone_of(node), to_string(node.state)), cli::why_node(snapshot.view, node.id)),
+  return Html{R"(<section class="card node {}" id="node-{}">{}{}</section>)", tone, node.name,
+              explained("why-" + node.name, Html{"<h2>{}</h2>{}", node.name, tags}, pill(tone, to_string(node.state)),
+                        cli::why_node(snapshot.view, node.id)),
               resources};
 }
 
@@ -129,12 +124,19 @@ Html figures(const Snapshot& snapshot) {
 Html health_section(const Snapshot& snapshot) {
   const StatusModel& model = snapshot.model;
   Html reasons;
+  std::map<std::string, int> seen;
   for (const Finding& reason : model.reasons) {
-    reasons += Html{R"(<li class="{}"><span>{}</span>{}</li>)", ascii_lower(to_string(health_of(reason.severity))),
-                    reason.text, reason.fix.empty() ? Html{} : Html{"<code>{}</code>", reason.fix}};
+    const std::string id = fmt::format("{}:{}:{}", to_string(reason.code), reason.subject, reason.node);
+    reasons += Html{R"(<li class="{}" id="reason-{}:{}"><span>{}</span>{}</li>)",
+                    ascii_lower(to_string(health_of(reason.severity))),
+                    id,
+                    ++seen[id],
+                    reason.text,
+                    reason.fix.empty() ? Html{} : Html{"<code>{}</code>", reason.fix}};
   }
   if (model.job) reasons += Html{R"(<li class="ok"><span>Planned job: {}</span></li>)", model.job->title};
   const char* meaning = "Everything that should run is running, and failover is ready.";
+  if (model.disabled > 0) meaning = "Everything that is enabled is running, but something is disabled.";
   if (model.health == Health::warning) meaning = "No resource is down, but the cluster needs attention.";
   if (model.health == Health::down) meaning = "Something is not running as it should.";
   if (model.health == Health::unknown) meaning = "This node cannot tell what is running.";
@@ -148,10 +150,9 @@ Html health_section(const Snapshot& snapshot) {
 }
 
 /// A narrow screen wraps the rows, and shows the heading in each cell.
-Html overview_cell(const std::string& heading, const std::string& text, bool is_state) {
-  constexpr std::array tones{"ok", "warning", "down", "unknown"};
+Html overview_cell(const std::string& heading, const cli::OverviewCell& cell) {
   return Html{R"(<td data-label="{}">{}</td>)", heading,
-              is_state ? pill(tones.at(static_cast<std::size_t>(cli::tone_of_word(text))), text) : Html{"{}", text}};
+              cell.tone ? pill(class_of(*cell.tone), cell.text) : Html{"{}", cell.text}};
 }
 
 Html overview_section(const Snapshot& snapshot) {
@@ -161,9 +162,9 @@ Html overview_section(const Snapshot& snapshot) {
     for (const auto& row : table) {
       Html cells;
       for (std::size_t column = 0; column < row.size(); ++column) {
-        const std::string& heading = table.front()[column];
-        cells += &row == &table.front() ? Html{R"(<th scope="col">{}</th>)", heading}
-                                        : overview_cell(heading, row[column], column == 1);
+        const std::string& heading = table.front()[column].text;
+        cells +=
+            &row == &table.front() ? Html{R"(<th scope="col">{}</th>)", heading} : overview_cell(heading, row[column]);
       }
       rows += Html{"<tr>{}</tr>", cells};
     }
@@ -274,10 +275,9 @@ Html content(const Snapshot& snapshot) {
 
 Html outage_banner(const Snapshot* snapshot, const std::string& outage) {
   if (outage.empty()) return {};
-  const Html last =
-      snapshot == nullptr
-          ? Html{"To start the cluster: <code>duet cluster start</code>. To create one: <code>duet init</code>"}
-          : Html{"Below is the state as of {}.", time_element(snapshot->model.now_unix_ms)};
+  const Html last = snapshot == nullptr
+                        ? Html{"Unless this node is just booting, run there: <code>duet cluster start</code>"}
+                        : Html{"Below is the state as of {}.", time_element(snapshot->model.now_unix_ms)};
   return Html{R"(<p class="banner" id="outage" role="alert"><b>{}</b> {}. {}</p>)",
               snapshot == nullptr ? "No status." : "Stale.", outage, last};
 }

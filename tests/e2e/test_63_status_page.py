@@ -15,6 +15,24 @@ HOSTILE = '</pre><img src=x onerror="window.injected=1"><script>window.injected=
 NOTE_TAKEOVER = """new MutationObserver(() => {
     if (document.querySelector('#node-server4 #resource-haproxy .pill.ok')) window.shownAt ??= Date.now();
 }).observe(document.body, {subtree: true, childList: true, attributes: true, characterData: true});"""
+# Selects the last place in an element's text that has these words.
+SELECT = """const text = document.querySelector(arguments[0]).firstChild, at = text.data.lastIndexOf(arguments[1]);
+getSelection().setBaseAndExtent(text, at, text, at + arguments[1].length);
+return text.data;"""
+# The lowest contrast of any visible text, as WCAG defines it, with the opacity of its ancestors.
+LOWEST_CONTRAST = """const rgb = colour => colour.match(/[\\d.]+/g).map(Number);
+const light = colour => colour.slice(0, 3).map(part => part / 255)
+    .map(part => part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4)
+    .reduce((sum, part, at) => sum + part * [0.2126, 0.7152, 0.0722][at], 0.05);
+return Math.min(...[...document.querySelectorAll('body *')]
+    .filter(one => one.checkVisibility() && [...one.childNodes].some(child => child.data?.trim())).map(one => {
+        const styles = [];
+        for (let up = one; up; up = up.parentElement) styles.push(getComputedStyle(up));
+        const back = styles.map(style => rgb(style.backgroundColor)).find(colour => colour[3] !== 0);
+        const opacity = styles.reduce((all, style) => all * style.opacity, 1);
+        const front = rgb(styles[0].color).map((part, at) => part * opacity + back[at] * (1 - opacity));
+        return Math.max(light(front) / light(back), light(back) / light(front));
+    }));"""
 
 
 def _open(c, browser, name):
@@ -31,13 +49,14 @@ def _shows(c, browser, selector, text, timeout=15):
     c.wait(lambda: text in browser.text(selector), timeout, f"'{text}' in {selector}", 0.2)
 
 
-def _fits_a_phone(browser, name):
-    browser.emulate(width=360)
-    browser.screenshot(name)
-    expect(browser.script("return document.documentElement.scrollWidth") <= 360, "a phone has to scroll sideways")
-    edges = browser.script("return [...document.querySelectorAll('#overview td')]"
-                           ".map(cell => cell.getBoundingClientRect().right)")
-    expect(0 < min(edges) and max(edges) <= 360, f"a phone loses a column of the overview: {edges}")
+def _fits_narrow_screens(browser, name):
+    for width in (360, 705, 900):  # the tables change their layout at 704
+        browser.emulate(width=width)
+        browser.screenshot(f"{name}-{width}")
+        expect(browser.script("return document.documentElement.scrollWidth") <= width, f"{width} px scroll sideways")
+        edges = browser.script("return [...document.querySelectorAll('#overview td')]"
+                               ".map(cell => cell.getBoundingClientRect().right)")
+        expect(0 < min(edges) and max(edges) <= width, f"{width} px lose a column of the overview: {edges}")
     browser.emulate()
 
 
@@ -72,7 +91,7 @@ def test_page_follows_a_failover(c):
             browser.screenshot(scheme)
             backgrounds.add(browser.script("return getComputedStyle(document.body).backgroundColor"))
         expect(len(backgrounds) == 2, "dark looks like light")
-        _fits_a_phone(browser, "phone")
+        _fits_narrow_screens(browser, "healthy")
         loaded = browser.script("return performance.getEntriesByType('resource').map(entry => entry.name)")
         expect(loaded and all(name.startswith(address) for name in loaded), f"from elsewhere: {set(loaded)}")
         errors = browser.errors()
@@ -104,9 +123,27 @@ def test_foreign_text_stays_text(c):
                                    "document.querySelectorAll('img, body script').length]")
             expect(found == [0, 0], f"foreign text became markup: {found}")
         browser.screenshot("failures")
-        _fits_a_phone(browser, "phone-failures")
+        _fits_narrow_screens(browser, "failures")
         errors = browser.errors()
         expect(not errors, f"the console shows: {errors}")
+
+
+def test_a_selection_stays(c):
+    """Selected words stay selected while an age in the same text changes, and while a reason appears above them."""
+    with Browser(c.lab) as browser:
+        _open(c, browser, "server4")
+        browser.script("document.querySelector('#device-vmfence summary').click()")
+        before = browser.script(SELECT, "#device-vmfence pre", "server4: covered")
+        c.wait(lambda: browser.text("#device-vmfence pre").strip() != before.strip(), 15, "the age changes", 0.2)
+        expect(browser.script("return String(getSelection())") == "server4: covered", "the selection is lost")
+        c.duet("server1", "node standby server4")
+        _shows(c, browser, ".reasons", "duet node unstandby server4")
+        browser.script(SELECT, ".reasons code", "duet node unstandby server4")
+        c.duet("server1", "resource unmanage haproxy")
+        _shows(c, browser, ".reasons li", "is unmanaged")
+        expect(browser.script("return String(getSelection())") == "duet node unstandby server4", "the command is lost")
+        browser.screenshot("warnings")
+    c.duet("server1", "resource manage haproxy")
 
 
 def test_page_is_marked_when_stale(c):
@@ -117,6 +154,10 @@ def test_page_is_marked_when_stale(c):
         c.sh("server4", "systemctl stop duetd")
         _shows(c, browser, "#outage", "Stale. duetd is not running")
         expect(not browser.text(".live") and "haproxy" in browser.text("#nodes"), "live, or the last state is gone")
+        for scheme in ("dark", "light"):
+            browser.emulate(scheme=scheme)
+            contrast = browser.script(LOWEST_CONTRAST)
+            expect(contrast >= 4.5, f"the stale page has a contrast of {contrast:.1f}:1 in {scheme}")
         browser.screenshot("stale-duetd")
         c.sh("server4", "systemctl start duetd")
         c.wait(lambda: browser.text(".live") and not browser.text("#outage"), 30, "live again", 0.2)
@@ -124,6 +165,7 @@ def test_page_is_marked_when_stale(c):
         died = c.server4.crash()
         _shows(c, browser, "#offline", "No status from server4")
         figure("the page of a dead node is marked as stale", c.now() - died, 3.0)
+        expect(browser.text(".freshness time") in browser.text("#offline"), "the banner's time is not the header's")
         expect(browser.script("return document.title").startswith("STALE"), "the title does not say STALE")
         browser.screenshot("stale-node")
         c.wait(lambda: browser.text(".live") and not browser.text("#offline"), 90, "live after the reboot", 0.5)

@@ -17,9 +17,25 @@ function sameKind(one, other) {
   return one.nodeName === other.nodeName && one.id === other.id;
 }
 
+// A new value for a text node ends a selection in it, and an age in the same text changes every second. So the
+// selection is put back on the nearest place that has the selected words.
+function patchText(node, text) {
+  const selection = getSelection();
+  const range = selection.isCollapsed ? null : selection.getRangeAt(0);
+  const [starts, ends] = [range?.startContainer === node, range?.endContainer === node];
+  const from = starts ? range.startOffset : 0;
+  const selected = starts || ends ? node.data.slice(from, ends ? range.endOffset : undefined) : "";
+  node.data = text;
+  if (!starts && !ends) return;
+  const places = [text.lastIndexOf(selected, from), text.indexOf(selected, from)].filter((place) => place >= 0);
+  const at = places.sort((one, other) => Math.abs(one - from) - Math.abs(other - from))[0] ?? from;
+  if (ends) range.setEnd(node, Math.min(at + selected.length, text.length));
+  if (starts) range.setStart(node, Math.min(at, text.length));
+}
+
 function patch(node, wanted) {
   if (node.nodeType !== Node.ELEMENT_NODE) {
-    if (node.nodeValue !== wanted.nodeValue) node.nodeValue = wanted.nodeValue;
+    if (node.data !== wanted.data) patchText(node, wanted.data);
     return;
   }
   for (const name of node.getAttributeNames()) {
@@ -71,7 +87,8 @@ function show(text) {
 
 function markStale(reason) {
   const node = document.getElementById("from")?.textContent ?? "the node";
-  const text = `Stale. No status from ${node} since ${new Date(answeredAt).toLocaleString()}: ${reason}. Retrying.`;
+  const time = page.querySelector(".freshness time")?.textContent; // in the node's time zone, as all others
+  const text = `Stale. No status from ${node}${time ? ` since ${time}` : ""}: ${reason}. Retrying.`;
   if (offline.textContent !== text) offline.textContent = text;
   offline.hidden = false;
   page.classList.add("stale");

@@ -76,7 +76,8 @@ TEST_CASE("webd: the page has the rows of the compact status, and the records of
   CHECK_THAT(visited.get("/"),
              Contains(R"(hagroup</td><td data-label="State"><span class="pill ok">Started</span></td>)"
                       R"(<td data-label="Node">server1</td><td data-label="Address">192.168.122.100</td>)"
-                      R"(<td data-label="Failover">ready</td><td data-label="Since">5s</td>)") &&
+                      R"(<td data-label="Failover"><span class="pill ok">ready</span></td>)"
+                      R"(<td data-label="Since">5s</td>)") &&
                  Contains("hagroup moved from server4 to server1: &#60;uplink&#62;"));
 }
 
@@ -168,7 +169,8 @@ TEST_CASE("webd: without duetd, metrics say so, JSON and health fail, and only t
   CHECK_THAT(visited.get("/metrics"), has_line("duet_up 1"));
   visited.view = {};
   visited.update();
-  CHECK_THAT(visited.get("/"), Contains("duetd has no configuration yet") && !Contains("haproxy"));
+  CHECK_THAT(visited.get("/"),
+             Contains("duetd has no configuration yet") && !Contains("haproxy") && !Contains("duet init"));
 }
 
 TEST_CASE("webd: health fails only if a service is down or unknown; unknown paths and parameters are refused",
