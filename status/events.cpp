@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// Lines and JSON of events; which of them belong to the last fail-over.
+// Lines and JSON of events.
 #include "status/events.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "core/base/escape.hpp"
-#include "core/message/ipc_compat.hpp"
 #include "status/event_json.hpp"
 #include "status/json_text.hpp"
 #include "status/moves.hpp"
@@ -39,8 +37,17 @@ std::size_t subject_width(const ClusterConfig& config) {
   return width;
 }
 
-bool is_start(const ClusterEvent& event) {
-  return step_of(event) == EventStep::started;
+Json step_numbers(const Incident& incident, const std::vector<ClusterEvent>& events, const ClusterView& view) {
+  Json numbers = Json::array();
+  for (const ClusterEvent& event : steps_of(incident, events, view)) numbers.push_back(event.number);
+  return numbers;
+}
+
+bool may_be_learnt_late(const ClusterEvent& event) {
+  if (!event.facts) return false;
+  const EventAction action = event.facts->action;
+  return event.facts->move || event.facts->outage ||
+         (action >= EventAction::reboot && action <= EventAction::crash_test);
 }
 
 }  // namespace
@@ -61,98 +68,32 @@ std::string_view kind_word(EventKind kind) {
   return "";
 }
 
-std::optional<FailOver> last_fail_over(const std::vector<ClusterEvent>& events) {
-  std::map<std::uint64_t, std::uint64_t> first;  // of the chain that an event belongs to
-  std::uint64_t wanted = 0;
-  std::optional<NodeId> target;
+std::int64_t time_of_event(const ClusterEvent& event) {
+  if (event.facts && event.facts->outage) return event.facts->outage->end_ms();
+  return event.facts && event.facts->move ? event.facts->move->unix_ms : event.unix_ms;
+}
+
+std::vector<ClusterEvent> in_order_of_time(const std::vector<ClusterEvent>& events) {
+  constexpr std::int64_t late_ms = 100;  // a record that comes at once stays behind the start that it reports
+  std::vector<ClusterEvent> ordered;
   for (const ClusterEvent& event : events) {
-    const auto cause = first.find(event.cause);
-    first[event.number] = cause == first.end() ? event.number : cause->second;
-    if (event.kind != EventKind::fencing) continue;
-    if (std::exchange(wanted, first[event.number]) != first[event.number]) target.reset();
-    if (step_of(event) == EventStep::to_be_fenced || step_of(event) == EventStep::fenced) target = event.node;
+    auto place = ordered.end();
+    const auto is_later = [&](const ClusterEvent& other) {
+      return time_of_event(other) > time_of_event(event) + (may_be_learnt_late(other) ? 0 : late_ms);
+    };
+    while (may_be_learnt_late(event) && place != ordered.begin() && is_later(*std::prev(place))) --place;
+    ordered.insert(place, event);
   }
-  if (wanted == 0) return std::nullopt;
-  FailOver story;
-  for (const ClusterEvent& event : events) {
-    if (first[event.number] != wanted) continue;
-    story.events.push_back(event);
-    if (step_of(event) == EventStep::to_be_fenced) story.unfenced = true;
-    if (step_of(event) == EventStep::fenced) story.unfenced = false;
-    if (event.kind != EventKind::resource) continue;
-    story.idle = false;
-    // A start that still succeeds on the node that is to be fenced restores nothing.
-    story.served_ms = is_start(event) && event.node != target ? std::optional{event.unix_ms} : std::nullopt;
-  }
-  story.began_ms = story.events.front().unix_ms - story.events.front().took_ms;
-  if (story.served_ms) *story.served_ms -= story.began_ms;
-  return story;
-}
-
-std::string fail_over_sentence(const FailOver& story, const ClusterConfig& config) {
-  const auto after = [&](const ClusterEvent& event) { return seconds_text(event.unix_ms - story.began_ms); };
-  const ClusterEvent* requested = nullptr;
-  const ClusterEvent* fenced = nullptr;
-  const ClusterEvent* served = nullptr;
-  for (const ClusterEvent& event : story.events) {
-    const EventStep step = step_of(event);
-    if (step == EventStep::to_be_fenced && fenced == nullptr) requested = &event;
-    if (step == EventStep::fenced) fenced = &event;
-    if (step == EventStep::started) served = &event;
-  }
-  const ClusterEvent& fault = story.events.front();
-  std::string text = node_name(fault, config) + " " + escape_line(fault.text);
-  if (fenced != nullptr) {
-    text = fmt::format("{} was fenced after {}", node_name(*fenced, config), after(*fenced));
-  } else if (requested != nullptr) {
-    text = fmt::format("fencing of {} was requested", node_name(*requested, config));
-  }
-  if (requested != nullptr && !requested->reason.empty()) text += " (" + escape_line(requested->reason) + ")";
-  if (served == nullptr || !story.served_ms) return text;
-  const Group* group = config.group_of(served->subject);
-  return text + fmt::format("; {} started on {} after {}", group != nullptr ? group->id : served->subject,
-                            node_name(*served, config), after(*served));
-}
-
-std::string own_fencing_sentence(const FenceEvent& fencing, const ClusterView& view) {
-  return fmt::format("{0} was {1} {2}; for the steps, run 'duet events' on {2}", view.node_name,
-                     fencing.manual ? "confirmed to be off on" : "fenced by", view.effective.node_name(fencing.by));
-}
-
-std::optional<FailOverSummary> missed_fail_over(const std::optional<FailOver>& story, const ClusterView& view) {
-  const FenceEvent* last = nullptr;
-  for (const FenceEvent& event : view.state.fencing) {
-    if (event.outcome == FenceOutcome::succeeded && (last == nullptr || event.unix_ms >= last->unix_ms)) last = &event;
-  }
-  if (last == nullptr || last->target != view.self || (story && story->began_ms > last->unix_ms)) return std::nullopt;
-  return FailOverSummary{last->unix_ms, iso_time(last->unix_ms) + ": " + own_fencing_sentence(*last, view)};
-}
-
-std::optional<FailOverSummary> fail_over_summary(const std::vector<ClusterEvent>& events, const ClusterView& view) {
-  const auto story = last_fail_over(events);
-  if (auto missed = missed_fail_over(story, view); missed || !story) return missed;
-  return FailOverSummary{story->began_ms,
-                         iso_time(story->began_ms) + ": " + fail_over_sentence(*story, view.effective)};
+  return ordered;
 }
 
 std::string event_line(const ClusterEvent& event, const ClusterConfig& config, std::int64_t began_ms) {
-  const std::string time = began_ms == 0 ? iso_time_ms(time_of_event(event))
-                                         : fmt::format("{:>9}", "+" + seconds_text(event.unix_ms - began_ms));
+  const std::string offset = (event.unix_ms < began_ms ? "-" : "+") + seconds_text(std::abs(event.unix_ms - began_ms));
+  const std::string time = began_ms == 0 ? iso_time_ms(time_of_event(event)) : fmt::format("{:>9}", offset);
   const std::string took = event.took_ms > 0 ? seconds_text(event.took_ms) : "";
   const std::string cause = event.cause != 0 ? fmt::format("  [{}]", event.cause) : "";
   return fmt::format("{:>5}  {}  {:>8}  {:<{}}  {:<{}}  {}{}\n", event.number, time, took, node_name(event, config),
                      node_width(config), event.subject, subject_width(config), escape_line(event.text), cause);
-}
-
-std::string fail_over_text(const FailOver& story, const ClusterView& view) {
-  std::string text =
-      fmt::format("Last failover, as seen by {}. It began at {}\n", view.node_name, iso_time_ms(story.began_ms));
-  text += fail_over_sentence(story, view.effective) + ".\n";
-  for (const ClusterEvent& event : story.events) text += event_line(event, view.effective, story.began_ms);
-  if (story.served_ms) return text + fmt::format("Service restored after {}\n", seconds_text(*story.served_ms));
-  if (story.idle && story.unfenced) return text + "This fencing has not succeeded; see duet status\n";
-  return text +
-         (story.idle ? "No resource had to be started.\n" : "Some resources have not started; see duet status\n");
 }
 
 Json event_json(const ClusterEvent& event, const ClusterConfig& config) {
@@ -179,19 +120,21 @@ std::string event_json_line(const ClusterEvent& event, const ClusterConfig& conf
   return json_text(event_json(event, config), -1);
 }
 
-std::string events_json(const std::vector<ClusterEvent>& chosen, const std::vector<ClusterEvent>& all,
-                        const ClusterView& view) {
+std::string events_json(const std::vector<ClusterEvent>& chosen, const std::vector<Incident>& incidents,
+                        const std::vector<ClusterEvent>& all, const ClusterView& view) {
   Json json{{"schema", "duet.events/1"}, {"from", view.node_name}};
-  const auto story = last_fail_over(all);
-  Json numbers = Json::array();
-  if (story) {
-    for (const ClusterEvent& event : story->events) numbers.push_back(event.number);
+  const std::vector<Incident> known = incidents_in(all, view);
+  const Incident* last = last_failover(known);
+  json["fail_over"] = {{"began", last != nullptr ? iso_time_ms(last->began_ms) : ""},
+                       {"served", last != nullptr && last->restored_ms().has_value()},
+                       {"served_after_ms", last != nullptr ? last->restored_ms().value_or(0) : 0},
+                       {"text", last != nullptr ? incident_sentence(*last, view.effective) : ""},
+                       {"events", last != nullptr ? step_numbers(*last, all, view) : Json::array()}};
+  json["incidents"] = Json::array();
+  for (const Incident& incident : incidents) {
+    json["incidents"].push_back(incident_json(incident, view.effective));
+    json["incidents"].back()["events"] = step_numbers(incident, all, view);
   }
-  json["fail_over"] = {{"began", story ? iso_time_ms(story->began_ms) : ""},
-                       {"served", story && story->served_ms.has_value()},
-                       {"served_after_ms", story ? story->served_ms.value_or(0) : 0},
-                       {"text", story ? fail_over_sentence(*story, view.effective) : ""},
-                       {"events", std::move(numbers)}};
   json["moves"] = moves_json(moves_in(chosen));
   json["events"] = Json::array();
   for (const ClusterEvent& event : chosen) json["events"].push_back(event_json(event, view.effective));

@@ -35,17 +35,20 @@ std::string record_lines(const MoveRecord& move) {
 
 }  // namespace
 
+std::optional<MoveRecord> move_in(const ClusterEvent& event) {
+  if (!event.facts) return std::nullopt;
+  return event.facts->outage ? move_of(*event.facts->outage) : event.facts->move;
+}
+
 std::vector<MoveRecord> moves_in(const std::vector<ClusterEvent>& events) {
   std::vector<MoveRecord> moves;
   for (const ClusterEvent& event : events) {
-    if (event.facts && event.facts->move) moves.push_back(*event.facts->move);
+    if (auto move = move_in(event)) moves.push_back(std::move(*move));
   }
-  std::ranges::sort(moves, {}, &MoveRecord::key);
+  std::ranges::sort(moves, {}, [](const MoveRecord& move) {
+    return std::tuple{move.sequence, move.unix_ms, move.node};
+  });
   return moves;
-}
-
-std::int64_t time_of_event(const ClusterEvent& event) {
-  return event.facts && event.facts->move ? event.facts->move->unix_ms : event.unix_ms;
 }
 
 std::string move_sentence(const MoveRecord& move) {
@@ -76,8 +79,14 @@ LastMove last_move(const ClusterView& view, const std::vector<ClusterEvent>& eve
   const std::string place = fmt::format("{} {} on {}.", id, by_role ? "is promoted" : "runs",
                                         nodes.empty() ? "no node" : view.effective.node_name(nodes.front()));
   std::vector<MoveRecord> moves = moves_in(events);
+  for (const OutageRecord& outage : view.outages) {
+    if (outage.to.empty() || outage.to == outage.from) continue;
+    // The service has moved, even if it does not serve yet.
+    moves.push_back(move_of(outage).value_or(
+        MoveRecord{0, outage.service, {}, outage.from, outage.to, outage.move.value_or(outage.cause), outage.down_ms}));
+  }
   std::erase_if(moves, [&](const MoveRecord& move) { return move.service != service && move.service != id; });
-  if (moves.empty() || (!nodes.empty() && moves.back().node != nodes.front())) {
+  if (moves.empty() || (!nodes.empty() && moves.back().to != view.effective.node_name(nodes.front()))) {
     return {place + " No move is on record that explains this; a first start is no move.\n"};
   }
   return {fmt::format("{} The last move of {}:\n{}", place, moves.back().service, record_lines(moves.back())),

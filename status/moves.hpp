@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The records of moves among the events, as `why`, the status, the alerts and the page show them.
+// The outages that have ended on another node, as `why`, the status and the alerts show them.
 #pragma once
 
 #include <string>
@@ -9,10 +9,10 @@
 
 namespace duet::cli {
 
+/// Empty if the event is no record of a move.
+[[nodiscard]] std::optional<MoveRecord> move_in(const ClusterEvent& event);
 /// Oldest first, and in the same order on both nodes.
 [[nodiscard]] std::vector<MoveRecord> moves_in(const std::vector<ClusterEvent>& events);
-/// When the event happened. A node that was off learns of a move much later.
-[[nodiscard]] std::int64_t time_of_event(const ClusterEvent& event);
 /// "hagroup moved from server1 to server4, away for 3.5s: server1 was fenced (unreachable)"
 [[nodiscard]] std::string move_sentence(const MoveRecord& move);
 

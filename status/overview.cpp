@@ -13,6 +13,7 @@
 #include "core/health/serving.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
+#include "status/events.hpp"
 #include "status/moves.hpp"
 #include "status/quotes.hpp"
 #include "status/status_lines.hpp"
@@ -44,7 +45,7 @@ class LastChanges {
                               view.state.node(*event.node).membership == Membership::joined;
       if (changes_node(facts.action)) nodes_[*event.node] = is_undated && event.node != view.self ? 0 : event.unix_ms;
       const bool only_looks = facts.action == EventAction::probe && facts.result != EventResult::failed;
-      if (facts.move || (is_operation(facts.action) && !only_looks))
+      if (facts.move || facts.outage || (is_operation(facts.action) && !only_looks))
         subjects_[event.subject] = std::max(subjects_[event.subject], time_of_event(event));
     }
     for (const NodeId node : view.state.joined()) {

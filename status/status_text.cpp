@@ -219,7 +219,7 @@ std::string status_text(const StatusModel& model, const StatusOptions& options) 
     for (const auto& action : model.failed_actions) text += fmt::format("  * {}\n", failed_action_text(action));
   }
   if (options.shows("fencing", true)) text += fencing_sections(model, options);
-  if (!options.last_fail_over.empty()) text += "\nLast Failover:\n  * " + options.last_fail_over + "\n";
+  text += options.incidents;
   if (!options.daemons.empty() && options.shows("summary", true)) text += "\n" + daemons_text(options);
   return without_repeated_quotes(text, model.failed_actions);
 }

@@ -21,7 +21,7 @@ struct StatusOptions {
   bool full = false;
   bool hide_inactive = false;
   bool color = false;
-  std::string last_fail_over;                      ///< a sentence; empty: none lately
+  std::string incidents;                           ///< the sections about recent incidents
   std::vector<DaemonLine> daemons;                 ///< empty: the section is left out
   std::map<std::string_view, bool> sections = {};  ///< those that were asked for or against
   bool by_node = false;

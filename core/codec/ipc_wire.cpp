@@ -49,7 +49,7 @@ void take_warnings(Check& check, const ClusterView& wire, duet::ClusterView& val
 
 /// The events of a later version stay readable, by their text.
 bool is_known(const EventFacts& wire) {
-  return wire.action() - 1 <= static_cast<std::uint32_t>(EventAction::disable) &&
+  return wire.action() - 1 <= static_cast<std::uint32_t>(EventAction::outage) &&
          wire.result() - 1 <= static_cast<std::uint32_t>(EventResult::unavailable);
 }
 
@@ -134,6 +134,7 @@ DUET_MESSAGE(ClusterView) {
   DUET_FIELD(stops, as::List{limits::resources * limits::nodes});
   DUET_FIELD(job);
   DUET_FIELD(delay);
+  DUET_FIELD(outages, as::List{limits::resources + 1});
   DUET_FIELD(unequal_files, as::List{warnings_max}, as::Text{limits::name_length});
   DUET_FIELD(retries, as::List{limits::resources * limits::nodes});
 }
@@ -155,6 +156,7 @@ DUET_MESSAGE(EventFacts) {
   DUET_FIELD(author, as::Text{});
   DUET_FIELD(promoted_role);
   DUET_FIELD(move);
+  DUET_FIELD(outage);
 }
 
 DUET_MESSAGE(ClusterEvent) {

@@ -77,7 +77,7 @@ DUET_MESSAGE(Tick) {
   DUET_FIELD(alert_problems, as::List{limits::alert_problems}, as::Text{limits::alert_problem_length});
   DUET_FIELD(awaits_unfencing);
   if (pass == Pass::take || value.fitness != duet::Fitness{}) DUET_FIELD(fitness);
-  DUET_FIELD(moves, as::List{duet::MoveRecord::per_tick});
+  DUET_FIELD(outages, as::List{duet::OutageRecord::per_tick});
   DUET_FIELD(joined_for_ms, as::Number{0, INT64_MAX});
   if (pass == Pass::take || value.delay != duet::DelayReport{}) DUET_FIELD(delay);
 }

@@ -331,4 +331,30 @@ DUET_MESSAGE(MoveRecord) {
   DUET_FIELD(started);
 }
 
+DUET_MESSAGE(NodeLoss) {
+  DUET_FIELD(node, as::name);
+  DUET_FIELD(cause, as::Choice{duet::CauseKind::dlm});
+  DUET_FIELD(reason, as::Text{duet::MoveReason::text_length});
+  DUET_FIELD(end, as::Choice{duet::NodeLoss::End::returned});
+  DUET_FIELD(noticed_ms, as::Milliseconds{});
+  DUET_FIELD(ended_ms, as::Milliseconds{});
+}
+
+DUET_MESSAGE(OutageRecord) {
+  DUET_FIELD(began_ms, as::WallTime{});
+  DUET_FIELD(cause);
+  DUET_FIELD(loss);
+  DUET_FIELD(author);
+  DUET_FIELD(service, as::or_empty(as::id));
+  DUET_FIELD(from, as::name);
+  DUET_FIELD(to, as::or_empty(as::name));
+  DUET_FIELD(failed_on, as::or_empty(as::name));
+  DUET_FIELD(move);
+  DUET_FIELD(down_ms, as::WallTime{});
+  DUET_FIELD(lasted_ms, as::Milliseconds{});
+  DUET_FIELD(began_unseen);
+  DUET_FIELD(state, as::Choice{duet::OutageRecord::State::unknown});
+  DUET_FIELD(sequence);
+}
+
 }  // namespace duet::v1

@@ -4,7 +4,7 @@
 
 #include "core/codec/config_wire.hpp"
 #include "core/codec/roles_wire.hpp"
-#include "core/model/move_record.hpp"
+#include "core/model/outage_record.hpp"
 #include "core/model/state.hpp"
 #include "proto/state.pb.h"
 
@@ -22,6 +22,8 @@ DUET_DECLARE_MESSAGE(Fitness);
 DUET_DECLARE_MESSAGE(ClusterState);
 DUET_DECLARE_MESSAGE(MoveReason);
 DUET_DECLARE_MESSAGE(MoveRecord);
+DUET_DECLARE_MESSAGE(NodeLoss);
+DUET_DECLARE_MESSAGE(OutageRecord);
 
 namespace as {
 /// An operation id that must be one (sequence not 0, giver not 0).

@@ -18,8 +18,8 @@ constexpr auto action_words = std::to_array<std::string_view>(
      "join",     "leave",   "boot",      "membership",      "daemon",     "power",      "unfence",      "quorum",
      "corosync", "fence",   "power-off", "power-status",    "power-on",   "down",       "confirm",      "self-fence",
      "commit",   "request", "promote",   "demote",          "notify",     "migrate_to", "migrate_from", "reload",
-     "move",     "reboot",  "rollout",   "corosync-change", "crash-test", "disable"});
-static_assert(action_words.size() == static_cast<std::size_t>(EventAction::disable) + 1);
+     "move",     "reboot",  "rollout",   "corosync-change", "crash-test", "disable",    "outage"});
+static_assert(action_words.size() == static_cast<std::size_t>(EventAction::outage) + 1);
 
 constexpr auto result_words = std::to_array<std::string_view>(
     {"ok", "failed", "requested", "delayed", "cancelled", "lost", "unverified", "unavailable"});
@@ -65,12 +65,6 @@ EventAction action_of(PlannedJob::Kind kind) {
   return actions.at(static_cast<std::size_t>(kind));
 }
 
-std::string move_text(const MoveRecord& move) {
-  std::string outcome = move.started ? "" : ", where its start failed";
-  if (move.away_ms) outcome = fmt::format(", away for {}.{:03}s", *move.away_ms / 1000, *move.away_ms % 1000);
-  return fmt::format("moved from {} to {}{}: {}", move.from, move.to, outcome, move.reason.text);
-}
-
 std::string event_text(const EventFacts& facts) {
   const bool ok = facts.result == EventResult::ok;
   switch (facts.action) {
@@ -94,6 +88,8 @@ std::string event_text(const EventFacts& facts) {
     case EventAction::reload:
       return operation_text(facts, "reload", "reloaded");
     case EventAction::move:
+    case EventAction::outage:
+      if (facts.outage) return outage_text(*facts.outage);
       return facts.move ? move_text(*facts.move) : facts.detail;
     case EventAction::check:
       return facts.detail + ": checking";

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "core/message/planned_job.hpp"
-#include "core/model/move_record.hpp"
+#include "core/model/outage_record.hpp"
 #include "core/model/state.hpp"
 
 namespace duet {
@@ -53,6 +53,7 @@ enum class EventAction : std::uint8_t {
   corosync_change,
   crash_test,
   disable,  ///< a link that would start a resource's unit at boot was removed
+  outage,   ///< the record of an outage that is no move
 };
 
 /// The numbers are on disk and on the wire: append only.
@@ -70,15 +71,16 @@ enum class EventResult : std::uint8_t {
 struct EventFacts {
   EventAction action{};
   EventResult result{};
-  std::string detail = {};           ///< the reason, an agent's message, or the command
-  OpStatus status = OpStatus::done;  ///< only for an operation
-  std::int32_t exit_code = 0;        ///< only for an operation
-  Duration interval{0};              ///< of a recurring monitor
-  FenceAction fence_action{};        ///< only for EventAction::fence
-  std::uint64_t commit = 0;          ///< the index of the commit
-  std::string author = {};           ///< of a commit or request: user@node
-  bool promoted_role = false;        ///< the monitor is that of the promoted role
-  std::optional<MoveRecord> move = {};
+  std::string detail = {};              ///< the reason, an agent's message, or the command
+  OpStatus status = OpStatus::done;     ///< only for an operation
+  std::int32_t exit_code = 0;           ///< only for an operation
+  Duration interval{0};                 ///< of a recurring monitor
+  FenceAction fence_action{};           ///< only for EventAction::fence
+  std::uint64_t commit = 0;             ///< the index of the commit
+  std::string author = {};              ///< of a commit or request: user@node
+  bool promoted_role = false;           ///< the monitor is that of the promoted role
+  std::optional<MoveRecord> move = {};  ///< only in events that releases up to 0.5.0 have stored
+  std::optional<OutageRecord> outage = {};
   friend bool operator==(const EventFacts&, const EventFacts&) = default;
 };
 
@@ -94,7 +96,5 @@ struct EventFacts {
 
 /// The text that follows the names of node and resource: "monitor failed: not running".
 [[nodiscard]] std::string event_text(const EventFacts& facts);
-/// The text that follows the name of the service.
-[[nodiscard]] std::string move_text(const MoveRecord& move);
 
 }  // namespace duet

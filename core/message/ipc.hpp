@@ -118,6 +118,7 @@ struct ClusterView {
   std::int64_t longest_heartbeat_gap_ms = 0;    ///< of the peer, since this duetd started; 0: none was measured
   std::int64_t heartbeats_heard_ms = 0;         ///< the sum of all measured gaps
   std::optional<DelayStatus> delay = {};        ///< absent: no counted power-off needs more than the default
+  std::vector<OutageRecord> outages = {};       ///< those that have no final record among the events yet
 };
 
 struct HistoryItem {

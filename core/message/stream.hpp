@@ -11,7 +11,7 @@
 #include "core/base/bytes.hpp"
 #include "core/message/admin.hpp"
 #include "core/message/delay_report.hpp"
-#include "core/model/move_record.hpp"
+#include "core/model/outage_record.hpp"
 #include "core/model/state.hpp"
 
 namespace duet {
@@ -65,8 +65,8 @@ struct Tick {
   std::vector<std::string> alert_problems = {};  ///< of the sender, for display; not part of the shared state
   bool awaits_unfencing = false;                 ///< the sender refuses starts until it has opened its ports
   Fitness fitness = {};
-  std::vector<MoveRecord> moves = {};  ///< for display; the receiver may have them already
-  std::int64_t joined_for_ms = 0;      ///< for display: the time since the sender has joined; 0: not known
+  std::vector<OutageRecord> outages = {};  ///< for display; the receiver may have them already
+  std::int64_t joined_for_ms = 0;          ///< for display: the time since the sender has joined; 0: not known
   DelayReport delay = {};
 };
 
@@ -114,7 +114,7 @@ struct Order {
   std::string why;
   std::optional<RoleStep> step = {};    ///< of a clone with notifications
   std::optional<MoveReason> move = {};  ///< for display: the operation is part of a move
-  bool completes = false;               ///< for display: no other member of the service starts after this one
+  bool completes = false;               ///< only 0.5.0 reads it: no other member of the service starts after this one
 };
 
 /// Result of an order, or a changed result of a recurring monitor (`id` is then not valid).

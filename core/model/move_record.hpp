@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The record of a service's move from one node to the other. It is shown to people, and no decision reads it.
+// A service's move from one node to the other, as people and programs are told of it. No decision reads it.
 #pragma once
 
 #include <array>
@@ -7,7 +7,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tuple>
 
 #include "core/model/ids.hpp"
 
@@ -35,13 +34,11 @@ struct MoveReason {
   friend bool operator==(const MoveReason&, const MoveReason&) = default;
 };
 
+/// Derived from an OutageRecord (move_of()). Releases up to 0.5.0 have stored it instead.
 struct MoveRecord {
-  static constexpr std::size_t kept = 100;
-  static constexpr std::size_t per_tick = 8;
-
-  std::uint64_t sequence = 0;  ///< above that of every record which its author knew
+  std::uint64_t sequence = 0;  ///< orders the moves alike on both nodes
   ObjectId service;            ///< a group, a clone or a single resource
-  NodeId node;                 ///< the destination, which has made the record
+  NodeId node;                 ///< the node that has made the record
   std::string from;            ///< the nodes' names at that time
   std::string to;
   MoveReason reason;
@@ -49,9 +46,6 @@ struct MoveRecord {
   std::optional<std::int64_t> away_ms = {};  ///< empty: the author did not see the service stop, or has not started it
   bool started = true;                       ///< false: the start on the destination has failed
   friend bool operator==(const MoveRecord&, const MoveRecord&) = default;
-
-  /// Identifies the record, and orders the records alike on both nodes.
-  [[nodiscard]] auto key() const { return std::tuple{sequence, unix_ms, node}; }
 };
 
 }  // namespace duet

@@ -122,8 +122,14 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "The host {address} {rejected the request|reported a failure; see its log for the reason.}",
     "The host {address} received the request and called back to TCP port {n}",
     "The host has a different key: compare the fingerprints and copy the key file again.",
-    // Moves.
-    "{name} {was fenced|was lost while fencing was disabled|rebooted without leaving the cluster first}",
+    // Incidents and moves.
+    "{name} {on|stopped on} {name}",
+    "the check of {name} failed on {name}",
+    "its start failed on {name}",
+    "fencing of {name} was requested",
+    "{name} was lost, and returned without a reboot",
+    "then {name} {was fenced|was lost while fencing was disabled|rebooted without leaving the cluster first}",
+    "{name} {was lost|was fenced|was lost while fencing was disabled|rebooted without leaving the cluster first}",
     "{name} was lost, and an administrator confirmed that it is off",
     "{name} is {in standby|in maintenance|leaving the cluster|not in the cluster|not managed}",
     "{name} is joining: its resources are not all probed yet",

@@ -91,6 +91,7 @@ ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
   view.devices = parts.fencing.devices.health(now);
   view.stops = parts.resources.operations.stops_under_way(now);
   view.retries = parts.resources.start_retries.times(now);
+  view.outages = parts.resources.incidents.unrecorded(now);
   view.job = services.events.running_job(now);
   view.unequal_files = unequal_files_in(view.state);
   view.delay = parts.base.delay.status();

@@ -155,7 +155,7 @@ void NodeCore::Impl::apply(const StreamMessage& message) {
                    },
                    [&](const OpResult& result) {
                      resources.operations.apply(writer, sender, result);
-                     resources.moves.ended(sender, result);
+                     resources.incidents.ended(sender, result);
                    },
                    [&](const RoleChangeEnd& end) { resources.orders.apply(writer, sender, end); },
                    [&](const AttributeWrite& write) { config.attributes.apply(writer, write); },
@@ -179,7 +179,7 @@ void NodeCore::Impl::apply_tick(NodeId sender, const Tick& tick) {
   if (sender != services.step.identity().id) {
     base.turns.peer_ticked();
     if (!services.channel.awaits_hellos()) base.delay.received(tick.delay);
-    resources.moves.receive(tick.moves);
+    resources.incidents.receive(tick.outages);
   }
   // Before the hellos only the sender accepts its tick, so it must not change the state (S16).
   if (!services.channel.awaits_hellos()) {
@@ -296,7 +296,7 @@ void NodeCore::Impl::poll() {
   fencing.inquiry.poll();
   fencing.evidence.poll_refused();  // only one record is written at a time, and a new fencing must not be lost
   // 6. Operations. The executor comes last, so that it begins in this step what was decided in it.
-  resources.moves.poll();
+  resources.incidents.poll();
   resources.orders.poll();
   resources.monitors.poll();
   resources.boot_starts.poll();

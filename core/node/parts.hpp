@@ -96,8 +96,8 @@ struct ResourceParts {
   StartRetries start_retries{services, base.planner, base.heartbeat};
   FailbackTimers failbacks{services, base.planner};
   RoleFlaps flaps{services};
-  MoveLog moves{services, base.heartbeat};
-  OrderDispatcher orders{services, base.filter, base.planner, base.heartbeat, retries, moves};
+  IncidentLog incidents{services, base.heartbeat};
+  OrderDispatcher orders{services, base.filter, base.planner, base.heartbeat, retries, incidents};
   OperationRunner operations{services, base.heartbeat, config.failed_stops, fencing.unfencing, fencing.sbd,
                              retries,  software};
   MonitorScheduler monitors{services, config.resources, base.planner, software};

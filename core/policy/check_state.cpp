@@ -10,6 +10,11 @@ namespace duet {
 
 CheckState check_state(const ClusterConfig& config, const ClusterState& state, const Primitive& primitive,
                        NodeId node) {
+  return check_state(config, state, primitive, node, state.node(node).fitness);
+}
+
+CheckState check_state(const ClusterConfig& config, const ClusterState& state, const Primitive& primitive, NodeId node,
+                       const Fitness& fitness) {
   if (!has_check(primitive.meta)) return CheckState::none;
   const ResourceOnNode* on = state.find(primitive.id, node);
   const bool promoted = on != nullptr && on->promotion != Promotion::none;
@@ -17,7 +22,6 @@ CheckState check_state(const ClusterConfig& config, const ClusterState& state, c
       resource_options(config, primitive).maintenance) {
     return CheckState::none;
   }
-  const Fitness& fitness = state.node(node).fitness;
   if (!fitness.checks) return CheckState::unreported;
   if (std::ranges::count(fitness.uncheckable, primitive.id) > 0) return CheckState::impossible;
   if (std::ranges::count(fitness.mute, primitive.id) > 0) return CheckState::mute;

@@ -19,5 +19,8 @@ enum class CheckState : std::uint8_t {
 
 [[nodiscard]] CheckState check_state(const ClusterConfig& config, const ClusterState& state, const Primitive& primitive,
                                      NodeId node);
+/// The same with a report of that node which the shared state may lack.
+[[nodiscard]] CheckState check_state(const ClusterConfig& config, const ClusterState& state, const Primitive& primitive,
+                                     NodeId node, const Fitness& fitness);
 
 }  // namespace duet

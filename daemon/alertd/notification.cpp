@@ -229,17 +229,17 @@ std::optional<Notification> summarize(const Burst& burst, const std::set<AlertKi
     if (better || item.kind == AlertKind::fencing) lead = &item;
   }
   if (lead == nullptr) return std::nullopt;
-  const bool failover = !burst.failover.empty();
+  const bool failover = burst.is_failover;
   if (items.size() == 1 && !failover) return *lead;
-  const std::string outcome = outcome_of(items, !burst.served_ms);
+  const bool has_resources = kinds.contains(AlertKind::resource) || failover;
+  const std::string incidents = has_resources ? fmt::to_string(fmt::join(burst.incidents, "; ")) : "";
+  const std::string outcome = outcome_of(items, incidents.empty());
   Notification made{.kind = AlertKind::summary,
                     .unix_ms = lead->unix_ms,
-                    .text = (failover ? burst.failover : lead->text) + outcome,
+                    .text = (incidents.empty() ? lead->text : incidents) + outcome,
                     .variables = lead->variables};
-  made.variables["desc"] += (failover ? "; " + burst.failover : "") + outcome;
-  const std::vector<MoveRecord> moves =
-      kinds.contains(AlertKind::resource) || failover ? burst.moves : std::vector<MoveRecord>{};
-  if (!failover && !moves.empty()) made.text = cli::move_sentence(moves.back()) + outcome_of(items, false);
+  made.variables["desc"] += (incidents.empty() ? "" : "; " + incidents) + outcome;
+  const std::vector<MoveRecord> moves = has_resources ? burst.moves : std::vector<MoveRecord>{};
   for (const MoveRecord& move : moves) add_detail(made.details, cli::move_sentence(move));
   Body listed = Body::array();
   for (const Notification* item : items) {

@@ -48,7 +48,8 @@ struct Notification {
 struct Burst {
   Origin origin = {};
   std::vector<Notification> items = {};
-  std::string failover = {};                   ///< the sentence of `duet events`, if a fencing was done or due
+  std::vector<std::string> incidents = {};  ///< the sentences of `duet events`
+  bool is_failover = false;
   std::optional<std::int64_t> served_ms = {};  ///< in a failover: how long the service took to return
   std::vector<MoveRecord> moves = {};
 };

@@ -8,7 +8,8 @@
 #include "core/base/limits.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/members.hpp"
-#include "status/events.hpp"
+#include "status/incidents.hpp"
+#include "status/moves.hpp"
 
 namespace duet::alertd {
 
@@ -16,6 +17,8 @@ namespace {
 
 /// The commit of the first alert starts this daemon. Reporting begins after the last commit if it is this recent.
 constexpr std::int64_t recent_commit_ms = 60'000;
+/// A crash loop has many incidents in one burst.
+constexpr std::size_t incidents_in_summary = 4;
 
 /// The node that reports for the whole cluster: the coordinator, unless it is leaving and the other node stays.
 std::optional<NodeId> speaker_of(const ClusterState& state) {
@@ -69,7 +72,7 @@ News Tracker::see(Instant now, const ClusterView& view, const std::vector<Cluste
   compare_attributes(view);
   const StatusModel status = status_model(view, plan_of(view));
   compare_health({view.now_unix_ms}, status.health, status.reasons);
-  if (reconnected || progress_.event != before) describe_failover(view, history);
+  if (reconnected || progress_.event != before || !view.outages.empty()) describe_incidents(view, history);
   return finish(is_at_rest(view));
 }
 
@@ -113,15 +116,15 @@ void Tracker::take(const ClusterEvent& event, const ClusterView& view, const std
     const bool failure = cause != nullptr && cause->kind == EventKind::resource && cause->node == event.node;
     if (auto repeated = failure ? notification_of(*cause, view) : std::nullopt) each_.push_back(std::move(*repeated));
   }
-  if (event.facts && event.facts->move) {
+  if (auto move = cli::move_in(event)) {
     // A node that was off also learns of earlier moves, whose starts are not in this burst.
     const auto is_its_start = [&](const Notification& item) {
       const ClusterEvent* seen = item.kind == AlertKind::resource ? find_event(history, item.event) : nullptr;
       return seen != nullptr && seen->node == event.node && seen->facts && seen->facts->action != EventAction::probe &&
              outermost(view.effective, seen->subject) == event.subject;
     };
-    if (burst_.moves.size() < MoveRecord::kept && std::ranges::any_of(burst_.items, is_its_start))
-      burst_.moves.push_back(*event.facts->move);
+    if (burst_.moves.size() < OutageRecord::kept && std::ranges::any_of(burst_.items, is_its_start))
+      burst_.moves.push_back(std::move(*move));
   }
   const auto made = notification_of(event, view);
   if (!made) return;
@@ -160,15 +163,21 @@ void Tracker::compare_health(WallTime wall, Health health, const std::vector<Fin
   add(made, own_state || (speaks_ && !unknown));
 }
 
-void Tracker::describe_failover(const ClusterView& view, const std::vector<ClusterEvent>& history) {
+void Tracker::describe_incidents(const ClusterView& view, const std::vector<ClusterEvent>& history) {
   if (burst_.items.empty()) return;
-  const auto story = cli::last_fail_over(history);
-  const auto of_story = [&](const Notification& item) {
-    return item.kind == AlertKind::fencing && find_event(story->events, item.event) != nullptr;
-  };
-  if (!story || std::ranges::none_of(burst_.items, of_story)) return;
-  burst_.failover = cli::fail_over_sentence(*story, view.effective);
-  burst_.served_ms = story->served_ms;
+  burst_.incidents.clear();
+  burst_.is_failover = false;
+  const std::int64_t first_ms = std::ranges::min(burst_.items, {}, &Notification::unix_ms).unix_ms;
+  for (const cli::Incident& incident : cli::incidents_in(history, view)) {
+    if (incident.ended_ms < first_ms - 1s / 1ms) continue;
+    const std::vector<ClusterEvent> steps = cli::steps_of(incident, history, view);
+    const auto is_step = [&](const Notification& item) { return find_event(steps, item.event) != nullptr; };
+    if (std::ranges::none_of(burst_.items, is_step)) continue;
+    // Oldest first, so that a failback follows its failover.
+    if (burst_.incidents.size() < incidents_in_summary)
+      burst_.incidents.insert(burst_.incidents.begin(), cli::incident_sentence(incident, view.effective));
+    if (incident.is_failover() && !std::exchange(burst_.is_failover, true)) burst_.served_ms = incident.restored_ms();
+  }
 }
 
 /// Both nodes collect every burst, because either may be the one that is left to send it.

@@ -58,7 +58,7 @@ class Tracker {
   void take(const ClusterEvent& event, const ClusterView& view, const std::vector<ClusterEvent>& history);
   void compare_attributes(const ClusterView& view);
   void compare_health(WallTime wall, Health health, const std::vector<Finding>& reasons);
-  void describe_failover(const ClusterView& view, const std::vector<ClusterEvent>& history);
+  void describe_incidents(const ClusterView& view, const std::vector<ClusterEvent>& history);
   void add(const Notification& notification, bool send);
   [[nodiscard]] News finish(bool at_rest);
 

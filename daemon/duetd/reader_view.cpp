@@ -115,6 +115,12 @@ void make_public(const PublicText& filter, ClusterState& state) {
   }
 }
 
+void make_public(const PublicText& filter, OutageRecord& outage) {
+  make_public(filter, outage.cause.text);
+  if (outage.move) make_public(filter, outage.move->text);
+  if (outage.loss) make_public(filter, outage.loss->reason);
+}
+
 std::string detail_for_readers(const PublicText& filter, const EventFacts& facts) {
   const std::string& detail = facts.detail;
   if (facts.action == EventAction::commit || facts.action == EventAction::request) return filter.command(detail);
@@ -164,6 +170,7 @@ ClusterView reader_view(ClusterView view) {
   make_public(filter, view.effective);
   make_public(filter, view.state);
   for (FencingProgress& progress : view.fencing) make_public(filter, progress.last_error);
+  for (OutageRecord& outage : view.outages) make_public(filter, outage);
   for (DeviceHealth& device : view.devices) make_public(filter, device.detail);
   for (Finding& warning : view.warnings) {
     if (std::ranges::count(warnings_in_own_words, warning.code) == 0) make_public(filter, warning.text);
@@ -185,6 +192,7 @@ std::vector<ClusterEvent> reader_events(std::vector<ClusterEvent> events, Public
     }
     event.facts->detail = detail_for_readers(filter, *event.facts);
     if (event.facts->move) make_public(filter, event.facts->move->reason.text);
+    if (event.facts->outage) make_public(filter, *event.facts->outage);
     event.text = event_text(*event.facts);
   }
   return events;

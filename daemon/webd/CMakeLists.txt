@@ -8,7 +8,7 @@ configure_file(built_in.hpp.in "${PROJECT_BINARY_DIR}/generated/daemon/webd/buil
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS assets/page.css assets/page.js)
 
 duet_library(webd_parts LAYER 7
-  SOURCES access.cpp counters.cpp html.cpp metrics.cpp options.cpp page.cpp page_failovers.cpp site.cpp snapshot.cpp
+  SOURCES access.cpp counters.cpp html.cpp metrics.cpp options.cpp page.cpp page_history.cpp site.cpp snapshot.cpp
   DEPENDS base clock http log message model net process setup status
   LINKS fmt::fmt)
 target_include_directories(duet_webd_parts PUBLIC "${PROJECT_BINARY_DIR}/generated")

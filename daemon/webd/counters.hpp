@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/message/ipc.hpp"
+#include "status/incidents.hpp"
 
 namespace duet::web {
 
@@ -27,12 +27,15 @@ struct Counts {
   std::map<std::pair<NodeId, FenceOutcome>, std::uint64_t> fencings;
 };
 
+/// A failover that has affected a service, and whose node is known to be down.
+[[nodiscard]] bool is_counted_failover(const cli::Incident& incident);
+
 class Counters {
  public:
   /// What happened before `started_unix_ms` is not counted.
   explicit Counters(std::int64_t started_unix_ms) : started_ms_{started_unix_ms} {}
 
-  /// Call for each view. A failover is counted when its last resource has started or failed to start.
+  /// Call for each view. A failover is counted when its node is down, and its duration when it is restored.
   void update(const ClusterView& view, const std::vector<ClusterEvent>& events, bool has_news);
   [[nodiscard]] const Counts& counts() const { return counts_; }
 
@@ -43,7 +46,6 @@ class Counters {
   std::int64_t started_ms_;
   Counts counts_;
   std::deque<std::string> counted_;
-  bool unread_events_ = false;
 };
 
 }  // namespace duet::web

@@ -19,7 +19,6 @@
 #include "core/model/options.hpp"
 #include "daemon/webd/built_in.hpp"
 #include "platform/clock/clock.hpp"
-#include "status/fail_overs.hpp"
 #include "status/status_lines.hpp"
 
 namespace duet::web {
@@ -287,14 +286,13 @@ void state_metrics(const Snapshot& snapshot, Exposition& out) {
     });
     for (const auto& [id, seen] : resources) out.sample({{"resource", id}}, seen.first && !seen.second);
   }
-  const auto failovers = cli::all_fail_overs(snapshot.events);
-  const auto last = std::find_if(failovers.rbegin(), failovers.rend(), [](const auto& one) { return !one.idle; });
-  if (last == failovers.rend()) return;
+  const auto last = std::ranges::find_if(snapshot.incidents, is_counted_failover);
+  if (last == snapshot.incidents.end()) return;
   out.gauge("duet_last_failover_timestamp_seconds", "Unix time at which the last failover began.",
             in_seconds(last->began_ms));
-  if (!last->served_ms) return;
-  out.gauge("duet_last_failover_duration_seconds", "From the fault to the last start, in the last failover.",
-            in_seconds(*last->served_ms));
+  if (!last->restored_ms()) return;
+  out.gauge("duet_last_failover_duration_seconds",
+            "From the fault until all services served again, in the last failover.", in_seconds(*last->restored_ms()));
 }
 
 void failover_metrics(const Counts& counts, Exposition& out) {
@@ -306,8 +304,8 @@ void failover_metrics(const Counts& counts, Exposition& out) {
     const auto found = counts.failovers.find(cause);
     out.sample({{"cause", to_string(cause)}}, found == counts.failovers.end() ? 0 : found->second);
   }
-  out.family("duet_failover_duration_seconds", "From the fault to the last start, since duet-webd started.",
-             "histogram");
+  out.family("duet_failover_duration_seconds",
+             "From the fault until all services served again, since duet-webd started.", "histogram");
   for (std::size_t i = 0; i < failover_buckets.size(); ++i) {
     out.sample({{"le", fmt::format("{}", in_seconds(failover_buckets.at(i)))}}, counts.within.at(i), "_bucket");
   }

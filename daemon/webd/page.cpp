@@ -7,8 +7,7 @@
 
 #include "core/base/ascii.hpp"
 #include "daemon/webd/built_in.hpp"
-#include "daemon/webd/page_failovers.hpp"
-#include "status/moves.hpp"
+#include "daemon/webd/page_history.hpp"
 #include "status/overview.hpp"
 #include "status/status_lines.hpp"
 #include "status/style.hpp"
@@ -19,7 +18,6 @@ namespace duet::web {
 namespace {
 
 constexpr std::size_t failures_shown = 20;
-constexpr std::size_t moves_shown = 5;
 
 Html pill(std::string_view tone, std::string_view word) {
   return Html{R"(<span class="pill {}">{}</span>)", tone, word};
@@ -174,18 +172,6 @@ Html overview_section(const Snapshot& snapshot) {
       tables};
 }
 
-Html moves_section(const Snapshot& snapshot) {
-  const std::vector<MoveRecord> moves = cli::moves_in(snapshot.events);
-  Html rows;
-  for (std::size_t age = 0; age < std::min(moves.size(), moves_shown); ++age) {
-    const MoveRecord& move = moves[moves.size() - 1 - age];
-    rows += Html{"<li>{}<span>{} {}</span></li>", time_element(move.unix_ms), tag(to_string(move.reason.cause)),
-                 cli::move_sentence(move)};
-  }
-  if (rows.empty()) return {};
-  return Html{R"(<section class="card" id="moves"><h2>Moves</h2><ol class="events">{}</ol></section>)", rows};
-}
-
 Html links_card(const Snapshot& snapshot) {
   Html rows;
   for (const Link& link : snapshot.links) {
@@ -259,7 +245,7 @@ Html last_change(const StatusModel& model) {
 }
 
 Html content(const Snapshot& snapshot) {
-  return Html{R"({}{}{}{}<div class="pair" id="infrastructure">{}{}</div>{}{}{}{})",
+  return Html{R"({}{}{}{}<div class="pair" id="infrastructure">{}{}</div>{}{}{})",
               health_section(snapshot),
               overview_section(snapshot),
               nodes_section(snapshot),
@@ -267,8 +253,7 @@ Html content(const Snapshot& snapshot) {
               links_card(snapshot),
               devices_card(snapshot),
               sbd_section(snapshot),
-              moves_section(snapshot),
-              failovers_section(snapshot),
+              incidents_section(snapshot),
               events_section(snapshot)};
 }
 

@@ -132,7 +132,8 @@ http::Response Site::render(const std::string& path) {
 
 http::Response Site::api(const std::string& path) {
   if (!outage_.empty()) return json_error(unavailable, 69, outage_, outage_cause_, "duet cluster start");
-  if (path == "/api/events") return typed("application/json", cli::events_json(*events_, *events_, *view_));
+  if (path == "/api/events")
+    return typed("application/json", cli::events_json(*events_, cli::incidents_in(*events_, *view_), *events_, *view_));
   const StatusModel& model = snapshot()->model;
   cli::StatusOptions options;
   options.daemons = cli::daemon_lines(model, surroundings_.unit_enabled, surroundings_.unit_active);

@@ -15,7 +15,11 @@ bool in_corosync(const ClusterView& view, NodeId node) {
 }
 
 Snapshot::Snapshot(const ClusterView& cluster, const std::vector<ClusterEvent>& history, std::string_view corosync_conf)
-    : view{cluster}, events{history}, plan{plan_of(cluster)}, model{status_model(cluster, plan)} {
+    : view{cluster},
+      events{history},
+      plan{plan_of(cluster)},
+      model{status_model(cluster, plan)},
+      incidents{cli::incidents_in(history, cluster)} {
   std::map<unsigned, Link> found;
   if (const auto conf = setup::read_conf(corosync_conf)) {
     quorum_device = setup::find_option(*conf, "quorum.device.model") != nullptr;

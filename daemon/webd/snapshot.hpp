@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/health/status_model.hpp"
+#include "status/incidents.hpp"
 
 namespace duet::web {
 
@@ -27,7 +28,8 @@ struct Snapshot {
   const std::vector<ClusterEvent>& events;
   Plan plan;
   StatusModel model;
-  std::vector<Link> links;  ///< sorted by link number
+  std::vector<cli::Incident> incidents;  ///< newest first
+  std::vector<Link> links;               ///< sorted by link number
   bool quorum_device = false;
 };
 

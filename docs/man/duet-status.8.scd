@@ -64,12 +64,12 @@ examples, add *--help* to a command.
 	*q* quits. If duetd stops or hangs, the last status stays on the screen, marked STALE, until duetd answers again.
 	Without a terminal, use *duet status -w*. *duet-webd*(8) shows the same in a browser.
 
-*duet events* [-f] [-n _N_] [--since=_T_] [--until=_T_] [--resource=_ID_] [--node=_NODE_] [--kind=_K_]
-	Without options, show the last failover step by step: when a node was lost, how it was fenced, which resources
-	started, and how long the service took to recover. Times are measured from the moment when corosync stopped
-	receiving from the lost node. If there has been no failover, show the most recent events.
+*duet events* [-f | --incidents] [-n _N_] [--since=_T_] [--until=_T_] [--resource=_ID_] [--node=_NODE_] [--kind=_K_]
+	Without options, show the newest incident step by step: its cause, the fencing if there was one, and when each
+	service served again. An incident is a failover, a restart, a move or a loss of contact. If there has been none, show
+	the most recent events. With *--incidents*, list the incidents with their outages, newest first.
 
-	With options, show the matching events; *-f* follows new events. Each line has the event number, time, duration,
+	With other options, show the matching events; *-f* follows new events. Each line has the event number, time, duration,
 	node, resource or fence device, a description and, in brackets, the number of the event that caused it. Each node
 	keeps up to 1000 of the events that it has seen, also across a reboot. A failing resource cannot push a fencing out
 	of them. Older events are in the journal.

@@ -295,6 +295,9 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 *--last-move*
 	Explain the resource's last move.
 
+*--incidents*
+	List the incidents with their outages, newest first.
+
 *-n*, *--count*=_N_
 	Number of entries to show.
 

@@ -46,7 +46,7 @@ def test_page_follows_a_failover(c):
     with Browser(c.lab) as browser:
         address = _open(c, browser, "server4")
         for selector, text in (("#node-server1", "haproxy"), ("#node-server4", "No resources"), ("#links", "up"),
-                               ("#links", "10.77.0.11"), ("#devices", "healthy"), ("#failovers", "no failover")):
+                               ("#links", "10.77.0.11"), ("#devices", "healthy"), ("#incidents", "Incidents")):
             _shows(c, browser, selector, text)
         for _ in range(4):  # the overview, server1, VIP, haproxy
             browser.press(TAB)
@@ -58,10 +58,10 @@ def test_page_follows_a_failover(c):
         events = json.loads(c.duet("server4", "events --output-format=json").stdout)
         started = [event for event in events["events"] if (event["subject"], event["text"]) == ("haproxy", "started")]
         figure("the page shows a takeover", shown / 1000 - datetime.fromisoformat(started[-1]["time"]).timestamp(), 1.0)
-        _shows(c, browser, "#failovers", f"Restored in {events['fail_over']['served_after_ms'] / 1000:.3f}s")
+        _shows(c, browser, "#incidents", f"Restored in {events['fail_over']['served_after_ms'] / 1000:.3f}s")
         _shows(c, browser, "#node-server4 #resource-haproxy pre", "haproxy is running on server4")
         expect(browser.script("return document.activeElement.parentElement.id") == "resource-haproxy", "focus is lost")
-        drawn = browser.script("return [...document.querySelectorAll('.phases rect')].map(r => r.getBBox().width)")
+        drawn = browser.script("return [...document.querySelector('.phases').children].map(r => r.getBBox().width)")
         expect(len(drawn) == 3 and sum(drawn) > 1000, f"the timeline does not fill its width: {drawn}")
         browser.screenshot("taken-over")
         _shows(c, browser, "#health h2", "OK", 90)

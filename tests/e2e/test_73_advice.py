@@ -144,7 +144,7 @@ def test_failed_and_cancelled_fencing(c):
     fencehost.start(c.lab.settings, c.journal)
     _follow(c, advice[0])
     c.wait_online(60)
-    expect("server4 was fenced by server1;" in c.text_status("server4"), c.text_status("server4"))
+    expect("server4 was fenced after" in c.text_status("server4"), c.text_status("server4"))
     c.duet("server1", "stonith update vmfence timeout=")
 
 

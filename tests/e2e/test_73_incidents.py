@@ -177,7 +177,7 @@ def _examine(c, node, truth):
     _says("the page", page, f'"State"><span class="pill {"ok" if truth.server1 == "online" else "down"}">'
           + truth.server1)
     if truth.fenced:
-        _says("the page", _section(page, "failovers"), rf"^Failovers \S+ \S+ {FENCED}")
+        _says("the page", _section(page, "incidents"), rf"^Incidents \S+ \S+ {FENCED}")
         _says("status", duet("status"), rf"Last Failover: \* \S+ {FENCED}")
     if truth.server1 == "UNCLEAN":
         _says("the page", _section(page, "overview"), "hagroup UNKNOWN server1")

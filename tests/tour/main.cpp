@@ -135,7 +135,7 @@ void print_wrapped(std::string line, const std::string& margin) {
 void print_events(const ClusterView& view, const std::vector<ClusterEvent>& events, std::int64_t since_ms) {
   fmt::print("\nThe events that {} recorded, each with the node that it concerns:\n", view.node_name);
   for (const ClusterEvent& event : events) {
-    const bool on_screen = event.facts && event.facts->move;
+    const bool on_screen = event.facts && event.facts->outage;
     if (event.unix_ms < since_ms || on_screen) continue;
     const std::string head = fmt::format("{:>10}  {:<7}  ", "+" + cli::seconds_text(event.unix_ms - since_ms),
                                          event.node ? view.effective.node_name(*event.node) : "");

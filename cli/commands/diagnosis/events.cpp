@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// events: the last fail-over step by step, what happened last, what happens from now on.
+// events: the last incident step by step, what happened last, what happens from now on.
 #include "status/events.hpp"
 
 #include <fmt/core.h>
@@ -15,7 +15,6 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/model/members.hpp"
-#include "status/moves.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::cli {
@@ -23,7 +22,7 @@ namespace duet::cli {
 namespace {
 
 constexpr std::array own_options{"count", "since", "until", "resource", "node", "kind"};
-constexpr std::size_t last_ones = 20;      // without options, if no fail-over is known
+constexpr std::size_t last_ones = 20;      // without options, if no incident is known
 constexpr std::size_t before_follow = 10;  // as tail
 
 /// Which events are wanted.
@@ -45,6 +44,21 @@ struct Choice {
     std::copy_if(events.begin(), events.end(), std::back_inserter(chosen), [this](const auto& e) { return takes(e); });
     if (chosen.size() > count) chosen.erase(chosen.begin(), chosen.end() - static_cast<std::ptrdiff_t>(count));
     return chosen;
+  }
+  /// `incidents` and the result are newest first.
+  [[nodiscard]] std::vector<Incident> of(std::vector<Incident> incidents, const ClusterConfig& config) const {
+    const std::string name = node ? config.node_name(*node) : "";
+    const auto is_wanted = [&](const OutageRecord& outage) {
+      return (subjects.empty() || std::ranges::count(subjects, outage.service) > 0) &&
+             (!node || outage.from == name || outage.to == name);
+    };
+    std::erase_if(incidents, [&](const Incident& one) {
+      const bool is_its_loss = subjects.empty() && one.loss && (!node || one.loss->node == name);
+      return one.ended_ms < since_ms || one.began_ms > until_ms ||
+             (!is_its_loss && std::ranges::none_of(one.outages, is_wanted));
+    });
+    incidents.resize(std::min(incidents.size(), count));
+    return incidents;
   }
 };
 
@@ -103,7 +117,8 @@ std::string line_of(const Shell& shell, const ClusterEvent& event, const Cluster
 Outcome<Exit> follow(Shell& shell, const Choice& choice, const std::vector<ClusterEvent>& known) {
   std::uint64_t last = known.empty() ? 0 : known.back().number;
   auto view = shell.view();
-  for (const ClusterEvent& event : choice.of(known)) shell.say(line_of(shell, event, **view));
+  for (const ClusterEvent& event : choice.of(shell.format == Format::json ? known : in_order_of_time(known)))
+    shell.say(line_of(shell, event, **view));
   while (!shell.unread()) {
     view = shell.refresh(30s);
     if (!view) return tl::unexpected(view.error());
@@ -120,6 +135,11 @@ Outcome<Exit> follow(Shell& shell, const Choice& choice, const std::vector<Clust
 }  // namespace
 
 Outcome<Exit> events(Shell& shell, const Invocation& call) {
+  const bool lists_incidents = call.has("incidents");
+  if (lists_incidents && (call.has("follow") || call.has("kind"))) {
+    return usage_failure("--incidents cannot be combined with -f or --kind, which choose single events",
+                         "duet events --incidents [-n N] [--since=T] [--until=T] [--resource=ID] [--node=NODE]");
+  }
   auto view = shell.view();  // before the events: what happens between the two is told by the next change
   if (!view) return tl::unexpected(view.error());
   auto choice = choice_of(call, **view);
@@ -130,26 +150,25 @@ Outcome<Exit> events(Shell& shell, const Invocation& call) {
     if (!call.has("count")) choice->count = before_follow;
     return follow(shell, *choice, *all);
   }
+  std::vector<Incident> incidents = incidents_in(*all, **view);
+  if (lists_incidents) incidents = choice->of(std::move(incidents), (*view)->effective);
   if (shell.format == Format::json) {
-    shell.out(events_json(choice->of(*all), *all, **view));
+    shell.out(events_json(choice->of(*all), incidents, *all, **view));
+    return Exit::ok;
+  }
+  if (lists_incidents) {
+    for (const Incident& incident : incidents) shell.out(incident_entry(incident));
+    if (incidents.empty()) shell.note("No such incident is on record.\n");
     return Exit::ok;
   }
   const bool chosen =
       std::any_of(own_options.begin(), own_options.end(), [&](const char* name) { return call.has(name); });
-  if (!chosen) {
-    const auto story = last_fail_over(*all);
-    if (const auto missed = missed_fail_over(story, **view)) {
-      shell.note("Last failover at " + missed->text + "\n");
-    } else if (story) {
-      shell.out(fail_over_text(*story, **view));
-      if (const auto moves = moves_in(*all); !moves.empty() && moves.back().reason.cause != MoveCause::fencing &&
-                                             moves.back().unix_ms > story->events.back().unix_ms)
-        shell.note(fmt::format("Later, at {}: {}\n", iso_time(moves.back().unix_ms), move_sentence(moves.back())));
-      return Exit::ok;
-    }
-    choice->count = last_ones;
+  if (!chosen && !incidents.empty()) {
+    shell.out(newest_incident_text(incidents, *all, **view));
+    return Exit::ok;
   }
-  for (const ClusterEvent& event : choice->of(*all)) shell.out(event_line(event, (*view)->effective));
+  if (!chosen) choice->count = last_ones;
+  for (const ClusterEvent& event : choice->of(in_order_of_time(*all))) shell.out(event_line(event, (*view)->effective));
   return Exit::ok;
 }
 

@@ -57,11 +57,10 @@ Exit check_exit(Health health) {
 }
 
 /// Who looks in the morning shall see what happened in the night.
-std::string recent_fail_over(Shell& shell, const StatusModel& model) {
+std::string recent_incidents(Shell& shell) {
   const auto view = shell.view();
   const auto events = shell.events(0);
-  const auto last = view && events ? fail_over_summary(*events, **view) : std::nullopt;
-  return last && model.now_unix_ms - last->unix_ms <= 24h / 1ms ? last->text : "";
+  return view && events ? incident_sections(*events, **view) : "";
 }
 
 Outcome<std::string> whole(Shell& shell, const Invocation& call, const StatusModel& model) {
@@ -80,7 +79,7 @@ Outcome<std::string> whole(Shell& shell, const Invocation& call, const StatusMod
   const bool classic = shell.format == Format::classic || shell.machine().classic_status;
   if (classic) return classic_status_text(model, options);
   StatusOptions more = options;
-  more.last_fail_over = recent_fail_over(shell, model);
+  more.incidents = recent_incidents(shell);
   return status_text(model, more);
 }
 

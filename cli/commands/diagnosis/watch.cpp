@@ -26,10 +26,9 @@ constexpr std::size_t watched_events = 20;
 /// A move that does not fit loses its origin and its duration first, so that its destination and its cause remain.
 std::string fitted_event(const std::string& head, const ClusterEvent& event, std::size_t columns) {
   std::string line = escape_line(head + event.text, std::string::npos);
-  if (line.size() > columns && event.facts && event.facts->move) {
-    const MoveRecord& move = *event.facts->move;
-    const char* verb = move.started ? "moved to" : "failed to start on";
-    line = escape_line(fmt::format("{}{} {}: {}", head, verb, move.to, move.reason.text), std::string::npos);
+  if (const auto move = move_in(event); line.size() > columns && move) {
+    const char* verb = move->started ? "moved to" : "failed to start on";
+    line = escape_line(fmt::format("{}{} {}: {}", head, verb, move->to, move->reason.text), std::string::npos);
   }
   return line.size() <= columns ? line : abridge_line(line, std::max<std::size_t>(columns, 20) - 3);
 }
@@ -79,7 +78,7 @@ class Watched {
     options.full = true;
     options.hide_inactive = hide_inactive_;
     options.color = shell_.color();
-    if (const auto last = fail_over_summary(events_, view)) options.last_fail_over = last->text;
+    options.incidents = incident_sections(events_, view);
     return status_text(model, options);
   }
 
@@ -89,8 +88,9 @@ class Watched {
     if (!events_.empty()) text += "\nLatest Events, newest first:\n";
     const std::size_t used = wrap_lines(text, size.columns).size() + 2;  // with the headline and the line of help
     const bool fits = !full_ && used < size.rows;
+    const std::vector<ClusterEvent> ordered = in_order_of_time(events_);
     for (std::size_t age = 0; age < std::min(events_.size(), fits ? size.rows - used : watched_events); ++age) {
-      const ClusterEvent& event = events_[events_.size() - 1 - age];
+      const ClusterEvent& event = ordered[ordered.size() - 1 - age];
       const std::string clock = iso_time(time_of_event(event));
       const std::string head = fmt::format("  {}  {}{}", clock.size() < 19 ? clock : clock.substr(11, 8),
                                            event.node ? view.effective.node_name(*event.node) + "  " : "",

@@ -11,6 +11,8 @@
 #include "core/health/status_model.hpp"
 #include "core/message/ipc_compat.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/members.hpp"
+#include "status/incidents.hpp"
 
 namespace duet::cli {
 
@@ -93,12 +95,32 @@ void DrillWatch::take(const ClusterEvent& event) {
   } else if (report_.serves_after(event) && down_.erase(event.subject) > 0) {
     if (event.subject == report_.resource) back_ = true;
     if (method_.fenced && event.node == target_ && more_interruptions_ > 0) moved_back_ = true;
-    if (down_.empty() && !report_.served_ms) report_.served_ms = event.unix_ms - report_.began_ms;
   }
+}
+
+/// Later interruptions, such as a failback, are complaints, and do not lengthen this time.
+void DrillWatch::find_recovery(const ClusterView& view) {
+  if (report_.served_ms || report_.stopped.empty()) return;
+  std::map<ObjectId, std::optional<std::int64_t>> ends;  // of each service's first outage since the fault
+  for (const Incident& incident : incidents_in(report_.events, view)) {
+    for (const OutageRecord& outage : incident.outages) {
+      if (outage.end_ms() < report_.began_ms) continue;
+      ends[outage.service] =
+          outage.state == OutageRecord::State::served ? std::optional{outage.end_ms()} : std::nullopt;
+    }
+  }
+  std::int64_t last = 0;
+  for (const ObjectId& id : report_.stopped) {
+    const auto end = ends[outermost(view.effective, id)];
+    if (!end) return;
+    last = std::max(last, *end);
+  }
+  report_.served_ms = last - report_.began_ms;
 }
 
 void DrillWatch::see(const ClusterView& view, const std::vector<ClusterEvent>& news) {
   for (const ClusterEvent& event : news) take(event);
+  find_recovery(view);
   for (const FenceEvent& event : view.state.fencing) {
     const bool done = event.outcome == FenceOutcome::succeeded && !old_fencings_.contains(event.id);
     if (done && fenced_.emplace(event.id, event.target).second) {

@@ -37,7 +37,7 @@ struct DrillReport {
   std::int64_t began_ms = 0;      ///< civil time of that node
   std::vector<ObjectId> stopped;  ///< what the fault took away
   std::vector<ClusterEvent> events;
-  std::optional<std::int64_t> served_ms;  ///< all of `stopped` ran again
+  std::optional<std::int64_t> served_ms;  ///< the services of `stopped` served again
   std::optional<std::int64_t> whole_ms;   ///< both nodes were there, and nothing was wrong with them
   std::vector<std::string> fenced;        ///< names, one for each fencing
   std::int64_t looks = 0;                 ///< how often it was looked where everything runs
@@ -74,6 +74,7 @@ class DrillWatch {
 
  private:
   void take(const ClusterEvent& event);
+  void find_recovery(const ClusterView& view);
   /// Whether the target had such an event since the fault.
   [[nodiscard]] bool saw(EventAction action, EventResult result) const;
   void judge_fencing();

@@ -58,9 +58,10 @@ void Heartbeat::send_tick() {
   tick.awaits_unfencing = awaits_unfencing_;
   tick.fitness = fitness_;
   tick.delay = delay_;
-  const auto newest = unsent_moves_.end() - std::min<std::ptrdiff_t>(std::ssize(unsent_moves_), MoveRecord::per_tick);
-  tick.moves.assign(newest, unsent_moves_.end());
-  unsent_moves_.erase(newest, unsent_moves_.end());
+  const auto newest =
+      unsent_outages_.end() - std::min<std::ptrdiff_t>(std::ssize(unsent_outages_), OutageRecord::per_tick);
+  tick.outages.assign(newest, unsent_outages_.end());
+  unsent_outages_.erase(newest, unsent_outages_.end());
   if (!ticks_.empty()) {
     tick.digest_sender = ticks_.back().sender;
     tick.digest_number = ticks_.back().number;
@@ -72,9 +73,9 @@ void Heartbeat::send_tick() {
   due_ = now() + limits::tick_interval;
 }
 
-void Heartbeat::report_move(const MoveRecord& move) {
-  if (unsent_moves_.size() == MoveRecord::kept) unsent_moves_.erase(unsent_moves_.begin());
-  unsent_moves_.push_back(move);
+void Heartbeat::report_outage(const OutageRecord& outage) {
+  if (unsent_outages_.size() == 2 * OutageRecord::kept) unsent_outages_.erase(unsent_outages_.begin());
+  unsent_outages_.push_back(outage);
 }
 
 void Heartbeat::send_soon() {
@@ -235,7 +236,7 @@ void Heartbeat::on_pause() {
 }
 
 void Heartbeat::on_new_epoch() {
-  unsent_moves_.clear();
+  unsent_outages_.clear();
   proving_tick_ = 0;
   if (!fresh_) send_now();  // the heartbeat that would have proved freshness is lost
 }

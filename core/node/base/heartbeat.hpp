@@ -67,7 +67,7 @@ class Heartbeat : public Component {
   void report_fitness(const Fitness& fitness);
   void report_delay(DelayReport report);
   /// The newest records go first. Those that are unsent at the end of an epoch are dropped.
-  void report_move(const MoveRecord& move);
+  void report_outage(const OutageRecord& outage);
   [[nodiscard]] const Fitness& fitness() const { return fitness_; }
   /// The shared state lacks this node's newest fitness while no heartbeats are sent, as in solo mode.
   [[nodiscard]] const Fitness& fitness_of(NodeId id) const { return id == self() ? fitness_ : state_.node(id).fitness; }
@@ -126,7 +126,7 @@ class Heartbeat : public Component {
   AlertProblems alert_problems_;
   Fitness fitness_;
   DelayReport delay_;
-  std::vector<MoveRecord> unsent_moves_;
+  std::vector<OutageRecord> unsent_outages_;
   bool awaits_unfencing_ = true;
 };
 

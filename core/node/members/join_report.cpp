@@ -138,7 +138,7 @@ void JoinReporter::apply(StateWriter& writer, NodeId sender, const JoinRecorded&
   channel_.epoch_changed();
   trace_join(step_, recorded.member, recorded.incarnation.boot, "joined");
   step_.log(Level::notice, fmt::format("{} has joined", name_of(recorded.member)));
-  events_.joined(recorded.member);
+  events_.joined(recorded.member, state_.joined());
 }
 
 void JoinReporter::on_new_epoch() {

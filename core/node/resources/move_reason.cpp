@@ -73,6 +73,14 @@ MoveCause cause_of_reason(Reason reason, const NodeState& from) {
   return failed ? MoveCause::failure : MoveCause::rule;
 }
 
+std::optional<MoveReason> after_command(const std::string& why, const ClusterEvent* trigger) {
+  if (trigger == nullptr || !trigger->facts) return std::nullopt;
+  const EventFacts& facts = *trigger->facts;
+  if (facts.action != EventAction::commit && facts.action != EventAction::request) return std::nullopt;
+  return MoveReason{MoveCause::command,
+                    fmt::format("{}after '{}' by {}", why.empty() ? "" : why + ", ", facts.detail, facts.author)};
+}
+
 }  // namespace
 
 const PlacementDecision* destination_in(const Plan& plan, const ObjectId& resource) {
@@ -93,14 +101,19 @@ MoveReason reason_to_leave(const ClusterConfig& config, const ClusterState& stat
   const bool has_trigger = trigger != nullptr && trigger->facts && why.reason != Reason::promotion_score;
   if (!has_trigger || (cause != MoveCause::command && cause != MoveCause::rule)) return {cause, why.text};
   const EventFacts& facts = *trigger->facts;
-  if (facts.action == EventAction::commit || facts.action == EventAction::request)
-    return {MoveCause::command, fmt::format("{}, after '{}' by {}", why.text, facts.detail, facts.author)};
+  if (auto command = after_command(why.text, trigger)) return *command;
   if (cause == MoveCause::command) return {cause, why.text};
   const std::string node = trigger->node ? config.node_name(*trigger->node) : "";
   const bool has_failed = is_operation(facts.action) && facts.result == EventResult::failed && trigger->node == from;
   return {has_failed ? MoveCause::failure : cause,
           fmt::format("{}; just before, {}{}: {}", why.text, trigger->subject.empty() ? "" : trigger->subject + " on ",
                       node, facts.action == EventAction::check ? facts.detail : trigger->text)};
+}
+
+MoveReason reason_to_stop(const std::string& why, const NodeState& node, const ClusterEvent* trigger) {
+  if (node.leaving) return {MoveCause::reboot, why};
+  // `why` is about one resource, and the command is the cause of the whole incident.
+  return after_command("", trigger).value_or(MoveReason{MoveCause::rule, why});
 }
 
 }  // namespace duet::node

@@ -16,4 +16,7 @@ namespace duet::node {
 [[nodiscard]] MoveReason reason_to_leave(const ClusterConfig& config, const ClusterState& state, const Plan& plan,
                                          const ObjectId& resource, NodeId from, const ClusterEvent* trigger);
 
+/// The cause of a stop that no failure and no move explains. `why`: the policy's reason.
+[[nodiscard]] MoveReason reason_to_stop(const std::string& why, const NodeState& node, const ClusterEvent* trigger);
+
 }  // namespace duet::node

@@ -38,7 +38,7 @@ bool OrderDispatcher::may_give(const PlannedOp& op) {
 void OrderDispatcher::give(const PlannedOp& op) {
   const OpId id{state_.stream_epoch, ++sequence_, self()};
   Order order{id, op.resource, op.node, op.action, config_.entry().position, op.why.text, op.step};
-  moves_.explain(order, planner_.plan());
+  incidents_.explain(order, planner_.plan());
   if (!channel_.send(std::move(order))) return;
   undelivered_.insert({op.resource, op.node});
   step_.trace(TraceKind::decision,
@@ -81,7 +81,7 @@ bool OrderDispatcher::apply(StateWriter& writer, const StreamMessage& message, c
   }
   writer.apply_order(order);
   if (order.action != Action::notify) events_.ordered(order);
-  moves_.ordered(order);
+  incidents_.ordered(order);
   return true;
 }
 

@@ -9,7 +9,7 @@
 
 #include "core/node/base/heartbeat.hpp"
 #include "core/node/base/trust.hpp"
-#include "core/node/resources/move_log.hpp"
+#include "core/node/resources/incident_log.hpp"
 #include "core/node/resources/retries.hpp"
 
 namespace duet::node {
@@ -17,13 +17,13 @@ namespace duet::node {
 class OrderDispatcher : public Component {
  public:
   OrderDispatcher(Services& services, MessageFilter& filter, Planner& planner, const Heartbeat& heartbeat,
-                  RetryTimers& retries, MoveLog& moves)
+                  RetryTimers& retries, IncidentLog& incidents)
       : Component{services},
         filter_{filter},
         planner_{planner},
         heartbeat_{heartbeat},
         retries_{retries},
-        moves_{moves} {}
+        incidents_{incidents} {}
 
   /// The requests of one round are sent together. The next round waits until all have been delivered, so no decision is
   /// made while a request is in flight.
@@ -46,7 +46,7 @@ class OrderDispatcher : public Component {
   Planner& planner_;
   const Heartbeat& heartbeat_;
   RetryTimers& retries_;
-  MoveLog& moves_;
+  IncidentLog& incidents_;
   std::uint32_t sequence_ = 0;                         ///< the number of the last request in the current epoch
   std::set<std::pair<ObjectId, NodeId>> undelivered_;  ///< requests of this epoch; without a node: a RoleChangeEnd
   bool had_quorum_ = false;                            ///< when those requests were decided

@@ -113,7 +113,6 @@ std::uint64_t EventLog::trigger_of(const ObjectId& resource) const {
 }
 
 void EventLog::machine_lost(NodeId node, Duration silence) {
-  nodes_[node].silent_since = silent_since(node).value_or(step_.now() - silence);
   lost(node, silence, {EventAction::membership, EventResult::lost});
 }
 
@@ -130,13 +129,12 @@ void EventLog::lost(NodeId node, Duration took, EventFacts facts) {
 }
 
 void EventLog::reported_off(NodeId node, Duration took, const std::string& text) {
-  nodes_[node].silent_since = silent_since(node).value_or(step_.now() - took);
   nodes_[node].lost = record({.took_ms = took / 1ms, .kind = EventKind::node, .node = node},
                              {EventAction::power, EventResult::lost, text});
 }
 
-void EventLog::joined(NodeId node) {
-  nodes_[node] = {};
+void EventLog::joined(NodeId node, const std::vector<NodeId>& members) {
+  for (const NodeId member : members) nodes_.erase(member);
   record_trigger({.kind = EventKind::node, .node = node}, {EventAction::join, EventResult::ok});
 }
 
@@ -175,7 +173,7 @@ void EventLog::fencing(const FencerNote& note) {
   if (first) event.reason = kind == CauseKind::lost ? "unreachable" : note.text;
   if (note.attempt > 1 && timeline_.has(event)) return;  // fencing is retried without end; each failure shows once
   const std::uint64_t number = record(std::move(event), std::move(facts));
-  if (first) earlier.fencing = number;
+  if (first) std::tie(earlier.fencing, fencing_cause_) = std::pair{number, kind};
 }
 
 void EventLog::ordered(const Order& order) {
@@ -243,10 +241,14 @@ void EventLog::resource_deleted(const ObjectId& resource) {
   std::erase_if(orders_, [&](const auto& order) { return order.first.first == resource; });
 }
 
-/// The event has no cause, because older readers would take it for a step of the failover that has not succeeded.
-void EventLog::moved(const MoveRecord& move) {
-  record({.kind = EventKind::resource, .node = move.node, .subject = move.service},
-         {.action = EventAction::move, .result = move.started ? EventResult::ok : EventResult::failed, .move = move});
+void EventLog::outage(const OutageRecord& outage, std::optional<NodeId> node) {
+  const bool has_ended = outage.state == OutageRecord::State::served || outage.state == OutageRecord::State::stopped;
+  const EventResult open = outage.state == OutageRecord::State::down ? EventResult::failed : EventResult::lost;
+  record(
+      {.kind = outage.service.empty() ? EventKind::node : EventKind::resource, .node = node, .subject = outage.service},
+      {.action = move_of(outage) ? EventAction::move : EventAction::outage,
+       .result = has_ended ? EventResult::ok : open,
+       .outage = outage});
 }
 
 void EventLog::jobs_reported(const JobList& report) {
@@ -281,15 +283,6 @@ std::optional<PlannedJob> EventLog::running_job(Instant now) const {
 const ClusterEvent* EventLog::recent_trigger(const ObjectId& resource) const {
   const ClusterEvent* trigger = timeline_.find(trigger_of(resource));
   return trigger != nullptr && step_.wall().unix_ms - trigger->unix_ms <= trigger_counts / 1ms ? trigger : nullptr;
-}
-
-std::optional<Instant> EventLog::silent_since(NodeId node) const {
-  return nodes_.contains(node) ? nodes_.at(node).silent_since : std::nullopt;
-}
-
-std::string EventLog::fencing_reason(NodeId node) const {
-  const ClusterEvent* decision = nodes_.contains(node) ? timeline_.find(nodes_.at(node).fencing) : nullptr;
-  return decision != nullptr ? decision->reason : "";
 }
 
 void EventLog::add_use(ResourceUse& use) const {

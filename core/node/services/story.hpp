@@ -33,7 +33,8 @@ class EventLog : public Observer {
   void machine_lost(NodeId node, Duration silence);
   void daemon_lost(NodeId node, const std::string& why);
   void reported_off(NodeId node, Duration took, const std::string& text);
-  void joined(NodeId node);
+  /// `members`: all joined nodes. After a split either node may be the one that joins.
+  void joined(NodeId node, const std::vector<NodeId>& members);
   void leaving(NodeId node);
   void left(NodeId node);
   void evidence(const Evidence& evidence);
@@ -44,18 +45,18 @@ class EventLog : public Observer {
   /// Records an action or an emergency change; a commit has its own event.
   void request(const ClusterConfig& config, NodeId origin, const AdminRequest& request);
   void resource_deleted(const ObjectId& resource);
-  void moved(const MoveRecord& move);
+  void outage(const OutageRecord& outage, std::optional<NodeId> node);
   /// Records the outcomes, and remembers the running job for the status.
   void jobs_reported(const JobList& report);
   [[nodiscard]] std::optional<PlannedJob> running_job(Instant now) const;
 
-  [[nodiscard]] std::vector<const MoveRecord*> moves() const { return timeline_.moves(); }
+  [[nodiscard]] std::vector<const OutageRecord*> outages() const { return timeline_.outages(); }
   /// The last event that has changed the plan for the resource; null if it is too old to explain an operation.
   [[nodiscard]] const ClusterEvent* recent_trigger(const ObjectId& resource) const;
-  /// Returns the time since which a lost node has been silent; empty once that node has rejoined.
-  [[nodiscard]] std::optional<Instant> silent_since(NodeId node) const;
-  /// Returns the reason for fencing a lost node; empty if the event log has none.
-  [[nodiscard]] std::string fencing_reason(NodeId node) const;
+  /// The number of that event, however old it is.
+  [[nodiscard]] std::uint64_t trigger_of(const ObjectId& resource) const;
+  /// The cause of the last decision to fence a node.
+  [[nodiscard]] CauseKind fencing_cause() const { return fencing_cause_; }
 
   [[nodiscard]] std::vector<ClusterEvent> after(std::uint64_t number) const { return timeline_.after(number); }
   void add_use(ResourceUse& use) const override;
@@ -65,15 +66,14 @@ class EventLog : public Observer {
   struct NodeEvents {
     std::uint64_t lost = 0;     ///< the node's loss, or its request to leave
     std::uint64_t fencing = 0;  ///< the decision to fence the node
-    std::optional<Instant> silent_since = {};
   };
-  [[nodiscard]] std::uint64_t trigger_of(const ObjectId& resource) const;
   void lost(NodeId node, Duration took, EventFacts facts);
 
   StepContext& step_;
   Timeline timeline_;
   std::optional<PlannedJob> job_;
   Instant job_reported_;
+  CauseKind fencing_cause_{};
   std::uint64_t trigger_ = 0;                       ///< the last event of record_trigger()
   std::uint64_t general_trigger_ = 0;               ///< the last trigger that affected all resources
   std::map<ObjectId, std::uint64_t> own_triggers_;  ///< later triggers, by affected resource

@@ -19,10 +19,11 @@ enum Sort : std::uint8_t {
                   ///< own
   cluster_sort,   ///< nodes, quorum, configuration
   resource_sort,
-  move_sort,
+  failover_sort,  ///< the records of incidents with the loss of a node
+  outage_sort,    ///< all other records
 };
 /// A fencing has up to ten events, and its takeover one for each resource.
-constexpr std::array<std::size_t, 5> sort_shares{250, 300, 150, 200, MoveRecord::kept};
+constexpr std::array<std::size_t, 6> sort_shares{250, 200, 150, 200, OutageRecord::kept, OutageRecord::kept};
 static_assert(std::accumulate(sort_shares.begin(), sort_shares.end(), std::size_t{0}) == limits::events);
 
 void cut_text(std::string& text, std::size_t limit) {
@@ -54,7 +55,8 @@ void Timeline::keep(ClusterEvent event) {
   const bool after_fencing = cause != events_.end() && cause->second.kind == EventKind::fencing;
   Sort sort = cluster_sort;
   if (event.kind == EventKind::resource) sort = after_fencing ? takeover_sort : resource_sort;
-  if (event.facts && event.facts->move) sort = move_sort;
+  if (event.facts && event.facts->move) sort = outage_sort;
+  if (event.facts && event.facts->outage) sort = event.facts->outage->loss ? failover_sort : outage_sort;
   if (event.kind == EventKind::fencing) {
     sort = fencing_sort;
     for (auto& numbers : sorts_) {
@@ -95,9 +97,11 @@ const ClusterEvent* Timeline::find(std::uint64_t number) const {
   return found == events_.end() ? nullptr : &found->second;
 }
 
-std::vector<const MoveRecord*> Timeline::moves() const {
-  std::vector<const MoveRecord*> records;
-  for (const std::uint64_t number : sorts_[move_sort]) records.push_back(&*events_.at(number).facts->move);
+std::vector<const OutageRecord*> Timeline::outages() const {
+  std::vector<const OutageRecord*> records;
+  for (const auto& [number, event] : events_) {
+    if (event.facts && event.facts->outage) records.push_back(&*event.facts->outage);
+  }
   return records;
 }
 

@@ -25,9 +25,9 @@ class Timeline {
   [[nodiscard]] bool has(const ClusterEvent& event) const;
   /// Ascending.
   [[nodiscard]] std::vector<ClusterEvent> after(std::uint64_t number) const;
-  /// Null if the event has been dropped. This pointer and those of moves() are valid until the next add().
+  /// Null if the event has been dropped. This pointer and those of outages() are valid until the next add().
   [[nodiscard]] const ClusterEvent* find(std::uint64_t number) const;
-  [[nodiscard]] std::vector<const MoveRecord*> moves() const;
+  [[nodiscard]] std::vector<const OutageRecord*> outages() const;
   [[nodiscard]] std::size_t size() const { return events_.size(); }
 
  private:
@@ -35,7 +35,7 @@ class Timeline {
   void drop_one();
 
   std::map<std::uint64_t, ClusterEvent> events_;  ///< by number
-  std::array<std::set<std::uint64_t>, 5> sorts_;  ///< the numbers, divided by sort
+  std::array<std::set<std::uint64_t>, 6> sorts_;  ///< the numbers, divided by sort
   std::uint64_t last_ = 0;
 };
 

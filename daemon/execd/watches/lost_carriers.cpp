@@ -21,7 +21,7 @@ std::string dead_link_under(const Result<net::Network>& network, const net::IpAd
 }
 
 std::string no_carrier_text(const std::string& link) {
-  return "interface " + link + " has no carrier";
+  return "interface " + link + std::string{no_carrier_words};
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include <set>
 #include <string>
 
+#include "core/model/lost_carrier.hpp"
 #include "daemon/execd/watches/network_returns.hpp"
 #include "platform/loop/loop.hpp"
 
@@ -15,13 +16,9 @@ namespace duet::execd {
 
 class LostCarriers {
  public:
-  /// Covers the renegotiation of a link. It must exceed the silence of the peer after which MonitorScheduler ends the
-  /// watch.
-  static constexpr Duration usual_grace = 3s;
-
   /// `returns` must outlive the object.
   LostCarriers(Loop& loop, NetworkReturns& returns, NetworkReturns::Hint hint, NetworkReturns::Reader read,
-               Duration grace = usual_grace)
+               Duration grace = carrier_grace)
       : loop_{loop}, returns_{returns}, hint_{std::move(hint)}, read_{std::move(read)}, grace_{grace} {}
 
   /// An empty `address` ends the watch of the resource.

@@ -5,6 +5,7 @@
 #include "cli/change/wait.hpp"
 #include "cli/commands/drills/drill_watch.hpp"
 #include "core/health/status_parts.hpp"
+#include "core/model/members.hpp"
 #include "core/model/node_attributes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
@@ -124,14 +125,9 @@ TEST_CASE("clones: a crash test counts the service as back at the promotion on t
   promote(daemon, server1);
   for (const char* id : {"VIP", "haproxy"}) stop_everywhere(daemon.view, id);
   DrillWatch watch{method, daemon.view, server1, ""};
-  const auto event = [](std::int64_t unix_ms, NodeId node, EventAction action, EventStep step) {
-    ClusterEvent made{.unix_ms = unix_ms, .kind = EventKind::resource, .node = node, .subject = "db"};
-    made.step = step;
-    made.facts = EventFacts{action, EventResult::ok};
-    return made;
-  };
-  watch.see(daemon.view, {event(2000, server4, EventAction::promote, EventStep::other),
-                          event(9000, server1, EventAction::start, EventStep::started)});
+  const OutageRecord outage{
+      .service = outermost(daemon.view.effective, "db"), .lasted_ms = 2000, .state = OutageRecord::State::served};
+  watch.see(daemon.view, {{.unix_ms = 2000, .facts = EventFacts{.action = EventAction::move, .outage = outage}}});
   CHECK(watch.end("", {}).served_ms == 2000);
 }
 

@@ -71,7 +71,15 @@ struct Pair {
       run_on(view, id, server4);
     }
     tell(EventKind::resource, server4, "VIP", "started", 3150);
-    tell(EventKind::resource, server4, "haproxy", "started", 3250);
+    tell(EventKind::resource, server4, "haproxy", "started", 3200);
+    tell(EventKind::resource, server4, "hagroup", "moved", 3250);  // its check has passed
+    const OutageRecord outage{.author = server4,
+                              .service = "hagroup",
+                              .from = "server1",
+                              .down_ms = view.now_unix_ms + 200,
+                              .lasted_ms = 3250,
+                              .state = OutageRecord::State::served};
+    daemon.events.items.back().facts = EventFacts{.action = EventAction::move, .outage = outage};
     tell(EventKind::node, server1, "", "joined", 9000);
   }
 
@@ -123,7 +131,7 @@ TEST_CASE("crash-test: asks the node, harms it, tells each step and the verdict"
   CHECK(orders[0].request.only_check);
   CHECK_FALSE(orders[1].request.only_check);
   CHECK_THAT(done.err, Contains("server1 runs VIP, haproxy.") && Contains("server4 should fence it and take over"));
-  CHECK_THAT(done.out, Contains("    3.150 s  server4: VIP started\n    3.250 s  server4: haproxy started\n"));
+  CHECK_THAT(done.out, Contains("    3.150 s  server4: VIP started\n    3.200 s  server4: haproxy started\n"));
   CHECK_THAT(done.out, Contains("PASS  service back after 3.250 s; fenced: server1; never active on both nodes (") &&
                            Contains(" samples); both nodes online after "));
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// duet events: the last fail-over as a whole, choice of events, following; `status ID` with its last events.
+// duet events: the last incident as a whole, choice of events, following; `status ID` with its last events.
 #include "cli/commands/diagnosis/moment.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
@@ -67,6 +67,36 @@ FakeDaemon after_fail_over() {
   return daemon;
 }
 
+OutageRecord takeover(const ObjectId& service, std::int64_t lasted_ms, OutageRecord::State state) {
+  const NodeLoss loss{"server1", CauseKind::lost, "unreachable", NodeLoss::End::fenced, 3300, 3395};
+  return {noon - 3300, {MoveCause::fencing, "server1 was lost"},
+          loss,        server4,
+          service,     "server1",
+          "server4",   "",
+          {},          noon - 3300,
+          lasted_ms,   false,
+          state};
+}
+
+void add_record(FakeDaemon& daemon, const OutageRecord& outage) {
+  const EventFacts facts{.action = EventAction::outage, .outage = outage};
+  daemon.events.items.push_back({.number = daemon.events.items.size() + 1,
+                                 .unix_ms = daemon.view.now_unix_ms,
+                                 .kind = EventKind::resource,
+                                 .subject = outage.service,
+                                 .text = event_text(facts),
+                                 .facts = facts});
+}
+
+/// The survivor, with the record of the fail-over.
+FakeDaemon restored() {
+  FakeDaemon daemon = after_fail_over();
+  daemon.view.self = server4;
+  daemon.view.node_name = "server4";
+  add_record(daemon, takeover("hagroup", 3500, OutageRecord::State::served));
+  return daemon;
+}
+
 std::size_t line_count(const std::string& text) {
   return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
 }
@@ -74,7 +104,7 @@ std::size_t line_count(const std::string& text) {
 }  // namespace
 
 TEST_CASE("events: without options the last fail-over, counted from its beginning", "[cli][events]") {
-  FakeDaemon daemon = after_fail_over();
+  FakeDaemon daemon = restored();
   const auto done = duet(daemon, "events");
   CHECK(done.code == 0);
   CHECK(line_count(done.out) == 9);
@@ -88,44 +118,84 @@ TEST_CASE("events: without options the last fail-over, counted from its beginnin
 }
 
 TEST_CASE("status: a fail-over of the last day is told in one sentence", "[cli][events]") {
-  FakeDaemon daemon = after_fail_over();
+  FakeDaemon daemon = restored();
   const std::string sentence =
       "server1 was fenced after 3.395s (unreachable); hagroup started on server4 after 3.500s\n";
   CHECK_THAT(duet(daemon, "status").out, Contains("\nLast Failover:\n  * ") && Contains(sentence));
-  daemon.events.items[6].text = "start failed: not configured";
-  CHECK_THAT(duet(daemon, "status").out, Contains("server1 was fenced after 3.395s (unreachable)\n"));
+  add_record(daemon, takeover("office", 4000, OutageRecord::State::served));
+  CHECK_THAT(duet(daemon, "status").out, Contains("after 3.500s; office started on server4 after 4.000s\n"));
+  for (const char* service : {"a", "b", "c"}) add_record(daemon, takeover(service, 3600, OutageRecord::State::served));
+  CHECK_THAT(duet(daemon, "status").out, Contains("each of a, b, c, hagroup, office started on server4 within 4.000s"));
   daemon.view.now_unix_ms = noon + 25 * 3600 * 1000LL;
   CHECK_THAT(duet(daemon, "status").out, !Contains("Last Failover"));
 }
 
-TEST_CASE("events: a fail-over that has not ended, and one that had nothing to start, are told so", "[cli][events]") {
-  FakeDaemon daemon = after_fail_over();
-  auto& items = daemon.events.items;
-  SECTION("the last start failed") {
-    items[6].text = "start failed: not configured";
-    CHECK_THAT(duet(daemon, "events").out, Contains("Some resources have not started; see duet status\n"));
+TEST_CASE("events: a fail-over is restored only when every service is", "[cli][events]") {
+  FakeDaemon daemon = restored();
+  add_record(daemon, takeover("office", 3600, OutageRecord::State::down));
+  SECTION("one is still down") {
+    daemon.view.outages = {takeover("office", 9000, OutageRecord::State::down)};
+    CHECK_THAT(duet(daemon, "events").out,
+               Contains("Not restored: office has been down for 9.000s") && !Contains("Service restored"));
+    CHECK_THAT(duet(daemon, "events --output-format=json").out, Contains(R"("served": false)"));
   }
-  SECTION("nothing ran there") {
-    items.erase(items.begin() + 5, items.begin() + 7);
-    CHECK_THAT(duet(daemon, "events").out, Contains("No resource had to be started.\n"));
+  SECTION("it starts late") {
+    daemon.view.outages = {takeover("office", 8000, OutageRecord::State::down)};  // the view is older than the events
+    add_record(daemon, takeover("office", 9000, OutageRecord::State::served));
+    CHECK_THAT(duet(daemon, "events").out, Contains("Service restored after 9.000s\n"));
   }
-  SECTION("the fencing is still due") {
-    items.resize(3);
-    CHECK_THAT(duet(daemon, "events").out, Contains("has not succeeded") && !Contains("No resource had"));
-  }
-  SECTION("none at all: the last events") {
-    items.resize(1);
-    const auto out = duet(daemon, "events").out;
-    CHECK(line_count(out) == 1);
-    CHECK_THAT(out, Contains("commit 7: x"));
+  SECTION("nobody has seen its end") {
+    CHECK_THAT(duet(daemon, "events").out, Contains("Ended: no duetd has seen when"));
   }
 }
 
-TEST_CASE("events: a start on the node that is fenced is not the end of the failover", "[cli][events]") {
+TEST_CASE("events: a loss without a service, and no incident at all", "[cli][events]") {
   FakeDaemon daemon = after_fail_over();
-  daemon.events.items[5].node = daemon.events.items[6].node = server1;
+  CHECK(line_count(duet(daemon, "events").out) == 8);
+  CHECK_THAT(duet(daemon, "events --incidents").err, Contains("No such incident"));
+  daemon.view.outages = {takeover("", 3395, OutageRecord::State::down)};
+  CHECK_THAT(duet(daemon, "events").out, Contains("No resource had to be started.\n"));
+  daemon.view.outages[0].loss->end = NodeLoss::End::pending;
+  CHECK_THAT(duet(daemon, "events").out, Contains("This fencing has not succeeded"));
+}
+
+TEST_CASE("events: the newest incident comes first, and earlier ones can be listed", "[cli][events]") {
+  FakeDaemon daemon = restored();
+  const std::int64_t later = noon + 100'000;
+  add_record(daemon, {later,
+                      {MoveCause::failure, "it crashed"},
+                      {},
+                      server4,
+                      "hagroup",
+                      "server4",
+                      "server4",
+                      "",
+                      {},
+                      later,
+                      250,
+                      false,
+                      OutageRecord::State::served});
+  const std::string sentence = "hagroup served again on server4, away for 0.250s: it crashed";
   CHECK_THAT(duet(daemon, "events").out,
-             Contains("server1 was fenced after 3.395s (unreachable).\n") && !Contains("Service restored"));
+             Catch::StartsWith("Last incident") && Contains(sentence) && Contains("\nLast failover at "));
+  CHECK_THAT(duet(daemon, "status").out, Contains(sentence + "\n\nLast Failover:"));
+  const std::string list = duet(daemon, "events --incidents").out;
+  CHECK(list.find("away for 0.250s") < list.find("hagroup moved from server1 to server4, away for 3.500s"));
+  CHECK(line_count(list) == 6);
+  for (const char* option : {"-n 1", "--since 60s", "--until 60s", "--node server1"})
+    CHECK(line_count(duet(daemon, std::string{"events --incidents "} + option).out) == 3);
+  CHECK(duet(daemon, "events --incidents -f").code == 64);
+}
+
+TEST_CASE("events: the moves that earlier releases have stored are incidents", "[cli][events]") {
+  FakeDaemon daemon = after_fail_over();
+  for (const auto& [service, away_ms] : {std::pair{"hagroup", 3500}, std::pair{"office", 3501}}) {
+    const MoveRecord move{
+        1, service, server4, "server1", "server4", {MoveCause::fencing, "server1 was fenced"}, noon + 200, away_ms};
+    daemon.events.items.push_back({.number = daemon.events.items.size() + 1, .facts = EventFacts{.move = move}});
+  }
+  CHECK_THAT(duet(daemon, "events").out,
+             Contains("server1 was fenced; hagroup started on server4 after 3.500s; office started on"));
 }
 
 TEST_CASE("events: options choose", "[cli][events]") {
@@ -214,17 +284,15 @@ TEST_CASE("status: one object is told with what happened to it last", "[cli][eve
   CHECK(duet(daemon, "status nothing").code == 105);
 }
 
-TEST_CASE("status: a node that was fenced since does not call an older failover the last", "[cli][events]") {
-  FakeDaemon daemon = after_fail_over();
-  FenceEvent& fencing = daemon.view.state.fencing.emplace_back();
-  fencing.target = daemon.view.self;
-  fencing.by = fencing.target == server1 ? server4 : server1;
-  fencing.outcome = FenceOutcome::succeeded;
-  fencing.unix_ms = noon - 60'000;
-  CHECK_THAT(duet(daemon, "status").out, Contains("was fenced after"));
-  fencing.unix_ms = noon + 60'000;
-  CHECK_THAT(duet(daemon, "status").out, Contains("was fenced by") && !Contains("was fenced after"));
-  CHECK_THAT(duet(daemon, "events").out, !Contains("Last failover"));
+TEST_CASE("events: the node that was fenced has the same account, at its time, without its own steps",
+          "[cli][events]") {
+  FakeDaemon daemon = restored();
+  daemon.view.self = server1;
+  daemon.view.node_name = "server1";
+  CHECK_THAT(duet(daemon, "events").out,
+             Contains("run 'duet events' on server4.\nService restored after 3.500s") && !Contains("switched off"));
+  const std::string list = duet(daemon, "events -n 9").out;
+  CHECK(list.find("moved from") < list.find("commit 8"));
 }
 
 }  // namespace duet::cli::test

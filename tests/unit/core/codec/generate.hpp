@@ -44,6 +44,7 @@ class Generator {
   CauseFault cause_fault();
   ControlSbd control_sbd();
   MoveRecord move_record();
+  OutageRecord outage();
   ClientList client_list();
   RebootMachine reboot_machine();
   ControlReboot control_reboot();

@@ -51,6 +51,7 @@ ClusterView Generator::view() {
   out.unsafe = list<Finding>(2, finding);
   out.retries = list<RetryTime>(2, [this] { return RetryTime{id(), node(), milliseconds()}; });
   out.stops = list<StopProgress>(2, [this] { return StopProgress{id(), node(), milliseconds(), milliseconds()}; });
+  out.outages = list<OutageRecord>(2, [this] { return outage(); });
   if (flip()) out.job = planned_job();
   out.unequal_files = names();
   out.links_down = list<LinkFault>(2, [this] {
@@ -84,7 +85,7 @@ ClusterEvent Generator::event() {
           maybe<EventStep>([this] { return static_cast<EventStep>(below(6)); }),
           text(),
           maybe<EventFacts>([this] {
-            return EventFacts{static_cast<EventAction>(below(38)),
+            return EventFacts{static_cast<EventAction>(below(39)),
                               static_cast<EventResult>(below(8)),
                               text(),
                               pick<OpStatus>(),
@@ -94,7 +95,8 @@ ClusterEvent Generator::event() {
                               u64(),
                               name(),
                               below(2) == 0,
-                              maybe<MoveRecord>([this] { return move_record(); })};
+                              maybe<MoveRecord>([this] { return move_record(); }),
+                              maybe<OutageRecord>([this] { return outage(); })};
           })};
 }
 

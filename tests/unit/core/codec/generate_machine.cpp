@@ -31,6 +31,27 @@ ControlSbd Generator::control_sbd() {
   return {static_cast<SbdVerb>(below(5)), {{id(), id()}, {id(), ""}}, flip()};
 }
 
+OutageRecord Generator::outage() {
+  const auto reason = [this] { return move_record().reason; };
+  const auto loss = [this] {
+    return NodeLoss{name(), pick<CauseKind>(), id(), static_cast<NodeLoss::End>(below(6)), u32(), u32()};
+  };
+  return {u32(),
+          reason(),
+          maybe<NodeLoss>(loss),
+          node(),
+          flip() ? id() : "",
+          name(),
+          name(),
+          flip() ? name() : "",
+          maybe<MoveReason>(reason),
+          u32(),
+          u32(),
+          flip(),
+          static_cast<OutageRecord::State>(below(4)),
+          u64()};
+}
+
 MoveRecord Generator::move_record() {
   return {u64(),  id(),
           node(), name(),

@@ -20,7 +20,9 @@ duet_test(node_test LABEL unit
           members/own_readiness_test.cpp members/snapshots_test.cpp members/succession_test.cpp
           resources/boot_starts_test.cpp
           resources/failback_timers_test.cpp resources/failure_expiry_test.cpp resources/monitor_scheduler_test.cpp
-          resources/move_log_test.cpp resources/move_reason_test.cpp resources/operations_test.cpp
+          resources/incident_log_test.cpp resources/move_reason_test.cpp
+          resources/peer_loss_test.cpp resources/service_table_test.cpp
+          resources/operations_test.cpp
           resources/orders_test.cpp resources/peer_hardware_test.cpp resources/retries_test.cpp
           resources/role_flaps_test.cpp resources/start_retries_test.cpp services/component_test.cpp
           services/corosync_view_test.cpp services/group_channel_test.cpp services/local_config_test.cpp

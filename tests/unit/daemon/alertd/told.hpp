@@ -39,6 +39,24 @@ struct Told {
     fence(server1);
     start(server4, "VIP");
     start(server4, "haproxy");
+    const std::int64_t began = unix_ms - 520;
+    const NodeLoss loss{"server1", CauseKind::notice, "", NodeLoss::End::fenced, 20, 320};
+    record({began,
+            {},
+            loss,
+            server4,
+            "hagroup",
+            "server1",
+            "server4",
+            "",
+            {},
+            began,
+            520,
+            false,
+            OutageRecord::State::served});
+  }
+  void record(const OutageRecord& outage) {
+    add(EventKind::resource, server4, outage.service, {.action = EventAction::move, .outage = outage}, false);
   }
 };
 

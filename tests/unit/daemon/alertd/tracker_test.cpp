@@ -84,10 +84,22 @@ TEST_CASE("tracker: an operation is reported by its node, and health and summari
 
 TEST_CASE("tracker: a summary tells the record of its move, but not one from before a join", "[alertd][moves]") {
   Tracked node{server1};
-  const MoveRecord move{1, "hagroup", server4, "server1", "server4", {MoveCause::rule, "pingd is 0"}, 1000, 250};
   const bool is_old = GENERATE(false, true);
   for (const char* id : {"VIP", "haproxy"}) node.told.start(is_old ? server1 : server4, id);
-  node.told.add(EventKind::resource, server4, "hagroup", {.action = EventAction::move, .move = move}, false);
+  const std::int64_t began = node.told.unix_ms - (is_old ? 60'000 : 250);
+  node.told.record({began,
+                    {MoveCause::rule, "pingd is 0"},
+                    {},
+                    server4,
+                    "hagroup",
+                    "server1",
+                    "server4",
+                    "",
+                    {},
+                    began,
+                    250,
+                    false,
+                    OutageRecord::State::served});
   node.run(10);
   CHECK((node.summaries.at(0) == "hagroup moved from server1 to server4, away for 0.250s: pingd is 0") == !is_old);
 }

@@ -52,6 +52,21 @@ struct Visited {
         {lost + 2, lost + 1, at + 100, 90, EventKind::fencing, server1, "vmfence", "fenced", EventStep::fenced});
     events.push_back(
         {lost + 3, lost + 2, at + 200, 80, EventKind::resource, server4, "VIP", "started", EventStep::started});
+    const NodeLoss loss{"server1", CauseKind::lost, "unreachable", NodeLoss::End::fenced, 3300, 3400};
+    const OutageRecord outage{at - 3300,
+                              {},
+                              loss,
+                              server4,
+                              "hagroup",
+                              "server1",
+                              "server4",
+                              "",
+                              {},
+                              at - 3300,
+                              3500,
+                              false,
+                              OutageRecord::State::served};
+    events.push_back({.number = lost + 4, .unix_ms = at + 200, .facts = EventFacts{.outage = outage}});
   }
 
   ClusterView view;
@@ -182,19 +197,25 @@ TEST_CASE("webd: health fails only if a service is down or unknown; unknown path
   CHECK(visited.site.answer({"/api/events", true}).status == 400);
 }
 
-TEST_CASE("webd metrics: a failover counts once, when it is over, however duetd's history changes", "[webd]") {
+TEST_CASE("webd metrics: a failover counts once, and its duration when it is restored, however duetd's history changes",
+          "[webd]") {
   Visited visited{"took-over"};
   const std::string none = R"(duet_failover_total{cause="lost"} 0)";
   visited.add_failover(7'200'000);  // before the site started
   visited.update();
   CHECK_THAT(visited.get("/metrics"), has_line(none) && has_line("duet_last_failover_duration_seconds 3.5"));
   visited.add_failover(30'000);
-  auto& pending = visited.view.state.resources["haproxy"].on[server4].pending;
-  pending = PendingOp{{}, Action::start, ""};
+  const ClusterEvent last = visited.events.back();
+  visited.events.pop_back();
+  visited.view.outages = {*last.facts->outage};
+  visited.view.outages[0].state = OutageRecord::State::down;
   visited.update();
-  CHECK_THAT(visited.get("/metrics"), has_line(none));
-  pending.reset();
-  for (const std::ptrdiff_t dropped : {0, 0, 5}) {
+  CHECK_THAT(visited.get("/metrics"), !has_line(none) && has_line("duet_failover_duration_seconds_count 0") &&
+                                          !Contains("duet_last_failover_duration_seconds"));
+  CHECK_THAT(visited.get("/"), Contains(R"(<span class="pill down">Not restored</span>)"));
+  visited.view.outages.clear();
+  visited.events.push_back(last);
+  for (const std::ptrdiff_t dropped : {0, 0, 6}) {
     visited.events.erase(visited.events.begin(), visited.events.begin() + dropped);
     visited.update();
     CHECK_THAT(visited.get("/metrics"),
@@ -213,7 +234,7 @@ TEST_CASE("webd page: failovers are drawn newest first, to scale", "[webd]") {
   visited.update();
   const std::string page = visited.get("/");
   const auto place = [&](std::int64_t ago_ms) {
-    return page.find("failover-" + std::to_string(visited.view.now_unix_ms - ago_ms - 3300));
+    return page.find("incident-" + std::to_string(visited.view.now_unix_ms - ago_ms - 3300));
   };
   REQUIRE(place(90'000) != std::string::npos);
   CHECK(place(30'000) < place(90'000));
@@ -234,26 +255,11 @@ TEST_CASE("webd page: no text of the cluster becomes markup", "[webd][V14]") {
   view.state.resources["VIP"].on[server1].failures = {cli::test::failure(Action::monitor, 30s, 1, 1, hostile)};
   for (DeviceHealth& health : view.devices) health.detail = hostile;
   for (ClusterEvent& event : visited.events) event.text = event.subject = event.reason = hostile;
+  OutageRecord& outage = *visited.events.back().facts->outage;
+  outage.service = outage.to = outage.cause.text = outage.loss->node = outage.loss->reason = hostile;
   visited.update();
   CHECK_THAT(visited.get("/"), !Contains("<evil") && !Contains("\"'") && !Contains("&lt;") &&
                                    Contains("<h1>&#34;&#39;&#62;&#60;evil a=b&#62;&#38;lt;{}</h1>"));
-}
-
-TEST_CASE("webd: a fenced node lists its own fencing above its futile request", "[webd]") {
-  Visited visited{"healthy"};
-  visited.view.self = server4;
-  visited.view.node_name = "server4";
-  visited.add_failover(9000);
-  visited.events.resize(2);
-  FenceEvent& fencing = visited.view.state.fencing.emplace_back();
-  fencing.target = server4;
-  fencing.by = server1;
-  fencing.outcome = FenceOutcome::succeeded;
-  fencing.unix_ms = visited.view.now_unix_ms - 8000;
-  visited.update();
-  const std::string page = visited.get("/");
-  CHECK_THAT(page, Contains("Not fenced"));
-  CHECK(page.find("server4 was fenced by server1") < page.find("fencing of server1 was requested"));
 }
 
 TEST_CASE("webd: the time of the peer's join is the peer's, not that of this node's return", "[webd]") {

@@ -195,8 +195,8 @@ TEST_CASE("attributes: a change is the cause of the operations that follow from 
   pair.advance(3s);
   REQUIRE(pair.runs_on("ip") == n4);
   auto events = pair.node(n4).core->events(0);
-  CHECK(events.back().facts->move.value().reason.cause == MoveCause::rule);
-  std::erase_if(events, [](const ClusterEvent& event) { return event.facts->move.has_value(); });
+  CHECK(events.back().facts->outage.value().move.value().cause == MoveCause::rule);
+  std::erase_if(events, [](const ClusterEvent& event) { return event.facts->outage.has_value(); });
   CHECK(std::ranges::find(events, events.back().cause, &ClusterEvent::number)->text ==
         name + " is now -INFINITY: checking");
 }

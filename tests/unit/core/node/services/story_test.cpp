@@ -17,7 +17,7 @@ std::vector<std::string> story(Pair& pair, NodeId teller, std::uint64_t after) {
   const auto all = pair.node(teller).core->events(0);
   std::vector<std::string> lines;
   for (const ClusterEvent& event : all) {
-    if (event.number <= after || event.facts->move) continue;  // move_log_test has the moves
+    if (event.number <= after || event.facts->outage) continue;  // incident_log_test has those
     std::string line = !event.node ? "" : event.node == teller ? "here " : "there ";
     line += (event.subject.empty() ? "" : event.subject + " ") + event.text;
     for (const ClusterEvent& cause : all) {
@@ -163,9 +163,9 @@ TEST_CASE("story: every event has the fields that its text is rendered from", "[
     typed.push_back(std::string{to_string(facts.action)} + " " + std::string{to_string(facts.result)});
     if (facts.action == EventAction::monitor) CHECK((facts.exit_code == 7 && facts.interval > 0s));
   }
-  CHECK(typed == Story{"monitor failed", "stop ok", "start ok", "membership lost", "fence requested", "power-status ok",
-                       "power-off ok", "power-status ok", "fence ok", "down ok", "power-on ok", "start ok", "start ok",
-                       "move ok"});
+  CHECK(typed == Story{"monitor failed", "stop ok", "start ok", "outage ok", "membership lost", "fence requested",
+                       "power-status ok", "power-off ok", "power-status ok", "fence ok", "down ok", "power-on ok",
+                       "start ok", "start ok", "move ok"});
 }
 
 TEST_CASE("story: the event of a failed reboot has its cause", "[node][jobs]") {

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// PeerLoss: one loss or fencing of the peer, from the first sign of it to its end, as the events tell it.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "core/message/ipc.hpp"
+#include "core/model/outage_record.hpp"
+
+namespace duet::node {
+
+struct PeerLoss {
+  Instant noticed;
+  NodeLoss record;
+  std::optional<Instant> silent_since = {};  ///< empty: its machine answers, so its services may still serve
+  std::optional<Instant> heard_again = {};
+  std::optional<Instant> power_off_sent = {};
+
+  /// Whether a failure of a resource has demanded the fencing.
+  [[nodiscard]] bool follows_failure() const {
+    return record.cause == CauseKind::stop_failed || record.cause == CauseKind::resource_rule;
+  }
+};
+
+/// Begins, updates or ends `loss` with an event about the peer `name` that has just been recorded. `cause`: that of the
+/// last decision to fence.
+void follow_peer(std::optional<PeerLoss>& loss, const ClusterEvent& event, const std::string& name, CauseKind cause,
+                 Instant now);
+
+}  // namespace duet::node

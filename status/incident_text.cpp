@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+// Incidents as text and JSON; see incidents.hpp and event_json.hpp.
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <map>
+
+#include "core/base/escape.hpp"
+#include "core/base/join.hpp"
+#include "core/model/clone.hpp"
+#include "status/event_json.hpp"
+#include "status/events.hpp"
+#include "status/incidents.hpp"
+#include "status/time_text.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// Of more services, those with the same outcome share a clause.
+constexpr std::size_t single_clauses = 4;
+
+std::string loss_clause(const Incident& incident) {
+  if (!incident.loss) return incident.cause.text;
+  const NodeLoss& loss = *incident.loss;
+  if (loss.end != NodeLoss::End::fenced) return loss_text(loss);
+  return fmt::format("{} was fenced after {}{}", loss.node, seconds_text(loss.ended_ms),
+                     loss.reason.empty() ? "" : " (" + loss.reason + ")");
+}
+
+std::vector<std::string> service_clauses(const Incident& incident, const ClusterConfig& config) {
+  const auto words_of = [&](const OutageRecord& outage) {
+    if (outage.state != OutageRecord::State::served) return outcome_text(outage);
+    if (outage.from == outage.to) return "served again on " + outage.to;
+    return (is_promotable(config, outage.service) ? "was promoted on " : "started on ") + outage.to;
+  };
+  const auto time_of = [&](const OutageRecord& outage) {
+    return outage.state == OutageRecord::State::served ? outage.end_ms() - incident.began_ms : -1;
+  };
+  std::vector<std::string> clauses;
+  std::map<std::string, std::pair<std::vector<std::string>, std::int64_t>> by_outcome;
+  for (const OutageRecord& outage : incident.outages) {
+    if (incident.outages.size() > single_clauses) {
+      auto& [names, longest] = by_outcome.try_emplace(words_of(outage), std::vector<std::string>{}, -1).first->second;
+      names.push_back(outage.service);
+      longest = std::max(longest, time_of(outage));
+    } else if (incident.is_failover() && time_of(outage) >= 0) {
+      clauses.push_back(fmt::format("{} {} after {}", outage.service, words_of(outage), seconds_text(time_of(outage))));
+    } else {
+      clauses.push_back(outage.service + " " + outcome_text(outage));
+    }
+  }
+  for (const auto& [words, group] : by_outcome) {
+    clauses.push_back(fmt::format("{}{} {}{}", group.first.size() > 1 ? "each of " : "", join(group.first, ", "), words,
+                                  group.second < 0 ? "" : " within " + seconds_text(group.second)));
+  }
+  return clauses;
+}
+
+std::string verdict_line(const Incident& incident) {
+  if (const auto restored = incident.restored_ms()) return "Service restored after " + seconds_text(*restored);
+  std::vector<std::string> down;
+  for (const OutageRecord& outage : incident.outages) {
+    if (outage.state == OutageRecord::State::down)
+      down.push_back(fmt::format("{} has been down for {}", outage.service, seconds_text(outage.lasted_ms)));
+  }
+  if (!down.empty()) {
+    return fmt::format("Not restored: {}{}; see duet status", join(down, ", "),
+                       incident.is_unfenced() ? ", and the fencing has not succeeded" : "");
+  }
+  if (incident.is_unfenced()) return "This fencing has not succeeded; see duet status";
+  if (incident.outages.empty()) return "No resource had to be started.";
+  return incident.has(OutageRecord::State::unknown) ? "Ended: no duetd has seen when; see duet status"
+                                                    : "Ended: a service was disabled or deleted.";
+}
+
+std::string dated_sentence(const Incident& incident, const ClusterConfig& config) {
+  return iso_time(incident.began_ms) + ": " + incident_sentence(incident, config);
+}
+
+const char* state_word(OutageRecord::State state) {
+  constexpr std::array words{"down", "served", "stopped", "unknown"};
+  return words.at(static_cast<std::size_t>(state));
+}
+
+const char* end_word(NodeLoss::End end) {
+  constexpr std::array words{"pending", "fenced", "confirmed", "assumed", "rebooted", "returned"};
+  return words.at(static_cast<std::size_t>(end));
+}
+
+}  // namespace
+
+std::string incident_sentence(const Incident& incident, const ClusterConfig& config) {
+  const std::string services = join(service_clauses(incident, config), "; ");
+  if (incident.loss || incident.is_failover())
+    return escape_line(loss_clause(incident) + (services.empty() ? "" : "; ") + services, std::string::npos);
+  const OutageRecord& first = incident.outages.front();
+  const auto move = move_of(first);
+  // The policy's reason for a move says more than the failure that has led to it.
+  const MoveReason& reason = move && first.from != first.to ? move->reason : incident.cause;
+  return escape_line(services + ": " + reason.text, std::string::npos);
+}
+
+std::string newest_incident_text(const std::vector<Incident>& incidents, const std::vector<ClusterEvent>& events,
+                                 const ClusterView& view) {
+  const Incident& newest = incidents.front();
+  std::string text =
+      fmt::format("Last {}, as seen by {}. It began at {}\n{}.\n", newest.is_failover() ? "failover" : "incident",
+                  view.node_name, iso_time_ms(newest.began_ms), incident_sentence(newest, view.effective));
+  for (const ClusterEvent& event : steps_of(newest, events, view))
+    text += event_line(event, view.effective, newest.began_ms);
+  if (newest.has_lost(view.node_name))
+    text += fmt::format("For the steps, run 'duet events' on {}.\n", view.effective.node_name(newest.author));
+  text += verdict_line(newest) + '\n';
+  std::string earlier;
+  for (const Incident& incident : incidents) {
+    const bool lasts = incident.has(OutageRecord::State::down);
+    if (&incident == &newest || (!lasts && &incident != last_failover(incidents))) continue;
+    earlier += fmt::format("{} {}\n", lasts ? "Still not over, since" : "Last failover at",
+                           dated_sentence(incident, view.effective));
+  }
+  if (incidents.size() > 1) text += fmt::format("\n{}For earlier incidents: duet events --incidents\n", earlier);
+  return text;
+}
+
+std::string incident_entry(const Incident& incident) {
+  std::string text =
+      fmt::format("{}  {}: {}\n", iso_time_ms(incident.began_ms), to_string(incident.cause.cause),
+                  escape_line(incident.cause.cause == MoveCause::failure ? incident.cause.text : loss_clause(incident),
+                              std::string::npos));
+  if (incident.loss && incident.cause.cause == MoveCause::failure)
+    text += fmt::format("  {}\n", escape_line(loss_clause(incident)));
+  for (const OutageRecord& outage : incident.outages)
+    text += fmt::format("  {} {}\n", outage.service, escape_line(outcome_text(outage)));
+  return text + "  " + verdict_line(incident) + '\n';
+}
+
+std::string incident_sections(const std::vector<ClusterEvent>& events, const ClusterView& view) {
+  std::vector<Incident> incidents = incidents_in(events, view);
+  // What an administrator has asked for is no news, unless it has gone wrong.
+  std::erase_if(incidents, [&](const Incident& one) {
+    const bool is_planned = one.cause.cause == MoveCause::command || one.cause.cause == MoveCause::reboot;
+    const auto has_failed = [](const OutageRecord& outage) { return !outage.failed_on.empty(); };
+    return view.now_unix_ms - one.ended_ms > 24h / 1ms ||
+           (is_planned && !one.loss && std::ranges::none_of(one.outages, has_failed));
+  });
+  std::string text;
+  if (!incidents.empty() && !incidents.front().is_failover())
+    text += fmt::format("\nLast Incident:\n  * {}\n", dated_sentence(incidents.front(), view.effective));
+  if (const Incident* failover = last_failover(incidents))
+    text += fmt::format("\nLast Failover:\n  * {}\n", dated_sentence(*failover, view.effective));
+  return text;
+}
+
+nlohmann::ordered_json incident_json(const Incident& incident, const ClusterConfig& config) {
+  auto services = nlohmann::ordered_json::array();
+  for (const OutageRecord& outage : incident.outages) {
+    const bool is_known = !outage.began_unseen && outage.state != OutageRecord::State::unknown;
+    services.push_back({{"service", outage.service},
+                        {"state", state_word(outage.state)},
+                        {"from", outage.from},
+                        {"to", outage.to},
+                        {"down", iso_time_ms(outage.down_ms)},
+                        {"up", outage.state == OutageRecord::State::served ? iso_time_ms(outage.end_ms()) : ""},
+                        {"outage_ms", is_known ? outage.lasted_ms : -1}});
+  }
+  const NodeLoss loss = incident.loss.value_or(NodeLoss{});
+  return {{"began", iso_time_ms(incident.began_ms)},
+          {"cause", to_string(incident.cause.cause)},
+          {"reason", incident.cause.text},
+          {"text", incident_sentence(incident, config)},
+          {"failover", incident.is_failover()},
+          {"restored", incident.restored_ms().has_value()},
+          {"restored_after_ms", incident.restored_ms().value_or(0)},
+          {"fencing",
+           {{"node", loss.node},
+            {"cause", incident.loss ? to_string(loss.cause) : ""},
+            {"outcome", incident.loss ? end_word(loss.end) : ""},
+            {"after_ms", loss.ended_ms}}},
+          {"services", std::move(services)}};
+}
+
+}  // namespace duet::cli

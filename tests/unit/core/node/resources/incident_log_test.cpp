@@ -1,0 +1,343 @@
+// SPDX-License-Identifier: Apache-2.0
+// The record of each outage has the cause that was injected and its true times, and both nodes have it.
+#include <algorithm>
+#include <random>
+
+#include "tests/catch.hpp"
+#include "tests/unit/core/node/database.hpp"
+#include "tests/unit/core/node/pair.hpp"
+
+namespace duet::test::moves {
+
+using State = OutageRecord::State;
+
+std::vector<OutageRecord> outages(Pair& pair, NodeId teller, const ObjectId& service = "hagroup") {
+  std::vector<OutageRecord> all;
+  for (const ClusterEvent& event : pair.node(teller).core->events(0)) {
+    if (event.facts->outage && event.subject == service) all.push_back(*event.facts->outage);
+  }
+  std::ranges::stable_sort(all, {}, &OutageRecord::sequence);
+  return all;
+}
+
+std::vector<OutageRecord> open_outages(Pair& pair, NodeId teller) {
+  return pair.node(teller).core->view(pair.now, {}).outages;
+}
+
+struct Injected {
+  MoveCause cause;
+  std::string words;
+};
+
+/// A serving pair with a rule, and each way of moving its group. Every way restores the conditions for the next.
+struct Moving : Serving {
+  Moving() {
+    change({UpdateResource{"hagroup", {}, {{"migration-threshold", "1"}}, {}},
+            AddLocationRule{{"uplink", "hagroup", "pingd eq 0", Score::minus_infinity()}},
+            CreateResource{primitive("follower"), std::nullopt},
+            AddColocation{{"with", "follower", "hagroup", Score::infinity()}}});
+  }
+  void change(const std::vector<ConfigEdit>& edits, const std::string& command = "other change") {
+    REQUIRE_FALSE(edit(other, edits, command).error);
+    advance(2s);
+  }
+  void ask_for(const ClusterAction& action) {
+    REQUIRE_FALSE(act(other, action).error);
+    advance(2s);
+  }
+  std::vector<MoveRecord> records(NodeId teller, const ObjectId& service = "hagroup") {
+    std::vector<MoveRecord> all;
+    for (const OutageRecord& outage : outages(*this, teller, service)) {
+      if (const auto move = move_of(outage)) all.push_back(*move);
+    }
+    return all;
+  }
+  void lose_and_boot(NodeId lost) {
+    powered_off.insert(lost);
+    node(lost).running.clear();
+    lose(lost);
+    advance(8s);
+    boot(lost, "boot at " + std::to_string(now.since_origin().count()));
+    meet();
+    advance(4s);
+  }
+  void break_service(const ObjectId& id) {
+    node(active).running[id] = false;
+    step(active, ExecReplied{ResourceHint{id, "gone"}});
+    advance(2s);
+  }
+
+  Injected inject(unsigned way) {
+    switch (way) {
+      case 0:
+        lose_and_boot(active);
+        return {MoveCause::fencing, "was fenced (unreachable)"};
+      case 1:
+        step(active, StopWanted{});
+        advance(3s);
+        lose_and_boot(active);
+        return {MoveCause::reboot, active == n1 ? "server1" : "server4"};
+      case 2:
+      case 3:
+        break_service(way == 2 ? "VIP" : "haproxy");
+        ask_for(CleanupResource{});
+        return {MoveCause::failure, way == 2 ? "VIP: it failed" : "haproxy: it failed"};
+      case 4:
+        for (const char* value : {"0", "1"}) {
+          REQUIRE_FALSE(act(active, WriteAttribute{{AttributeKind::transient, active, "pingd"}, value}).error);
+          advance(2s);
+        }
+        return {MoveCause::rule, "constraint uplink"};
+      case 5:
+        change({SetNodeAttributes{{active}, {{"standby", "on"}}}}, "node standby");
+        change({SetNodeAttributes{{active}, {{"standby", ""}}}});
+        return {MoveCause::command, "'node standby'"};
+      case 6:
+        change({AddLocation{{"wish", "hagroup", other, Score::infinity()}}}, "constraint location");
+        change({DeleteConstraints{{"wish"}}});
+        return {MoveCause::command, "'constraint location'"};
+      default:
+        ask_for(MoveResource{"hagroup", other});
+        return {MoveCause::command, "it was moved"};
+    }
+  }
+};
+
+TEST_CASE("incidents: in random runs each move has one record with the injected cause", "[node][moves]") {
+  const unsigned seed = GENERATE(range(0U, 40U));
+  std::mt19937 chance{seed};
+  Moving pair;
+  for (std::size_t round = 1; round <= 10; ++round) {
+    const auto noise = chance() % 4;
+    const auto way = static_cast<unsigned>(chance() % 8);
+    CAPTURE(seed, round, noise, way);
+    // These events move nothing, and must not be taken for the cause.
+    if (noise == 0) pair.change(timeout_edit(std::to_string(40 + round) + "s"));
+    if (noise == 1) pair.lose_and_boot(pair.other);
+    const Injected injected = pair.inject(way);
+    std::swap(pair.active, pair.other);
+    REQUIRE(pair.runs_on("haproxy") == pair.active);
+    for (const char* service : {"hagroup", "follower"}) {
+      const std::vector<MoveRecord> records = pair.records(n1, service);
+      CAPTURE(service);
+      REQUIRE(records.size() == round);
+      REQUIRE((records == pair.records(n4, service)));
+      REQUIRE_THAT(records.back().reason.text, Catch::Contains(injected.words));
+      REQUIRE(to_string(records.back().reason.cause) == to_string(injected.cause));
+      REQUIRE((records.back().node == pair.active && records.back().away_ms));
+    }
+  }
+}
+
+TEST_CASE("incidents: the time away runs from the first stop to the last start", "[node][moves]") {
+  Moving pair;
+  pair.node(pair.other).hanging.insert("haproxy start");
+  pair.ask_for(MoveResource{"hagroup", pair.other});
+  pair.advance(5s);
+  CHECK(pair.records(pair.other).empty());
+  pair.node(pair.other).hanging.clear();
+  pair.let_go(pair.other);
+  pair.advance(2s);
+  CHECK(pair.records(pair.active).at(0).away_ms.value() / 1000 == 7);
+}
+
+TEST_CASE("incidents: a start that fails, and the return, are two records", "[node][moves]") {
+  Moving pair;
+  pair.node(pair.other).next_exit[GENERATE("VIP start", "haproxy start")] = 1;
+  pair.ask_for(MoveResource{"hagroup", pair.other});
+  const std::vector<MoveRecord> records = pair.records(n1);
+  REQUIRE(records.size() == 2);
+  CHECK((records[0].reason.cause == MoveCause::command && !records[0].started));
+  CHECK((records[1].reason.cause == MoveCause::failure && records[1].node == pair.active));
+}
+
+TEST_CASE("incidents: a restart in place is no move, and a failback names the expiry", "[node][moves]") {
+  Moving pair;
+  pair.change({UpdateResource{"hagroup", {}, {{"migration-threshold", "2"}, {"failure-timeout", "30s"}}, {}},
+               AddLocation{{"home", "hagroup", pair.active, Score::infinity()}}});
+  pair.break_service("haproxy");
+  CHECK(pair.records(n1).empty());
+  pair.break_service("haproxy");
+  pair.advance(40s);
+  const MoveReason back = pair.records(n4).at(1).reason;
+  CHECK(back.cause == MoveCause::rule);
+  CHECK_THAT(back.text, Catch::Contains("failures expired"));
+}
+
+TEST_CASE("incidents: a start after a disable is no move, and a move that was given up leaves no reason",
+          "[node][moves]") {
+  Moving pair;
+  SECTION("disabled") {
+    pair.change({UpdateResource{"hagroup", {}, {{"target-role", "Stopped"}}, {}}});
+    pair.change({SetNodeAttributes{{pair.active}, {{"standby", "on"}}}});
+    pair.change({UpdateResource{"hagroup", {}, {{"target-role", ""}}, {}}});
+    REQUIRE(pair.runs_on("VIP") == pair.other);
+    CHECK(pair.records(n1).empty());
+  }
+  SECTION("given up") {
+    pair.change({SetAttributes{AttributeScope::properties, {{"stonith-enabled", "false"}}}});
+    pair.node(pair.active).next_exit["haproxy stop"] = 1;
+    pair.inject(5);
+    pair.ask_for(CleanupResource{});
+    REQUIRE(pair.runs_on("haproxy") == pair.active);
+    pair.inject(1);
+    CHECK(pair.records(n1).at(0).reason.cause == MoveCause::reboot);
+  }
+}
+
+TEST_CASE_METHOD(Moving, "moves: a group without order has arrived when its slowest member has", "[node]") {
+  change({UpdateResource{"hagroup", {}, {{"members-ordered", "false"}}, {}}});
+  node(other).hanging = {"VIP start"};
+  change({SetNodeAttributes{{active}, {{"standby", "on"}}}});
+  CHECK(runs_on("haproxy") == other);
+  CHECK(records(other).empty());
+  node(other).hanging.clear();
+  let_go(other);
+  advance(2s);
+  CHECK(records(other).size() == 1);
+}
+
+TEST_CASE_METHOD(Moving, "incidents: a restart in place is one, on both nodes", "[node]") {
+  change({UpdateResource{"hagroup", {}, {{"migration-threshold", "5"}}, {}}});
+  node(active).hanging = {"haproxy start"};
+  break_service("haproxy");
+  CHECK(open_outages(*this, other).at(0).state == State::down);
+  node(active).hanging.clear();
+  let_go(active);
+  advance(3s);
+  REQUIRE(outages(*this, n1).size() == 1);
+  CHECK((outages(*this, n1) == outages(*this, n4)));
+  const OutageRecord outage = outages(*this, n1).at(0);
+  CAPTURE(outage_text(outage));
+  CHECK((outage.state == State::served && outage.from == outage.to && std::abs(outage.lasted_ms - 2000) <= 100 &&
+         !outage.loss));
+  CHECK_THAT(outage.cause.text, Catch::Contains("haproxy on ") && Catch::Contains("not running"));
+  CHECK(open_outages(*this, other).empty());
+}
+
+TEST_CASE_METHOD(Moving, "incidents: the services of one cause share its beginning", "[node]") {
+  inject(GENERATE(0U, 1U, 2U, 5U));
+  const OutageRecord group = outages(*this, other).at(0);
+  const OutageRecord follower = outages(*this, other, "follower").at(0);
+  CHECK((group.began_ms == follower.began_ms && group.cause == follower.cause && group.loss == follower.loss));
+}
+
+TEST_CASE_METHOD(Moving, "incidents: a failed takeover is down until its service starts, on both nodes", "[node]") {
+  node(other).always_exit["haproxy start"] = 1;
+  powered_off.insert(active);
+  lose(active);
+  advance(5s);
+  const OutageRecord interim = outages(*this, other).at(0);
+  CHECK((interim.state == State::down && interim.loss->end == NodeLoss::End::fenced && !interim.failed_on.empty()));
+  node(active).always_exit["haproxy start"] = 1;
+  node(active).running.clear();
+  boot(active, "second boot");
+  meet();
+  advance(20s);
+  for (const NodeId id : {n1, n4}) {
+    const std::vector<OutageRecord> open = open_outages(*this, id);
+    CAPTURE(id == other, open.size(), open.empty() ? 0 : open[0].down_ms, interim.down_ms);
+    CHECK(std::ranges::count(open, interim.down_ms, &OutageRecord::down_ms) >= 1);
+  }
+  node(active).always_exit.clear();
+  node(other).always_exit.clear();
+  ask_for(CleanupResource{});
+  const OutageRecord last = outages(*this, other).back();
+  CAPTURE(outage_text(last), last.began_ms, interim.began_ms);
+  CHECK((last.state == State::served && last.began_ms == interim.began_ms && last.lasted_ms >= 25'000));
+}
+
+TEST_CASE_METHOD(Moving, "incidents: a loss that heals ends there, and is not the beginning of the next", "[node]") {
+  fence_works = false;
+  lose(active);
+  advance(5s);
+  node(active).up = true;
+  meet();
+  advance(30s);
+  REQUIRE(outages(*this, other).size() == 1);
+  const OutageRecord healed = outages(*this, other).at(0);
+  CHECK((healed.loss->end == NodeLoss::End::returned && healed.state == State::served && healed.from == healed.to));
+  CHECK((healed.lasted_ms >= 5000 && healed.lasted_ms < 6500));
+  fence_works = true;
+  inject(0);
+  CHECK(outages(*this, other).at(1).lasted_ms < 5000);
+}
+
+TEST_CASE_METHOD(Moving, "incidents: to fence a lost node by hand begins no second one", "[node]") {
+  fence_works = false;
+  lose(active);
+  advance(20s);
+  CHECK(outages(*this, other).empty());
+  CHECK(open_outages(*this, other).at(0).loss->end == NodeLoss::End::pending);
+  fence_works = true;
+  ask(other, {.body = ClusterAction{FenceNode{active}}});
+  advance(20s);
+  const OutageRecord outage = outages(*this, other).back();
+  CHECK((outage.state == State::served && outage.loss->cause == CauseKind::lost && outage.lasted_ms >= 20'000));
+  CHECK(outages(*this, other, "").empty());
+}
+
+TEST_CASE_METHOD(Moving, "incidents: a fenced passive node is one without a service", "[node]") {
+  lose_and_boot(other);
+  CHECK(outages(*this, other, "").at(0).loss->end == NodeLoss::End::fenced);
+  CHECK(outages(*this, active).empty());
+}
+
+TEST_CASE_METHOD(Moving, "incidents: a fencing for a failed stop belongs to the outage that began before", "[node]") {
+  node(active).next_exit["haproxy stop"] = 1;
+  break_service("haproxy");
+  advance(15s);
+  const OutageRecord outage = outages(*this, other).back();
+  CHECK((outage.state == State::served && outage.cause.cause == MoveCause::failure));
+  CHECK((outage.loss->cause == CauseKind::stop_failed && outage.loss->end == NodeLoss::End::fenced));
+}
+
+TEST_CASE_METHOD(Moving, "incidents: a service is down from its first failed check until one passes", "[node]") {
+  const auto report = [&](const Fitness& fitness, int seconds) {
+    for (int second = 0; second < seconds; ++second) {
+      step(active, ExecReplied{fitness});
+      advance(1s);
+    }
+  };
+  const Fitness passed{.checks = std::vector<ServiceNote>{{"haproxy"}}};
+  const Fitness awaited{.checks = std::vector<ServiceNote>{}};
+  change({UpdateResource{"haproxy", {}, {{"check-url", "http://localhost/"}}, {}}});
+  report(passed, 5);
+  report(awaited, 2);  // as after a restart of duet-execd
+  CHECK(open_outages(*this, other).empty());
+  report({.checks = std::vector<ServiceNote>{{"haproxy", "no answer"}}, .mute = {"haproxy"}}, 1);
+  report(awaited, 2);
+  CHECK(outages(*this, other).empty());
+  report(passed, 2);
+  CHECK(outages(*this, other).at(0).lasted_ms / 1000 == 3 + 3);
+}
+
+TEST_CASE_METHOD(Moving, "incidents: a new or disabled member is none, and a disable ends one", "[node]") {
+  change({CreateResource{primitive("late"), GroupPlace{"hagroup", {}, {}}}});
+  change({UpdateResource{"late", {}, {{"target-role", "Stopped"}}, {}}});
+  CHECK(outages(*this, other).empty());
+  for (const OutageRecord& open : open_outages(*this, other)) {
+    CAPTURE(open.service, open.cause.text);
+    CHECK_FALSE(runs_on(open.service == "hagroup" ? "haproxy" : open.service));
+  }
+  change({SetNodeAttributes{{n1, n4}, {{"standby", "on"}}}});
+  change({UpdateResource{"hagroup", {}, {{"target-role", "Stopped"}}, {}}});
+  CHECK(outages(*this, other).back().state == State::stopped);
+}
+
+TEST_CASE("incidents: a promotable clone serves again at its promotion", "[node]") {
+  Database pair;
+  pair.serve();
+  pair.node(n4).hanging = {"db promote"};
+  pair.powered_off.insert(n1);
+  pair.lose(n1);
+  pair.advance(8s);
+  CHECK(outages(pair, n4, "db-clone").empty());
+  pair.node(n4).hanging.clear();
+  pair.let_go(n4);
+  pair.advance(1s);
+  const OutageRecord outage = outages(pair, n4, "db-clone").back();
+  CHECK((outage.state == State::served && outage.to == "server4" && outage.lasted_ms >= 8000));
+}
+
+}  // namespace duet::test::moves

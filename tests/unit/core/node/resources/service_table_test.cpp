@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the clients of a service need.
+#include "core/node/resources/service_table.hpp"
+
+#include "tests/catch.hpp"
+#include "tests/unit/core/node/pair.hpp"
+
+namespace duet::node {
+
+TEST_CASE("service table: an address needs the clone that it follows, unless that is disabled", "[node]") {
+  ClusterConfig config;
+  config.primitives = {test::primitive("ip"), test::primitive("web")};
+  config.clones = {{"web-clone", "web", {}}};
+  config.colocations = {{"with", "ip", "web-clone", Score::infinity()}};
+  CHECK(service_table(config).at("ip").back().primitive.id == "web");
+  CHECK(service_table(config).at("web-clone").size() == 1);
+  config.clones[0].meta["target-role"] = "Stopped";
+  CHECK(service_table(config).at("ip").size() == 1);
+  CHECK_FALSE(service_table(config).contains("web-clone"));
+}
+
+}  // namespace duet::node
