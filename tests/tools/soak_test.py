@@ -2,6 +2,7 @@
 """tools/soak without nodes: each check fails on a record just outside its limit, and schedules can be replayed."""
 
 import itertools
+import json
 import os
 import tempfile
 import unittest
@@ -10,8 +11,8 @@ from unittest import mock
 
 from lab.build import ROOT
 from lab.settings import LabError
-from soaking import actions, disk, judges, kinds, observer, schedule
-from soaking.record import Answer, Applied, Event, Record, Span
+from soaking import accounts, actions, disk, judges, kinds, observer, schedule
+from soaking.record import Account, Answer, Applied, Event, Record, Reported, Span
 
 
 def step(kind, node="a", begin=10, end=100):
@@ -27,7 +28,7 @@ def passing(kind, *others):
     return dict(steps=[step(kind, end=40), *others], failed_starts=[Event("a", 11), Event("b", 12)])
 
 
-class Judges(unittest.TestCase):
+class JudgeTest(unittest.TestCase):
     def border(self, judge, good, *changes):
         """Checks that the record `good` passes all judges, and that each change makes it fail only `judge`."""
         self.assertEqual(judges.judge(Record(**good)), [])
@@ -35,6 +36,8 @@ class Judges(unittest.TestCase):
             with self.subTest(change):
                 self.assertEqual([name for name, _ in judges.judge(Record(**good | change))], [judge])
 
+
+class Judges(JudgeTest):
     def test_one_sample_on_both_nodes_fails_even_in_a_stall(self):
         self.border("twice", dict(stalls=[Span(0, 9)]), dict(doubles={"the primary": [Span(5, 5)]}))
 
@@ -218,6 +221,113 @@ class Judges(unittest.TestCase):
         self.border("recovery", {}, dict(unrecovered="a stays offline"))
 
 
+def refused(**outages):
+    """The clients' part of a record, from their (begin, end); each was served 0.25 s before and after."""
+    return dict(outages={client: [Span(*one) for one in spans] for client, spans in outages.items()},
+                gaps={client: [Span(begin - 0.25, end + 0.25) for begin, end in spans]
+                      for client, spans in outages.items()})
+
+
+def account(*outages, node="b", at=200):
+    return Account(node, at, at + 0.25, [Reported(*outage) for outage in outages])
+
+
+def told(*outages, node="b"):
+    """What one node reports at the end of the round."""
+    return dict(accounts=[account(*outages, node=node)])
+
+
+class Accounts(JudgeTest):
+    def test_both_ends_of_an_outage_share_the_tolerance(self):
+        good = refused(web=[(70, 78)])
+        self.border("overstated", good | told(("hagroup", 68.25, 79.75)), told(("hagroup", 68, 79.75)),
+                    told(("hagroup", 68.25, 80)), told(("hagroup", 14, 78)))
+        self.border("unreported", good | told(("hagroup", 71.5, 76.5)), told(("hagroup", 71.75, 76.5)),
+                    told(("hagroup", 71.5, 76.25)), told(("hagroup", 70, 72), ("hagroup", 75.5, 78)), told())
+
+    def test_the_right_length_at_the_wrong_time_fails(self):
+        findings = judges.judge(Record(**refused(web=[(70, 78)]) | told(("hagroup", 20, 28))))
+        self.assertEqual([name for name, _ in findings], ["overstated", "unreported"])
+
+    def test_a_stall_that_healed_is_an_outage_of_its_own(self):
+        stall, loss = ("hagroup", 11, 18), ("hagroup", 38.2, 41.7)
+        good = refused(web=[(11, 16), (38.2, 41.7)]) | dict(
+            steps=[step("kill-virtd", end=19), step("pause", begin=11, end=16), step("unplug", begin=38.2, end=50)],
+            fenced=[Event("a", 41.4)], went_down=[Event("a", 41.4)]) | told(loss, stall)
+        self.border("overstated", good, told(("hagroup", 11, 41.7)))
+        self.border("unreported", good, told(loss))
+
+    def test_an_outage_may_not_reach_back_into_an_earlier_round(self):
+        self.border("overstated", refused(web=[(1, 5)]) | told(("hagroup", 1, 5), ("hagroup", -60, -30)),
+                    told(("hagroup", -30, 5)))
+
+    def test_a_promotion_that_serves_must_be_shown_as_restored(self):
+        good = refused(database=[(10, 20)]) | told(("db-clone", 10, 19))
+        self.border("overstated", good, told(("db-clone", 10, None)),
+                    dict(accounts=[account(("db-clone", 10, None), at=25), *good["accounts"]]))
+
+    def test_each_service_is_compared_with_its_own_clients(self):
+        both = ("hagroup", 10, 15), ("db-clone", 10, 25)
+        good = refused(front=[(10, 15)], database=[(10, 25)]) | told(*both)
+        self.border("unreported", good, told(both[0]), told(both[1]))
+        self.border("overstated", good, told(("hagroup", 10, 25), both[1]), told(*both, ("haproxy-clone", 10, 15)),
+                    told(*both, ("vmfence", 10, 15)))
+
+    def test_a_slow_client_widens_the_allowance(self):
+        good = refused(web=[(10, 15)]) | told(("hagroup", 10, 21))
+        self.border("overstated", good | dict(gaps={"web": [Span(9, 18)]}), dict(gaps=good["gaps"]))
+        self.border("overstated", good | dict(stalls=[Span(15, 19)]), dict(stalls=[]))
+
+    def test_a_silent_peer_may_count_as_down_until_it_is_off_or_heard(self):
+        fenced = refused(web=[(30, 31)]) | dict(steps=[step("stop-corosync")], went_down=[Event("a", 30)])
+        self.border("overstated", fenced | told(("hagroup", 10, 31)), told(("hagroup", 6, 31)),
+                    told(("hagroup", 10, 35)), dict(steps=[step("power-cut")]))
+        self.border("overstated", dict(steps=[step("cut", end=20)]) | told(("hagroup", 10, 28)),
+                    told(("hagroup", 10, 28.5)))
+
+    def test_a_stopped_daemon_excuses_only_its_own_time(self):
+        self.border("unreported", refused(web=[(12, 28)]) | dict(steps=[step("stop-execd", end=20)]) | told(),
+                    refused(web=[(12, 28.5)]), dict(steps=[step("stop-helpers", end=20)]))
+
+    def test_both_nodes_must_report_what_either_has_witnessed(self):
+        lost = refused(web=[(10, 15)]) | dict(steps=[step("power-cut")], went_down=[Event("a", 10)])
+        right = ("hagroup", 10, 15)
+        self.border("unreported", lost | dict(accounts=[account(right, node="a"), account(right)]),
+                    dict(accounts=[account(right, node="a"), account()]),
+                    dict(accounts=[account(node="a"), account(right)]))
+        unseen = dict(steps=[step("power-cut"), step("cluster-stop", "b")],
+                      accounts=[account(node="a"), account(right)])
+        self.border("unreported", lost | unseen, dict(steps=[step("power-cut"), step("cluster-stop", "b", 13.5)]))
+
+    def test_the_json_is_read_in_the_time_of_the_record(self):
+        def one(service, state, up=""):
+            return dict(service=service, state=state, down="1970-01-01T02:00:10.500+02:00", up=up)
+        text = json.dumps(dict(incidents=[
+            dict(services=[one("hagroup", "down"), one("db-clone", "served", "1970-01-01T00:00:20.000+00:00")]),
+            dict(services=[]), dict(services=[one("dbip", "unknown")])]))
+        self.assertEqual(accounts.read(text, 4), [("hagroup", 6.5, None), ("db-clone", 6.5, 16)])
+
+    def during(self, *outages, node="b", at=15):
+        """An answer during an outage of web from 10 s to 25 s, which is reported truly in the end."""
+        return refused(web=[(10, 25)]) | dict(accounts=[account(*outages, node=node, at=at),
+                                                        account(("hagroup", 10, 25), node=node)])
+
+    def test_a_failed_takeover_is_not_restored(self):
+        self.border("restored", self.during(("hagroup", 10, None)), self.during(("hagroup", 10, 14)),
+                    self.during(("hagroup", 10, 14), ("db-clone", 14, None)))
+
+    def test_an_earlier_restoration_may_stand_only_until_duet_can_notice(self):
+        earlier = ("hagroup", -20, -15)
+        for allowed in (14.75, 24):
+            self.border("restored", self.during(earlier, at=allowed), self.during(earlier, at=15),
+                        self.during(earlier, at=23.75))
+
+    def test_a_node_that_was_away_may_miss_an_outage_but_not_end_it(self):
+        away = dict(steps=[step("unplug")])
+        self.border("restored", away | self.during(("hagroup", -20, -15), node="a", at=20),
+                    self.during(("hagroup", 10, 16), node="a", at=20), self.during(("hagroup", -20, -15), at=20))
+
+
 def drawn(seed, count=500):
     return list(itertools.islice(schedule.draw(seed), count))
 
@@ -232,23 +342,31 @@ class Schedules(unittest.TestCase):
             self.assertEqual(schedule.parse(separator.join(map(str, drawn(3)))), drawn(3))
 
     def test_the_second_step_begins_while_the_first_lasts(self):
-        for _, (first, second), _ in drawn(4):
+        for _, (first, second, *_), _ in (plan for plan in drawn(4) if len(plan.steps) > 1):
             self.assertLess(second.at, first.at + (first.seconds or 2))
+
+    def test_each_hard_incident_comes_in_the_first_three_turns(self):
+        for seed in range(50):
+            rounds = drawn(seed, 18)
+            after_causes = [plan for cause, plan in zip(rounds, rounds[1:]) if cause.steps[0].kind in kinds.PASSING]
+            self.assertEqual({plan.steps[0].kind if plan.steps[1:] else "promotion" for plan in after_causes},
+                             {"kill-virtd", "break-config", "promotion"})
 
     def test_each_fault_comes_early_and_each_command_in_time(self):
         def names(count):
             return {one.kind for plan in rounds[:count] for one in plan.steps}
-        rounds = [plan for plan in drawn(5, 900)
-                  if plan.steps[-1].kind != "promise" and plan.steps[0].kind not in kinds.PASSING]
+        rounds = [plan for before, plan in itertools.pairwise(drawn(5, 1200))
+                  if plan.steps[-1].kind != "promise" and not kinds.PASSING.keys() & {before.steps[0].kind,
+                                                                                      plan.steps[0].kind}]
         self.assertLessEqual(set(kinds.FAULTS), names(len(kinds.FAULTS)))
         self.assertEqual(set(kinds.FAULTS | kinds.COMMANDS | kinds.ROUTINE), names(500))
 
     def test_both_arrangements_come_early(self):
         for seed in range(50):
-            self.assertEqual({plan.on_both for plan in drawn(seed, 6)}, {False, True})
+            self.assertEqual({plan.on_both for plan in drawn(seed, 7)}, {False, True})
 
     def test_each_passing_cause_meets_each_arrangement_before_one_repeats(self):
-        met = [(plan.steps[0].kind, plan.on_both) for plan in drawn(6, 40) if plan.steps[0].kind in kinds.PASSING]
+        met = [(plan.steps[0].kind, plan.on_both) for plan in drawn(6, 48) if plan.steps[0].kind in kinds.PASSING]
         self.assertCountEqual(met[:8], itertools.product(kinds.PASSING, (False, True)))
 
     def test_a_host_fails_only_where_there_are_two(self):

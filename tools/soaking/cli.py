@@ -22,7 +22,7 @@ from lab.settings import LabError
 from . import judges, schedule, software
 from .pair import Pair
 from .play import play
-from .record import Record
+from .record import Record, Reported
 from .schedule import Round
 
 _DEFAULT_MINUTES = 30
@@ -123,6 +123,7 @@ class _Soak:
         findings = judges.judge(record)
         self.seen.update({"steps": len(record.steps), "steps skipped": len(record.skipped),
                           "fencings": len(record.fenced), "rows acknowledged": len(record.acknowledged) - rows,
+                          "outages reported": len(_reported(record)),
                           "stalls of this machine": len(record.stalls), "rounds with on-both": int(plan.on_both)})
         lines = [f"{'FAIL' if findings else 'PASS'}  {number}: {plan}", _outline(record, began),
                  *(f"`{answer.command}`: {answer.text[:200] or 'no answer'}"
@@ -150,10 +151,17 @@ class _Soak:
         print(f"{self.passed} passed, {self.failed} failed", flush=True)
 
 
+def _reported(record: Record) -> list[Reported]:
+    """The outages of the round in its last account."""
+    return [one for account in record.accounts[-1:] for one in account.outages if one.up is None or one.up > 0]
+
+
 def _outline(record: Record, began: float) -> str:
     return "; ".join([
         f"{time.time() - began:.0f} s from {time.strftime('%H:%M:%S', time.gmtime(began))} UTC",
         *(f"{name} out {sum(end - begin for begin, end in spans):.1f} s" for name, spans in record.outages.items()),
+        *(f"Duet: {service} " + ("still out" if up is None else f"out {up - down:.1f} s")
+          for service, down, up in reversed(_reported(record))),
         *(f"{node} fenced at {at:.1f} s" for node, at in record.fenced),
         *(f"this machine stalled for {end - begin:.1f} s" for begin, end in record.stalls)])
 

@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """The judges: each reads the record of a round and yields what is wrong with it. All times are seconds."""
 
-from itertools import combinations
+from itertools import combinations, product
 from typing import Iterable, Iterator
 
 from .kinds import KINDS, PASSING, Place
-from .record import Applied, Event, Record, Span
+from .record import Account, Applied, Event, Record, Reported, Span
 
 BOUNDS = {"web": 20.0, "front": 20.0, "database": 45.0}  # the longest allowed outage, without the steps' delays
 UNSERVED_AT_OK = 5.0
@@ -18,6 +18,11 @@ AFTERMATH = 30.0  # after a step has been undone, a fencing may still be under w
 AFTER_STALL = 15.0  # a stall can break the ring; the fencing follows within this time
 FIRST_RETRY, LONGEST_RETRY = 5, 300  # the delays double in between; see "Retries" in docs/resources.md
 SERVED_AFTER_RETRY = 10.0
+# The clients of each of Duet's services.
+CLIENTS = {"hagroup": ("web", "front"), "haproxy-clone": ("web",), "db-clone": ("database",), "dbip": ("database",)}
+TOLERANCE = 3.0  # corosync's token timeout: Duet does not notice a shorter stall
+REJOIN = 5.0  # after a node can be heard again, or a daemon can run again, until the pair knows its state
+ANNOUNCEMENT = 1.0  # a client learns the new place of an address after the start of that address has ended
 # These steps neither stop a resource nor delay a fencing. A hung journal does: corosync stalls when it logs a loss.
 _BYSTANDERS = ("kill-helpers", "stop-helpers", "hang-dbus", "full-run", "full-disk", "changes", "daemon-reload",
                "promise", "reload-haproxy", "rename-host")
@@ -162,19 +167,101 @@ def back_in_time(record: Record) -> Iterator[str]:
                        f"{counted:.1f} s of that count, and the bound is {bound:.0f} s")
 
 
+def _until_plugged(record: Record, service: str, outage: Span) -> Span:
+    """The outage without the time that the client needs after a cable is back."""
+    plugged = [step.end for step in record.steps if step.kind in ("unplug", "host-unplug")
+               and service in REACHABLE_AFTER_PLUG and outage.end <= step.end + REACHABLE_AFTER_PLUG[service]]
+    return Span(outage.begin, min([outage.end, *plugged]))
+
+
 def honest_health(record: Record) -> Iterator[str]:
     """No node reports OK during a failure that was past its limit before the query and outlasted the answer."""
-    troubles = [(f"{service} had been unserved", span, UNSERVED_AT_OK)
+    troubles = [(f"{service} had been unserved", _until_plugged(record, service, span), UNSERVED_AT_OK)
                 for service, spans in record.outages.items() for span in spans]
     troubles += [("haproxy had run twice", span, SECOND_COPY_AT_OK) for span in record.doubles.get("haproxy", [])]
-    plugged = [step.end for step in record.steps if step.kind in ("unplug", "host-unplug")]
     for what, span, limit in troubles:
-        if grace := REACHABLE_AFTER_PLUG.get(what.split()[0]):
-            span = Span(span.begin, min([span.end, *(at for at in plugged if span.end <= at + grace)]))
         wrong = [answer for answer in record.health if answer.status == 0 and answer.end <= span.end
                  and _without(Span(span.begin, answer.begin), record.stalls) >= limit]
         for node, last in {answer.node: answer for answer in wrong}.items():
             yield f"{node} said OK at {last.begin:.1f} s, when {what} for {last.begin - span.begin:.1f} s"
+
+
+def _in_effect(record: Record, step: Applied) -> Span:
+    """The step until the pair has got over it, or until a node goes down for it: from then on Duet knows."""
+    kind = KINDS[step.kind]
+    end = step.end + (REJOIN if kind.lasts or kind.fence_after is None else AFTERMATH)
+    downs = [at for node, at in record.went_down
+             if at >= step.begin and (node == step.node or kind.place is Place.LINK)]
+    return Span(step.begin, min([end, *downs]))
+
+
+def _unwatched(record: Record) -> list[Span]:
+    """When Duet cannot see what a service does."""
+    return [*record.stalls, *(_in_effect(record, step) for step in record.steps if KINDS[step.kind].blinds)]
+
+
+def _away(record: Record, node: str) -> list[Span]:
+    """When the node is no witness: it has left, is cut off, or is down."""
+    own = [step for step in record.steps if step.node == node and KINDS[step.kind].place is Place.NODE]
+    undone = max((step.end for step in record.steps), default=0.0)
+    return [*(Span(step.begin, step.end + AFTERMATH) for step in own if KINDS[step.kind].leaves),
+            *(_in_effect(record, step) for step in own if KINDS[step.kind].silences),
+            *(Span(event.at, max(event.at, undone) + AFTERMATH) for event in record.went_down if event.node == node)]
+
+
+def _span_of(outage: Reported, account: Account) -> Span:
+    return Span(outage.down, account.begin if outage.up is None else outage.up)
+
+
+def _told_of(client: str, account: Account) -> list[Reported]:
+    return [outage for outage in account.outages if client in CLIENTS.get(outage.service, ())]
+
+
+def none_overstated(record: Record) -> Iterator[str]:
+    """No node ever reports an outage for a time in which the clients were served. They were, when the round began."""
+    unknown = _unwatched(record) + [_in_effect(record, step) for step in record.steps if KINDS[step.kind].silences]
+    findings = {}
+    for account in record.accounts:
+        for outage in account.outages:
+            span = _span_of(outage, account)
+            gaps = [gap for client in CLIENTS.get(outage.service, ()) for gap in record.gaps.get(client, [])]
+            if span.end > 0 and (served := _without(span, gaps + unknown)) > TOLERANCE:
+                findings[account.node, outage.service, outage.down] = (
+                    f"{account.node} reports {outage.service} down from {span.begin:.1f} s "
+                    f"{'and still at' if outage.up is None else 'to'} {span.end:.1f} s, "
+                    f"but its clients were served for {served:.1f} s of that")
+    yield from findings.values()
+
+
+def none_unreported(record: Record) -> Iterator[str]:
+    """In the end, each node reports all of each outage that either has witnessed."""
+    excused = _unwatched(record) + [Span(max(one.begin, other.begin), min(one.end, other.end))
+                                    for first, second in combinations({account.node for account in record.accounts}, 2)
+                                    for one, other in product(_away(record, first), _away(record, second))]
+    for node, account in {account.node: account for account in record.accounts}.items():
+        for client, outages in record.outages.items():
+            told = [_span_of(outage, account) for outage in _told_of(client, account)]
+            for outage in outages:
+                begin, end = _until_plugged(record, client, outage)
+                if (missing := _without(Span(begin, min(end, account.begin)), told + excused)) > TOLERANCE:
+                    yield (f"{client} was unserved from {outage.begin:.1f} s to {outage.end:.1f} s, "
+                           f"and {node} does not report {missing:.1f} s of that")
+
+
+def honest_restoration(record: Record) -> Iterator[str]:
+    """No node shows a service as restored during an outage that it has had time to notice."""
+    for client, outages in record.outages.items():
+        for begin, end in (_until_plugged(record, client, outage) for outage in outages):
+            findings = {}
+            for account in (account for account in record.accounts if account.end + ANNOUNCEMENT <= end):
+                ends = [outage.up for outage in _told_of(client, account)]
+                # A node that was away may not know of the outage, but it has no ground to tell of its end.
+                tells_end = any(up is not None and up > begin + UNSERVED_AT_OK for up in ends)
+                known_for = _without(Span(begin, account.begin), _unwatched(record) + _away(record, account.node))
+                if ends and None not in ends and (tells_end or known_for >= UNSERVED_AT_OK):
+                    findings[account.node] = (f"{account.node} showed {client} as restored at {account.begin:.1f} s, "
+                                              f"but it was unserved from {begin:.1f} s to {end:.1f} s")
+            yield from findings.values()
 
 
 def promise_kept(record: Record) -> Iterator[str]:
@@ -208,6 +295,7 @@ def recovered(record: Record) -> Iterator[str]:
 
 JUDGES = {"twice": never_twice, "lost-write": no_write_lost, "fencing": fenced_with_cause, "outage": back_in_time,
           "retry": back_by_retry, "starts": starts_failed, "health": honest_health, "promise": promise_kept,
+          "overstated": none_overstated, "unreported": none_unreported, "restored": honest_restoration,
           "command": commands_answered, "recovery": recovered}
 
 

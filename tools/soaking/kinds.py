@@ -26,13 +26,15 @@ class Kind(NamedTuple):
     only_starts: bool = False  # the step does not impair a service that already runs on its node
     leaves: bool = False  # the step's node leaves the cluster
     group_only: bool = False  # the step needs a node on which haproxy does not run
+    silences: bool = False  # a node is not heard by its peer, which cannot know whether it still serves
+    blinds: bool = False  # Duet does not watch the resources of the step's node
     fails_starts: str = ""  # the resource that can start on neither node while the step lasts
 
 
 _SICK = Kind(lasts=True, impairs=True, housekeeping=True)
 _SICK_DISK = _SICK._replace(services=("database",))  # the database's agent stores promotion scores
-_LOST = Kind(lasts=True, impairs=True, fence_after=2, delay=10)
-_BAD_LINK = Kind(lasts=True, impairs=True, fence_after=2, delay=30, place=Place.LINK)
+_LOST = Kind(lasts=True, impairs=True, fence_after=2, delay=10, silences=True)
+_BAD_LINK = Kind(lasts=True, impairs=True, fence_after=2, delay=30, place=Place.LINK, silences=True)
 _WATCHDOG = 15  # WatchdogSec and TimeoutAbortSec of the daemons' units
 _DRIFT = Kind(lasts=True, impairs=True, services=("web", "front"))
 
@@ -46,13 +48,13 @@ FAULTS = {
     "second-copy": Kind(lasts=True, group_only=True),
     "lose-carrier": Kind(lasts=True, impairs=True, services=("front",)),
     **DRIFTS,
-    "kill-duetd": Kind(kills_duetd=True),
-    "stop-duetd": Kind(lasts=True, delay=_WATCHDOG, kills_duetd=True),
-    "break-duetd": Kind(lasts=True, impairs=True, fence_after=25, delay=35, kills_duetd=True),
-    "kill-execd": Kind(),
-    "stop-execd": Kind(lasts=True, delay=_WATCHDOG),
-    "break-execd": Kind(lasts=True, impairs=True, fence_after=20, delay=55),
-    "kill-corosync": Kind(impairs=True, fence_after=0, delay=10),
+    "kill-duetd": Kind(kills_duetd=True, blinds=True),
+    "stop-duetd": Kind(lasts=True, delay=_WATCHDOG, kills_duetd=True, blinds=True),
+    "break-duetd": Kind(lasts=True, impairs=True, fence_after=25, delay=35, kills_duetd=True, blinds=True),
+    "kill-execd": Kind(blinds=True),
+    "stop-execd": Kind(lasts=True, delay=_WATCHDOG, blinds=True),
+    "break-execd": Kind(lasts=True, impairs=True, fence_after=20, delay=55, blinds=True),
+    "kill-corosync": Kind(impairs=True, fence_after=0, delay=10, silences=True),
     "stop-corosync": _LOST,
     "kill-helpers": Kind(housekeeping=True),
     "stop-helpers": Kind(lasts=True),

@@ -15,9 +15,10 @@ from lab.node import Node
 from lab.sampler import Tail, Watch
 from lab.settings import VIP, LabError, node_spec
 
+from . import accounts
 from .judges import UNSERVED_AT_OK
 from .pair import DATABASE_ADDRESS, FRONT_ADDRESS, Pair
-from .record import Answer, Event, Record, Span
+from .record import Account, Answer, Event, Record, Span
 
 _SAMPLE_EVERY = 0.05  # seconds
 _STALL = 1.0  # a sleeping thread that wakes this many seconds late indicates a stall
@@ -85,9 +86,10 @@ class Observer:
     def __init__(self, pair: Pair) -> None:
         self.pair = pair
         self.record = Record(acknowledged=pair.acknowledged)
-        self._began = time.monotonic()
+        self._began, self._began_on_wall = time.monotonic(), time.time()  # the nodes have this machine's clock
         self._over = threading.Event()
         self._troubles: dict[str, float] = {}  # the start time of each ongoing outage or second copy
+        self._served: dict[str, float] = {}  # by service: when its last successful request began
         self._woke = 0.0
 
     def now(self) -> float:
@@ -106,6 +108,12 @@ class Observer:
         return Answer(node.name, command, begin, self.now(), None if done.returncode == _TIMED_OUT else done.returncode,
                       (done.stderr or done.stdout).strip()[:400])
 
+    def take_account(self, node: Node, seconds: int) -> None:
+        """Records the outages that the node reports. Raises LabError if it does not answer."""
+        begin = self.now()
+        text = node.sh(f"timeout -k 1 {seconds} {accounts.COMMAND}", timeout=seconds + 10)
+        self.record.accounts.append(Account(node.name, begin, self.now(), accounts.read(text, self._began_on_wall)))
+
     @contextlib.contextmanager
     def running(self) -> Iterator[None]:
         """An error of one of the threads is raised at the end: a record with gaps must not pass."""
@@ -113,7 +121,7 @@ class Observer:
         log = Tail(fencehost.log_path(self.pair.lab.settings))
         jobs: list[tuple[Callable[[], None], float]] = [
             (partial(self._sample, insides, log), _SAMPLE_EVERY), (self._notice_stall, 0.1), (self._fetch, 0.25),
-            (self._write, 0.5), *((partial(self._ask_health, node), 1.0) for node in self.pair.nodes)]
+            (self._write, 0.5), *((partial(self._question, node), 1.0) for node in self.pair.nodes)]
         with log.file, ThreadPoolExecutor(len(jobs)) as pool:
             threads = [pool.submit(self._repeat, *job) for job in jobs]
             try:
@@ -139,6 +147,17 @@ class Observer:
             self._troubles[name] = at
             table.setdefault(name, []).append(Span(at, at))
 
+    def _note_request(self, service: str, at: float, served: bool) -> None:
+        """The outage lies somewhere in its gap. A busy machine widens the gap, and so the allowance of the judges."""
+        gaps = self.record.gaps.setdefault(service, [])
+        if service in self._troubles:
+            gaps[-1] = Span(gaps[-1].begin, self.now())
+        elif not served:
+            gaps.append(Span(self._served.get(service, 0.0), self.now()))
+        if served:
+            self._served[service] = at
+        self._note(self.record.outages, service, at, not served)
+
     def _notice_stall(self) -> None:
         before, self._woke = self._woke, self.now()
         if self._woke - before > _STALL:
@@ -163,24 +182,25 @@ class Observer:
             self._note(self.record.doubles, what, at, what in both)
         reachable = any(FRONT_ADDRESS in found and inside.read("sys/class/net/svc0/carrier") == "1"
                         for inside, found in zip(insides, active))
-        self._note(self.record.outages, "front", at, not reachable)
+        self._note_request("front", at, reachable)
 
     def _fetch(self) -> None:
         at, answer = self.now(), b""
         with contextlib.suppress(OSError), socket.create_connection((VIP, 80), timeout=1) as line:
             line.sendall(b"GET / HTTP/1.1\r\nHost: soak\r\nConnection: close\r\n\r\n")
             answer = line.makefile("rb").read()
-        self._note(self.record.outages, "web", at, not answer.startswith(b"HTTP/1.1 200"))
+        self._note_request("web", at, answer.startswith(b"HTTP/1.1 200"))
 
     def _write(self) -> None:
         at, row = self.now(), time.monotonic_ns() // 1000
         written = sql_client.query(DATABASE_ADDRESS, _WRITE.format(row=row))
         if written == "1":
             self.record.acknowledged.append(row)
-        self._note(self.record.outages, "database", at, written is None)
+        self._note_request("database", at, written is not None)
 
-    def _ask_health(self, node: Node) -> None:
-        """Queries the health only when OK could be wrong, because each query starts processes."""
+    def _question(self, node: Node) -> None:
+        """Asks the node only when "OK" or "restored" could be wrong, because each query starts processes."""
         if self.troubled_for() >= UNSERVED_AT_OK:
             with contextlib.suppress(LabError):
                 self.record.health.append(self.ask(node, "duet status --check", 3))
+                self.take_account(node, 3)

@@ -39,10 +39,11 @@ _UNITS = {
     "soak-rejoin": _AT_BOOT + f"Environment=ip={DATABASE_ADDRESS}\nExecStart=/usr/local/sbin/soak-rejoin\n",
     "soak-front": _AT_BOOT + f"ExecStart=sh -c '{ADD_INTERFACE}'\n",
 }
+# The second address is the last member, so its client notices whenever Duet has stopped any part of the group.
 _MORE_RESOURCES = f"""set -e
+duet resource create late systemd:late --group hagroup
 duet resource create front ocf:heartbeat:IPaddr2 ip={FRONT_ADDRESS} cidr_netmask=24 op monitor interval=30s \
     --group hagroup
-duet resource create late systemd:late --group hagroup
 echo first | duet resource create login ocf:lab:login password=- --group hagroup --before VIP"""
 
 

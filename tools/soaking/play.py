@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """One round: its steps, the wait for the services, and the repair of the pair, all under observation."""
 
+import contextlib
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor, wait
@@ -33,6 +34,9 @@ def play(pair: Pair, plan: Round) -> tuple[Record, dict[str, str]]:
             statuses["during-faults"] = _apply_all(observer, plan, roles)
             _wait_served(observer)
             statuses["before-repair"] = pair.statuses()
+            for node in pair.nodes:  # the repair may end an outage that Duet has wrongly left open
+                with contextlib.suppress(LabError):
+                    observer.take_account(node, 3)
             pair.repair()
             if any(step.kind == "secret" for step in plan.steps):
                 for node in pair.nodes:
@@ -40,6 +44,8 @@ def play(pair: Pair, plan: Round) -> tuple[Record, dict[str, str]]:
             written = len(record.acknowledged)
             procs.wait_until(lambda: len(record.acknowledged) > written and not observer.troubled_for(), 20,
                              "all is served and a write is acknowledged after the repair", 0.2)
+            for node in pair.nodes:
+                observer.take_account(node, 30)
         except LabError as error:
             record.unrecovered = str(error)
     try:

@@ -35,12 +35,29 @@ class Event(NamedTuple):
     at: float
 
 
+class Reported(NamedTuple):
+    """An outage as Duet tells it. `up` is None while the service has not been restored."""
+    service: str  # Duet's name
+    down: float
+    up: float | None
+
+
+class Account(NamedTuple):
+    """The outages that a node told of when it was asked."""
+    node: str
+    begin: float
+    end: float
+    outages: list[Reported]
+
+
 @dataclass
 class Record:
     """The only input of the judges."""
     steps: list[Applied] = field(default_factory=list)
     skipped: list[str] = field(default_factory=list)  # steps that could not be applied, with the reason
     outages: dict[str, list[Span]] = field(default_factory=dict)  # by service: first to last failed request
+    gaps: dict[str, list[Span]] = field(default_factory=dict)  # the same, between the successful requests around it
+    accounts: list[Account] = field(default_factory=list)  # during outages, and before and after the repair
     doubles: dict[str, list[Span]] = field(default_factory=dict)  # by what was active on both nodes
     health: list[Answer] = field(default_factory=list)
     commands: list[Answer] = field(default_factory=list)

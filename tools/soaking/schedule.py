@@ -17,6 +17,7 @@ _FAULTS_IN_A_TURN = 2  # of one arrangement
 # None of these is a cleanup, or kills a start, which would end the retries.
 _BESIDE_A_PASSING_CAUSE = ("kill-duetd", "kill-helpers", "hang-journal", "full-disk", "power-cut", "standby",
                            "switchover", "changes", "reloads", "daemon-reload", "upgrade")
+_LOSSES = ("power-cut", "unplug", "pause")
 _STEP = re.compile(r"(\d{1,4})(?:\+(\d{1,4}))?:([a-z-]+)@(primary|replica)")
 
 
@@ -47,14 +48,17 @@ class Round(NamedTuple):
 
 def draw(seed: int, two_hosts: bool = False) -> Iterator[Round]:
     """Yields endless rounds, in which the arrangements take turns. All faults occur before one repeats. Rounds in
-    between test that a takeover works when the health is OK, and each turn begins with a passing cause."""
+    between test that a takeover works when the health is OK. Each turn begins with a passing cause and an incident
+    that is hard to report."""
     dice = random.Random(seed)
     faults = FAULTS | HOST_FAULTS if two_hosts else FAULTS
     next_faults = _shuffled(faults, dice)
     causes = dice.sample(sorted(PASSING), len(PASSING))
+    incidents = itertools.cycle(dice.sample(_INCIDENTS, len(_INCIDENTS)))
     # The number of causes is even, so on the way back each meets the other arrangement.
     for on_both, cause in zip(itertools.cycle(dice.sample([False, True], 2)), itertools.cycle(causes + causes[::-1])):
         yield _passing_round(cause, on_both, dice)
+        yield next(incidents)(on_both, dice)
         for fault in itertools.islice(next_faults, _FAULTS_IN_A_TURN):
             others = ROUTINE if dice.random() < 0.25 else faults | COMMANDS
             yield _fault_round(fault, others, on_both and not KINDS[fault].group_only, dice)
@@ -107,6 +111,31 @@ def _passing_round(cause: str, on_both: bool, dice: random.Random) -> Round:
     web, at, other = dice.choice(ROLES), dice.randint(12, 16), dice.choice(_BESIDE_A_PASSING_CAUSE)
     beside = Step(at, dice.randint(5, 30) if KINDS[other].lasts else 0, other, dice.choice(ROLES))
     return Round(web, (Step(0, at + dice.randint(1, 25), cause, web), beside), on_both)
+
+
+def _healed_stall(on_both: bool, dice: random.Random) -> Round:
+    """The node of the haproxy group stalls while it cannot be fenced, and recovers. Later it is lost and fenced."""
+    web, stall = dice.choice(ROLES), dice.randint(6, 8)
+    spared = stall + 12  # the nodes have joined again by then
+    return Round(web, (Step(0, spared, "kill-virtd", ROLES[1 - ROLES.index(web)]), Step(1, stall, "pause", web),
+                       Step(spared + dice.randint(5, 15), 12, dice.choice(_LOSSES), web)), on_both)
+
+
+def _failed_takeover(on_both: bool, dice: random.Random) -> Round:
+    """The primary is lost with the haproxy group. The other node takes the database over, but haproxy cannot start.
+    An administrator keeps the primary off, or it would be back before a false "restored" could show."""
+    end = dice.randint(20, 30)
+    kill = [Step(1, 0, "kill-haproxy", "replica")] if on_both else []  # haproxy reads its file only when it starts
+    loss = Step(3, end - 3, "power-cut", "primary"), Step(5, end - 5, "fence", "primary")
+    return Round("primary", (Step(0, end, "break-config", "replica"), *kill, *loss), on_both)
+
+
+def _promotion(on_both: bool, dice: random.Random) -> Round:
+    """The primary is lost with the haproxy group, and the other node takes both services over."""
+    return Round("primary", (Step(0, dice.randint(10, 20), dice.choice(_LOSSES), "primary"),), on_both)
+
+
+_INCIDENTS = (_healed_stall, _failed_takeover, _promotion)
 
 
 def _conflict(one: str, other: str) -> bool:
