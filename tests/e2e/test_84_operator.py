@@ -6,13 +6,13 @@ from harness.runner import expect
 
 
 def test_group(c):
-    """No drawn or advised command does harm to the group without a warning."""
+    """No drawn or advised command ends a service of the group unasked, and none is needlessly refused."""
     harms = list(campaign(c, on_both=False, seed=1, commands=100))
     expect(not harms, "\n".join(harms))
 
 
 def test_on_both(c):
-    """Nor does one with haproxy on both nodes."""
+    """The same with haproxy on both nodes."""
     harms = list(campaign(c, on_both=True, seed=70, commands=100))
     expect(not harms, "\n".join(harms))
 

@@ -14,6 +14,10 @@ NEVER = re.compile("|".join((
     r"sbd|watchdog|sysrq|crash-test",
     # These log in to hosts, or run until they are interrupted.
     r"stonith key (distribute|rotate)|\bwatch\b| -w\b|^events.* -f|--follow")))
+# These change more than the configuration, so no rollback undoes them.
+TAKES_APART = re.compile(r"^(host deauth|node reboot (server|--all)|"
+                         r"cluster (destroy|rename|link|node (remove|rename|replace|clear)))")
+MOVING = re.compile(r"node standby|cluster stop|constraint (location|colocation) add|resource (move.*|ban|restart)")
 
 RESOURCES = ("VIP", "VIP", "VIP", "haproxy", "haproxy", "{service}", "{service}", "extra")
 ADDRESS_PARAMETERS = ("nic=eth0", "nic=ens3", "nic=eth1", "cidr_netmask=24", "cidr_netmask=42", "netmask=24",
@@ -29,7 +33,7 @@ VALUES = {
         (r"^property", ("maintenance-mode=true", "maintenance-mode=false", "symmetric-cluster=false",
                         "stop-all-resources=true", "stonith-timeout=30s", "no-quorum-policy=ignore", *META[:1])),
         (r"^stonith", ("pcmk_host_map=server1:Node1;server4:Node4", "pcmk_host_map=server1:Node4;server4:Node1",
-                       "pcmk_delay_base=2s", "notice=no")),
+                       "pcmk_host_map=server1:Node1", "pcmk_delay_base=2s", "notice=no")),
         (r"totem", ("token=3000", "token=3")), (r"^resource (create|update)", ADDRESS_PARAMETERS),
         ("", ("rack=1", "standby=on"))),
     "ID": ((r"^stonith", ("vmfence", "vmfence", "spare")), (r"create$|location add$|id=$", ("extra", "extra", "VIP")),
@@ -78,15 +82,21 @@ def _parse(tokens):
     return forms
 
 
-class Drawer:
-    """`names` gives the values of {service} and {commit}."""
+def _weight(row, beside_fault):
+    """Changes with settings offer the most mistakes. A new lab takes as long as thirty commands."""
+    if not row["changes"] or TAKES_APART.search(row["words"]):
+        return 1
+    weight = 4 * (3 if row["words"].startswith("resource ") else 1) * (1 + row["synopsis"].count("name=value"))
+    return weight + (150 if beside_fault and MOVING.fullmatch(row["words"]) else 0)
 
-    def __init__(self, table, rng, names):
+
+class Drawer:
+    """`names` gives the values of {service} and {commit}. Beside a fault, more commands move something."""
+
+    def __init__(self, table, rng, names, beside_fault):
         self.rng, self.names = rng, names
         self.rows = [row for row in table if row["available"] and is_allowed([row["words"]])]
-        # Changes with settings offer the most mistakes.
-        self.weights = [(4 if row["changes"] else 1) * (3 if row["words"].startswith("resource ") else 1)
-                        * (1 + row["changes"] * row["synopsis"].count("name=value")) for row in self.rows]
+        self.weights = [_weight(row, beside_fault) for row in self.rows]
 
     def _value(self, token, line):
         for pattern, values in VALUES.get(token, ()):
