@@ -6,7 +6,7 @@ import unittest
 from unittest import mock
 
 from harness import generated_operator
-from harness.asked_stops import asked_to_stop, fencings
+from harness.asked_stops import are_untied, asked_to_stop, fencings
 from harness.outside_view import PAGE, View
 
 GROUP = {"VIP", "haproxy"}
@@ -81,6 +81,12 @@ class Reading(unittest.TestCase):
         self.assertEqual(asked("node standby", location=[pin]), {"extra"})
         self.assertEqual(asked("node standby server4", location=[pin]), set())
         self.assertEqual(asked("node standby", location=[{**pin, "id": "cli-ban-extra-on-server4"}]), set())
+
+    def test_the_page_is_a_service_only_while_something_ties_its_resources(self):
+        self.assertEqual(harm_of("resource ban haproxy", loses={PAGE}), "nobody has asked to stop the page")
+        for score, expected in (("INFINITY", False), ("100", True)):
+            tie = {"resource": "haproxy", "with": "VIP", "score": score}
+            self.assertEqual(are_untied({**config(colocation=[tie]), "groups": []}, GROUP), expected)
 
     def test_only_a_delete_or_disable_asks_for_the_last_fence_device(self):
         self.assertEqual(fencings(config(plugs="server1:Node1")), {"the fencing of server1"})

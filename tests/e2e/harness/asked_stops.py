@@ -54,6 +54,14 @@ def _with_dependents(config, ids):
     return found
 
 
+def are_untied(config, ids):
+    """Whether no group and no colocation has more than one of these primitives. Then they are no service together."""
+    ties = [[group["id"]] for group in config["groups"]]
+    colocations = config["constraints"]["colocation"]
+    ties += [[tie["with"], tie["resource"]] for tie in colocations if tie["score"] == "INFINITY"]
+    return all(len(primitives(config, tie) & ids) < 2 for tie in ties)
+
+
 def _kept_from(config, node):
     """The primitives that their own constraints, or those of their group, do not allow on the node."""
     def holds(rule):  # the operator sets no attribute that a drawn rule asks for

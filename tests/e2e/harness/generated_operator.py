@@ -10,7 +10,7 @@ import time
 
 from lab.settings import VIP, LabError
 
-from .asked_stops import HELD_BACK, TAKES_NODES, asked_to_stop, fencing_of
+from .asked_stops import HELD_BACK, TAKES_NODES, are_untied, asked_to_stop, fencing_of
 from .cluster import Failure
 from .drawn_commands import TAKES_APART, Drawer, is_allowed
 from .outside_view import PAGE, Holders, configuration, look
@@ -142,7 +142,9 @@ class Operator:
         self._rest()
         if is_done:
             self.asked |= asked_to_stop(node, words, before.config, self.view.config)
-        excused = self.asked | before.bare_addresses() | ({PAGE} if self.asked & before.behind_page else set())
+        excused = self.asked | before.bare_addresses()
+        if self.asked & before.behind_page or are_untied(self.view.config, before.behind_page):
+            excused.add(PAGE)
         if self._lost(before) - excused and not self._rest(lambda: self._lost(before) <= excused, RETURNS_WITHIN):
             raise Harm(f"nobody has asked to stop {' and '.join(sorted(self._lost(before) - excused))}")
         self.counts["asked stops"] += bool(self._lost(before))
