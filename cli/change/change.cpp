@@ -324,7 +324,13 @@ Outcome<Exit> submit(Shell& shell, const Invocation& call, const Change& change)
   for (int attempt = 1;; ++attempt) {
     const auto approval = approve(shell, call, change);
     if (!approval) return tl::unexpected(approval.error());
-    if (call.has("dry-run")) return show_preview(shell, call, *approval);
+    if (call.has("dry-run")) {
+      // Without a delay, an agent may still bring what the goal lacks.
+      const bool is_held_up = call.has("wait") && !approval->outlook.delays.empty();
+      if (auto good = is_held_up ? check_reachable(approval->outlook, change.goal) : Outcome<void>{}; !good)
+        return tl::unexpected(good.error());
+      return show_preview(shell, call, *approval);
+    }
     const auto basis = basis_of(change, approval->before);
     auto reply = send_change(shell, call, change.body, false, change.waiting, basis);
     if (reply) return conclude(shell, call, change, *approval, std::move(*reply));

@@ -39,13 +39,14 @@ bool is_down(const ClusterView& now, const Outlook& outlook, const Loss& loss) {
   return nodes.empty() || (!answers(now, loss.id, nodes) && answers(now, loss.id, serving_nodes(now, loss.id)));
 }
 
-/// In the middle of a move a sound resource runs nowhere, and still needs the node that a command takes away.
-bool has_something_to_lose(const ClusterView& now, const Goal& goal, const std::set<ObjectId>& serving,
-                           const ObjectId& id) {
-  if (!serving_nodes(now, id).empty())
-    return serving.contains(id) || now.effective.primitive(id)->agent.address_parameter() == nullptr;
+/// In the middle of a move or restart a sound resource runs nowhere, and still has something to lose. One that has
+/// never run only needs a node. Maintenance may hold back either.
+bool has_something_to_lose(const ClusterView& now, const ClusterView& end, const Goal& goal, const ObjectId& id) {
+  if (!serving_nodes(now, id).empty()) return now.effective.primitive(id)->agent.address_parameter() == nullptr;
   const auto state = now.state.resources.find(id);
-  return !goal.leave.empty() && state != now.state.resources.end() && !is_meant_to_stop(now.effective, id) &&
+  if (state == now.state.resources.end() || (!state->second.last_node && goal.leave.empty())) return false;
+  return !is_meant_to_stop(now.effective, id) &&
+         (end.effective.primitive(id) == nullptr || command_to_manage(end, id).empty()) &&
          std::ranges::all_of(state->second.on, [](const auto& place) { return place.second.failures.empty(); });
 }
 
@@ -150,10 +151,15 @@ Objection objection_to(const ClusterView& now, const Outlook& outlook, const Los
   } else if (loss.is_role) {
     text.what = fmt::format("{} would not be promoted: {}", service, outlook.rest.promotion.at(loss.id).why.text);
   } else {
-    const bool is_mute = !serving_nodes(outlook.end, loss.id).empty();
-    text.what = fmt::format(
-        "{} would stop: {}", loss.id,
-        is_mute ? "its other instance does not answer" : stopped_reason(outlook.end, outlook.rest, loss.id));
+    // An earlier member that is down too has the cause.
+    const std::vector<ObjectId> members = primitives_of(after, outermost(after, loss.id));
+    const ObjectId& first = *std::ranges::find_if(members, [&](const ObjectId& id) {
+      return id == loss.id || (serving_nodes(outlook.end, id).empty() && !is_meant_to_stop(after, id));
+    });
+    const bool is_mute = !serving_nodes(outlook.end, first).empty();
+    text.what =
+        fmt::format("{} would stop: {}", first,
+                    is_mute ? "its other instance does not answer" : stopped_reason(outlook.end, outlook.rest, first));
   }
   text.what = escape_line(text.what, 400);
   if (weight == Weight::outage && failed == nullptr) {
@@ -203,7 +209,7 @@ void add_outages(const ClusterView& now, const Proposal& proposal, const Obstacl
     Loss loss{primitive.id};
     if (!is_down(now, outlook, loss)) loss.is_role = true;
     if (loss.is_role ? promoted_nodes(now, loss.id).empty() || !is_down(now, outlook, loss)
-                     : !has_something_to_lose(now, proposal.goal, serving, loss.id))
+                     : !serving.contains(loss.id) && !has_something_to_lose(now, outlook.end, proposal.goal, loss.id))
       continue;
     (proposal.asks != Asks::nothing && is_told_to_stop(before, after, loss) ? asked : others).push_back(loss);
   }

@@ -142,7 +142,7 @@ def test_a_new_fence_key(c):
 def authorize(c, words):
     """The tutorial's first command on a terminal: one question about the other machine, then user and password."""
     with Terminal(c.nodes["server1"], ["duet", *shlex.split(words)]) as terminal:
-        terminal.answer("Type yes to continue: ", "yes")
+        terminal.answer("(yes/no)? ", "yes")
         terminal.answer("Username: ", "hacluster")
         terminal.answer("Password: ", PASSWORD)
         code, text = terminal.finish()

@@ -105,7 +105,7 @@ def _form(c):
         c.sh(name, _printed_command(refused.stdout + refused.stderr))
         expect(c.sh(name, "firewall-cmd --list-services") == "duet http", "other services are open")
     with Terminal(c.server1, shlex.split("pcs cluster auth server1 server4")) as terminal:
-        terminal.answer("Type yes to continue: ", "yes")
+        terminal.answer("(yes/no)? ", "yes")
         terminal.answer("Username: ", "hacluster")
         terminal.answer("Password: ", PASSWORD)
         code, text = terminal.finish()

@@ -70,6 +70,8 @@ Check check_of(const Primitive& primitive) {
   return doctor::unit_of(primitive).empty() ? Check::agent : Check::service;
 }
 
+}  // namespace
+
 std::set<ObjectId> awaiting_providers(const ClusterView& view, const ClusterConfig& after, NodeId node) {
   std::vector<ObjectId> providers;
   for (const Primitive& primitive : after.primitives) {
@@ -79,8 +81,6 @@ std::set<ObjectId> awaiting_providers(const ClusterView& view, const ClusterConf
   }
   return starting_after(after, std::move(providers));
 }
-
-}  // namespace
 
 StartObstacles start_obstacles(Shell& shell, const Invocation& call, const ClusterView& view,
                                const ClusterConfig& after, const std::set<ObjectId>& ids) {

@@ -12,8 +12,11 @@ struct StartObstacles {
   std::vector<std::string> unexamined;  ///< names of the members that did not answer
 };
 
-/// Examines the interfaces and units of those primitives of `after`, on all members. A resource is left out on a node
-/// where something that starts before it does not run yet, because that may provide what it needs.
+/// The primitives that start after one that does not run on the node yet, and that may provide what they need.
+[[nodiscard]] std::set<ObjectId> awaiting_providers(const ClusterView& view, const ClusterConfig& after, NodeId node);
+
+/// Examines the interfaces and units of those primitives of `after`, on all members. Those that await a provider are
+/// left out.
 [[nodiscard]] StartObstacles start_obstacles(Shell& shell, const Invocation& call, const ClusterView& view,
                                              const ClusterConfig& after, const std::set<ObjectId>& ids);
 

@@ -67,6 +67,11 @@ std::set<ObjectId> to_examine(const ClusterView& now, const Outlook& outlook, bo
 
 /// An agent that also rejects the present settings, with which the resource runs, cannot judge on this node.
 std::string rejection(Shell& shell, const ClusterView& now, const ClusterConfig& after, const Primitive& wanted) {
+  if (now.effective.primitive(wanted.id) == nullptr) {
+    const std::string complaint = agent_complaint(shell, after, wanted);
+    return complaint.empty() ? ""
+                             : fmt::format("the agent of {} rejects it on {}: {}", wanted.id, now.node_name, complaint);
+  }
   const Primitive& was = *now.effective.primitive(wanted.id);
   const auto instances = [&](const ClusterConfig& config) {
     return clone_options(config, was.id).value_or(CloneOptions{.max = 0}).max;
@@ -85,8 +90,20 @@ std::string rejection(Shell& shell, const ClusterView& now, const ClusterConfig&
                      changes.empty() ? "the change" : escape_line(join(changes, " "), 200), now.node_name, complaint);
 }
 
-void examine_settings(Shell& shell, const Invocation& call, const ClusterView& now, const ClusterConfig& after,
+/// Whether a running resource is stopped so that the new one can start before it, with nothing else to prepare its way.
+bool goes_first(const ClusterView& now, const Outlook& outlook, const ObjectId& id) {
+  const ClusterConfig& after = outlook.end.effective;
+  const auto starts_it = [&](const Step& step) { return step.resource == id && step.node == now.self; };
+  if (std::ranges::none_of(outlook.steps, &Step::interrupts) || std::ranges::none_of(outlook.steps, starts_it))
+    return false;
+  const auto runs = [&](const ObjectId& other) { return other != id && !serving_nodes(now, other).empty(); };
+  return std::ranges::any_of(starting_after(after, {id}), runs) &&
+         !awaiting_providers(now, after, now.self).contains(id);
+}
+
+void examine_settings(Shell& shell, const Invocation& call, const ClusterView& now, const Outlook& outlook,
                       Obstacles& obstacles, Objections& found) {
+  const ClusterConfig& after = outlook.end.effective;
   for (const Primitive& wanted : after.primitives) {
     if (const auto timeout = shortened_timeout(now.effective, after, wanted, 1s)) {
       found.push_back(
@@ -96,11 +113,12 @@ void examine_settings(Shell& shell, const Invocation& call, const ClusterView& n
     }
     const Primitive* was = now.effective.primitive(wanted.id);
     const auto is_explained = [&](const Node& node) { return obstacles.contains({wanted.id, node.id}); };
-    if (was == nullptr || serving_nodes(now, was->id).empty() || std::ranges::any_of(after.nodes, is_explained) ||
-        is_skipped(call, Check::parameters))
+    if (std::ranges::any_of(after.nodes, is_explained) || is_skipped(call, Check::parameters) ||
+        (was == nullptr ? !shell.machine().root || !goes_first(now, outlook, wanted.id)
+                        : serving_nodes(now, was->id).empty()))
       continue;
     const auto nic_of = [](const Primitive& one) { return address_settings(one).value_or(AddressSettings{}).nic; };
-    if (nic_of(wanted) == "lo" && nic_of(*was) != "lo") {
+    if (was != nullptr && nic_of(wanted) == "lo" && nic_of(*was) != "lo") {
       found.push_back(
           {Check::parameters,
            Weight::doubt,
@@ -180,7 +198,7 @@ Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& p
                      {.what = fmt::format("the change was not examined on {}, because duet-admind did not answer",
                                           join(unexamined, " and "))}});
   }
-  examine_settings(shell, call, now, after, obstacles, found);
+  examine_settings(shell, call, now, outlook, obstacles, found);
   std::ranges::move(try_changed_checks(shell, call, now, after), std::back_inserter(found));
   if (!obstacles.empty()) look_again(obstacles);
   std::ranges::move(found, std::back_inserter(outlook.objections));

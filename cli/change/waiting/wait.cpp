@@ -9,7 +9,6 @@
 #include <map>
 #include <utility>
 
-#include "cli/forecast/outlook.hpp"
 #include "cli/shell/interrupt.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
@@ -144,6 +143,11 @@ void StepPrinter::print(Shell& shell, const ClusterView& view, const Goal& goal)
     const auto is_same = [&](const SlowStop& old) { return old.resource == stop.resource && old.node == stop.node; };
     if (std::ranges::none_of(slow_before, is_same)) shell.note(stop.text() + "\n");
   }
+}
+
+Outcome<void> check_reachable(const Outlook& outlook, const Goal& goal) {
+  const Standing end = standing(outlook.end, outlook.rest, goal);
+  return end.progress == Progress::unreachable ? failure(unreachable(outlook.end, goal, end.why)) : Outcome<void>{};
 }
 
 Outcome<Duration> wait_limit(const Invocation& call) {

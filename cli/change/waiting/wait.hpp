@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/forecast/outlook.hpp"
 #include "cli/forecast/standing.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
@@ -28,6 +29,9 @@ class StepPrinter {
 
 /// Waits at most `limit`. Exit ok, failed (unreachable; the reason is printed) or timeout.
 [[nodiscard]] Outcome<Exit> wait_for(Shell& shell, const Goal& goal, Duration limit);
+
+/// The error that wait_for() would end with, if the forecast shows that.
+[[nodiscard]] Outcome<void> check_reachable(const Outlook& outlook, const Goal& goal);
 
 /// The time limit of `--wait[=N]`; 60 min without N. 64 if N is no time.
 [[nodiscard]] Outcome<Duration> wait_limit(const Invocation& call);

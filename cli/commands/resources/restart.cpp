@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "cli/change/commit/removal.hpp"
 #include "cli/change/commit/temporary_stop.hpp"
 #include "cli/change/waiting/services.hpp"
 #include "cli/change/waiting/wait.hpp"
@@ -71,6 +72,8 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   if (auto good = check_enabled(config, id, "is disabled"); !good) return tl::unexpected(good.error());
   Change stopping = disabling(shell, **view, {id}, *only_on);
   stopping.then = config;
+  if (auto good = *only_on ? Outcome<void>{} : check_that_they_stop(**view, stopping, Staying::none); !good)
+    return tl::unexpected(good.error());
   const auto approval = approve(shell, call, stopping);
   if (!approval) return tl::unexpected(approval.error());
   if (call.has("dry-run")) return show_preview(shell, call, *approval);

@@ -160,6 +160,27 @@ TEST_CASE_METHOD(RuledPair, "rule: maintenance may hold back a service that has 
   commit(GENERATE("property set maintenance-mode=true", "resource unmanage hagroup"));
 }
 
+TEST_CASE_METHOD(RuledPair, "rule: a service is guarded in the middle of its move", "[cli][rule]") {
+  stop_everywhere(view, "haproxy");
+  view.state.resources["haproxy"].last_node = server1;
+  check_refused("constraint location hagroup avoids server1 server4", "VIP would stop");
+  commit("property set maintenance-mode=true");
+}
+
+TEST_CASE_METHOD(RuledPair, "rule: the agent judges a new member that goes before a running one", "[cli][rule]") {
+  const Call root{.root = true, .rejected = "state"};
+  const std::string create = "resource create pre Dummy state=/nowhere --group hagroup";
+  CHECK_THAT(duet(*this, create + " --before VIP", root).err,
+             Contains("hagroup would be left down: the agent of pre rejects"));
+  CHECK(duet(*this, create, root).code == 0);
+}
+
+TEST_CASE_METHOD(RuledPair, "rule: a dry run fails for a stop that maintenance holds back", "[cli][rule]") {
+  commit("resource unmanage haproxy");
+  for (const std::string line : {"resource restart VIP", "resource disable VIP --wait=5"})
+    CHECK(run(line + " --dry-run").code == 1);
+}
+
 TEST_CASE_METHOD(RuledPair, "rule: a restart must be expected to come back", "[cli][rule]") {
   faults(server1) = {{"haproxy", "its configuration fails the test"}};
   commit("resource restart haproxy --dry-run");

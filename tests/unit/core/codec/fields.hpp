@@ -53,7 +53,7 @@ DUET_FIELDS(Evidence, 7);
 DUET_FIELDS(Impairment, 4);
 DUET_FIELDS(SbdDisk, 6);
 DUET_FIELDS(SbdReport, 5);
-DUET_FIELDS(ServiceNote, 3);
+DUET_FIELDS(ServiceNote, 4);
 DUET_FIELDS(FileDigest, 3);
 DUET_FIELDS(Readiness, 5);
 DUET_FIELDS(DlmRequest, 2);
@@ -284,7 +284,7 @@ DUET_FIELDS(SetupReply, 2);
 /// References to all fields. A wrong number in the list above does not compile here.
 template <class T>
 auto fields(const T& value) {
-  static_assert(field_count<T> >= 1 && field_count<T> <= 28, "not in the list above");
+  static_assert(field_count<T> >= 1 && field_count<T> <= 29, "not in the list above");
 #define DUET_TIE(count, ...)                 \
   if constexpr (field_count<T> == (count)) { \
     const auto& [__VA_ARGS__] = value;       \
@@ -318,6 +318,7 @@ auto fields(const T& value) {
   DUET_TIE(26, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z)
   DUET_TIE(27, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, aa)
   DUET_TIE(28, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, aa, ab)
+  DUET_TIE(29, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, aa, ab, ac)
 #undef DUET_TIE
 }
 
