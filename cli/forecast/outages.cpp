@@ -138,7 +138,18 @@ bool may_turn_out_well(const ClusterView& now, const Outlook& outlook, const Los
   return std::ranges::any_of(after.primitives, is_telling_clone);
 }
 
-Objection objection_to(const ClusterView& now, const Outlook& outlook, const Loss& loss, Weight weight) {
+/// The command that would open a node to the service, which is closed to it already now.
+std::string way_to_a_node(const ClusterView& now, const Plan& plan, const ObjectId& service) {
+  for (const ObjectId& id : primitives_of(now.effective, service)) {
+    for (const auto& [node, verdict] : plan.placement.at(id).verdicts) {
+      if (!verdict.allowed && !verdict.fix.empty()) return fmt::format("first: {}; or ", verdict.fix.front());
+    }
+  }
+  return {};
+}
+
+Objection objection_to(const ClusterView& now, const Plan& present, const Outlook& outlook, const Loss& loss,
+                       Weight weight) {
   const ClusterConfig& after = outlook.end.effective;
   const ObjectId service = outermost(now.effective, loss.id);
   Failure text{.id = "E20", .subject = service};
@@ -166,7 +177,7 @@ Objection objection_to(const ClusterView& now, const Outlook& outlook, const Los
     const auto leaves = [](const auto& node) { return node.second.leaving; };
     text.fix = std::ranges::any_of(outlook.end.state.nodes, leaves)
                    ? "to stop it with the cluster: duet cluster stop --all"
-                   : "to stop it: duet resource disable " + service;
+                   : way_to_a_node(now, present, service) + "to stop it: duet resource disable " + service;
   }
   return {failed != nullptr ? failed->fails->check : Check::outage, weight, std::move(text)};
 }
@@ -226,6 +237,7 @@ void add_outages(const ClusterView& now, const Proposal& proposal, const Obstacl
     const bool has_node =
         std::ranges::any_of(after.nodes, [&](const Node& node) { return is_available(outlook.end, node.id); });
     const std::set<ObjectId> unknown = unforeseeable(after, outlook.rest);
+    const Plan present = plan_of(now);
     std::set<std::pair<ObjectId, bool>> told;
     for (const Loss& loss : others) {
       const bool is_meant = is_down(now, meant, loss);
@@ -236,7 +248,8 @@ void add_outages(const ClusterView& now, const Proposal& proposal, const Obstacl
       if (is_open && !is_meant && unknown.contains(loss.id)) continue;
       const bool is_allowed =
           is_meant || proposal.asks == Asks::at_any_cost || (is_open && may_turn_out_well(now, outlook, loss));
-      outlook.objections.push_back(objection_to(now, outlook, loss, is_allowed ? Weight::doubt : Weight::outage));
+      outlook.objections.push_back(
+          objection_to(now, present, outlook, loss, is_allowed ? Weight::doubt : Weight::outage));
     }
   }
   add_last_devices(before, proposal.asks, outlook);

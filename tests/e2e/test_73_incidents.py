@@ -174,8 +174,8 @@ def _examine(c, node, truth):
     page = _get(c, node, "/")
     _says("the page", _section(page, "health"), health, truth.cause)
     _says("the page", _section(page, "devices"), f"vmfence: {device}")
-    _says("the page", page, f'"State"><span class="pill {"ok" if truth.server1 == "online" else "down"}">'
-          + truth.server1)
+    tone = "down" if truth.server1 != "online" else "ok" if truth.device_works else "warning"
+    _says("the page", page, f'"State"><span class="pill {tone}">{truth.server1}')
     if truth.fenced:
         _says("the page", _section(page, "incidents"), rf"^Incidents \S+ \S+ {FENCED}")
         _says("status", duet("status"), rf"Last Failover: \* \S+ {FENCED}")

@@ -11,7 +11,7 @@
 #include "cli/change/checks/start_obstacles.hpp"
 #include "cli/change/checks/unworkable.hpp"
 #include "cli/change/guard/guard.hpp"
-#include "cli/shell/forming.hpp"
+#include "cli/shell/waiting.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
@@ -22,12 +22,26 @@ namespace duet::cli {
 
 namespace {
 
+constexpr Duration found_within = 2s;  // by corosync, after `cluster start` has returned
+constexpr Duration joined_within = 15s;
+
 std::map<NodeId, std::uint32_t> readiness_rounds(const ClusterView& view) {
   std::map<NodeId, std::uint32_t> rounds;
   for (const NodeId node : view.state.joined()) {
     if (const auto& readiness = view.state.node(node).fitness.readiness) rounds.emplace(node, readiness->round);
   }
   return rounds;
+}
+
+/// A peer that was started a moment ago can take a service once it has joined.
+void await_peer(Shell& shell) {
+  for (Waiting wait{shell, joined_within}; wait.again();) {
+    const auto view = shell.refresh(std::min(wait.left(), found_within));
+    if (!view || (*view)->state.joined().size() == 2) return;
+    const auto is_found = [](const auto& node) { return node.second.in_corosync; };
+    if (joined_within - wait.left() >= found_within && std::ranges::count_if((*view)->state.nodes, is_found) < 2)
+      return;
+  }
 }
 
 /// Whether what the nodes have reported decides about a service.
@@ -169,11 +183,9 @@ Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& p
   const auto look_again = [&](const Obstacles& obstacles) {
     if ((view = shell.view())) outlook = foresee(**view, proposal, obstacles);
   };
-  // A peer that is joining can take a service in a moment. Other changes have waited for it already.
-  if (!proposal.leaving.empty() && is_forming(**view) &&
-      std::ranges::count(outlook.objections, Weight::outage, &Objection::weight) > 0) {
-    await_forming(shell, **view);
-    shell.forget_view();
+  const bool is_refused = std::ranges::count(outlook.objections, Weight::outage, &Objection::weight) > 0;
+  if (is_refused && (*view)->state.joined().size() < 2) {
+    await_peer(shell);
     look_again({});
   }
   if (view && depends_on_readiness(**view, outlook) && !is_skipped(call, Check::readiness)) {

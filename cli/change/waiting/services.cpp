@@ -20,6 +20,8 @@ namespace {
 
 /// How long a state must last to be believed. systemd calls a simple unit started before its program has tried to bind.
 constexpr Duration believed_after = 1s;
+/// After a start that was expected to fail. An address without a carrier fails only after 3 s.
+constexpr Duration doubted_for = 5s;
 /// After the first failure, the other node may still take over.
 constexpr int failures_to_give_up = 2;
 
@@ -39,7 +41,7 @@ struct Awaited {
   std::set<ObjectId> promoted = {};  ///< these must have a promoted instance too
   bool everywhere = false;           ///< it is not enough that one instance of a clone has passed its check
   bool needs_proof = true;           ///< a check that cannot run is awaited too
-  bool has_starts = true;            ///< without a start, nothing can turn out to have failed a moment later
+  Duration steady = believed_after;  ///< so long must they be up
 };
 
 struct Outage {
@@ -95,7 +97,7 @@ Outcome<void> await_serving(Shell& shell, const Awaited& wanted, Duration limit)
     if (std::exchange(was_down, outage.has_value()) != outage.has_value() || is_working) since = now;
     const bool lasts = now - since >= believed_after;
     const bool is_late = now - began >= limit;
-    if (!outage && (lasts || ((is_late || !wanted.has_starts) && !is_working))) return {};
+    if (!outage && !is_working && (is_late || now - since >= wanted.steady)) return {};
     if (!outage && is_late)
       return failure(
           {.code = Exit::timeout, .what = "the services are still moving or restarting", .fix = "duet status"});
@@ -114,9 +116,10 @@ Outcome<void> await_serving(Shell& shell, const Awaited& wanted, Duration limit)
 
 Outcome<void> await_services(Shell& shell, const Invocation& call, const ClusterView& before, const Outlook& outlook,
                              Duration limit) {
-  Awaited wanted{.ids = outlook.to_serve,
-                 .needs_proof = would_refuse(shell, call, Check::service, Weight::doubt),
-                 .has_starts = std::ranges::any_of(outlook.steps, &Step::starts)};
+  Awaited wanted{.ids = outlook.to_serve, .needs_proof = would_refuse(shell, call, Check::service, Weight::doubt)};
+  if (std::ranges::none_of(outlook.steps, &Step::starts)) wanted.steady = 0s;
+  if (std::ranges::any_of(outlook.steps, [](const Step& step) { return step.fails.has_value(); }))
+    wanted.steady = doubted_for;
   for (const ObjectId& id : wanted.ids) {
     if (!promoted_nodes(before, id).empty()) wanted.promoted.insert(id);
   }

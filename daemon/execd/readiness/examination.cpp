@@ -75,7 +75,7 @@ std::string content_of_configuration(const std::vector<std::string>& paths) {
   return content;
 }
 
-std::string address_fault(const ReadinessSubject& subject, const net::Network& network) {
+ServiceNote address_fault(const ReadinessSubject& subject, const net::Network& network) {
   const std::string text = subject.parameter(subject.agent.address_parameter());
   const auto address = net::IpAddress::parse(text);
   std::string name = subject.parameter("nic");
@@ -84,13 +84,18 @@ std::string address_fault(const ReadinessSubject& subject, const net::Network& n
   if (name.empty()) {
     if (!address || text.starts_with("127.")) return {};
     const auto connection = net::find_connection(network, *address);
-    if (!connection) return subject.follows ? "" : fmt::format("no interface that is up has the network of {}", text);
+    if (!connection && subject.follows) return {};
+    if (!connection) return {subject.resource, fmt::format("no interface that is up has the network of {}", text)};
     link = connection->link;
   }
   if (subject.follows && (link == nullptr || !link->up)) return {};
-  if (link == nullptr) return fmt::format("the interface {} does not exist", name);
+  if (link == nullptr) return {subject.resource, fmt::format("the interface {} does not exist", name)};
   if (link->usable() || !is_switched_on(subject, check_carrier_name)) return {};
-  return fmt::format("the interface {} {}", link->name, link->up ? "has no carrier" : "is down");
+  // The agents bring up an interface that is down.
+  return {subject.resource,
+          fmt::format("the interface {} {}", link->name, link->up ? "has no carrier" : "is down"),
+          {},
+          !link->up};
 }
 
 enum class Occasion : std::uint8_t { routine, request, draft };
@@ -191,17 +196,19 @@ class Examiner {
   }
 
   void add(ServiceNote fault) {
+    fault.text = note_text(fault.text);
+    fault.quote = note_text(fault.quote);
     if (!fault.text.empty() && found_.faults.size() < Readiness::faults_max) found_.faults.push_back(std::move(fault));
   }
 
   /// The resource could not serve on this node.
   void fault(const ReadinessSubject& subject, std::string_view text, std::string_view quote = {}) {
-    add({.resource = subject.resource, .text = note_text(text), .quote = note_text(quote)});
+    add({.resource = subject.resource, .text = std::string{text}, .quote = std::string{quote}});
   }
 
   /// Something needs a repair, but the resource may serve all the same.
   void doubt(const ReadinessSubject& subject, std::string_view text) {
-    add({.resource = subject.resource, .text = note_text(text), .is_doubt = true});
+    add({.resource = subject.resource, .text = std::string{text}, .is_doubt = true});
   }
 
   void add_digest(const ReadinessSubject& subject, const std::string& name, const std::string& content) {
@@ -221,10 +228,8 @@ class Examiner {
                                 : fmt::format("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state));
     }
     if (!subject.may_start_at_boot()) examine_boot(subject);
-    if (agent_kind(subject.agent) == AgentKind::volume_group) {
-      const ServiceNote found = volume_group_fault(subject, managed_mounts_, machine_);
-      found.is_doubt ? doubt(subject, found.text) : fault(subject, found.text);
-    }
+    if (agent_kind(subject.agent) == AgentKind::volume_group)
+      add(volume_group_fault(subject, managed_mounts_, machine_));
     if (is_dlm_agent(subject.agent)) doubt(subject, dlm_fault(subject, machine_));
     if (subject.uses_dlm() && std::ranges::none_of(subjects_, is_dlm_agent, &ReadinessSubject::agent))
       doubt(subject, outside_dlm_fault(machine_));
@@ -234,7 +239,7 @@ class Examiner {
       doubt(subject, renamed_device_fault(*mount, machine_.root_directory));
     if (subject.active) return;
     if (subject.agent.address_parameter() != nullptr && machine_.network)
-      fault(subject, address_fault(subject, *machine_.network));
+      add(address_fault(subject, *machine_.network));
     if (unit != nullptr && subject.agent.standard == "systemd") {
       const UnitSurroundings around{[this](const std::string& name) { return describe(name); }, later_,
                                     machine_.root_directory, has_storage_elsewhere_, subject.follows};

@@ -93,6 +93,21 @@ TEST_CASE_METHOD(RuledPair, "rule: the last usable node is not taken away", "[cl
     check_refused(line, words);
 }
 
+TEST_CASE_METHOD(RuledPair, "rule: a refusal names the command that opens the other node", "[cli][rule]") {
+  commit("node standby server4");
+  CHECK_THAT(run("node standby server1").err, Contains("Fix:  first: duet node unstandby server4; or to stop it"));
+}
+
+TEST_CASE_METHOD(RuledPair, "rule: a peer that has just been started is awaited", "[cli][rule]") {
+  view.state.solo = true;
+  view.state.nodes[server4].membership = Membership::absent;
+  later = [this, renew = later](ClusterView& now) {
+    renew(now);
+    if (questions > 3) now.state.nodes[server4].membership = Membership::joined;
+  };
+  commit("node standby server1");
+}
+
 TEST_CASE_METHOD(RuledPair, "rule: a doubt and a start that only sends the service back are warnings", "[cli][rule]") {
   std::string line = "node standby server1";
   faults(server4) = {{.resource = "haproxy", .text = "it starts at boot", .is_doubt = true}};

@@ -67,10 +67,12 @@ TEST_CASE_METHOD(IdleNode, "readiness: the service tests the files that its unit
 TEST_CASE_METHOD(IdleNode, "readiness: a masked unit, and one that starts at boot unless it is cloned", "[execd]") {
   units["haproxy.service"].file_state = "enabled";
   CHECK_THAT(fault_of({proxy}), Catch::Contains("starts at boot"));
+  CHECK(examine_readiness({proxy}, machine).faults.front().is_doubt);
   proxy.on_both = true;
   CHECK(fault_of({proxy}).empty());
   units["haproxy.service"].load_state = "masked";
   CHECK_THAT(fault_of({proxy}), Catch::Contains("is masked"));
+  CHECK_FALSE(examine_readiness({proxy}, machine).faults.front().is_doubt);
 }
 
 TEST_CASE_METHOD(IdleNode, "readiness: only floating addresses and systemd's own directories may be missing",
