@@ -14,6 +14,7 @@ TEST_CASE("public phrases: each matches a text of its own form, and hides what f
                                                                  {std::regex{R"(\{address\})"}, "10.0.0.1"},
                                                                  {std::regex{R"(\{url\})"}, "tcp://h:1"},
                                                                  {std::regex{R"(\{place\})"}, "/a.cfg:3"},
+                                                                 {std::regex{R"(\{path\})"}, "/a.cfg"},
                                                                  {std::regex{R"(\{command\})"}, "node standby"},
                                                                  {std::regex{R"(\{author\})"}, "root@web"}};
   const PublicText filter{"web"};
