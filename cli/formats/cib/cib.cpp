@@ -124,7 +124,7 @@ std::optional<ConfigPosition> commit_of_cib(const XmlElement& root) {
 
 std::string fingerprint_before(const XmlElement& element) {
   const auto words = split(element.comment, ' ');
-  return words.size() == 2 && words[0] == "duet-copy" ? std::string{words[1]} : "";
+  return words.size() == 2 && words[0] == "duet_copy" ? std::string{words[1]} : "";
 }
 
 void list_cib_objects(Cib& cib) {

@@ -272,7 +272,7 @@ void open_cib_element(const ClusterView& view, CibWriter& writer) {
 std::string cib_xml(const ClusterView& view, std::string_view scope, Secrets secrets, std::string_view fingerprint) {
   CibWriter writer{view, scope, secrets};
   if (scope.empty()) open_cib_element(view, writer);
-  if (!fingerprint.empty()) writer.out().comment(fmt::format("duet-copy {}", fingerprint));
+  if (!fingerprint.empty()) writer.out().comment(fmt::format("duet_copy {}", fingerprint));
   writer.configuration();
   if (scope.empty()) {
     writer.out().leaf("status", {});

@@ -183,8 +183,8 @@ TEST_CASE_METHOD(RuledPair, "rule: a service is guarded in the middle of its mov
 }
 
 TEST_CASE_METHOD(RuledPair, "rule: the agent judges a new member that goes before a running one", "[cli][rule]") {
-  const Call root{.root = true, .rejected = "state"};
-  const std::string create = "resource create pre Dummy state=/nowhere --group hagroup";
+  const Call root{.root = true, .rejected = "arp_count"};
+  const std::string create = "resource create pre IPaddr2 ip=192.168.122.9 arp_count=0 --group hagroup";
   CHECK_THAT(duet(*this, create + " --before VIP", root).err,
              Contains("hagroup would be left down: the agent of pre rejects"));
   CHECK(duet(*this, create, root).code == 0);
