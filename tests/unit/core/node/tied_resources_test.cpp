@@ -83,8 +83,10 @@ TEST_CASE("events: a restart follows from its own failure, not from a later one 
   pair.let_go(pair.active);
   pair.advance(1s);
   const auto events = pair.node(n1).core->events(0);
-  REQUIRE((events.back().subject == "haproxy" && events.back().step == EventStep::started));
-  CHECK(events.at(events.back().cause - 1).subject == "VIP");
+  const auto last =
+      std::find_if(events.rbegin(), events.rend(), [](const auto& event) { return !event.facts->outage; });
+  REQUIRE((last->subject == "haproxy" && last->step == EventStep::started));
+  CHECK(events.at(last->cause - 1).subject == "VIP");
 }
 
 }  // namespace duet::test
