@@ -422,9 +422,8 @@ void IncidentLog::record(OutageRecord outage) {
   outage.author = self();
   outage.sequence = ++sequence_;
   keep(outage);
-  if (!peer_is_told_) return;
-  heartbeat_.report_outage(outage);
-  heartbeat_.send_soon();
+  // No early heartbeat: wall times decide which records exist, and must not shift the stream (S13).
+  if (peer_is_told_) heartbeat_.report_outage(outage);
 }
 
 void IncidentLog::keep(const OutageRecord& outage) {
@@ -439,7 +438,7 @@ void IncidentLog::receive(const std::vector<OutageRecord>& records) {
   for (const OutageRecord& outage : records) {
     const std::vector<const OutageRecord*> known = events_.outages();
     const auto is_newer = [&](const OutageRecord* one) {
-      return one->loss.has_value() == outage.loss.has_value() && one->end_ms() >= outage.end_ms();
+      return one->loss.has_value() == outage.loss.has_value() && one->sequence >= outage.sequence;
     };
     if (std::ranges::any_of(known, [&](const OutageRecord* one) { return *one == outage; })) continue;
     const auto is_answered = [&](const Awaited& one) {
@@ -459,7 +458,7 @@ void IncidentLog::receive(const std::vector<OutageRecord>& records) {
 
 void IncidentLog::find_unfinished() {
   std::map<ObjectId, const OutageRecord*> newest;
-  const auto rank = [](const OutageRecord* one) { return std::pair{one->end_ms(), one->state}; };
+  const auto rank = [](const OutageRecord* one) { return std::pair{one->sequence, one->state}; };
   for (const OutageRecord* outage : events_.outages()) {
     if (outage->began_unseen && outage->state == OutageRecord::State::down) continue;  // the peer's may say more
     const OutageRecord*& best = newest.try_emplace(outage->service, outage).first->second;
