@@ -213,7 +213,7 @@ def test_nothing_is_lost(c):
         _roll_out(c, ROLL_OUT, 0, "an edit that only one", "server4")
         kept = c.sh("server1", "stat -c '%a %U' $(grep -rl '^# urgent' /etc/haproxy /var/lib/duet-execd) | uniq")
         expect(kept == "600 root", kept)
-        c.wait(lambda: all("haproxy.cfg --back" in text for text in _on_both(c, "duet events")), 10, "the events")
+        c.wait(lambda: all("haproxy.cfg --back" in text for text in _on_both(c, "duet events -n 20")), 10, "the events")
         _roll_out(c, "haproxy.cfg --back")
         expect(_on_both(c, f"tail -1 {CONFIG}") == ["# urgent"] * 2, "the edit is not back")
         c.sh("server1", f"echo '# later' >>{CONFIG}")
