@@ -175,9 +175,10 @@ Objection objection_to(const ClusterView& now, const Plan& present, const Outloo
   text.what = escape_line(text.what, 400);
   if (weight == Weight::outage && failed == nullptr) {
     const auto leaves = [](const auto& node) { return node.second.leaving; };
+    const std::string way = is_meant_to_stop(after, loss.id) ? "" : way_to_a_node(now, present, service);
     text.fix = std::ranges::any_of(outlook.end.state.nodes, leaves)
                    ? "to stop it with the cluster: duet cluster stop --all"
-                   : way_to_a_node(now, present, service) + "to stop it: duet resource disable " + service;
+                   : way + "to stop it: duet resource disable " + service;
   }
   return {failed != nullptr ? failed->fails->check : Check::outage, weight, std::move(text)};
 }

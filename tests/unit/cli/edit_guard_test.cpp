@@ -197,11 +197,12 @@ TEST_CASE_METHOD(GuardedPair, "edits: a rollback that deletes a running resource
   empty.primitives.clear();
   empty.groups.clear();
   history.items = {{{1, 1}, "", "", "", 1000, empty}, {{1, 2}, "", "", "", 2000, view.effective}};
+  view.effective.nodes.back().attributes["standby"] = "on";
   const ClusterConfig before = view.effective;
   for (const std::string option : {"", " --yes", " --dry-run"}) {
     const Printed refused = run("rollback 1" + option);
     CHECK(refused.code == 107);
-    CHECK_THAT(refused.err, Contains("Error: hagroup would be stopped and deleted"));
+    CHECK_THAT(refused.err, Contains("Error: hagroup would be stopped and deleted") && !Contains("unstandby"));
   }
   CHECK(view.effective == before);
 }
