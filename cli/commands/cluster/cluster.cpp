@@ -33,7 +33,11 @@ Outcome<ControlNodes> which_nodes(Shell& shell, const Invocation& call, ClusterV
     if (!conf || std::ranges::count(setup::nodes_of(conf->tree), "all", &setup::CorosyncNode::name) == 0)
       return failure({.code = Exit::not_found, .what = "no node 'all'", .fix = "did you mean '--all'?"});
   }
-  return ControlNodes{verb, call.args, call.has("all")};
+  ControlNodes which{verb, {}, call.has("all")};
+  for (const std::string& name : call.args) {  // a second order to one machine would meet the first
+    if (std::ranges::count(which.names, name) == 0) which.names.push_back(name);
+  }
+  return which;
 }
 
 std::string names_text(Shell& shell, const ControlNodes& which) {

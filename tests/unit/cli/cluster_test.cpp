@@ -253,6 +253,12 @@ TEST_CASE("a change is sent again if the peer has begun to join meanwhile", "[cl
   CHECK(cluster.daemon.view.effective.properties.contains("no-quorum-policy"));
 }
 
+TEST_CASE("cluster stop: a node that is named twice is stopped once", "[cli][cluster]") {
+  Cluster cluster;
+  CHECK(cluster.run("cluster stop server1 server1").code == 0);
+  CHECK(setup_of<ControlNodes>(cluster.daemon).names == std::vector<std::string>{"server1"});
+}
+
 TEST_CASE("--safe refuses to take the only node of a service away by force", "[cli][cluster]") {
   Cluster cluster;
   REQUIRE(cluster.run("node standby server4").code == 0);
