@@ -152,6 +152,7 @@ Outcome<void> need_known_checks(const Invocation& call) {
   for (const auto& [option, value] : call.options) {
     if (option != "skip-check") continue;
     std::vector<std::string> names;
+    names.reserve(check_names.size());
     for (const auto& known : check_names) names.emplace_back(known.first);
     if (std::ranges::count(names, value) > 0) continue;
     const std::string guess = did_you_mean(value, names);

@@ -24,7 +24,7 @@ struct CheckedPair : FakeDaemon {
         facts.examined.emplace();
         for (const TryCheck& check : is_old ? std::vector<TryCheck>{} : wanted.examine.value().checks) {
           const std::string& script = check.settings.at("check-script");
-          trials.push_back(script + "@" + name);
+          trials.push_back(std::string{script}.append("@").append(name));
           facts.examined->checks.push_back({script != "unlisted", script.starts_with("good") ? "" : "no luck"});
         }
         result.nodes.push_back({name, {}, facts, {}});
