@@ -238,6 +238,13 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
   const auto forming = forming_steps(shell, call, formed->effective);
   auto plan = plan_init(call, *formed);
   if (!plan) return tl::unexpected(plan.error());
+  // The step that creates the fence device is refused if another one has its name.
+  if (call.has("dry-run") && formed->effective.device("vmfence") != nullptr && !forming.empty() &&
+      forming.back().front() == "stonith") {
+    auto create = forming.back();
+    create.emplace_back("--dry-run");
+    if (auto tried = run_forming(shell, call, {create}); !tried) return tried;
+  }
   // Resources that the cluster would refuse are refused before the first step.
   if (!formed->effective.nodes.empty() && !plan->steps.empty() && (call.has("dry-run") || !forming.empty())) {
     auto change = checked_change(shell, call, *formed, *plan);

@@ -196,6 +196,13 @@ TEST_CASE_METHOD(RuledPair, "rule: a dry run fails for a stop that maintenance h
     CHECK(run(line + " --dry-run").code == 1);
 }
 
+TEST_CASE_METHOD(RuledPair, "rule: a dry run of init fails for a fence device of that name", "[cli][rule]") {
+  const std::string init = "init " + view.effective.name + " server4 --fence-map=server1:A;server4:B --dry-run";
+  const Printed refused = run(init);
+  CHECK(refused.code == 108);
+  CHECK_THAT(refused.err, Contains("vmfence exists with other settings"));
+}
+
 TEST_CASE_METHOD(RuledPair, "rule: a restart must be expected to come back", "[cli][rule]") {
   faults(server1) = {{"haproxy", "its configuration fails the test"}};
   commit("resource restart haproxy --dry-run");
