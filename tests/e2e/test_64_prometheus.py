@@ -161,6 +161,7 @@ def test_prometheus_sees_a_failover(c):
         expect(not _values(ask, "ALERTS"), f"alerts of a healthy cluster: {ask('alerts')}")
         c.server1.crash()
         c.wait(lambda: _values(ask, f"sum(duet_failover_total{survivor})") == [1], 60, "one failover is counted", 0.5)
+        c.wait(lambda: _values(ask, "duet_failover_duration_seconds_count" + survivor) == [1], 60, "it has ended", 0.5)
         took = json.loads(c.duet("server4", "events --output-format=json").stdout)["fail_over"]["served_after_ms"]
         for name in ("duet_failover_duration_seconds_sum", "duet_last_failover_duration_seconds"):
             expect(_values(ask, name + survivor) == [took / 1000], f"{name} is not {took} ms")
