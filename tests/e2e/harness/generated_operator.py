@@ -196,7 +196,9 @@ class Operator:
     def _bring_up(self, fencings):
         """Undoes what no rollback does. A new lab would take much longer."""
         c = self.c
-        if self.ended_by.startswith("cluster kill") and all(fencing_of(name) in self.view.places for name in c.nodes):
+        # A cluster without resources has nothing to take over, and fences nobody.
+        fences = self.view.config["resources"] and all(fencing_of(name) in self.view.places for name in c.nodes)
+        if self.ended_by.startswith("cluster kill") and fences:
             c.wait(lambda: len(self.view.members) < 2 or c.fencings() != fencings, RETURNS_WITHIN, "a fencing")
         for name, node in c.nodes.items():
             if self.ended_by:
