@@ -69,7 +69,7 @@ std::set<ObjectId> to_examine(const ClusterView& now, const Outlook& outlook, bo
                                 is_same_resource(now.effective, after, step.resource);
     if (step.starts() && !moves_as_it_is && (is_shown || at_stake.contains(step.resource))) ids.insert(step.resource);
   }
-  // An address that does not start now, as in maintenance, is examined too. check_on_machines() leaves nic= out.
+  // An address that does not start now, as in maintenance, is examined too. review_on_machines() leaves nic= out.
   for (const Primitive& primitive : after.primitives) {
     const auto address = address_settings(primitive);
     if (address && !is_same_resource(now.effective, after, primitive.id) &&
