@@ -152,7 +152,7 @@ Objection objection_to(const ClusterView& now, const Plan& present, const Outloo
                        Weight weight) {
   const ClusterConfig& after = outlook.end.effective;
   const ObjectId service = outermost(now.effective, loss.id);
-  Failure text{.id = "E20", .subject = service};
+  Failure text{.id = "E20", .what = {}, .subject = service};
   const Step* failed = failure_behind(outlook, loss.id);
   if (failed != nullptr) {
     text.what = fmt::format("{} would be left down: {}", service, failed->fails->text);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/message/admin.hpp"
+#include "core/model/state.hpp"
 
 namespace duet::cli {
 

@@ -240,8 +240,8 @@ void IncidentLog::follow_service(const ObjectId& service, const std::vector<Serv
     if (!track.open->is_noted && now() - track.open->since >= noted_after) note(track);
   } else if (track.served.empty()) {
     // A service that has never served can still move. It is where its first member is.
-    for (const NodeId node : state_.joined()) {
-      if (is_in_place(config_.effective(), state_, members.front().primitive.id, node)) track.node = node;
+    for (const NodeId joined : state_.joined()) {
+      if (is_in_place(config_.effective(), state_, members.front().primitive.id, joined)) track.node = joined;
     }
   } else {
     for (const ServiceMember& member : members) {
