@@ -146,7 +146,10 @@ void RequestTable::refuse_unsent_edits(const Error& error) {
 
 void RequestTable::give_up_sent() {
   std::erase_if(waiting_, [this](const auto& item) {
-    const bool ends = item.second.sent && !item.second.accepted;
+    const auto* action = std::get_if<ClusterAction>(&item.second.request.body);
+    const auto* fence = std::get_if<FenceNode>(action);
+    const bool is_for_this_node = fence != nullptr && fence->target != self();
+    const bool ends = item.second.sent && !item.second.accepted && !is_for_this_node;
     if (ends) answer_error(item.second.client, unknown_result("the other node became unreachable in the meantime"));
     return ends;
   });

@@ -50,7 +50,8 @@ class RequestTable : public Component {
   void entry_removed(NodeId node, const std::string& hash);
   void fencing_ended(const FenceEvent& event);
   void refuse_unsent_edits(const Error& error);
-  /// Answers requests in flight with "result unknown": the node that has left may or may not have received them.
+  /// Answers requests in flight with "result unknown": the node that has left may or may not have received them. An
+  /// order to fence the peer stays for the next epoch, because only this node carries it out.
   void give_up_sent();
 
   void on_boot_known() override;

@@ -32,6 +32,20 @@ TEST_CASE("requests: fencing a healthy node on request answers when it is verifi
   CHECK(pair.runs_on("VIP") == other);
 }
 
+TEST_CASE("requests: an order to fence a node outlasts the loss of that node", "[node][S4]") {
+  Serving pair;
+  pair.wire_cut = true;
+  const auto client = pair.ask(pair.other, {.body = ClusterAction{FenceNode{pair.active, FenceAction::off}}});
+  pair.wire_cut = false;
+  pair.lose(pair.active);
+  pair.advance(20s);
+  REQUIRE(pair.node(pair.other).answers.contains(client));
+  CHECK_FALSE(pair.node(pair.other).answers[client].error);
+  CHECK(pair.runs_on("VIP") == pair.other);
+  const auto powers_on = [](const std::string& call) { return call.starts_with("on "); };
+  CHECK(std::ranges::none_of(pair.node(pair.other).fence_calls, powers_on));
+}
+
 TEST_CASE("requests: a move happens once and leaves no constraint", "[node]") {
   Pair pair;
   pair.meet();
