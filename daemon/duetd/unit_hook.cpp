@@ -90,13 +90,13 @@ void reload_duetd() {
   units::DirectManager{}.queue("RestartUnit", main_unit, "fail");
 }
 
-/// Removes the socket file unless duetd runs: it still serves the socket, and would be unreachable without the file.
+/// Removes the socket file once duetd has ended. Until then duetd serves the socket, and agents need it to stop.
 void stop_socket(const char* path) {
   const std::string state = units::DirectManager{}.active_state(main_unit);
   if (state == "active") {
     // The same command may restart duetd next. Its job must be queued by then, or systemd refuses to start the socket.
     std::this_thread::sleep_for(250ms);
-  } else if (!state.empty()) {
+  } else if (state == "inactive" || state == "failed") {
     unlink(path);
   }
 }

@@ -86,6 +86,21 @@ def test_sockets_and_patterns(c):
              "systemctl stop 'duet*'; ! pidof duetd duet-execd duet-admind"])
 
 
+def test_socket_outlasts_the_leave(c):
+    """Agents ask duetd while they stop, so its socket stays until it has left, also if systemd closes that first."""
+    c.ready("server1")
+    c.duet("server1", "resource create slow ocf:labtest:Puppet --group hagroup")
+    c.wait_started("slow", "server1")
+    c.sh("server1", "mkdir -p /run/puppet/slow; echo 5 >/run/puppet/slow/stop.delay; : >/var/log/puppet.log;"
+                    "systemctl --no-block restart duetd;"
+                    "until grep -q 'stop begin' /var/log/puppet.log; do sleep 0.1; done;"
+                    "/usr/libexec/duet/duet-unit-hook stop-socket /run/duet/duetd.sock;"
+                    "test -S /run/duet/duetd.sock; found=$?; rm /run/puppet/slow/stop.delay; exit $found")
+    c.wait_served("server4", 20)
+    c.wait_online(20)
+    c.duet("server4", "resource delete slow")
+
+
 def test_every_order_with_sockets(c):
     """Any three of the daemons, corosync and the two main sockets, with at least one socket, in each order."""
     orders = [order for order in _orders(MAIN + SOCKETS[::2], (3,)) if set(order) != set(MAIN)]
