@@ -117,13 +117,13 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
   // The vacancy is checked before the pairing, which forgets the old machine's key.
   const auto node = vacant_place(shell, *conf, name);
   if (!node) return tl::unexpected(node.error());
+  if (auto paired = pair_hosts(shell, call); !paired) return tl::unexpected(paired.error());
   if (call.has("dry-run")) {
     return only_shown(
         shell, fmt::format("Authorize {0}, send it corosync.conf, the keys and the secrets\n"
                            "Stop its packaged corosync ring, and stop and disable the resources' units there\n{1}",
                            name, call.has("start") ? "Start the cluster there\n" : ""));
   }
-  if (auto paired = pair_hosts(shell, call); !paired) return tl::unexpected(paired.error());
   if (auto ready = prepare_newcomer(shell, *node, setup::cluster_of(*conf)); !ready)
     return tl::unexpected(ready.error());
   // corosync's key is readable for root alone, and leaves its machine never: both get a new one.

@@ -164,6 +164,24 @@ Outcome<std::string> pairing_code(Shell& shell, const std::string& typed) {
   return code;
 }
 
+Outcome<void> add_credentials(Shell& shell, const Invocation& call, const std::vector<NodeOutcome>& unpaired,
+                              PairHosts& request) {
+  if (const auto typed = call.value("token")) {
+    auto code = pairing_code(shell, *typed);
+    if (!code) return tl::unexpected(code.error());
+    request.code = std::move(*code);
+    return {};
+  }
+  request.first_use = call.has("accept-new");
+  for (const auto& [name, value] : call.options) {
+    if (name == "fingerprint") request.fingerprints.push_back(plain_fingerprint(value));
+  }
+  const std::string trusted = shell.machine().trusted_keys ? shell.machine().trusted_keys() : "";
+  for (std::string& key : keys_in(trusted, unpaired)) request.fingerprints.push_back(std::move(key));
+  if (auto good = confirm_keys(shell, unpaired, request); !good) return good;
+  return ask_for_password(shell, call, request);
+}
+
 /// Those of `hosts` that are named, or with the name alone where the request had named none.
 std::vector<HostAddress> only_these(const std::vector<HostAddress>& hosts, const std::vector<NodeOutcome>& nodes) {
   std::vector<HostAddress> left;
@@ -194,8 +212,7 @@ std::vector<NodeOutcome> take_unpaired(SetupResult& asked) {
 Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call) {
   auto hosts = parse_hosts(call.args);
   if (!hosts) return tl::unexpected(hosts.error());
-  const auto typed = call.value("token");
-  if (typed && typed->empty()) {
+  if (call.value("token") == "") {
     return usage_failure("'--token' needs a code", "'duet token' on the other node prints one");
   }
   PairHosts request;
@@ -207,29 +224,16 @@ Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call) {
   if (auto wrong = failure_of(*asked)) return failure(std::move(*wrong));
   if (unpaired.empty()) return asked;
   request.hosts = only_these(*hosts, unpaired);
-  if (typed) {
-    auto code = pairing_code(shell, *typed);
-    if (!code) return tl::unexpected(code.error());
-    request.code = std::move(*code);
-    return order(shell, std::move(request));
-  }
-  request.first_use = call.has("accept-new");
-  for (const auto& [name, value] : call.options) {
-    if (name == "fingerprint") request.fingerprints.push_back(plain_fingerprint(value));
-  }
-  const std::string trusted = shell.machine().trusted_keys ? shell.machine().trusted_keys() : "";
-  for (std::string& key : keys_in(trusted, unpaired)) request.fingerprints.push_back(std::move(key));
-  if (auto good = confirm_keys(shell, unpaired, request); !good) return tl::unexpected(good.error());
-  if (auto good = ask_for_password(shell, call, request); !good) return tl::unexpected(good.error());
-  return order(shell, std::move(request));
+  if (auto good = add_credentials(shell, call, unpaired, request); !good) return tl::unexpected(good.error());
+  return call.has("dry-run") ? asked : order(shell, std::move(request));
 }
 
 Outcome<Exit> cluster_auth(Shell& shell, const Invocation& call) {
+  auto result = pair_hosts(shell, call);
+  if (!result) return tl::unexpected(result.error());
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Authorize {}\n", call.args.empty() ? "all nodes" : join(call.args, ", ")));
   }
-  auto result = pair_hosts(shell, call);
-  if (!result) return tl::unexpected(result.error());
   return ordered(shell, *result);
 }
 
