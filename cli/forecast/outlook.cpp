@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <iterator>
 
 #include "cli/forecast/parts.hpp"
 #include "core/admin/admin.hpp"
@@ -93,12 +94,20 @@ Outlook play(const ClusterView& now, const Proposal& proposal, const Obstacles& 
   return outlook;
 }
 
-Outlook foresee(const ClusterView& now, const Proposal& proposal, Obstacles obstacles) {
+Outlook foresee(const ClusterView& now, const Proposal& proposal, Obstacles obstacles, Objections found) {
   if (now.state.joined().size() == 2) add_reported(now, proposal, obstacles);  // a node alone renews no report
   Outlook outlook = play(now, proposal, obstacles);
   add_outages(now, proposal, obstacles, outlook);
   add_doubts(now, proposal.goal, obstacles, outlook);
   add_delays(now, proposal.goal, outlook);
+  std::ranges::move(found, std::back_inserter(outlook.objections));
+  // A repair cannot make anything worse, so not even --safe holds it back.
+  if (outlook.is_repair) {
+    std::erase_if(outlook.objections, [](const Objection& one) { return one.check == Check::side_effect; });
+    for (Objection& objection : outlook.objections) {
+      if (objection.weight == Weight::doubt) objection.weight = Weight::warning;
+    }
+  }
   return outlook;
 }
 

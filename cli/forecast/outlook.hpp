@@ -43,8 +43,9 @@ struct Outlook {
 };
 
 /// Every operation succeeds, except a start that meets one of `obstacles` or a fault that its node has reported.
-/// Edits that duetd will refuse count as none.
-[[nodiscard]] Outlook foresee(const ClusterView& now, const Proposal& proposal, Obstacles obstacles = {});
+/// Edits that duetd will refuse count as none. `found` is what examinations of the machines hold against the command.
+[[nodiscard]] Outlook foresee(const ClusterView& now, const Proposal& proposal, Obstacles obstacles = {},
+                              Objections found = {});
 
 /// The members of the cluster on which the primitive runs.
 [[nodiscard]] std::vector<NodeId> serving_nodes(const ClusterView& view, const ObjectId& id);

@@ -180,13 +180,13 @@ Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& p
     return outlook;
   }
   Objections found;
-  const auto look_again = [&](const Obstacles& obstacles) {
-    if ((view = shell.view())) outlook = foresee(**view, proposal, obstacles);
+  const auto look_again = [&] {
+    if ((view = shell.view())) outlook = foresee(**view, proposal);
   };
   const bool is_refused = std::ranges::count(outlook.objections, Weight::outage, &Objection::weight) > 0;
   if (is_refused && (*view)->state.joined().size() < 2) {
     await_peer(shell);
-    look_again({});
+    look_again();
   }
   if (view && depends_on_readiness(**view, outlook) && !is_skipped(call, Check::readiness)) {
     const bool is_renewed = would_refuse(shell, call, Check::readiness, Weight::doubt)
@@ -197,7 +197,7 @@ Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& p
                        Weight::doubt,
                        {.what = "a node has not finished examining its readiness; one of its tests may be slow"}});
     }
-    look_again({});
+    look_again();
   }
   if (!view) return tl::unexpected(view.error());
   const ClusterView& now = **view;
@@ -212,16 +212,8 @@ Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& p
   }
   examine_settings(shell, call, now, outlook, obstacles, found);
   std::ranges::move(try_changed_checks(shell, call, now, after), std::back_inserter(found));
-  if (!obstacles.empty()) look_again(obstacles);
-  std::ranges::move(found, std::back_inserter(outlook.objections));
-  // A repair cannot make anything worse, so not even --safe holds it back.
-  if (outlook.is_repair) {
-    std::erase_if(outlook.objections, [](const Objection& one) { return one.check == Check::side_effect; });
-    for (Objection& objection : outlook.objections) {
-      if (objection.weight == Weight::doubt) objection.weight = Weight::warning;
-    }
-  }
-  return outlook;
+  if (obstacles.empty() && found.empty()) return outlook;
+  return foresee(now, proposal, std::move(obstacles), std::move(found));
 }
 
 }  // namespace duet::cli
