@@ -305,7 +305,8 @@ class Accounts(JudgeTest):
         text = json.dumps(dict(incidents=[
             dict(services=[one("hagroup", "down"), one("db-clone", "served", "1970-01-01T00:00:20.000+00:00")]),
             dict(services=[]), dict(services=[one("dbip", "unknown")])]))
-        self.assertEqual(accounts.read(text, 4), [("hagroup", 6.5, None), ("db-clone", 6.5, 16)])
+        self.assertEqual(accounts.read(text, 4),
+                         ([("hagroup", 6.5, None), ("db-clone", 6.5, 16)], [("dbip", 6.5, None)]))
 
     def during(self, *outages, node="b", at=15):
         """An answer during an outage of web from 10 s to 25 s, which is reported truly in the end."""
@@ -321,6 +322,13 @@ class Accounts(JudgeTest):
         for allowed in (14.75, 24):
             self.border("restored", self.during(earlier, at=allowed), self.during(earlier, at=15),
                         self.during(earlier, at=23.75))
+
+    def test_an_unknown_end_of_this_outage_is_no_restoration(self):
+        def undecided(*outage):
+            facts = self.during(("hagroup", -20, -15), at=20)
+            first, last = facts["accounts"]
+            return facts | dict(accounts=[first._replace(undecided=[Reported(*outage, None)]), last])
+        self.border("restored", undecided("hagroup", 7), undecided("hagroup", 6.9), undecided("db-clone", 10))
 
     def test_a_node_that_was_away_may_miss_an_outage_but_not_end_it(self):
         away = dict(steps=[step("unplug")])

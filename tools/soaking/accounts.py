@@ -9,12 +9,16 @@ from .record import Reported
 COMMAND = "duet events --output-format=json"
 
 
-def read(text: str, origin: float) -> list[Reported]:
-    """The outages in the output of COMMAND, in seconds since the wall-clock time `origin`. One whose end Duet does
-    not know tells no length, so it counts as unreported. So do all outages of 0.5.0, which has no incidents."""
+def read(text: str, origin: float) -> tuple[list[Reported], list[Reported]]:
+    """The outages in the output of COMMAND, in seconds since the wall-clock time `origin`; then those whose end Duet
+    does not know. These tell no length, so they count as unreported. So do all outages of 0.5.0, which has no
+    incidents."""
     def since_origin(time: str) -> float:
         return round(datetime.fromisoformat(time).timestamp() - origin, 3)
 
-    return [Reported(one["service"], since_origin(one["down"]), since_origin(one["up"]) if one["up"] else None)
-            for incident in json.loads(text).get("incidents", []) for one in incident["services"]
-            if one["state"] in ("served", "down")]
+    def in_state(*states: str) -> list[Reported]:
+        return [Reported(one["service"], since_origin(one["down"]), since_origin(one["up"]) if one["up"] else None)
+                for incident in incidents for one in incident["services"] if one["state"] in states]
+
+    incidents = json.loads(text).get("incidents", [])
+    return in_state("served", "down"), in_state("unknown")

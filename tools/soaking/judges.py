@@ -258,7 +258,10 @@ def honest_restoration(record: Record) -> Iterator[str]:
                 # A node that was away may not know of the outage, but it has no ground to tell of its end.
                 tells_end = any(up is not None and up > begin + UNSERVED_AT_OK for up in ends)
                 known_for = _without(Span(begin, account.begin), _unwatched(record) + _away(record, account.node))
-                if ends and None not in ends and (tells_end or known_for >= UNSERVED_AT_OK):
+                # A node that has restarted says, until it has joined, that it does not know the end.
+                is_undecided = any(client in CLIENTS.get(one.service, ()) and one.down >= begin - TOLERANCE
+                                   for one in account.undecided)
+                if ends and None not in ends and (tells_end or (known_for >= UNSERVED_AT_OK and not is_undecided)):
                     findings[account.node] = (f"{account.node} showed {client} as restored at {account.begin:.1f} s, "
                                               f"but it was unserved from {begin:.1f} s to {end:.1f} s")
             yield from findings.values()

@@ -112,7 +112,7 @@ class Observer:
         """Records the outages that the node reports. Raises LabError if it does not answer."""
         begin = self.now()
         text = node.sh(f"timeout -k 1 {seconds} {accounts.COMMAND}", timeout=seconds + 10)
-        self.record.accounts.append(Account(node.name, begin, self.now(), accounts.read(text, self._began_on_wall)))
+        self.record.accounts.append(Account(node.name, begin, self.now(), *accounts.read(text, self._began_on_wall)))
 
     @contextlib.contextmanager
     def running(self) -> Iterator[None]:

@@ -2,7 +2,7 @@
 """What was done and seen in one round. Times are seconds since the record began."""
 
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import NamedTuple, Sequence
 
 
 class Span(NamedTuple):
@@ -48,6 +48,7 @@ class Account(NamedTuple):
     begin: float
     end: float
     outages: list[Reported]
+    undecided: Sequence[Reported] = ()  # those of which it does not know whether they have ended
 
 
 @dataclass
