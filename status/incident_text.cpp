@@ -45,7 +45,10 @@ std::vector<std::string> service_clauses(const Incident& incident, const Cluster
       names.push_back(outage.service);
       longest = std::max(longest, time_of(outage));
     } else if (incident.is_failover() && time_of(outage) >= 0) {
-      clauses.push_back(fmt::format("{} {} after {}", outage.service, words_of(outage), seconds_text(time_of(outage))));
+      const bool was_down = outage.down_ms < incident.began_ms;
+      clauses.push_back(
+          fmt::format("{} {} after {}{}", outage.service, words_of(outage), incident.length_text(time_of(outage)),
+                      was_down ? ", and was away for " + seconds_text(outage.lasted_ms) + " in all" : ""));
     } else {
       clauses.push_back(outage.service + " " + outcome_text(outage));
     }
@@ -58,7 +61,7 @@ std::vector<std::string> service_clauses(const Incident& incident, const Cluster
 }
 
 std::string verdict_line(const Incident& incident) {
-  if (const auto restored = incident.restored_ms()) return "Service restored after " + seconds_text(*restored);
+  if (const auto restored = incident.restored_ms()) return "Service restored after " + incident.length_text(*restored);
   std::vector<std::string> down;
   for (const OutageRecord& outage : incident.outages) {
     if (outage.state == OutageRecord::State::down)
@@ -89,6 +92,10 @@ const char* end_word(NodeLoss::End end) {
 }
 
 }  // namespace
+
+std::string Incident::length_text(std::int64_t ms) const {
+  return (began_unseen() ? "at least " : "") + seconds_text(ms);
+}
 
 std::string incident_sentence(const Incident& incident, const ClusterConfig& config) {
   const std::string services = join(service_clauses(incident, config), "; ");

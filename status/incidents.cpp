@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <functional>
+#include <iterator>
 #include <map>
 #include <set>
 #include <tuple>
@@ -58,6 +59,23 @@ std::vector<OutageRecord> valid_records(const std::vector<ClusterEvent>& events,
   return valid;
 }
 
+/// In a split that heals, each node has recorded the other one as lost. The account that has services counts, or else
+/// that of this node.
+void merge_splits(std::vector<Incident>& incidents, const ClusterView& view) {
+  const auto is_split = [](const Incident& one) { return one.loss && one.loss->end == NodeLoss::End::returned; };
+  const auto rank = [&](const Incident& one) { return std::pair{!one.outages.empty(), one.author == view.self}; };
+  for (auto one = incidents.begin(); one != incidents.end(); ++one) {
+    const auto mirror = std::find_if(one + 1, incidents.end(), [&](const Incident& other) {
+      return is_split(*one) && is_split(other) && other.loss->node != one->loss->node && one->began_ms < other.ended_ms;
+    });
+    if (mirror == incidents.end()) continue;
+    if (rank(*mirror) > rank(*one)) std::iter_swap(one, mirror);
+    std::ranges::move(mirror->outages, std::back_inserter(one->outages));
+    one->ended_ms = std::max(one->ended_ms, mirror->ended_ms);
+    incidents.erase(mirror);
+  }
+}
+
 }  // namespace
 
 bool Incident::is_failover() const {
@@ -89,10 +107,10 @@ std::vector<Incident> incidents_in(const std::vector<ClusterEvent>& events, cons
   }
   std::vector<Incident> incidents;
   for (auto& [key, incident] : found) {
-    if (incident.outages.empty() && !incident.loss) continue;
-    std::ranges::stable_sort(incident.outages, {}, &OutageRecord::service);
-    incidents.push_back(std::move(incident));
+    if (!incident.outages.empty() || incident.loss) incidents.push_back(std::move(incident));
   }
+  merge_splits(incidents, view);
+  for (Incident& incident : incidents) std::ranges::stable_sort(incident.outages, {}, &OutageRecord::service);
   return incidents;
 }
 

@@ -3,6 +3,7 @@
 // move or a restart reads them here.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -23,10 +24,14 @@ struct Incident {
   /// A node was lost or fenced, and has not simply returned.
   [[nodiscard]] bool is_failover() const;
   [[nodiscard]] bool is_unfenced() const { return loss && loss->end == NodeLoss::End::pending; }
-  [[nodiscard]] bool has_lost(const std::string& node) const { return loss && loss->node == node && is_failover(); }
+  [[nodiscard]] bool has_lost(const std::string& node) const { return loss && loss->node == node; }
   [[nodiscard]] bool has(OutageRecord::State state) const;
   /// From its beginning until the last service served again. Empty if one has not, or if none was affected.
   [[nodiscard]] std::optional<std::int64_t> restored_ms() const;
+  /// A service may have been down before `began_ms`, so the lengths are lower bounds.
+  [[nodiscard]] bool began_unseen() const { return std::ranges::any_of(outages, &OutageRecord::began_unseen); }
+  /// "3.512s", or "at least 3.512s"
+  [[nodiscard]] std::string length_text(std::int64_t ms) const;
 };
 
 /// Newest first, with those that still last.

@@ -77,7 +77,7 @@ std::string outcome_text(const OutageRecord& outage) {
         return fmt::format("was out of contact for {}, and serves on {}", span_text(outage.lasted_ms), outage.to);
       return "served again on " + outage.to + (outage.began_unseen ? "" : away_text(outage.lasted_ms));
     case OutageRecord::State::stopped:
-      return "was disabled or deleted while it was down";
+      return fmt::format("was down for {}, until it was disabled or deleted", span_text(outage.lasted_ms));
     case OutageRecord::State::unknown:
       break;
   }

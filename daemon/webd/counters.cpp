@@ -39,7 +39,7 @@ void Counters::count_failovers(const ClusterView& view, const std::vector<Cluste
       continue;
     if (is_new(fmt::format("failover {}", failover.began_ms))) ++counts_.failovers[failover.loss->cause];
     const auto restored = failover.restored_ms();
-    if (!restored || !is_new(fmt::format("restored {}", failover.began_ms))) continue;
+    if (!restored || failover.began_unseen() || !is_new(fmt::format("restored {}", failover.began_ms))) continue;
     ++counts_.restored;
     counts_.restored_ms += *restored;
     for (std::size_t i = 0; i < failover_buckets.size(); ++i) {

@@ -290,7 +290,7 @@ void state_metrics(const Snapshot& snapshot, Exposition& out) {
   if (last == snapshot.incidents.end()) return;
   out.gauge("duet_last_failover_timestamp_seconds", "Unix time at which the last failover began.",
             in_seconds(last->began_ms));
-  if (!last->restored_ms()) return;
+  if (!last->restored_ms() || last->began_unseen()) return;
   out.gauge("duet_last_failover_duration_seconds",
             "From the fault until all services served again, in the last failover.", in_seconds(*last->restored_ms()));
 }

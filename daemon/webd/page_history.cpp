@@ -87,7 +87,7 @@ Html steps(const std::vector<ClusterEvent>& events, const Axis& axis, const Clus
 
 Html verdict(const cli::Incident& incident) {
   if (const auto restored = incident.restored_ms())
-    return Html{R"(<span class="pill ok">Restored in {}</span>)", cli::seconds_text(*restored)};
+    return Html{R"(<span class="pill ok">Restored in {}</span>)", incident.length_text(*restored)};
   if (incident.has(OutageRecord::State::down)) return Html{R"(<span class="pill down">Not restored</span>)"};
   if (incident.is_unfenced()) return Html{R"(<span class="pill warning">Not fenced</span>)"};
   const char* words = incident.has(OutageRecord::State::unknown) ? "End not known" : "Disabled";

@@ -81,6 +81,10 @@ void IncidentLog::poll() {
   if (peer_is_told_ || !has_peer()) return;
   peer_is_told_ = knows_places_ = true;
   for (const OutageRecord* outage : events_.outages()) heartbeat_.report_outage(*outage);
+  // The peer may be a new process, which has not seen these outages begin.
+  for (auto& [service, track] : tracks_) {
+    if (track.open && !track.open->record.began_unseen) note(track, true);
+  }
 }
 
 // ---- the loss of the peer -------------------------------------------------------------------------------------------
@@ -134,6 +138,10 @@ void IncidentLog::follow_loss(NodeId peer) {
     open.is_migration = false;
   }
   if (loss.end != NodeLoss::End::pending) end_loss();
+}
+
+bool IncidentLog::do_all_leave() const {
+  return std::ranges::all_of(state_.joined(), [this](NodeId node) { return state_.node(node).leaving; });
 }
 
 bool IncidentLog::may_run_on(const ObjectId& service, NodeId node) const {
@@ -237,7 +245,8 @@ void IncidentLog::follow_service(const ObjectId& service, const std::vector<Serv
     for (const ServiceMember& member : members) track.served.insert(member.primitive.id);
     if (track.open) finish(track, OutageRecord::State::served);
   } else if (track.open) {
-    if (!track.open->is_noted && now() - track.open->since >= noted_after) note(track);
+    const bool is_due = now() - track.open->since >= noted_after || do_all_leave();
+    if (is_due && !track.open->is_noted) note(track);
   } else if (track.served.empty()) {
     // A service that has never served can still move. It is where its first member is.
     for (const NodeId joined : state_.joined()) {
@@ -310,7 +319,13 @@ IncidentLog::Origin IncidentLog::new_origin(const ServiceMember& member, MemberS
   }
   if (track.move) return origin({}, *track.move);
   const ResourceOnNode* on = state_.find(id, *track.node);
-  const std::string why = on != nullptr && on->pending ? on->pending->why : fmt::format("{} stopped on {}", id, node);
+  const bool is_ordered = on != nullptr && on->pending;
+  if (!is_ordered && on != nullptr && state_.node(*track.node).membership == Membership::joined) {
+    Origin found = origin({}, {MoveCause::failure, fmt::format("{} was found stopped on {}", id, node)});
+    found.is_unseen = true;
+    return found;
+  }
+  const std::string why = is_ordered ? on->pending->why : fmt::format("{} stopped on {}", id, node);
   return origin({}, reason_to_stop(why, state_.node(*track.node), trigger));
 }
 
@@ -323,7 +338,7 @@ void IncidentLog::begin(const ObjectId& service, Track& track, const Origin& ori
                  .from = name_of(*track.node),
                  .move = track.move,
                  .down_ms = origin.began_ms + span_ms(origin.began, since),
-                 .began_unseen = track.served.empty()},
+                 .began_unseen = track.served.empty() || origin.is_unseen},
                 origin,
                 since};
   step_.status_changed();
@@ -396,12 +411,12 @@ void IncidentLog::ended(NodeId node, const OpResult& result) {
 // ---- records --------------------------------------------------------------------------------------------------------
 
 /// A node that waits to fence its peer may itself be the one that is cut off, so it records nothing about the peer.
-void IncidentLog::note(Track& track) {
+void IncidentLog::note(Track& track, bool is_for_peer) {
   Open& open = *track.open;
   if (open.is_of_loss || open.is_migration || open.heard_again) return;
   open.is_noted = true;
   open.record.lasted_ms = span_ms(open.since, now());
-  if (track.node == self() || !has_peer()) record(open.record);
+  if (is_for_peer || track.node == self() || !has_peer()) record(open.record);
 }
 
 void IncidentLog::finish(Track& track, OutageRecord::State state) {

@@ -43,6 +43,7 @@ class IncidentLog : public Component {
     std::int64_t began_ms = 0;
     MoveReason cause;
     std::uint64_t trigger = 0;  ///< the event whose further consequences belong to this incident
+    bool is_unseen = false;     ///< a probe has found it, as at the end of a maintenance
   };
   struct Open {
     OutageRecord record;
@@ -69,6 +70,7 @@ class IncidentLog : public Component {
 
   [[nodiscard]] bool has_peer() const { return state_.joined().size() > 1; }
   [[nodiscard]] std::int64_t unix_ms(Instant at) const;
+  [[nodiscard]] bool do_all_leave() const;
   [[nodiscard]] bool may_run_on(const ObjectId& service, NodeId node) const;
   [[nodiscard]] MemberState state_of(const ServiceMember& member, NodeId node) const;
   [[nodiscard]] std::optional<NodeId> serving_node(const std::vector<ServiceMember>& members, const Track& track) const;
@@ -83,7 +85,7 @@ class IncidentLog : public Component {
   void follow_service(const ObjectId& service, const std::vector<ServiceMember>& members, Track& track);
   void follow_unfinished(const ObjectId& service, const std::vector<ServiceMember>& members, Track& track);
   void begin(const ObjectId& service, Track& track, const Origin& origin, Instant since);
-  void note(Track& track);
+  void note(Track& track, bool is_for_peer = false);
   void finish(Track& track, OutageRecord::State state);
   void record(OutageRecord outage);
   void keep(const OutageRecord& outage);

@@ -149,6 +149,43 @@ TEST_CASE("events: a fail-over is restored only when every service is", "[cli][e
   }
 }
 
+TEST_CASE("events: a split that has healed is one incident, which names the node of its services", "[cli][events]") {
+  FakeDaemon daemon = after_fail_over();
+  daemon.view.self = GENERATE(server1, server4);
+  OutageRecord served = takeover("hagroup", 18'000, OutageRecord::State::served);
+  served.loss->end = NodeLoss::End::returned;
+  served.to = served.from;
+  OutageRecord mirror = served;
+  mirror.service = {};
+  mirror.author = server1;
+  mirror.loss->node = "server4";
+  mirror.cause.text = "server4 was lost";
+  mirror.began_ms = mirror.down_ms = served.began_ms + 5;
+  add_record(daemon, served);
+  add_record(daemon, mirror);
+  for (const char* line : {"events", "events --incidents", "status"}) {
+    CHECK_THAT(duet(daemon, line).out, Contains("server1 was lost, and returned") &&
+                                           Contains("out of contact for 18") && !Contains("server4 was lost"));
+  }
+}
+
+TEST_CASE("events: a fail-over tells the whole outage of a service that was already down", "[cli][events]") {
+  FakeDaemon daemon = after_fail_over();
+  OutageRecord outage = takeover("hagroup", 7500, OutageRecord::State::served);
+  outage.down_ms -= 4000;
+  add_record(daemon, outage);
+  CHECK_THAT(duet(daemon, "events").out, Contains("after 3.500s, and was away for 7.500s in all"));
+}
+
+TEST_CASE("events: a length is a lower bound if nobody has seen the beginning", "[cli][events]") {
+  FakeDaemon daemon = after_fail_over();
+  OutageRecord outage = takeover("hagroup", 550, OutageRecord::State::served);
+  outage.began_unseen = true;
+  add_record(daemon, outage);
+  CHECK_THAT(duet(daemon, "events").out,
+             Contains("server4 after at least 0.550s") && Contains("Service restored after at least 0.550s\n"));
+}
+
 TEST_CASE("events: a loss without a service, and no incident at all", "[cli][events]") {
   FakeDaemon daemon = after_fail_over();
   CHECK(line_count(duet(daemon, "events").out) == 8);

@@ -325,6 +325,36 @@ TEST_CASE_METHOD(Moving, "incidents: a new or disabled member is none, and a dis
   CHECK(outages(*this, other).back().state == State::stopped);
 }
 
+TEST_CASE_METHOD(Moving, "incidents: a stop during a maintenance has no known length", "[node]") {
+  change({SetAttributes{AttributeScope::properties, {{"maintenance-mode", "true"}}}});
+  node(active).running["haproxy"] = false;
+  advance(12s);
+  change({SetAttributes{AttributeScope::properties, {{"maintenance-mode", "false"}}}});
+  const OutageRecord found = outages(*this, other).at(0);
+  CHECK((found.state == State::served && found.began_unseen && found.cause.cause == MoveCause::failure));
+  CHECK_THAT(found.cause.text, Catch::StartsWith("haproxy was found stopped"));
+}
+
+TEST_CASE_METHOD(Moving, "incidents: the last node stores its outages before it leaves", "[node]") {
+  step(other, StopWanted{});
+  advance(2s);
+  lose(other, LeaveReason::leave);
+  step(active, StopWanted{});
+  advance(2s);
+  REQUIRE(node(active).stopped);
+  CHECK(outages(*this, active).at(0).state == State::down);
+}
+
+TEST_CASE_METHOD(Moving, "incidents: a new duetd learns of an outage that its peer has seen begin", "[node]") {
+  change({SetNodeAttributes{{n1, n4}, {{"standby", "on"}}}});
+  const std::int64_t down_ms = open_outages(*this, other).at(0).down_ms;
+  lose(active, LeaveReason::process_down);
+  restart(active);
+  meet();
+  advance(3s);
+  CHECK(std::ranges::count(open_outages(*this, active), down_ms, &OutageRecord::down_ms) >= 1);
+}
+
 TEST_CASE("incidents: a promotable clone serves again at its promotion", "[node]") {
   Database pair;
   pair.serve();
