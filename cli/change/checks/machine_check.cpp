@@ -120,12 +120,25 @@ Objections check_address_on(const std::vector<doctor::Machine>& machines, const 
   return found;
 }
 
+/// nginx binds its addresses last in its test. The nodes excuse only the floating addresses that are stored already.
+bool lacks_floating_address(std::string_view complaint, const ClusterConfig& config) {
+  constexpr std::string_view before = "bind() to ";
+  if (!complaint.starts_with(before) || complaint.find("Cannot assign requested address") == std::string_view::npos)
+    return false;
+  std::string host{complaint.substr(before.size(), complaint.rfind(':', complaint.find(" failed")) - before.size())};
+  std::erase_if(host, [](char letter) { return letter == '[' || letter == ']'; });
+  const auto address = xvm::parse_address(host);
+  return address && std::ranges::any_of(config.primitives,
+                                        [&](const Primitive& one) { return doctor::floating_address(one) == address; });
+}
+
 /// E23
-Objections check_service_on(const std::vector<doctor::Machine>& machines, const Primitive& wanted) {
+Objections check_service_on(const std::vector<doctor::Machine>& machines, const ClusterConfig& config,
+                            const Primitive& wanted) {
   Objections found;
   for (const doctor::Machine& machine : machines) {
     for (const UnitFact& unit : machine.facts->examined->units) {
-      if (unit.complaint.empty()) continue;
+      if (unit.complaint.empty() || lacks_floating_address(unit.complaint, config)) continue;
       const std::string what =
           fmt::format(" would not start on {}: {}", machine.name, escape_line(unit.complaint, 300));
       if (unit.name != "haproxy.service") {
@@ -186,7 +199,7 @@ Outcome<void> review_on_machines(Shell& shell, const Invocation& call, const Clu
   if (auto good = judge(shell, call, found); !good) return good;
   const auto [machines, late] = examine_nodes(shell, view, std::move(question), patience);
   found = agent ? check_agent_on(machines, config, wanted) : Objections{};
-  if (service) found.add(check_service_on(machines, wanted));
+  if (service) found.add(check_service_on(machines, config, wanted));
   if (address) found.add(check_address_on(machines, wanted, *address));
   for (const std::string& where : late) {
     found.warn(Check::advice,

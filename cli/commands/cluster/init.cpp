@@ -177,7 +177,7 @@ Outcome<Change> checked_change(Shell& shell, const Invocation& call, const Clust
     }
     const auto create = parse_step(call, step.words);
     if (!create) return tl::unexpected(create.error());
-    const auto more = creation_edits(shell, *create);
+    const auto more = creation_edits(shell, *create, edits);
     if (!more) return tl::unexpected(more.error());
     edits.insert(edits.end(), more->begin(), more->end());
   }

@@ -19,6 +19,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/tags.hpp"
 #include "cli/words/words.hpp"
+#include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/clone.hpp"
@@ -207,9 +208,12 @@ Outcome<Creation> read_creation(Shell& shell, const Invocation& call) {
   return Creation{**view, std::move(*primitive), std::move(*place), std::move(*clone)};
 }
 
-Outcome<std::vector<ConfigEdit>> checked_creation(Shell& shell, const Invocation& call, const Creation& asked) {
+Outcome<std::vector<ConfigEdit>> checked_creation(Shell& shell, const Invocation& call, const Creation& asked,
+                                                  const std::vector<ConfigEdit>& earlier = {}) {
+  const ClusterConfig& now = asked.view.effective;
+  const ClusterConfig config = earlier.empty() ? now : apply_edits(now, earlier, true).value_or(now);
   const Novelty novelty = novelty_of(asked.primitive, nullptr, call.has("disabled"));
-  auto good = review_on_machines(shell, call, asked.view, asked.view.effective, asked.primitive, novelty);
+  auto good = review_on_machines(shell, call, asked.view, config, asked.primitive, novelty);
   if (!good) return tl::unexpected(good.error());
   if (!asked.place && !asked.clone) warn_if_alone(shell, asked.view.effective, asked.primitive);
   std::vector<ConfigEdit> edits{CreateResource{asked.primitive, asked.place}};
@@ -219,10 +223,11 @@ Outcome<std::vector<ConfigEdit>> checked_creation(Shell& shell, const Invocation
 
 }  // namespace
 
-Outcome<std::vector<ConfigEdit>> creation_edits(Shell& shell, const Invocation& call) {
+Outcome<std::vector<ConfigEdit>> creation_edits(Shell& shell, const Invocation& call,
+                                                const std::vector<ConfigEdit>& earlier) {
   const auto asked = read_creation(shell, call);
   if (!asked) return tl::unexpected(asked.error());
-  return checked_creation(shell, call, *asked);
+  return checked_creation(shell, call, *asked, earlier);
 }
 
 Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {

@@ -11,7 +11,9 @@
 namespace duet::cli {
 
 /// The edits of `call`, a `resource create` with an unused id, after its checks of the agent and the machines.
-[[nodiscard]] Outcome<std::vector<ConfigEdit>> creation_edits(Shell& shell, const Invocation& call);
+/// `earlier` are the edits that come before them in the same commit.
+[[nodiscard]] Outcome<std::vector<ConfigEdit>> creation_edits(Shell& shell, const Invocation& call,
+                                                              const std::vector<ConfigEdit>& earlier = {});
 
 struct UpdateWords {
   ResourceWords words;

@@ -155,4 +155,18 @@ TEST_CASE("machines: corosync's address of the peer is named as that, also if th
   CHECK_THAT(duet(machines.daemon, line).err, Contains("(has only that address itself)"));
 }
 
+TEST_CASE("machines: a server may bind a floating address of the same change", "[cli][messages]") {
+  Machines machines;
+  machines.daemon.view.effective.primitives.pop_back();
+  machines.daemon.view.effective.groups.clear();
+  machines.daemon.view.state.resources.erase("haproxy");
+  machines.daemon.view.committed.config = machines.daemon.view.effective;
+  const std::string bound = GENERATE("192.168.122.101", "192.168.122.10");
+  machines.complaint = "bind() to " + bound + ":80 failed (99: Cannot assign requested address)";
+  const auto done = machines.run("init TestCluster server4 --vip=192.168.122.101/24 --service=haproxy --dry-run");
+  CAPTURE(done.err);
+  CHECK(done.code == (bound == "192.168.122.101" ? 0 : 1));
+  CHECK((done.err.find("would not start") == std::string::npos) == (done.code == 0));
+}
+
 }  // namespace duet::cli::test
