@@ -112,6 +112,7 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   if (name == "EnvironmentFiles") return read_environment_files(message, into.environment_files);
   if (name == "Requires") return read_names(message, into.required);
   if (name == "Conditions" || name == "Asserts") return read_conditions(message, into.conditions);
+  if (name == "ConfigurationDirectory") return read_directories(message, "/etc/", into.own_directories);
   if (name == "CacheDirectory") return read_directories(message, "/var/cache/", into.own_directories);
   if (name == "LogsDirectory") return read_directories(message, "/var/log/", into.own_directories);
   if (name == "StateDirectory") return read_directories(message, "/var/lib/", into.own_directories);

@@ -7,6 +7,7 @@
 #include <pwd.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 
 #include "platform/process/read_file.hpp"
@@ -100,10 +101,35 @@ std::optional<gid_t> group_named(const std::string& name) {
   return found != nullptr ? std::optional{entry.gr_gid} : numeric_account(name);
 }
 
+/// The variables that systemd sets by itself, as in systemd.exec(5).
+Attributes variables_from_systemd(const units::UnitDescription& unit) {
+  constexpr std::array<std::pair<std::string_view, const char*>, 5> kinds{{{"/run/", "RUNTIME_DIRECTORY"},
+                                                                           {"/var/lib/", "STATE_DIRECTORY"},
+                                                                           {"/var/cache/", "CACHE_DIRECTORY"},
+                                                                           {"/var/log/", "LOGS_DIRECTORY"},
+                                                                           {"/etc/", "CONFIGURATION_DIRECTORY"}}};
+  Attributes variables;
+  for (const std::string& directory : unit.own_directories) {
+    for (const auto& [parent, name] : kinds) {
+      if (!directory.starts_with(parent)) continue;
+      std::string& list = variables[name];
+      list += (list.empty() ? "" : ":") + directory;
+    }
+  }
+  if (unit.has_credentials && !unit.names.empty())
+    variables["CREDENTIALS_DIRECTORY"] = "/run/credentials/" + unit.names.front();
+  passwd entry{};
+  passwd* found = nullptr;
+  std::vector<char> texts(account_entry_max);
+  if (!unit.user.empty()) getpwnam_r(unit.user.c_str(), &entry, texts.data(), texts.size(), &found);
+  if (found != nullptr) variables.insert({{"USER", unit.user}, {"LOGNAME", unit.user}, {"HOME", entry.pw_dir}});
+  return variables;
+}
+
 }  // namespace
 
 Attributes variables_of(const units::UnitDescription& unit) {
-  Attributes variables;
+  Attributes variables = variables_from_systemd(unit);
   for (const std::string& one : unit.environment)
     variables[one.substr(0, one.find('='))] = one.substr(one.find('=') + 1);
   for (const std::string& pattern : unit.environment_files) {
