@@ -288,11 +288,12 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
   if (item.active() && item.nodes.size() == 1) {
     const bool right = placed != plan.placement.end() && placed->second.node &&
                        view.effective.node_name(*placed->second.node) == item.nodes.front();
-    const auto mute = std::ranges::find_if(view.warnings, [&](const Finding& one) {
-      return one.code == Code::resource_not_answering && one.subject == item.id;
-    });
-    out.as_wanted = right && mute == view.warnings.end();
-    if (mute != view.warnings.end()) {
+    std::vector<Finding> faults = hung_servers(view);
+    faults.insert(faults.end(), view.warnings.begin(), view.warnings.end());
+    const auto mute = std::ranges::find_if(
+        faults, [&](const Finding& one) { return one.code == Code::resource_not_answering && one.subject == item.id; });
+    out.as_wanted = right && mute == faults.end();
+    if (mute != faults.end()) {
       out.text = fmt::format("{}{}, but {}.\n  to resolve: {}\n", name, member, mute->text, mute->fix);
     } else {
       out.text = fmt::format("{}{}, {}.\n", name, member, right ? running_text(item) : "but should not stay there");

@@ -9,6 +9,7 @@
 #include "cli/forecast/parts.hpp"
 #include "core/admin/admin.hpp"
 #include "core/health/serving.hpp"
+#include "core/health/shared_ports.hpp"
 #include "core/health/status_model.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/move.hpp"
@@ -72,6 +73,20 @@ void add_reported(const ClusterView& now, const Proposal& proposal, Obstacles& o
   }
 }
 
+/// Adds the starts that would find their port taken by another resource. False if there is none.
+bool add_taken_ports(const ClusterView& now, const Outlook& outlook, Obstacles& obstacles) {
+  const SharedPorts ports{
+      now, [&](const ObjectId& id) { return is_same_resource(now.effective, outlook.end.effective, id); }};
+  const std::size_t known = obstacles.size();
+  for (const Step& step : outlook.steps) {
+    const bool arrives = step.starts() && std::ranges::count(serving_nodes(now, step.resource), step.node) == 0;
+    if (!arrives || ports.is_shared_now(step.resource)) continue;
+    if (std::string text = ports.obstacle(outlook.rest, step.resource, step.node); !text.empty())
+      obstacles.try_emplace({step.resource, step.node}, Obstacle{Check::readiness, std::move(text)});
+  }
+  return obstacles.size() > known;
+}
+
 }  // namespace
 
 Outlook play(const ClusterView& now, const Proposal& proposal, const Obstacles& obstacles) {
@@ -96,6 +111,7 @@ Outlook play(const ClusterView& now, const Proposal& proposal, const Obstacles& 
 Outlook foresee(const ClusterView& now, const Proposal& proposal, Obstacles obstacles) {
   if (now.state.joined().size() == 2) add_reported(now, proposal, obstacles);  // a node alone renews no report
   Outlook outlook = play(now, proposal, obstacles);
+  if (add_taken_ports(now, outlook, obstacles)) outlook = play(now, proposal, obstacles);
   add_outages(now, proposal, obstacles, outlook);
   add_doubts(now, proposal.goal, obstacles, outlook);
   add_delays(now, proposal.goal, outlook);

@@ -216,6 +216,7 @@ DUET_MESSAGE(Fitness) {
   DUET_FIELD(mute, checks, as::id);
   DUET_FIELD(uncheckable, checks, as::id);
   DUET_FIELD(long_stops, as::List{duet::Fitness::long_stops_max});
+  DUET_FIELD(hung, as::List{duet::Fitness::hung_max}, as::id);
   DUET_FIELD(readiness);
   DUET_FIELD(sbd);
   DUET_FIELD_AS(hardware, value.addresses.hardware, as::List{AddressReport::hardware_max});

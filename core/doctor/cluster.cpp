@@ -57,9 +57,29 @@ void check_fitness(const ClusterView& view, Report& report) {
   }
 }
 
+/// Each node has run corosync's own test.
+void check_corosync_start(const Facts& facts, Report& report) {
+  for (const Machine& machine : facts.machines) {
+    if (!machine.facts || !machine.facts->examined || machine.facts->cluster.empty()) continue;
+    for (const UnitFact& unit : machine.facts->examined->units) {
+      if (unit.name != "corosync.service" || unit.complaint.empty()) continue;
+      report.error({Code::corosync_conf_invalid}, Area::corosync, machine.name,
+                   "corosync would not start: " + unit.complaint,
+                   "correct that before the node restarts; corosync -t tests it");
+    }
+  }
+}
+
 void check_names_in_conf(const setup::ConfEntry& conf, Report& report) {
   bool good = true;
   visit(conf, [&](std::string_view path, const setup::ConfEntry& entry) {
+    // corosync's test accepts that in a text, such as the name of the quorum provider.
+    if (entry.value.find(" #") != std::string::npos || entry.value.find("\t#") != std::string::npos) {
+      report.warning({Code::corosync_conf_invalid, std::string{path}}, Area::corosync, "",
+                     fmt::format("corosync.conf line {}: corosync takes the comment as part of the value of '{}'",
+                                 entry.line, path),
+                     "put the comment on a line of its own");
+    }
     const std::string_view section = path.substr(0, path.size() - std::min(path.size(), entry.name.size() + 1));
     if (entry.kind != setup::ConfEntry::Kind::option || setup::is_known_option(section, entry.name)) return;
     good = false;
@@ -123,6 +143,7 @@ void check_corosync_conf(const Facts& facts, bool absence_explained, Report& rep
     return report.warning({Code::not_in_cluster}, Area::corosync, "", "this machine is not in a cluster",
                           setup::init_advice);
   }
+  check_corosync_start(facts, report);
   check_names_in_conf(*conf, report);
   suggest_consensus(*conf, report);
   for (const auto& misfit : setup::timeout_misfits(*conf))

@@ -94,6 +94,7 @@ Fit fit_address(const Machine& machine, const Primitive& primitive, const xvm::A
 ExamineMachine examination_for(const std::optional<ClusterView>& view) {
   ExamineMachine wanted;
   for (const ForeignManager& other : foreign_managers) wanted.units.emplace_back(other.unit);
+  wanted.units.emplace_back("corosync.service");
   wanted.units.emplace_back(sbd_unit);
   if (!view) return wanted;
   std::set<std::string> agents;

@@ -10,6 +10,7 @@
 #include "core/base/join.hpp"
 #include "core/health/agent_reports.hpp"
 #include "core/health/clones.hpp"
+#include "core/health/shared_ports.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/known_agents.hpp"
@@ -59,17 +60,21 @@ std::vector<ObjectId> followed_clones(const ClusterConfig& config, const ObjectI
 }
 
 /// Clients reach the instance beside the address, however well the other one answers.
-bool is_mute_beside_follower(const ClusterView& view, const ObjectId& id, NodeId node) {
-  return std::ranges::count(view.state.node(node).fitness.mute, id) > 0 &&
-         std::ranges::any_of(view.effective.primitives, [&](const Primitive& one) {
-           return is_running_on(view.state, one.id, node) &&
-                  std::ranges::count(followed_clones(view.effective, one.id), id) > 0;
-         });
+bool is_beside_follower(const ClusterView& view, const ObjectId& id, NodeId node) {
+  return std::ranges::any_of(view.effective.primitives, [&](const Primitive& one) {
+    return is_running_on(view.state, one.id, node) &&
+           std::ranges::count(followed_clones(view.effective, one.id), id) > 0;
+  });
+}
+
+bool hangs_on(const ClusterState& state, const ObjectId& id, NodeId node) {
+  return std::ranges::count(state.node(node).fitness.hung, id) > 0;
 }
 
 /// The first checks after a start may fail harmlessly. After a resource failure, they show that it is still down.
 Severity level_of_silence(const ClusterView& view, const ObjectId& id, NodeId node) {
-  if (is_mute_beside_follower(view, id, node)) return Severity::error;
+  if (std::ranges::count(view.state.node(node).fitness.mute, id) > 0 && is_beside_follower(view, id, node))
+    return Severity::error;
   const ResourceState& resource = view.state.resources.at(id);
   const bool has_failed =
       !resource.on.at(node).failures.empty() ||
@@ -168,6 +173,7 @@ std::string instance_risk(const ClusterView& view, const ObjectId& id, NodeId no
     return fmt::format("{} keeps failing on {}", id, name);
   if (on->activity != Activity::running)
     return on->failures.empty() && !on->pending ? "" : fmt::format("{} is not running on {}", id, name);
+  if (hangs_on(view.state, id, node)) return fmt::format("{} accepts no client on {}", id, name);
   const CheckState check = check_state(view.effective, view.state, *primitive, node);
   if (check == CheckState::none || check == CheckState::unreported || check == CheckState::passed) return {};
   return fmt::format("{} has not passed its check on {}", id, name);
@@ -193,7 +199,7 @@ std::string start_risk(const ClusterView& view, const ObjectId& id, NodeId node)
 }
 
 std::optional<ServiceRisk> risk_of(const ClusterView& view, const ClusterConfig& config, const Plan& plan,
-                                   const ObjectId& id, bool is_foreseeable) {
+                                   const SharedPorts& ports, const ObjectId& id, bool is_foreseeable) {
   const PlacementDecision& placed = plan.placement.at(id);
   const ObjectId service = outermost(config, id);
   if (!placed.node && is_foreseeable) {
@@ -208,6 +214,8 @@ std::optional<ServiceRisk> risk_of(const ClusterView& view, const ClusterConfig&
     if (!placed.includes(node.id) || is_running_on(view.state, id, node.id)) continue;
     if (const std::string risk = start_risk(view, id, node.id); !risk.empty())
       return ServiceRisk{service, false, fmt::format("{} would move, but {}", service, risk)};
+    if (const std::string rival = ports.obstacle(plan, id, node.id); !rival.empty())
+      return ServiceRisk{service, false, fmt::format("{} would move, but {}", service, rival), SharedPorts::remedy};
   }
   return std::nullopt;
 }
@@ -218,8 +226,34 @@ bool serves_through(const ClusterConfig& config, const ObjectId& id, const Objec
   return id == other || std::ranges::count(followed_clones(config, id), other) > 0;
 }
 
-std::vector<Finding> unserved_reasons(const ClusterView& view, const StatusModel& model) {
+std::vector<Finding> hung_servers(const ClusterView& view) {
+  const ClusterConfig& config = view.effective;
   std::vector<Finding> reasons;
+  for (const NodeId node : view.state.joined()) {
+    for (const ObjectId& id : view.state.node(node).fitness.hung) {
+      const Primitive* primitive = config.primitive(id);
+      if (primitive == nullptr || config.node(node) == nullptr || !is_running_on(view.state, id, node)) continue;
+      if (cluster_options(config).maintenance_mode || node_options(*config.node(node)).maintenance ||
+          resource_options(config, *primitive).maintenance)
+        continue;
+      const auto serves_on = [&](NodeId other) {
+        return is_running_on(view.state, id, other) && !hangs_on(view.state, id, other);
+      };
+      const bool is_down = is_beside_follower(view, id, node) || std::ranges::none_of(view.state.joined(), serves_on);
+      const std::string name = config.node_name(node);
+      std::string fix = "duet resource restart " + id;
+      if (config.clone_around(id) != nullptr) fix += ' ' + name;
+      if (!has_check(primitive->meta))
+        fix += fmt::format("; to have that done at the next hang: duet resource meta {} check-url=URL", id);
+      reasons.push_back({Code::resource_not_answering, is_down ? Severity::error : Severity::warning, id, name,
+                         fmt::format("{} does not answer on {}: clients wait, and it accepts none", id, name), fix});
+    }
+  }
+  return reasons;
+}
+
+std::vector<Finding> unserved_reasons(const ClusterView& view, const StatusModel& model) {
+  std::vector<Finding> reasons = hung_servers(view);
   add_silent_services(view, reasons);
   for (const GroupStatus& group : model.resources) {
     for (const ItemStatus& item : group.items) add_left_alone(view, group, item, reasons);
@@ -258,7 +292,7 @@ std::vector<Finding> unready_reasons(const ClusterView& view) {
 
 std::vector<Finding> uncovered_reasons(const ClusterView& view) {
   std::vector<Finding> reasons;
-  if (view.effective.colocations.empty() && view.effective.orders.empty()) return reasons;
+  if (view.effective.colocations.empty() && view.effective.orders.empty() && SharedPorts{view}.empty()) return reasons;
   for (const NodeId node : view.state.joined()) {
     ClusterState without = view.state;
     if (!lose_node(view.effective, without, node)) continue;
@@ -266,7 +300,8 @@ std::vector<Finding> uncovered_reasons(const ClusterView& view) {
     for (const ServiceRisk& risk : service_risks(view, view.effective, plan)) {
       const std::string name = view.effective.node_name(node);
       reasons.push_back({Code::resource_uncovered, Severity::warning, risk.service, name,
-                         fmt::format("if {} failed, {}", name, risk.text), "duet simulate --down " + name});
+                         fmt::format("if {} failed, {}", name, risk.text),
+                         risk.fix.empty() ? "duet simulate --down " + name : risk.fix});
     }
   }
   return reasons;
@@ -275,11 +310,12 @@ std::vector<Finding> uncovered_reasons(const ClusterView& view) {
 std::vector<ServiceRisk> service_risks(const ClusterView& view, const ClusterConfig& config, const Plan& plan) {
   const std::set<ObjectId> unknown = unforeseeable(config, plan);
   const std::vector<NodeId> members = view.state.joined();
+  const SharedPorts ports{view};
   std::vector<ServiceRisk> risks;
   for (const Primitive& primitive : config.primitives) {
     const auto runs_on = [&](NodeId node) { return is_running_on(view.state, primitive.id, node); };
     if (std::ranges::none_of(members, runs_on)) continue;
-    auto risk = risk_of(view, config, plan, primitive.id, !unknown.contains(primitive.id));
+    auto risk = risk_of(view, config, plan, ports, primitive.id, !unknown.contains(primitive.id));
     if (risk && std::ranges::count(risks, risk->service, &ServiceRisk::service) == 0) risks.push_back(std::move(*risk));
   }
   return risks;

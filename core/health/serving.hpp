@@ -16,15 +16,19 @@ namespace duet {
 
 /// Reports services that run without answering, and services that the cluster does not manage.
 [[nodiscard]] std::vector<Finding> unserved_reasons(const ClusterView& view, const StatusModel& model);
+/// Reports the running servers that accept none of their waiting clients, except in maintenance.
+[[nodiscard]] std::vector<Finding> hung_servers(const ClusterView& view);
 /// Reports the faults that the members' readiness checks have found, and probes that have no result yet.
 [[nodiscard]] std::vector<Finding> unready_reasons(const ClusterView& view);
-/// Reports services that would stop if one node failed although no node bans them, as two anti-colocated ones would.
+/// Reports services that would stop if one node failed although no node bans them, as two anti-colocated ones would, or
+/// two that need one port.
 [[nodiscard]] std::vector<Finding> uncovered_reasons(const ClusterView& view);
 
 struct ServiceRisk {
   ObjectId service;    ///< a clone, a group or a single resource
   bool stops = false;  ///< false: the service moves to a node that is not ready for it
   std::string text;
+  std::string fix = {};  ///< empty: no remedy is known
 };
 /// For each running service, the reasons why it might not serve under `config` and `plan`. A service that
 /// the configuration disables has no risk.

@@ -80,6 +80,7 @@ bool is_in_own_words(Ability ability) {
 
 std::string diagnosis_of(const Impairment& impairment) {
   const AbilityWords& words = words_for(impairment.ability);
+  if (impairment.why == rejected_corosync_conf) return "corosync -t";
   if (words.directories.empty()) return std::string{words.diagnosis};
   if (impairment.shortage == Shortage::none)
     return fmt::format("ls -ld {}; journalctl -e -p warning", words.directories);

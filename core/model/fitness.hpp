@@ -39,6 +39,9 @@ struct Impairment {
   friend bool operator==(const Impairment&, const Impairment&) = default;
 };
 
+/// The reason of an imminent lack of Ability::join: the running corosync does not notice, but no other could start.
+inline constexpr const char* rejected_corosync_conf = "corosync would not start with its present files";
+
 struct ServiceNote {
   static constexpr std::size_t text_length = 240;
 
@@ -110,6 +113,7 @@ struct Fitness {
   static constexpr std::size_t abilities = static_cast<std::size_t>(Ability::keep_stopped) + 1;
   static constexpr std::size_t checks_max = 100;
   static constexpr std::size_t long_stops_max = 32;
+  static constexpr std::size_t hung_max = 32;
 
   std::vector<Impairment> impairments = {};  ///< at most one for each ability, in their order
   std::optional<SbdReport> sbd = {};         ///< absent: not known, or the node has no use for sbd
@@ -123,6 +127,7 @@ struct Fitness {
   std::vector<ObjectId> mute = {};
   std::vector<ObjectId> uncheckable = {};  ///< resources whose check cannot run; only with `checks`
   std::vector<LongStop> long_stops = {};
+  std::vector<ObjectId> hung = {};  ///< servers that accept none of their waiting clients; placement never reads this
 
   /// The first reason for an ability is kept, unless it is only a warning and this one is not.
   void add(Impairment impairment);

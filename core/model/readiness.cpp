@@ -56,6 +56,10 @@ ObjectId provider_in_group(const ClusterConfig& config, const ObjectId& id) {
   return {};
 }
 
+bool host_covers(std::string_view wide, std::string_view host) {
+  return wide == host || wide == "*" || wide == (host.starts_with('[') ? "[::]" : "0.0.0.0");
+}
+
 }  // namespace
 
 ReadinessSubject configured_subject(const ClusterConfig& config, const Primitive& primitive) {
@@ -130,6 +134,15 @@ std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, co
     }
   }
   return subjects;
+}
+
+bool endpoints_collide(std::string_view one, std::string_view other) {
+  const std::size_t end = one.rfind(':');
+  const std::size_t other_end = other.rfind(':');
+  if (end == std::string_view::npos || other_end == std::string_view::npos) return false;
+  const std::string_view host = one.substr(0, end);
+  const std::string_view other_host = other.substr(0, other_end);
+  return one.substr(end) == other.substr(other_end) && (host_covers(host, other_host) || host_covers(other_host, host));
 }
 
 std::vector<FileDigest> differing_files(const Readiness& one, const Readiness& other) {

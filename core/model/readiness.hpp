@@ -52,6 +52,9 @@ struct ReadinessSubject {
 [[nodiscard]] std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, const ClusterState& state,
                                                                NodeId node);
 
+/// Whether one of the two endpoints, written as in Readiness::listeners, keeps a socket from being bound to the other.
+[[nodiscard]] bool endpoints_collide(std::string_view one, std::string_view other);
+
 /// The files that both reports have, with different content.
 [[nodiscard]] std::vector<FileDigest> differing_files(const Readiness& one, const Readiness& other);
 

@@ -36,7 +36,11 @@ bool is_pinned(const Finding& reason) {
   return reason.code == Code::resource_barred || reason.code == Code::resource_uncovered;
 }
 
-std::optional<Finding> health_fault(const ClusterView& view, bool accepts_pinned) {
+/// A server that hangs on the node `left` is no reason to stay there.
+std::optional<Finding> health_fault(ClusterView view, bool accepts_pinned, const std::string& left) {
+  for (auto& [id, node] : view.state.nodes) {
+    if (view.effective.node_name(id) == left) node.fitness.hung.clear();
+  }
   const Plan plan = plan_of(view);
   for (const Finding& reason : status_model(view, plan).reasons) {
     if (!accepts_pinned || !is_pinned(reason)) return reason;
@@ -138,9 +142,9 @@ Result<void> RebootRun::await(const Condition& condition, int looks) {
 
 /// Each node has warnings of its own, so both are asked.
 std::optional<Finding> RebootRun::unhealthy(const ClusterView& view) {
-  if (auto fault = health_fault(view, job_.force)) return fault;
+  if (auto fault = health_fault(view, job_.force, target_)) return fault;
   const auto other = view_on(target_);
-  return other ? health_fault(*other, job_.force) : Finding{.text = other.error().what};
+  return other ? health_fault(*other, job_.force, target_) : Finding{.text = other.error().what};
 }
 
 /// The health names a file that differs only after minutes, but the services would use it at once.

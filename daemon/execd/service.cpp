@@ -6,6 +6,7 @@
 #include <sys/reboot.h>
 
 #include <cerrno>
+#include <csignal>
 #include <cstring>
 
 #include "core/agentapi/agent_name.hpp"
@@ -69,8 +70,10 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
       loop_, units_.get(), settings_, last_starts_, send,
       [this](const Fitness& checks) { fitness_->set_checks(checks); },
       [this](const std::string& stray) { fitness_->set(Ability::keep_stopped, stray); });
-  readiness_ = std::make_unique<ReadinessWatch>(loop_, settings_, last_starts_,
-                                                [this](const auto& found) { fitness_->set_readiness(found); });
+  readiness_ = std::make_unique<ReadinessWatch>(
+      loop_, settings_, last_starts_, [this](const auto& found) { fitness_->set_readiness(found); },
+      [this](bool is_rejected) { fitness_->set_corosync_rejected(is_rejected); });
+  hangs_ = std::make_unique<HangWatch>(loop_, *readiness_, [this](const auto& hung) { fitness_->set_hung(hung); });
   boot_links_ = std::make_unique<BootLinks>(loop_, *units_, settings_, send);
   operations_ = std::make_unique<Operations>(
       loop_, settings_, *places_, last_starts_, units_.get(), *fitness_,
@@ -78,6 +81,9 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
                      .began =
                          [this](const RunAgent& order) {
                            watches_->operation_began(order);
+                           // A stopped worker would hold up the stop until its timeout.
+                           if (order.action == Action::stop && hangs_->hangs(order.resource))
+                             watches_->signal_service(order, SIGCONT);
                            readiness_->operation_began(order);
                            tickler_.operation_began(order);
                          },
@@ -186,6 +192,7 @@ void Service::disconnected(const std::string& why) {
   watches_->clear();
   if (survey_) survey_->clear();
   readiness_->clear();
+  hangs_->renew();
   boot_links_->clear();
   sbd_calls_->end_all();
   transient_->end_all();
@@ -288,6 +295,7 @@ void Service::take(const RelyOnSbd& order) {
 
 void Service::take(const ExamineReadiness& order) {
   readiness_->set(order);
+  hangs_->renew();
   tickler_.configure(order.subjects);
 }
 

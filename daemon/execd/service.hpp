@@ -22,6 +22,7 @@
 #include "daemon/execd/sbd/sbd_reliance.hpp"
 #include "daemon/execd/watches/address_survey.hpp"
 #include "daemon/execd/watches/boot_links.hpp"
+#include "daemon/execd/watches/hang_watch.hpp"
 #include "daemon/execd/watches/tickler.hpp"
 #include "daemon/execd/watches/watches.hpp"
 #include "platform/ipc/server.hpp"
@@ -85,6 +86,7 @@ class Service {
   std::unique_ptr<Watches> watches_;
   std::unique_ptr<AddressSurvey> survey_;  ///< null unless this process is the service
   std::unique_ptr<ReadinessWatch> readiness_;
+  std::unique_ptr<HangWatch> hangs_;
   std::unique_ptr<BootLinks> boot_links_;
   std::unique_ptr<Operations> operations_;
   std::unique_ptr<SbdWatch> sbd_;

@@ -40,6 +40,11 @@ HAPROXY = Server("haproxy", "/etc/haproxy/haproxy.cfg", r"""
         add 'bind :8443 ssl crt /srv/tls/a.pem'"""),
     "file from ExecStartPre": (UNTESTED, """unit 'ExecStartPre=/bin/cp /srv/tls/a.pem /srv/case'
         add 'bind :8443 ssl crt /srv/case/a.pem'"""),
+    "file from a helper unit": (UNTESTED, """unit [Unit] Wants=made.service After=made.service
+        printf '%s\\n' [Service] Type=oneshot 'ExecStart=/bin/cp /srv/tls/a.pem /srv/case' >$D/../made.service
+        add 'bind :8443 ssl crt /srv/case/a.pem'"""),
+    "systemd's variable": (VALID, """add 'bind :8443 ssl crt "${STATE_DIRECTORY}/a.pem"'
+        install -D /srv/tls/a.pem /var/lib/case/a.pem; unit StateDirectory=case"""),
     "wrapper": (UNTESTED, r"""printf '#!/bin/sh\ntouch /srv/case/ran; exec /usr/sbin/haproxy "$@"\n' >haproxy
         chmod 755 haproxy; unit ExecStart= "ExecStart=$PWD/haproxy -Ws -f $F" """),
 })

@@ -16,6 +16,18 @@ ExecStart=/bin/sh -c 'trap "{on_reload}" HUP; while :; do sleep 0.2; done'
 ExecReload=/bin/sh -c 'kill -HUP $MAINPID'
 {more}
 """
+# As haproxy's master from 3.1 on: the new worker reads the file while the old one serves.
+MASTER = """worker() { /usr/sbin/haproxy -db -f /etc/haproxy/haproxy.cfg -sf $(jobs -rp) & }
+trap worker USR2; trap 'kill $(jobs -rp); exit 0' TERM
+worker; while [ -n "$(jobs -rp)" ]; do wait; done; exit 1
+"""
+MASTER_UNIT = """[Service]
+Type=simple
+ExecStart=
+ExecStart=/bin/bash /srv/rolled/master
+ExecReload=
+ExecReload=/bin/kill -USR2 $MAINPID
+"""
 APACHE = "".join(f"LoadModule {name}_module /usr/lib/apache2/modules/mod_{name}.so\n"
                  for name in ("mpm_event", "authz_core", "status", "ssl")) + """ServerRoot /srv/rolled
 ServerName localhost
@@ -116,6 +128,24 @@ def test_a_service_that_ends_in_maintenance(c):
         _roll_out(c, "pool /root/draft --safe", 0, "nothing tests")
         c.sh("server1", "systemctl start pool.service")
         expect(_on_both(c, "cat /srv/rolled/pool") == ["new"] * 2, "the good file is not in force")
+
+
+def test_a_worker_that_still_reads_is_no_evidence(c):
+    """The new worker loads a script for 5 s, and then cannot open a socket. The old one passes the check."""
+    drop_in = "/etc/systemd/system/haproxy.service.d/master.conf"
+    with _pair(c):
+        _write(c, "/srv/rolled/master", MASTER)
+        c.duet("server1", "property set maintenance-mode=true")
+        c.nodes["server1"].write(drop_in, MASTER_UNIT)
+        try:
+            c.sh("server1", f"systemctl daemon-reload; systemctl restart haproxy; sed 1i# {CONFIG} >/root/draft")
+            c.wait_served("server1")
+            _roll_out(c, ROLL_OUT)
+            c.sh("server1", "sed -i '/^global/a stats socket /absent/sock\\nlua-load /srv/rolled/slow' /root/draft")
+            _write(c, "/srv/rolled/slow", 'local began = os.time(); while os.time() < began + 5 do end\n')
+            _roll_out(c, ROLL_OUT, 1, "kept its old workers")
+        finally:
+            c.sh("server1", f"rm {drop_in}; systemctl daemon-reload; systemctl restart haproxy")
 
 
 def test_a_new_client_error_is_a_doubt(c):

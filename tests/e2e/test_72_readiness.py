@@ -101,6 +101,27 @@ def test_doctor_compares_the_configuration(c):
         c.duet("server1", "resource meta haproxy ready-files=haproxy.cfg")
 
 
+def test_files_that_corosync_rejects(c):
+    """Doctor names the fault, the health warns, no node is rebooted, and corosync's log has no word of the test."""
+    c.ready("server1")
+    c.pair()
+    conf, logs = "/etc/corosync/corosync.conf", "cat /var/log/corosync/corosync.log; journalctl -b -t corosync"
+    c.sh("server4", f"cp {conf} /root/good.conf")
+    exits = c.sh("server4", logs).count("exiting")
+    try:
+        for edit, words in (("s/token: .*/& # slow/", "totem.token"), ("s/nodeid: 2/nodeid: 1/", "appears twice")):
+            c.sh("server4", f"sed '{edit}' /root/good.conf >{conf}")
+            done = c.duet("server1", "doctor corosync", check=False)
+            expect(done.returncode and "corosync would not start" in done.stdout and words in done.stdout, str(done))
+            expect("corosync would not start" in _renewed_health(c), c.text_status("server1"))
+            done = c.duet("server1", "node reboot server4 --yes", check=False)
+            expect(done.returncode and "corosync would not start" in done.stderr, str(done))
+    finally:
+        c.sh("server4", f"cp /root/good.conf {conf}")
+    c.wait(lambda: "OK" in _renewed_health(c), 15, "the health is OK again", 0.5)
+    expect(c.sh("server4", logs).count("exiting") == exits, c.sh("server4", logs))
+
+
 def test_restart_outlives_its_command(c):
     """A restart completes although its command is killed during the stop."""
     c.ready("server1")

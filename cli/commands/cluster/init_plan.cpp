@@ -304,7 +304,8 @@ class InitPlanner {
     const auto url = call_.value("check-url");
     if (!url && now.empty()) {
       plan_.notes.push_back(
-          fmt::format("To have {0} restarted when it hangs: duet resource meta {0} check-url=URL", service_id_));
+          fmt::format("To have {0} restarted when it hangs, give it a check: repeat this command with --check-url=URL",
+                      service_id_));
     }
     if (!url || service_ == nullptr || *url == now) return;
     plan_.steps.push_back({{"resource", "meta", service_id_, "check-url=" + *url},

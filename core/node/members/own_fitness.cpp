@@ -72,7 +72,10 @@ Fitness OwnFitness::judge() const {
   fitness.checks = of_executor_.checks;
   fitness.mute = of_executor_.mute;
   fitness.uncheckable = of_executor_.uncheckable;
-  if (!gone && !silent) fitness.long_stops = of_executor_.long_stops;
+  if (!gone && !silent) {
+    fitness.long_stops = of_executor_.long_stops;
+    fitness.hung = of_executor_.hung;
+  }
   fitness.readiness = readiness_.report();
   fitness.addresses = of_executor_.addresses;
   fitness.dlm = dlm_.report();

@@ -4,9 +4,6 @@
 #include "daemon/execd/readiness/examination.hpp"
 
 #include <fmt/core.h>
-#include <linux/magic.h>
-#include <sys/stat.h>
-#include <sys/vfs.h>
 
 #include <algorithm>
 #include <set>
@@ -20,6 +17,7 @@
 #include "daemon/execd/readiness/dlm.hpp"
 #include "daemon/execd/readiness/haproxy_binds.hpp"
 #include "daemon/execd/readiness/list.hpp"
+#include "daemon/execd/readiness/server_processes.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/readiness/storage.hpp"
 #include "daemon/execd/readiness/unit_needs.hpp"
@@ -40,24 +38,6 @@ std::string value_in(const Attributes& attributes, const char* name) {
 
 bool is_switched_on(const ReadinessSubject& subject, const char* setting) {
   return parse_bool(value_in(subject.settings, setting)).value_or(true);
-}
-
-/// The inodes of a cgroup and its descendants; empty unless the hierarchy is cgroup v2.
-std::set<std::uint64_t> cgroup_ids(const std::string& directory) {
-  struct statfs kind {};
-  if (statfs(directory.c_str(), &kind) != 0 || kind.f_type != CGROUP2_SUPER_MAGIC) return {};
-  std::set<std::uint64_t> ids;
-  const auto add = [&](const std::filesystem::path& path) {
-    struct stat found {};
-    if (stat(path.c_str(), &found) == 0) ids.insert(found.st_ino);
-  };
-  add(directory);
-  std::error_code error;
-  for (std::filesystem::recursive_directory_iterator below{directory, error}, end; !error && below != end;
-       below.increment(error)) {
-    if (below->is_directory(error)) add(below->path());
-  }
-  return ids;
 }
 
 /// Concatenates the files as haproxy reads them: a directory stands for its .cfg files, sorted by name.
@@ -287,6 +267,8 @@ class Examiner {
     if (!config) return config;
     if (std::ranges::any_of(config->files, is_later)) return elsewhere;
     for (const auto& bind : config->test.surroundings.binds) config->is_prepared |= is_later(bind.first);
+    if (unit != nullptr && starts_helpers(*unit, [this](const std::string& name) { return describe(name); }))
+      config->is_prepared = true;
     return config;
   }
 
@@ -364,9 +346,7 @@ class Examiner {
 
   void examine_ports(const ReadinessSubject& subject) {
     for (const net::Listener& listener : machine_.listeners) {
-      const auto collides = [&](const std::string& wanted) {
-        return net::endpoints_collide(wanted, listener.endpoint);
-      };
+      const auto collides = [&](const std::string& wanted) { return endpoints_collide(wanted, listener.endpoint); };
       if (managed_cgroups_.contains(listener.cgroup) || std::ranges::none_of(subject.listeners, collides)) continue;
       return fault(subject,
                    fmt::format("its TCP port {0} is taken; ss -ltnp sport = :{0} shows by whom", listener.port));

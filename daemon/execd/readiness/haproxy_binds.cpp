@@ -11,6 +11,7 @@
 #include <sstream>
 
 #include "core/base/split.hpp"
+#include "core/model/readiness.hpp"
 
 namespace duet::execd {
 
@@ -89,7 +90,7 @@ std::string new_bind_fault(const std::string& before, const std::string& after,
         (bind.first.family() == net::Family::ipv6 ? "[" + host + "]:" : host + ":") + bind.second;
     if (!bind.first.is_unspecified() && !can_bind(bind.first))
       return fmt::format("bind {}: that is neither an address of this node nor a floating one", endpoint);
-    const auto collides = [&](const net::Listener& one) { return net::endpoints_collide(endpoint, one.endpoint); };
+    const auto collides = [&](const net::Listener& one) { return endpoints_collide(endpoint, one.endpoint); };
     // haproxy itself may hold a port of the old file.
     if (std::ranges::count(old, bind.second, &Bind::second) == 0 && std::ranges::any_of(listeners, collides))
       return fmt::format("bind {0}: the port is taken; ss -ltnp sport = :{1} shows by whom", endpoint, bind.second);

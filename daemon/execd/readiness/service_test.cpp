@@ -52,6 +52,8 @@ bool is_complaint(Software software, std::string_view line) {
       if (line.starts_with('\t')) return false;  // a setting in the dump, such as "invalid users"
       return has_text(line, "ERROR") || has_text(line, "not a") || has_text(line, "not boolean") ||
              has_text(line, "Can't") || has_text(line, "nvalid");
+    case Software::corosync:
+      return has_text(line, "error") && !has_text(line, "exiting with status");
     case Software::other:
       return false;
   }
@@ -64,6 +66,9 @@ std::string shortened(Software software, std::string_view line) {
     line.remove_prefix(line.find("[emerg] ") + 8);
     if (line.find('#') < line.find(' ')) line.remove_prefix(line.find(' ') + 1);
   }
+  // Jan 05 13:26:26.161 error   [MAIN  ] Nodeid 1 appears twice in corosync.conf
+  if (software == Software::corosync && has_text(line, " error ") && has_text(line, "] "))
+    line.remove_prefix(line.find("] ") + 2);
   if (software != Software::haproxy) return std::string{line};
   // [ALERT]    (4711) : config : parsing [/etc/haproxy/haproxy.cfg:31] : unknown keyword 'blance' in 'backend' section
   const std::size_t open = line.find("parsing [");

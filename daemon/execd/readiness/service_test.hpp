@@ -15,7 +15,7 @@
 namespace duet::execd {
 
 /// The program under test, which decides which lines of its output are complaints.
-enum class Software : std::uint8_t { haproxy, nginx, apache, samba, other };
+enum class Software : std::uint8_t { haproxy, nginx, apache, samba, corosync, other };
 
 /// How the files look to a known server's test.
 struct TestSurroundings {

@@ -34,6 +34,7 @@ constexpr std::array known_programs{
     KnownProgram{"nginx nginx-debug", Software::nginx, "-t -q", "-c", "-p -g -e"},
     KnownProgram{"apachectl apache2ctl apache2 httpd", Software::apache, "-t", "-f", "-d -D -C -c", "-T"},
     KnownProgram{"smbd nmbd winbindd samba", Software::samba, "--suppress-prompt", "-s", ""},
+    KnownProgram{"corosync", Software::corosync, "-t", "-c", ""},
 };
 
 bool has_word(std::string_view list, std::string_view word) {
@@ -125,6 +126,9 @@ Result<ConfigTest> config_test_of(const units::UnitDescription& unit) {
   test.surroundings.own_directories = unit.own_directories;
   test.surroundings.binds = unit.binds;
   std::erase_if(test.surroundings.binds, [](const auto& bind) { return bind.first.starts_with("/dev/"); });
+  // The test would log that corosync is exiting.
+  if (std::error_code error; known->software == Software::corosync && std::filesystem::exists("/dev/log", error))
+    test.surroundings.binds.emplace_back("/dev/null", "/dev/log");
   found->is_prepared = unit.has_credentials || std::ranges::any_of(unit.preparations, [](const std::string& one) {
                          return known_program(one) == nullptr && !one.ends_with("/rm");
                        });

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 namespace duet::execd {
 
@@ -41,14 +42,6 @@ std::string unusable_unit(std::string_view verb, const std::vector<std::string>&
   return {};
 }
 
-/// A mount or a service that starts with the unit may prepare its files.
-bool starts_helpers(const units::UnitDescription& unit, const UnitSurroundings& around) {
-  return std::ranges::any_of(unit.wants, [&](const std::string& name) {
-    const auto other = name.ends_with(".mount") || name.ends_with(".service") ? around.unit(name) : std::nullopt;
-    return other && other->load_state == "loaded" && other->active_state != "active";
-  });
-}
-
 std::string unmet_need_of_process(const units::UnitDescription& unit, const UnitSurroundings& around) {
   if (!unit.has_dynamic_user) {
     if (lacks_account(unit.user, getpwnam_r)) return fmt::format("its user {} does not exist", unit.user);
@@ -56,13 +49,13 @@ std::string unmet_need_of_process(const units::UnitDescription& unit, const Unit
   }
   if (unit.programs.empty() || !unit.root_directory.empty() || !unit.root_image.empty()) return {};
   const std::string& program = unit.programs.front();
-  if (program.starts_with("/usr/") || (program.starts_with("/opt/") && !starts_helpers(unit, around))) {
+  if (program.starts_with("/usr/") || (program.starts_with("/opt/") && !starts_helpers(unit, around.unit))) {
     if (lacks_path(around, program)) return program + " is not installed";
     if (!around.later.contain(program) && access((around.root_directory + program).c_str(), X_OK) != 0)
       return program + " is not executable";
   }
   const std::string& directory = unit.working_directory;
-  if (directory.starts_with('/') && lacks_path(around, directory) && !starts_helpers(unit, around))
+  if (directory.starts_with('/') && lacks_path(around, directory) && !starts_helpers(unit, around.unit))
     return fmt::format("its WorkingDirectory {} does not exist", directory);
   return {};
 }
@@ -75,15 +68,7 @@ bool is_unmet(const units::UnitCondition& condition, const UnitSurroundings& aro
   return condition.name.ends_with("PathExists") && !around.later.contain(path) && !lacks_path(around, path);
 }
 
-}  // namespace
-
-std::string unmet_need(const std::string& name, const units::UnitDescription& unit, const UnitSurroundings& around) {
-  if (std::string fault = unusable_unit("requires", unit.required, around); !fault.empty()) return fault;
-  if (std::string fault = unusable_unit("activates", unit.triggers, around); !fault.empty()) return fault;
-  if (around.follows_provider) return {};
-  // The probe has found the unit, but it may have been removed since.
-  if (unit.load_state == "not-found") return around.has_storage_elsewhere ? "" : name + " is not installed";
-  if (std::string fault = unmet_need_of_process(unit, around); !fault.empty()) return fault;
+std::string unmet_need_of_files(const units::UnitDescription& unit, const UnitSurroundings& around) {
   for (const std::string& file : unit.environment_files) {
     if (file.starts_with("/etc/") && file.find('*') == std::string::npos && lacks_path(around, file))
       return fmt::format("its EnvironmentFile {} does not exist", file);
@@ -93,6 +78,38 @@ std::string unmet_need(const std::string& name, const units::UnitDescription& un
       return fmt::format("its {}={}{} is not met", condition.name, condition.is_negated ? "!" : "", condition.value);
   }
   return {};
+}
+
+}  // namespace
+
+bool starts_helpers(const units::UnitDescription& unit, const units::UnitLookup& lookup) {
+  std::set<std::string> seen;
+  for (std::vector<units::UnitDescription> ahead{unit}; !ahead.empty();) {
+    const units::UnitDescription next = std::move(ahead.back());
+    ahead.pop_back();
+    for (const auto* const names : {&next.wants, &next.required, &next.holds}) {
+      for (const std::string& name : *names) {
+        const bool is_target = name.ends_with(".target");
+        const bool may_prepare = is_target || name.ends_with(".mount") || name.ends_with(".service");
+        const auto other = may_prepare && seen.insert(name).second ? lookup(name) : std::nullopt;
+        if (!other || other->load_state != "loaded" || other->active_state == "active") continue;
+        if (!is_target) return true;
+        ahead.push_back(*other);
+      }
+    }
+  }
+  return false;
+}
+
+std::string unmet_need(const std::string& name, const units::UnitDescription& unit, const UnitSurroundings& around) {
+  if (std::string fault = unusable_unit("requires", unit.required, around); !fault.empty()) return fault;
+  if (std::string fault = unusable_unit("activates", unit.triggers, around); !fault.empty()) return fault;
+  if (around.follows_provider) return {};
+  // The probe has found the unit, but it may have been removed since.
+  if (unit.load_state == "not-found") return around.has_storage_elsewhere ? "" : name + " is not installed";
+  if (std::string fault = unmet_need_of_process(unit, around); !fault.empty()) return fault;
+  std::string fault = unmet_need_of_files(unit, around);
+  return fault.empty() || starts_helpers(unit, around.unit) ? "" : fault;
 }
 
 }  // namespace duet::execd

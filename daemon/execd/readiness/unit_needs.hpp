@@ -17,6 +17,9 @@ struct UnitSurroundings {
   bool follows_provider = false;       ///< an earlier resource may provide whatever is missing now
 };
 
+/// Whether a start of the unit also starts a mount or a service, which may prepare its files.
+[[nodiscard]] bool starts_helpers(const units::UnitDescription& unit, const units::UnitLookup& lookup);
+
 /// The first need that this machine does not meet, as a clause; empty if there is none.
 [[nodiscard]] std::string unmet_need(const std::string& name, const units::UnitDescription& unit,
                                      const UnitSurroundings& around);

@@ -2,6 +2,7 @@
 // See watch.hpp.
 #include "daemon/execd/readiness/watch.hpp"
 
+#include <fmt/core.h>
 #include <sched.h>
 #include <sys/stat.h>
 
@@ -32,6 +33,21 @@ WorkerPool& readiness_worker() {
   return *worker;
 }
 
+/// The test runs again only if it has not passed, or if a file has changed. Only for the thread of readiness_worker().
+bool corosync_rejects_its_files(const ReadinessMachine& machine) {
+  static std::string passed;
+  std::string versions;
+  for (const char* name : {"/corosync/corosync.conf", "/corosync/authkey"}) {
+    struct stat file {};
+    if (stat((machine.etc_directory + name).c_str(), &file) != 0) file = {};
+    versions += fmt::format("{} {}.{} ", file.st_ino, file.st_ctim.tv_sec, file.st_ctim.tv_nsec);
+  }
+  if (versions == passed) return false;
+  const TestOutcome verdict = test_unit({}, "corosync.service", machine).verdict;
+  if (verdict == TestOutcome::passed) passed = versions;
+  return verdict == TestOutcome::failed;
+}
+
 }  // namespace
 
 struct ReadinessWatch::Progress {
@@ -40,11 +56,13 @@ struct ReadinessWatch::Progress {
   ObjectId at_last_look = {};
 };
 
-ReadinessWatch::ReadinessWatch(Loop& loop, const Settings& settings, const LastStarts& starts, Report report)
+ReadinessWatch::ReadinessWatch(Loop& loop, const Settings& settings, const LastStarts& starts, Report report,
+                               CorosyncReport corosync)
     : loop_{loop},
       settings_{settings},
       starts_{starts},
       report_{std::move(report)},
+      report_corosync_{std::move(corosync)},
       next_{loop, [this] { begin(); }},
       hang_{loop, [this] { report_hang(); }} {}
 
@@ -106,25 +124,26 @@ void ReadinessWatch::begin() {
   machine.agent_cgroups = agent_cgroups();
   const auto units = std::ranges::count_if(order.subjects, [](const auto& one) { return one.agent.may_be_unit(); });
   auto progress = std::make_shared<Progress>();
-  const bool taken =
-      readiness_worker().run([this, &loop = loop_, machine, order, life = std::weak_ptr{progress}, progress]() mutable {
-        // A listed test may create the service's logs, which must get the modes that its own start would give them.
-        if (unshare(CLONE_FS) == 0) umask(S_IWGRP | S_IWOTH);
-        units::UnitInspector systemd;
-        machine.unit = [&systemd](const std::string& unit) { return systemd.describe(unit); };
-        machine.turns_to = [&progress](const ObjectId& resource) {
-          const std::lock_guard lock{progress->mutex};
-          progress->resource = resource;
-        };
-        machine.network = net::read_network();
-        machine.listeners = net::read_listeners().value_or(std::vector<net::Listener>{});
-        Readiness found = examine_readiness(order.subjects, machine);
-        found.round = order.round;
-        progress.reset();  // from here on `life` expires when the watch is destroyed
-        loop.post([this, life, found = std::move(found)] {
-          if (!life.expired()) end(found);
-        });
-      });
+  const bool taken = readiness_worker().run([this, &loop = loop_, machine, order, life = std::weak_ptr{progress},
+                                             progress, is_service = settings_.is_service]() mutable {
+    // A listed test may create the service's logs, which must get the modes that its own start would give them.
+    if (unshare(CLONE_FS) == 0) umask(S_IWGRP | S_IWOTH);
+    units::UnitInspector systemd;
+    machine.unit = [&systemd](const std::string& unit) { return systemd.describe(unit); };
+    machine.turns_to = [&progress](const ObjectId& resource) {
+      const std::lock_guard lock{progress->mutex};
+      progress->resource = resource;
+    };
+    machine.network = net::read_network();
+    machine.listeners = net::read_listeners().value_or(std::vector<net::Listener>{});
+    Readiness found = examine_readiness(order.subjects, machine);
+    found.round = order.round;
+    const bool is_rejected = is_service && corosync_rejects_its_files(machine);
+    progress.reset();  // from here on `life` expires when the watch is destroyed
+    loop.post([this, life, found = std::move(found), is_rejected] {
+      if (!life.expired()) end(found, is_rejected);
+    });
+  });
   if (!taken) return next_.arm_in(examination_retry);
   progress_ = progress;
   is_outdated_ = false;
@@ -133,15 +152,16 @@ void ReadinessWatch::begin() {
   next_.arm_in(examination_interval * (1 + (units - 1) / units_per_interval));
 }
 
-void ReadinessWatch::end(Readiness found) {
+void ReadinessWatch::end(Readiness found, bool is_corosync_rejected) {
   progress_.reset();
   hang_.cancel();
   if (!order_) return;
   if (is_outdated_) return begin();
   // Repeat sooner after a fault so that a repair shows quickly, but use at most a twentieth of a core.
   const Duration after_fault = std::max<Duration>(repair_interval, (boot_now() - began_) * 20);
-  if (!found.faults.empty() && after_fault < examination_interval) next_.arm_in(after_fault);
+  if ((is_corosync_rejected || !found.faults.empty()) && after_fault < examination_interval) next_.arm_in(after_fault);
   if (!next_.armed()) next_.arm_in(examination_retry);  // the examination took longer than its interval
+  report_corosync_(is_corosync_rejected);               // first, because commands wait for the new round
   report_(std::move(found));
 }
 

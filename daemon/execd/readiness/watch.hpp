@@ -17,8 +17,10 @@ namespace duet::execd {
 class ReadinessWatch {
  public:
   using Report = std::function<void(const std::optional<Readiness>&)>;
+  using CorosyncReport = std::function<void(bool is_rejected)>;  ///< whether corosync's test rejects its files
   /// `loop`, `settings` and `starts` must outlive the watch.
-  ReadinessWatch(Loop& loop, const Settings& settings, const LastStarts& starts, Report report);
+  ReadinessWatch(Loop& loop, const Settings& settings, const LastStarts& starts, Report report,
+                 CorosyncReport corosync);
 
   void set(ExamineReadiness order);
   /// Examines the node now, because a file has changed.
@@ -39,13 +41,14 @@ class ReadinessWatch {
  private:
   struct Progress;
   void begin();
-  void end(Readiness found);
+  void end(Readiness found, bool is_corosync_rejected);
   void report_hang();
 
   Loop& loop_;
   const Settings& settings_;
   const LastStarts& starts_;
   Report report_;
+  CorosyncReport report_corosync_;
   std::optional<ExamineReadiness> order_;
   std::shared_ptr<Progress> progress_;  ///< set while an examination runs
   bool is_outdated_ = false;            ///< the running examination must be repeated

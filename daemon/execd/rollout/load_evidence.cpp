@@ -7,38 +7,17 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
+#include <set>
 #include <sstream>
 
 #include "core/base/split.hpp"
+#include "daemon/execd/readiness/server_processes.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
 
 namespace {
-
-constexpr auto reloading_servers = std::to_array<std::string_view>({"haproxy", "nginx", "apache2", "httpd"});
-constexpr auto server_wrappers = std::to_array<std::string_view>({"sh", "dash", "bash", "conmon"});
-
-/// Not its `comm`, which is the name of a script, or is changed by the process. Empty if it has ended.
-std::string program_of_process(const std::filesystem::path& process) {
-  std::error_code gone;
-  const std::string name = std::filesystem::read_symlink(process / "exe", gone).filename();
-  return name.substr(0, name.find(" (deleted)"));
-}
-
-std::vector<pid_t> processes_below(const std::string& cgroup) {
-  std::vector<pid_t> all;
-  std::error_code error;
-  for (std::filesystem::recursive_directory_iterator entry{cgroup, error}, end; !error && entry != end;
-       entry.increment(error)) {
-    if (entry->path().filename() != "cgroup.procs") continue;
-    std::istringstream numbers{read_file(entry->path()).value_or("")};
-    for (pid_t pid = 0; numbers >> pid;) all.push_back(pid);
-  }
-  return all;
-}
 
 std::string with_blanks(std::string field) {
   for (std::size_t at = 0; (at = field.find("\\040", at)) != std::string::npos;) field.replace(at, 4, " ");
@@ -68,19 +47,6 @@ bool has_mount_of(const std::filesystem::path& process, const std::filesystem::p
 }
 
 }  // namespace
-
-std::set<pid_t> server_processes(const std::string& cgroup, bool is_server) {
-  std::set<pid_t> servers;
-  for (const pid_t pid : processes_below(cgroup)) {
-    const std::string program = program_of_process(fmt::format("/proc/{}", pid));
-    if (std::ranges::count(reloading_servers, program) > 0) {
-      servers.insert(pid);
-    } else if (!is_server && !program.empty() && std::ranges::count(server_wrappers, program) == 0) {
-      return {};
-    }
-  }
-  return servers;
-}
 
 std::string process_with_mount_of(const std::string& path, bool only_replaced) {
   // All processes are asked, because those of a container are not in the cgroup of the unit that starts it.

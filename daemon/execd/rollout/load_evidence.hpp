@@ -1,22 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the kernel shows of whether a service has loaded a file: its workers, who opens the file, and who mounts it.
+// What the kernel shows of whether a service has loaded a file: who opens the file, and who mounts it.
 #pragma once
 
-#include <sys/types.h>
-
 #include <map>
-#include <set>
 #include <string>
 #include <vector>
 
 #include "platform/loop/unique_fd.hpp"
 
 namespace duet::execd {
-
-/// The processes of haproxy, nginx or Apache in and below the cgroup's directory. These servers start new workers for
-/// a new configuration. Unless `is_server`, the result is empty if the cgroup holds more than they and their wrappers:
-/// the file may then be meant for another program.
-[[nodiscard]] std::set<pid_t> server_processes(const std::string& cgroup, bool is_server);
 
 /// A process that has this one file mounted, and so does not see a file that replaces it: "haproxy (process 7)".
 /// Empty if there is none. With `only_replaced`, a mount of the present file does not count.

@@ -13,6 +13,7 @@
 #include "core/agentapi/agent_name.hpp"
 #include "daemon/execd/readiness/examination.hpp"
 #include "daemon/execd/readiness/haproxy_binds.hpp"
+#include "daemon/execd/readiness/server_processes.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/rollout/file_swap.hpp"
 #include "daemon/execd/rollout/key_pairs.hpp"
@@ -29,6 +30,8 @@ constexpr Duration reload_limit = 60s;
 /// Most reloads only send a signal, so the first answers may still come from the old configuration.
 constexpr Duration trial_time = 2s;
 constexpr Duration new_workers_limit = 10s;
+/// For a worker that exists, but still reads its files. Their test may have taken 10 s.
+constexpr Duration start_up_limit = 20s;
 
 std::optional<units::UnitDescription> unit_of_user(const ReadinessSubject& user) {
   return user.agent.may_be_unit() ? units::UnitInspector{}.describe(full_unit_name(user.agent.type)) : std::nullopt;
@@ -116,12 +119,16 @@ std::string unit_failure(const ReadinessSubject& user) {
 }
 
 std::string trial_by_workers(const FileUser& user, const std::set<pid_t>& before) {
-  const Instant deadline = boot_now() + new_workers_limit;
+  const Instant began = boot_now();
   while (!before.empty()) {
     if (std::string failure = unit_failure(user); !failure.empty()) return failure;
     // A reload line may restart an agent's service in another cgroup; then its check decides.
-    if (const auto now = workers_of(user); now.empty() || !std::ranges::includes(before, now)) break;
-    if (boot_now() > deadline) return "it has kept its old workers, as it does if it cannot open a new port or file";
+    std::set<pid_t> workers = workers_of(user);
+    if (workers.empty()) break;
+    std::erase_if(workers, [&](pid_t pid) { return before.contains(pid); });
+    if (std::ranges::any_of(workers, has_started_up)) break;
+    if (boot_now() - began > (workers.empty() ? new_workers_limit : start_up_limit))
+      return "it has kept its old workers, as it does if it cannot open a new port or file";
     std::this_thread::sleep_for(50ms);
   }
   return {};

@@ -106,6 +106,18 @@ void FitnessWatch::set_readiness(const std::optional<Readiness>& readiness) {
   if (std::exchange(fitness_.readiness, readiness) != readiness) changed_(fitness_);
 }
 
+void FitnessWatch::set_corosync_rejected(bool is_rejected) {
+  Fitness next = fitness_;
+  const Impairment rejected{Ability::join, rejected_corosync_conf, /*imminent=*/true};
+  std::erase(next.impairments, rejected);
+  if (is_rejected) next.add(rejected);
+  replace(next);
+}
+
+void FitnessWatch::set_hung(const std::vector<ObjectId>& resources) {
+  if (std::exchange(fitness_.hung, resources) != resources) changed_(fitness_);
+}
+
 void FitnessWatch::set_addresses(const AddressReport& report) {
   if (std::exchange(fitness_.addresses, report) != report) changed_(fitness_);
 }

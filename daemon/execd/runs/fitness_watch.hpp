@@ -25,6 +25,8 @@ class FitnessWatch {
   /// Replaces the verdicts and impairments that come from the service checks.
   void set_checks(const Fitness& checks);
   void set_readiness(const std::optional<Readiness>& readiness);
+  void set_corosync_rejected(bool is_rejected);
+  void set_hung(const std::vector<ObjectId>& resources);
   void set_addresses(const AddressReport& report);
   void set_sbd(const std::optional<SbdReport>& report);
   /// A timeout of 0 ends the report.

@@ -49,6 +49,8 @@ class Watches {
   /// Turns "it runs" into a failure if its check fails or its carrier is lost, and withdraws a monitor that has
   /// timed out during a restart from outside. Before operation_ended().
   bool overrule(const RunAgent& order, OpOutcome& outcome);
+  /// Signals all processes of the service.
+  void signal_service(const RunAgent& order, int signal);
 
   /// By what a resource that runs here lives: one of the three. For drills, which take it away.
   struct Lifeline {
@@ -85,7 +87,6 @@ class Watches {
   };
   void watch_stopped(const WatchResource& request);
   [[nodiscard]] std::optional<std::string> unit_of(const AgentRef& agent) const;
-  void signal_service(const RunAgent& order, int signal);
   bool aim(Entry& entry);
   void refresh(const ObjectId& resource);
   void refresh_unit(const ObjectId& resource);

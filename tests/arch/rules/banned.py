@@ -58,7 +58,7 @@ class Functions:
     # The one place that may name it, for `duet crash-test`: everything else is handed the path, and tests another one.
     _SYSRQ = ("daemon/execd/main.cpp", "/proc/sysrq-trigger")
     # It recognises a service's wrapper by these names, and runs nothing.
-    _WRAPPERS = [("daemon/execd/rollout/load_evidence.cpp", name) for name in ('"sh"', '"bash"')]
+    _WRAPPERS = [("daemon/execd/readiness/server_processes.cpp", name) for name in ('"sh"', '"bash"')]
     # R24: duetd, duet-execd and the agents never wait for a name server. These may, or ask for numbers only.
     _LOOKUP = re.compile(r"\b(?:getaddrinfo|gethostbyname\w*|res_n?query)\s*\(")
     _MAY_LOOK_UP = ("daemon/admind/lookup.cpp", "daemon/virtd/name_lookup.cpp", "platform/tls/endpoint.cpp")
@@ -87,7 +87,7 @@ class Functions:
         ({"tests/unit/x.cpp": "sprintf(a, b);\n"}, "sprintf()"),
         ({"daemon/x.cpp": 'run({"/bin/sh", "-c"});\n'}, "a shell"),
         ({"daemon/x.cpp": 'open("/proc/sysrq-trigger");\n'}, "a shell or sysrq"),
-        ({"daemon/execd/rollout/load_evidence.cpp": 'run({"/bin/sh", "-c"});\n'}, "a shell"),
+        ({"daemon/execd/readiness/server_processes.cpp": 'run({"/bin/sh", "-c"});\n'}, "a shell"),
         ({"daemon/execd/main.cpp": 'run({"/bin/sh", "-c"});\n'}, "a shell"),
     ]
     GOOD = [

@@ -233,4 +233,62 @@ TEST_CASE_METHOD(ExaminedCluster, "health: an unknown state on both nodes is no 
   CHECK_THAT(run("status").out, !Catch::Contains("is active on"));
 }
 
+TEST_CASE_METHOD(ExaminedCluster, "health: a hung server is down, and may be moved away", "[cli][status]") {
+  fitness(server1).hung = {"haproxy"};
+  CHECK(health() == 2);
+  for (const char* command : {"status", "why haproxy"})
+    CHECK_THAT(run(command).out, Catch::Contains("haproxy does not answer on server1: clients wait"));
+  CHECK_THAT(run("why haproxy").out, Catch::Contains("check-url=URL"));
+  SECTION("no planned step is refused") {
+    const std::string step = GENERATE("node standby server1", "resource move hagroup", "resource ban hagroup");
+    CHECK(run(step + " --safe --no-strict").code == 0);
+  }
+  SECTION("in maintenance it may be stopped on purpose") {
+    meta()["maintenance"] = "true";
+    CHECK(health() == 1);
+  }
+}
+
+TEST_CASE_METHOD(ExaminedCluster, "health: a hung instance is an outage only beside the address", "[cli][status]") {
+  clone_haproxy();
+  const NodeId hung = GENERATE(server1, server4);
+  fitness(hung).hung = {"haproxy"};
+  CHECK(health() == (hung == server1 ? 2 : 1));
+  CHECK(run("node standby server1 --safe --no-strict").code == (hung == server1 ? 0 : 107));
+}
+
+TEST_CASE_METHOD(ExaminedCluster, "health: two services on one port are not covered", "[cli][status]") {
+  Primitive shop = view.effective.primitives.back();
+  shop.id = shop.agent.type = "shop";
+  view.effective.primitives.push_back(shop);
+  view.committed.config = view.effective;
+  view.state.resources["shop"] = view.state.resources["haproxy"];
+  run_on(view, "shop", server4);
+  fitness(server1).readiness->listeners = {{"haproxy", "0.0.0.0:80"}};
+  fitness(server4).readiness->listeners = {{"shop", "0.0.0.0:8080"}};
+  REQUIRE(health() == 0);
+  fitness(server4).readiness->listeners.push_back({"shop", "192.168.122.101:80"});
+  const auto names_both = Catch::Contains("haproxy and shop cannot share a node: they listen on 0.0.0.0:80 and 192");
+  CHECK(health() == 1);
+  CHECK_THAT(run("status").out, names_both);
+  SECTION("a step that brings them together is refused") {
+    const Printed refused = run("node standby server1");
+    CHECK(refused.code == 107);
+    CHECK_THAT(refused.err, names_both);
+    CHECK(run("resource disable shop").code == 0);
+  }
+  SECTION("each on an address of its own") {
+    fitness(server1).readiness->listeners = {{"haproxy", "192.168.122.100:80"}};
+    CHECK(health() == 0);
+  }
+  SECTION("two of haproxy may overlap") {
+    view.effective.primitives.back().agent.type = "haproxy@shop";
+    CHECK_THAT(run("status").out, !Catch::Contains("cannot share"));
+  }
+  SECTION("readiness=false") {
+    meta()["readiness"] = "false";
+    CHECK(health() == 0);
+  }
+}
+
 }  // namespace duet::cli::test

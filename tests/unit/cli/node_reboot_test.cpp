@@ -87,6 +87,14 @@ TEST_CASE("node reboot: the reboot needs Health OK, a recorded leave and a servi
     stage.view.warnings = {{.text = "a link is down"}};
     expected = "| server4 is not rebooted: the health is not OK: a link is down";
   }
+  SECTION("a server that hangs on the node") {
+    stage.target().fitness.hung = {"haproxy"};
+    expected = "leave reboot done";
+  }
+  SECTION("a corosync that would not start") {
+    stage.target().fitness.add({Ability::join, rejected_corosync_conf, true});
+    expected = "| server4 is not rebooted: the health is not OK: server4 may soon be unable to join the cluster: coro";
+  }
   SECTION("a file that only a fresh report shows to differ") {
     stage.renewed = [&, renew = stage.renewed] {
       renew();

@@ -114,6 +114,25 @@ TEST_CASE("cluster: a mistyped option has no effect, which nobody else says", "[
               "mean 'token'?"});
 }
 
+TEST_CASE("cluster: files that corosync's test rejects, and a comment behind a value", "[doctor]") {
+  Facts facts = healthy_pair();
+  SECTION("the test") {
+    std::vector<UnitFact>& units = facts.machines[1].facts->examined->units;
+    const auto corosync = std::ranges::find(units, "corosync.service", &UnitFact::name);
+    REQUIRE(corosync != units.end());
+    corosync->complaint = "Nodeid 1 appears twice";
+    const auto lines = findings(facts, check_cluster);
+    REQUIRE(lines.size() == 1);
+    CHECK_THAT(lines[0], Catch::StartsWith("corosync server4 ERROR corosync would not start: Nodeid 1 appears twice"));
+  }
+  SECTION("the comment") {
+    facts.corosync_conf += "quorum {\nprovider: corosync_votequorum # ours\n}\n";
+    const auto lines = findings(facts, check_cluster);
+    REQUIRE(lines.size() == 1);
+    CHECK_THAT(lines[0], Catch::Contains("takes the comment as part of the value of 'quorum.provider'"));
+  }
+}
+
 TEST_CASE("cluster: what corosync.conf lacks, and a machine without duetd", "[doctor]") {
   Facts facts = healthy_pair();
   facts.view.reset();

@@ -65,4 +65,14 @@ TEST_CASE("readiness: only a file that both nodes have read can differ", "[model
   CHECK(differing_files(one, other) == std::vector<FileDigest>{{"r", "other", "1"}});
 }
 
+TEST_CASE("readiness: endpoints collide on one port if one address covers the other", "[model]") {
+  CHECK(endpoints_collide("0.0.0.0:80", "127.0.0.1:80"));
+  CHECK(endpoints_collide("192.0.2.7:80", "*:80"));
+  CHECK(endpoints_collide("[::1]:80", "[::]:80"));
+  CHECK_FALSE(endpoints_collide("0.0.0.0:80", "0.0.0.0:8080"));
+  CHECK_FALSE(endpoints_collide("0.0.0.0:80", "[::]:80"));
+  CHECK_FALSE(endpoints_collide("192.0.2.7:80", "127.0.0.1:80"));
+  CHECK_FALSE(endpoints_collide("nonsense", "nonsense"));
+}
+
 }  // namespace duet::test

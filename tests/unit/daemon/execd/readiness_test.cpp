@@ -97,6 +97,36 @@ TEST_CASE_METHOD(IdleNode, "readiness: files and units without which systemd ref
   CHECK(fault_of({proxy}) == "it requires log.service, which is masked");
 }
 
+TEST_CASE_METHOD(IdleNode, "readiness: a unit that starts with the service may provide its files", "[execd]") {
+  units::UnitDescription& unit = units["haproxy.service"];
+  units["init.service"].load_state = units["keys.target"].load_state = "loaded";
+  units["keys.target"].wants = {"init.service", "keys.target"};
+  const bool is_environment = GENERATE(false, true);
+  if (is_environment) unit.environment_files = {"/etc/made"};
+  if (!is_environment) complaint = "failed to open pattern file </etc/made.lst>";
+  REQUIRE_FALSE(fault_of({proxy}).empty());
+  (GENERATE(false, true) ? unit.wants : unit.required) = {GENERATE("init.service", "keys.target")};
+  CHECK(fault_of({proxy}).empty());
+  SECTION("but not once it has run for good") {
+    units["init.service"].active_state = "active";
+    CHECK_FALSE(fault_of({proxy}).empty());
+  }
+  SECTION("and it mends no syntax") {
+    complaint = "unknown keyword 'blance'";
+    CHECK(fault_of({proxy}) == complaint);
+  }
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: the test gets the variables that systemd sets", "[execd]") {
+  units::UnitDescription& unit = units["haproxy.service"];
+  unit.own_directories = {"/var/lib/proxy", "/etc/proxy", "/var/cache/a", "/var/cache/b"};
+  for (const std::string& directory : unit.own_directories) write(directory + "/file", "");
+  unit.arguments = {"-f", "${STATE_DIRECTORY}/a", "-f", "${CONFIGURATION_DIRECTORY}/b", "-L", "${CACHE_DIRECTORY}"};
+  CHECK(fault_of({proxy}).empty());
+  CHECK(tested.back() == std::vector<std::string>{"/usr/sbin/haproxy", "-c", "-L", "/var/cache/a:/var/cache/b", "-f",
+                                                  "/var/lib/proxy/a", "-f", "/etc/proxy/b"});
+}
+
 TEST_CASE_METHOD(IdleNode, "readiness: software that has been removed since the probe", "[execd]") {
   std::filesystem::remove(folder.file("usr/sbin/haproxy"));
   CHECK(fault_of({proxy}) == "/usr/sbin/haproxy is not installed");

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+// See server_processes.hpp.
+#include "daemon/execd/readiness/server_processes.hpp"
+
+#include <fmt/core.h>
+#include <linux/magic.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/vfs.h>
+
+#include <algorithm>
+#include <array>
+#include <sstream>
+#include <thread>
+#include <vector>
+
+#include "core/base/time.hpp"
+#include "platform/process/read_file.hpp"
+
+namespace duet::execd {
+
+namespace {
+
+constexpr auto reloading_servers = std::to_array<std::string_view>({"haproxy", "nginx", "apache2", "httpd"});
+constexpr auto server_wrappers = std::to_array<std::string_view>({"sh", "dash", "bash", "conmon"});
+
+std::vector<pid_t> processes_below(const std::string& cgroup) {
+  std::vector<pid_t> all;
+  std::error_code error;
+  for (std::filesystem::recursive_directory_iterator entry{cgroup, error}, end; !error && entry != end;
+       entry.increment(error)) {
+    if (entry->path().filename() != "cgroup.procs") continue;
+    std::istringstream numbers{read_file(entry->path()).value_or("")};
+    for (pid_t pid = 0; numbers >> pid;) all.push_back(pid);
+  }
+  return all;
+}
+
+std::filesystem::path process_directory(pid_t pid) {
+  return fmt::format("/proc/{}", pid);
+}
+
+struct TaskStatus {
+  char state = 'X';  ///< as in proc(5)
+  pid_t parent = 0;
+};
+
+TaskStatus status_of_task(const std::filesystem::path& task) {
+  const std::string line = read_file(task / "stat").value_or("");
+  TaskStatus status;
+  std::istringstream{line.substr(line.rfind(')') + 1)} >> status.state >> status.parent;
+  return status;
+}
+
+std::vector<std::filesystem::path> threads_of_process(pid_t pid) {
+  std::vector<std::filesystem::path> threads;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry{process_directory(pid) / "task", error}, end; !error && entry != end;
+       entry.increment(error))
+    threads.push_back(entry->path());
+  return threads;
+}
+
+/// A resolver polls too, but only one descriptor. A sleeping thread counts if the kernel hides its system call.
+bool waits_for_events(const std::filesystem::path& thread) {
+  if (status_of_task(thread).state != 'S') return false;
+  const auto call = read_file(thread / "syscall");
+  if (!call) return call.error().code != Errc::not_found;
+  long number = -1;
+  std::array<std::uint64_t, 2> arguments{};
+  if (!(std::istringstream{*call} >> number >> std::hex >> arguments[0] >> arguments[1])) return false;
+#ifdef SYS_poll  // newer architectures have only the calls with a signal mask
+  if (number == SYS_epoll_wait) number = SYS_epoll_pwait;
+  if (number == SYS_poll) number = SYS_ppoll;
+#endif
+  return number == SYS_epoll_pwait || (number == SYS_ppoll && arguments[1] > 1);
+}
+
+bool holds_one_of(pid_t pid, const std::set<std::uint32_t>& sockets) {
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry{process_directory(pid) / "fd", error}, end; !error && entry != end;
+       entry.increment(error)) {
+    std::error_code closed;
+    const std::string target = std::filesystem::read_symlink(entry->path(), closed);
+    if (std::ranges::any_of(sockets, [&](std::uint32_t one) { return target == fmt::format("socket:[{}]", one); }))
+      return true;
+  }
+  return false;
+}
+
+/// Leaves out the master, old workers that only finish their connections, and helpers such as a cache manager.
+std::vector<pid_t> accepting_workers(const std::string& cgroup, const std::set<std::uint32_t>& listeners) {
+  const std::set<pid_t> all = server_processes(cgroup, true);
+  std::set<pid_t> parents;
+  for (const pid_t pid : all) parents.insert(status_of_task(process_directory(pid)).parent);
+  std::vector<pid_t> workers{all.begin(), all.end()};
+  std::erase_if(workers, [&](pid_t pid) { return parents.contains(pid) || !holds_one_of(pid, listeners); });
+  return workers;
+}
+
+/// A worker of Apache blocks in whatever its request needs. haproxy and nginx must keep returning to their event loop.
+bool attends_to_connections(pid_t worker) {
+  const std::string program = program_of_process(process_directory(worker));
+  const bool may_block = program == "apache2" || program == "httpd";
+  return std::ranges::any_of(threads_of_process(worker), [&](const std::filesystem::path& thread) {
+    return may_block ? std::string_view{"RSD"}.find(status_of_task(thread).state) != std::string_view::npos
+                     : waits_for_events(thread);
+  });
+}
+
+}  // namespace
+
+std::set<std::uint64_t> cgroup_ids(const std::string& directory) {
+  struct statfs kind {};
+  if (statfs(directory.c_str(), &kind) != 0 || kind.f_type != CGROUP2_SUPER_MAGIC) return {};
+  std::set<std::uint64_t> ids;
+  const auto add = [&](const std::filesystem::path& path) {
+    struct stat found {};
+    if (stat(path.c_str(), &found) == 0) ids.insert(found.st_ino);
+  };
+  add(directory);
+  std::error_code error;
+  for (std::filesystem::recursive_directory_iterator below{directory, error}, end; !error && below != end;
+       below.increment(error)) {
+    if (below->is_directory(error)) add(below->path());
+  }
+  return ids;
+}
+
+std::string program_of_process(const std::filesystem::path& process) {
+  std::error_code gone;
+  const std::string name = std::filesystem::read_symlink(process / "exe", gone).filename();
+  return name.substr(0, name.find(" (deleted)"));
+}
+
+std::set<pid_t> server_processes(const std::string& cgroup, bool is_server) {
+  std::set<pid_t> servers;
+  for (const pid_t pid : processes_below(cgroup)) {
+    const std::string program = program_of_process(process_directory(pid));
+    if (std::ranges::count(reloading_servers, program) > 0) {
+      servers.insert(pid);
+    } else if (!is_server && !program.empty() && std::ranges::count(server_wrappers, program) == 0) {
+      return {};
+    }
+  }
+  return servers;
+}
+
+bool has_started_up(pid_t process) {
+  const std::string program = program_of_process(process_directory(process));
+  if (program != "haproxy") return !program.empty();
+  const auto threads = threads_of_process(process);  // haproxy starts its further threads last
+  return threads.size() > 1 || std::ranges::any_of(threads, waits_for_events);
+}
+
+bool is_at_limit(const std::string& cgroup, const std::set<std::uint32_t>& listeners, std::size_t open) {
+  // The threads of a frozen cgroup look as if they were asleep.
+  if (read_file(cgroup + "/cgroup.events").value_or("").find("frozen 1") != std::string::npos) return false;
+  const std::vector<pid_t> workers = accepting_workers(cgroup, listeners);
+  if (open < workers.size()) return false;  // a worker without a connection is at no limit
+  constexpr int glances = 20;               // a busy worker is seldom caught waiting
+  for (int glance = 0; glance < glances; ++glance, std::this_thread::sleep_for(10ms)) {
+    if (std::ranges::any_of(workers, attends_to_connections)) return true;
+  }
+  return false;
+}
+
+}  // namespace duet::execd

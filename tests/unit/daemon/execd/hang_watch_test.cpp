@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which sequences of accept queues are a hang. tests/e2e/test_73_hangs.py has the real servers.
+#include "daemon/execd/watches/hang_watch.hpp"
+
+#include "tests/catch.hpp"
+
+namespace duet::execd {
+
+namespace {
+
+bool hangs_after(const std::vector<AcceptQueue>& looks, bool is_at_limit = false) {
+  HangTally tally;
+  for (const AcceptQueue& look : looks) tally.take(look, [=] { return is_at_limit; });
+  return tally.hangs();
+}
+
+}  // namespace
+
+TEST_CASE("hang: one client that keeps waiting, unless the server is at its limit", "[execd]") {
+  const AcceptQueue one{1, 1, {7}};
+  CHECK_FALSE(hangs_after({one, one, one}));
+  CHECK(hangs_after({one, one, one, one}));
+  CHECK_FALSE(hangs_after({one, one, one, one}, true));
+  CHECK_FALSE(hangs_after({one, one, one, one, {1, 1, {8}}}));
+}
+
+TEST_CASE("hang: clients that reset their connections, or arrive during a look", "[execd]") {
+  CHECK(hangs_after({{1, 1, {1}}, {2, 2, {2}}, {2, 2, {}}, {3, 3, {3}}}));
+  CHECK(hangs_after({{1, 2, {1}}, {2, 3, {1, 2, 3}}, {3, 4, {1, 2, 3}}, {4, 4, {1, 2, 3, 4}}}));
+}
+
+TEST_CASE("hang: the queue of a busy server may stay full, or grow", "[execd]") {
+  CHECK_FALSE(hangs_after({{2, 2, {1, 2}}, {2, 2, {2, 3}}, {2, 2, {3, 4}}, {2, 2, {5, 6}}}));
+  CHECK_FALSE(hangs_after({{1, 1, {1}}, {2, 2, {2, 3}}, {3, 3, {3, 4, 5}}, {4, 4, {4, 5, 6, 7}}}));
+}
+
+}  // namespace duet::execd
