@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # agents/ipaddr2: the native virtual IP agent.
 duet_library(ipaddr2 LAYER 6
-  SOURCES actions.cpp announcer.cpp metadata.cpp parameters.cpp place.cpp
+  SOURCES actions.cpp announcer.cpp call.cpp metadata.cpp parameters.cpp place.cpp start.cpp stop.cpp
   DEPENDS base agentapi clock loop net)
 duet_program(IPaddr2 DESTINATION lib/ocf/resource.d/duet SOURCES main.cpp DEPENDS ipaddr2 agentapi)
 # It starts for every monitor: no library is loaded that it does not use, and the C++ library is inside, whose

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// duet-address-check ADDRESS...: prints a line for each other machine that answers for one of these addresses of this
-// node. It is a separate program, so that no root daemon reads from the network.
+// duet-address-check [--announce=]ADDRESS...: prints a line for each other machine that answers for one of these
+// addresses of this node, and announces the marked ones for which none does. It is a separate program, so that no root
+// daemon reads from the network.
 #include <fmt/core.h>
 #include <grp.h>
 #include <linux/capability.h>
@@ -37,17 +38,26 @@ int give_up(const std::string& why, int code) {
 
 int main(int argc, char** argv) {
   using namespace duet::net;
-  if (argc < 2) return give_up("usage: duet-address-check ADDRESS...", EX_USAGE);
+  if (argc < 2) return give_up("usage: duet-address-check [--announce=]ADDRESS...", EX_USAGE);
   std::set<IpAddress> addresses;
-  for (const char* word : std::span{argv + 1, argv + argc}) {
-    const auto address = IpAddress::parse(word);
+  std::set<IpAddress> to_announce;
+  for (const std::string_view word : std::span{argv + 1, argv + argc}) {
+    constexpr std::string_view mark = "--announce=";
+    const auto address = IpAddress::parse(word.substr(word.starts_with(mark) ? mark.size() : 0));
     if (!address) return give_up(address.error().what, EX_USAGE);
     addresses.insert(*address);
+    if (word.starts_with(mark)) to_announce.insert(*address);
   }
   if (!keep_only_raw_sockets()) return give_up("it must be started as root", EX_NOPERM);
   const auto network = read_network();
   if (!network) return give_up(network.error().what, EX_OSERR);
-  for (const Rival& rival : find_rivals(*network, addresses))
+  Neighbourhood neighbours;
+  for (const Rival& rival : find_rivals(neighbours, *network, addresses)) {
     fmt::print("{} is also in use by {} on {}\n", rival.address.to_string(), to_string(rival.mac), rival.link);
+    to_announce.erase(rival.address);
+  }
+  // Read again, because an address may have moved during the question.
+  for (const auto& [link, address] : held_addresses(read_network().value_or(Network{}), to_announce))
+    static_cast<void>(neighbours.announce(link, address));
   return 0;
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The announcing loop and the process around it. It looks at the address before each packet, and watches for its
-// removal in between: an announcement after the address has moved would undo the other node's.
+// The announcing loop and the process around it. It looks at the addresses before each round, and watches for their
+// removal in between: an announcement after an address has moved would undo the other node's.
 #include "agents/ipaddr2/announcer.hpp"
 
 #include <fcntl.h>
@@ -10,51 +10,46 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <set>
 
+#include "agents/ipaddr2/call.hpp"
 #include "agents/ipaddr2/place.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/net/address_watch.hpp"
-#include "platform/net/announce.hpp"
 
 namespace duet::ipaddr2 {
 
 namespace {
 
-constexpr Duration event_pause = 100ms;
+/// When many addresses move, the announcer would otherwise read them all again for each.
+constexpr Duration event_pause = 20ms;
 
-bool is_held(const Target& target) {
-  const auto network = net::read_network();
-  return network && !find_holdings(*network, target).empty();
+/// Waits until `until`, or until an address or link has changed. False if the watch has failed.
+bool wait_for_change(net::AddressWatch& watch, Instant until) {
+  const auto rest = [until] { return std::max<Duration>(until - boot_now(), 0ns); };
+  pollfd wait{watch.fd(), POLLIN, 0};
+  if (poll(&wait, 1, static_cast<int>(std::chrono::ceil<std::chrono::milliseconds>(rest()).count())) <= 0) return true;
+  pause_for(std::min(rest(), event_pause));
+  return watch.read_events().has_value();
 }
 
-/// Waits until `until`. False if the address has gone by then.
-bool wait_while_held(net::AddressWatch& watch, const Target& target, Instant until) {
-  while (true) {
-    const Duration rest = until - boot_now();
-    if (rest <= 0ns) return true;
-    pollfd wait{watch.fd(), POLLIN, 0};
-    if (poll(&wait, 1, static_cast<int>(std::chrono::ceil<std::chrono::milliseconds>(rest).count())) <= 0) continue;
-    const auto events = watch.read_events();
-    if (!events) return false;
-    const auto concerns_target = [&](const net::NetEvent& event) {
-      return !event.address || event.address == target.ip;
-    };
-    if (std::ranges::any_of(*events, concerns_target)) {
-      if (!is_held(target)) return false;
-      continue;
-    }
-    // When many addresses move, each of their announcers would otherwise wake for each of them.
-    const Duration pause = std::clamp<Duration>(until - boot_now(), 0ns, event_pause);
-    poll(nullptr, 0, static_cast<int>(pause / 1ms));
+void drop_ended(std::vector<Repeats>& all) {
+  for (const Repeats& one : all) {
+    if (one.times.empty() && one.ended) one.ended();
   }
+  std::erase_if(all, [](const Repeats& one) { return one.times.empty(); });
 }
 
-/// In the new process: nothing of the agent's caller stays open, so that its pipes end when the agent does.
-void leave_caller() {
+/// In the new process: nothing of the agent's caller stays open, so that its pipes end when the agent does. The packet
+/// sockets do, which spares the agent the time that their last holder needs to close them.
+void leave_caller(const std::set<int>& kept) {
   setsid();
-  close_range(0, ~0U, 0);
+  unsigned from = 0;
+  for (const int fd : kept) {
+    if (static_cast<unsigned>(fd) > from) close_range(from, static_cast<unsigned>(fd) - 1, 0);
+    from = static_cast<unsigned>(fd) + 1;
+  }
+  close_range(from, ~0U, 0);
   const int null = open("/dev/null", O_RDWR);  // becomes 0
   static_cast<void>(dup2(null, 1));
   static_cast<void>(dup2(null, 2));
@@ -73,34 +68,43 @@ std::vector<Duration> announcement_times(const Repetition& repetition) {
   return {times.begin(), times.upper_bound(announcer_life)};
 }
 
-bool announce_once(const Target& target) {
-  const auto network = net::read_network();
-  if (!network) return false;
-  const auto holdings = find_holdings(*network, target);
-  for (const Holding& holding : holdings) {
-    if (holding.link->usable()) static_cast<void>(net::announce(*holding.link, target.ip));
+void announce_once(net::Neighbourhood& neighbours, const net::Network& network, const Target& target) {
+  for (const Holding& holding : find_holdings(network, target)) {
+    if (holding.link->usable()) static_cast<void>(neighbours.announce(*holding.link, target.ip));
   }
-  return !holdings.empty();
 }
 
-void announce_at(const Target& target, const std::vector<Duration>& times) {
+void repeat_announcements(net::Neighbourhood& neighbours, std::vector<Repeats> all) {
+  drop_ended(all);
+  if (all.empty()) return;
   const Instant begin = boot_now();
   const auto watch = net::AddressWatch::open();
-  if (!watch) return;
-  for (const Duration time : times) {
-    if (!wait_while_held(**watch, target, begin + time) || !announce_once(target)) return;
+  for (bool is_watching = watch.has_value(); !all.empty();) {
+    const net::Network network = is_watching ? net::read_network().value_or(net::Network{}) : net::Network{};
+    const Duration elapsed = boot_now() - begin;
+    Duration next = announcer_life;
+    for (Repeats& one : all) {
+      if (find_holdings(network, one.target).empty()) one.times.clear();
+      if (!one.times.empty() && one.times.front() <= elapsed) {
+        announce_once(neighbours, network, one.target);
+        one.times.erase(one.times.begin());
+      }
+      if (!one.times.empty()) next = std::min(next, one.times.front());
+    }
+    drop_ended(all);
+    is_watching = !all.empty() && wait_for_change(**watch, begin + next);
   }
 }
 
-bool announce_in_background(const Target& target, const std::vector<Duration>& times) {
+bool repeat_in_background(net::Neighbourhood& neighbours, std::vector<Repeats> all) {
   const pid_t between = fork();
   if (between < 0) return false;
   if (between == 0) {
     // The second fork makes init the parent, so that nobody has to wait for the announcer.
     const pid_t announcer = fork();
     if (announcer == 0) {
-      leave_caller();
-      announce_at(target, times);
+      leave_caller(neighbours.descriptors());
+      repeat_announcements(neighbours, std::move(all));
     }
     _exit(announcer < 0 ? 1 : 0);
   }

@@ -2,9 +2,11 @@
 // Repeated announcements after a start, from the background.
 #pragma once
 
+#include <functional>
 #include <vector>
 
 #include "agents/ipaddr2/parameters.hpp"
+#include "platform/net/neighbourhood.hpp"
 
 namespace duet::ipaddr2 {
 
@@ -22,15 +24,21 @@ struct Repetition {
 /// When to announce again, after the one at time 0; ascending, at most announcer_life. Pure.
 [[nodiscard]] std::vector<Duration> announcement_times(const Repetition& repetition);
 
-/// Announces the target on each interface that holds it. Returns false if none does. What cannot be sent is dropped:
-/// the next round may succeed.
-bool announce_once(const Target& target);
+/// Announces the target on each interface that holds it. What cannot be sent is dropped: the next round may succeed.
+void announce_once(net::Neighbourhood& neighbours, const net::Network& network, const Target& target);
 
-/// Announces at `times` after now, in the calling process. Ends when the address is removed.
-void announce_at(const Target& target, const std::vector<Duration>& times);
+/// The further announcements of one address.
+struct Repeats {
+  Target target;
+  std::vector<Duration> times;       ///< after now, ascending
+  std::function<void()> ended = {};  ///< called after the last one, or when the address has been removed
+};
 
-/// As announce_at(), in a process of its own session without open files, which ends by itself. Returns false if it
-/// could not be started.
-bool announce_in_background(const Target& target, const std::vector<Duration>& times);
+/// In the calling process.
+void repeat_announcements(net::Neighbourhood& neighbours, std::vector<Repeats> all);
+
+/// As repeat_announcements(), in one process of its own session, which ends by itself. Returns false if it could not be
+/// started.
+bool repeat_in_background(net::Neighbourhood& neighbours, std::vector<Repeats> all);
 
 }  // namespace duet::ipaddr2

@@ -142,6 +142,8 @@ OcfResult<void> read_switches(const OcfEnvironment& environment, Parameters& par
     entry.value = *value;
   }
   parameters.duplicate_check = parameters.duplicate_check || run_arping;
+  parameters.needs_carrier =
+      parse_ocf_boolean(environment.parameter("CRM_meta_check_carrier").value_or("")).value_or(true);
   return {};
 }
 

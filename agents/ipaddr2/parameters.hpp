@@ -38,6 +38,7 @@ struct Parameters {
   bool nodad = false;
   bool noprefixroute = false;
   bool flush_routes = false;
+  bool needs_carrier = true;  ///< false with the meta attribute check-carrier=false, which duetd gives to each monitor
   std::optional<std::uint32_t> preferred_lifetime_s = std::nullopt;  ///< nothing: for ever
 };
 

@@ -60,18 +60,18 @@ OcfResult<Place> choose_place(const net::Network& network, const Parameters& par
   return place;
 }
 
-OcfResult<void> check_link(const net::Link& link) {
+OcfResult<void> check_link(const net::Link& link, bool needs_carrier) {
   if (!link.up) return ocf_fail(OcfExit::generic, "interface " + link.name + " is down");
-  if (!link.carrier) return ocf_fail(OcfExit::generic, "interface " + link.name + " has no carrier");
+  if (!link.carrier && needs_carrier) return ocf_fail(OcfExit::generic, "interface " + link.name + " has no carrier");
   return {};
 }
 
-OcfResult<void> check_reachable(const Holding& holding) {
+OcfResult<void> check_reachable(const Holding& holding, bool needs_carrier) {
   if (holding.address->duplicate) {
     return ocf_fail(OcfExit::generic, holding.address->address->to_string() + " is in use by another host on " +
                                           holding.link->name + " (duplicate detection of the kernel)");
   }
-  return check_link(*holding.link);
+  return needs_carrier ? check_link(*holding.link) : OcfResult<void>{};
 }
 
 bool is_dedicated(const net::Network& network, const net::Link& link, const Target& target) {

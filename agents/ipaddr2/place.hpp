@@ -31,9 +31,9 @@ struct Place {
 [[nodiscard]] OcfResult<Place> choose_place(const net::Network& network, const Parameters& parameters);
 
 /// Failure generic with the reason if nobody can reach the address: link down, no carrier, or refused by the kernel's
-/// own duplicate detection.
-[[nodiscard]] OcfResult<void> check_reachable(const Holding& holding);
-[[nodiscard]] OcfResult<void> check_link(const net::Link& link);
+/// own duplicate detection. Without `needs_carrier`, the state of the link is left to the cluster manager.
+[[nodiscard]] OcfResult<void> check_reachable(const Holding& holding, bool needs_carrier = true);
+[[nodiscard]] OcfResult<void> check_link(const net::Link& link, bool needs_carrier = true);
 
 /// True if the interface carries no address but the target's and link-local ones: it exists for the target, and the
 /// agent may set it up without touching anybody else's network.

@@ -6,6 +6,7 @@ duet_library(agentapi LAYER 1
     agent_output.cpp
     dlm_settings.cpp
     ocf_agent.cpp
+    ocf_batch.cpp
     ocf_call.cpp
     kept_secrets.cpp
     metadata_scan.cpp

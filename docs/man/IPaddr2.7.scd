@@ -44,7 +44,8 @@ Boolean values are yes, true, on, 1 and no, false, off, 0. Any other word is ref
 
 *duplicate_check* (true)
 	Refuse to start while another host has the address. *run_arping=true* is equivalent. An answer with the hardware
-	address of the other node does not count once Duet knows that this other node has given the address up.
+	address of the other node does not count once Duet knows that this other node has given the address up. Nor
+	does that of a proxy, a host that also answers for this node's own address.
 
 *drain_ms* (0)
 	Before a stop removes the address, new TCP connections are held back, and the open ones get at most this many
@@ -96,17 +97,22 @@ Boolean values are yes, true, on, 1 and no, false, off, 0. Any other word is ref
 
 *monitor*, *status*
 	Checks that the address is present and that its interface is up and has a carrier. The prefix length is not
-	compared.
+	compared. With the meta attribute *check-carrier=false* the interface is not checked, and a start needs no carrier.
+	Duet gives that attribute to its monitors, because it watches the carrier itself.
 
 *validate-all*
 	Checks the parameters. With OCF_CHECK_LEVEL=10, also checks that this node has an interface for the address.
+
+*duet-execd*(8) has one process carry out the same action for all addresses that are due together. It uses the action
+*batch* for that, which is not meant for other callers.
 
 # ANNOUNCEMENTS
 
 An announcement is one gratuitous ARP request and one reply, or one unsolicited neighbour advertisement. The first is
 sent before start returns. With arp_bg, a separate process (_ipaddr2-arp_) sends the rest: arp_count announcements at
 arp_interval, and more after 1, 2, 3, 4.5, 8, 15 and 30 seconds in case a switch did not forward the first ones. The
-process checks the address before each packet, exits when the address is removed, and never runs longer than 65 seconds.
+process serves all addresses that were started together. It checks them before each round, exits when the last one is
+removed, and never runs longer than 65 seconds.
 
 # EXIT CODES
 

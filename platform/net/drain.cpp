@@ -13,9 +13,7 @@
 #include <bit>
 #include <cerrno>
 #include <system_error>
-#include <thread>
 
-#include "platform/clock/clock.hpp"
 #include "platform/net/connections.hpp"
 #include "platform/net/netlink.hpp"
 
@@ -26,6 +24,8 @@ namespace {
 /// NFT_TABLE_F_OWNER, which older headers lack.
 constexpr std::uint32_t table_ends_with_socket = 2;
 constexpr std::int32_t before_other_filters = -300;
+/// A table is made by one datagram, which must fit into the socket's buffer of about 200 KiB.
+constexpr std::size_t rules_per_table = 200;
 
 Bytes joined(std::initializer_list<Bytes> parts) {
   Bytes all;
@@ -86,7 +86,8 @@ Bytes rule_against_syn(const IpAddress& address) {
 }
 
 /// The program nft cannot be used, because its table would either end with it or outlast a killed agent.
-Bytes filter_batch(const IpAddress& address) {
+Bytes filter_batch(const std::vector<IpAddress>& addresses) {
+  const IpAddress& address = addresses.front();
   const auto message = [&](unsigned type, std::initializer_list<Bytes> attributes) {
     const auto family = static_cast<std::uint8_t>(address.family() == Family::ipv4 ? NFPROTO_IPV4 : NFPROTO_IPV6);
     NetlinkMessage made{static_cast<std::uint16_t>(type), NLM_F_REQUEST | NLM_F_CREATE,
@@ -99,23 +100,26 @@ Bytes filter_batch(const IpAddress& address) {
   const Bytes hook =
       nft_nest(NFTA_CHAIN_HOOK, {nft_number(NFTA_HOOK_HOOKNUM, NF_INET_LOCAL_IN),
                                  nft_number(NFTA_HOOK_PRIORITY, static_cast<std::uint32_t>(before_other_filters))});
+  Bytes rules;
+  for (const IpAddress& one : addresses) {
+    const Bytes rule = message(tables + NFT_MSG_NEWRULE, {nft_text(NFTA_RULE_TABLE, table),
+                                                          nft_text(NFTA_RULE_CHAIN, "in"), rule_against_syn(one)});
+    rules.insert(rules.end(), rule.begin(), rule.end());
+  }
   return joined(
       {message(NFNL_MSG_BATCH_BEGIN, {}),
        message(tables + NFT_MSG_NEWTABLE,
                {nft_text(NFTA_TABLE_NAME, table), nft_number(NFTA_TABLE_FLAGS, table_ends_with_socket)}),
        message(tables + NFT_MSG_NEWCHAIN, {nft_text(NFTA_CHAIN_TABLE, table), nft_text(NFTA_CHAIN_NAME, "in"), hook}),
-       message(tables + NFT_MSG_NEWRULE,
-               {nft_text(NFTA_RULE_TABLE, table), nft_text(NFTA_RULE_CHAIN, "in"), rule_against_syn(address)}),
-       message(NFNL_MSG_BATCH_END, {})});
+       rules, message(NFNL_MSG_BATCH_END, {})});
 }
 
-}  // namespace
-
-Result<UniqueFd> drain_address(const IpAddress& address, Duration limit) {
+/// The addresses are of one family.
+Result<UniqueFd> add_filter(const std::vector<IpAddress>& addresses) {
   const auto refused = [](int code) {
     return fail(Errc::backend, "nftables: " + std::generic_category().message(code));
   };
-  const Bytes batch = filter_batch(address);
+  const Bytes batch = filter_batch(addresses);
   UniqueFd filter{socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_NETFILTER)};
   if (!filter || send(filter.get(), batch.data(), batch.size(), 0) < 0) return refused(errno);
   // The kernel has processed the batch by now, and answers only with an error.
@@ -124,15 +128,32 @@ Result<UniqueFd> drain_address(const IpAddress& address, Duration limit) {
     int error;
   } answer{};
   if (recv(filter.get(), &answer, sizeof answer, MSG_DONTWAIT) > 0) return refused(-answer.error);
-  const Instant deadline = boot_now() + limit;
-  for (bool is_busy = true; is_busy && boot_now() < deadline;) {
-    std::this_thread::sleep_for(5ms);
-    is_busy = false;
-    const auto read =
-        read_connections([&](const IpAddress& local, const Client&) { is_busy = is_busy || local == address; });
-    is_busy = is_busy || !read;
-  }
   return filter;
+}
+
+}  // namespace
+
+Result<std::vector<UniqueFd>> hold_back_connections(const std::set<IpAddress>& addresses) {
+  std::vector<std::vector<IpAddress>> tables;
+  for (const IpAddress& address : addresses) {
+    if (tables.empty() || tables.back().size() == rules_per_table || tables.back().front().family() != address.family())
+      tables.emplace_back();
+    tables.back().push_back(address);
+  }
+  std::vector<UniqueFd> filters;
+  for (const std::vector<IpAddress>& table : tables) {
+    auto filter = add_filter(table);
+    if (!filter) return tl::unexpected{filter.error()};
+    filters.push_back(std::move(*filter));
+  }
+  return filters;
+}
+
+Result<std::set<IpAddress>> busy_addresses() {
+  std::set<IpAddress> busy;
+  const auto read = read_connections([&](const IpAddress& local, const Client&) { busy.insert(local); });
+  if (!read) return tl::unexpected{read.error()};
+  return busy;
 }
 
 }  // namespace duet::net

@@ -6,6 +6,7 @@
 #include <linux/filter.h>
 #include <linux/if_ether.h>
 #include <linux/if_packet.h>
+#include <poll.h>
 #include <sys/socket.h>
 
 #include <array>
@@ -18,6 +19,7 @@ namespace {
 
 /// Longer than every packet of both kinds (an advertisement with options fits in the minimum IPv6 MTU).
 constexpr std::size_t packet_size = 1500;
+constexpr int send_attempts = 20;  ///< a millisecond apart
 
 std::uint16_t protocol_of(PacketKind kind) {
   return htons(static_cast<std::uint16_t>(kind == PacketKind::arp ? ETH_P_ARP : ETH_P_IPV6));
@@ -81,10 +83,13 @@ Result<void> PacketSocket::send(const MacAddress& to, ByteView payload) {
   target.sll_ifindex = index_;
   target.sll_halen = static_cast<unsigned char>(to.size());
   std::memcpy(target.sll_addr, to.data(), to.size());
-  const ssize_t sent =
-      sendto(fd_.get(), payload.data(), payload.size(), 0, reinterpret_cast<const sockaddr*>(&target), sizeof target);
-  if (sent < 0) return tl::unexpected{last_error("sendto")};
-  return {};
+  for (int attempt = 1;; ++attempt) {
+    const auto* const address = reinterpret_cast<const sockaddr*>(&target);
+    if (sendto(fd_.get(), payload.data(), payload.size(), 0, address, sizeof target) >= 0) return {};
+    // The packets for hundreds of addresses can fill the socket's buffer.
+    if (errno != EAGAIN || attempt == send_attempts) return tl::unexpected{last_error("sendto")};
+    poll(nullptr, 0, 1);
+  }
 }
 
 Result<std::optional<ReceivedPacket>> PacketSocket::receive() {

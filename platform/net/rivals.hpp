@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "platform/net/network.hpp"
+#include "platform/net/neighbourhood.hpp"
 
 namespace duet::net {
 
@@ -16,8 +16,11 @@ struct Rival {
   std::string link;
 };
 
-/// Asks on each link that holds one of `addresses`, without changing what the neighbours know about them. Blocks for
-/// 0.1 s for each such link and address family. Needs CAP_NET_RAW; a link that cannot be asked has no rivals.
-[[nodiscard]] std::vector<Rival> find_rivals(const Network& network, const std::set<IpAddress>& addresses);
+/// Those of `addresses` that this machine has on a working link.
+[[nodiscard]] std::vector<LinkAddress> held_addresses(const Network& network, const std::set<IpAddress>& addresses);
+
+/// Asks on each link that holds one of `addresses`, and blocks for 0.1 s. A link that cannot be asked has no rivals.
+[[nodiscard]] std::vector<Rival> find_rivals(Neighbourhood& neighbours, const Network& network,
+                                             const std::set<IpAddress>& addresses);
 
 }  // namespace duet::net

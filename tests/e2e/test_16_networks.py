@@ -31,7 +31,10 @@ def _third_machine(c, *addresses):
 
 
 def test_third_machine_is_a_warning(c):
-    """The other node's health names a machine that takes a running address, nothing stops, and the warning ends."""
+    """The other node's health names a machine that takes a running address, and nothing stops.
+
+    When that machine is gone, the warning ends, and the neighbours learn the right holder again.
+    """
     c.ready("server1")
     c.duet("server1", "resource create six ocf:duet:IPaddr2 ip=fd77::100 cidr_netmask=64 nic=eth0 --group hagroup "
                       "--wait=30")
@@ -41,7 +44,11 @@ def test_third_machine_is_a_warning(c):
             text = f"{address} is also in use by {THIRD}"
             c.wait(lambda: text in str(c.status("server4")["health"]), 45, text, 1)
         expect(c.status()["health"]["state"] == "warning", c.text_status("server1"))
+        for address in (VIP, "fd77::100"):
+            c.lab.host(["ip", "neighbour", "replace", address, "lladdr", THIRD, "dev", BRIDGE, "nud", "stale"])
     c.wait_settled(45)
+    c.wait(lambda: THIRD not in c.lab.host(["ip", "neighbour", "show", "dev", BRIDGE]).stdout, 10,
+           "both addresses are announced again", 0.5)
     expect(c.unit_start("server1") == started and not c.failed_actions(), "the conflict has stopped something")
     c.duet("server1", "resource delete six")
 

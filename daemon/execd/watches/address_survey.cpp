@@ -8,7 +8,7 @@
 #include "core/base/escape.hpp"
 #include "core/model/known_agents.hpp"
 #include "platform/loop/worker_pool.hpp"
-#include "platform/net/announce.hpp"
+#include "platform/net/neighbourhood.hpp"
 #include "platform/process/run.hpp"
 
 namespace duet::execd {
@@ -18,6 +18,7 @@ namespace {
 constexpr const char* address_check_program = "/usr/libexec/duet/duet-address-check";
 constexpr Duration survey_interval = 20s;
 constexpr Duration survey_in_conflict = 3s;      ///< so that the warning ends soon after the repair
+constexpr int announcements_after_conflict = 2;  ///< as after a start in RFC 5227 2.3
 constexpr Duration survey_report_delay = 200ms;  ///< gathers the changes of a group
 
 /// The ports of containers come and go, and have only link-local addresses.
@@ -68,10 +69,12 @@ void AddressSurvey::ask() {
   next_question_.arm_in(survey_interval);
   if (running_.empty()) {
     rivals_.clear();
+    contested_.clear();
     return publish();
   }
   ProgramRun check{.command = {address_check_program}};
-  for (const auto& [resource, address] : running_) check.command.push_back(address);
+  for (const auto& [resource, address] : running_)
+    check.command.push_back((contested_.contains(address) ? "--announce=" : "") + address);
   // A later round makes up for one that finds no thread.
   static_cast<void>(worker->run([this, &loop = loop_, check, alive = std::weak_ptr{alive_}] {
     const auto finished = run_to_end(check);
@@ -79,10 +82,21 @@ void AddressSurvey::ask() {
     loop.post([this, alive, lines = '\n' + finished->output] {
       if (alive.expired()) return;
       rivals_ = lines;
+      note_conflicts();
       publish();
-      if (!rivals_.empty()) next_question_.arm_in(survey_in_conflict);
+      if (!contested_.empty()) next_question_.arm_in(survey_in_conflict);
     });
   }));
+}
+
+void AddressSurvey::note_conflicts() {
+  std::map<std::string, int> contested;
+  for (const auto& [resource, address] : running_) {
+    const int left = rivals_.find('\n' + address + ' ') != std::string::npos ? announcements_after_conflict
+                                                                             : contested_[address] - 1;
+    if (left > 0) contested.emplace(address, left);
+  }
+  contested_ = std::move(contested);
 }
 
 void AddressSurvey::publish() {

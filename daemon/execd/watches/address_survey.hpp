@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // AddressSurvey: reports this node's hardware addresses, and other machines that answer for its floating addresses.
-// No recovery follows, because the other node would meet the same machine.
+// No recovery follows, because the other node would meet the same machine. Once that machine is gone, the address
+// is announced again, because the neighbours may still send to it (RFC 5227 2.4).
 #pragma once
 
 #include <functional>
@@ -25,12 +26,14 @@ class AddressSurvey {
 
  private:
   void ask();
+  void note_conflicts();
   void publish();
 
   Loop& loop_;
   Report report_;
   std::map<ObjectId, std::string> running_;  ///< the address of each
   std::string rivals_;                       ///< the last output of duet-address-check
+  std::map<std::string, int> contested_;     ///< addresses that had a rival, with the announcements that are due
   std::shared_ptr<bool> alive_ = std::make_shared<bool>();
   Timer next_question_;
   Timer next_report_;

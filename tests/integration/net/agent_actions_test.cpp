@@ -129,6 +129,21 @@ TEST_CASE("IPaddr2: a lost carrier and an interface that is down fail the monito
   CHECK_FALSE(has_address("veth0", "10.9.0.100"));
 }
 
+TEST_CASE("IPaddr2: with check-carrier=false the carrier is left to the manager", "[ipaddr2][agent]") {
+  const TwoHosts hosts;
+  {
+    const TwoHosts::AtPeer at_peer{hosts};
+    ip({"link", "set", "veth1", "down"});
+  }
+  for (const AgentParameters& vip : {vip4, vip6}) {
+    const AgentParameters unchecked = with(vip, "CRM_meta_check_carrier", "false");
+    CHECK(agent("start", unchecked).exit_code == 0);
+    CHECK(agent("monitor", unchecked).exit_code == 0);
+    CHECK(agent("monitor", vip).exit_code == 1);
+    CHECK(agent("stop", vip).exit_code == 0);
+  }
+}
+
 TEST_CASE("IPaddr2: an interface that carries nothing else is set up by start", "[ipaddr2][agent]") {
   const TwoHosts hosts;
   ip({"link", "add", "veth2", "type", "veth", "peer", "name", "veth3"});

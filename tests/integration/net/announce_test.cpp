@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Announcements and the duplicate address probe between two network namespaces.
-#include "platform/net/announce.hpp"
-
 #include <poll.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
@@ -11,6 +9,7 @@
 #include <csignal>
 #include <functional>
 
+#include "platform/net/neighbourhood.hpp"
 #include "platform/net/packet_socket.hpp"
 #include "platform/net/packets.hpp"
 #include "tests/catch.hpp"
@@ -57,11 +56,14 @@ ReceivedPacket next_packet(PacketSocket& socket) {
   return {};
 }
 
-std::optional<MacAddress> probe(const char* address) {
+const Duration probe_time = Probing{}.count * Probing{}.interval;
+
+std::optional<MacAddress> probe(const char* address, const char* link = "veth0") {
   const Network network = read_network().value();
-  const auto answer = probe_duplicate(*network.find_link("veth0"), address_of(address), network.links);
+  const LinkAddress question{*network.find_link(link), address_of(address)};
+  const auto answer = Neighbourhood{}.probe(network, {&question, 1}).at(0);
   REQUIRE(answer);
-  return *answer;
+  return answer->empty() ? std::nullopt : std::optional{*answer->begin()};
 }
 
 /// Another host that sends something every 10 ms, in a process of its own: what comes before we listen is lost.
@@ -97,7 +99,7 @@ TEST_CASE("announce: the peer receives an ARP request and a reply for the addres
     return PacketSocket::open(link_of("veth1"), PacketKind::arp).value();
   }();
   const Link veth = link_of("veth0");
-  REQUIRE(announce(veth, address_of("10.9.0.100")));
+  REQUIRE(Neighbourhood{}.announce(veth, address_of("10.9.0.100")));
   for (const ArpOperation operation : {ArpOperation::request, ArpOperation::reply}) {
     const ReceivedPacket packet = next_packet(listener);
     CHECK(packet.from == veth.mac);
@@ -113,7 +115,7 @@ TEST_CASE("announce: the peer's neighbour table follows an address that moved", 
       ip({"neigh", "replace", address, "lladdr", "02:00:00:00:00:01", "dev", "veth1", "nud", "stale"});
     }
     const Link veth = link_of("veth0");
-    REQUIRE(announce(veth, address_of(address)));
+    REQUIRE(Neighbourhood{}.announce(veth, address_of(address)));
     const TwoHosts::AtPeer at_peer{hosts};
     CHECK(test::eventually([&] {
       const std::string shown = test::run_program({"ip", "neigh", "show", "to", address, "dev", "veth1"}).out;
@@ -130,7 +132,7 @@ TEST_CASE("announce: a node that forwards IPv6 says that it is a router", "[net]
   }();
   test::sysctl("ipv6/conf/veth0/forwarding", "1");
   const Link veth = link_of("veth0");
-  REQUIRE(announce(veth, address_of("2001:db8:9::100")));
+  REQUIRE(Neighbourhood{}.announce(veth, address_of("2001:db8:9::100")));
   const Bytes expected =
       encode_advertisement({.address = address_of("2001:db8:9::100"), .mac = veth.mac, .router = true});
   // The kernel's own solicitations and advertisements for link-local addresses may come in between.
@@ -143,12 +145,12 @@ TEST_CASE("duplicate probe: a free address takes the whole limit and not much mo
   const TwoHosts hosts;
   for (const char* address : {"10.9.0.100", "2001:db8:9::100"}) {
     const Duration took = test::time_of([&] { CHECK_FALSE(probe(address)); });
-    CHECK(took >= probe_limit);
+    CHECK(took >= probe_time);
     test::figure("probe of a free address", took, 500ms);
   }
 }
 
-TEST_CASE("duplicate probe: a holder is found at once, with its MAC, also by a process that is held up", "[net][S1]") {
+TEST_CASE("duplicate probe: a holder is found, with its MAC, also by a process that is held up", "[net][S1]") {
   const TwoHosts hosts;
   MacAddress holder{};
   {
@@ -160,8 +162,8 @@ TEST_CASE("duplicate probe: a holder is found at once, with its MAC, also by a p
   for (const char* address : {"10.9.0.100", "2001:db8:9::100"}) {
     CAPTURE(address);
     const auto find = [&] { REQUIRE(test::eventually([&] { return probe(address) == holder; })); };
-    test::figure("probe of an address in use", test::time_of(find), probe_limit);
-    held_up_after_sending = 2 * probe_limit;
+    test::figure("probe of an address in use", test::time_of(find), 500ms);
+    held_up_after_sending = 2 * probe_time;
     const auto late = probe(address);
     held_up_after_sending = 0ms;
     CHECK(late == holder);
@@ -209,8 +211,51 @@ TEST_CASE("duplicate probe: ordinary questions of neighbours are no claim", "[ne
 
 TEST_CASE("duplicate probe: links without ARP are not probed", "[net]") {
   const TwoHosts hosts;
+  CHECK_FALSE(probe("10.9.0.100", "lo"));
+}
+
+TEST_CASE("duplicate probe: a host that answers for this machine's own address too is a proxy", "[net]") {
+  const TwoHosts hosts;
+  const bool is_proxy = GENERATE(true, false);
+  const bool is_four = GENERATE(true, false);
+  CAPTURE(is_proxy, is_four);
+  const char* const floating = is_four ? "10.9.0.100" : "2001:db8:9::100";
+  std::vector<IpAddress> claimed{address_of(floating)};
+  if (is_proxy) claimed.insert(claimed.begin(), address_of(is_four ? "10.9.0.1" : "2001:db8:9::1"));
+  // A newer address of this machine, such as another floating one, proves nothing.
+  ip({"addr", "add", is_four ? "10.9.0.101/24" : "2001:db8:9::101/64", "dev", "veth0"});
+  claimed.push_back(address_of(is_four ? "10.9.0.101" : "2001:db8:9::101"));
+  const PacketKind kind = is_four ? PacketKind::arp : PacketKind::neighbour;
+  auto heard = PacketSocket::open(link_of("veth0"), kind).value();
+  const auto claim = [&](const MacAddress& mac, const IpAddress& address) {
+    return is_four ? encode_arp(gratuitous_arp(ArpOperation::reply, mac, address))
+                   : encode_advertisement({address, mac, true});
+  };
+  const Talker router{hosts, kind, [&](PacketSocket& socket, const Link& veth) {
+                        for (const IpAddress& address : claimed)
+                          static_cast<void>(socket.send(broadcast_mac, claim(veth.mac, address)));
+                      }};
+  ReceivedPacket packet = next_packet(heard);
+  while (packet.payload != claim(packet.from, claimed.front())) packet = next_packet(heard);
+  if (is_proxy) CHECK_FALSE(probe(floating));
+  if (!is_proxy) CHECK(test::eventually([&] { return probe(floating) == packet.from; }));
+}
+
+TEST_CASE("duplicate probe: each of a thousand addresses has its own answer", "[net]") {
+  const TwoHosts hosts;
   const Network network = read_network().value();
-  const auto answer = probe_duplicate(*network.find_link("lo"), address_of("10.9.0.100"), network.links);
-  REQUIRE(answer);
-  CHECK_FALSE(*answer);
+  std::vector<LinkAddress> questions;
+  {
+    const TwoHosts::AtPeer at_peer{hosts};
+    auto netlink = NetlinkSocket::open().value();
+    const int index = link_of("veth1").index;
+    for (int i = 0; i < 1000; ++i) {
+      const std::string text = "10.8." + std::to_string(i / 250) + "." + std::to_string(i % 250 + 1);
+      questions.push_back({*network.find_link("veth0"), address_of(text.c_str())});
+      if (i != 500) REQUIRE(add_address(netlink, {index, questions.back().address, 32}));
+    }
+  }
+  const auto answers = Neighbourhood{}.probe(network, questions);
+  CHECK(std::ranges::count_if(answers, [](const auto& one) { return one && one->size() == 1; }) == 999);
+  CHECK(answers.at(500).value().empty());
 }

@@ -9,6 +9,7 @@ duet_test(agentapi_test LABEL unit
     metadata_scan_test.cpp
     metadata_test.cpp
     ocf_agent_test.cpp
+    ocf_batch_test.cpp
     ocf_call_test.cpp
     secrets_test.cpp
     service_log_test.cpp
