@@ -105,6 +105,7 @@ def test_init_does_all_of_it(c):
     c.wait(lambda: c.where("haproxy"), 20, "haproxy started")
     figure("duet init to a served page", time.monotonic() - began, 20)
     c.wait_settled()
+    expect(c.resource("VIP")["agent"] == "ocf:duet:IPaddr2", c.text_status("server1"))
     last = c.duet("server1", "history -n 1").stdout
     again = c.duet("server1", words)
     expect("server4: Already authorized" in again.stdout and "Error" not in again.stderr, again.stdout + again.stderr)

@@ -234,8 +234,7 @@ class InitPlanner {
   }
 
   void create_address(bool on_both) {
-    std::vector<std::string> words{"resource", "create", address_id_,
-                                   on_both ? "ocf:duet:IPaddr2" : "ocf:heartbeat:IPaddr2", "ip=" + ip_};
+    std::vector<std::string> words{"resource", "create", address_id_, "ocf:duet:IPaddr2", "ip=" + ip_};
     for (const auto& [name, value] : network_) words.push_back(fmt::format("{}={}", name, value));
     if (on_both) words.emplace_back("drain_ms=200");
     words.insert(words.end(), {"op", "monitor", "interval=30s", "meta", fmt::format("{}=true", tickle_name)});

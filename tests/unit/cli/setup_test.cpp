@@ -195,7 +195,7 @@ TEST_CASE("init: prints the commands that it equals and runs them", "[cli][init]
       "duet stonith key distribute\n"
       "duet stonith create vmfence fence_xvm 'pcmk_host_map=server1:Node1;server4:Node4' notice=yes op monitor "
       "interval=30s\n"
-      "duet resource create VIP ocf:heartbeat:IPaddr2 ip=192.168.122.100 cidr_netmask=24 op monitor interval=30s "
+      "duet resource create VIP ocf:duet:IPaddr2 ip=192.168.122.100 cidr_netmask=24 op monitor interval=30s "
       "meta tickle-clients=true --group=web\n"
       "duet resource create haproxy systemd:haproxy op monitor interval=60s --group=web\n";
   CHECK(duet(daemon, line + " --dry-run").out == commands + "Nothing was changed.\n");
