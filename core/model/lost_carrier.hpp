@@ -13,5 +13,8 @@ namespace duet {
 inline constexpr Duration carrier_grace = 3s;
 /// Ends the reason of that failure, after the name of the interface.
 inline constexpr std::string_view no_carrier_words = " has no carrier";
+/// The value of check-carrier in a watch that leaves the grace period out, and what then follows in the reason.
+inline constexpr std::string_view carrier_at_once = "at-once";
+inline constexpr std::string_view peer_has_carrier_words = ", but the other node has one";
 
 }  // namespace duet

@@ -14,6 +14,7 @@
 #include "core/model/clone.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/options.hpp"
+#include "core/model/own_address.hpp"
 #include "core/model/readiness.hpp"
 
 namespace duet {
@@ -114,10 +115,13 @@ constexpr auto all_check_options = std::to_array<CheckOption>({
        into.verify = parse_bool(value).value_or(true);
        return parse_bool(value).has_value();
      }},
-    {check_carrier_name, "true", "true or false",
-     "false: an address of ocf:heartbeat:IPaddr2 does not fail when its interface has no carrier",
+    {check_carrier_name, "true", "true or false", "false: an address does not fail when its interface has no carrier",
      [](std::string_view value, ServiceCheck& /*into*/) { return parse_bool(value).has_value(); }},
 });
+
+bool leaves_carrier_to_duet(const AgentRef& agent) {
+  return traits_of(agent).overlooks_carrier || is_own_address(agent);
+}
 
 }  // namespace
 
@@ -196,7 +200,10 @@ Result<ServiceCheck> parse_check(const Attributes& settings) {
 }
 
 bool checks_carrier(const Primitive& primitive) {
-  if (!traits_of(primitive.agent).overlooks_carrier) return false;
+  // duet-execd does not see the interfaces of another namespace.
+  const auto space = primitive.parameters.find("network_namespace");
+  if (!leaves_carrier_to_duet(primitive.agent) || (space != primitive.parameters.end() && !space->second.empty()))
+    return false;
   const auto given = primitive.meta.find(check_carrier_name);
   return given == primitive.meta.end() || parse_bool(given->second).value_or(true);
 }
@@ -205,7 +212,7 @@ std::string_view why_check_is_idle(const ClusterConfig& config, std::string_view
   const Primitive* primitive = config.primitive(owner);
   if (primitive == nullptr) return "checks are not inherited; set it on the resource itself";
   if (name == check_carrier_name)
-    return traits_of(primitive->agent).overlooks_carrier ? "" : "it is for ocf:heartbeat:IPaddr2";
+    return leaves_carrier_to_duet(primitive->agent) ? "" : "it is for the address agents IPaddr2 and IPaddr";
   if (!has_check(primitive->meta)) return "the resource has no check-url or check-script";
   const auto check = parse_check(primitive->meta);
   if (!check) return "";

@@ -7,12 +7,14 @@
 #include <algorithm>
 
 #include "core/base/concat.hpp"
+#include "core/base/join.hpp"
 #include "core/message/run_event.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
+#include "core/model/own_address.hpp"
 #include "core/model/without_effect.hpp"
 #include "core/node/node_core.hpp"
 
@@ -135,8 +137,10 @@ TraceText clones_text(const ClusterConfig& config) {
 /// What a begin is judged by: groups, orders, bans, fence devices.
 TraceText rules_text(const ClusterConfig& config) {
   std::string groups;
+  std::string runs;
   for (const Group& group : config.groups) {
     if (!is_ordered(group)) continue;
+    for (const std::vector<ObjectId>& run : address_runs(config, group)) runs += join(run, ",") + ";";
     for (const ObjectId& member : group.members) groups += member + ",";
     groups += ";";
   }
@@ -159,6 +163,7 @@ TraceText rules_text(const ClusterConfig& config) {
                  {"devices", devices_text(config)},
                  {"no_quorum", options.no_quorum_policy == NoQuorumPolicy::ignore ? "ignore" : ""},
                  {"stonith", options.stonith_enabled ? "yes" : "no"}};
+  if (!runs.empty()) text["address_runs"] = runs;
   text.merge(clones_text(config));
   return text;
 }

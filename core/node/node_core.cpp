@@ -232,7 +232,10 @@ void NodeCore::Impl::learn_boot(const ExecWelcome& welcome) {
 }
 
 void NodeCore::Impl::executor_replied(const ExecReply& reply) {
-  if (const auto* hint = std::get_if<ResourceHint>(&reply)) return resources.operations.hinted(*hint);
+  if (const auto* hint = std::get_if<ResourceHint>(&reply)) {
+    resources.carrier.hinted(hint->resource);
+    return resources.operations.hinted(*hint);
+  }
   if (const auto* link = std::get_if<BootLinkRemoved>(&reply)) return resources.boot_starts.link_removed(*link);
   if (const auto* fitness = std::get_if<Fitness>(&reply)) {
     resources.retries.checks_reported(*fitness);
@@ -301,6 +304,7 @@ void NodeCore::Impl::poll() {
   // 6. Operations. The executor comes last, so that it begins in this step what was decided in it.
   resources.incidents.poll();
   resources.orders.poll();
+  resources.carrier.poll();
   resources.monitors.poll();
   resources.boot_starts.poll();
   members.readiness.poll();

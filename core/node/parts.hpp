@@ -100,7 +100,8 @@ struct ResourceParts {
   OrderDispatcher orders{services, base.filter, base.planner, base.heartbeat, retries, incidents};
   OperationRunner operations{services, base.heartbeat, config.failed_stops, fencing.unfencing, fencing.sbd,
                              retries,  software};
-  MonitorScheduler monitors{services, config.resources, base.planner, software};
+  CarrierLoss carrier{services, base.heartbeat};
+  MonitorScheduler monitors{services, config.resources, base.planner, software, carrier};
   BootStarts boot_starts{services};
 };
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/policy/action_graph.hpp"
+#include "core/policy/address_runs.hpp"
 #include "core/policy/dlm_demand.hpp"
 #include "core/policy/edges.hpp"
 #include "core/policy/phases.hpp"
@@ -40,6 +41,7 @@ Plan make_plan(const PolicyInput& input) {
   plan.fences = facts.fences;
   plan.ended_changes = policy::add_phases(facts, needs, graph);
   policy::add_serialization(facts, graph);
+  policy::release_address_runs(facts, needs, graph);
   plan.operations = policy::operations_of(picture, std::move(graph));
   for (std::size_t i = 0; i < placed.size(); ++i) {
     const policy::Resource& resource = picture.resources[i];

@@ -71,6 +71,7 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
       [this](const std::string& stray) { fitness_->set(Ability::keep_stopped, stray); });
   readiness_ = std::make_unique<ReadinessWatch>(loop_, settings_, last_starts_,
                                                 [this](const auto& found) { fitness_->set_readiness(found); });
+  watches_->on_lost_link([this] { readiness_->link_lost(); });
   boot_links_ = std::make_unique<BootLinks>(loop_, *units_, settings_, send);
   operations_ = std::make_unique<Operations>(
       loop_, settings_, *places_, last_starts_, units_.get(), *fitness_,
@@ -110,10 +111,14 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
 }
 
 void Service::adopt() {
-  for (const Place& place : places_->found()) {
+  const std::vector<Place> places = places_->found();
+  for (const Place& place : places) {
+    if (place.name.starts_with(Batch::place_kind)) operations_->adopt_batch(place);
+  }
+  for (const Place& place : places) {
     if (place.name.starts_with('r')) {
       operations_->adopt(place);
-    } else {
+    } else if (!place.name.starts_with(Batch::place_kind)) {
       transient_->end_left_over(place);
     }
   }

@@ -15,6 +15,8 @@ struct Pair {
   std::string first;
   std::string then;
   bool same_node = false;  ///< in a group: on the node in question; an order: anywhere
+  /// Addresses of one run. They may also begin together, because the agent keeps their order.
+  bool in_run = false;
   friend auto operator<=>(const Pair&, const Pair&) = default;
 };
 
@@ -29,6 +31,9 @@ class RightOrder final : public Checker {
     const std::string resource = of_role ? promoted_role(event.get("resource")) : std::string{event.get("resource")};
     const bool stops = action == "stop" || action == "demote" || action == "migrate_to";
     switch (event.kind) {
+      case TraceKind::decision:
+        ordered_.insert_or_assign(std::string{event.get("what")}, now);
+        return;
       case TraceKind::truth_up:
         died_.erase({resource, event.node});
         return;
@@ -53,11 +58,19 @@ class RightOrder final : public Checker {
 
  private:
   static std::set<Pair> parse(const TraceEvent& event) {
+    std::map<std::string, std::string> run_of;
+    for (const std::string& run : split(event.get("address_runs"), ';')) {
+      for (const std::string& member : split(run, ',')) run_of[member] = run;
+    }
+    const auto share_run = [&](const std::string& one, const std::string& other) {
+      return run_of.contains(one) && run_of.contains(other) && run_of.at(one) == run_of.at(other);
+    };
     std::set<Pair> pairs;
     for (const std::string& group : split(event.get("groups"), ';')) {
       const std::vector<std::string> members = split(group, ',');
       for (std::size_t i = 0; i < members.size(); ++i) {
-        for (std::size_t j = i + 1; j < members.size(); ++j) pairs.insert({members[i], members[j], true});
+        for (std::size_t j = i + 1; j < members.size(); ++j)
+          pairs.insert({members[i], members[j], true, share_run(members[i], members[j])});
       }
     }
     for (const std::string& order : split(event.get("orders"), ';')) {
@@ -74,6 +87,15 @@ class RightOrder final : public Checker {
   [[nodiscard]] bool binds(Duration now, NodeNumber node, const Pair& pair) const {
     return book_.binds(now, node, [&](const std::set<Pair>& pairs) { return pairs.contains(pair); });
   }
+  /// Whether the action of `ahead` on that node was ordered in the same round as that of `behind`, or since.
+  [[nodiscard]] bool go_together(const TraceEvent& begin, const std::string& ahead, const std::string& behind) const {
+    constexpr Duration one_round = 1s;  // a real node stamps each order by itself
+    const auto order_of = [&](const std::string& resource) {
+      return ordered_.find(fmt::format("{} {} on {}", begin.get("action"), resource, begin.node));
+    };
+    return order_of(ahead) != ordered_.end() && order_of(behind) != ordered_.end() &&
+           order_of(ahead)->second >= order_of(behind)->second - one_round;
+  }
   void before_start(Duration now, const TraceEvent& event, const std::string& resource) {
     if (book_.newest() == nullptr) return;
     for (const Pair& pair : *book_.newest()) {
@@ -81,7 +103,7 @@ class RightOrder final : public Checker {
       evaluated();
       const bool excused = died_.contains({pair.first, 1U}) || died_.contains({pair.first, 2U});
       const bool up = pair.same_node ? model_.is_up(pair.first, event.node) : model_.is_up(pair.first);
-      if (!excused && !up) {
+      if (!excused && !up && !(pair.in_run && go_together(event, pair.first, resource))) {
         violated(now, fmt::format("n{} starts {} while {} is not up", event.node, resource, pair.first));
       }
     }
@@ -92,7 +114,7 @@ class RightOrder final : public Checker {
       if (pair.first != resource || !binds(now, event.node, pair)) continue;
       evaluated();
       if (!model_.is_up(resource, event.node)) continue;  // nothing is taken away from anybody
-      if (model_.is_up(pair.then, event.node)) {
+      if (model_.is_up(pair.then, event.node) && !(pair.in_run && go_together(event, pair.then, resource))) {
         violated(now, fmt::format("n{} stops {} while {} is still up", event.node, resource, pair.then));
       }
     }
@@ -102,6 +124,7 @@ class RightOrder final : public Checker {
   RuleBook<std::set<Pair>> book_;
   std::set<Place> died_;
   std::set<Place> stopping_;
+  std::map<std::string, Duration> ordered_;  ///< when each "ACTION RESOURCE on NODE" was last decided
 };
 
 /// A plan is not in the trace, so the simulator judges it (tests/plancheck) and traces the verdict.

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // S14: traces that must be caught and traces that must pass. Begins, and the state at rest.
+#include <algorithm>
+
 #include "tests/catch.hpp"
 #include "tests/checker/trace_script.hpp"
 
@@ -62,6 +64,30 @@ TEST_CASE("begins: an order and a group are respected", "[checker][S14]") {
     CHECK_FALSE(wrong(both + begin("43", node1, "stop", "r2") + truth("43.1", node1, "r2", "down") +
                       end("43.2", node1, "stop", "r2") + begin("44", node1, "stop", "r1")));
   }
+}
+
+TEST_CASE("begins: only addresses of one run that were ordered together may begin together", "[checker][S14]") {
+  const auto ordered = [](const std::string& at, std::string what) {
+    std::ranges::replace(what, ' ', '~');
+    return at + " n1/a decision rule=group what=" + what + "\n";
+  };
+  const std::string run = config_with("groups=r1,r2,r3 address_runs=r1,r2");
+  const std::string second = ordered("40", "start r2 on 1") + begin("40.1", node1, "start", "r2");
+  CHECK_FALSE(wrong(run + ordered("40", "start r1 on 1") + second));
+  CHECK(wrong(config_with("groups=r1,r2,r3") + ordered("40", "start r1 on 1") + second));
+  CHECK(wrong(run + second));
+  CHECK(wrong(run + ordered("38", "start r1 on 1") + second));
+  CHECK(wrong(run + ordered("40", "start r1 on 2") + second));
+  CHECK(wrong(run + ordered("40", "stop r1 on 1") + second));
+  // The next member waits for all of them.
+  CHECK(wrong(run + ordered("40", "start r1 on 1") + ordered("40", "start r3 on 1") + second +
+              truth("40.2", node1, "r2") + begin("40.3", node1, "start", "r3")));
+
+  const std::string up = run + started("40", node1, "r1") + started("41", node1, "r2");
+  const std::string first = ordered("50", "stop r1 on 1") + begin("50.1", node1, "stop", "r1");
+  CHECK_FALSE(wrong(up + ordered("50", "stop r2 on 1") + first));
+  CHECK(wrong(up + first));
+  CHECK(wrong(up + started("42", node1, "r3") + ordered("50", "stop r3 on 1") + ordered("50", "stop r2 on 1") + first));
 }
 
 TEST_CASE("begins: a start on a banned node is caught, once the ban is known", "[checker][S14]") {

@@ -128,6 +128,9 @@ void draw_further(Plan& plan) {
   o["liveness"] = 1;  // 0: the run ends when all is well after the faults
   for (const char* name : {"clones", "notify", "permanent_scores", "migration", "dlm", "known_web"})
     o[name] = 0;  // see with_clones()
+  // So many of the first resources are addresses of Duet's agent, which start and stop together in the group.
+  Rng addresses{plan.seed, "addresses"};
+  o["addresses"] = addresses.chance(1, 3) ? addresses.range(2, 4) : 0;
   draw_faults(plan, rng, o["further"], &FaultKind::further);
   draw_steps(plan, rng, "word", o["words"]);
 }
@@ -355,7 +358,7 @@ void switch_further_off(Plan& plan) {
   plan.options["slow_off_ms"] = plan.options["second_expiry"] = 0;
   plan.options["hints"] = 1;
   plan.options["minor_n1"] = plan.options["minor_n2"] = stream_minor;
-  plan.options["inexact_off"] = 0;
+  plan.options["inexact_off"] = plan.options["addresses"] = 0;
   plan.options["consensus_ms"] = plan.option("token_ms") * 6 / 5;  // corosync's default
 }
 

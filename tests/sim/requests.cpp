@@ -348,6 +348,10 @@ AdminRequest initial_configuration(const Plan& plan) {
       plan.option("group") != 0 && count >= 2 ? 1 + rng.below(std::min<std::size_t>(count, 4)) : 0;
   for (std::size_t i = 0; i < count; ++i) {
     CreateResource create{primitive(fmt::format("r{}", i + 1), plan, rng), std::nullopt};
+    if (std::cmp_less(i, plan.option("addresses"))) {
+      create.primitive.agent = {"ocf", "duet", "IPaddr2"};
+      create.primitive.parameters["ip"] = fmt::format("10.0.0.{}", 100 + i);
+    }
     if (i < in_group) {
       create.place = GroupPlace{"g", std::nullopt, std::nullopt};
       if (i == 0) units.push_back("g");

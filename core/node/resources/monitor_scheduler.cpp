@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/model/lost_carrier.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/model/network_need.hpp"
 #include "core/model/service_check.hpp"
@@ -24,7 +25,8 @@ constexpr Duration stray_interval = 24h;
 
 void MonitorScheduler::poll() {
   const bool heard_before = std::exchange(hears_peer_, hears_peer());
-  if (!plan_status_.is_new() && hears_peer_ == heard_before) return;
+  const bool reached_before = std::exchange(reaches_peer_, carrier_.is_peer_reached());
+  if (!plan_status_.is_new() && hears_peer_ == heard_before && reaches_peer_ == reached_before) return;
   std::vector<MonitorDue> monitors = wanted_monitors(config_.effective(), state_, self());
   std::erase_if(monitors, [this](const MonitorDue& monitor) { return is_between_roles(monitor.resource); });
   Watches watches = watches_of_active(monitors);
@@ -73,7 +75,8 @@ bool MonitorScheduler::hears_peer() const {
 
 Attributes MonitorScheduler::check_of(const Primitive& primitive, const ResourceOnNode& on) const {
   Attributes settings = check_settings_in_role(config_.effective(), primitive, on.promotion != Promotion::none);
-  if (hears_peer_ && checks_carrier(primitive)) settings.emplace(check_carrier_name, "true");
+  if (hears_peer_ && checks_carrier(primitive))
+    settings.emplace(check_carrier_name, carrier_.moves_at_once(primitive) ? carrier_at_once : "true");
   return settings;
 }
 

@@ -7,6 +7,7 @@
 
 #include "core/node/base/planner.hpp"
 #include "core/node/config/local_resources.hpp"
+#include "core/node/resources/carrier_loss.hpp"
 #include "core/node/resources/software_probes.hpp"
 #include "core/policy/monitors.hpp"
 
@@ -14,12 +15,14 @@ namespace duet::node {
 
 class MonitorScheduler : public Component {
  public:
-  MonitorScheduler(Services& services, const LocalResources& resources, Planner& planner, SoftwareProbes& software)
+  MonitorScheduler(Services& services, const LocalResources& resources, Planner& planner, SoftwareProbes& software,
+                   const CarrierLoss& carrier)
       : Component{services},
         executor_{services.executor},
         resources_{resources},
         planner_{planner},
-        software_{software} {}
+        software_{software},
+        carrier_{carrier} {}
 
   void poll();
 
@@ -40,7 +43,9 @@ class MonitorScheduler : public Component {
   const LocalResources& resources_;
   Planner& planner_;
   SoftwareProbes& software_;
+  const CarrierLoss& carrier_;
   bool hears_peer_ = false;
+  bool reaches_peer_ = false;
   Watches watched_;  ///< as sent to the current duet-execd
 };
 

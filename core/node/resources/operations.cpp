@@ -7,15 +7,38 @@
 #include <algorithm>
 
 #include "core/agentapi/ocf_agent.hpp"
+#include "core/agentapi/ocf_batch.hpp"
 #include "core/base/limits.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/message/run_event.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/model/outcome_text.hpp"
+#include "core/model/own_address.hpp"
+#include "core/model/service_check.hpp"
 #include "core/model/stop_time.hpp"
 
 namespace duet::node {
+
+namespace {
+
+/// The nearest address of the same run whose start or stop comes before this order's, and is pending on its node.
+ObjectId address_ahead(const ClusterConfig& config, const ClusterState& state, const Order& order) {
+  const Group* group = config.group_of(order.resource);
+  if (group == nullptr || (order.action != Action::start && order.action != Action::stop)) return {};
+  for (std::vector<ObjectId>& run : address_runs(config, *group)) {
+    if (order.action == Action::start) std::ranges::reverse(run);
+    const auto is_ahead = [&](const ObjectId& id) {
+      const ResourceOnNode* on = state.find(id, order.node);
+      return id != order.resource && on != nullptr && on->pending && on->pending->action == order.action;
+    };
+    const auto found = std::find_if(std::ranges::find(run, order.resource), run.end(), is_ahead);
+    if (found != run.end()) return *found;
+  }
+  return {};
+}
+
+}  // namespace
 
 RunAgent job_for(const ClusterConfig& config, const Primitive& primitive, const NodeIdentity& node, Action action,
                  Duration interval, const RoleStep* step) {
@@ -31,6 +54,9 @@ RunAgent job_for(const ClusterConfig& config, const Primitive& primitive, const 
     const bool is_source = (one.id == node.id) == (action == Action::migrate_to);
     job.meta[is_source ? "migrate_source" : "migrate_target"] = one.name;
   }
+  // Duet's address agent would otherwise fail at once, even if the other node has no carrier either.
+  const bool looks = action == Action::monitor || action == Action::probe;
+  if (looks && checks_carrier(primitive)) job.meta[check_carrier_name] = "false";
   job.node_name = node.name;
   job.timeout = operation_timeout(config, primitive.operations, agent_action(action), interval);
   job.follows_unit = action == Action::stop && stop_follows_unit(primitive);
@@ -53,6 +79,8 @@ void OperationRunner::run(const Order& order) {
     job.meta[peer_hardware_name] =
         peer_hardware_.harmless_for(order.resource, *other, config_.effective(), state_, fencer_.agents());
   }
+  if (is_own_address(primitive->agent))
+    job.meta[follows_address_name] = address_ahead(config_.effective(), state_, order);
   executor_.accept(order, std::move(job), now());
   if (is_overridden(*primitive, order.action) || (start && unfencing_.is_pending()) ||
       (acquires(order.action) && sbd_.bars_starts())) {

@@ -435,6 +435,16 @@ Readiness examine_readiness(const std::vector<ReadinessSubject>& subjects, const
   return Examiner{subjects, machine}.run();
 }
 
+std::vector<ServiceNote> address_faults(const std::vector<ReadinessSubject>& subjects, const net::Network& network) {
+  std::vector<ServiceNote> faults;
+  for (const ReadinessSubject& subject : subjects) {
+    if (subject.active || subject.agent.address_parameter() == nullptr || !is_switched_on(subject, readiness_name))
+      continue;
+    if (ServiceNote fault = address_fault(subject, network); !fault.text.empty()) faults.push_back(std::move(fault));
+  }
+  return faults;
+}
+
 bool can_bind_address(const net::IpAddress& address, const net::Network& network,
                       const std::vector<ReadinessSubject>& subjects) {
   const auto is_floating = [&](const ReadinessSubject& one) {

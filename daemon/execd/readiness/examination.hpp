@@ -50,4 +50,8 @@ struct ReadinessMachine {
 [[nodiscard]] std::vector<TestVerdict> test_users_of_file(const std::vector<ReadinessSubject>& subjects,
                                                           const std::string& name, const ReadinessMachine& machine);
 
+/// The part of the examination that concerns the interfaces of floating addresses. It reads no file.
+[[nodiscard]] std::vector<ServiceNote> address_faults(const std::vector<ReadinessSubject>& subjects,
+                                                      const net::Network& network);
+
 }  // namespace duet::execd

@@ -58,6 +58,19 @@ void ReadinessWatch::renew() {
   begin();
 }
 
+void ReadinessWatch::link_lost() {
+  const auto network = net::read_network();
+  if (!order_ || !network) return;
+  const std::size_t known = last_.faults.size();
+  for (ServiceNote& fault : address_faults(subjects(), *network)) {
+    if (last_.faults.size() < Readiness::faults_max && std::ranges::count(last_.faults, fault) == 0)
+      last_.faults.push_back(std::move(fault));
+  }
+  if (last_.faults.size() == known) return;
+  report_(last_);
+  renew();  // a running examination has not seen the loss
+}
+
 void ReadinessWatch::postpone() {
   if (order_) next_.arm_in(examination_interval);
 }
@@ -81,6 +94,7 @@ std::map<ObjectId, std::string> ReadinessWatch::agent_cgroups() const {
 
 void ReadinessWatch::clear() {
   order_.reset();
+  last_ = {};
   next_.cancel();
   report_(std::nullopt);
 }
@@ -142,7 +156,8 @@ void ReadinessWatch::end(Readiness found) {
   const Duration after_fault = std::max<Duration>(repair_interval, (boot_now() - began_) * 20);
   if (!found.faults.empty() && after_fault < examination_interval) next_.arm_in(after_fault);
   if (!next_.armed()) next_.arm_in(examination_retry);  // the examination took longer than its interval
-  report_(std::move(found));
+  last_ = std::move(found);
+  report_(last_);
 }
 
 void ReadinessWatch::report_hang() {

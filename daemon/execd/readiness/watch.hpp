@@ -23,6 +23,8 @@ class ReadinessWatch {
   void set(ExamineReadiness order);
   /// Examines the node now, because a file has changed.
   void renew();
+  /// Reports at once which addresses could not start here any more. The peer moves its addresses by that.
+  void link_lost();
   /// Delays the routine examination. It opens the listed files, which a trial would take for the service's reading.
   void postpone();
   /// The enabled resources; none while duetd is away.
@@ -47,6 +49,7 @@ class ReadinessWatch {
   const LastStarts& starts_;
   Report report_;
   std::optional<ExamineReadiness> order_;
+  Readiness last_;                      ///< the last report
   std::shared_ptr<Progress> progress_;  ///< set while an examination runs
   bool is_outdated_ = false;            ///< the running examination must be repeated
   PlannedMoves moves_;

@@ -19,6 +19,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "core/model/known_agents.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/virt_agent.hpp"
 #include "core/xvm/host_mark.hpp"
@@ -208,7 +209,7 @@ Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const
   command.timeout = order.timeout;
   command.output_limit = limits::agent_output;
   command.keep_children = true;  // also of a monitor or stop: SAPInstance starts sapstartsrv from any action
-  command.bounded = order.action == Action::monitor || order.action == Action::probe;
+  command.bounded = only_looks(order);
   return command;
 }
 
@@ -321,6 +322,27 @@ Result<AgentCommand> metadata_command(const AgentRef& agent, const Settings& set
   command.output_limit = limits::agent_output_large;
   command.bounded = true;
   return command;
+}
+
+bool only_looks(const RunAgent& order) {
+  return order.action == Action::monitor || order.action == Action::probe;
+}
+
+bool is_late(const RunAgent& order) {
+  return order.not_after && boot_now() > *order.not_after;
+}
+
+bool runs_own_address_agent(const AgentRef& agent, const Settings& settings) {
+  if (!traits_of(agent).is_ipaddr2()) return false;
+  return ocf_agent_file(settings.ocf_directory, agent.provider, agent.type).starts_with("duet/");
+}
+
+OpOutcome voided_outcome(const std::string& reason) {
+  OpOutcome voided;
+  voided.status = OpStatus::voided;
+  voided.reason = reason;
+  voided.unix_ms = wall_now().unix_ms;
+  return voided;
 }
 
 OpOutcome lost_outcome() {

@@ -59,6 +59,14 @@ enum class Carrier : std::uint8_t { agent, init_script, unit };
 /// Only for ocf and stonith.
 [[nodiscard]] Result<AgentCommand> metadata_command(const AgentRef& agent, const Settings& settings);
 
+[[nodiscard]] bool only_looks(const RunAgent& order);
+/// The order is too old to be begun (S12).
+[[nodiscard]] bool is_late(const RunAgent& order);
+/// Also where Duet's address agent stands in for that of resource-agents.
+[[nodiscard]] bool runs_own_address_agent(const AgentRef& agent, const Settings& settings);
+
+/// Nothing was done.
+[[nodiscard]] OpOutcome voided_outcome(const std::string& reason);
 /// A result that nobody has: duet-run was killed.
 [[nodiscard]] OpOutcome lost_outcome();
 /// The same for what only looks or starts: no failure, a probe tells.

@@ -7,6 +7,7 @@
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/model/known_agents.hpp"
 #include "platform/net/network.hpp"
+#include "platform/net/secondaries.hpp"
 
 namespace duet::execd {
 
@@ -49,6 +50,26 @@ bool is_gone_from_kernel(const AgentRef& agent, const Attributes& parameters) {
   const AgentTraits& traits = traits_of(agent);
   if (traits.kind == AgentKind::route) return lacks_route(value("destination"), value("gateway"));
   return traits.kind == AgentKind::address && lacks_address(value(traits.parameter));
+}
+
+void keep_secondaries_of(const AgentRef& agent, const Attributes& parameters) {
+  constexpr Duration lock_patience = 50ms;  // the loop must not wait for an agent that hangs
+  const char* const name = agent.address_parameter();
+  if (name == nullptr || !parameters.contains(name)) return;
+  const auto address = net::IpAddress::parse(parameters.at(name));
+  if (!address || address->family() != net::Family::ipv4) return;
+  const net::Network network = net::read_network().value_or(net::Network{});
+  for (const net::Address& held : network.addresses) {
+    const net::Link* link = held.address == *address ? network.find_link(held.link_index) : nullptr;
+    if (link == nullptr) continue;
+    // A secondary address becomes the first when that one stops at the same time.
+    const auto is_other_secondary = [&](const net::Address& other) {
+      return other.secondary && other.link_index == held.link_index && other.address != held.address &&
+             other.address->same_network(*address, held.prefix);
+    };
+    if (!held.secondary || std::ranges::any_of(network.addresses, is_other_secondary))
+      net::SecondaryGuard{link->name, lock_patience}.leave_on();
+  }
 }
 
 }  // namespace duet::execd

@@ -29,10 +29,6 @@ namespace duet::execd {
 
 namespace {
 
-bool only_looks(const RunAgent& order) {
-  return order.action == Action::monitor || order.action == Action::probe;
-}
-
 constexpr const char* order_file = "/order";
 constexpr const char* ended_file = "/ended";
 // OCF exit codes.
@@ -44,18 +40,6 @@ constexpr Duration launch_pause = 500ms;
 constexpr int launch_attempts = 3;
 /// A node that has just returned gets its secrets at about the time of its first probes.
 constexpr Duration secret_wait = 3s;
-
-bool is_late(const RunAgent& order) {
-  return order.not_after && boot_now() > *order.not_after;
-}
-
-OpOutcome voided_outcome(const std::string& reason) {
-  OpOutcome voided;
-  voided.status = OpStatus::voided;
-  voided.reason = reason;
-  voided.unix_ms = wall_now().unix_ms;
-  return voided;
-}
 
 bool says_down(Action action, const OpOutcome& outcome) {
   if (outcome.status != OpStatus::done) return false;
@@ -117,7 +101,10 @@ Operations::Operations(Loop& loop, const Settings& settings, Places& places, Las
       units_{units},
       fitness_{fitness},
       hooks_{std::move(hooks)},
-      resume_{loop, [this] { resume_postponed(); }} {}
+      resume_{loop, [this] { resume_postponed(); }},
+      queue_{loop,
+             {.launch = [this](const std::vector<std::uint64_t>& runs) { launch(runs); },
+              .skip = [this](std::uint64_t run) { skip(operations_.at(run)); }}} {}
 
 void Operations::adopt(const Place& place) {
   auto order = read_order(place);
@@ -138,6 +125,7 @@ void Operations::adopt(const Place& place) {
   const std::uint64_t run = operation.order.run;
   hooks_.began(operation.order);
   if (operation.carrier == Carrier::unit) return begin_unit_again(operation);
+  if (rejoin_batch(operation)) return;
   auto process = Supervised::adopt(loop_, place.directory,
                                    [this, run](const std::optional<RunResult>& result) { take_result(run, result); });
   if (!process) return clear_up_lost(run);
@@ -157,7 +145,8 @@ void Operations::run(const RunAgent& order, const std::string& spelling) {
   if (is_late(order)) return hooks_.reply(RunEnded{order.run, voided_outcome("the request arrived too late"), {}});
   const auto carrier = carrier_of(starts_.in_force(order).agent, settings_);
   if (!carrier) return hooks_.reply(RunEnded{order.run, refusal(carrier.error()), {}});
-  auto place = make_place(order);
+  fresh.gathers = spelling.empty() && may_share_process(order);
+  auto place = make_place(fresh);
   if (!place) {
     fitness_.test_execution();
     return hooks_.reply(RunEnded{order.run, excused(order, refusal(place.error())), {}});
@@ -176,7 +165,8 @@ void Operations::run(const RunAgent& order, const std::string& spelling) {
 }
 
 bool Operations::must_wait(const Operation& operation) const {
-  return only_looks(operation.order) && operation.carrier != Carrier::unit && looks_ >= agent_limits::parallel_looks;
+  const bool has_own_process = operation.carrier != Carrier::unit && !operation.gathers;
+  return only_looks(operation.order) && has_own_process && looks_ >= agent_limits::parallel_looks;
 }
 
 void Operations::begin_waiting() {
@@ -202,6 +192,11 @@ void Operations::begin(Operation& operation) {
              title(operation.order) + " begins");
   if (operation.carrier == Carrier::unit) return begin_unit(operation);
   operation.began = boot_now();
+  if (operation.gathers) return gather(operation, false);
+  if (operation.order.action == Action::stop) {
+    const RunAgent order = starts_.in_force(operation.order);
+    keep_secondaries_of(order.agent, order.parameters);
+  }
   begin_agent(operation);
 }
 
@@ -295,20 +290,25 @@ void Operations::take_result(std::uint64_t run, std::optional<RunResult> result)
     return postpone(operation, {Errc::backend, Supervised::early_end});
   }
   if (!result) return clear_up_lost(run);
+  if (result->survivors && activates(operation.order.action))
+    starts_.note_undead(operation.order.resource, operation.place.cgroup);
+  settle(operation, std::move(*result));
+}
+
+void Operations::settle(Operation& operation, RunResult result) {
   const RunAgent& order = operation.order;
   // The agent got the parameters of its start, which may have been changed since.
   for (const Attributes& parameters : {starts_.in_force(order).parameters, order.parameters}) {
-    if (result->err.empty() && result->out.empty()) break;
+    if (result.err.empty() && result.out.empty()) break;
     const auto secrets = secrets_of(parameters, settings_);
-    result->err = hide_secrets(std::move(result->err), secrets);
-    result->out = hide_secrets(std::move(result->out), secrets);
+    result.err = hide_secrets(std::move(result.err), secrets);
+    result.out = hide_secrets(std::move(result.out), secrets);
   }
-  if (result->survivors && activates(order.action)) starts_.note_undead(order.resource, operation.place.cgroup);
-  OpOutcome outcome = agent_outcome(order, operation.carrier, *result);
+  OpOutcome outcome = agent_outcome(order, operation.carrier, result);
   const bool failed = has_failed(order.action, outcome);
   agent_log_.write({order.resource, std::string{to_string(order.action)}, order.interval > Duration{0}, failed},
-                   failed ? result->out + '\n' + result->err : result->err, boot_now());
-  if (failed && order.action == Action::stop && !result->survivors && has_left_nothing(operation)) {
+                   failed ? result.out + '\n' + result.err : result.err, boot_now());
+  if (failed && order.action == Action::stop && !result.survivors && has_left_nothing(operation)) {
     log_end(order, outcome);
     outcome.status = OpStatus::done;
     outcome.exit_code = 0;
@@ -367,7 +367,7 @@ void Operations::after_loss(std::uint64_t run, bool died) {
   operation.repeated = true;
   // In a place of its own: Linux (seen with 6.18) kills what is born into a cgroup that was killed before.
   const Place old = operation.place;
-  auto place = make_place(operation.order);
+  auto place = make_place(operation);
   if (!place) return conclude(operation, refusal(place.error()));
   operation.place = *place;
   places_.discard(old);
@@ -375,8 +375,9 @@ void Operations::after_loss(std::uint64_t run, bool died) {
 }
 
 /// Written before anything begins: a process that starts without a trace of its order could never be adopted.
-Result<Place> Operations::make_place(const RunAgent& order) {
-  auto place = places_.make('r', order.run);
+Result<Place> Operations::make_place(const Operation& operation) {
+  const RunAgent& order = operation.order;
+  auto place = operation.gathers ? places_.make_directory('r', order.run) : places_.make('r', order.run);
   if (!place) return place;
   auto written = replace_file(AT_FDCWD, place->directory + order_file, text_of(encode(ExecRequest{order})));
   if (written) return place;
@@ -405,6 +406,7 @@ std::string Operations::doubt(const Operation& operation, const OpOutcome& outco
 
 void Operations::conclude(Operation& operation, OpOutcome outcome) {
   drop_process(operation);
+  operation.batch.reset();
   if (operation.unit) {
     // It may be the caller: let it end first.
     loop_.post([ended = std::shared_ptr<UnitOperation>{std::move(operation.unit)}] {});
@@ -437,6 +439,7 @@ void Operations::conclude(Operation& operation, OpOutcome outcome) {
   const bool never_begun =
       action == Action::start && (outcome.status == OpStatus::not_installed || outcome.status == OpStatus::voided);
   if (never_begun || says_down(action, outcome)) starts_.forget(operation.order.resource);
+  queue_.ended(operation.order.run, outcome.status == OpStatus::done && outcome.exit_code == 0);
   hooks_.ended(operation.order, outcome);
   hooks_.reply(ended);
   // From the loop: a refusal of the next one would come back here.
@@ -452,6 +455,8 @@ bool Operations::cancel(std::uint64_t run) {
     conclude(found->second, cancelled_outcome());
     return true;
   }
+  if (queue_.holds(run)) conclude(found->second, cancelled_outcome());
+  if (found->second.batch) cancel_in_batch(found->second);
   if (found->second.process) found->second.process->cancel();
   if (found->second.unit) found->second.unit->cancel();
   return true;

@@ -15,6 +15,8 @@
 #include "daemon/execd/common/last_starts.hpp"
 #include "daemon/execd/runs/agent_command.hpp"
 #include "daemon/execd/runs/agent_log.hpp"
+#include "daemon/execd/runs/batch.hpp"
+#include "daemon/execd/runs/batch_queue.hpp"
 #include "daemon/execd/runs/fitness_watch.hpp"
 #include "daemon/execd/runs/places.hpp"
 #include "daemon/execd/runs/supervised.hpp"
@@ -41,6 +43,8 @@ class Operations {
 
   /// Takes up what an earlier process of duet-execd left in `place`.
   void adopt(const Place& place);
+  /// The same for a batch; before its operations are adopted.
+  void adopt_batch(const Place& place);
 
   /// `spelling`: the agent's own name for the action, if it has another than Duet.
   void run(const RunAgent& order, const std::string& spelling = {});
@@ -59,7 +63,9 @@ class Operations {
     Carrier carrier{};
     std::unique_ptr<Supervised> process;
     std::unique_ptr<UnitOperation> unit;
+    std::shared_ptr<Batch> batch;  ///< the shared process that owes its result
     std::optional<OpOutcome> outcome;
+    bool gathers = false;  ///< it waits for other addresses, to share a process with them
     bool cancelled = false;
     bool adopted = false;   ///< begun by an earlier process of duet-execd
     bool repeated = false;  ///< a stop whose result was lost is run once more
@@ -67,7 +73,7 @@ class Operations {
     std::optional<Error> obstacle;  ///< why its agent is not launched yet
     int failed_launches = 0;        ///< while other agents could run
   };
-  Result<Place> make_place(const RunAgent& order);
+  Result<Place> make_place(const Operation& operation);
   /// Whether it is to wait until fewer agents run. Only monitors and probes ever do (L9).
   [[nodiscard]] bool must_wait(const Operation& operation) const;
   void begin_waiting();
@@ -82,6 +88,7 @@ class Operations {
   void begin_unit(Operation& operation);
   void begin_unit_again(Operation& operation);
   void take_result(std::uint64_t run, std::optional<RunResult> result);
+  void settle(Operation& operation, RunResult result);
   void continue_as_unit(Operation& stop, const OpOutcome& timed_out);
   /// Whether an address or route is gone although its stop has failed.
   [[nodiscard]] bool has_left_nothing(const Operation& stop) const;
@@ -90,6 +97,20 @@ class Operations {
   /// Why the resource may run here all the same, though this outcome would let it start elsewhere.
   [[nodiscard]] std::string doubt(const Operation& operation, const OpOutcome& outcome) const;
   void conclude(Operation& operation, OpOutcome outcome);
+  // operations_in_batches.cpp
+  [[nodiscard]] bool may_share_process(const RunAgent& order) const;
+  /// With `alone` it only waits for its turn.
+  void gather(const Operation& operation, bool alone);
+  void skip(Operation& operation);
+  void launch(const std::vector<std::uint64_t>& runs);
+  void launch_alone(Operation& operation);
+  std::shared_ptr<Batch> make_batch(const Place& place);
+  void discard_batch(const Place& place);
+  /// False unless an adopted batch carries the operation out.
+  bool rejoin_batch(Operation& operation);
+  Operation* open_operation(const Batch::Member& member);
+  void outlast_batch(Operation& operation, const Place& place, const std::optional<RunResult>& result);
+  void cancel_in_batch(Operation& operation);
 
   Loop& loop_;
   const Settings& settings_;
@@ -99,7 +120,9 @@ class Operations {
   FitnessWatch& fitness_;
   OperationHooks hooks_;
   Timer resume_;
-  std::set<ObjectId> suspects_;  ///< until an agent or systemd has told their state
+  BatchQueue queue_;
+  std::map<std::string, std::shared_ptr<Batch>> batches_;  ///< by the name of their place
+  std::set<ObjectId> suspects_;                            ///< until an agent or systemd has told their state
   AgentLog agent_log_;
   std::map<std::uint64_t, Operation> operations_;
   std::deque<std::uint64_t> waiting_;  ///< not begun; at most one for each resource and interval, as duetd gives them

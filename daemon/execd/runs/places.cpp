@@ -122,18 +122,26 @@ Place Places::place_named(const std::string& name) const {
 }
 
 Result<Place> Places::make(char kind, std::uint64_t run) {
+  auto place = make_directory(kind, run);
+  if (place) enclose(*place);
+  return place;
+}
+
+Result<Place> Places::make_directory(char kind, std::uint64_t run) {
   Place place = place_named(kind + std::to_string(run) + '-' + std::to_string(boot_now().since_origin().count()));
   if (mkdir(place.directory.c_str(), 0700) != 0) {
     return fail(Errc::storage, place.directory + ": " + std::strerror(errno));
   }
-  if (cgroups_) {
-    // Without it a run is killed as the descendants of its supervisor; not to run it may have the node fenced.
-    if (auto made = cgroups_->make(place.name); !made) {
-      log::write(log::Level::warning, "an agent runs without a cgroup: " + made.error().what);
-      place.cgroup.clear();
-    }
-  }
   return place;
+}
+
+void Places::enclose(Place& place) {
+  if (!cgroups_) return;
+  // Without it a run is killed as the descendants of its supervisor; not to run it may have the node fenced.
+  if (auto made = cgroups_->make(place.name); !made) {
+    log::write(log::Level::warning, "an agent runs without a cgroup: " + made.error().what);
+    place.cgroup.clear();
+  }
 }
 
 std::vector<Place> Places::found() const {

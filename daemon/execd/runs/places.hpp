@@ -32,6 +32,9 @@ class Places {
 
   /// Error: storage.
   Result<Place> make(char kind, std::uint64_t run);
+  /// As make(), for a run that may never get a process of its own. Its cgroup does not exist before enclose().
+  Result<Place> make_directory(char kind, std::uint64_t run);
+  void enclose(Place& place);
   /// What earlier processes of duet-execd left, in the order in which it was made.
   [[nodiscard]] std::vector<Place> found() const;
   /// Kills all that a run left there, then calls back: after at most 5 s, and tells whether everything died.

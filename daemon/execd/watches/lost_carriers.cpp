@@ -26,18 +26,25 @@ std::string no_carrier_text(const std::string& link) {
 
 }  // namespace
 
-void LostCarriers::set(const ObjectId& resource, const std::optional<net::IpAddress>& address) {
-  if (address) {
-    watched_.insert_or_assign(resource, *address);
-    return look();
+void LostCarriers::set(const ObjectId& resource, const std::optional<net::IpAddress>& address, bool at_once) {
+  if (!address) {
+    watched_.erase(resource);
+    lost_.erase(resource);
+    hastened_.erase(resource);
+    return;
   }
-  watched_.erase(resource);
-  lost_.erase(resource);
+  watched_.insert_or_assign(resource, *address);
+  look_at(resource, read_());
+  const auto lost = lost_.find(resource);
+  if (!at_once || lost == lost_.end() || !lost->second.armed()) return;
+  hastened_.insert(resource);
+  lost->second.arm(Instant{});
 }
 
 void LostCarriers::clear() {
   watched_.clear();
   lost_.clear();
+  hastened_.clear();
   dead_since_.clear();
 }
 
@@ -48,15 +55,18 @@ void LostCarriers::look() {
     const auto is_still_dead = [&](const net::Link& link) { return link.name == dead.first && !link.usable(); };
     return !network || std::ranges::none_of(network->links, is_still_dead);
   });
-  for (const auto& [resource, address] : watched_) {
-    const std::string link = dead_link_under(network, address);
-    if (link.empty()) {
-      lost_.erase(resource);
-    } else if (!lost_.contains(resource)) {
-      const ResourceHint hint{resource, no_carrier_text(link)};
-      const Instant since = dead_since_.try_emplace(link, boot_now()).first->second;
-      lost_.try_emplace(resource, loop_, [this, hint] { hint_(hint); }).first->second.arm(since + grace_);
-    }
+  for (const auto& [resource, address] : watched_) look_at(resource, network);
+}
+
+void LostCarriers::look_at(const ObjectId& resource, const Result<net::Network>& network) {
+  const std::string link = dead_link_under(network, watched_.at(resource));
+  if (link.empty()) {
+    lost_.erase(resource);
+    hastened_.erase(resource);
+  } else if (!lost_.contains(resource)) {
+    const ResourceHint hint{resource, no_carrier_text(link)};
+    const Instant since = dead_since_.try_emplace(link, boot_now()).first->second;
+    lost_.try_emplace(resource, loop_, [this, hint] { hint_(hint); }).first->second.arm(since + grace_);
   }
 }
 
@@ -68,7 +78,7 @@ std::string LostCarriers::objection(const RunAgent& order) {
   const std::string link = dead_link_under(read_(), address);
   if (link.empty()) return {};
   failed_.insert_or_assign(id, Failure{address, link});
-  return no_carrier_text(link);
+  return no_carrier_text(link) + std::string{hastened_.contains(id) ? peer_has_carrier_words : ""};
 }
 
 void LostCarriers::operation_ended(const RunAgent& order) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// LostCarriers: fails an address whose interface stays without a carrier, for agents that do not look at it. The next
+// LostCarriers: fails an address whose interface stays without a carrier, which its monitor leaves to Duet. The next
 // start fails too unless the carrier is back, and that moves the address.
 #pragma once
 
@@ -21,8 +21,8 @@ class LostCarriers {
                Duration grace = carrier_grace)
       : loop_{loop}, returns_{returns}, hint_{std::move(hint)}, read_{std::move(read)}, grace_{grace} {}
 
-  /// An empty `address` ends the watch of the resource.
-  void set(const ObjectId& resource, const std::optional<net::IpAddress>& address);
+  /// An empty `address` ends the watch of the resource. With `at_once`, a loss gets no grace period.
+  void set(const ObjectId& resource, const std::optional<net::IpAddress>& address, bool at_once = false);
   void clear();
   /// Call when links or addresses have changed.
   void look();
@@ -38,6 +38,8 @@ class LostCarriers {
     bool fresh = true;  ///< the failure belongs to the operation that is ending
   };
 
+  void look_at(const ObjectId& resource, const Result<net::Network>& network);
+
   Loop& loop_;
   NetworkReturns& returns_;
   NetworkReturns::Hint hint_;
@@ -46,6 +48,7 @@ class LostCarriers {
   std::map<ObjectId, net::IpAddress> watched_;
   std::map<std::string, Instant> dead_since_;  ///< by link, so that restarting an address does not renew the grace
   std::map<ObjectId, Timer> lost_;             ///< each timer is armed during the grace period
+  std::set<ObjectId> hastened_;                ///< those of `lost_` whose grace period was cut short
   std::map<ObjectId, Failure> failed_;         ///< kept until the resource's next start has ended
 };
 

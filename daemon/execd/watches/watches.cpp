@@ -74,7 +74,7 @@ void Watches::watch(const WatchResource& request) {
   const auto carried =
       request.check.contains(check_carrier_name) ? address_of(request.agent, request.parameters) : std::nullopt;
   if (carried) ensure_address_watch();
-  carriers_.set(request.resource, carried);
+  carriers_.set(request.resource, carried, carried && request.check.at(check_carrier_name) == carrier_at_once);
   if (const auto known = entries_.find(request.resource); known != entries_.end()) {
     const WatchResource& before = known->second.request;
     if (before.agent == request.agent && before.parameters == request.parameters) return;
@@ -401,6 +401,7 @@ void Watches::read_address_events() {
 
 void Watches::take_address_event(const net::NetEvent& event) {
   using Kind = net::NetEvent::Kind;
+  if (event.kind == Kind::link_down || event.kind == Kind::overflow) link_lost_();
   if (event.kind == Kind::overflow) return refresh_addresses();
   for (auto& [resource, entry] : entries_) {
     const auto* target = std::get_if<AddressOfResource>(&entry.target);

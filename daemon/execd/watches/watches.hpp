@@ -38,6 +38,8 @@ class Watches {
   Watches(const Watches&) = delete;
   Watches& operator=(const Watches&) = delete;
 
+  /// Called when a link goes down, as long as an address is watched.
+  void on_lost_link(std::function<void()> lost) { link_lost_ = std::move(lost); }
   void watch(const WatchResource& request);
   void unwatch(const ObjectId& resource);
   /// duetd has gone; it will ask again.
@@ -111,6 +113,7 @@ class Watches {
   const Settings& settings_;
   const LastStarts& starts_;
   Hint hint_;
+  std::function<void()> link_lost_ = [] {};
   NetworkReturns returns_;
   LostCarriers carriers_;
   ServiceChecks checks_;

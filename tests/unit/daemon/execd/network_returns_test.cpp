@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "daemon/execd/watches/lost_carriers.hpp"
 #include "tests/catch.hpp"
 
 using namespace duet;
@@ -92,4 +93,22 @@ TEST_CASE_METHOD(ServiceNetwork, "network returns: each kind of address, and a r
   network.links[0].up = true;
   returns.look();
   CHECK(hints.size() == 1);
+}
+
+TEST_CASE_METHOD(ServiceNetwork, "lost carriers: only a loss that duetd knows of goes without the grace", "[execd]") {
+  const auto loop = Loop::create().value();
+  execd::LostCarriers carriers{*loop, returns, [this](const ResourceHint& hint) { hints.push_back(hint); },
+                               [this]() -> Result<net::Network> { return network; }, 1h};
+  const net::IpAddress address = *net::IpAddress::parse("10.78.0.100");
+  network.addresses.push_back({2, address, 24});
+  RunAgent monitor = start;
+  monitor.action = Action::monitor;
+  carriers.set("front", address, true);
+  network.links[0].carrier = false;
+  carriers.look();
+  loop->run_for(20ms);
+  CHECK(carriers.objection(monitor).empty());
+  carriers.set("front", address, true);
+  while (hints.empty()) loop->run_for(5ms);
+  CHECK(carriers.objection(monitor) == "interface pub0 has no carrier, but the other node has one");
 }

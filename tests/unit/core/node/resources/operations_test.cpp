@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Orders and results: failures, expiry, failed stops, independence of resources.
 #include "tests/catch.hpp"
-#include "tests/unit/core/node/pair.hpp"
+#include "tests/unit/core/node/rig.hpp"
 
 using namespace duet;
 using namespace duet::test;
@@ -555,4 +555,22 @@ TEST_CASE("operations: a probe that was begun in maintenance is not the one that
   other.next_exit["VIP probe"] = 7;
   pair.let_go(pair.other);
   CHECK(pair.runs_on("VIP"));  // on one
+}
+
+TEST_CASE("operations: an address follows the nearest neighbour whose same action is pending", "[node][S14]") {
+  const auto [action, pending, expected] = GENERATE(table<Action, std::string, std::string>(
+      {{Action::start, "ABD", "B"}, {Action::start, "A", "A"}, {Action::start, "D", ""}, {Action::stop, "ABD", "D"}}));
+  Rig rig;
+  rig.commit([](ClusterConfig& edited) {
+    edited.properties["stonith-enabled"] = "false";  // so that no start waits for the unfencing
+    edited.groups.push_back({"G", {"A", "B", "C", "D"}, {}});
+    for (const ObjectId& id : edited.groups.back().members)
+      edited.primitives.emplace_back(primitive(id)).agent = {"ocf", "duet", "IPaddr2"};
+  });
+  rig.prove_fresh();
+  for (const char id : pending + 'C') rig.state.resources[ObjectId(1, id)].on[n1].pending = {{1, 1, n1}, action, ""};
+  rig.resources.operations.run({{1, 2, n1}, "C", n1, action, {}, "", {}});
+  const std::vector<ExecRequest> requests = rig.services.executor.advance(rig.now());
+  REQUIRE(requests.size() == 1);
+  CHECK(std::get<RunAgent>(requests.front()).meta.at("follows_address") == expected);
 }

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Addresses of Duet's own agent. Neighbours in an ordered group start and stop together, and duet-execd keeps their
+// order (docs/adr/0056-addresses-in-batches.md).
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "core/model/config.hpp"
+
+namespace duet {
+
+/// From this minor on, a node keeps the order of addresses that are due together, and reports a lost carrier at once.
+inline constexpr std::uint16_t own_address_minor = 6;
+
+[[nodiscard]] bool is_own_address(const AgentRef& agent);
+
+/// The runs of two or more neighbouring members that are such addresses. A group that is cloned or has no order has
+/// none.
+[[nodiscard]] std::vector<std::vector<ObjectId>> address_runs(const ClusterConfig& config, const Group& group);
+
+}  // namespace duet
