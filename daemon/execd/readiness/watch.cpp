@@ -76,6 +76,19 @@ void ReadinessWatch::renew() {
   begin();
 }
 
+void ReadinessWatch::link_lost() {
+  const auto network = net::read_network();
+  if (!order_ || !network) return;
+  const std::size_t known = last_.faults.size();
+  for (ServiceNote& fault : address_faults(subjects(), *network)) {
+    if (last_.faults.size() < Readiness::faults_max && std::ranges::count(last_.faults, fault) == 0)
+      last_.faults.push_back(std::move(fault));
+  }
+  if (last_.faults.size() == known) return;
+  report_(last_);
+  renew();  // a running examination has not seen the loss
+}
+
 void ReadinessWatch::postpone() {
   if (order_) next_.arm_in(examination_interval);
 }
@@ -99,6 +112,7 @@ std::map<ObjectId, std::string> ReadinessWatch::agent_cgroups() const {
 
 void ReadinessWatch::clear() {
   order_.reset();
+  last_ = {};
   next_.cancel();
   report_(std::nullopt);
 }
@@ -162,7 +176,8 @@ void ReadinessWatch::end(Readiness found, bool is_corosync_rejected) {
   if ((is_corosync_rejected || !found.faults.empty()) && after_fault < examination_interval) next_.arm_in(after_fault);
   if (!next_.armed()) next_.arm_in(examination_retry);  // the examination took longer than its interval
   report_corosync_(is_corosync_rejected);               // first, because commands wait for the new round
-  report_(std::move(found));
+  last_ = std::move(found);
+  report_(last_);
 }
 
 void ReadinessWatch::report_hang() {
