@@ -5,8 +5,11 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <iterator>
 
 #include "cli/change/commit/temporary_stop.hpp"
+#include "cli/shell/interrupt.hpp"
+#include "cli/shell/waiting.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
@@ -18,6 +21,9 @@
 namespace duet::cli {
 
 namespace {
+
+constexpr Duration probe_patience = 2min;  // more than the 100 s that a unit's probe may take by default
+constexpr int removal_attempts = 10;
 
 /// The command that frees `id`, or a resource that has to stop before it; empty if they are all managed.
 std::string command_to_let_stop(const ClusterView& view, const ObjectId& id) {
@@ -49,6 +55,37 @@ Outcome<ClusterConfig> check_removal(Shell& shell, const Invocation& call, const
   return std::move(*after);
 }
 
+/// Whether duetd may have refused a deletion only because it has gone on with these resources since the shell's view,
+/// as with the probes and the start of a new one. Renews that view.
+bool was_overtaken(Shell& shell, const Failure& refusal, const std::vector<ObjectId>& primitives) {
+  const auto old = shell.view();
+  if (!old || refusal.code != Exit::failed || shell.is_file()) return false;
+  const ClusterView before = **old;
+  const auto now = shell.refresh(Duration{0});
+  if (!now || (*now)->committed.position != before.committed.position) return false;
+  return std::ranges::any_of(primitives, [&](const ObjectId& id) {
+    const auto state = (*now)->state.resources.find(id);
+    const auto earlier = before.state.resources.find(id);
+    return state != (*now)->state.resources.end() &&
+           (earlier == before.state.resources.end() || earlier->second.on != state->second.on);
+  });
+}
+
+/// A disabled resource counts as stopped while it is still being probed, but duetd does not delete it then.
+void await_probes(Shell& shell, const std::vector<ObjectId>& primitives) {
+  const auto is_probing = [&](const ClusterView& view) {
+    return std::ranges::any_of(primitives, [&](const ObjectId& id) {
+      return std::ranges::any_of(view.effective.nodes, [&](const Node& node) {
+        const ResourceOnNode* on = view.state.find(id, node.id);
+        return on != nullptr && on->pending && on->pending->action == Action::probe;
+      });
+    });
+  };
+  auto view = shell.view();
+  for (Waiting wait{shell, probe_patience}; view && is_probing(**view) && !HeldInterrupt::came() && wait.again();)
+    view = shell.refresh(1s);
+}
+
 Outcome<AdminReply> stop_and_commit(Shell& shell, const Invocation& call, const ClusterView& view, const Change& change,
                                     const std::vector<ObjectId>& going, const std::vector<ObjectId>& running) {
   TemporaryStop pause{shell, call, view, going};
@@ -57,9 +94,16 @@ Outcome<AdminReply> stop_and_commit(Shell& shell, const Invocation& call, const 
   if (shell.format != Format::json)
     shell.out(fmt::format("Attempting to stop: {}... {}\n", join(running, " "), stopped ? "Stopped" : "Failed"));
   if (!stopped) return pause.give_up(stopped.error());
-  auto reply =
-      send_change(shell, call, change.body, false, {}, change.based_on ? std::optional{*stopped} : std::nullopt);
-  return reply ? std::move(reply) : pause.give_up(reply.error());
+  std::vector<ObjectId> primitives;
+  for (const ObjectId& id : going) std::ranges::copy(primitives_of(view.effective, id), std::back_inserter(primitives));
+  for (int attempt = 1;; ++attempt) {
+    await_probes(shell, primitives);
+    auto reply =
+        send_change(shell, call, change.body, false, {}, change.based_on ? std::optional{*stopped} : std::nullopt);
+    if (reply) return reply;
+    if (attempt == removal_attempts || !was_overtaken(shell, reply.error(), primitives))
+      return pause.give_up(reply.error());
+  }
 }
 
 }  // namespace
@@ -106,12 +150,18 @@ std::vector<ConfigEdit> one_instance_of(const Clone& clone) {
 
 Outcome<Exit> submit_removal(Shell& shell, const Invocation& call, const Change& change,
                              const std::vector<ObjectId>& going) {
-  const auto view = shell.view();
+  auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
+  const std::vector<ObjectId> primitives = disabling(shell, **view, going).goal.ids;
+  for (int attempt = 1; !may_run(**view, primitives); ++attempt) {
+    auto done = submit(shell, call, change);
+    if (done || primitives.empty() || attempt == removal_attempts || !was_overtaken(shell, done.error(), primitives))
+      return done;
+    if (view = shell.view(); !view) return done;
+  }
   Change stopping = disabling(shell, **view, going);
-  std::vector<ObjectId> running = stopping.goal.ids;
+  std::vector<ObjectId> running = primitives;
   std::erase_if(running, [&](const ObjectId& id) { return !may_run(**view, {id}); });
-  if (running.empty()) return submit(shell, call, change);
   auto after = check_removal(shell, call, **view, change, stopping);
   if (!after) return tl::unexpected(after.error());
   stopping.then = std::move(*after);
