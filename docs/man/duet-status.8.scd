@@ -106,7 +106,7 @@ examples, add *--help* to a command.
 	100; *--list* shows them. Exit codes: 0 PASS, 1 FAIL, 107 refused.
 
 *duet verify* [_FILE_] [--full]
-	Validate the cluster's configuration or a configuration file.
+	Validate the cluster's configuration, or a file in JSON or XML. A value that cannot be read is an error.
 
 *duet doctor* [_AREA_...] [--node=_NODE_] [--fail-on=warning|error] [--fix]
 	Check for common problems: node names and addresses, links and MTU, corosync, clocks, connectivity to and from the

@@ -14,6 +14,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/option_review.hpp"
 #include "core/model/options.hpp"
 #include "status/moves.hpp"
 #include "status/why_text.hpp"
@@ -82,6 +83,11 @@ Outcome<Exit> verify(Shell& shell, const Invocation& call) {
   std::vector<Finding> findings = fencing_findings((*view)->effective, (*view)->state);
   findings.insert(findings.begin(), (*view)->unsafe.begin(), (*view)->unsafe.end());
   for (auto& finding : validate((*view)->effective)) findings.push_back(std::move(finding));
+  for (auto& finding : review_options((*view)->effective)) {
+    if (!finding.is_error()) continue;
+    std::erase_if(findings, [&](const Finding& told) { return !told.is_error() && told.repeats(finding); });
+    findings.push_back(std::move(finding));
+  }
   const bool wrong =
       std::any_of(findings.begin(), findings.end(), [](const Finding& finding) { return finding.is_error(); });
   if (shell.format == Format::json) {
