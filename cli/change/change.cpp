@@ -71,6 +71,11 @@ std::string action_preview(const ClusterView& view, const ClusterAction& action)
   return {};
 }
 
+void print_result(Shell& shell, ChangeResult result) {
+  result.reply.notes.insert(result.reply.notes.end(), shell.remarks.begin(), shell.remarks.end());
+  shell.out(result_json(result));
+}
+
 void note_delays(Shell& shell, const Outlook& outlook, AdminReply& reply) {
   for (const std::string& delay : outlook.delays) {
     shell.note(fmt::format("Note: {}\n", delay));
@@ -86,7 +91,7 @@ void warn_of_trial(Shell& shell, const Unconfirmed& trial, std::string_view what
 
 void report(Shell& shell, const Invocation& call, const Change& change, const AdminReply& reply) {
   if (shell.format == Format::json) {
-    shell.out(result_json({.changed = true, .dry_run = false, .reply = reply}));
+    print_result(shell, {.changed = true, .dry_run = false, .reply = reply});
     return;
   }
   if (!change.stdout_text.empty()) shell.out(change.stdout_text);
@@ -195,7 +200,7 @@ Outcome<Exit> would(Shell& shell, const std::string& what) {
   AdminReply reply;
   reply.preview = what;
   if (shell.format == Format::json) {
-    shell.out(result_json({.changed = false, .dry_run = true, .reply = reply}));
+    print_result(shell, {.changed = false, .dry_run = true, .reply = reply});
   } else {
     shell.out(what + "\nNothing was changed.\n");
   }
@@ -211,8 +216,9 @@ bool may_be_behind(const ClusterView& view) {
 }
 
 Outcome<Exit> unchanged(Shell& shell) {
+  if (shell.draft != nullptr) shell.draft->edits.emplace();
   if (shell.format == Format::json) {
-    shell.out(result_json({.changed = false, .dry_run = false, .reply = {}}));
+    print_result(shell, {.changed = false, .dry_run = false, .reply = {}});
   } else {
     shell.note("unchanged\n");
   }
@@ -307,7 +313,7 @@ Outcome<Exit> show_preview(Shell& shell, const Invocation& call, const Approval&
     reply.preview = preview_text(approval.before, outlook) +
                     expected_outage(outlook, shell.events(0).value_or(std::vector<ClusterEvent>{}));
   if (shell.format == Format::json) {
-    shell.out(result_json({.changed = false, .dry_run = true, .reply = reply}));
+    print_result(shell, {.changed = false, .dry_run = true, .reply = reply});
   } else if (call.has("brief")) {
     for (const Primitive& primitive : approval.before.effective.primitives) {
       if (std::ranges::count(outlook.steps, primitive.id, &Step::resource) > 0 ||
@@ -321,6 +327,10 @@ Outcome<Exit> show_preview(Shell& shell, const Invocation& call, const Approval&
 }
 
 Outcome<Exit> submit(Shell& shell, const Invocation& call, const Change& change) {
+  if (shell.draft != nullptr) {
+    shell.draft->edits = std::get<std::vector<ConfigEdit>>(change.body);
+    return Exit::ok;
+  }
   for (int attempt = 1;; ++attempt) {
     const auto approval = approve(shell, call, change);
     if (!approval) return tl::unexpected(approval.error());

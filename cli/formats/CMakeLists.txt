@@ -6,7 +6,7 @@ duet_library(cli_formats LAYER 8
           cib/status_xml.cpp cib/xml_tree.cpp cib/xml_writer.cpp config_commands.cpp config_json.cpp
           config_json_reader.cpp config_text.cpp constraint_json.cpp constraint_text.cpp json_input.cpp simulation.cpp
           cib/live_status.cpp cib/sbd.cpp
-          other_formats.cpp size_limits.cpp
+          command_lines.cpp other_formats.cpp size_limits.cpp
   DEPENDS cli_words admin policy fencing sbd xml xvm
   LINKS nlohmann_json::nlohmann_json)
 # Its alias Json is another type than that of the writers, so it cannot share a batch with them.

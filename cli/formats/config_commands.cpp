@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <set>
 
 #include "cli/formats/alert_text.hpp"
 #include "cli/formats/config_text.hpp"
@@ -10,6 +11,7 @@
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/model/alerts.hpp"
 #include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
 #include "core/model/text.hpp"
@@ -18,7 +20,7 @@ namespace duet::cli {
 
 namespace {
 
-std::string pair_words(const Attributes& attributes, Secrets secrets = Secrets::hidden) {
+std::string pair_words(const Attributes& attributes, Secrets secrets) {
   std::string text;
   for (const auto& [name, value] : attributes) {
     const bool hidden = secrets == Secrets::hidden && is_secret(name);
@@ -27,8 +29,7 @@ std::string pair_words(const Attributes& attributes, Secrets secrets = Secrets::
   return text;
 }
 
-/// `op` words of all operations. monitors without any other would be added by the agent's metadata again, which
-/// --no-default-ops prevents.
+/// `op` words of all operations. `create` adds a monitor if there is none, even with --no-default-ops.
 std::string operation_words(const std::vector<Operation>& operations) {
   std::string text;
   for (const auto& operation : operations) {
@@ -55,18 +56,20 @@ class CommandWriter {
     for (const auto& group : config_.groups) {
       if (!wanted(group.id)) continue;
       add(fmt::format("resource group add {} {}", group.id, join(group.members, " ")));
-      if (!group.meta.empty()) add(fmt::format("resource meta {}{}", group.id, pair_words(typed_meta(group))));
+      if (!group.meta.empty()) add(fmt::format("resource meta {}{}", group.id, pairs(typed_meta(group))));
     }
     for (const auto& clone : config_.clones) {
       if (wanted(clone.id))
-        add(fmt::format("resource clone {} {}{} --no-default-ops", clone.child, clone.id, pair_words(clone.meta)));
+        add(fmt::format("resource clone {} {}{} --no-default-ops", clone.child, clone.id, pairs(clone.meta)));
     }
     for (const auto& device : config_.devices) {
       if (!wanted(device.id)) continue;
       std::string text = fmt::format("stonith create {} {}{}{}", device.id, shell_word(device.agent),
-                                     pair_words(device.parameters, secrets_), operation_words(device.operations));
-      if (!device.meta.empty()) text += " meta" + pair_words(device.meta);
+                                     pairs(device.parameters), operation_words(device.operations));
+      if (!device.meta.empty()) text += " meta" + pairs(device.meta);
       add(text);
+      if (std::ranges::count(device.operations, "monitor", &Operation::action) == 0)
+        add(fmt::format("stonith op delete {} monitor", device.id));
     }
     if (ids_.empty()) {
       constraints();
@@ -78,6 +81,8 @@ class CommandWriter {
  private:
   void add(const std::string& words) { lines_.push_back("duet " + words); }
 
+  [[nodiscard]] std::string pairs(const Attributes& attributes) const { return pair_words(attributes, secrets_); }
+
   /// Named itself, or part of a named group or clone.
   [[nodiscard]] bool wanted(const std::string& id) const {
     if (ids_.empty() || std::find(ids_.begin(), ids_.end(), id) != ids_.end()) return true;
@@ -87,21 +92,23 @@ class CommandWriter {
   }
 
   void head() {
-    if (!config_.properties.empty()) add("property set" + pair_words(config_.properties));
-    if (!config_.resource_defaults.empty()) add("resource defaults update" + pair_words(config_.resource_defaults));
-    if (!config_.operation_defaults.empty())
-      add("resource op defaults update" + pair_words(config_.operation_defaults));
+    if (!config_.properties.empty()) add("property set" + pairs(config_.properties));
+    if (!config_.resource_defaults.empty()) add("resource defaults update" + pairs(config_.resource_defaults));
+    if (!config_.operation_defaults.empty()) add("resource op defaults update" + pairs(config_.operation_defaults));
     for (const auto& node : config_.nodes) {
       if (!node.attributes.empty())
-        add(fmt::format("node attribute {}{}", shell_word(node.name), pair_words(node.attributes)));
+        add(fmt::format("node attribute {}{}", shell_word(node.name), pairs(node.attributes)));
     }
   }
 
   void primitive(const Primitive& item) {
     std::string text = fmt::format("resource create {} {}{}{}", item.id, shell_word(item.agent.text()),
-                                   pair_words(item.parameters, secrets_), operation_words(item.operations));
-    if (!item.meta.empty()) text += " meta" + pair_words(item.meta);
+                                   pairs(item.parameters), operation_words(item.operations));
+    if (!item.meta.empty()) text += " meta" + pairs(item.meta);
     add(text + " --no-default-ops");
+    const auto is_monitor = [](const Operation& one) { return one.action == "monitor" && !watches_stopped(one); };
+    if (std::ranges::none_of(item.operations, is_monitor))
+      add(fmt::format("resource op delete {} monitor role=Started", item.id));
   }
 
   void constraints() {
@@ -145,6 +152,11 @@ class CommandWriter {
 
 }  // namespace
 
+ClusterConfig for_export(ClusterConfig config) {
+  config.alerts = exported_alerts(std::move(config.alerts));
+  return config;
+}
+
 std::vector<std::string> config_commands(const ClusterConfig& config, const std::vector<std::string>& ids) {
   return CommandWriter{config, ids}.run();
 }
@@ -156,14 +168,22 @@ CommandDifference command_difference(const ClusterConfig& before, const ClusterC
   const auto new_lines = CommandWriter{after, all, Secrets::shown}.run();
   const auto only_in = [](const std::vector<std::string>& lines, const std::vector<std::string>& others,
                           const std::vector<std::string>& shown) {
+    const std::set<std::string_view> known{others.begin(), others.end()};
     std::vector<std::string> left;
     for (std::size_t i = 0; i < lines.size(); ++i) {
-      if (std::find(others.begin(), others.end(), lines[i]) == others.end()) left.push_back(on_one_line(shown[i]));
+      if (!known.contains(lines[i])) left.push_back(on_one_line(shown[i]));
     }
     return left;
   };
-  return {only_in(old_lines, new_lines, config_commands(before, all)),
-          only_in(new_lines, old_lines, config_commands(after, all))};
+  return {only_in(old_lines, new_lines, config_commands(for_export(before), all)),
+          only_in(new_lines, old_lines, config_commands(for_export(after), all))};
+}
+
+std::string difference_text(const CommandDifference& difference) {
+  std::string text;
+  for (const auto& line : difference.removed) text += "- " + line + "\n";
+  for (const auto& line : difference.added) text += "+ " + line + "\n";
+  return text;
 }
 
 }  // namespace duet::cli

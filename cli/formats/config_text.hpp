@@ -19,6 +19,9 @@ namespace duet::cli {
 /// "Target: server1" / "  Level 1 - a,b" lines.
 [[nodiscard]] std::string levels_text(const ClusterConfig& config);
 
+/// Masks the URLs of alerts: exports and plans end up in tickets, logs and version control. A backup keeps them.
+[[nodiscard]] ClusterConfig for_export(ClusterConfig config);
+
 /// One `duet ...` command per element, in an order in which they can be run. `ids`: only these objects; empty: all.
 [[nodiscard]] std::vector<std::string> config_commands(const ClusterConfig& config,
                                                        const std::vector<std::string>& ids);
@@ -29,6 +32,8 @@ struct CommandDifference {
   std::vector<std::string> added;
 };
 [[nodiscard]] CommandDifference command_difference(const ClusterConfig& before, const ClusterConfig& after);
+/// "- duet ..." and "+ duet ..." lines: what `diff` and `show` print, and the plan of `apply`.
+[[nodiscard]] std::string difference_text(const CommandDifference& difference);
 
 /// Stands in the place of a secret, in text and JSON.
 inline constexpr std::string_view hidden_secret = "<hidden>";

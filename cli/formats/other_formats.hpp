@@ -9,7 +9,11 @@
 
 namespace duet::cli {
 
-/// Error 65 for the text of crmsh or pcs, a list of commands, corosync.conf or an archive. Only the beginning is read.
+/// Error 65 for the text of crmsh or pcs, a list of commands, corosync.conf, an archive or an empty file. Only
+/// the beginning is read.
 [[nodiscard]] std::optional<Failure> other_format(std::string_view text);
+
+/// It is neither XML nor JSON, and none of those other formats.
+[[nodiscard]] bool may_be_commands(std::string_view text);
 
 }  // namespace duet::cli

@@ -16,6 +16,11 @@
 
 namespace duet::cli {
 
+/// `path` may be "-". Error 1: it cannot be read, or is too large.
+[[nodiscard]] Outcome<std::string> text_of_file(const std::string& path);
+/// Names the file in an error about its content.
+[[nodiscard]] tl::unexpected<Failure> in_file(const std::string& path, Failure what);
+
 /// `path` may be "-". Errors: 1 it cannot be read, 65 see parse_xml().
 [[nodiscard]] Outcome<XmlElement> read_xml_file(const std::string& path);
 
@@ -23,6 +28,10 @@ namespace duet::cli {
 /// or a CIB with something that cannot be carried over. `base` and `scope` as in CibContext.
 [[nodiscard]] Outcome<Cib> read_config_file(const std::string& path, const ConfigContext& context,
                                             const ClusterConfig& base = {}, const std::string& scope = {});
+/// The same for a file whose text has been read.
+[[nodiscard]] Outcome<Cib> parse_config_file(const std::string& path, std::string_view text,
+                                             const ConfigContext& context, const ClusterConfig& base,
+                                             const std::string& scope = {});
 
 /// Answers as duetd would that has this configuration and has just begun: nothing runs. A change is written to the file
 /// in its format before it is answered. With `may_create`, a missing file is an empty CIB, as in pcs. Errors: 1 the

@@ -95,23 +95,6 @@ class FileConnection final : public Connection {
   std::string fingerprint_;  ///< of what the file was copied from: edits leave it as it is
 };
 
-Outcome<std::string> text_of_file(const std::string& path) {
-  auto text = read_file(path == "-" ? "/dev/stdin" : path, largest_file);
-  if (text) return std::move(*text);
-  if (text.error().code == Errc::limit) {
-    return failure({.what = fmt::format("'{}' is too large", escape_line(path, 200)),
-                    .why = fmt::format("a configuration file may have at most {} MiB", largest_file >> 20U),
-                    .fix = size_limits_advice()});
-  }
-  return failure({.what = fmt::format("cannot read the configuration: {}", escape_line(text.error().what, 300)),
-                  .fix = "create the file: duet config --output-format=json > FILE, or duet cluster cib FILE"});
-}
-
-tl::unexpected<Failure> in_file(const std::string& path, Failure what) {
-  what.what = fmt::format("'{}': {}", escape_line(path, 200), what.what);
-  return failure(std::move(what));
-}
-
 /// Other mistakes are for `verify` to report, but these would keep whatever walks the resources from ending.
 std::optional<ObjectId> id_inside_itself(const ClusterConfig& config) {
   for (const Clone& clone : config.clones) {
@@ -159,6 +142,23 @@ Outcome<Cib> parse_either(const std::string& path, std::string_view text, const 
 
 }  // namespace
 
+Outcome<std::string> text_of_file(const std::string& path) {
+  auto text = read_file(path == "-" ? "/dev/stdin" : path, largest_file);
+  if (text) return std::move(*text);
+  if (text.error().code == Errc::limit) {
+    return failure({.what = fmt::format("'{}' is too large", escape_line(path, 200)),
+                    .why = fmt::format("a configuration file may have at most {} MiB", largest_file >> 20U),
+                    .fix = size_limits_advice()});
+  }
+  return failure({.what = fmt::format("cannot read the configuration: {}", escape_line(text.error().what, 300)),
+                  .fix = "create the file: duet config --output-format=json > FILE, or duet cluster cib FILE"});
+}
+
+tl::unexpected<Failure> in_file(const std::string& path, Failure what) {
+  what.what = fmt::format("'{}': {}", escape_line(path, 200), what.what);
+  return failure(std::move(what));
+}
+
 Outcome<XmlElement> read_xml_file(const std::string& path) {
   const auto text = text_of_file(path);
   if (!text) return tl::unexpected(text.error());
@@ -170,7 +170,12 @@ Outcome<Cib> read_config_file(const std::string& path, const ConfigContext& cont
                               const std::string& scope) {
   const auto text = text_of_file(path);
   if (!text) return tl::unexpected(text.error());
-  auto file = parse_either(path, *text, context, {base, scope, context.unix_ms});
+  return parse_config_file(path, *text, context, base, scope);
+}
+
+Outcome<Cib> parse_config_file(const std::string& path, std::string_view text, const ConfigContext& context,
+                               const ClusterConfig& base, const std::string& scope) {
+  auto file = parse_either(path, text, context, {base, scope, context.unix_ms});
   if (!file) return file;
   const auto fits = check_config_size(file->config, encode(file->config).size());
   return fits ? std::move(file) : in_file(path, fits.error());

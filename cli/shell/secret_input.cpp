@@ -15,6 +15,8 @@ std::string literal_secret(Shell& shell, const std::string& typed, std::string_v
 }
 
 Outcome<std::string> read_secret(Shell& shell, std::string_view prompt, const std::string& typed, std::string forms) {
+  // A file is no command line. For "-", `apply` looks for the stored secret first.
+  if (shell.draft != nullptr && !typed.starts_with('@')) return typed;
   if (typed == "-") {
     const bool asks = shell.machine().input_is_terminal;
     if (asks) shell.note(fmt::format("{}: ", prompt));

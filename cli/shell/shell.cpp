@@ -81,7 +81,12 @@ void Shell::say(std::string_view line) {
 }
 
 void Shell::note(std::string_view text) {
-  if (!quiet) err_.write(text);
+  if (!quiet && draft == nullptr) err_.write(text);
+}
+
+void Shell::remark(std::string text) {
+  note(fmt::format("Note: {}\n", text));
+  remarks.push_back(std::move(text));
 }
 
 void Shell::warn(std::string_view what, std::string_view fix, std::string_view id) {
@@ -136,6 +141,7 @@ Outcome<SetupResult> Shell::setup(SetupRequestBody body, const SetupWaiting& wai
 }
 
 Outcome<const ClusterView*> Shell::view() {
+  if (draft != nullptr) return &draft->view;
   if (!view_) {
     for (Waiting wait{*this, first_contact_limit}; wait.again();) {
       if (auto fresh = refresh(wait.left()); !fresh) return fresh;

@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -94,6 +95,13 @@ struct Machine {
   std::uint32_t pid = 1;  ///< of this process
 };
 
+/// The configuration that the commands of a file build up. While a shell has one, a command sees it in place of the
+/// cluster, hands over its edits unchecked, and prints only warnings. `apply` checks the whole afterwards.
+struct Draft {
+  ClusterView view;
+  std::optional<std::vector<ConfigEdit>> edits = {};  ///< of the last command; absent if it only shows something
+};
+
 class AgentCatalog;
 
 class Shell {
@@ -105,13 +113,17 @@ class Shell {
   ~Shell();
 
   /// Data, on standard output.
-  void out(std::string_view text) { out_.write(text); }
+  void out(std::string_view text) {
+    if (draft == nullptr) out_.write(text);
+  }
   /// A line of standard output that somebody waits for.
   void say(std::string_view line);
   /// Nobody reads standard output any more: what would go on for ever ends.
   [[nodiscard]] bool unread() const { return out_.gone && out_.gone(); }
   /// Progress, warnings, hints, on standard error; nothing with --quiet.
   void note(std::string_view text);
+  /// "Note: ..." on standard error, and one of `remarks`.
+  void remark(std::string text);
   /// "Warning: ..." with an optional fix, on standard error; each text once. `id` (W01) is shown with -v.
   void warn(std::string_view what, std::string_view fix = {}, std::string_view id = {});
   void fail(const Failure& failure);
@@ -135,7 +147,7 @@ class Shell {
   void forget_view() { view_.reset(); }
   /// From now on another one answers, as a configuration file; what was asked before is forgotten.
   void connect_to(std::unique_ptr<Connection> connection);
-  [[nodiscard]] bool is_file() const { return is_file_; }
+  [[nodiscard]] bool is_file() const { return is_file_ || draft != nullptr; }
   /// From now on the duetd of that node answers; it is asked through duet-admind, and takes no changes.
   void look_from(const std::string& node);
   [[nodiscard]] Machine& machine() { return machine_; }
@@ -162,6 +174,9 @@ class Shell {
   std::optional<Duration> confirm_within;  ///< changes of the configuration are taken back after this
   std::optional<Duration> answer_within;   ///< for duetd's answers; absent: --request-timeout
   std::optional<Failure> held_refusal;     ///< what a dry run ends with, after its preview
+  std::vector<std::string> remarks;        ///< for the notes of a result in JSON
+  std::set<std::string> forced;            ///< the objects whose lines in a file have --force
+  Draft* draft = nullptr;
 
  private:
   Outcome<IpcReplyBody> call(IpcRequestBody body, const CallOptions& options = {});

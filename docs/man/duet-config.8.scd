@@ -38,12 +38,13 @@ examples, add *--help* to a command.
 	Show the whole configuration.
 
 *duet export* [json|cmd]
-	Print the whole configuration: as a file for *duet apply*, or as commands. Secrets are printed as <hidden>, and
-	so is the path of each URL of an alert. *duet alert config* and *duet config backup* have the whole URL.
+	Print the whole configuration: as JSON or as commands, for *duet apply*. Secrets are printed as <hidden> or -, and
+	the path of each URL of an alert is masked. *duet alert config* and *duet config backup* have the whole URL.
+	The commands stand in a frame of two lines: if *sh* runs the file, it hands them to *duet apply*.
 
 *duet apply* -f _FILE_|- [--prune]
 	Apply a configuration file in one commit; a running resource that it deletes is disabled by a commit before that.
-	First shows what will be added (+), changed (~) and deleted (-). Applying
+	First shows the commands that go (-) and come (+), as *duet diff* does. Applying
 	the same file again changes nothing. Each object in the file replaces the object with the same id. Objects that are
 	not in the file are kept unless *--prune* is given, which needs *--yes*. Secrets that appear as <hidden> in the file
 	keep their values, unless the file is a backup that refers to others. A running resource is stopped before it is deleted.
@@ -52,7 +53,12 @@ examples, add *--help* to a command.
 	kept, also with *--prune*, and a note says so. A value in the file, such as _target-role=Started_ or _standby=off_,
 	ends that state.
 
-	The file needs _"schema": "duet.config/2"_ or _"duet.config/1"_; empty sections, the cluster's name and its nodes may
+	A file of commands is read without a shell. Each command begins with *duet* or *pcs*, and has its usual defaults.
+	Comments, quotes and continued lines are as in *sh*. Other shell syntax, and commands that show, delete or act, are
+	refused with their line. A secret that is given as - keeps its value.
+	_/usr/share/doc/duet/configuration-file.md_ has the details.
+
+	A file in JSON needs _"schema": "duet.config/2"_ or _"duet.config/1"_; empty sections, the cluster's name and its nodes may
 	be omitted. A value may be a bare number or boolean. No default operations are added. A key that is given twice or
 	looks misspelt is an error, and any other unknown key is ignored with a warning.
 
@@ -90,7 +96,8 @@ examples, add *--help* to a command.
 
 *duet diff* [_N_ [_M_]] | -f _FILE_
 	Show, as commands, how two commits differ or what *duet apply --prune* would change for a file. The exit code is 0
-	if there is no difference, otherwise 1. If an identical line appears with both - and +, it differs in a secret.
+	if there is no difference, otherwise 1. If an identical line appears with both - and +, it differs in a secret
+	or a masked URL.
 
 *duet import* _CIB-FILE_|- [_NEW-FILE_]
 	List what of Pacemaker's CIB carries over, what has no effect, and what cannot be carried over; the exit code is 1 if

@@ -9,23 +9,10 @@
     duet_cluster_name: TestCluster
     duet_package_files: "{{ query('fileglob', playbook_dir ~ '/duet_*.deb') }}"
     duet_fence_key: fence_xvm.key
-    duet_config:
-      schema: duet.config/2
-      devices:
-        - id: vmfence
-          agent: fence_xvm
-          parameters: {pcmk_host_map: "{{ map }}"}
-      resources:
-        - id: VIP
-          agent: ocf:heartbeat:IPaddr2
-          parameters: {ip: "{{ ip }}", cidr_netmask: "24"}
-          meta: {tickle-clients: "true"}
-          operations: [{action: monitor, options: {interval: 30s}}]
-        - id: haproxy
-          agent: systemd:haproxy
-          operations: [{action: monitor, options: {interval: 60s}}]
-      groups:
-        - id: hagroup
-          members: [VIP, haproxy]
+    duet_config: |
+      duet stonith create vmfence fence_xvm pcmk_host_map={{ map | quote }}
+      duet resource create VIP ocf:heartbeat:IPaddr2 ip={{ ip | quote }} cidr_netmask=24 \
+          op monitor interval=30s meta tickle-clients=true --group hagroup
+      duet resource create haproxy systemd:haproxy --group hagroup
   roles:
     - duet

@@ -83,3 +83,17 @@ def test_exported_commands(c):
     before = c.status("server1")["commit"]
     c.sh("server1", "duet export cmd | sh -e")
     expect(c.status("server1")["commit"] == before, "the same configuration made a commit")
+
+
+def test_export_rebuilds_in_one_commit(c):
+    """Run by sh, an export makes one commit, or none after an error. It reads its secrets from standard input."""
+    c.ready("server1")
+    c.sh("server1", "duet export cmd >/root/plain.duet; duet resource create one Dummy; duet resource create two Dummy;"
+                    "duet constraint order two then one; echo s3cret | duet alert create id=log path=/usr/bin/true "
+                    "options token=-; duet export cmd >/root/all.duet; duet apply -f /root/plain.duet --prune --yes")
+    before = c.status("server1")["commit"]
+    said = c.sh("server1", "sed 's/then start one/then start none/' /root/all.duet | sh 2>&1; echo $?")
+    expect("line " in said and said.split()[-1] == "65" and c.status("server1")["commit"] == before, said)
+    c.sh("server1", "echo s3cret | sh /root/all.duet --wait=30; duet export cmd | cmp - /root/all.duet")
+    expect(c.status("server1")["commit"] == before + 1, "it is not one commit")
+    c.sh("server1", "duet apply -f - --prune --yes </root/plain.duet")

@@ -387,7 +387,9 @@ TEST_CASE("releases: an alert queue is read whole, and its notifications are del
 
 TEST_CASE("releases: an export and a backup each rebuild the configuration", "[releases]") {
   for (const fs::path& release : releases()) {
-    const Commands ways{{"apply", "-f", release / "export.json"}, {"config", "restore", release / "backup.json"}};
+    const Commands ways{{"apply", "-f", release / "export.json"},
+                        {"apply", "-f", release / "export.cmd"},
+                        {"config", "restore", release / "backup.json"}};
     for (const auto& way : ways) {
       Commands commands;
       // The files hide secrets, so the administrator enters those first.
@@ -396,7 +398,8 @@ TEST_CASE("releases: an export and a backup each rebuild the configuration", "[r
                     cli::test::words_of("alert create id=ops type=webhook url=https://example.org secret=-")};
       }
       commands.push_back(way);
-      check_keeps_file(way.back(), rebuilt_by(commands, release));
+      check_keeps_file(way[0] == "apply" ? release / "export.json" : fs::path{way.back()},
+                       rebuilt_by(commands, release));
     }
   }
 }
@@ -405,9 +408,8 @@ TEST_CASE("releases: an export as commands rebuilds the configuration", "[releas
   for (const fs::path& release : releases()) {
     Commands commands;
     std::istringstream lines{content(release / "export.cmd")};
-    for (std::string program, line; lines >> program && std::getline(lines, line);) {
-      REQUIRE(program == "duet");
-      commands.push_back(cli::test::words_of(line));
+    for (std::string line; std::getline(lines, line);) {
+      if (line.starts_with("duet ")) commands.push_back(cli::test::words_of(line.substr(5)));
     }
     check_keeps_file(release / "export.json", rebuilt_by(commands, release));
   }

@@ -12,6 +12,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/fencing/device_parameters.hpp"
+#include "core/message/secret_use.hpp"
 #include "core/model/alerts.hpp"
 #include "core/model/options.hpp"
 
@@ -29,11 +30,14 @@ class Secretary {
       if (now != nullptr && known != now->end()) {
         value = known->second;
       } else if (missing.empty()) {
-        missing = fmt::format("{} of {}", escape_line(name, 80), escape_line(owner, 80));
+        const std::string what = fmt::format("{} of {}", escape_line(name, 80), escape_line(owner, 80));
+        value = ask ? ask(what) : "";
+        if (value.empty()) missing = what;
       }
     }
   }
-  std::string missing;
+  SecretSource ask;
+  std::string missing = {};
 };
 
 template <class Object>
@@ -89,12 +93,39 @@ void rename_aliases(Attributes& properties) {
   }
 }
 
+/// Whether a configuration cannot have both, whatever their ids. The ids that commands make up contain the score or
+/// the kind, so a file that changes these names the constraint differently.
+bool rivals(const LocationConstraint& a, const LocationConstraint& b) {
+  return a.resource == b.resource && a.node == b.node && a.role == b.role && !is_ban_or_move(a.id) &&
+         !is_ban_or_move(b.id);
+}
+bool rivals(const ColocationConstraint& a, const ColocationConstraint& b) {
+  return a.resource == b.resource && a.with == b.with && a.role == b.role && a.with_role == b.with_role;
+}
+bool rivals(const OrderConstraint& a, const OrderConstraint& b) {
+  return a.first == b.first && a.then == b.then && a.first_action == b.first_action && a.then_action == b.then_action;
+}
+bool rivals(const LocationRule& a, const LocationRule& b) {
+  return a.resource == b.resource && a.expression == b.expression && a.score == b.score &&
+         a.score_attribute == b.score_attribute && a.role == b.role;
+}
+bool rivals(const Clone& a, const Clone& b) {
+  return a.child == b.child;
+}
+
 template <class Item>
 void keep_missing(std::vector<Item>& file, const std::vector<Item>& now) {
+  std::vector<Item> kept;
   for (const Item& item : now) {
-    const bool there = std::any_of(file.begin(), file.end(), [&](const Item& other) { return other.id == item.id; });
-    if (!there) file.push_back(item);
+    const auto replaces_it = [&](const Item& other) {
+      if constexpr (requires { rivals(other, item); }) {
+        if (rivals(other, item)) return true;
+      }
+      return other.id == item.id;
+    };
+    if (std::ranges::none_of(file, replaces_it)) kept.push_back(item);
   }
+  file.insert(file.end(), kept.begin(), kept.end());
 }
 
 /// A member that the file puts into one of its groups leaves its old one.
@@ -138,18 +169,38 @@ void keep_rest(ClusterConfig& file, const ClusterConfig& now) {
   }
 }
 
+/// A secret that the file spells out is no change if the nodes keep that very one. Only root can tell in advance.
+void refer_to_kept_secrets(Shell& shell, const ClusterConfig& now, ClusterConfig& file) {
+  const Attributes references = references_by_place(now);
+  if (references.empty()) return;
+  const std::string kept = shell.machine().agent_secrets();
+  for (const auto& [place, value] : parameters_by_place(file)) {
+    const auto reference = references.find(place);
+    if (reference != references.end() && !value->empty() && secret_value(kept, reference->second) == *value)
+      *value = reference->second;
+  }
+}
+
 }  // namespace
+
+bool lacks_something(const ClusterConfig& asked, const ClusterConfig& now) {
+  ClusterConfig whole = asked;
+  keep_rest(whole, now);
+  return whole != asked;
+}
 
 ConfigContext config_context(Shell& shell, std::vector<Node> nodes) {
   return {std::move(nodes), [&shell](const std::string& warning) { shell.warn(warning); }, shell.machine().unix_ms(),
           shell.machine().as_pcs};
 }
 
-Outcome<Declared> declared_config(Shell& shell, const ClusterConfig& now, const std::string& path, bool prune) {
+Outcome<Declared> declared_config(Shell& shell, const ClusterConfig& now, ClusterConfig read, bool prune,
+                                  const SecretSource& ask) {
   // Whatever is filled in from the cluster comes without its state, so that all of that is kept by one rule.
   const ClusterConfig plain = without_operating_state(now);
-  auto file = restored_config(shell, plain, path);
+  auto file = completed_config(plain, std::move(read), ask);
   if (!file) return tl::unexpected(file.error());
+  refer_to_kept_secrets(shell, now, *file);
   if (!prune) keep_rest(*file, plain);
   std::vector<KeptState> kept = keep_operating_state(now, *file);
   return Declared{std::move(*file), std::move(kept)};
@@ -161,7 +212,7 @@ Outcome<ClusterConfig> restored_config(Shell& shell, const ClusterConfig& now, c
   return completed_config(now, std::move(read->config));
 }
 
-Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig file) {
+Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig file, const SecretSource& ask) {
   for (const Node& node : file.nodes) {
     const Node* known = now.node(node.name);
     if (known != nullptr && known->id == node.id) continue;
@@ -179,7 +230,7 @@ Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig 
     if (stored == nullptr || stored->parameters != device.parameters) normalize_device_parameters(device.parameters);
   }
 
-  Secretary secretary;
+  Secretary secretary{ask};
   rename_aliases(file.properties);
   secretary.fill("the properties", file.properties, &now.properties);
   secretary.fill("the resource defaults", file.resource_defaults, &now.resource_defaults);

@@ -102,14 +102,15 @@ Outcome<void> decide(Shell& shell, const Invocation& call, const Objections& obj
   std::vector<const Objection*> questions;
   for (const Objection& objection : objections) {
     const Failure& text = objection.text;
-    switch (ruling(shell, call, objection.check, objection.weight)) {
+    const bool is_forced = objection.weight == Weight::flaw && shell.forced.contains(text.subject);
+    switch (is_forced ? Ruling::override : ruling(shell, call, objection.check, objection.weight)) {
       case Ruling::drop:
         break;
       case Ruling::warn:
         shell.warn(text.what, text.fix, text.id);
         break;
       case Ruling::override:
-        shell.warn(fmt::format("{} overrides: {}{}{}", shell.force ? "--force" : "--skip-check", text.what,
+        shell.warn(fmt::format("{} overrides: {}{}{}", shell.force || is_forced ? "--force" : "--skip-check", text.what,
                                text.why.empty() ? "" : ": ", text.why));
         break;
       case Ruling::ask:
@@ -129,6 +130,7 @@ Outcome<void> decide(Shell& shell, const Invocation& call, const Objections& obj
 }  // namespace
 
 Outcome<void> judge(Shell& shell, const Invocation& call, const Objections& objections) {
+  if (shell.draft != nullptr) return {};
   auto verdict = decide(shell, call, objections);
   if (verdict || verdict.error().code != Exit::dangerous || !call.has("dry-run") || shell.format != Format::text)
     return verdict;

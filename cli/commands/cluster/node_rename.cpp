@@ -11,8 +11,8 @@
 #include "cli/commands/cluster/planned_job.hpp"
 #include "cli/commands/fencing/sbd.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/formats/config_text.hpp"
 #include "cli/render/corosync_text.hpp"
-#include "cli/render/plan_text.hpp"
 #include "cli/shell/interrupt.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
@@ -151,8 +151,7 @@ class NodeRename {
   [[nodiscard]] std::string changes_text() const {
     std::string text = fmt::format("Rename {} to {}\n", call_.args[0], call_.args[1]);
     if (!new_conf_.empty()) text += changed_lines(conf_.text, new_conf_);
-    for (const std::string& line : plan_lines(view_.effective, after_)) text += line + '\n';
-    return text;
+    return text + difference_text(command_difference(view_.effective, after_));
   }
 
   Outcome<void> prove_fencing(const ClusterConfig& config) {

@@ -100,6 +100,8 @@ std::string unused_alert_id(const ClusterConfig& config, const std::string& base
 
 Outcome<Exit> submit_alert(Shell& shell, const Invocation& call, const ClusterView& view, const Alert& alert) {
   const SetAlert edit{alert};
+  if (shell.draft != nullptr)
+    return submit(shell, call, {.body = std::vector<ConfigEdit>{edit}});  // URLs may be masked
   const auto valid = apply_edit(view.effective, edit, true);
   if (!valid && valid.error().code != Errc::unchanged) return failure(to_failure(valid.error()));
   if (auto good = judge(shell, call, check_alert(shell, call, view, alert)); !good) return tl::unexpected(good.error());

@@ -6,40 +6,27 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
-#include "cli/change/declared/declared.hpp"
+#include "cli/commands/configuration/declared_file.hpp"
 #include "cli/commands/configuration/known_config.hpp"
+#include "cli/commands/configuration/show.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/cib_xml.hpp"
+#include "cli/formats/command_lines.hpp"
 #include "cli/formats/config_text.hpp"
 #include "cli/render/history_json.hpp"
 #include "cli/shell/files.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
-#include "core/model/alerts.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::cli {
 
 namespace {
 
-/// Exports end up in tickets and version control. A backup keeps the whole URLs, because it must restore them.
-ClusterConfig exported(ClusterConfig config) {
-  config.alerts = exported_alerts(std::move(config.alerts));
-  return config;
-}
-
 std::string commit_line(const HistoryItem& item) {
   return fmt::format("{:>5}  {:<25}  {:<16}  {}\n", item.position.index, iso_time(item.unix_ms),
                      escape_line(item.author, 80), escape_line(item.command, 300));
-}
-
-/// "- duet ..." and "+ duet ..." lines.
-std::string difference_text(const CommandDifference& difference) {
-  std::string text;
-  for (const auto& line : difference.removed) text += "- " + line + "\n";
-  for (const auto& line : difference.added) text += "+ " + line + "\n";
-  return text;
 }
 
 const HistoryItem* commit_before(const HistoryReply& history, const HistoryItem& commit) {
@@ -62,7 +49,7 @@ Outcome<Exit> diff_file(Shell& shell, const Invocation& call) {
   auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
   const ClusterConfig& now = (*view)->effective;
-  auto asked = declared_config(shell, now, *call.value("file"), true);
+  auto asked = declared_file(shell, now, *call.value("file"), true);
   if (!asked) return tl::unexpected(asked.error());
   return print(shell, now, asked->config);
 }
@@ -72,11 +59,11 @@ Outcome<Exit> diff_file(Shell& shell, const Invocation& call) {
 Outcome<Exit> config_show(Shell& shell, const Invocation& /*call*/) {
   auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
-  const ClusterConfig config = exported((*view)->effective);
+  const ClusterConfig config = for_export((*view)->effective);
   if (shell.format == Format::json) {
     shell.out(config_json(config));
   } else if (shell.format == Format::cmd) {
-    for (const auto& line : config_commands(config, {})) shell.out(line + "\n");
+    print_commands(shell, config);
   } else {
     shell.out(whole_config_text(config));
   }
@@ -89,7 +76,13 @@ Outcome<Exit> export_config(Shell& shell, const Invocation& call) {
     return usage_failure(fmt::format("no output format {}", cited(form)), "json or cmd");
   }
   if (shell.format == Format::text) shell.format = form == "json" ? Format::json : Format::cmd;
-  return config_show(shell, call);
+  if (shell.format != Format::cmd) return config_show(shell, call);
+  const auto view = view_with_known_config(shell);
+  if (!view) return tl::unexpected(view.error());
+  shell.out(fmt::format("{}\n", frame_begin));
+  print_commands(shell, for_export((*view)->effective));
+  shell.out(fmt::format("{}\n", frame_end));
+  return Exit::ok;
 }
 
 Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
@@ -106,7 +99,7 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
   auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
   ClusterView shown = **view;
-  shown.effective = exported(std::move(shown.effective));
+  shown.effective = for_export(std::move(shown.effective));
   std::string xml = cib_xml(shown, scope, Secrets::hidden, cib_fingerprint((*view)->effective, scope));
   if (shell.machine().as_pcs) xml = with_old_role_names(std::move(xml));
   if (file.empty()) {

@@ -18,7 +18,7 @@ struct Pushed {
 };
 
 /// `original`: the file of diff-against, or empty. A file whose original is unknown is taken as by `apply --prune`.
-/// Errors: 108 the file's changes cannot be merged with those made since, and as declared_config().
+/// Errors: 108 the file's changes cannot be merged with those made since, and as restored_config().
 [[nodiscard]] Outcome<Pushed> pushed_config(Shell& shell, const ClusterView& view, const std::string& path,
                                             const std::string& scope, const std::string& original);
 

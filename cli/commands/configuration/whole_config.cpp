@@ -12,11 +12,14 @@
 #include "cli/change/commit/undone_failures.hpp"
 #include "cli/change/declared/declared.hpp"
 #include "cli/change/declared/former_secrets.hpp"
+#include "cli/commands/configuration/declared_file.hpp"
 #include "cli/commands/configuration/pushed.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/cib_xml.hpp"
-#include "cli/render/plan_text.hpp"
+#include "cli/formats/command_lines.hpp"
+#include "cli/formats/config_text.hpp"
 #include "cli/render/result_json.hpp"
+#include "cli/shell/secret_input.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
@@ -52,11 +55,11 @@ Outcome<void> check_ended_clones(const ClusterView& view, const ClusterConfig& a
   return {};
 }
 
-Objections plan_question(const std::vector<std::string>& plan, const ClusterConfig& now, Asking asking) {
+Objections plan_question(const CommandDifference& plan, const ClusterConfig& now, const ClusterConfig& asked,
+                         Asking asking) {
   const bool overwrites = asking == Asking::overwrites;
-  const auto lost = std::ranges::count_if(
-      plan, [&](const std::string& line) { return line.starts_with('-') || (overwrites && line.starts_with('~')); });
-  if (lost == 0 || asking == Asking::nothing) return {};
+  const std::size_t lost = plan.removed.size();
+  if (lost == 0 || asking == Asking::nothing || (!overwrites && !lacks_something(asked, now))) return {};
   const std::string what =
       fmt::format("{} ({} {})",
                   overwrites ? "the file is a copy of no recent commit of this cluster, and may overwrite later changes"
@@ -80,9 +83,9 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   if (!edits) return failure(to_failure(edits.error()));
   if (edits->empty()) return unchanged_config(shell, call);
 
-  const std::vector<std::string> plan = plan_lines(now, asked);
+  const CommandDifference plan = command_difference(now, asked);
   const bool dry_run = call.has("dry-run");
-  const std::string text = join(plan, "\n") + "\n";
+  const std::string text = difference_text(plan);
   if (dry_run && shell.format != Format::json) {
     shell.out(text);
   } else {
@@ -97,7 +100,7 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   if (!undone.empty()) {
     change.after_commit = [&](const ClusterView& before) { return clear_undone_failures(shell, call, before, undone); };
   }
-  change.questions = plan_question(plan, now, asking);
+  change.questions = plan_question(plan, now, asked, asking);
   return submit_removal(shell, call, change, to_stop(**view, asked));
 }
 
@@ -110,7 +113,7 @@ Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::st
   for (const KeptState& state : wanted.kept) {
     const std::string text =
         fmt::format("{} is kept: the file does not mention it (to end it: {})", state.what, state.end);
-    shell.note(fmt::format("Note: {}\n", escape_line(text)));
+    shell.remark(escape_line(text));
   }
   return change_to(shell, call, std::move(wanted.config), asking, asks);
 }
@@ -155,9 +158,17 @@ Outcome<Exit> apply_file(Shell& shell, const Invocation& call) {
   const auto view = shell.view();
   if (!view) return tl::unexpected(view.error());
   const bool prune = call.has("prune");
-  auto wanted = declared_config(shell, (*view)->effective, *path, prune);
+  // Only a person, or whoever runs an export with sh, expects that standard input is read for a secret.
+  SecretSource ask;
+  if (*path == frame_path || (*path != "-" && shell.machine().input_is_terminal))
+    ask = [&](const std::string& what) { return read_secret(shell, what, "-", {}).value_or(""); };
+  auto wanted = declared_file(shell, (*view)->effective, *path, prune, ask);
   if (!wanted) return tl::unexpected(wanted.error());
-  return change_to_file(shell, call, *path, std::move(*wanted), prune ? Asking::deletions : Asking::nothing);
+  const auto lines = std::move(wanted->lines);
+  auto done = change_to_file(shell, call, *path, std::move(*wanted), prune ? Asking::deletions : Asking::nothing);
+  if (const auto line = done ? lines.end() : lines.find(done.error().subject); line != lines.end())
+    done.error().detail.push_back(fmt::format("See line {} of '{}'.", line->second, escape_line(*path, 200)));
+  return done;
 }
 
 Outcome<Exit> cib_push(Shell& shell, const Invocation& call) {

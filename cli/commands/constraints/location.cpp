@@ -53,7 +53,7 @@ Outcome<Exit> add_location(Shell& shell, const Invocation& call, std::vector<Loc
     edits.emplace_back(AddLocation{std::move(constraint)});
   }
   if (edits.empty()) return unchanged_config(shell, call);
-  note_replaced(shell, (*view)->effective, edits);
+  if (shell.draft == nullptr) note_replaced(shell, (*view)->effective, edits);
   return submit(shell, call, {.body = std::move(edits)});
 }
 

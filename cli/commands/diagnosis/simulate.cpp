@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "cli/change/declared/declared.hpp"
+#include "cli/commands/configuration/declared_file.hpp"
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "cli/commands/diagnosis/suppose.hpp"
 #include "cli/commands/handlers.hpp"
@@ -22,7 +23,7 @@ Outcome<ClusterConfig> wanted_config(Shell& shell, const Invocation& call, const
   const auto path = call.value("file");
   const auto number = call.value("at");
   if (path && number) return usage_failure("-f and --at cannot be given together", "give one of them");
-  if (path) return declared_config(shell, now, *path, false).map([](Declared file) { return std::move(file.config); });
+  if (path) return declared_file(shell, now, *path, false).map([](Declared file) { return std::move(file.config); });
   if (!number) return now;
   auto reply = shell.history(all_commits);
   if (!reply) return tl::unexpected(reply.error());

@@ -54,10 +54,12 @@ Outcome<FenceDevice> build_device(Shell& shell, const Invocation& call, const Cl
   auto operations = device_operations(words->operations);
   if (!operations) return tl::unexpected(operations.error());
   auto agent = resolve_fence_agent(shell.agents(), call.args[1], view.node_name);
+  if (!agent && shell.draft != nullptr)
+    agent = AgentRef{"stonith", "", call.args[1]};  // `apply` refuses it if it is new
   if (!agent) return tl::unexpected(agent.error());
   if (auto secrets = read_secrets(shell, words->parameters); !secrets) return tl::unexpected(secrets.error());
   drop_empty(words->parameters);
-  normalize_device_parameters(words->parameters);
+  if (shell.draft == nullptr) normalize_device_parameters(words->parameters);  // `apply` keeps a stored spelling
   drop_empty(words->meta);
   FenceDevice device;
   device.id = call.args[0];

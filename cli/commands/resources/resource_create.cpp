@@ -101,10 +101,19 @@ Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const Cluster
                   .subject = wanted.id});
 }
 
+/// `apply` looks for the agents of new resources itself, so a line of a file needs its agent only for the defaults.
+Outcome<ResolvedAgent> agent_to_create(Shell& shell, const Invocation& call, const ClusterView& view) {
+  if (const auto named = AgentRef::parse(call.args[1]); named && shell.draft != nullptr) {
+    if (named->standard == "ocf" ? call.has("no-default-ops") : named->standard != "stonith")
+      return ResolvedAgent{*named};
+  }
+  return resolve_resource_agent(shell, call.args[1], view);
+}
+
 /// Resource, its operations checked and completed, from what was typed.
 Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const ClusterView& view, ResourceWords& words,
                                    const std::optional<Clone>& clone) {
-  auto resolved = resolve_resource_agent(shell, call.args[1], view);
+  auto resolved = agent_to_create(shell, call, view);
   if (!resolved) return tl::unexpected(resolved.error());
   Primitive primitive;
   primitive.id = call.args[0];
@@ -211,7 +220,8 @@ Outcome<std::vector<ConfigEdit>> checked_creation(Shell& shell, const Invocation
   const Novelty novelty = novelty_of(asked.primitive, nullptr, call.has("disabled"));
   auto good = review_on_machines(shell, call, asked.view, asked.view.effective, asked.primitive, novelty);
   if (!good) return tl::unexpected(good.error());
-  if (!asked.place && !asked.clone) warn_if_alone(shell, asked.view.effective, asked.primitive);
+  if (!asked.place && !asked.clone && shell.draft == nullptr)
+    warn_if_alone(shell, asked.view.effective, asked.primitive);
   std::vector<ConfigEdit> edits{CreateResource{asked.primitive, asked.place}};
   if (asked.clone) edits.emplace_back(CreateClone{*asked.clone});
   return edits;

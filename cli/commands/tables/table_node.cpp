@@ -142,8 +142,8 @@ constexpr std::array node_table{
         .run = config_show},
     Command{.words = "export",
             .synopsis = "[json|cmd]",
-            .summary = "Print the whole configuration, for 'duet apply' or as commands. Secrets are hidden.",
-            .examples = "export | JSON for 'duet apply'\nexport cmd",
+            .summary = "Print the whole configuration for 'duet apply', as JSON or as commands. Secrets are hidden.",
+            .examples = "export cmd | a short file to edit and to keep in version control\nexport | JSON",
             .see = "duet apply",
             .json = true,
             .cmd = true,
@@ -151,11 +151,11 @@ constexpr std::array node_table{
             .run = export_config},
     Command{.words = "apply",
             .synopsis = "-f FILE|- [--prune]",
-            .summary = "Apply a configuration file in one commit. Applying it again changes nothing.",
+            .summary = "Apply a file of commands, or JSON, in one commit. Applying it again changes nothing.",
             .options = "prune no-proof",
-            .examples = "apply -f cluster.json --dry-run | what would be added (+), changed (~), deleted (-)\n"
-                        "apply -f cluster.json\n"
-                        "apply -f cluster.json --prune --yes | also delete objects that are not in the file",
+            .examples = "apply -f cluster.duet --dry-run | what would go (-) and come (+)\n"
+                        "apply -f cluster.duet\n"
+                        "apply -f cluster.duet --prune --yes | also delete objects that are not in the file",
             .exits = "0 done or unchanged   65 invalid file   107 objects would be deleted: needs --yes",
             .see = "duet export, duet rollback",
             .kind = Kind::change,

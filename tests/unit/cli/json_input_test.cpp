@@ -53,7 +53,7 @@ TEST_CASE("configuration file: a syntax error has its line and column, and shows
              Catch::StartsWith("invalid JSON in line 3, column 10: unexpected '}'"));
   CHECK_THAT(error_of_json("{\n\"passwd\": \"s3cret\n}"),
              Catch::StartsWith("invalid JSON in line 2, column 18") && !Catch::Contains("s3cret"));
-  CHECK_THAT(error_of_json(""), Catch::StartsWith("invalid JSON in line 1, column 1"));
+  CHECK_THAT(error_of_json(""), Catch::StartsWith("it is empty"));
   CHECK_THAT(error_of_json(std::string{"\xFF\xFE{\0}\0", 6}), Catch::Contains("UTF-16"));
 }
 

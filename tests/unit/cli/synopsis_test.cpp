@@ -409,10 +409,10 @@ TEST_CASE("synopsis: with JSON there is one object on standard output and nothin
   }
 }
 
-TEST_CASE("synopsis: the commands of 'export cmd' make the same configuration, and change nothing the second time",
+TEST_CASE("synopsis: the commands of 'config' make the same configuration, and change nothing the second time",
           "[cli][synopsis]") {
   FakeDaemon source = furnished();
-  const std::string commands = duet(source, "export cmd").out;
+  const std::string commands = duet(source, "config --output-format=cmd").out;
   const Call call{.corosync_conf = corosync_conf};
   FakeDaemon copy;
   copy.view = empty_view();

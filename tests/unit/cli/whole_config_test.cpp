@@ -46,7 +46,7 @@ TEST_CASE("rollback: the configuration of that commit, in one change", "[cli][ro
   const ClusterConfig first = daemon.history.items[0].config;
   const auto dry = duet(daemon, "rollback 1 --dry-run");
   CHECK(dry.code == 0);
-  CHECK_THAT(dry.out, Contains("- resource web\n") && Contains("~ resource VIP: ip: 10.9.0.7 (now)"));
+  CHECK_THAT(dry.out, Contains("- duet resource create web ") && Contains("+ duet resource create VIP "));
   CHECK(daemon.requests.at(0).dry_run);
   daemon.requests.clear();
 
@@ -116,10 +116,11 @@ TEST_CASE("export and apply: the same file again changes nothing, secrets stay",
   std::string other = text;
   other.replace(other.find("192.168.122.100"), 15, "192.168.122.101");
   const PlanFile changed{other};
+  const std::string difference = duet(daemon, "diff -f " + changed.path()).out;
   const auto done = duet(daemon, "apply -f " + changed.path());
   CHECK(done.code == 0);
   CHECK(done.out.empty());
-  CHECK(done.err.starts_with("~ resource VIP: ip: 192.168.122.100 (now)  192.168.122.101 (asked)\n"));
+  CHECK_THAT(done.err, Catch::StartsWith(difference) && Contains("ip=192.168.122.101"));
   CHECK(daemon.requests.size() == 1);
   CHECK(daemon.view.effective.device("vmfence")->parameters.at("passwd") == "s3cret");
 }
@@ -134,7 +135,8 @@ TEST_CASE("apply: what the file does not have stays, and --prune needs --yes", "
   CHECK(duet(daemon, "apply -f " + plan.path()).err == "unchanged\n");
   const auto refused = duet(daemon, "apply --prune -f " + plan.path());
   CHECK(refused.code == 107);
-  CHECK_THAT(refused.err, Contains("- resource web\n") && Contains("- property no-quorum-policy\n"));
+  CHECK_THAT(refused.err,
+             Contains("- duet resource create web ") && Contains("- duet property set no-quorum-policy=stop\n"));
   CHECK(duet(daemon, "config restore " + plan.path()).code == 107);
   CHECK(duet(daemon, "config restore --yes --dry-run " + plan.path()).code == 0);
   CHECK(daemon.view.effective != before);

@@ -6,6 +6,6 @@ duet_node_name: "{{ ansible_hostname }}"
 duet_addresses: []
 duet_package_files: []
 duet_fence_key: ""
-duet_config: {}
+duet_config: ""
 duet_prune: false
 duet_wait: 120

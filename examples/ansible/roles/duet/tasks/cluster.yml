@@ -66,7 +66,7 @@
           {{ ['duet', 'apply', '-f', '-', '--output-format=json']
              + (['--prune', '--yes'] if duet_prune | bool else [])
              + ['--dry-run' if ansible_check_mode else '--wait=' ~ duet_wait] }}
-        stdin: "{{ duet_config | to_json }}"
+        stdin: "{{ duet_config if duet_config is string else duet_config | to_json }}"
       register: duet_applied
       check_mode: false
       changed_when: duet_applied.rc == 0 and (duet_applied.stdout | from_json)['dry_run' if ansible_check_mode else 'changed']
@@ -79,9 +79,9 @@
         msg: "{{ duet_applied.stderr }}{{ duet_applied.stdout }}"
       when: duet_applied.rc | default(0) != 0
 
-    - name: Report the operating state that was kept
+    - name: Report the notes, such as the operating state that was kept
       ansible.builtin.debug:
-        msg: "{{ duet_kept }}"
+        msg: "{{ duet_notes }}"
       vars:
-        duet_kept: "{{ duet_applied.stderr_lines | default([]) | select('match', 'Note: .* is kept: ') | list }}"
-      when: duet_kept | length > 0
+        duet_notes: "{{ (duet_applied.stdout | default('{}') | from_json).notes | default([]) }}"
+      when: duet_notes | length > 0

@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: Apache-2.0
+// See command_file.hpp.
+#include "cli/commands/configuration/command_file.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <set>
+
+#include "cli/commands/configuration/show.hpp"
+#include "cli/commands/tables/table.hpp"
+#include "cli/formats/command_lines.hpp"
+#include "cli/formats/config_text.hpp"
+#include "cli/formats/size_limits.hpp"
+#include "cli/words/tags.hpp"
+#include "cli/words/words.hpp"
+#include "core/admin/steps.hpp"
+#include "core/agentapi/secrets.hpp"
+#include "core/codec/config_codec.hpp"
+#include "core/model/options.hpp"
+#include "core/model/rule.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// The commands that say what there is. Not those that delete, or that act on what runs.
+constexpr std::string_view declaring_commands =
+    "resource create;resource update;resource meta;resource op add;resource op delete;resource group add;"
+    "resource clone;resource promotable;resource master;resource defaults;resource op defaults;resource utilization;"
+    "resource enable;resource disable;resource manage;resource unmanage;resource ban;resource move-with-constraint;"
+    "stonith create;stonith update;stonith meta;stonith enable;stonith disable;stonith level add;"
+    "constraint location;constraint location add;constraint order;constraint colocation add;constraint colocation set;"
+    "property set;property unset;node attribute;node utilization;node standby;node unstandby;node maintenance;"
+    "node unmaintenance;tag create;tag update;alert create;alert update;alert recipient add;alert recipient update";
+
+struct Statement {
+  std::size_t line = 0;
+  Invocation call;
+  [[nodiscard]] bool is(std::string_view words) const { return call.command->words == words; }
+};
+
+tl::unexpected<Failure> no_configuration(const Invocation& call) {
+  const std::string_view words = call.command == nullptr ? "duet" : call.command->words;
+  const bool removes = words.ends_with(" delete") || words == "resource unclone" || words == "stonith level clear";
+  return failure({.what = fmt::format("'{}' does not describe the configuration", words),
+                  .fix = removes ? "remove the lines that make the object, and apply the file with --prune"
+                                 : "remove the line, and run that command by itself"});
+}
+
+/// A typed value may not have a newline, but an exported one may: JSON and a CIB can store it. So it passes the
+/// commands as this character, which no word has.
+constexpr char newline_in_draft = '\0';
+
+Outcome<Invocation> parse_statement(std::vector<std::string> words) {
+  for (std::string& word : words) {
+    if (word.find('=') < word.find_first_of(" \n")) std::ranges::replace(word, '\n', newline_in_draft);
+  }
+  auto call = parse(command_table(), words);
+  if (!call) return call;
+  if (call->command == nullptr || std::ranges::count(split(declaring_commands, ';'), call->command->words) == 0)
+    return no_configuration(*call);
+  for (const auto& [name, value] : call->options) {
+    const OptionInfo& option = *find_option(name);
+    const bool is_own = option.where == 0 && name != "no-proof" && name != "agent-validation";
+    if (is_own || name == "force") continue;
+    const bool is_for_apply = name != "file" && accepts(*find_command(command_table(), {"apply"}), option);
+    return failure({.what = fmt::format("--{} cannot apply to a single line", name),
+                    .why = "the whole file becomes one commit",
+                    .fix = is_for_apply ? "remove it, or give it to 'duet apply'" : "remove it"});
+  }
+  if (call->command->words.starts_with("node ") && call->args.empty() && !call->has("all")) {
+    return failure({.what = fmt::format("'{}' needs the name of a node", call->words),
+                    .why = "the file must mean the same on both nodes"});
+  }
+  return call;
+}
+
+/// The resources and fence devices of the cluster that the file may name, because it does not make them itself.
+ClusterConfig foreign_objects(const ClusterConfig& now, const std::vector<Statement>& statements) {
+  const ClusterConfig plain = without_operating_state(now);
+  ClusterConfig rest = without_content(now);
+  rest.primitives = plain.primitives;
+  rest.devices = plain.devices;
+  rest.groups = plain.groups;
+  rest.clones = plain.clones;
+  std::set<ObjectId> made;
+  std::set<ObjectId> grouped;
+  std::set<ObjectId> cloned;
+  for (const Statement& statement : statements) {
+    const std::vector<std::string>& args = statement.call.args;
+    if (statement.is("resource create") || statement.is("stonith create")) made.insert(args[0]);
+    if (statement.is("resource group add")) grouped.insert(args.begin() + 1, args.end());
+    if (statement.is("resource clone") || statement.is("resource promotable") || statement.is("resource master"))
+      cloned.insert(args.begin(), args.end());
+    if (statement.is("tag create")) set_tag(rest, args[0], {});
+  }
+  std::erase_if(rest.primitives, [&](const Primitive& item) { return made.contains(item.id); });
+  std::erase_if(rest.devices, [&](const FenceDevice& item) { return made.contains(item.id); });
+  for (Group& group : rest.groups)
+    std::erase_if(group.members, [&](const ObjectId& id) { return made.contains(id) || grouped.contains(id); });
+  std::erase_if(rest.groups, [](const Group& group) { return group.members.empty(); });
+  std::erase_if(rest.clones, [&](const Clone& clone) {
+    return cloned.contains(clone.child) ||
+           (rest.primitive(clone.child) == nullptr && rest.group(clone.child) == nullptr);
+  });
+  return rest;
+}
+
+/// Puts the newlines back. And "-" for a secret is what <hidden> is in JSON.
+void finish_values(ClusterConfig& config) {
+  const auto finish = [](Attributes& values) {
+    for (auto& [name, value] : values) {
+      if (value == "-" && is_secret(name)) value = hidden_secret;
+      std::ranges::replace(value, newline_in_draft, '\n');
+    }
+  };
+  for (Attributes* values : {&config.properties, &config.resource_defaults, &config.operation_defaults})
+    finish(*values);
+  for (Node& node : config.nodes) finish(node.attributes);
+  const auto finish_agent = [&](auto& item) {
+    finish(item.parameters);
+    finish(item.meta);
+    for (Operation& operation : item.operations) finish(operation.extra);
+  };
+  std::ranges::for_each(config.primitives, finish_agent);
+  std::ranges::for_each(config.devices, finish_agent);
+  for (Group& item : config.groups) finish(item.meta);
+  for (Clone& item : config.clones) finish(item.meta);
+  for (Alert& alert : config.alerts) {
+    finish(alert.options);
+    for (AlertRecipient& recipient : alert.recipients) finish(recipient.options);
+  }
+}
+
+/// JSON and a CIB store a rule as it was written, and a command respells it.
+void keep_spelling_of_rules(const ClusterConfig& now, ClusterConfig& file) {
+  for (LocationRule& rule : file.rules) {
+    const auto stored = std::ranges::find(now.rules, rule.id, &LocationRule::id);
+    if (stored == now.rules.end()) continue;
+    const auto parsed = parse_rule(stored->expression);
+    if (parsed && rule_text(*parsed) == rule.expression) rule.expression = stored->expression;
+    if (!rule.score_attribute.empty() && rule.score_attribute == stored->score_attribute) rule.score = stored->score;
+  }
+}
+
+class Drafter {
+ public:
+  Drafter(Shell& shell, const ClusterConfig& now, ClusterConfig foreign)
+      : shell_{shell}, rest_{now}, foreign_groups_{foreign.groups} {
+    draft_.view.effective = std::move(foreign);
+    // With absent nodes, no command concludes from the draft that there is nothing to remove: see may_be_behind().
+    for (const Node& node : now.nodes) draft_.view.state.nodes[node.id].membership = Membership::absent;
+    if (const auto view = shell.view()) draft_.view.node_name = (*view)->node_name;
+  }
+
+  Outcome<void> run(Statement statement) {
+    Invocation& call = statement.call;
+    if (statement.is("property set") && take_stored_properties(call.args)) return {};
+    draft_.edits.reset();
+    shell_.draft = &draft_;
+    const auto done = call.command->run(shell_, call);
+    shell_.draft = nullptr;
+    if (!done) return tl::unexpected(done.error());
+    if (!draft_.edits) return no_configuration(call);
+    for (const ConfigEdit& edit : *draft_.edits) {
+      const auto error = std::visit([&](const auto& one) { return admin::apply(draft_.view.effective, one); }, edit);
+      if (error && error->code != Errc::unchanged) return failure(to_failure(*error));
+      end_in_cluster(edit);
+      note_place(edit);
+      if (const ObjectId id = subject_of(edit); !id.empty()) {
+        lines_.emplace(id, statement.line);
+        if (call.has("force")) shell_.forced.insert(id);
+      }
+    }
+    return check_config_size(draft_.view.effective, 0);  // now, because each further line costs more time
+  }
+
+  Outcome<Declared> finish(bool prune, const SecretSource& ask) {
+    ClusterConfig& file = draft_.view.effective;
+    for (const Group& foreign : foreign_groups_) keep_members(foreign);
+    finish_values(file);
+    keep_spelling_of_rules(rest_, file);
+    if (auto fits = check_config_size(file, encode(file).size()); !fits) return tl::unexpected(fits.error());
+    auto declared = declared_config(shell_, rest_, std::move(file), prune, ask);
+    if (!declared) return declared;
+    // duetd would refuse these too, but does not know the line.
+    const std::vector<Finding> known = validate(rest_);
+    for (const Finding& finding : validate(declared->config)) {
+      const auto line = lines_.find(finding.subject);
+      if (finding.is_error() && line != lines_.end() && std::ranges::count(known, finding.text, &Finding::text) == 0)
+        return failure(at_line(line->second, {.what = finding.text, .fix = finding.fix}));
+    }
+    declared->lines = std::move(lines_);
+    return declared;
+  }
+
+ private:
+  /// The id of the object that the edit makes or changes; empty if it has none.
+  static ObjectId subject_of(const ConfigEdit& edit) {
+    return std::visit(
+        [](const auto& one) -> ObjectId {
+          if constexpr (requires { one.primitive; }) return one.primitive.id;
+          if constexpr (requires { one.device; }) return one.device.id;
+          if constexpr (requires { one.clone; }) return one.clone.id;
+          if constexpr (requires { one.constraint; }) return one.constraint.id;
+          if constexpr (requires { one.rule; }) return one.rule.id;
+          if constexpr (requires { one.alert; }) return one.alert.id;
+          if constexpr (requires { one.place.group; }) return one.place.group;
+          if constexpr (requires { one.id; }) return one.id;
+          return {};
+        },
+        edit);
+  }
+
+  /// A CIB or JSON can store values that `property set` refuses. True if no other word is left.
+  bool take_stored_properties(std::vector<std::string>& words) {
+    std::erase_if(words, [&](const std::string& word) {
+      const auto pair = name_value(word);
+      const auto stored = pair ? rest_.properties.find(pair->first) : rest_.properties.end();
+      if (stored == rest_.properties.end() || stored->second != pair->second) return false;
+      draft_.view.effective.properties[stored->first] = stored->second;
+      return true;
+    });
+    return words.empty();
+  }
+
+  /// A line such as `resource enable` or `property unset` leaves no value in the draft. It still mentions the setting,
+  /// so the cluster's value must not be kept.
+  void end_in_cluster(const ConfigEdit& edit) {
+    const auto removals = [](Attributes values) {
+      std::erase_if(values, [](const auto& entry) { return !entry.second.empty(); });
+      return values;
+    };
+    // It is no error that the cluster lacks the object or the value.
+    if (const auto* update = std::get_if<UpdateResource>(&edit))
+      admin::apply(rest_, UpdateResource{update->id, {}, removals(update->meta), {}});
+    if (const auto* set = std::get_if<SetAttributes>(&edit))
+      admin::apply(rest_, SetAttributes{set->scope, removals(set->values)});
+    if (const auto* set = std::get_if<SetNodeAttributes>(&edit))
+      admin::apply(rest_, SetNodeAttributes{set->nodes, removals(set->values)});
+  }
+
+  void note_place(const ConfigEdit& edit) {
+    std::optional<GroupPlace> place;
+    if (const auto* create = std::get_if<CreateResource>(&edit)) place = create->place;
+    if (const auto* add = std::get_if<GroupAdd>(&edit)) place = add->place;
+    if (place && (place->before || place->after)) arranged_.insert(place->group);
+  }
+
+  /// A group with members that the file does not name only gains by it. Each such member stays behind the one that it
+  /// follows now, unless the file says --before or --after.
+  void keep_members(const Group& foreign) {
+    ClusterConfig& file = draft_.view.effective;
+    const auto group = std::ranges::find(file.groups, foreign.id, &Group::id);
+    if (group == file.groups.end()) return;
+    std::vector<ObjectId>& members = group->members;
+    if (!arranged_.contains(foreign.id))
+      std::erase_if(members, [&](const ObjectId& id) { return std::ranges::count(foreign.members, id) > 0; });
+    auto place = members.begin();
+    for (const ObjectId& id : rest_.group(foreign.id)->members) {
+      if (file.group_of(id) == nullptr) members.insert(place, id);
+      if (const auto found = std::ranges::find(members, id); found != members.end()) place = found + 1;
+    }
+  }
+
+  Shell& shell_;
+  Draft draft_;
+  ClusterConfig rest_;  ///< the cluster's configuration, without the settings that the file removes
+  std::vector<Group> foreign_groups_;
+  std::set<ObjectId> arranged_;  ///< the groups in which the file places a member
+  std::map<ObjectId, std::size_t> lines_;
+};
+
+}  // namespace
+
+Outcome<Declared> declared_by_commands(Shell& shell, const ClusterConfig& now, std::string_view text, bool prune,
+                                       const SecretSource& ask) {
+  const auto lines = read_command_lines(text);
+  if (!lines) return tl::unexpected(lines.error());
+  std::vector<Statement> statements;
+  for (const CommandLine& line : *lines) {
+    auto call = parse_statement(line.words);
+    if (!call) return failure(at_line(line.number, call.error()));
+    statements.push_back({line.number, std::move(*call)});
+  }
+  Drafter drafter{shell, now, prune ? without_content(now) : foreign_objects(now, statements)};
+  for (const Statement& statement : statements) {
+    auto done = drafter.run(statement);
+    if (done) continue;
+    Failure& why = done.error();
+    const ObjectId& id = why.subject;
+    const bool is_in_cluster = now.primitive(id) != nullptr || now.group(id) != nullptr || now.clone(id) != nullptr ||
+                               now.device(id) != nullptr || now.alert(id) != nullptr;
+    if (why.code == Exit::not_found && is_in_cluster) {
+      why.why = "the cluster has it, but here only the file counts";
+      why.fix = "make it in an earlier line of the file";
+    }
+    return failure(at_line(statement.line, std::move(why)));
+  }
+  return drafter.finish(prune, ask);
+}
+
+}  // namespace duet::cli

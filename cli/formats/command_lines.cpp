@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: Apache-2.0
+// See command_lines.hpp.
+#include "cli/formats/command_lines.hpp"
+
+#include <fmt/core.h>
+#include <iconv.h>
+
+#include <algorithm>
+#include <charconv>
+#include <optional>
+#include <utility>
+
+#include "cli/words/words.hpp"
+#include "core/base/escape.hpp"
+#include "core/base/look_alikes.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+constexpr std::string_view line_blanks = " \t";
+constexpr const char* save_as_utf8 = "save the file as UTF-8";
+
+/// Windows PowerShell writes UTF-16 when it redirects an output.
+Outcome<std::string> without_byte_order_mark(std::string_view text) {
+  if (text.starts_with("\uFEFF")) return std::string{text.substr(3)};
+  if (!text.starts_with("\xFF\xFE") && !text.starts_with("\xFE\xFF")) return std::string{text};
+  std::string from{text};
+  std::string to(2 * from.size(), '\0');
+  char* in = from.data();
+  char* out = to.data();
+  std::size_t in_left = from.size();
+  std::size_t out_left = to.size();
+  iconv_t converter = ::iconv_open("UTF-8", "UTF-16");
+  if (converter != reinterpret_cast<iconv_t>(-1)) {  // NOLINT: the library's value for an error
+    ::iconv(converter, &in, &in_left, &out, &out_left);
+    ::iconv_close(converter);
+  }
+  to.resize(to.size() - out_left);
+  if (in_left == 0) return to;
+  const auto line = static_cast<std::size_t>(std::ranges::count(to, '\n')) + 1;
+  return failure(at_line(line, {.what = "it cannot be read as UTF-16", .fix = save_as_utf8}));
+}
+
+/// A line ends with LF, with CR, or with LF after any number of CR.
+std::vector<std::string_view> physical_lines(std::string_view text) {
+  std::vector<std::string_view> lines;
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
+    lines.push_back(text.substr(0, end));
+    text.remove_prefix(end);
+    const std::size_t returns = std::min(text.find_first_not_of('\r'), text.size());
+    const bool has_newline = text.substr(returns).starts_with('\n');
+    text.remove_prefix(has_newline ? returns + 1 : returns);
+    if (!has_newline && returns > 1) lines.resize(lines.size() + returns - 1);
+  }
+  return lines;
+}
+
+bool is_frame_line(std::string_view line) {
+  line.remove_prefix(std::min(line.find_first_not_of(line_blanks), line.size()));
+  line = line.substr(0, line.substr(0, line.find(" #")).find_last_not_of(line_blanks) + 1);
+  return line == frame_begin || line == frame_end || line == "set -e";
+}
+
+bool begins_command(std::string_view line) {
+  line.remove_prefix(std::min(line.find_first_not_of(line_blanks), line.size()));
+  return line.starts_with("duet ") || line.starts_with("pcs ");
+}
+
+/// Reads the words of one command, which may go on over several lines.
+class WordSplitter {
+ public:
+  /// Error: without the number of the line.
+  Outcome<void> take(std::string_view line) {
+    if (line.find('\0') != std::string_view::npos) {
+      return failure({.what = "it is binary data, or UTF-16 without a byte order mark", .fix = save_as_utf8});
+    }
+    goes_on_ = false;
+    for (rest_ = line; !rest_.empty();) {
+      auto good = quote_ == '\'' ? in_single_quotes() : quote_ == '"' ? in_double_quotes() : outside_of_quotes();
+      if (!good) return good;
+    }
+    if (goes_on_) return {};
+    if (quote_ != 0) {
+      add('\n');
+      goes_on_ = true;
+      return {};
+    }
+    end_word();
+    if (std::ranges::all_of(words_, is_utf8)) return {};
+    return failure({.what = "it is not UTF-8 text", .fix = save_as_utf8});
+  }
+  /// The quote that is open, or 0.
+  [[nodiscard]] char quote() const { return quote_; }
+  [[nodiscard]] bool goes_on() const { return goes_on_; }
+  [[nodiscard]] std::vector<std::string> words() { return std::exchange(words_, {}); }
+
+ private:
+  static tl::unexpected<Failure> shell_syntax(char character) {
+    return failure({.what = fmt::format("'{}' is syntax of the shell", character),
+                    .why = "the file is read without a shell: it has one command a line, and no variables",
+                    .fix = "if it belongs to a value, put that value in single quotes"});
+  }
+  char next() {
+    const char character = rest_.front();
+    rest_.remove_prefix(1);
+    return character;
+  }
+  void add(char character) { (word_ ? *word_ : word_.emplace()) += character; }
+  void end_word() {
+    if (word_) words_.push_back(*std::exchange(word_, {}));
+  }
+  [[nodiscard]] bool is_rest_blank() const {
+    const std::size_t first = rest_.find_first_not_of(line_blanks);
+    return first == std::string_view::npos || (first > 0 && rest_[first] == '#');
+  }
+
+  Outcome<void> in_single_quotes() {
+    const char character = next();
+    character == '\'' ? void(quote_ = 0) : add(character);
+    return {};
+  }
+
+  /// shell_word() writes a control character as $(printf '\033'). The dollar has been read.
+  bool take_printed_byte() {
+    constexpr std::string_view before = "(printf '\\";
+    constexpr std::size_t digits = 3;
+    if (!rest_.starts_with(before) || rest_.size() < before.size() + digits) return false;
+    const std::string_view number = rest_.substr(before.size(), digits);
+    unsigned char byte = 0;
+    const auto read = std::from_chars(number.begin(), number.end(), byte, 8);
+    if (read.ptr != number.end() || byte == 0 || !rest_.substr(before.size() + digits).starts_with("')")) return false;
+    add(static_cast<char>(byte));
+    rest_.remove_prefix(before.size() + digits + 2);
+    return true;
+  }
+
+  Outcome<void> in_double_quotes() {
+    const char character = next();
+    if (character == '"') {
+      quote_ = 0;
+    } else if (character == '\\' && rest_.empty()) {
+      goes_on_ = true;
+    } else if (character == '\\' && rest_.find_first_of("$`\"\\") == 0) {
+      add(next());
+    } else if (character == '`' || (character == '$' && rest_.find_first_of("\" ") != 0)) {
+      if (character == '`' || !take_printed_byte()) return shell_syntax(character);
+    } else {
+      add(character);
+    }
+    return {};
+  }
+
+  Outcome<void> outside_of_quotes() {
+    constexpr std::size_t look_alike_size = 3;
+    const std::string_view ahead = rest_.substr(rest_.starts_with('\\') ? 1 : 0, look_alike_size);
+    if (!ahead.empty() && static_cast<unsigned char>(ahead.front()) >= 0x80 &&
+        name_look_alikes(ahead).starts_with('<')) {
+      const std::string name = name_look_alikes(ahead);
+      return failure({.what = fmt::format("it has a {} outside of quotes", name.substr(1, name.find('>') - 1)),
+                      .fix = "type a plain blank, quote or hyphen instead, or put the value in single quotes"});
+    }
+    const char character = next();
+    if (line_blanks.find(character) != std::string_view::npos) {
+      end_word();
+    } else if ((character == '#' && !word_) || (character == ';' && is_rest_blank())) {  // pcs exports with ';'
+      rest_ = {};
+    } else if (character == '\'' || character == '"') {
+      quote_ = character;
+      if (!word_) word_.emplace();
+    } else if (character == '\\') {
+      return after_backslash();
+    } else if (std::string_view{"|&;<>(){}$`"}.find(character) != std::string_view::npos ||
+               (character == '~' && !word_)) {
+      return shell_syntax(character);
+    } else if (static_cast<unsigned char>(character) < ' ') {
+      return failure({.what = "it has the control character " + escape_line({&character, 1}), .fix = "remove it"});
+    } else {
+      add(character);
+    }
+    return {};
+  }
+
+  Outcome<void> after_backslash() {
+    goes_on_ = rest_.empty();
+    if (goes_on_) return {};
+    if (is_rest_blank()) {
+      return failure({.what = "a blank follows the backslash, so the line is not continued",
+                      .fix = "make the backslash the last character of the line"});
+    }
+    add(next());
+    return {};
+  }
+
+  std::string_view rest_;
+  std::vector<std::string> words_;
+  std::optional<std::string> word_;
+  char quote_ = 0;
+  bool goes_on_ = false;
+};
+
+Outcome<void> drop_program_name(std::vector<std::string>& words) {
+  const std::string& first = words.front();
+  const std::string_view program = std::string_view{first}.substr(first.rfind('/') + 1);
+  if (first.find('=') != std::string::npos || (program != "duet" && program != "pcs")) {
+    return failure(
+        {.what = fmt::format("it begins with {}, not with 'duet' or 'pcs'", cited(first.substr(0, first.find('=')))),
+         .why = "the file is read without a shell, and runs no other program",
+         .fix = "if it continues the line before, end that line with a backslash"});
+  }
+  words.erase(words.begin());
+  return {};
+}
+
+}  // namespace
+
+Failure at_line(std::size_t number, Failure what) {
+  what.code = Exit::data;
+  what.what = fmt::format("line {}: {}", number, what.what);
+  return what;
+}
+
+Outcome<std::vector<CommandLine>> read_command_lines(std::string_view text) {
+  const auto plain = without_byte_order_mark(text);
+  if (!plain) return tl::unexpected(plain.error());
+  std::vector<CommandLine> commands;
+  WordSplitter splitter;
+  bool has_frame = false;
+  std::size_t number = 0;
+  std::size_t first = 0;
+  std::size_t quote_line = 0;  // where the open quote began
+  const std::vector<std::string_view> lines = physical_lines(*plain);
+  const auto open_quote = [&] {
+    const std::string remark = look_alike_remark(lines[quote_line - 1], 1);
+    return failure(
+        at_line(quote_line, {.what = fmt::format("the quote {} is not closed{}", splitter.quote(), remark)}));
+  };
+  for (const std::string_view line : lines) {
+    ++number;
+    // A value may have several lines, but two stray quotes must not swallow the commands between them.
+    if (splitter.quote() == 0) quote_line = number;
+    if (splitter.quote() != 0 && begins_command(line)) return open_quote();
+    if (!splitter.goes_on()) first = number;
+    if (!splitter.goes_on() && is_frame_line(line)) {
+      has_frame = has_frame || line.find(frame_begin) != std::string_view::npos;
+      continue;
+    }
+    if (auto good = splitter.take(line); !good)
+      return quote_line < number && splitter.quote() != 0 ? open_quote() : failure(at_line(number, good.error()));
+    if (splitter.goes_on()) continue;
+    std::vector<std::string> words = splitter.words();
+    if (words.empty()) continue;
+    if (auto good = drop_program_name(words); !good) return failure(at_line(first, good.error()));
+    commands.push_back({first, std::move(words)});
+  }
+  if (splitter.quote() != 0) return open_quote();
+  if (splitter.goes_on()) {
+    return failure(at_line(number, {.what = "it is continued with a backslash, but the file ends there"}));
+  }
+  if (!commands.empty() || has_frame) return commands;  // the frame alone is the export of an empty cluster
+  return failure({.code = Exit::data,
+                  .what = "it is empty, or has only comments",
+                  .fix = "to begin with the cluster's configuration: duet export cmd >FILE"});
+}
+
+}  // namespace duet::cli
