@@ -66,25 +66,45 @@ std::vector<Claim> claims_of(AgentCatalog& agents, const Primitive& primitive, c
   return claims;
 }
 
-/// Describes the claims that both resources have. `known` keeps the metadata, also of agents that could not be asked.
-std::vector<std::string> shared_claims(AgentCatalog& agents, std::map<AgentRef, AgentMetadata>& known,
-                                       const Primitive& one, const Primitive& other) {
-  const bool same_agent = one.agent == other.agent && one.agent.standard == "ocf";
-  if (same_agent && !known.contains(one.agent)) known[one.agent] = agents.metadata(one.agent).value_or(AgentMetadata{});
-  const AgentMetadata* metadata = same_agent ? &known[one.agent] : nullptr;
-  const std::vector<Claim> theirs = claims_of(agents, other, metadata);
-  std::vector<std::string> shared;
-  for (const Claim& claim : claims_of(agents, one, metadata)) {
-    const auto same = std::ranges::find(theirs, claim.key, &Claim::key);
-    if (same != theirs.end() && !(claim.by_default && same->by_default)) shared.push_back(claim.shown);
+/// Works out the claims of each resource once: 1,000 new resources make a million pairs.
+class ClaimBook {
+ public:
+  explicit ClaimBook(AgentCatalog& agents) : agents_{agents} {}
+
+  /// Describes the claims that both resources have.
+  std::vector<std::string> shared(const Primitive& one, const Primitive& other) {
+    const bool same_agent = one.agent == other.agent && one.agent.standard == "ocf";
+    const std::vector<Claim>& theirs = claims(other, same_agent);
+    std::vector<std::string> found;
+    for (const Claim& claim : claims(one, same_agent)) {
+      const auto same = std::ranges::find(theirs, claim.key, &Claim::key);
+      if (same != theirs.end() && !(claim.by_default && same->by_default)) found.push_back(claim.shown);
+    }
+    return found;
   }
-  return shared;
-}
+
+ private:
+  const std::vector<Claim>& claims(const Primitive& primitive, bool with_metadata) {
+    const auto [known, is_new] = claims_.try_emplace({&primitive, with_metadata});
+    if (is_new) known->second = claims_of(agents_, primitive, with_metadata ? &metadata(primitive.agent) : nullptr);
+    return known->second;
+  }
+  /// Also remembers an agent that could not be asked.
+  const AgentMetadata& metadata(const AgentRef& agent) {
+    const auto [known, is_new] = metadata_.try_emplace(agent);
+    if (is_new) known->second = agents_.metadata(agent).value_or(AgentMetadata{});
+    return known->second;
+  }
+
+  AgentCatalog& agents_;
+  std::map<AgentRef, AgentMetadata> metadata_;
+  std::map<std::pair<const Primitive*, bool>, std::vector<Claim>> claims_;
+};
 
 }  // namespace
 
 Objections check_duplicates(AgentCatalog& agents, const ClusterConfig& before, const ClusterConfig& after) {
-  std::map<AgentRef, AgentMetadata> known;
+  ClaimBook book{agents};
   Objections found;
   std::set<ObjectId> told;  // as the second of a pair
   for (const Primitive& changed : after.primitives) {
@@ -102,10 +122,10 @@ Objections check_duplicates(AgentCatalog& agents, const ClusterConfig& before, c
     if (told.contains(changed.id)) continue;
     for (const Primitive& other : after.primitives) {
       if (&other == &changed) continue;
-      std::vector<std::string> shared = shared_claims(agents, known, changed, other);
+      std::vector<std::string> shared = book.shared(changed, other);
       if (shared.empty()) continue;
       if (const Primitive* other_was = before.primitive(other.id); was != nullptr && other_was != nullptr) {
-        for (const std::string& old : shared_claims(agents, known, *was, *other_was)) std::erase(shared, old);
+        for (const std::string& old : book.shared(*was, *other_was)) std::erase(shared, old);
       }
       if (shared.empty()) continue;
       found.flaw(
