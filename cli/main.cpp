@@ -145,6 +145,7 @@ Machine make_machine(const AgentPaths& paths, std::string_view program_name) {
   machine.probe = http_probe;
   machine.screen = [] { return variable("TERM") == "dumb" ? nullptr : open_screen(STDIN_FILENO, STDOUT_FILENO); };
   machine.state_directory = "/var/lib/duet";
+  machine.file_root = "";
   machine.ask_alertd = [](const AlertRequest& request, Duration timeout) {
     return ask_alert_service(alertd_socket_path, {0, ipc::user_id("duet").value_or(0)}, request, timeout);
   };

@@ -42,6 +42,8 @@ HandlerType stonith_fence, stonith_test, stonith_confirm, stonith_cancel, stonit
 HandlerType stonith_key_generate, stonith_key_digest, stonith_key_distribute, stonith_key_rotate;
 // node.cpp
 HandlerType node_standby, node_unstandby, node_maintenance, node_unmaintenance, node_attribute, node_reboot, rollout;
+// consent.cpp
+HandlerType consent_show, consent_give, consent_withdraw;
 // debug.cpp
 HandlerType debug_start, debug_stop, debug_monitor;
 // relocate.cpp

@@ -90,7 +90,7 @@ struct HelpSubject {
 constexpr std::array help_subjects{
     HelpSubject{"Diagnosis", "duet-status", "status watch events why why-not doctor report"},
     HelpSubject{"Tests", "duet-status", "verify simulate crash-test"},
-    HelpSubject{"Resources", "duet-resource", "resource constraint tag rollout"},
+    HelpSubject{"Resources", "duet-resource", "resource constraint tag rollout consent"},
     HelpSubject{"Fencing", "duet-stonith", "stonith"},
     HelpSubject{"Cluster", "duet-cluster", "init cluster node quorum token host pcsd"},
     HelpSubject{"Configuration", "duet-config", "config property alert export apply import"},

@@ -91,6 +91,8 @@ struct Machine {
   bool as_pcs = false;  ///< the program was called by that name
   /// The file of the fingerprints that `cluster auth` accepts without a question; empty if there is none.
   std::function<std::string()> trusted_keys = {};
+  /// What precedes /etc and /run for the consent to roll-outs and the covered files. Absent: they are left alone.
+  std::optional<std::string> file_root = {};
   std::uint32_t pid = 1;  ///< of this process
 };
 

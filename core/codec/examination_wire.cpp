@@ -62,6 +62,7 @@ DUET_MESSAGE(ExamineMachine) {
   DUET_FIELD(vacant, as::List{vacant_max}, as::name);
   DUET_FIELD(agents, as::List{agents_max}, as::ExactText{agent_text_length});
   DUET_FIELD(checks, as::List{limits::resources});
+  DUET_FIELD(files);
 }
 
 DUET_MESSAGE(Examination) {
@@ -73,6 +74,8 @@ DUET_MESSAGE(Examination) {
   DUET_FIELD(ring);
   DUET_FIELD(interfaces, as::List{duet::Examination::interfaces_max}, as::Text{limits::reason_length});
   DUET_FIELD(checks, as::List{limits::resources});
+  DUET_FIELD(files);
+  DUET_FIELD(files_fault, as::Text{});
 }
 
 }  // namespace duet::v1

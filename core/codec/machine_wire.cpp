@@ -153,6 +153,7 @@ DUET_SECRET_MESSAGE(FileState) {
   DUET_FIELD(doubts, as::List{duet::RolloutDoubt::doubts_max});
   DUET_FIELD(digests, as::List{duet::ListedContent::files_max}, as::or_empty(as::digest));
   DUET_FIELD(in_use, secret_lines);
+  DUET_FIELD(survey);
 }
 
 DUET_SECRET_MESSAGE(MachineOrder) {
@@ -163,7 +164,8 @@ DUET_SECRET_MESSAGE(MachineOrder) {
                DUET_CASE(read_key, ReadKey), DUET_CASE(test_haproxy, TestHaproxy), DUET_CASE(add_secrets, AddSecrets),
                DUET_CASE(cause_fault, CauseFault), DUET_CASE(control_sbd, ControlSbd),
                DUET_CASE(client_list, ClientList), DUET_CASE(reboot_machine, RebootMachine),
-               DUET_CASE(change_file, ChangeFile), DUET_CASE(read_report, ReadReport), DUET_CASE(try_check, TryCheck));
+               DUET_CASE(change_file, ChangeFile), DUET_CASE(read_report, ReadReport), DUET_CASE(try_check, TryCheck),
+               DUET_CASE(survey_files, SurveyFiles), DUET_CASE(accept_consent, AcceptConsent));
 }
 
 DUET_SECRET_MESSAGE(MachineReply) {

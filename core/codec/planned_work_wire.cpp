@@ -7,7 +7,6 @@
 #include "core/base/limits.hpp"
 #include "core/codec/admin_wire.hpp"
 #include "core/message/machine.hpp"
-#include "core/model/readiness.hpp"
 
 namespace duet::v1 {
 
@@ -15,14 +14,14 @@ namespace {
 
 constexpr std::size_t change_digits = 32;
 
-void take_list_name(Check& check, const char* field, const std::string& wire, std::string& out) {
-  if (!is_list_name(wire)) return check.refuse(field, wire, "a name from readiness.conf");
+void take_file_name(Check& check, const char* field, const std::string& wire, std::string& out) {
+  if (!is_file_name(wire)) return check.refuse(field, wire, "the name of a covered file");
   out = wire;
 }
 
 template <Pass pass>
 void describe_listed_files([[maybe_unused]] auto& check, auto& wire, auto& value) {
-  DUET_FIELD(name, as::Word{take_list_name});
+  DUET_FIELD(name, as::Word{take_file_name});
   DUET_FIELD(content, as::Bytes{transfer_size_max});
   DUET_FIELD(more, as::List{duet::ListedContent::files_max - 1});
   if constexpr (pass == Pass::take) {
@@ -116,7 +115,7 @@ DUET_MESSAGE(ControlReboot) {
 }
 
 DUET_SECRET_MESSAGE(ListedContent) {
-  DUET_FIELD(name, as::Word{take_list_name});
+  DUET_FIELD(name, as::Word{take_file_name});
   DUET_FIELD(content, as::Bytes{transfer_size_max});
 }
 
@@ -127,7 +126,7 @@ DUET_MESSAGE(RolloutDoubt) {
 }
 
 DUET_SECRET_MESSAGE(ChangeFile) {
-  DUET_FIELD(step, as::Choice{FileStep::restore});
+  DUET_FIELD(step, as::Choice{FileStep::supply});
   DUET_FIELD(change, as::change);
   describe_listed_files<pass>(check, wire, value);
   DUET_FIELD(guarded, as::List{limits::resources}, as::id);
@@ -141,6 +140,37 @@ DUET_SECRET_MESSAGE(RollOutFile) {
   DUET_FIELD(needs_evidence);
   DUET_FIELD(is_strict);
   DUET_FIELD(serving, as::List{limits::resources}, as::id);
+}
+
+DUET_SECRET_MESSAGE(SupplyFile) {
+  DUET_FIELD(node, as::name);
+  DUET_FIELD(name, as::Word{take_file_name});
+  DUET_FIELD(content, as::Bytes{transfer_size_max});
+}
+
+DUET_MESSAGE(AcceptConsent) {
+  DUET_FIELD(code_sha256, as::digest);
+}
+
+DUET_MESSAGE(FilePlace) {
+  DUET_FIELD(name, as::Word{take_file_name});
+  DUET_FIELD(path, as::Bytes{duet::FilePlace::path_length});
+  DUET_FIELD(kind, as::Choice{PlaceKind::keys});
+  DUET_FIELD(writable);
+}
+
+DUET_MESSAGE(CoveredFile) {
+  DUET_FIELD(name, as::Word{take_file_name});
+  DUET_FIELD(digest, as::or_empty(as::digest));
+  DUET_FIELD(kind, as::Choice{EntryKind::other});
+  DUET_FIELD(is_shared);
+}
+
+DUET_MESSAGE(FileSurvey) {
+  DUET_FIELD(places, as::List{duet::FileSurvey::places_max});
+  DUET_FIELD(files, as::List{duet::FileSurvey::files_max});
+  DUET_FIELD(is_cut);
+  DUET_FIELD(list_digest, as::or_empty(as::digest));
 }
 
 DUET_MESSAGE(ReadReport) {

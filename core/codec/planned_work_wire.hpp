@@ -4,6 +4,7 @@
 
 #include "core/codec/describe.hpp"
 #include "core/message/planned_work.hpp"
+#include "core/model/covered_files.hpp"
 #include "proto/planned_work.pb.h"
 
 namespace duet::v1 {
@@ -26,6 +27,9 @@ DUET_DECLARE_MESSAGE(ControlReboot);
 DUET_DECLARE_MESSAGE(RolloutDoubt);
 DUET_DECLARE_SECRET_MESSAGE(ChangeFile);
 DUET_DECLARE_SECRET_MESSAGE(RollOutFile);
+DUET_DECLARE_SECRET_MESSAGE(SupplyFile);
+DUET_DECLARE_MESSAGE(AcceptConsent);
+DUET_DECLARE_MESSAGE(FileSurvey);
 DUET_DECLARE_MESSAGE(ReadReport);
 
 }  // namespace duet::v1

@@ -141,7 +141,7 @@ DUET_SECRET_MESSAGE(SetupRequest) {
                DUET_CASE(cause_fault_on, CauseFaultOn), DUET_CASE(ask_duetd_on, AskDuetdOn),
                DUET_CASE(control_sbd_on, ControlSbdOn), DUET_CASE(control_reboot_on, ControlRebootOn),
                DUET_CASE(roll_out_file, RollOutFile), DUET_CASE(read_report_on, ReadReportOn),
-               DUET_CASE(control_job_on, ControlJobOn));
+               DUET_CASE(control_job_on, ControlJobOn), DUET_CASE(supply_file, SupplyFile));
 }
 
 DUET_MESSAGE(SetupProgress) {

@@ -15,6 +15,7 @@
 #include "core/base/secret_text.hpp"
 #include "core/base/time.hpp"
 #include "core/message/planned_work.hpp"
+#include "core/model/covered_files.hpp"
 #include "core/model/ids.hpp"
 
 namespace duet {
@@ -146,9 +147,9 @@ struct ControlSbd {
   bool check_watchdog = true;
 };
 
-using MachineOrderBody =
-    std::variant<StageFiles, SwitchFiles, DropFiles, ReadFile, ControlCluster, CheckPassword, ReadKey, TestHaproxy,
-                 AddSecrets, CauseFault, ControlSbd, ClientList, RebootMachine, ChangeFile, ReadReport, TryCheck>;
+using MachineOrderBody = std::variant<StageFiles, SwitchFiles, DropFiles, ReadFile, ControlCluster, CheckPassword,
+                                      ReadKey, TestHaproxy, AddSecrets, CauseFault, ControlSbd, ClientList,
+                                      RebootMachine, ChangeFile, ReadReport, TryCheck, SurveyFiles, AcceptConsent>;
 
 struct MachineOrder {
   std::uint64_t number = 0;  ///< chosen by duet-admind, repeated in the reply; replies may come in any order
@@ -162,12 +163,13 @@ struct FileState {
   std::vector<std::string> digests = {};  ///< of ChangeFile: one for each file
   std::vector<RolloutDoubt> doubts = {};  ///< of ChangeFile
   std::string in_use = {};  ///< of ReadKey for agent_secrets: the references that duetd uses, one per line
+  std::optional<FileSurvey> survey = {};  ///< of SurveyFiles
 };
 
 struct MachineReply {
   std::uint64_t number = 0;
   std::optional<Error> error;     ///< absent: done
-  std::optional<FileState> file;  ///< of ReadFile, ReadKey, ControlSbd, ChangeFile and ReadReport
+  std::optional<FileState> file;  ///< of ReadFile, ReadKey, ControlSbd, ChangeFile, ReadReport and SurveyFiles
 };
 
 }  // namespace duet

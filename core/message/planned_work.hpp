@@ -88,6 +88,7 @@ enum class FileStep : std::uint8_t {
   drop,           ///< forgets the content, so that the digest in the reply is final
   keep,
   restore,
+  supply,  ///< writes one file at once, without test and reload; only on a node that manages no resource yet
 };
 /// One of the files that are rolled out together, such as a certificate and its key.
 struct ListedContent {
@@ -105,12 +106,12 @@ struct RolloutDoubt {
 [[nodiscard]] inline auto stopped_at(const std::string& doubt) {
   return fail(Errc::dangerous, "the roll-out has stopped at a doubt", doubt, "repair that first");
 }
-/// The reply has the digest of the files in force, and a line for people as its content.
+/// The reply has the digest of the files in force, empty for one that is missing, and a line for people as its content.
 struct ChangeFile {
   FileStep step{};
   std::string change;       ///< id: 32 hexadecimal digits
-  std::string name;         ///< in the node's readiness.conf
-  SecretText content = {};  ///< only for `test`
+  std::string name;         ///< see path_of_name()
+  SecretText content = {};  ///< only for `test` and `supply`
   std::vector<ListedContent> more = {};
   /// For `install_last`: a doubt about one of these resources restores the old files, and is Errc::dangerous.
   std::vector<ObjectId> guarded = {};
@@ -126,6 +127,19 @@ struct RollOutFile {
   bool needs_evidence = false;         ///< stop at a doubt about content that neither node has yet
   bool is_strict = false;              ///< stop at any doubt, also if the nodes' files differ
   std::vector<ObjectId> serving = {};  ///< a doubt about any other resource is only a warning
+};
+
+/// `cluster node replace`: a file for the new node.
+struct SupplyFile {
+  std::string node;
+  std::string name;
+  SecretText content = {};
+};
+/// The reply has the survey.
+struct SurveyFiles {};
+/// A machine has paired by this code. If root has made the code, that is root's consent to roll-outs.
+struct AcceptConsent {
+  std::string code_sha256;
 };
 
 /// All files of a ChangeFile or RollOutFile.

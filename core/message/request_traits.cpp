@@ -132,6 +132,7 @@ RequestTraits traits(const ControlReboot& control) {
   return {control.job.both ? "reboot both nodes in turn" : "reboot the other node", Logged::everywhere, file_limit};
 }
 RequestTraits traits(const ChangeFile& order) {
+  if (order.step == FileStep::supply) return {"accept the file " + order.name, Logged::everywhere, file_limit};
   const bool installs = order.step == FileStep::install_first || order.step == FileStep::install_last;
   const char* verb = installs ? "install a new " : "examine ";
   if (order.step == FileStep::keep) verb = "keep the new ";
@@ -175,6 +176,13 @@ RequestTraits traits(const TestHaproxy& /*request*/) {
 }
 RequestTraits traits(const TryCheck& /*request*/) {
   return {"try a service check", Logged::never, TryCheck::patience + 2s};
+}
+RequestTraits traits(const SurveyFiles& /*request*/) {
+  return {"survey the covered files", Logged::never, question_limit};
+}
+/// duet-execd logs a line of its own, if there is a consent.
+RequestTraits traits(const AcceptConsent& /*request*/) {
+  return {"accept a consent to roll-outs", Logged::never, question_limit / 2};
 }
 RequestTraits traits(const ClientList& /*request*/) {
   return {"tickle the clients", Logged::never, client_list_limit};
@@ -225,6 +233,9 @@ RequestTraits traits(const UnblockQuorum& /*request*/) {
 }
 RequestTraits traits(const RollOutFile& file) {
   return {"roll out " + file_names_text(file) + (file.dry_run ? " (dry run)" : ""), Logged::everywhere, stop_limit};
+}
+RequestTraits traits(const SupplyFile& file) {
+  return {fmt::format("send the file {} to {}", file.name, file.node), Logged::everywhere, command_limit};
 }
 template <class Request>
 RequestTraits traits(const OnNode<Request>& passed) {

@@ -120,7 +120,7 @@ using ControlJobOn = OnNode<ControlJob>;        ///< the id of a job that has be
 using SetupRequestBody =
     std::variant<MakePairingCode, PairHosts, ForgetHosts, ListHosts, SetUpCluster, ControlNodes, ChangeCorosync,
                  DistributeFenceKey, DescribeNodes, ReloadCorosync, UnblockQuorum, KeepSecret, CauseFaultOn, AskDuetdOn,
-                 ControlSbdOn, ControlRebootOn, RollOutFile, ReadReportOn, ControlJobOn>;
+                 ControlSbdOn, ControlRebootOn, RollOutFile, ReadReportOn, ControlJobOn, SupplyFile>;
 struct SetupRequest {
   std::uint64_t number = 0;
   SetupRequestBody body;

@@ -106,7 +106,8 @@ constexpr auto meta_rows = std::to_array<MetaOption>({
      are_list_names},
     {MetaScope::readiness,
      {ready_files_name, ValueKind::text, "",
-      "Names of files in /etc/duet/readiness.conf, separated by commas. Each must be equal on both nodes"},
+      "Files that must be equal on both nodes, separated by commas: base names in the server's directory, "
+      "or names in /etc/duet/readiness.conf"},
      list_names_form,
      are_list_names},
     {MetaScope::address,

@@ -112,7 +112,7 @@ std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, co
     const ResourceOnNode* on = state.find(primitive.id, node);
     subject.active = on != nullptr && on->may_run;
     // For the trial of a roll-out, which needs the check also while nothing monitors the resource.
-    if (primitive.meta.contains(ready_files_name)) {
+    if (primitive.meta.contains(ready_files_name) || agent_kind(primitive.agent) == AgentKind::web_server) {
       subject.settings.merge(
           check_settings_in_role(config, primitive, on != nullptr && on->promotion != Promotion::none));
       if (is_left_alone(config, cluster, primitive.id, node)) subject.settings["is-managed"] = "false";

@@ -4,6 +4,7 @@
 
 #include "daemon/admind/corosync_transition.hpp"
 #include "daemon/admind/job_board.hpp"
+#include "daemon/admind/new_id.hpp"
 #include "daemon/admind/overloaded.hpp"
 #include "daemon/admind/patience.hpp"
 #include "daemon/admind/roll_out.hpp"
@@ -43,7 +44,17 @@ SetupResult pass_on(Nodes& nodes, const OnNode<Request>& wanted, Keep keep) {
 SetupResult roll_out_as_job(const Tools& tools, const RollOutFile& wanted) {
   const auto work = [&] { return roll_out(tools.nodes, tools.progress, wanted); };
   if (wanted.dry_run) return run_within_job(tools.nodes, "", work);
-  return run_as_job(tools.nodes, {PlannedJob::Kind::rollout, "roll-out of " + file_names_text(wanted)}, work);
+  std::string names;
+  for (const ListedContent& file : listed_contents(wanted))
+    names += (names.empty() ? "" : " and ") + file.name.substr(file.name.rfind('/') + 1);
+  return run_as_job(tools.nodes, {PlannedJob::Kind::rollout, "roll-out of " + names}, work);
+}
+
+SetupResult supply_file(const Tools& tools, const SupplyFile& file) {
+  const OnNode<ChangeFile> order{file.node, {FileStep::supply, new_id(), file.name, file.content}};
+  return pass_on<FileState>(tools.nodes, order, [&](auto& /*out*/, auto& state) {
+    tools.progress.say({file.node, std::string{state.content.view()}});
+  });
 }
 
 SetupResult answered_at_once() {
@@ -80,6 +91,7 @@ SetupResult carry_out(const Tools& tools, const SetupRequestBody& request) {
             });
           },
           [&](const RollOutFile& wanted) { return roll_out_as_job(tools, wanted); },
+          [&](const SupplyFile& wanted) { return supply_file(tools, wanted); },
           [&](const ReadReportOn& wanted) {
             return pass_on<FileState>(tools.nodes, wanted,
                                       [](auto& out, auto& part) { out.answer = part.content.view(); });

@@ -72,6 +72,11 @@ Examination examine(const ExamineMachine& wanted, Machine& machine, const UnitLo
   for (const std::string& agent : wanted.agents) {
     if (auto fact = describe_agent(agent, {})) found.agents.push_back(std::move(*fact));
   }
+  if (wanted.files) {
+    auto state = machine.order(SurveyFiles{}, question_limit);
+    if (state) found.files = std::move(state->survey);
+    if (!state) found.files_fault = escape_line(state.error().what, 300);
+  }
   if (!wanted.vacant.empty()) found.occupied = find_occupied(wanted.vacant);
   if (const auto key = machine.order(ReadFile{FileKind::fence_key}, test_limit)) found.fence_key_sha256 = key->sha256;
   std::error_code error;

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <thread>
 
+#include "core/base/digest.hpp"
+#include "core/message/request_traits.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/clock/random.hpp"
 
@@ -20,7 +22,9 @@ std::string open_with_new_code(setup::PairingOffer& offer) {
 
 std::string PairingDesk::make_code() {
   const std::lock_guard lock{mutex_};
-  return open_with_new_code(offer_);
+  std::string code = open_with_new_code(offer_);
+  code_sha256_ = to_hex(sha256(as_bytes(code)));
+  return code;
 }
 
 void PairingDesk::withdraw(const std::string& fingerprint) {
@@ -30,12 +34,15 @@ void PairingDesk::withdraw(const std::string& fingerprint) {
 
 Result<PairByCode> PairingDesk::pair(const PairByCode& request, const setup::PairingSession& session,
                                      const KnownNode& self, const std::string& source) {
+  AcceptConsent consent;
   Result<std::string> proof = [&] {
     const std::lock_guard lock{mutex_};
+    consent.code_sha256 = code_sha256_;
     return offer_.accept(boot_now(), session, request.proof);
   }();
   if (!proof) return tl::unexpected{proof.error()};
   if (auto stored = remember(request.self, session, self, source); !stored) return tl::unexpected{stored.error()};
+  static_cast<void>(machine_.order(consent, order_traits(consent).limit));  // `init` tells of a consent that is missing
   return PairByCode{self, std::move(*proof)};
 }
 

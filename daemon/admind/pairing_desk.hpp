@@ -46,6 +46,7 @@ class PairingDesk {
   Memory& memory_;
   std::mutex mutex_;
   setup::PairingOffer offer_;
+  std::string code_sha256_;  ///< of the latest code
   AttemptLimit attempts_;
 };
 

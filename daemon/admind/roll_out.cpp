@@ -140,6 +140,11 @@ class RolloutRun {
   void tell_differences(const std::vector<std::string>& of_first, const std::vector<std::string>& of_last) {
     for (std::size_t index = 0; index < rollout_.files.size(); ++index) {
       if (of_first[index] == of_last[index]) continue;
+      // A node that lacks the file has no version to lose.
+      const auto loses_none = [&](const std::string& digest) {
+        return digest.empty() || digest == rollout_.digests[index];
+      };
+      if (loses_none(of_first[index]) && loses_none(of_last[index])) continue;
       const std::string differs = rollout_.files[index].name + " differs between the nodes, so this overwrites ";
       const bool is_of_first = of_first[index] == rollout_.digests[index];
       // To roll out the file of one node is the advised repair, which is never refused.

@@ -22,6 +22,8 @@
 #include "daemon/execd/watches/check_attempts.hpp"
 #include "platform/ipc/client.hpp"
 #include "platform/ipc/listen.hpp"
+#include "platform/listed/consent.hpp"
+#include "platform/listed/survey.hpp"
 #include "platform/log/log.hpp"
 #include "platform/loop/worker_pool.hpp"
 #include "platform/units/journal.hpp"
@@ -279,6 +281,28 @@ void MachineService::take(const Order& order, RebootMachine& body) {
 
 void MachineService::take(const Order& order, ChangeFile& body) {
   rollouts_.take(std::move(body), [this, order](const Result<FileState>& file) { answer_with(order, file); });
+}
+
+void MachineService::take(const Order& order, SurveyFiles& /*body*/) {
+  const bool taken = test_worker().run([this, order] {
+    auto state = survey_files(settings_.etc_directory + "/duet/readiness.conf").map([](FileSurvey survey) {
+      return FileState{.content = {}, .sha256 = {}, .survey = std::move(survey)};
+    });
+    loop_.post([this, order, state = std::move(state)] { answer_with(order, state); });
+  });
+  if (!taken) answer(order, fail(Errc::busy, "other tests are still running", "", "try again"));
+}
+
+void MachineService::take(const Order& order, AcceptConsent& body) {
+  on_disk<bool>(
+      [this, code = body.code_sha256](const NodeFiles&) {
+        return accept_consent(settings_.etc_directory, settings_.run_directory, code);
+      },
+      [this, order](const Result<bool>& given) {
+        if (!given) log::write(log::Level::error, "cannot record root's consent: " + in_words(given.error()));
+        if (given == true) log::audit("root's pairing code was used, so roll-outs may write the servers' directories");
+        answer(order, given.map([](bool /*is_given*/) {}));
+      });
 }
 
 void MachineService::take(const Order& order, ReadReport& body) {

@@ -62,6 +62,8 @@ class MachineService {
   void take(const Order& order, ClientList& body);
   void take(const Order& order, RebootMachine& body);
   void take(const Order& order, ChangeFile& body);
+  void take(const Order& order, SurveyFiles& body);
+  void take(const Order& order, AcceptConsent& body);
   void take(const Order& order, ReadReport& body);
   void switch_sbd(const Order& order, SbdVerb verb);
 

@@ -54,12 +54,17 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 
 	With *--check-url*, *--wait* also waits until the check has passed on each node that runs the service.
 
+	The files of haproxy, nginx or Apache that are equal on both nodes join the service's *ready-files*. Without
+	*--service* and *--vip*, that is done for all resources.
+
 	In a running cluster it adds what is missing: a second service, an address or a check. It first prints what will
 	change, and then changes the resources in one commit. With *--on-both* it takes an existing unit out of its group
 	and clones it; this is refused if the group holds anything else but addresses.
 
 *duet token*
-	Print a one-time code, valid for 10 minutes, that another node uses to pair with this node.
+	Print a one-time code, valid for 10 minutes, that another node uses to pair with this node. If root has made
+	the code, its use acts as *duet consent give* here, unless root has given or withdrawn a consent before. So does
+	*duet init* or *duet cluster auth* with that code, as root on the other node. A password gives no consent.
 
 *duet cluster auth* [_NODE_[:_PORT_] [addr=_ADDRESS_[:_PORT_]]]... [--token=_CODE_ | -u _USER_ -p -]
 	Pair this node with other nodes, in both directions. The code that *duet token* prints on the other node is
@@ -123,7 +128,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 *duet cluster node replace* _NODE_ [addr=_ADDRESS_] [--token=_CODE_] [--enable] [--wait=_N_]
 	Put a freshly installed machine in the place of a node that is fenced, confirmed off or has left cleanly. The
 	one-node ring of its corosync package is stopped, and the units of the managed resources are disabled and stopped.
-	It gets corosync.conf, the keys of corosync and of fencing, and the secrets. It starts the cluster at boot if this
+	It gets corosync.conf, the keys of corosync and of fencing, and the secrets. If root runs this and has consented
+	there, it also gets the services' files and the devices' own keys; what it lacks is listed. It starts the cluster at boot if this
 	node does, or with *--enable*. The command starts the node and waits for it to join, by default for 2 minutes. It
 	then tests the fencing, and warns of a failure. A machine that runs any other ring is refused.
 

@@ -95,7 +95,8 @@ itself. Only the following requests exist, and none can specify a path to write,
   and only disks that are initialised for sbd.
 - Destroy the cluster: stop it, disable it at boot, and move the configuration, the key and the state of duetd to a
   backup. One backup is kept, readable only by root, until a cluster is destroyed again.
-- Test, replace and reload a file that _/etc/duet/readiness.conf_ marks as *replaceable*, for *duet rollout*.
+- Test, write and reload a file that _/etc/duet/consent_ covers, or that _/etc/duet/readiness.conf_ marks as
+  *replaceable*, for *duet rollout* and for a new node. Report the names and digests of the covered files.
 - Test the configuration of an installed server's unit.
 - Try a service check before it is committed. A script must be listed in _/etc/duet/readiness.conf_.
 - Reboot the machine, cause the fault of a crash test, collect a report, store secrets, and tickle clients.

@@ -161,14 +161,27 @@ examples, add *--help* to a command.
 	Remove members (default: all) from a group. The resources are not deleted.
 
 *duet rollout* _NAME_ _FILE_ [_NAME_ _FILE_]... [*--safe*] [*--force*]
-	Test _FILE_ on both nodes, put it in the place of the file that /etc/duet/readiness.conf lists as _NAME_ and marks as
-	*replaceable*, and reload the service. If the service then fails, the old file is put back. With *--dry-run*, only
-	test it. Up to four files, such as a certificate and its key, change together. A doubt about the new content ends the
+	Test _FILE_ on both nodes, put it in the place of _NAME_, and reload the service. If the service then fails, the old
+	file is put back. _NAME_ is a path, the base name of one file, or a name from /etc/duet/readiness.conf. Root on each
+	node must have consented, or have marked the file as *replaceable* there. A path that does not exist is added with
+	mode 0600, and joins the resource's *ready-files*. With *--dry-run*, only test it. Up to four files, such as a
+	certificate and its key, change together. A doubt about the new content ends the
 	command with 107 and the old files, unless *--force* is given. It is only a warning for a service that is down, and, without
 	*--safe*, for a copy of one node's present file. See /usr/share/doc/duet/planned-work.md.
 
 *duet rollout* _NAME_ *--back*
 	Roll out the files that the last roll-out of _NAME_ replaced on this node. Needs root.
+
+*duet consent*
+	Show the paths in /etc/duet/consent, where roll-outs may write on this node.
+
+*duet consent give* [_PATH_]...
+	Allow roll-outs to write these files or directories on this node; by default /etc/haproxy, /etc/nginx, /etc/apache2
+	and /etc/httpd. This lets the other node run code as root. Each _PATH_ is known by its base name, which must be unique.
+	A directory that is named after a resource's unit holds that resource's files. Needs root.
+
+*duet consent withdraw* [_PATH_]...
+	Take back the consent for these paths, or for all. Pairing then no longer gives one. Needs root.
 
 # AGENTS
 

@@ -5,7 +5,7 @@
 #
 #   ip=192.168.122.100 map="server1:Node1;server4:Node4" ./cluster.sh
 #
-# ip: the floating address. map: which virtual machine is which node. Both nodes need haproxy.cfg, readiness.conf,
+# ip: the floating address. map: which virtual machine is which node. Both nodes need haproxy.cfg,
 # and the same /etc/cluster/fence_xvm.key as the host.
 set -eu
 

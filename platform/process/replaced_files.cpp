@@ -21,6 +21,7 @@ std::optional<ReplacedFile> parse_replaced_name(const std::filesystem::path& pat
   const std::string number = path.stem().extension();
   if (successor.size() != successor_digits + 1 || number.empty()) return std::nullopt;
   ReplacedFile file{path.stem().stem(), 0, successor.substr(1), path};
+  std::ranges::replace(file.name, '%', '/');
   if (std::from_chars(number.data() + 1, number.data() + number.size(), file.number).ec != std::errc{})
     return std::nullopt;
   return file;
@@ -50,7 +51,9 @@ Result<void> keep_replaced_files(const std::string& base, const std::vector<Repl
   if (!earlier) return tl::unexpected{earlier.error()};
   const std::string number = std::to_string(earlier->empty() ? 1 : earlier->front().number + 1);
   const auto name_of = [&](const ReplacedContent& file) {
-    return file.name + '.' + number + '.' + file.successor.substr(0, successor_digits);
+    std::string name = file.name;
+    std::ranges::replace(name, '/', '%');
+    return name + '.' + number + '.' + file.successor.substr(0, successor_digits);
   };
   for (const ReplacedContent& file : files) {
     if (auto written = directory->write(name_of(file), file.content, 0600); !written) {

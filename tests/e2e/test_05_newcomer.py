@@ -63,6 +63,16 @@ def test_the_readmes_way(c):
         done = c.duet("server1", words, check=False)
         expect(done.returncode != 0 and "Fix:  duet init " in done.stderr, f"{words} without a cluster: {done.stderr}")
     checkers.observe(c)
+    follow_the_set_up(c)
+    running = [name for name in c.nodes if c.sh(name, "systemctl is-active haproxy", check=False) == "active"]
+    expect(running == [c.where("haproxy")], f"haproxy runs on {running}")
+
+
+test_the_readmes_way.machines = test_the_readmes_way.stock = True
+
+
+def follow_the_set_up(c):
+    """Runs the manual's commands of Duet, up to a fenced pair with haproxy. Returns their number."""
     commands = [(where, line) for where, line in readme_commands() if not re.search(r"apt install|systemctl", line)]
     expect(len(commands) <= 8, f"{len(commands)} commands")
     code, formed, offered = None, None, None
@@ -87,11 +97,7 @@ def test_the_readmes_way(c):
     expect(formed is not None and formed <= 3, f"a cluster after {formed} commands")
     c.wait_settled()
     c.wait(lambda: c.where("haproxy"), 20, "haproxy started")
-    running = [name for name in c.nodes if c.sh(name, "systemctl is-active haproxy", check=False) == "active"]
-    expect(running == [c.where("haproxy")], f"haproxy runs on {running}")
-
-
-test_the_readmes_way.machines = test_the_readmes_way.stock = True
+    return len(commands)
 
 
 def test_init_does_all_of_it(c):

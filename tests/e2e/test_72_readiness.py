@@ -22,7 +22,7 @@ DRIFTS = [  # (the change on server4, the expected health text, the repair)
     (SQUATTER, "its TCP port 80 is taken", "systemctl stop squatter"),
 ]
 DOUBTS = [  # the same, for drifts that prevent no start
-    (f"mv {LIST} /root/list", "has no line 'file haproxy.cfg PATH'", f"mv /root/list {LIST}"),
+    (f"chmod 666 {LIST}", "must belong to root", f"chmod 644 {LIST}"),
     ("echo 'tmpfs /srv/data tmpfs defaults 0 0' >>/etc/fstab", "/etc/fstab mounts /srv/data",
      "sed -i /srv.data/s/defaults/noauto/ /etc/fstab"),
 ]

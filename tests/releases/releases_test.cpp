@@ -159,11 +159,10 @@ struct RolloutCopy : TemporaryDirectory, execd::FileUsers {
     std::ofstream{target} << "new\n";
   }
 
-  Result<execd::StepReport> test(const execd::ReadinessList& /*list*/,
-                                 const std::vector<ListedContent>& /*files*/) override {
+  Result<execd::StepReport> test(const ReadinessList& /*list*/, const std::vector<ListedContent>& /*files*/) override {
     return fail(Errc::refused, "the end of a roll-out needs no test");
   }
-  Result<execd::StepReport> reload(const execd::ReadinessList& /*list*/, const std::vector<std::string>& names,
+  Result<execd::StepReport> reload(const ReadinessList& /*list*/, const std::vector<std::string>& names,
                                    bool /*checked*/) override {
     for (const std::string& name : names) reloaded += name;
     return {};
@@ -262,7 +261,7 @@ TEST_CASE("releases: each line of a readiness.conf keeps its meaning", "[release
   using Programs = std::map<std::string, std::vector<std::string>>;
   for (const fs::path& release : releases_from("0.4.0")) {
     CAPTURE(release);
-    const auto list = execd::parse_readiness_list(content(release / "readiness.conf"));
+    const auto list = parse_readiness_list(content(release / "readiness.conf"));
     REQUIRE(list);
     CHECK(list->files == std::map<std::string, std::string>{{"haproxy.cfg", "/etc/haproxy/haproxy.cfg"},
                                                             {"hosts.map", "/etc/haproxy/hosts.map"},

@@ -92,8 +92,8 @@ def up(lab, build_dir, two_hosts=False, stock=False):
             while root.is_alive():
                 progress.say("  still downloading and unpacking packages")
                 root.join(procs.SIGN_OF_LIFE)
-    lab.up(lab.lock(), build_dir=os.path.abspath(build_dir), cluster=not stock, enable=not stock, files=example.files(),
-           two_hosts=two_hosts, stock=stock)
+    lab.up(lab.lock(), build_dir=os.path.abspath(build_dir), cluster=not stock, enable=not stock,
+           files=example.files(listed=False), two_hosts=two_hosts, stock=stock)
     if stock:
         print("server1 and server4 are up, and have the key of their fence host.\n"
               "Next: " + as_root("tools/demo exec server4 -- duet token"))

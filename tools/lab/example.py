@@ -14,11 +14,12 @@ DISK_FOLDER = os.path.join(ROOT, "examples", "drbd-pair")
 DISK_IN_NODE = "/usr/local/share/drbd-pair"
 
 
-def files():
-    """{path in the node: (path here, mode)}."""
+def files(listed: bool = True):
+    """{path in the node: (path here, mode)}. `listed` adds a readiness.conf, which the example does not need."""
+    readiness = {"/etc/duet/readiness.conf": (os.path.join(ROOT, "tools", "lab", "readiness.conf"), 0o644)}
     return {
         "/etc/haproxy/haproxy.cfg": (os.path.join(FOLDER, "haproxy.cfg"), 0o644),
-        "/etc/duet/readiness.conf": (os.path.join(FOLDER, "readiness.conf"), 0o644),
+        **(readiness if listed else {}),
         "/etc/rsyslog.d/10-haproxy.conf": (os.path.join(FOLDER, "rsyslog-haproxy.conf"), 0o644),
         **{f"{IN_NODE}/{name}": (os.path.join(FOLDER, name), 0o755)
            for name in ("cluster.sh", "clone.sh", "uplink.sh")},

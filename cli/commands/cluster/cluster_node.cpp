@@ -13,6 +13,7 @@
 #include "cli/commands/cluster/cluster.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
 #include "cli/commands/cluster/newcomer.hpp"
+#include "cli/commands/cluster/newcomer_files.hpp"
 #include "cli/commands/cluster/pairing.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/words.hpp"
@@ -119,7 +120,7 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
   if (!node) return tl::unexpected(node.error());
   if (call.has("dry-run")) {
     return only_shown(
-        shell, fmt::format("Authorize {0}, send it corosync.conf, the keys and the secrets\n"
+        shell, fmt::format("Authorize {0}, send it corosync.conf, the keys, the secrets and the covered files\n"
                            "Stop its packaged corosync ring, and stop and disable the resources' units there\n{1}",
                            name, call.has("start") ? "Start the cluster there\n" : ""));
   }
@@ -131,6 +132,7 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
   if (!result) return tl::unexpected(result.error());
   // The old machine could have returned until the key changed.
   if (auto still = vacant_place(shell, *conf, name); !still) return tl::unexpected(still.error());
+  supply_newcomer(shell, name);
   if (call.has("enable") || shell.machine().unit_enabled("duetd.service")) {
     auto done = order(shell, ControlNodes{ClusterVerb::enable, {call.args[0]}, false});
     if (!done) return tl::unexpected(done.error());

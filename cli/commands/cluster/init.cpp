@@ -8,6 +8,7 @@
 #include "cli/change/waiting/services.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/init_files.hpp"
 #include "cli/commands/cluster/init_on_both.hpp"
 #include "cli/commands/cluster/init_plan.hpp"
 #include "cli/commands/handlers.hpp"
@@ -167,6 +168,16 @@ Outcome<Exit> run_forming(Shell& shell, const Invocation& call, const std::vecto
   return Exit::ok;
 }
 
+/// The dry run of the first step after the pairing. Later steps cannot be tried, because they need its result.
+Outcome<Exit> try_first_step(Shell& shell, const Invocation& call, const std::vector<Words>& steps) {
+  if (steps.size() < 2) return Exit::ok;
+  Words first = steps[1];
+  first.emplace_back("--dry-run");
+  Outcome<Exit> tried = Exit::ok;
+  static_cast<void>(shell.record([&] { tried = run_forming(shell, call, {first}); }));  // init shows the command itself
+  return tried;
+}
+
 /// The plan as one commit that has passed the client's checks.
 Outcome<Change> checked_change(Shell& shell, const Invocation& call, const ClusterView& view, const InitPlan& plan) {
   std::vector<ConfigEdit> edits;
@@ -203,10 +214,11 @@ Invocation for_the_commit(Invocation call) {
 
 /// Says what the cluster lacks of the resources and what will follow, and commits that. Returns the plan.
 Outcome<InitPlan> commit_resources(Shell& shell, const Invocation& call, Duration limit) {
-  if (!call.has("vip") && !call.has("service")) return InitPlan{};
   const auto view = shell.view();
+  if (!view && !call.has("vip") && !call.has("service")) return InitPlan{};
   if (!view) return tl::unexpected(view.error());
   auto plan = plan_init(call, **view);
+  if (plan) plan_files(shell, call, **view, *plan);
   if (!plan || plan->steps.empty()) return plan;
   shell.note("As one change:\n" + command_lines({}, *plan));
   auto change = checked_change(shell, call, **view, *plan);
@@ -238,12 +250,9 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
   const auto forming = forming_steps(shell, call, formed->effective);
   auto plan = plan_init(call, *formed);
   if (!plan) return tl::unexpected(plan.error());
-  // The step that creates the fence device is refused if another one has its name.
-  if (call.has("dry-run") && formed->effective.device("vmfence") != nullptr && !forming.empty() &&
-      forming.back().front() == "stonith") {
-    auto create = forming.back();
-    create.emplace_back("--dry-run");
-    if (auto tried = run_forming(shell, call, {create}); !tried) return tried;
+  if (call.has("dry-run") && !formed->effective.nodes.empty()) {
+    if (auto tried = try_first_step(shell, call, forming); !tried) return tried;
+    plan_files(shell, call, *formed, *plan);
   }
   // Resources that the cluster would refuse are refused before the first step.
   if (!formed->effective.nodes.empty() && !plan->steps.empty() && (call.has("dry-run") || !forming.empty())) {

@@ -10,6 +10,7 @@
 
 #include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/consent.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/render/setup_json.hpp"
 #include "cli/render/simple_json.hpp"
@@ -191,7 +192,7 @@ std::vector<NodeOutcome> take_unpaired(SetupResult& asked) {
 
 }  // namespace
 
-Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call) {
+Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call, bool code_consents) {
   auto hosts = parse_hosts(call.args);
   if (!hosts) return tl::unexpected(hosts.error());
   const auto typed = call.value("token");
@@ -211,7 +212,9 @@ Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call) {
     auto code = pairing_code(shell, *typed);
     if (!code) return tl::unexpected(code.error());
     request.code = std::move(*code);
-    return order(shell, std::move(request));
+    auto paired = order(shell, std::move(request));
+    if (paired && code_consents) consent_after_pairing(shell);
+    return paired;
   }
   request.first_use = call.has("accept-new");
   for (const auto& [name, value] : call.options) {
@@ -228,7 +231,7 @@ Outcome<Exit> cluster_auth(Shell& shell, const Invocation& call) {
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Authorize {}\n", call.args.empty() ? "all nodes" : join(call.args, ", ")));
   }
-  auto result = pair_hosts(shell, call);
+  auto result = pair_hosts(shell, call, true);
   if (!result) return tl::unexpected(result.error());
   return ordered(shell, *result);
 }
@@ -244,6 +247,7 @@ Outcome<Exit> token(Shell& shell, const Invocation& /*call*/) {
   auto result = order(shell, MakePairingCode{});
   if (!result) return tl::unexpected(result.error());
   const std::string fingerprint = result->hosts.empty() ? "" : result->hosts.front().fingerprint;
+  consent_with_code(shell, result->text);
   if (shell.format == Format::json) {
     const Attributes values{{"code", result->text}, {"host", shell.machine().host_name}, {"fingerprint", fingerprint}};
     shell.out(names_json("duet.token/1", "token", values));

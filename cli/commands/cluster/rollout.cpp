@@ -4,19 +4,20 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 
 #include "cli/change/guard/examination.hpp"
 #include "cli/change/guard/guard.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/planned_job.hpp"
+#include "cli/commands/cluster/rollout_targets.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/shell/waiting.hpp"
 #include "cli/words/words.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_model.hpp"
-#include "core/model/readiness.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/replaced_files.hpp"
 
@@ -28,43 +29,26 @@ constexpr Duration move_patience = 60s;
 constexpr Duration restart_patience = 5s;  ///< for a duet-admind that has ended in the middle of the job
 
 /// The node on which the service tries the file: the one that runs it, or the less busy one if both do.
-Outcome<NodeId> trial_node(const ClusterView& view, const std::string& name) {
+NodeId trial_node(const ClusterView& view, const RolloutTarget& target) {
   std::set<NodeId> running;
-  std::set<std::string> known;
-  bool is_named = false;
-  for (const Primitive& primitive : view.effective.primitives) {
-    if (const auto files = primitive.meta.find(ready_files_name); files != primitive.meta.end()) {
-      for (const std::string& listed : listed_names(files->second)) known.insert(cited(listed));
-    }
-    if (!names_file(primitive.meta, name)) continue;
-    is_named = true;
+  for (const ObjectId& reader : target.readers) {
     for (const Node& node : view.effective.nodes) {
-      const ResourceOnNode* on = view.state.find(primitive.id, node.id);
+      const ResourceOnNode* on = view.state.find(reader, node.id);
       if (on != nullptr && on->may_run) running.insert(node.id);
     }
-  }
-  if (!is_named) {
-    return failure(
-        {.code = Exit::not_found,
-         .what = fmt::format("no resource has {} in its ready-files", cited(name)),
-         .why = known.empty() ? "" : fmt::format("the first argument is a name, one of {}", fmt::join(known, ", ")),
-         .fix = fmt::format(
-             "for a new file, add 'file NAME PATH replaceable' to {} on both nodes; then: duet resource meta "
-             "ID ready-files=NAME",
-             readiness_list_path)});
   }
   return running.size() == 1 ? *running.begin() : less_busy_node(view);
 }
 
 /// In the middle of a move the service runs nowhere, and the file would get no trial.
-Outcome<const ClusterView*> view_after_move(Shell& shell, const std::string& name) {
+Outcome<const ClusterView*> view_after_move(Shell& shell, const RolloutTarget& target) {
   const auto is_moving = [&](const ClusterView& view) {
-    for (const Primitive& primitive : view.effective.primitives) {
+    for (const ObjectId& reader : target.readers) {
       const auto runs_it = [&](const Node& node) {
-        const ResourceOnNode* on = view.state.find(primitive.id, node.id);
+        const ResourceOnNode* on = view.state.find(reader, node.id);
         return on != nullptr && on->activity == Activity::running;
       };
-      if (names_file(primitive.meta, name) && std::ranges::none_of(view.effective.nodes, runs_it))
+      if (std::ranges::none_of(view.effective.nodes, runs_it))
         return standing(view, plan_of(view), {}).progress == Progress::working;
     }
     return false;
@@ -77,14 +61,14 @@ Outcome<const ClusterView*> view_after_move(Shell& shell, const std::string& nam
 }
 
 /// The names and the kept copies of the roll-out that has brought this node its present file, as NAME FILE....
-Outcome<std::vector<std::string>> arguments_to_go_back(Shell& shell, const ClusterView& view, const std::string& name) {
+Outcome<std::vector<std::string>> arguments_to_go_back(Shell& shell, const Outcome<NodeSurvey>& own,
+                                                       const std::string& name) {
   const auto kept = list_replaced_files(shell.machine().state_directory + "-execd");
   if (!kept) return failure(to_failure(kept.error()));
-  const Readiness own = view.state.node(view.self).fitness.readiness.value_or(Readiness{});
+  if (!own) return tl::unexpected(own.error());
   const auto precedes_present = [&](const ReplacedFile& old) {
-    return std::ranges::any_of(own.files, [&](const FileDigest& file) {
-      return file.name == old.name && file.digest.starts_with(old.successor);
-    });
+    const CoveredFile* present = own->find(path_of_name(own->places, old.name));
+    return present != nullptr && present->digest.starts_with(old.successor);
   };
   const auto last = std::ranges::find(*kept, name, &ReplacedFile::name);
   if (last == kept->end()) {
@@ -106,11 +90,29 @@ Outcome<std::vector<std::string>> arguments_to_go_back(Shell& shell, const Clust
        .fix = fmt::format("try the other node, or to go back anyway: duet rollout {}", fmt::join(arguments, " "))});
 }
 
-Outcome<std::vector<ListedContent>> read_drafts(const ClusterView& view, const std::vector<std::string>& arguments) {
+/// A name that leads through a directory needs a node that has places.
+Outcome<std::vector<RolloutTarget>> find_targets(Shell& shell, const ClusterView& view, const Outcome<NodeSurvey>& own,
+                                                 const std::vector<std::string>& arguments) {
+  std::vector<RolloutTarget> targets;
+  for (std::size_t at = 0; at < arguments.size(); at += 2) {
+    auto target = find_target(own, view.effective, arguments[at]);
+    if (!target) return tl::unexpected(target.error());
+    targets.push_back(std::move(*target));
+  }
+  if (std::ranges::none_of(targets, [](const auto& one) { return one.name.find('/') != std::string::npos; }))
+    return targets;
+  for (const Node& node : view.effective.nodes) {
+    if (node.id == view.self) continue;
+    if (const auto theirs = survey_of(shell, node.name); !theirs) return tl::unexpected(theirs.error());
+  }
+  return targets;
+}
+
+Outcome<std::vector<ListedContent>> read_drafts(const std::vector<RolloutTarget>& targets,
+                                                const std::vector<std::string>& arguments) {
   std::vector<ListedContent> files;
   std::size_t room = transfer_size_max;
   for (std::size_t at = 0; at < arguments.size(); at += 2) {
-    if (const auto named = trial_node(view, arguments[at]); !named) return tl::unexpected(named.error());
     auto content = read_file(arguments[at + 1], room);
     if (!content) {
       return failure({.what = fmt::format("{} cannot be rolled out", cited(arguments[at + 1])),
@@ -118,7 +120,7 @@ Outcome<std::vector<ListedContent>> read_drafts(const ClusterView& view, const s
                       .fix = "name readable files of at most 512 KiB in all"});
     }
     room -= content->size();
-    files.push_back({arguments[at], std::move(*content)});
+    files.push_back({targets[at / 2].name, std::move(*content)});
   }
   return files;
 }
@@ -155,14 +157,14 @@ std::vector<NodeId> nodes_running(Shell& shell, const ClusterView& view, const P
 }
 
 /// The resources that read one of the files, and that run on a node where their check does not keep failing.
-std::vector<ObjectId> serving_users(Shell& shell, const ClusterView& view, const std::vector<ListedContent>& files) {
+std::vector<ObjectId> serving_users(Shell& shell, const ClusterView& view, const std::vector<RolloutTarget>& targets) {
   std::vector<ObjectId> serving;
   for (const Primitive& primitive : view.effective.primitives) {
-    const auto is_read = [&](const ListedContent& file) { return names_file(primitive.meta, file.name); };
+    const auto is_read = [&](const RolloutTarget& one) { return std::ranges::count(one.readers, primitive.id) > 0; };
     const auto answers = [&](NodeId node) {
       return std::ranges::count(view.state.node(node).fitness.mute, primitive.id) == 0;
     };
-    if (std::ranges::any_of(files, is_read) && std::ranges::any_of(nodes_running(shell, view, primitive), answers))
+    if (std::ranges::any_of(targets, is_read) && std::ranges::any_of(nodes_running(shell, view, primitive), answers))
       serving.push_back(primitive.id);
   }
   return serving;
@@ -200,7 +202,12 @@ Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
   if (goes_back ? call.args.size() != 1 : call.args.size() % 2 != 0)
     return usage_failure(goes_back ? "--back takes one NAME and no FILE" : "each NAME needs a FILE",
                          "duet rollout NAME FILE [NAME FILE]..., or: duet rollout NAME --back");
-  auto view = view_after_move(shell, call.args[0]);
+  auto view = shell.view();
+  if (!view) return tl::unexpected(view.error());
+  const auto own = survey_of(shell, (*view)->effective.node_name((*view)->self));
+  const auto named = find_target(own, (*view)->effective, call.args[0]);
+  if (!named) return tl::unexpected(named.error());
+  view = view_after_move(shell, *named);
   if (!view) return tl::unexpected(view.error());
   const std::vector<NodeId> nodes = (*view)->state.joined();
   if (nodes.size() != 2) {
@@ -208,26 +215,28 @@ Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
                     .why = "their files would differ afterwards",
                     .fix = "duet status"});
   }
-  const auto first = trial_node(**view, call.args[0]);
-  if (!first) return tl::unexpected(first.error());
+  const NodeId first = trial_node(**view, *named);
   static_cast<void>(renew_readiness(shell, call));  // so that both nodes know a ready-files that was just set
   if (view = shell.view(); !view) return tl::unexpected(view.error());
-  const auto arguments = goes_back ? arguments_to_go_back(shell, **view, call.args[0]) : call.args;
-  const auto files = arguments ? read_drafts(**view, *arguments) : tl::unexpected(arguments.error());
+  const auto arguments = goes_back ? arguments_to_go_back(shell, own, named->name) : call.args;
+  const auto targets = arguments ? find_targets(shell, **view, own, *arguments) : tl::unexpected(arguments.error());
+  const auto files = targets ? read_drafts(*targets, *arguments) : tl::unexpected(targets.error());
   if (!files) return tl::unexpected(files.error());
   if (auto good = judge(shell, call, goes_back ? Objections{} : empty_drafts(*files, *arguments)); !good)
     return tl::unexpected(good.error());
   const auto result = order_under_guard(shell, call,
                                         {.name = files->front().name,
                                          .content = files->front().content,
-                                         .first = (*view)->effective.node_name(*first),
-                                         .last = (*view)->effective.node_name(nodes[nodes[0] == *first ? 1 : 0]),
+                                         .first = (*view)->effective.node_name(first),
+                                         .last = (*view)->effective.node_name(nodes[nodes[0] == first ? 1 : 0]),
                                          .dry_run = call.has("dry-run"),
                                          .more = {files->begin() + 1, files->end()},
-                                         .serving = serving_users(shell, **view, *files)});
+                                         .serving = serving_users(shell, **view, *targets)});
   if (!result && !call.has("dry-run")) await_health(shell, call, result.error());
   if (!result) return tl::unexpected(result.error());
-  return call.has("dry-run") ? only_shown(shell, "") : ordered(shell, *result);
+  if (call.has("dry-run")) return only_shown(shell, "");
+  if (own) compare_added_files(shell, *own, *targets);
+  return ordered(shell, *result);
 }
 
 }  // namespace duet::cli

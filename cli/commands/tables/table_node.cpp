@@ -62,16 +62,42 @@ constexpr std::array node_table{
             .synopsis = "NAME FILE [NAME FILE]... [--safe] [--force] | NAME --back",
             .summary = "Test a new version of a service's file, install it on both nodes, and reload the service.",
             .options = "back dry-run safe",
-            .examples = "rollout haproxy.cfg /root/haproxy.cfg | NAME is from /etc/duet/readiness.conf\n"
-                        "rollout haproxy.cfg /root/haproxy.cfg --dry-run | only test it on both nodes\n"
-                        "rollout site.crt new.crt site.key new.key | both or neither\n"
-                        "rollout haproxy.cfg --back | undo the last roll-out",
+            .examples =
+                "rollout /etc/haproxy/haproxy.cfg draft.cfg | NAME is a path, a base name, or from readiness.conf\n"
+                "rollout haproxy.cfg draft.cfg --dry-run | only test it on both nodes\n"
+                "rollout haproxy.cfg draft.cfg /etc/haproxy/site.pem new.pem | also add a file; both or neither\n"
+                "rollout haproxy.cfg --back | undo the last roll-out",
             .exits = "0 both nodes have it   1 refused or put back   78 invalid   105 unknown NAME   107 a doubt",
-            .see = "duet resource meta",
+            .see = "duet consent give",
             .json = true,
             .min_args = 1,
             .max_args = 2 * ListedContent::files_max,
             .run = rollout},
+    Command{.words = "consent",
+            .summary = "Show where root allows roll-outs to write on this node.",
+            .examples = "consent",
+            .see = "duet consent give, duet rollout",
+            .max_args = 0,
+            .run = consent_show},
+    Command{.words = "consent give",
+            .synopsis = "[PATH]...",
+            .summary = "Allow roll-outs to write on this node, which lets the other node run code as root.",
+            .options = "dry-run",
+            .examples = "consent give | the directories of haproxy, nginx and Apache\n"
+                        "consent give /etc/myapp | another directory or file",
+            .exits = "0 done   77 not root   78 invalid PATH",
+            .see = "duet consent withdraw, duet rollout",
+            .json = true,
+            .run = consent_give},
+    Command{.words = "consent withdraw",
+            .synopsis = "[PATH]...",
+            .summary = "Take back the consent to roll-outs on this node, for all paths or for these.",
+            .options = "dry-run",
+            .examples = "consent withdraw\nconsent withdraw /etc/nginx",
+            .exits = "0 done   77 not root   105 unknown PATH",
+            .see = "duet consent",
+            .json = true,
+            .run = consent_withdraw},
     Command{.words = "node attribute",
             .synopsis = "[NODE] [--name N] | NODE name=value...",
             .summary = "Show or set node attributes. An empty value removes the attribute.",

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # daemon/execd/readiness: whether this node could start a resource.
 duet_library(execd_readiness LAYER 7
-  SOURCES confinement.cpp dlm.cpp examination.cpp haproxy_binds.cpp list.cpp service_test.cpp software.cpp storage.cpp
+  SOURCES confinement.cpp dlm.cpp examination.cpp haproxy_binds.cpp service_test.cpp software.cpp storage.cpp
           unit_needs.cpp unit_process.cpp verdict.cpp volume_group.cpp watch.cpp
-  DEPENDS execd_common)
+  DEPENDS execd_common listed)

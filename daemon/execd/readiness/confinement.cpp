@@ -258,6 +258,10 @@ class WrittenDirectories {
 
 }  // namespace
 
+bool cover_with_copy(const std::string& directory) {
+  return copy_to_memory(directory, {});
+}
+
 bool tells_of_refused_write(std::string_view line) {
   const auto has = [line](std::string_view words) { return line.find(words) != std::string_view::npos; };
   return has("Read-only file system") || (has("Failed to open") && has("log file"));  // ModSecurity gives no reason

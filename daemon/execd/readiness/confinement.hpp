@@ -12,6 +12,10 @@ namespace duet::execd {
 /// confine the test, which then does not run.
 [[nodiscard]] Result<ProgramEnd> run_confined(const ServiceTest& test);
 
+/// Covers a directory with a writable one in memory, whose entries are the originals. The calling thread must have
+/// mounts of its own. False: errno has the reason.
+[[nodiscard]] bool cover_with_copy(const std::string& directory);
+
 /// Whether a line of a test's output may be due to the read-only file systems.
 [[nodiscard]] bool tells_of_refused_write(std::string_view line);
 

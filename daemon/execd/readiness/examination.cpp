@@ -19,11 +19,11 @@
 #include "core/model/service_check.hpp"
 #include "daemon/execd/readiness/dlm.hpp"
 #include "daemon/execd/readiness/haproxy_binds.hpp"
-#include "daemon/execd/readiness/list.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/readiness/storage.hpp"
 #include "daemon/execd/readiness/unit_needs.hpp"
 #include "daemon/execd/readiness/volume_group.hpp"
+#include "platform/listed/list.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -115,10 +115,11 @@ class Examiner {
       for (const std::string& name : listed_names(value_in(subject.settings, ready_test_name))) {
         const TestVerdict tested = run_listed_test(subject, name);
         if (tested.verdict != TestOutcome::failed) continue;
-        listed(&ReadinessList::tests, "test", name) ? fault(subject, tested.text) : doubt(subject, tested.text);
+        listed_test(name) ? fault(subject, tested.text) : doubt(subject, tested.text);
       }
       digest_listed_files(subject);
     }
+    report_unfinished_rollout();
     return std::move(found_);
   }
 
@@ -373,20 +374,27 @@ class Examiner {
     }
   }
 
-  /// The entry of that name in readiness.conf.
-  template <class Entry>
-  Result<Entry> listed(std::map<std::string, Entry> ReadinessList::*kind, std::string_view word,
-                       const std::string& name) {
-    if (!list_) list_ = read_readiness_list(machine_.etc_directory + "/duet/readiness.conf");
-    if (!*list_ && list_->error().code != Errc::not_found) return tl::unexpected{list_->error()};
-    if (*list_ && ((**list_).*kind).contains(name)) return ((**list_).*kind).at(name);
-    return fail(Errc::not_found, fmt::format("{} has no line '{} {} {}'", readiness_list_path, word, name,
-                                             word == "test" ? "PROGRAM" : "PATH"));
+  const Result<ReadinessList>& list() {
+    if (!list_) list_ = read_list_and_places(machine_.etc_directory + "/duet/readiness.conf");
+    return *list_;
+  }
+
+  Result<std::vector<std::string>> listed_test(const std::string& name) {
+    if (!list()) return tl::unexpected{list().error()};
+    if (list()->tests.contains(name)) return list()->tests.at(name);
+    return fail(Errc::not_found, fmt::format("{} has no line 'test {} PROGRAM'", readiness_list_path, name));
+  }
+
+  Result<std::string> listed_file(const ReadinessSubject& subject, const std::string& name) {
+    if (!list()) return tl::unexpected{list().error()};
+    if (list()->files.contains(name)) return list()->files.at(name);
+    if (std::string path = path_of_ready_file(list()->places, subject.agent, name); !path.empty()) return path;
+    return fail(Errc::not_found, fmt::format("{} has no line 'file {} PATH'", readiness_list_path, name));
   }
 
   TestVerdict run_listed_test(const ReadinessSubject& subject, const std::string& name) {
     const ObjectId& id = subject.resource;
-    const auto command = listed(&ReadinessList::tests, "test", name);
+    const auto command = listed_test(name);
     if (!command) return {id, TestOutcome::failed, command.error().what};
     // The test may need the service to be stopped, but a clone has no idle node.
     if (subject.active && !subject.on_both && !subject.runs_on_peer)
@@ -407,13 +415,31 @@ class Examiner {
 
   void digest_listed_files(const ReadinessSubject& subject) {
     for (const std::string& name : listed_names(value_in(subject.settings, ready_files_name))) {
-      if (name == machine_.unfinished_rollout)
-        doubt(subject, fmt::format("the roll-out of {} is unfinished; it ends by itself once both nodes answer", name));
-      const auto path = listed(&ReadinessList::files, "file", name);
+      const auto path = listed_file(subject, name);
       if (!path) doubt(subject, path.error().what);
       if (!path || (later_.contain(*path) && !subject.active)) continue;
       const auto content = read_listed(*path);
-      content ? add_digest(subject, name, *content) : doubt(subject, content.error().what);
+      if (content) {
+        add_digest(subject, name, *content);
+      } else if (content.error().code == Errc::not_found && !list()->files.contains(name)) {
+        doubt(subject,
+              fmt::format("{}, and {} has no line 'file {} PATH'", content.error().what, readiness_list_path, name));
+      } else {
+        doubt(subject, content.error().what);
+      }
+    }
+  }
+
+  void report_unfinished_rollout() {
+    const std::string& name = machine_.unfinished_rollout;
+    if (name.empty()) return;
+    const FilePlaces places = list() ? list()->places : FilePlaces{};
+    const auto readers = readers_of(places, name, path_of_name(places, name), subjects_, &ReadinessSubject::resource,
+                                    &ReadinessSubject::settings);
+    for (const ReadinessSubject& subject : subjects_) {
+      if (!names_file(subject.settings, name) && std::ranges::count(readers, subject.resource) == 0) continue;
+      doubt(subject, fmt::format("the roll-out of {} is unfinished; it ends by itself once both nodes answer",
+                                 name.substr(name.rfind('/') + 1)));
     }
   }
 

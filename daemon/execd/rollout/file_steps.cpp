@@ -9,6 +9,7 @@
 
 #include "core/base/digest.hpp"
 #include "daemon/execd/rollout/file_swap.hpp"
+#include "daemon/execd/rollout/file_targets.hpp"
 #include "platform/process/durable_directory.hpp"
 #include "platform/process/replaced_files.hpp"
 
@@ -20,15 +21,32 @@ namespace {
 /// that record is written last and removed first.
 constexpr const char* stage_trying = "rollout-trying";
 constexpr const char* stage_tried = "rollout-tried";
+constexpr std::string_view added_mark = " added";  ///< follows the digest
 constexpr const char* record_directory = "duet-execd";
 
 std::string content_digest(std::string_view content) {
   return to_hex(sha256(as_bytes(content)));
 }
 
+/// Absent if there is no such file.
+Result<std::optional<SecretText>> present_content(const std::string& path) {
+  auto read = read_without_links(path);
+  if (read) return std::optional{SecretText{std::move(*read)}};
+  if (read.error().code == Errc::not_found) return std::nullopt;
+  return tl::unexpected{read.error()};
+}
+
+/// Empty if there is no such file.
 Result<std::string> digest_of_file(const std::string& path) {
-  return read_without_links(path).map(
-      [](std::string content) { return content_digest(SecretText{std::move(content)}.view()); });
+  return present_content(path).map([](const auto& content) { return content ? content_digest(content->view()) : ""; });
+}
+
+/// Returns what it has done, for people.
+Result<std::string> write_target(const std::string& path, const std::optional<SecretText>& old,
+                                 const SecretText& content) {
+  if (!old) return add_file(path, content.view()).map([&] { return "added " + path; });
+  if (*old == content) return "already has " + path;
+  return swap_file(path, content.view()).map([&] { return "replaced " + path; });
 }
 
 std::string record_name(const char* stage, std::size_t index) {
@@ -51,24 +69,6 @@ std::vector<std::string> names_of_files(const std::vector<File>& files) {
   return names;
 }
 
-/// The list, if it allows all of these files to be replaced.
-Result<ReadinessList> list_allowing(const std::string& list_path, const std::vector<std::string>& names) {
-  auto list = read_readiness_list(list_path);
-  if (!list && list.error().code != Errc::not_found) return list;
-  std::set<std::filesystem::path> paths;
-  for (const std::string& name : names) {
-    if (!list || !list->replaceable.contains(name)) {
-      return fail(Errc::refused, fmt::format("{} does not allow the file {} to be replaced", list_path, name), "",
-                  fmt::format("it needs this line on both nodes: file {} {} replaceable", name,
-                              list && list->files.contains(name) ? list->files.at(name) : "PATH"));
-    }
-    if (!paths.insert(std::filesystem::path{list->files.at(name)}.lexically_normal()).second)
-      return fail(Errc::refused, "the roll-out has two contents for " + list->files.at(name), "",
-                  "name each file once");
-  }
-  return list;
-}
-
 Result<StepReport> unless_doubted(StepReport report, const std::vector<ObjectId>& guarded) {
   const auto doubt = std::ranges::find_first_of(report.doubts, guarded, {}, &RolloutDoubt::resource);
   if (doubt == report.doubts.end()) return report;
@@ -78,6 +78,7 @@ Result<StepReport> unless_doubted(StepReport report, const std::vector<ObjectId>
 }  // namespace
 
 Result<FileState> FileSteps::take(const ChangeFile& order) {
+  if (order.step == FileStep::supply) return supply({order.name, order.content});
   // A roll-out that has begun must be able to end, even if the list has changed.
   if (order.step == FileStep::keep || order.step == FileStep::restore) {
     const Records records = records_of(stage_tried);
@@ -110,11 +111,12 @@ Result<StepReport> FileSteps::step(const ChangeFile& order, const ReadinessList&
   tested_.reset();
   const std::vector<ListedContent> files = listed_contents(order);
   for (const ListedContent& file : files) {
-    auto present = digest_of_file(list.files.at(file.name));
-    if (present) continue;
-    present.error().why = "a roll-out replaces only a regular file that exists, and follows no link";
-    present.error().fix = "on both nodes, give the service such a file, and list its path in " + list_path_;
-    return tl::unexpected{present.error()};
+    const std::filesystem::path directory = std::filesystem::path{list.files.at(file.name)}.parent_path();
+    if (auto good = check_target(list, file); !good) return tl::unexpected{good.error()};
+    if (!open_without_links(directory)) {
+      return fail(Errc::not_found, fmt::format("the directory {} does not exist", directory.string()),
+                  "a roll-out adds only files", "create it on both nodes");
+    }
   }
   auto report = users_.test(list, files);
   if (report) tested_ = order;
@@ -122,30 +124,32 @@ Result<StepReport> FileSteps::step(const ChangeFile& order, const ReadinessList&
 }
 
 Result<StepReport> FileSteps::install(const ChangeFile& order, const ReadinessList& list) {
-  if (!tested_ || tested_->change != order.change || file_names_text(*tested_) != file_names_text(order))
+  if (!tested_ || tested_->change != order.change ||
+      names_of_files(listed_contents(*tested_)) != names_of_files(listed_contents(order)))
     return fail(Errc::busy, "the roll-out was interrupted, or another one has begun", "", "try again");
   const std::vector<ListedContent> files = listed_contents(*std::exchange(tested_, std::nullopt));
   const auto directory = DurableDirectory::make(lib_directory_, record_directory, 0700);
   if (!directory) return tl::unexpected{directory.error()};
-  std::vector<bool> changes(files.size());
+  std::vector<std::optional<SecretText>> olds;
+  for (const ListedContent& file : files) {
+    if (auto good = check_target(list, file); !good) return tl::unexpected{good.error()};
+    auto old = present_content(list.files.at(file.name));
+    if (!old) return tl::unexpected{old.error()};
+    olds.push_back(std::move(*old));
+  }
   Result<void> done;
   for (std::size_t index = files.size(); done && index-- > 0;) {
     const ListedContent& file = files[index];
-    const std::string& path = list.files.at(file.name);
-    auto read = read_without_links(path);
-    if (!read) return tl::unexpected{read.error()};
-    const SecretText old{std::move(*read)};
-    changes[index] = old != file.content;
-    std::string head =
-        fmt::format("{}\n{}\n{}\n{}\n", order.change, content_digest(file.content.view()), file.name, path);
-    const SecretText record{std::move(head.append(old.view()))};
+    const std::optional<SecretText>& old = olds[index];
+    std::string head = fmt::format("{}\n{}{}\n{}\n{}\n", order.change, content_digest(file.content.view()),
+                                   old ? "" : added_mark, file.name, list.files.at(file.name));
+    const SecretText record{std::move(head.append(old ? old->view() : ""))};
     done = directory->write(record_name(stage_trying, index), record.view(), 0600);
   }
   std::vector<std::string> words;
   for (std::size_t index = 0; done && index < files.size(); ++index) {
-    const std::string& path = list.files.at(files[index].name);
-    if (changes[index]) done = swap_file(path, files[index].content.view());
-    words.push_back((changes[index] ? "replaced " : "already has ") + path);
+    const auto written = write_target(list.files.at(files[index].name), olds[index], files[index].content);
+    done = written.map([&](const std::string& said) { words.push_back(said); });
   }
   auto report = done ? users_.reload(list, names_of_files(files), true) : tl::unexpected{done.error()};
   if (report) report = unless_doubted(std::move(*report), order.guarded);
@@ -161,11 +165,33 @@ Result<StepReport> FileSteps::install(const ChangeFile& order, const ReadinessLi
   return report;
 }
 
+Result<FileState> FileSteps::supply(const ListedContent& file) {
+  const auto list = list_allowing(list_path_, {file.name}, true);
+  if (!list) return tl::unexpected{list.error()};
+  const std::filesystem::path path = list->files.at(file.name);
+  if (auto good = check_target(*list, file); !good) return tl::unexpected{good.error()};
+  const auto old = present_content(path);
+  if (!old) return tl::unexpected{old.error()};
+  const std::string digest = content_digest(file.content.view());
+  Result<void> ready;
+  if (!*old) {
+    ready = make_directories(path.parent_path());
+  } else if (**old != file.content) {
+    const auto directory = DurableDirectory::make(lib_directory_, record_directory, 0700);
+    ready = directory ? keep_replaced_files(directory->path(), {{file.name, digest, (*old)->view()}})
+                      : tl::unexpected{directory.error()};
+  }
+  if (!ready) return tl::unexpected{ready.error()};
+  return write_target(path, *old, file.content).map([&](const std::string& said) {
+    return FileState{true, said, digest, {digest}};
+  });
+}
+
 Result<void> FileSteps::keep(const char* stage) {
   const Records records = records_of(stage);
   std::vector<ReplacedContent> replaced;
   for (const Record& record : records) {
-    if (content_digest(record.old.view()) != record.sha256)
+    if (!record.is_added && content_digest(record.old.view()) != record.sha256)
       replaced.push_back({record.name, record.sha256, record.old.view()});
   }
   if (auto kept = keep_replaced_files(lib_directory_ + '/' + record_directory, replaced); !kept) return kept;
@@ -177,8 +203,9 @@ Result<void> FileSteps::put_back(const Records& records) {
   for (const Record& record : records) {
     const auto digest = digest_of_file(record.path);
     if (!digest && digest.error().code == Errc::backend) return tl::unexpected{digest.error()};
-    if (digest != record.sha256 || digest == content_digest(record.old.view())) continue;
-    if (auto swapped = swap_file(record.path, record.old.view()); !swapped) return swapped;
+    if (digest != record.sha256 || (!record.is_added && digest == content_digest(record.old.view()))) continue;
+    if (auto back = record.is_added ? remove_file(record.path) : swap_file(record.path, record.old.view()); !back)
+      return back;
   }
   return {};
 }
@@ -187,8 +214,9 @@ Result<void> FileSteps::undo(const char* stage) {
   const Records records = records_of(stage);
   if (records.empty()) return {};
   if (auto back = put_back(records); !back) return back;
-  const auto reloaded =
-      users_.reload(read_readiness_list(list_path_).value_or(ReadinessList{}), names_of_files(records), false);
+  ReadinessList list = read_list_and_places(list_path_).value_or(ReadinessList{});
+  for (const Record& record : records) add_target(list, record.name, record.path);
+  const auto reloaded = users_.reload(list, names_of_files(records), false);
   // While duetd is away the record stays, so that the reload follows later.
   if (reloaded || reloaded.error().code != Errc::busy) {
     if (auto removed = remove_records(lib_directory_, stage); !removed) return removed;
@@ -229,6 +257,8 @@ FileSteps::Records FileSteps::records_of(const char* stage) const {
       rest.remove_prefix(end + 1);
     }
     if (!records.empty() && record.change != records.front().change) break;
+    record.is_added = record.sha256.ends_with(added_mark);
+    if (record.is_added) record.sha256.resize(record.sha256.size() - added_mark.size());
     record.old = rest;
     records.push_back(std::move(record));
   }

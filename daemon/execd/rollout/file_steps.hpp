@@ -2,7 +2,7 @@
 // FileSteps: one node's part in the roll-out of one or several files (docs/adr/0050-planned-work.md).
 //
 //   test -> install: "trying" -> the service passes -> on the first node: "tried" -> keep or restore
-//                       `-> the service fails, or the process ends -> the old file is restored
+//                       `-> the service fails, or the process ends -> the old file is restored, an added one removed
 #pragma once
 
 #include <optional>
@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/message/machine.hpp"
-#include "daemon/execd/readiness/list.hpp"
+#include "platform/listed/list.hpp"
 
 namespace duet::execd {
 
@@ -51,11 +51,13 @@ class FileSteps {
     std::string name = {};
     std::string path = {};
     SecretText old = {};
+    bool is_added = false;  ///< there was no old file
   };
   using Records = std::vector<Record>;  ///< one for each file
 
   [[nodiscard]] Result<StepReport> step(const ChangeFile& order, const ReadinessList& list);
   [[nodiscard]] Result<StepReport> install(const ChangeFile& order, const ReadinessList& list);
+  [[nodiscard]] Result<FileState> supply(const ListedContent& file);
   [[nodiscard]] Result<void> keep(const char* stage);
   [[nodiscard]] Result<void> undo(const char* stage);
   [[nodiscard]] static Result<void> put_back(const Records& records);

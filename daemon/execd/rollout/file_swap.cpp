@@ -15,7 +15,8 @@
 #include <filesystem>
 #include <system_error>
 
-#include "daemon/execd/readiness/list.hpp"
+#include "daemon/execd/readiness/confinement.hpp"
+#include "platform/listed/list.hpp"
 #include "platform/loop/start_thread.hpp"
 #include "platform/process/write_file.hpp"
 
@@ -67,6 +68,11 @@ Result<void> mount_over(const std::string& path, std::string_view content, const
   if (unshare(CLONE_NEWNS) != 0 || mount(nullptr, "/", nullptr, MS_REC | MS_SLAVE, nullptr) != 0)
     return swap_error("make private mounts for the test of", path);
   const auto target = open_without_links(path);
+  if (!target && target.error().code == Errc::not_found) {
+    if (!cover_with_copy(std::filesystem::path{path}.parent_path()))
+      return swap_error("make room for the test of", path);
+    return add_file(path, content);
+  }
   if (!target) return tl::unexpected{target.error()};
   // In a file system of its own, a rejected key reaches no disk.
   const std::string draft = scratch + '/' + swap_name;
@@ -91,10 +97,46 @@ Result<void> swap_file(const std::string& path, std::string_view content) {
   return {};
 }
 
+Result<void> add_file(const std::filesystem::path& path, std::string_view content) {
+  const auto parent = open_without_links(path.parent_path());
+  if (!parent) return tl::unexpected{parent.error()};
+  const FileWrite how{
+      .owner = std::pair<uid_t, gid_t>{0, 0}, .overwrite = false, .draft = swap_name, .finish = [](int draft) {
+        fremovexattr(draft, "system.posix_acl_access");  // inherited from the directory
+        return true;
+      }};
+  errno = write_whole_file(parent->get(), path.filename(), content, how).value();
+  if (errno != 0) return swap_error("add", path);
+  return {};
+}
+
+Result<void> remove_file(const std::filesystem::path& path) {
+  const auto parent = open_without_links(path.parent_path());
+  if (!parent) return tl::unexpected{parent.error()};
+  const UniqueFd directory{openat(parent->get(), ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
+  if (!directory || unlinkat(directory.get(), path.filename().c_str(), 0) != 0 || fsync(directory.get()) != 0)
+    return swap_error("remove", path);
+  return {};
+}
+
+Result<void> make_directories(const std::filesystem::path& path) {
+  const auto present = open_without_links(path);
+  if (present) return {};
+  if (present.error().code != Errc::not_found) return tl::unexpected{present.error()};
+  if (auto above = make_directories(path.parent_path()); !above) return above;
+  const auto parent = open_without_links(path.parent_path());
+  if (!parent) return tl::unexpected{parent.error()};
+  if (mkdirat(parent->get(), path.filename().c_str(), 0700) != 0) return swap_error("create", path);
+  const UniqueFd made{openat(parent->get(), path.filename().c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)};
+  if (!made || fchmod(made.get(), 0755) != 0) return swap_error("create", path);
+  return {};
+}
+
 Result<void> with_files_swapped(const std::map<std::string, std::string_view>& contents, const std::string& scratch,
                                 const std::function<void()>& work) {
   Result<void> mounted = fail(Errc::busy, "the machine has no thread left for the test");
   std::thread thread = start_thread([&] {
+    mounted = {};
     for (const auto& [path, content] : contents) {
       if (mounted = mount_over(path, content, scratch); !mounted) return;
     }

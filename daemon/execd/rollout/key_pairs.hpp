@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/message/planned_work.hpp"
-#include "daemon/execd/readiness/list.hpp"
+#include "platform/listed/list.hpp"
 
 namespace duet::execd {
 

@@ -19,6 +19,7 @@
 #include "daemon/execd/rollout/load_evidence.hpp"
 #include "daemon/execd/watches/check_attempts.hpp"
 #include "platform/clock/clock.hpp"
+#include "platform/listed/consent.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -49,8 +50,17 @@ bool is_unit_down(const units::UnitDescription& unit) {
   return unit.load_state == "loaded" && (unit.active_state == "inactive" || unit.active_state == "failed");
 }
 
+/// Adds the name to the ready-files of the resources that read the file under another name, or by their directory.
+void mark_readers(std::vector<ReadinessSubject>& subjects, const ReadinessList& list, const std::string& name) {
+  for (const ObjectId& id : readers_of(list.places, name, normal_path(list.files.at(name)), subjects,
+                                       &ReadinessSubject::resource, &ReadinessSubject::settings))
+    std::ranges::find(subjects, id, &ReadinessSubject::resource)->settings[ready_files_name] += ',' + name;
+}
+
 /// Also corrects `services` for a unit that has started or ended without the cluster, as in maintenance.
-Result<std::vector<FileUser>> users_of(ManagedServices& services, const std::vector<std::string>& names) {
+Result<std::vector<FileUser>> users_of(ManagedServices& services, const ReadinessList& list,
+                                       const std::vector<std::string>& names) {
+  for (const std::string& name : names) mark_readers(services.subjects, list, name);
   std::vector<FileUser> users;
   std::set<std::string> unused{names.begin(), names.end()};
   for (ReadinessSubject& subject : services.subjects) {
@@ -78,8 +88,12 @@ Result<ServiceTest> reload_command(const ReadinessList& list, const std::string&
         .command = {"/bin/systemctl", "reload", "--job-mode=fail", "--", full_unit_name(user.agent.type)},
         .limit = reload_limit};
   }
-  return fail(Errc::refused, user.resource + " is no unit that systemd can reload", "",
-              fmt::format("add to {} on both nodes: reload {} PROGRAM [ARGUMENT...]", readiness_list_path, name));
+  const std::string base = name.substr(name.rfind('/') + 1);
+  const std::string line =
+      list.replaceable.contains(name) ? "" : fmt::format("'file {} {} replaceable', and ", base, list.files.at(name));
+  return fail(
+      Errc::refused, user.resource + " is no unit that systemd can reload", "",
+      fmt::format("add to {} on both nodes: {}reload {} PROGRAM [ARGUMENT...]", readiness_list_path, line, base));
 }
 
 /// Runs each different reload of the user's files once.
@@ -273,7 +287,7 @@ bool fails_without(const std::map<std::string, std::string_view>& drafts, const 
   std::map<std::string, std::string_view> present;
   for (const auto& [path, draft] : drafts) {
     auto read = read_without_links(path);
-    if (!read) return false;
+    if (!read) continue;  // the roll-out adds it
     present[path] = contents.emplace(path, SecretText{std::move(*read)}).first->second.view();
   }
   const auto verdicts = verdicts_on(present, users, services, settings);
@@ -320,7 +334,7 @@ Result<StepReport> ManagedUsers::test(const ReadinessList& list, const std::vect
     drafts.emplace(list.files.at(file.name), file.content.view());
   }
   ManagedServices services = current_();
-  const auto users = users_of(services, names);
+  const auto users = users_of(services, list, names);
   if (!users) return tl::unexpected{users.error()};
   ran_at_test_.clear();
   for (const FileUser& user : *users) {
@@ -351,7 +365,7 @@ Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::ve
   failed_trial_.clear();
   const Instant began = boot_now();
   ManagedServices services = current_();
-  const auto users = users_of(services, names);
+  const auto users = users_of(services, list, names);
   if (!users) return tl::unexpected{users.error()};
   StepReport report;
   for (const FileUser& user : *users) {

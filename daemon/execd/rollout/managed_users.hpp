@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// ManagedUsers: tests, reloads and checks the resources that name a file in their ready-files.
+// ManagedUsers: tests, reloads and checks the resources that read a file (readers_of()).
 #pragma once
 
 #include <functional>

@@ -12,8 +12,8 @@
 
 #include "core/base/escape.hpp"
 #include "core/model/readiness.hpp"
-#include "daemon/execd/readiness/list.hpp"
 #include "platform/clock/clock.hpp"
+#include "platform/listed/list.hpp"
 
 namespace duet::execd {
 

@@ -11,14 +11,14 @@ from lab import example, stock
 from . import checkers
 
 
-def reinstall(c, name):
-    """Cuts the node's power and boots it as a stock machine (lab/stock.py) with the example's files. Its traces are
-    kept. The node must be out of the cluster, or else a fencing could power it on halfway."""
+def reinstall(c, name, files=None):
+    """Cuts the node's power and boots it as a stock machine (lab/stock.py) with `files`, or else the example's. Its
+    traces are kept. The node must be out of the cluster, or else a fencing could power it on halfway."""
     node, settings = c.nodes[name], c.lab.settings
     if node.is_on():
         node.crash()
     folder = settings.node_dir(node.spec)
-    files = {**example.files(), **checkers.node_files(settings)}
+    files = {**(files or example.files(listed=False)), **checkers.node_files(settings)}
     with tempfile.TemporaryDirectory() as kept:
         for trace in checkers.TRACES:
             if os.path.exists(old := f"{folder}/upper/var/log/{trace}"):

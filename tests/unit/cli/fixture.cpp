@@ -263,6 +263,7 @@ Machine fake_machine(FakeDaemon& daemon, const Call& call, Instant& now) {
   };
   machine.state_directory = call.state_directory;
   machine.screen = call.screen;
+  machine.file_root = call.file_root;
   machine.unix_ms = [] { return std::int64_t{1'795'356'286'120}; };
   return machine;
 }

@@ -84,6 +84,7 @@ struct Call {
   Duration clock_step{0};         ///< passes whenever the command reads the clock
   std::string host_name = "server1";
   std::string rejected = {};  ///< a parameter or meta attribute with which validate-all fails
+  std::optional<std::string> file_root = {};
 };
 
 /// Runs `duet ARGUMENTS` against the fake daemon.

@@ -18,8 +18,18 @@ std::vector<NodeFile> Generator::node_files() {
 }
 
 FileState Generator::file_state() {
-  return {flip(),     flip() ? text() : std::string{},    flip() ? digest() : std::string{},
-          {digest()}, {RolloutDoubt{text(), id(), id()}}, text()};
+  return {flip(),
+          flip() ? text() : std::string{},
+          flip() ? digest() : std::string{},
+          {digest()},
+          {RolloutDoubt{text(), id(), id()}},
+          text(),
+          maybe<FileSurvey>([this] {
+            return FileSurvey{{FilePlace{id(), text(), static_cast<PlaceKind>(below(4)), flip()}},
+                              {CoveredFile{id() + "/a/b", digest(), static_cast<EntryKind>(below(3)), flip()}},
+                              flip(),
+                              digest()};
+          })};
 }
 
 CauseFault Generator::cause_fault() {
@@ -99,7 +109,7 @@ ControlJob Generator::control_job() {
 }
 
 ChangeFile Generator::change_file() {
-  return {static_cast<FileStep>(below(6)), digest().substr(0, 32), id(), text(), {ListedContent{id(), text()}}, {id()}};
+  return {static_cast<FileStep>(below(7)), digest().substr(0, 32), id(), text(), {ListedContent{id(), text()}}, {id()}};
 }
 
 MachineOrder Generator::machine_order(std::size_t index) {
@@ -135,6 +145,10 @@ MachineOrder Generator::machine_order(std::size_t index) {
       return {u64(), ReadReport{u32(), u32(), u32()}};
     case 15:
       return {u64(), TryCheck{{{"check-url", name()}}}};
+    case 16:
+      return {u64(), SurveyFiles{}};
+    case 17:
+      return {u64(), AcceptConsent{digest()}};
     default:
       return {u64(), CheckPassword{name(), "p" + text()}};
   }

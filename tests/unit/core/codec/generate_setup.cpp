@@ -36,6 +36,8 @@ NodeFacts Generator::node_facts() {
   });
   if (out.examined) out.examined->interfaces = names();
   if (out.examined) out.examined->checks = {{flip(), text()}};
+  if (out.examined) out.examined->files = file_state().survey;
+  if (out.examined) out.examined->files_fault = text();
   if (out.examined && flip()) out.examined->ring = RingFact{name(), names(), names(), digest(), flip()};
   return out;
 }
@@ -44,7 +46,8 @@ ExamineMachine Generator::examine() {
   return {list<std::string>(3, [] { return std::string{"haproxy.service"}; }),
           names(),
           names(),
-          {TryCheck{{{"check-script", name()}}}}};
+          {TryCheck{{{"check-script", name()}}}},
+          flip()};
 }
 
 NodeRequest Generator::node_request(std::size_t index) {
@@ -225,6 +228,8 @@ SetupRequest Generator::setup_request(std::size_t index) {
       return {u64(), ReadReportOn{name(), ReadReport{u32(), u32(), u32()}}};
     case 18:
       return {u64(), ControlJobOn{name(), control_job()}};
+    case 19:
+      return {u64(), SupplyFile{name(), id(), text()}};
     default:
       return {u64(), AskDuetdOn{name(), AskDuetd{text()}}};
   }

@@ -25,7 +25,9 @@ TEST_CASE("planned work wire: a file has a name and no path, and at most 512 KiB
   };
   CHECK(is_taken("site.pem", transfer_size_max));
   CHECK_FALSE(is_taken("site.pem", transfer_size_max + 1));
-  CHECK_FALSE(is_taken("/etc/passwd", 1));
+  CHECK(is_taken("nginx/conf.d/.htpasswd", 1));
+  for (const char* name : {"/etc/passwd", "nginx/../passwd", "nginx//a", "nginx/", "nginx/a b", "nginx/.duet-rollout"})
+    CHECK_FALSE(is_taken(name, 1));
 }
 
 }  // namespace duet::test

@@ -5,9 +5,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <filesystem>
 #include <fstream>
 
+#include "core/base/digest.hpp"
 #include "daemon/execd/rollout/file_steps.hpp"
+#include "platform/listed/consent.hpp"
+#include "platform/listed/survey.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/replaced_files.hpp"
 #include "tests/catch.hpp"
@@ -21,17 +25,18 @@ struct PowerCut {};
 
 struct Host : execd::FileUsers {
   Host() {
+    for (const char* name : {"duet", "nginx", "haproxy", "cluster"})
+      REQUIRE(mkdir(directory.file(name).c_str(), 0755) == 0);
     std::ofstream{path} << "old";
     std::ofstream{list} << "file app " << path << " replaceable\nfile fixed " << path << "\nfile key " << key
                         << " replaceable\n";
     std::ofstream{key} << "old key";
     REQUIRE((chmod(list.c_str(), 0644) == 0 && chown(path.c_str(), 7, 8) == 0 && chmod(path.c_str(), 0640) == 0));
   }
-  Result<execd::StepReport> test(const execd::ReadinessList& /*list*/,
-                                 const std::vector<ListedContent>& /*files*/) override {
+  Result<execd::StepReport> test(const ReadinessList& /*list*/, const std::vector<ListedContent>& /*files*/) override {
     return fault == "test" ? fail(Errc::invalid_config, "rejected") : Result<execd::StepReport>{of_test};
   }
-  Result<execd::StepReport> reload(const execd::ReadinessList& /*list*/, const std::vector<std::string>& /*names*/,
+  Result<execd::StepReport> reload(const ReadinessList& /*list*/, const std::vector<std::string>& /*names*/,
                                    bool checked) override {
     loaded = read_file(path).value();
     if (checked && fault == "power") throw PowerCut{};
@@ -45,11 +50,17 @@ struct Host : execd::FileUsers {
     for (const ReplacedFile& file : files.value()) contents += file.name == "app" ? read_file(file.path).value() : "";
     return contents;
   }
+  void consent() const { REQUIRE(give_first_consent(directory.path()) == true); }
+  /// Why the step is refused; empty if it is taken.
+  std::string refusal(FileStep step, const std::string& name, const char* content = "new") {
+    const auto taken = steps.take({step, "1", name, content});
+    return taken ? "" : taken.error().what;
+  }
 
   TemporaryDirectory directory;
   std::string key = directory.file("app.key");
   std::string path = directory.file("app.conf");
-  std::string list = directory.file("readiness.conf");
+  std::string list = directory.file("duet/readiness.conf");
   execd::FileSteps steps{list, directory.path(), *this};
   std::string fault;
   execd::StepReport of_test;
@@ -90,13 +101,15 @@ TEST_CASE("roll-out: both nodes end with the new file or with the old one", "[ad
   const std::string fault = GENERATE("", "test", "check", "power");
   const std::string faulty = GENERATE("a", "b");
   const int messages = GENERATE(range(0, 15));
-  const bool with_key = GENERATE(false, true);
-  CAPTURE(fault, faulty, messages, with_key);
+  const std::string second = GENERATE("", "key", "nginx/site.pem");
+  const bool with_key = second == "key";
+  CAPTURE(fault, faulty, messages, second);
   Hosts pair;
+  for (const char* name : {"a", "b"}) pair.hosts[name].consent();
   pair.hosts[faulty].fault = fault;
   pair.messages_left = messages;
   RollOutFile wanted{"app", "new", "a", "b"};
-  if (with_key) wanted.more = {{"key", "new key"}};
+  if (!second.empty()) wanted.more = {{second, "new key"}};
   const SetupResult result = admind::roll_out(pair, pair.lines, wanted);
   CHECK(!result.error == (fault.empty() && messages >= 8));
   Host& first = pair.hosts["a"];
@@ -113,6 +126,9 @@ TEST_CASE("roll-out: both nodes end with the new file or with the old one", "[ad
     CHECK((found.st_uid == 7 && found.st_gid == 8 && (found.st_mode & ALLPERMS) == 0640));
     CHECK(read_file(host.path) == expected);
     CHECK(read_file(host.key) == (with_key ? expected : "old") + " key");
+    const bool is_added = stat(host.directory.file("nginx/site.pem").c_str(), &found) == 0;
+    CHECK(is_added == (second == "nginx/site.pem" && expected == "new"));
+    CHECK((!is_added || (found.st_uid == 0 && (found.st_mode & ALLPERMS) == 0600)));
     CHECK(host.kept() == (expected == "new" ? "old" : ""));
     CHECK(host.loaded == expected);
     CHECK(host.steps.unfinished().empty());
@@ -137,6 +153,91 @@ TEST_CASE("roll-out: a node replaces only what its list allows, and nothing afte
   std::ofstream{host.path} << "edited";
   CHECK(takes(FileStep::restore, "app"));
   CHECK(read_file(host.path) == "edited");
+}
+
+TEST_CASE("roll-out: a consent covers only plain files, and a line wins", "[admind][rollout][V15]") {
+  using Catch::Contains;
+  duet::test::skip_unless_root();
+  Host host;
+  const std::filesystem::path nginx = host.directory.file("nginx");
+  for (const char* name : {"plain", "linked", "tool", "listed", "twice", "../haproxy/twice"})
+    std::ofstream{nginx / name} << "old";
+  CHECK_THAT(host.refusal(FileStep::test, "nginx/plain"), Contains("root has not consented"));
+  CHECK_THAT(host.refusal(FileStep::supply, "nginx/plain"), Contains("root has not consented"));
+  host.consent();
+  std::filesystem::create_symlink("plain", nginx / "link");
+  std::filesystem::create_symlink("missing", nginx / "dangling");
+  std::filesystem::create_directory_symlink("../duet", nginx / "away");
+  std::filesystem::create_hard_link(nginx / "linked", host.directory.file("elsewhere"));
+  std::filesystem::permissions(nginx / "tool", std::filesystem::perms::owner_all);
+  std::ofstream{host.list, std::ios::app} << "file own " << (nginx / "listed").string() << '\n';
+  for (const FileStep step : {FileStep::test, FileStep::supply}) {
+    for (const char* name : {"nginx/link", "nginx/dangling", "nginx/away/new", "nginx/away/deep/new"})
+      CHECK_THAT(host.refusal(step, name), Contains("symbolic link"));
+    CHECK_THAT(host.refusal(step, "nginx/linked"), Contains("hard link"));
+    CHECK_THAT(host.refusal(step, "nginx/tool"), Contains("executable"));
+    CHECK_THAT(host.refusal(step, "nginx/new", "#!/bin/sh"), Contains("is a program"));
+    CHECK_THAT(host.refusal(step, "nginx/listed"), Contains("does not allow the file own"));
+    for (const char* name : {"nginx/../app.conf", "duet/consent", "apache2/new", "twice"})
+      CHECK_THAT(host.refusal(step, name), Contains("neither a consent nor"));
+  }
+  CHECK_THAT(host.refusal(FileStep::test, "nginx/deep/new"), Contains("does not exist"));
+  CHECK(host.refusal(FileStep::test, "plain").empty());  // as a peer with a line for it names it
+
+  // Two files with one base name, and a link that appears between the test and the installation.
+  CHECK(host.refusal(FileStep::test, "nginx/twice").empty());
+  CHECK_THAT(host.refusal(FileStep::install_last, "haproxy/twice"), Contains("interrupted"));
+  CHECK(host.refusal(FileStep::install_last, "nginx/twice").empty());
+  CHECK((read_file(nginx / "twice") == "new" && read_file(host.directory.file("haproxy/twice")) == "old"));
+  CHECK(list_replaced_files(host.directory.file("duet-execd")).value().at(0).name == "nginx/twice");
+  CHECK(host.refusal(FileStep::test, "nginx/late").empty());
+  std::filesystem::create_symlink("plain", nginx / "late");
+  CHECK_THAT(host.refusal(FileStep::install_last, "nginx/late"), Contains("symbolic link"));
+  CHECK(read_file(nginx / "plain") == "old");
+}
+
+TEST_CASE("roll-out: a new node takes a fence key that it lacks, and nothing else there", "[admind][rollout][V15]") {
+  duet::test::skip_unless_root();
+  Host host;
+  CHECK_FALSE(host.refusal(FileStep::supply, "fence-keys/a.key").empty());
+  host.consent();
+  CHECK_FALSE(host.refusal(FileStep::test, "fence-keys/a.key").empty());
+  CHECK(host.refusal(FileStep::supply, "fence-keys/a.key").empty());
+  for (const char* name : {"fence-keys/a.key", "fence-keys/duet-secrets", "fence-keys/fence_xvm.key.duet-staged"})
+    CHECK_THAT(host.refusal(FileStep::supply, name, "other"), Catch::Contains("never replaced"));
+  CHECK(read_file(host.directory.file("cluster/a.key")) == "new");
+  CHECK(host.refusal(FileStep::supply, "haproxy/certs/a.pem").empty());
+  const auto files = survey_files(host.list).value().files;
+  const auto added = std::ranges::find(files, "haproxy/certs/a.pem", &CoveredFile::name);
+  CHECK((added != files.end() && added->kind == EntryKind::plain && !added->is_shared));
+}
+
+TEST_CASE("consent: only root's own code gives one, and not after root has decided", "[admind][rollout][V15]") {
+  duet::test::skip_unless_root();
+  const Host host;
+  const std::string& etc = host.directory.path();
+  const auto accepts = [&](std::string_view code) {
+    return accept_consent(etc, etc, to_hex(sha256(as_bytes(code)))).value();
+  };
+  CHECK_FALSE(accepts("root's"));
+  REQUIRE(offer_consent(etc, "root's"));
+  CHECK_FALSE(accepts("another user's"));
+  CHECK(read_consent(etc).value().paths.empty());
+  SECTION("it is used") {
+    CHECK(accepts("root's"));
+    CHECK(read_consent(etc).value().paths == packaged_directories(etc));
+  }
+  SECTION("it has expired") {
+    std::filesystem::last_write_time(etc + "/consent-offer", std::filesystem::file_time_type::clock::now() - 1h);
+    CHECK_FALSE(accepts("root's"));
+  }
+  SECTION("root has withdrawn") {
+    REQUIRE(write_consent(etc, {}));
+    CHECK_FALSE(accepts("root's"));
+  }
+  for (const std::string& path :
+       std::vector<std::string>{"/", etc, etc + "/duet/consent", "/srv/nginx", "srv", "/a\n/b"})
+    CHECK_FALSE(write_consent(etc, {path}));
 }
 
 TEST_CASE("roll-out: a doubt about new content for a service that serves ends it", "[admind][rollout]") {

@@ -4,7 +4,7 @@
 
 #include <fstream>
 
-#include "daemon/execd/readiness/list.hpp"
+#include "platform/listed/list.hpp"
 #include "tests/catch.hpp"
 #include "tests/prerequisites.hpp"
 #include "tests/temporary_directory.hpp"

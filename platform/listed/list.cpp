@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See list.hpp.
-#include "daemon/execd/readiness/list.hpp"
+#include "platform/listed/list.hpp"
 
 #include <fcntl.h>
 #include <fmt/core.h>
@@ -14,10 +14,11 @@
 
 #include "core/base/digest.hpp"
 #include "core/model/readiness.hpp"
+#include "platform/listed/consent.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "platform/process/read_file.hpp"
 
-namespace duet::execd {
+namespace duet {
 
 namespace {
 
@@ -189,14 +190,31 @@ Result<ReadinessList> parse_readiness_list(std::string_view text) {
   return list;
 }
 
-Result<ReadinessList> read_readiness_list(const std::string& path) {
-  const auto text = read_without_links(path);
-  if (!text) return tl::unexpected{text.error()};
-  if (!is_roots_alone(path) || !is_roots_alone(std::filesystem::path{path}.parent_path())) {
+Result<std::string> read_roots_file(const std::string& path) {
+  auto text = read_without_links(path);
+  if (text && (!is_roots_alone(path) || !is_roots_alone(std::filesystem::path{path}.parent_path())))
     return fail(Errc::not_permitted, path + " and its directory must belong to root, and be writable by nobody else");
-  }
+  return text;
+}
+
+Result<ReadinessList> read_readiness_list(const std::string& path) {
+  const auto text = read_roots_file(path);
+  if (!text) return tl::unexpected{text.error()};
   auto list = parse_readiness_list(*text);
   if (!list) list.error().what = fmt::format("{}, {}", path, list.error().what);
+  return list;
+}
+
+Result<ReadinessList> read_list_and_places(const std::string& path) {
+  auto list = read_readiness_list(path);
+  if (!list && list.error().code == Errc::not_found) list = ReadinessList{};
+  if (!list) return list;
+  const std::string etc = std::filesystem::path{path}.parent_path().parent_path();
+  const auto consent = read_consent(etc);
+  if (!consent) return tl::unexpected{consent.error()};
+  for (const auto& [name, file] : list->files)
+    list->places.push_back({name, normal_path(file), PlaceKind::line, list->replaceable.contains(name)});
+  std::ranges::move(places_of_consent(etc, consent->paths), std::back_inserter(list->places));
   return list;
 }
 
@@ -234,4 +252,4 @@ Result<std::string> read_without_links(const std::string& path) {
   return content;
 }
 
-}  // namespace duet::execd
+}  // namespace duet

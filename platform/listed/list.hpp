@@ -11,9 +11,10 @@
 #include <vector>
 
 #include "core/base/result.hpp"
+#include "core/model/covered_files.hpp"
 #include "platform/loop/unique_fd.hpp"
 
-namespace duet::execd {
+namespace duet {
 
 inline constexpr std::size_t listed_file_max = 16UL * 1024 * 1024;
 
@@ -22,6 +23,7 @@ struct ReadinessList {
   std::map<std::string, std::string> files;                 ///< absolute paths
   std::set<std::string> replaceable;                        ///< the files that a roll-out may replace
   std::map<std::string, std::vector<std::string>> reloads;  ///< by file; replaces the reload of the unit
+  FilePlaces places = {};                                   ///< only from read_list_and_places()
 };
 
 /// Pure. Error: invalid_config, with the number of the line.
@@ -29,6 +31,11 @@ struct ReadinessList {
 /// Errors: as parse_readiness_list() and read_without_links(); not_permitted if a user other than root can change the
 /// file or its directory.
 [[nodiscard]] Result<ReadinessList> read_readiness_list(const std::string& path);
+/// The list, which may be missing, with the places of its lines, of the consent beside it, and of the installed
+/// servers. Errors: as read_readiness_list() and read_consent(), but not not_found.
+[[nodiscard]] Result<ReadinessList> read_list_and_places(const std::string& path);
+/// As read_without_links(), and not_permitted if a user other than root can change the file or its directory.
+[[nodiscard]] Result<std::string> read_roots_file(const std::string& path);
 /// What the nodes compare of a listed path: a file's content, or the names and digests of a directory's entries. Links
 /// are followed if every directory on the way to link and target is root's alone. Errors: as read_without_links().
 [[nodiscard]] Result<std::string> read_listed(const std::string& path);
@@ -38,4 +45,4 @@ struct ReadinessList {
 /// An O_PATH descriptor of any kind of file, under the same rule.
 [[nodiscard]] Result<UniqueFd> open_without_links(const std::filesystem::path& path);
 
-}  // namespace duet::execd
+}  // namespace duet

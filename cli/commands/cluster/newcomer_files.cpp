@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+// See newcomer_files.hpp.
+#include "cli/commands/cluster/newcomer_files.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <set>
+
+#include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/surveys.hpp"
+#include "cli/words/words.hpp"
+#include "core/base/escape.hpp"
+#include "core/model/readiness.hpp"
+#include "core/xvm/request.hpp"
+#include "platform/listed/consent.hpp"
+#include "platform/listed/list.hpp"
+#include "platform/listed/survey.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+/// The files that the fence devices name. The default key travels with corosync.conf.
+std::set<std::string> keys_of_devices(const ClusterConfig& config) {
+  std::set<std::string> paths;
+  for (const FenceDevice& device : config.devices) {
+    for (const char* parameter : {"key_file", "identity_file"}) {
+      const auto set = device.parameters.find(parameter);
+      if (set != device.parameters.end() && !set->second.empty()) paths.insert(normal_path(set->second));
+    }
+  }
+  paths.erase(std::string{xvm::default_key_file});
+  return paths;
+}
+
+class NewcomerSupply {
+ public:
+  NewcomerSupply(Shell& shell, const ClusterConfig& config, std::string node, NodeSurvey own, NodeSurvey theirs)
+      : shell_{shell}, config_{config}, node_{std::move(node)}, own_{std::move(own)}, theirs_{std::move(theirs)} {}
+
+  void run() {
+    const std::set<std::string> keys = keys_of_devices(config_);
+    for (const std::string& path : keys) {
+      if (own_.find(path) == nullptr)
+        lacking_["this node has no such file in /etc/cluster or in a consent"].push_back(path);
+    }
+    for (const auto& [path, file] : own_.by_path) {
+      if (keys.contains(path) || is_of_a_service(path)) supply(path, file);
+    }
+    if (!own_.list_digest.empty() && own_.list_digest != theirs_.list_digest)
+      lacking_["only root on that node writes this list"].emplace_back(readiness_list_path);
+    report();
+  }
+
+ private:
+  [[nodiscard]] bool is_compared(const std::string& path) const {
+    return std::ranges::any_of(config_.primitives, [&](const Primitive& one) {
+      return !ready_file_for(own_.places, one.agent, one.meta, path).empty();
+    });
+  }
+
+  /// The directory of a server that the cluster does not manage is left alone.
+  [[nodiscard]] bool is_of_a_service(const std::string& path) const {
+    const auto is_at_home = [&](const Primitive& one) {
+      const FilePlace* home = home_of(own_.places, one.agent);
+      return home != nullptr && lies_in(path, home->path);
+    };
+    const auto is_typed = [&](const FilePlace& one) { return one.kind == PlaceKind::typed && lies_in(path, one.path); };
+    return is_compared(path) || std::ranges::any_of(config_.primitives, is_at_home) ||
+           std::ranges::any_of(own_.places, is_typed);
+  }
+
+  void supply(const std::string& path, const CoveredFile& file) {
+    const CoveredFile* there = theirs_.find(path);
+    if (there != nullptr && there->digest == file.digest) return;
+    // The files within a directory are sent one by one, unless only a line of readiness.conf covers it.
+    const auto next = own_.by_path.lower_bound(path + '/');
+    if (file.kind == EntryKind::directory && next != own_.by_path.end() && lies_in(next->first, path)) return;
+    if (const std::string reason = send(path, file, there != nullptr); !reason.empty()) {
+      lacking_[reason].push_back(path);
+    } else if (there == nullptr && file.is_shared) {
+      closed_.push_back(path);
+    }
+  }
+
+  /// Returns why the node has not got the file; empty if it has.
+  std::string send(const std::string& path, const CoveredFile& file, bool has_another) {
+    if (file.kind == EntryKind::directory) return "only single files are sent";
+    if (file.kind == EntryKind::other) return "links, programs and files with odd names are never sent";
+    if (has_another && !is_compared(path)) return "it has another version, which may differ on purpose";
+    const std::string name = name_of_path(theirs_.places, path);
+    const auto allows = [&](const FilePlace& one) { return one.writable && lies_in(path, one.path); };
+    if (name.empty()) return "the service is not installed there, or root has not run there: duet consent give PATH";
+    if (std::ranges::none_of(theirs_.places, allows)) return "root has not run there: duet consent give";
+    if (!shell_.machine().root) return "only root can send files";
+    // The survey has passed through a daemon that reads from the network, so root looks at its own lists.
+    const auto list = read_list_and_places(shell_.machine().file_root.value_or("") + readiness_list_path);
+    if (!list) return list.error().what;
+    if (path_of_name(list->places, file.name) != path) return "this node does not cover it";
+    auto content = read_plain_file(path);
+    if (!content) return content.error().what;
+    if (content->size() > transfer_size_max) return "it is larger than 512 KiB";
+    const auto sent = order(shell_, SupplyFile{node_, name, std::move(*content)});
+    return sent ? "" : sent.error().what;
+  }
+
+  void report() {
+    const auto listed = [](const std::vector<std::string>& paths) { return escape_line(join(paths, ", "), 2000); };
+    for (const auto& [reason, paths] : lacking_) {
+      shell_.warn(fmt::format("{} still lacks {}: {}", node_, listed(paths), reason),
+                  "copy that to the same path on " + node_);
+    }
+    std::vector<std::string> extra;
+    for (const auto& [path, file] : theirs_.by_path) {
+      if (own_.find(path) == nullptr && is_compared(path) && !own_.is_cut) extra.push_back(path);
+    }
+    if (!extra.empty())
+      shell_.warn(fmt::format("only {} has {}, so the nodes differ", node_, listed(extra)), "remove that there");
+    if (own_.is_cut || theirs_.is_cut)
+      shell_.warn("not all files were compared: there are more than 1,000, or 64 MiB, or a name is too long",
+                  "copy the services' directories to " + node_);
+    if (!closed_.empty()) {
+      shell_.note(fmt::format("On {}, only root can read {}. Change that if the service reads one as another user.\n",
+                              node_, listed(closed_)));
+    }
+  }
+
+  Shell& shell_;
+  const ClusterConfig& config_;
+  std::string node_;
+  NodeSurvey own_;
+  NodeSurvey theirs_;
+  std::map<std::string, std::vector<std::string>> lacking_;  ///< the paths by their reason
+  std::vector<std::string> closed_;                          ///< added with mode 0600, but readable here
+};
+
+}  // namespace
+
+void supply_newcomer(Shell& shell, const std::string& node) {
+  const auto view = shell.view();
+  if (!view || !shell.machine().file_root) return;
+  const ClusterConfig config = (*view)->effective;
+  auto own = survey_of(shell, config.node_name((*view)->self));
+  auto theirs = own ? survey_of(shell, node) : own;
+  if (theirs) return NewcomerSupply{shell, config, node, std::move(*own), std::move(*theirs)}.run();
+  std::string files = "the services' files";
+  for (const std::string& path : keys_of_devices(config)) files += ", " + escape_line(path, 200);
+  shell.warn(fmt::format("{} has got no further files: {}", node, theirs.error().what),
+             fmt::format("copy {} to {}", files, node));
+}
+
+}  // namespace duet::cli

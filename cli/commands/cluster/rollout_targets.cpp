@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+// See rollout_targets.hpp.
+#include "cli/commands/cluster/rollout_targets.hpp"
+
+#include <fmt/core.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include "cli/commands/tables/table.hpp"
+#include "cli/words/words.hpp"
+#include "core/model/readiness.hpp"
+#include "platform/listed/consent.hpp"
+
+namespace duet::cli {
+
+namespace {
+
+bool is_among_keys(const NodeSurvey& own, const std::string& path) {
+  const std::string name = name_of_path(own.places, path);
+  return std::ranges::any_of(own.places, [&](const FilePlace& place) {
+    return place.kind == PlaceKind::keys && name.starts_with(place.name + '/');
+  });
+}
+
+/// A link counts only if no plain file has its name, because nginx and Apache link to a site under the same name.
+Outcome<std::string> path_by_base_name(const NodeSurvey& own, const std::string& word) {
+  for (const EntryKind kind : {EntryKind::plain, EntryKind::other}) {
+    std::vector<std::string> paths;
+    for (const auto& [path, file] : own.by_path) {
+      if (file.kind == kind && path.ends_with('/' + word) && !is_among_keys(own, path)) paths.push_back(path);
+    }
+    if (paths.size() == 1) return paths.front();
+    if (paths.empty()) continue;
+    return failure({.code = Exit::ambiguous,
+                    .what = fmt::format("several files are called {}", cited(word)),
+                    .fix = "name one by its path: " + join(paths, ", ")});
+  }
+  return std::string{};
+}
+
+Outcome<RolloutTarget> target_at(const NodeSurvey& own, const std::string& path) {
+  if (std::string name = name_of_path(own.places, path); !name.empty() && !is_among_keys(own, path))
+    return RolloutTarget{std::move(name), path, {}};
+  const auto covers = [&](const FilePlace& place) {
+    return (place.kind == PlaceKind::packaged || place.kind == PlaceKind::typed) && lies_in(path, place.path);
+  };
+  if (std::ranges::any_of(own.places, covers)) {
+    return failure({.what = fmt::format("{} cannot be rolled out under this name", cited(path)),
+                    .why = "a name has up to 200 printable ASCII characters, without blanks and %",
+                    .fix = "rename the file"});
+  }
+  return failure({.code = Exit::not_found,
+                  .what = fmt::format("no consent covers {}", cited(path)),
+                  .why = "a roll-out lets the other node run code as root, so root chooses where it may write",
+                  .fix = "as root on both nodes: duet consent give " + shell_word(path)});
+}
+
+Outcome<RolloutTarget> locate(const Outcome<NodeSurvey>& own, const std::string& word) {
+  const bool has_slash = word.find('/') != std::string::npos;
+  if (!own && has_slash) return tl::unexpected(own.error());
+  if (!own) return RolloutTarget{word, "", {}};
+  const std::string named = path_of_name(own->places, word);
+  if (!has_slash && !named.empty()) return RolloutTarget{word, named, {}};
+  std::error_code error;
+  if (has_slash) return target_at(*own, named.empty() ? normal_path(std::filesystem::absolute(word, error)) : named);
+  const auto path = path_by_base_name(*own, word);
+  if (!path) return tl::unexpected(path.error());
+  return path->empty() ? RolloutTarget{word, "", {}} : target_at(*own, *path);
+}
+
+Failure unread(const ClusterConfig& config, const RolloutTarget& target) {
+  std::set<std::string> known;
+  for (const Primitive& primitive : config.primitives) {
+    if (const auto files = primitive.meta.find(ready_files_name); files != primitive.meta.end()) {
+      for (const std::string& listed : listed_names(files->second)) known.insert(cited(listed));
+    }
+  }
+  return {.code = Exit::not_found,
+          .what = fmt::format("no resource has {} in its ready-files", cited(target.name)),
+          .why = known.empty() ? "" : fmt::format("they have {}", fmt::join(known, ", ")),
+          .fix = target.path.empty() ? "name a new file by its path"
+                                     : "say which one reads it: duet resource meta ID ready-files=" +
+                                           target.name.substr(0, target.name.find('/'))};
+}
+
+}  // namespace
+
+Outcome<RolloutTarget> find_target(const Outcome<NodeSurvey>& own, const ClusterConfig& config,
+                                   const std::string& word) {
+  auto target = locate(own, word);
+  if (!target) return target;
+  if (own)
+    target->readers =
+        readers_of(own->places, target->name, target->path, config.primitives, &Primitive::id, &Primitive::meta);
+  for (const Primitive& primitive : config.primitives) {
+    if (target->path.empty() && names_file(primitive.meta, word)) target->readers.push_back(primitive.id);
+  }
+  if (target->readers.empty()) return failure(unread(config, *target));
+  return target;
+}
+
+void compare_added_files(Shell& shell, const NodeSurvey& before, const std::vector<RolloutTarget>& targets) {
+  shell.forget_view();
+  const auto view = shell.view();
+  if (!view) return;
+  const std::vector<Primitive> primitives = (*view)->effective.primitives;
+  for (Primitive reader : primitives) {
+    if (!reader.meta.contains(ready_files_name)) continue;
+    std::string& value = reader.meta.at(ready_files_name);
+    const std::string old = value;
+    for (const RolloutTarget& target : targets) {
+      const std::string name = ready_name_of(before.places, reader.agent, target.path);
+      // A directory that existed before is left out of the comparison for a reason.
+      if (!name.empty() && before.find(path_of_ready_file(before.places, reader.agent, name)) == nullptr &&
+          ready_file_for(before.places, reader.agent, reader.meta, target.path).empty() &&
+          listed_names(value).size() < ready_files_max)
+        value += ',' + name;
+    }
+    if (value == old) continue;
+    const std::vector<std::string> words{"resource", "meta", reader.id, fmt::format("{}={}", ready_files_name, value)};
+    Outcome<Exit> done = Exit::ok;
+    static_cast<void>(shell.record([&] {
+      const auto step = parse(command_table(), words);
+      done = step ? step->command->run(shell, *step) : tl::unexpected(step.error());
+    }));
+    if (done) shell.note(fmt::format("The nodes compare the new file from now on: duet {}\n", join(words, " ")));
+    if (!done) shell.warn("the nodes do not compare the new file: " + done.error().what, "duet " + join(words, " "));
+  }
+}
+
+}  // namespace duet::cli

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Turns the NAME arguments of `rollout` into the names that the nodes know, and finds the resources that read the
+// files.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/commands/cluster/surveys.hpp"
+
+namespace duet::cli {
+
+struct RolloutTarget {
+  std::string name;
+  std::string path;  ///< on this node; empty if that is not known
+  std::vector<ObjectId> readers;
+};
+
+/// `word` is a path, a name of readiness.conf or of a place, or the base name of one covered file. Without a survey,
+/// only a name in a resource's ready-files is found.
+[[nodiscard]] Outcome<RolloutTarget> find_target(const Outcome<NodeSurvey>& own, const ClusterConfig& config,
+                                                 const std::string& word);
+
+/// Adds the files that a roll-out has added to the ready-files of their readers, unless a reader compares nothing.
+/// `before` is the survey from before the roll-out.
+void compare_added_files(Shell& shell, const NodeSurvey& before, const std::vector<RolloutTarget>& targets);
+
+}  // namespace duet::cli

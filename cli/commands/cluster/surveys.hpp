@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the nodes have in the places of their covered files, for init, rollout and the replacement of a node.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "cli/shell/shell.hpp"
+#include "core/model/covered_files.hpp"
+
+namespace duet::cli {
+
+/// A node compares 64 files, so one resource must not take them all.
+inline constexpr std::size_t ready_files_max = 24;
+
+struct NodeSurvey : FileSurvey {
+  std::map<std::string, CoveredFile> by_path = {};
+
+  /// Null if the node has no such file.
+  [[nodiscard]] const CoveredFile* find(const std::string& path) const;
+};
+
+/// Fails also for a node with 0.5.0.
+[[nodiscard]] Outcome<NodeSurvey> survey_of(Shell& shell, const std::string& node);
+
+/// The name for ready-files that covers the path: the entry of the resource's home in which it lies. Empty if there is
+/// none, or if that name stands for another path on this node.
+[[nodiscard]] std::string ready_name_of(const FilePlaces& places, const AgentRef& agent, const std::string& path);
+
+}  // namespace duet::cli
