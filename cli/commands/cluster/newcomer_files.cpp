@@ -45,9 +45,16 @@ class NewcomerSupply {
       if (own_.find(path) == nullptr)
         lacking_["this node has no such file in /etc/cluster or in a consent"].push_back(path);
     }
-    for (const auto& [path, file] : own_.by_path) {
-      if (keys.contains(path) || is_of_a_service(path)) supply(path, file);
-    }
+    const auto supply_all = [&](bool plain) {
+      for (const auto& [path, file] : own_.by_path) {
+        if ((file.kind == EntryKind::plain) == plain && (keys.contains(path) || is_of_a_service(path)))
+          supply(path, file);
+      }
+    };
+    supply_all(true);
+    // A link is compared by the content of its target, which may just have been sent.
+    if (auto now = survey_of(shell_, node_)) theirs_ = std::move(*now);
+    supply_all(false);
     if (!own_.list_digest.empty() && own_.list_digest != theirs_.list_digest)
       lacking_["only root on that node writes this list"].emplace_back(readiness_list_path);
     report();

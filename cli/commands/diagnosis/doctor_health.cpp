@@ -39,9 +39,10 @@ void compare_node_files(const ClusterView& view, const Readiness& one, const Rea
         file.name.empty()
             ? fmt::format("copy it to the other node; if they must differ: duet resource meta {} {}=false",
                           file.resource, readiness_name)
-            : fmt::format("copy the right version over the other; {} has its PATH, and this command on each node "
-                          "shows what differs: find -L PATH -type f -exec sha256sum {{}} +",
-                          readiness_list_path));
+            : fmt::format(
+                  "roll out the right version; its PATH is in the server's directory or in {}, and this command "
+                  "on each node shows what differs: find -L PATH -type f -exec sha256sum {{}} +",
+                  readiness_list_path));
   }
 }
 
