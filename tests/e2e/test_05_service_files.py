@@ -148,3 +148,33 @@ def test_consent_is_roots_on_each_node(c):
 
 
 test_consent_is_roots_on_each_node.machines = True
+
+
+def test_apache_and_a_path_of_ones_own(c):
+    """A pair with a readiness.conf gets Apache, and a service in a directory that root names."""
+    _on_both(c, "systemctl disable --now nginx apache2; sed -i 's/Listen 80$/Listen 8081/' /etc/apache2/ports.conf;"
+                "mkdir /etc/myapp; echo old >/etc/myapp/conf; echo 'ServerName new' >/root/draft")
+    c.ready("server1")
+    c.pair()
+    for name, node in c.nodes.items():
+        node.write("/etc/systemd/system/myapp.service",
+                   "[Service]\nExecStart=/bin/sleep infinity\nExecReload=/bin/cp /etc/myapp/conf /run/myapp\n")
+        c.duet(name, "consent give /etc/myapp/")
+    for unit, compared in (("apache2", "ready-files=apache2.conf,ports.conf,"), ("myapp", "ready-files=conf\n")):
+        said = c.duet("server1", f"init TestCluster server4 --service={unit} --wait=60").stderr
+        expect(compared in said and "not compared" not in said, said)
+    _in_root(c, "rollout /etc/apache2/conf-enabled/name.conf draft", "server4")
+    for words, reason in (("/etc/apache2/sites-enabled/000-default.conf", "is a symbolic link"),
+                          ("/etc/myapp/conf", "nothing tests whether myapp")):
+        done = _in_root(c, f"rollout {words} draft", check=False)
+        expect(done.returncode != 0 and reason in done.stderr, str(done))
+    _in_root(c, "rollout conf draft --force")
+    expect(c.sh("server1", "cat /run/myapp") == "ServerName new", "myapp has not read the file")
+    c.wait_settled()
+    c.duet("server4", "consent withdraw /etc/apache2")
+    done = _in_root(c, "rollout name.conf draft", check=False)
+    expect("server4: root has not consented" in done.stderr, str(done))
+
+
+test_apache_and_a_path_of_ones_own.fresh = test_apache_and_a_path_of_ones_own.slow = True
+test_apache_and_a_path_of_ones_own.recipe = "web"
