@@ -10,6 +10,7 @@
 
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/render/simple_json.hpp"
 #include "cli/words/words.hpp"
 #include "platform/listed/consent.hpp"
 #include "platform/listed/list.hpp"
@@ -87,6 +88,10 @@ void consent_after_pairing(Shell& shell) {
 Outcome<Exit> consent_show(Shell& shell, const Invocation& /*call*/) {
   const auto consent = read_consent(etc_of(shell));
   if (!consent) return failure(to_failure(consent.error()));
+  if (shell.format == Format::json) {
+    shell.out(list_json("duet.consent/1", "paths", consent->paths));
+    return Exit::ok;
+  }
   for (const std::string& path : consent->paths) shell.out(path + "\n");
   if (consent->paths.empty()) shell.note("Root has given no consent on this node; see: duet help consent give\n");
   return Exit::ok;

@@ -72,7 +72,7 @@ Result<FileState> FakeMachine::order(const MachineOrderBody& order, Duration) {
     if (check->password != password) return fail(Errc::not_permitted, "user or password is wrong");
   } else if (const auto* step = std::get_if<ChangeFile>(&order)) {
     return FileState{.digests = std::vector(listed_contents(*step).size(), std::string(64, '0'))};
-  } else if (!std::holds_alternative<RebootMachine>(order)) {
+  } else if (std::holds_alternative<ReadFile>(order) || std::holds_alternative<ReadKey>(order)) {
     const auto* const read = std::get_if<ReadFile>(&order);
     const FileKind kind = read != nullptr ? read->kind : std::get<ReadKey>(order).kind;
     const auto found = files.find(kind);
