@@ -68,6 +68,9 @@ cluster uidgid list
 cluster uidgid add uid=root gid=root
 cluster uidgid delete uid=root
 cluster uidgid rm gid=root
+consent give
+consent give /etc/myapp
+consent withdraw
 pcsd status
 pcsd status server1
 pcsd deauth server4
