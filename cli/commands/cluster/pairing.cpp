@@ -10,6 +10,7 @@
 
 #include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/consent.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/render/setup_json.hpp"
 #include "cli/render/simple_json.hpp"
@@ -209,7 +210,7 @@ std::vector<NodeOutcome> take_unpaired(SetupResult& asked) {
 
 }  // namespace
 
-Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call) {
+Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call, bool code_consents) {
   auto hosts = parse_hosts(call.args);
   if (!hosts) return tl::unexpected(hosts.error());
   if (call.value("token") == "") {
@@ -225,11 +226,14 @@ Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call) {
   if (unpaired.empty()) return asked;
   request.hosts = only_these(*hosts, unpaired);
   if (auto good = add_credentials(shell, call, unpaired, request); !good) return tl::unexpected(good.error());
-  return call.has("dry-run") ? asked : order(shell, std::move(request));
+  if (call.has("dry-run")) return asked;
+  auto paired = order(shell, std::move(request));
+  if (paired && code_consents && call.has("token")) consent_after_pairing(shell);
+  return paired;
 }
 
 Outcome<Exit> cluster_auth(Shell& shell, const Invocation& call) {
-  auto result = pair_hosts(shell, call);
+  auto result = pair_hosts(shell, call, true);
   if (!result) return tl::unexpected(result.error());
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Authorize {}\n", call.args.empty() ? "all nodes" : join(call.args, ", ")));
@@ -248,6 +252,7 @@ Outcome<Exit> token(Shell& shell, const Invocation& /*call*/) {
   auto result = order(shell, MakePairingCode{});
   if (!result) return tl::unexpected(result.error());
   const std::string fingerprint = result->hosts.empty() ? "" : result->hosts.front().fingerprint;
+  consent_with_code(shell, result->text);
   if (shell.format == Format::json) {
     const Attributes values{{"code", result->text}, {"host", shell.machine().host_name}, {"fingerprint", fingerprint}};
     shell.out(names_json("duet.token/1", "token", values));
