@@ -4,7 +4,7 @@ duet_library(fencexvm LAYER 6
   SOURCES actions.cpp addresses.cpp callback_watch.cpp diagnosis.cpp exchange.cpp help.cpp key_file.cpp
           callback_port.cpp host_tally.cpp open_requests.cpp queue_probe.cpp shared_port.cpp original_agent.cpp
           program.cpp tcp_exchange.cpp
-  DEPENDS base clock keyfile syslog xvm)
+  DEPENDS base clock keyfile loop net syslog xvm)
 target_compile_definitions(duet_fencexvm PRIVATE DUET_VERSION="${PROJECT_VERSION}")
 # Only the plain SHA functions are used. From the archive they are 40 kB; loading the shared library for them would cost
 # more than half of the start (docs/adr/0019-fence-xvm-path.md).

@@ -68,8 +68,8 @@ void warn_of_weakness(const AgentOptions& options) {
 void tell_settings(const AgentOptions& options, const Secret* secret) {
   if (options.debug == 0) return;
   const std::string where = options.agent == Agent::fence_virt
-                                ? concat(" ipaddr=", to_text(options.group), " port=", options.port)
-                                : concat(" group=", to_text(options.group), " port=", options.port,
+                                ? concat(" ipaddr=", options.group.to_string(), " port=", options.port)
+                                : concat(" group=", options.group.to_string(), " port=", options.port,
                                          " callback_port=", options.callback_port.value_or(options.port),
                                          " retrans=", options.retrans, " x 0.1 s");
   complain(concat("action=", to_string(options.action), " domain=", escape_line(options.domain), where,
@@ -131,19 +131,19 @@ std::string host_name_line(const Outcome& outcome) {
 
 std::string host_address_line(const Outcome& outcome) {
   if (::secure_getenv(name_host_variable) == nullptr) return {};
-  return concat(host_address_prefix, to_text(outcome.peer), "\n");
+  return concat(host_address_prefix, outcome.peer.to_string(), "\n");
 }
 
 int Run::power(Operation operation) {
   const Outcome outcome = ask({operation});
   if (is(outcome, Answer::success)) {
     log_line(LOG_NOTICE, std::string{to_string(operation)} + " of domain \"" + escape_line(options_.domain) +
-                             "\" done by " + to_text(outcome.peer));
+                             "\" done by " + outcome.peer.to_string());
     return exit_ok;
   }
   if (is(outcome, Answer::held) || is(outcome, Answer::rejoining)) {
     const std::string paused =
-        concat("The host ", to_text(outcome.peer), " has paused a node for a snapshot, backup or migration");
+        concat("The host ", outcome.peer.to_string(), " has paused a node for a snapshot, backup or migration");
     if (!options_.report_hold) return failed({"Operation failed", paused + ", and has not powered the domain off."});
     complain(paused + ", and holds the power-off.");
     return outcome.end.answer;

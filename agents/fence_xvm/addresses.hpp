@@ -6,13 +6,13 @@
 #include <vector>
 
 #include "core/base/bytes.hpp"
+#include "core/base/ip_address.hpp"
 #include "core/base/result.hpp"
-#include "core/xvm/address.hpp"
 
 namespace duet::xvm {
 
 struct LocalAddress {
-  Address address;
+  net::IpAddress address;
   std::string interface = {};
   unsigned index = 0;  ///< of the interface
   bool up = true;
@@ -20,7 +20,7 @@ struct LocalAddress {
 };
 
 /// All addresses of the family, in the order of the kernel.
-[[nodiscard]] Result<std::vector<LocalAddress>> local_addresses(Family family);
+[[nodiscard]] Result<std::vector<LocalAddress>> local_addresses(net::Family family);
 
 /// Those that a request can be sent from. Loopback stays in (IPv4), as with the original: a host that asks itself is
 /// reached there. With IPv6, link-local addresses and ::1 are used only if there is nothing else: the original host
@@ -29,7 +29,7 @@ struct LocalAddress {
 
 /// Sends one datagram to `group` (or to one host, if it is no multicast address) with `from` as its source. Errors:
 /// Errc::not_running if the host says that nobody listens there, else Errc::backend.
-[[nodiscard]] Result<void> send_datagram(const LocalAddress& from, const Address& group, std::uint16_t port,
+[[nodiscard]] Result<void> send_datagram(const LocalAddress& from, const net::IpAddress& group, std::uint16_t port,
                                          ByteView datagram);
 
 }  // namespace duet::xvm

@@ -8,6 +8,7 @@
 #include <cstring>
 
 #include "core/base/concat.hpp"
+#include "platform/net/ip_address.hpp"
 
 namespace duet::xvm {
 
@@ -27,23 +28,24 @@ constexpr Duration poll_max = 250ms;
 /// Polling prolongs a wait by at most 1/poll_divisor of its length.
 constexpr int poll_divisor = 10;
 
-Fd listen_on(Family family, std::uint16_t port) {
-  Fd socket{::socket(static_cast<int>(family), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
+UniqueFd listen_on(net::Family family, std::uint16_t port) {
+  UniqueFd socket{::socket(static_cast<int>(family), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
   if (!socket) return socket;
   const int on = 1;
   ::setsockopt(socket.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-  SocketAddress any = socket_address(Address{.family = family, .bytes = {}}, port);
-  if (::bind(socket.get(), any.get(), any.length) != 0 || ::listen(socket.get(), listen_backlog) != 0) return Fd{};
+  net::SocketAddress any = net::socket_address(net::IpAddress{family}, port);
+  if (::bind(socket.get(), any.get(), any.length) != 0 || ::listen(socket.get(), listen_backlog) != 0)
+    return UniqueFd{};
   return socket;
 }
 
 }  // namespace
 
-Fd listen_on_free_port(Family family, std::uint16_t& number) {
-  Fd socket = listen_on(family, 0);
-  SocketAddress bound;
-  if (!socket || ::getsockname(socket.get(), bound.get(), &bound.length) != 0) return Fd{};
-  number = ntohs(reinterpret_cast<const sockaddr_in*>(bound.get())->sin_port);  // same offset in both families
+UniqueFd listen_on_free_port(net::Family family, std::uint16_t& number) {
+  UniqueFd socket = listen_on(family, 0);
+  net::SocketAddress bound;
+  if (!socket || ::getsockname(socket.get(), bound.get(), &bound.length) != 0) return UniqueFd{};
+  number = bound.port();
   return socket;
 }
 
@@ -79,7 +81,7 @@ bool CallbackPort::open_free() {
   return static_cast<bool>(free_);
 }
 
-void CallbackPort::caught_up(const Address& host, bool served) {
+void CallbackPort::caught_up(const net::IpAddress& host, bool served) {
   if (!fixed_) return;
   earlier_.caught_up(host);
   if (changes_power_ && !served) return;
@@ -92,7 +94,7 @@ void CallbackPort::release(bool answered) {
     stored_.answered();
     shared_.store(stored_);
   }
-  fixed_ = Fd{};
+  fixed_ = UniqueFd{};
   waits_since_.reset();
   shared_.leave();
 }

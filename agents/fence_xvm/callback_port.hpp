@@ -13,7 +13,7 @@
 namespace duet::xvm {
 
 /// Listens on a free port, and sets `number` to it. Empty, with errno set, if that fails.
-[[nodiscard]] Fd listen_on_free_port(Family family, std::uint16_t& number);
+[[nodiscard]] UniqueFd listen_on_free_port(net::Family family, std::uint16_t& number);
 
 class CallbackPort {
  public:
@@ -31,18 +31,18 @@ class CallbackPort {
   /// The port for a request to name; 0 if there is none now.
   [[nodiscard]] std::uint16_t number() const { return fixed_ ? wanted_ : free_number_; }
   [[nodiscard]] bool lacks_fixed() const { return wanted_ != 0 && !fixed_; }
-  [[nodiscard]] const Fd& fixed() const { return fixed_; }
-  [[nodiscard]] const Fd& free() const { return free_; }
+  [[nodiscard]] const UniqueFd& fixed() const { return fixed_; }
+  [[nodiscard]] const UniqueFd& free() const { return free_; }
   [[nodiscard]] unsigned turns() const { return turns_; }
   /// Whether `host` may still call the fixed port for a request of an earlier agent.
-  [[nodiscard]] bool expects_stale_call(const Address& host) const {
+  [[nodiscard]] bool expects_stale_call(const net::IpAddress& host) const {
     return earlier_.last_is_unanswered() || must_catch_up(host);
   }
   /// Whether this agent must expect call-backs for earlier requests from `host` until caught_up(), with no timeout.
-  [[nodiscard]] bool must_catch_up(const Address& host) const { return earlier_.must_catch_up(host); }
+  [[nodiscard]] bool must_catch_up(const net::IpAddress& host) const { return earlier_.must_catch_up(host); }
   void stale_calls_ended() { earlier_.answered(); }
   /// Records that `host` has reached a request of this turn. `served`: it got the proof and will not call again for it.
-  void caught_up(const Address& host, bool served);
+  void caught_up(const net::IpAddress& host, bool served);
   /// Not empty if not even a free port can be opened.
   [[nodiscard]] const std::string& error() const { return error_; }
 
@@ -50,12 +50,12 @@ class CallbackPort {
   [[nodiscard]] bool open_free();
 
   bool changes_power_;
-  Family family_;
+  net::Family family_;
   std::uint16_t wanted_;  ///< 0: only a free port
   Duration turn_patience_;
   SharedPort shared_;  // before the sockets, so that the port is closed when the next agent gets its turn
-  Fd fixed_;
-  Fd free_;
+  UniqueFd fixed_;
+  UniqueFd free_;
   std::uint16_t free_number_ = 0;
   unsigned turns_ = 0;
   Instant turn_began_;

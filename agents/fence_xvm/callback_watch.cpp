@@ -24,7 +24,7 @@ bool opens_port(ByteView tcp, std::uint16_t port) {
 
 /// Lets only such a segment through, so that a busy node does not wake us for each packet. Later fragments and IPv6
 /// extension headers are left to caller_of().
-bool filter_calls(const Fd& socket, std::uint16_t port) {
+bool filter_calls(const UniqueFd& socket, std::uint16_t port) {
   constexpr std::uint32_t flags_at = 13;
   std::array<sock_filter, 19> program{{
       BPF_STMT(BPF_LD | BPF_B | BPF_ABS, 0),  // version
@@ -53,28 +53,24 @@ bool filter_calls(const Fd& socket, std::uint16_t port) {
 
 }  // namespace
 
-std::optional<Address> caller_of(ByteView packet, std::uint16_t port) {
+std::optional<net::IpAddress> caller_of(ByteView packet, std::uint16_t port) {
   if (packet.empty()) return std::nullopt;
   const unsigned version = packet[0] >> 4;
-  Address from;
   if (version == 4) {
     const std::size_t header = std::size_t{packet[0] & 0x0FU} * 4;
     if (header < 20 || packet.size() < header || packet[9] != protocol_tcp) return std::nullopt;
     const bool later_fragment = ((packet[6] & 0x1FU) | packet[7]) != 0;
     if (later_fragment || !opens_port(packet.subspan(header), port)) return std::nullopt;
-    std::copy_n(packet.begin() + 12, 4, from.bytes.begin());
-    return from;
+    return net::IpAddress{net::Family::ipv4, packet.subspan(12)};
   }
   if (version != 6 || packet.size() < 40 || packet[6] != protocol_tcp || !opens_port(packet.subspan(40), port)) {
     return std::nullopt;
   }
-  from.family = Family::ipv6;
-  std::copy_n(packet.begin() + 8, 16, from.bytes.begin());
-  return from;
+  return net::IpAddress{net::Family::ipv6, packet.subspan(8)};
 }
 
 CallbackWatch::CallbackWatch(std::uint16_t port) : port_{port} {
-  Fd socket{::socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};  // protocol 0: nothing yet
+  UniqueFd socket{::socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};  // protocol 0: nothing yet
   if (!socket || !filter_calls(socket, port)) return;
   sockaddr_ll all{};
   all.sll_family = AF_PACKET;

@@ -7,14 +7,14 @@
 #include <optional>
 #include <utility>
 
-#include "agents/fence_xvm/socket_address.hpp"
 #include "core/base/bytes.hpp"
-#include "core/xvm/address.hpp"
+#include "core/base/ip_address.hpp"
+#include "platform/loop/unique_fd.hpp"
 
 namespace duet::xvm {
 
 /// Sender of an IP packet (without link header) if it is the first segment of a TCP connection to `port`.
-[[nodiscard]] std::optional<Address> caller_of(ByteView packet, std::uint16_t port);
+[[nodiscard]] std::optional<net::IpAddress> caller_of(ByteView packet, std::uint16_t port);
 
 class CallbackWatch {
  public:
@@ -23,17 +23,17 @@ class CallbackWatch {
   /// Looks at what has come since, at most 1,000 packets; to be called when fd() is readable and at the end.
   void look();
   [[nodiscard]] int fd() const { return socket_.get(); }
-  [[nodiscard]] const std::optional<Address>& caller() const { return caller_; }
+  [[nodiscard]] const std::optional<net::IpAddress>& caller() const { return caller_; }
   /// Looks, and hands each call out once.
-  [[nodiscard]] std::optional<Address> next_caller() {
+  [[nodiscard]] std::optional<net::IpAddress> next_caller() {
     look();
     return std::exchange(caller_, std::nullopt);
   }
 
  private:
   std::uint16_t port_;
-  Fd socket_;
-  std::optional<Address> caller_;
+  UniqueFd socket_;
+  std::optional<net::IpAddress> caller_;
 };
 
 }  // namespace duet::xvm

@@ -23,7 +23,7 @@ std::string addresses(const std::vector<LocalAddress>& tried) {
   for (const LocalAddress& local : tried) {
     if (text.size() > 300) return text + ", ...";
     if (!text.empty()) text += ", ";
-    text += concat(to_text(local.address), " (", escape_line(local.interface), ")");
+    text += concat(local.address.to_string(), " (", escape_line(local.interface), ")");
   }
   return text.empty() ? "no address" : text;
 }
@@ -38,13 +38,13 @@ Lines explain_silence(const Outcome& outcome, const AgentOptions& options, const
       hint = concat("Hint: TCP port ", wanted, " was not available; `ss -ltp` shows which program has it.");
     }
     return {"Timed out waiting for response",
-            concat("The host ", to_text(*outcome.blocked), " received the request and called back to TCP port ",
+            concat("The host ", outcome.blocked->to_string(), " received the request and called back to TCP port ",
                    outcome.callback_port, ", but something on this machine drops that connection."),
             hint};
   }
   return {"Timed out waiting for response",
           concat("No host called back within ", options.timeout, " s. Sent ", outcome.rounds, " times to ",
-                 to_text(options.group), " UDP port ", options.port, " from ", addresses(outcome.tried),
+                 options.group.to_string(), " UDP port ", options.port, " from ", addresses(outcome.tried),
                  "; listened on TCP port ", outcome.callback_port, "."),
           key_facts(options, secret),
           "Hint: a host does not answer if its daemon is not running or has not joined that group on this node's "
@@ -54,7 +54,7 @@ Lines explain_silence(const Outcome& outcome, const AgentOptions& options, const
 
 Lines explain_no_connection(const Outcome& outcome, const AgentOptions& options) {
   return {
-      concat("Unable to connect to the host ", to_text(options.group), " on TCP port ", options.port, ": ",
+      concat("Unable to connect to the host ", options.group.to_string(), " on TCP port ", options.port, ": ",
              outcome.errors.empty() ? "" : outcome.errors.back()),
       outcome.nobody_listens
           ? "Hint: its daemon must run with listener = \"tcp\" and that address, and its firewall must allow the port."
@@ -63,10 +63,10 @@ Lines explain_no_connection(const Outcome& outcome, const AgentOptions& options)
 
 /// Over TCP, both daemons close the connection without a word if they do not accept a request.
 Lines explain_rejection(const Outcome& outcome, const AgentOptions& options, const Secret* secret) {
-  return {concat("The host ", to_text(outcome.peer), " rejected the request"), key_facts(options, secret),
+  return {concat("The host ", outcome.peer.to_string(), " rejected the request"), key_facts(options, secret),
           concat("Hint: a host closes the connection if its key differs (compare with the fingerprint in its log), if "
                  "it requires a stronger hash, or if this node's address ",
-                 to_text(outcome.source), " is in none of its groups.")};
+                 outcome.source.to_string(), " is in none of its groups.")};
 }
 
 /// What the other side has done to begin the session.
@@ -79,9 +79,9 @@ Lines explain_not_sent(const Outcome& outcome, const AgentOptions& options) {
   Lines lines{"Operation failed: no request could be sent"};
   for (const std::string& error : outcome.errors) lines.push_back(escape_line(error, 300));
   if (outcome.nobody_listens) {
-    lines.push_back(concat("Hint: is the host daemon running on ", to_text(options.group), "?"));
+    lines.push_back(concat("Hint: is the host daemon running on ", options.group.to_string(), "?"));
   } else if (outcome.tried.empty()) {
-    lines.push_back(concat("This machine has no ", options.family == Family::ipv4 ? "IPv4" : "IPv6",
+    lines.push_back(concat("This machine has no ", options.family == net::Family::ipv4 ? "IPv4" : "IPv6",
                            " address on an interface that is up."));
   }
   return lines;
@@ -105,7 +105,7 @@ std::string wrong_response(const Outcome& outcome, const AgentOptions& options) 
 Lines explain_silent_or_closed(const Outcome& outcome, const AgentOptions& options) {
   const SessionEnd& end = outcome.end;
   const std::string how = end.kind == SessionEnd::Kind::silent ? "stopped responding" : "closed the connection";
-  const std::string host = to_text(outcome.peer);
+  const std::string host = outcome.peer.to_string();
   switch (end.phase) {
     case SessionPhase::response:
       if (end.bytes_in_phase == 1) {
@@ -155,12 +155,12 @@ Lines explain_no_answer(const Outcome& outcome, const AgentOptions& options, con
       break;
   }
   if (outcome.end.kind == SessionEnd::Kind::broken_list) {
-    return {"Operation failed", concat("The domain list from ", to_text(outcome.peer), " is not terminated.")};
+    return {"Operation failed", concat("The domain list from ", outcome.peer.to_string(), " is not terminated.")};
   }
   if (outcome.end.kind == SessionEnd::Kind::other_run) {
     return {
         "Operation failed",
-        concat("The host ", to_text(outcome.peer), " called back, but perhaps for the request of an earlier agent."),
+        concat("The host ", outcome.peer.to_string(), " called back, but perhaps for the request of an earlier agent."),
         "Hint: try again with a timeout of at least 20 s, so that the host can work off its queue."};
   }
   const bool closed_at_once = outcome.end.kind == SessionEnd::Kind::closed &&
@@ -168,12 +168,12 @@ Lines explain_no_answer(const Outcome& outcome, const AgentOptions& options, con
   if (options.agent == Agent::fence_virt && closed_at_once) return explain_rejection(outcome, options, secret);
   if (outcome.end.kind != SessionEnd::Kind::wrong_response) return explain_silent_or_closed(outcome, options);
   return {"Invalid response to challenge",
-          concat(to_text(outcome.peer), contact(options), " but could not prove that it has the same key."),
+          concat(outcome.peer.to_string(), contact(options), " but could not prove that it has the same key."),
           wrong_response(outcome, options), key_facts(options, secret)};
 }
 
 Lines explain_answer(const Outcome& outcome, const AgentOptions& options) {
-  const std::string host = to_text(outcome.peer);
+  const std::string host = outcome.peer.to_string();
   const std::string domain = escape_line(options.domain);
   switch (outcome.end.answer) {
     case static_cast<std::uint8_t>(Answer::failure):
@@ -192,7 +192,8 @@ Lines explain_answer(const Outcome& outcome, const AgentOptions& options) {
   return {concat("Unknown response (", shown, ")")};
 }
 
-Lines explain_unknown_domain(const AgentOptions& options, const std::vector<HostRecord>& hosts, const Address& host) {
+Lines explain_unknown_domain(const AgentOptions& options, const std::vector<HostRecord>& hosts,
+                             const net::IpAddress& host) {
   std::string known;
   for (const HostRecord& record : hosts) {
     if (known.size() > 300) {
@@ -203,7 +204,7 @@ Lines explain_unknown_domain(const AgentOptions& options, const std::vector<Host
     known += escape_line(record.name);
   }
   return {"Operation failed",
-          concat("The host ", to_text(host), " knows no domain \"", escape_line(options.domain),
+          concat("The host ", host.to_string(), " knows no domain \"", escape_line(options.domain),
                  "\", or its groups hide it from this node."),
           known.empty() ? std::string{"No domain is visible to this node."}
                         : concat("It shows this node: ", known, ". Names are case-sensitive.")};

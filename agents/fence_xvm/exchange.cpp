@@ -17,6 +17,7 @@
 #include "agents/fence_xvm/session_socket.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/clock/random.hpp"
+#include "platform/net/ip_address.hpp"
 
 namespace duet::xvm {
 
@@ -39,17 +40,17 @@ constexpr Duration drain_silence = 100ms;
 constexpr Duration catch_up_limit = 12s;
 
 struct Connection {
-  Fd socket;
+  UniqueFd socket;
   AgentSession session;
-  Address peer;
-  Address called;
+  net::IpAddress peer;
+  net::IpAddress called;
   Instant deadline;
   unsigned turn = 0;  ///< on the fixed port, if the request is of that turn
 };
 
 /// A host whose call-back may have been stale.
 struct Refused {
-  Address called;
+  net::IpAddress called;
   bool is_new = true;  ///< nothing has been sent because of it yet
 };
 
@@ -99,9 +100,9 @@ class Exchange {
   void send_round(Instant now);
   void send_rest();
   void send_all_from(const LocalAddress& local);
-  void send_from(const LocalAddress& local, const Address& group, std::uint16_t port);
-  [[nodiscard]] Address all_hosts() const;
-  void accept_all(const Fd& listener, Instant now);
+  void send_from(const LocalAddress& local, const net::IpAddress& group, std::uint16_t port);
+  [[nodiscard]] net::IpAddress all_hosts() const;
+  void accept_all(const UniqueFd& listener, Instant now);
   void serve(Connection& connection, Instant now);
   void pass_time(Instant now);
   void judge(const Connection& connection, Instant now);
@@ -111,7 +112,7 @@ class Exchange {
   [[nodiscard]] bool is_off(const SessionEnd& end) const;
   [[nodiscard]] bool all_shall_act() const;
   [[nodiscard]] bool all_shall_tell() const;
-  void hear_others_out(const Address& peer, Instant now);
+  void hear_others_out(const net::IpAddress& peer, Instant now);
   [[nodiscard]] int rank_of(const SessionEnd& end, bool trusted) const;
   [[nodiscard]] std::optional<Duration> grace_after(const SessionEnd& end, bool trusted) const;
   [[nodiscard]] bool trusted_one_left() const;
@@ -129,9 +130,10 @@ class Exchange {
   std::uint32_t seqno_ = new_seqno();
   std::optional<CallbackPort> port_;  ///< empty when no further call-back is wanted
   Instant next_turn_;
-  std::optional<Instant> drained_at_;   ///< call-backs that may be stale are being refused, until none comes any more
-  std::map<Address, Refused> refused_;  ///< those hosts: one may have the domain, whatever another answers meanwhile
-  Instant recall_until_;                ///< they are waited for until then, and longer if they must catch up
+  std::optional<Instant> drained_at_;  ///< call-backs that may be stale are being refused, until none comes any more
+  /// Those hosts: one may have the domain, whatever another answers meanwhile.
+  std::map<net::IpAddress, Refused> refused_;
+  Instant recall_until_;  ///< they are waited for until then, and longer if they must catch up
   std::optional<QueueProbe> probe_;
   unsigned timed_rounds_ = 0;  ///< without those that a new port or a refused call-back has caused
   std::optional<CallbackWatch> watch_;
@@ -177,7 +179,7 @@ void Exchange::ask(Instant now) {
 void Exchange::recall(Instant now) {
   using Step = QueueProbe::Step;
   bool on_fixed_port = false;
-  std::map<Address, Address> groups;  // by the address to send from
+  std::map<net::IpAddress, net::IpAddress> groups;  // by the address to send from
   for (auto& [host, refused] : refused_) {
     if (!std::exchange(refused.is_new, false)) continue;
     if (port_->must_catch_up(host)) {
@@ -219,7 +221,7 @@ void Exchange::stop_listening() {
   rest_.clear();
 }
 
-void Exchange::send_from(const LocalAddress& local, const Address& group, std::uint16_t port) {
+void Exchange::send_from(const LocalAddress& local, const net::IpAddress& group, std::uint16_t port) {
   Request request = request_for(options_, question_, seqno_);
   request.callback = local.address;
   request.port = port;
@@ -252,7 +254,7 @@ void Exchange::send_round(Instant now) {
   rest_.clear();
   std::set<unsigned> interfaces;
   for (const LocalAddress& local : outcome_.tried) {
-    const bool foremost = !is_loopback(local.address) && interfaces.insert(local.index).second;
+    const bool foremost = !local.address.is_loopback() && interfaces.insert(local.index).second;
     foremost ? send_all_from(local) : rest_.push_back(local);
   }
   rest_at_ = interfaces.empty() ? now : now + head_start;
@@ -273,8 +275,8 @@ void Exchange::send_all_from(const LocalAddress& local) {
   }
 }
 
-Address Exchange::all_hosts() const {
-  return *parse_address(options_.family == Family::ipv4 ? "224.0.0.1" : "ff02::1");
+net::IpAddress Exchange::all_hosts() const {
+  return *net::parse_address(options_.family == net::Family::ipv4 ? "224.0.0.1" : "ff02::1");
 }
 
 Duration Exchange::step_limit(const AgentSession& session) const {
@@ -282,10 +284,10 @@ Duration Exchange::step_limit(const AgentSession& session) const {
   return session.trusted() ? limit : std::min(limit, proof_limit);
 }
 
-void Exchange::accept_all(const Fd& listener, Instant now) {
+void Exchange::accept_all(const UniqueFd& listener, Instant now) {
   while (listener) {
-    SocketAddress peer;
-    Fd socket{::accept4(listener.get(), peer.get(), &peer.length, SOCK_CLOEXEC | SOCK_NONBLOCK)};
+    net::SocketAddress peer;
+    UniqueFd socket{::accept4(listener.get(), peer.get(), &peer.length, SOCK_CLOEXEC | SOCK_NONBLOCK)};
     if (!socket) return;  // nobody else; a connection that was reset meanwhile is tried again at the next turn
     const int on = 1;
     ::setsockopt(socket.get(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
@@ -296,15 +298,15 @@ void Exchange::accept_all(const Fd& listener, Instant now) {
       connections_.erase(oldest);
     }
     // The request is repeated for a host that was refused; the one that has carried it out must not do so twice.
-    if (all_shall_act() && best_rank_ == rank_good && address_of(peer) == outcome_.peer) continue;
+    if (all_shall_act() && best_rank_ == rank_good && net::address_of(peer.get()) == outcome_.peer) continue;
     AgentSession::Setup setup = session_setup(options_, question_, secret_, seqno_);
-    setup.demands_name = &listener == &port_->fixed() && port_->expects_stale_call(address_of(peer));
+    setup.demands_name = &listener == &port_->fixed() && port_->expects_stale_call(net::address_of(peer.get()));
     AgentSession session{setup};
     const Instant deadline = now + step_limit(session);
-    SocketAddress called;
+    net::SocketAddress called;
     ::getsockname(socket.get(), called.get(), &called.length);
-    connections_.push_back({std::move(socket), std::move(session), address_of(peer), address_of(called), deadline,
-                            &listener == &port_->free() ? 0 : port_->turns()});
+    connections_.push_back({std::move(socket), std::move(session), net::address_of(peer.get()),
+                            net::address_of(called.get()), deadline, &listener == &port_->free() ? 0 : port_->turns()});
     serve(connections_.back(), now);
   }
 }
@@ -366,7 +368,7 @@ std::optional<Duration> Exchange::grace_after(const SessionEnd& end, bool truste
 
 /// After a success: ends what can change nothing. Another host that has proven the key, or is about to, may have the
 /// domain too; the one that succeeded calls each of our addresses, and has nothing more to say.
-void Exchange::hear_others_out(const Address& peer, Instant now) {
+void Exchange::hear_others_out(const net::IpAddress& peer, Instant now) {
   if (!all_shall_act() && !all_shall_tell()) return connections_.clear();
   std::erase_if(connections_, [&](const Connection& other) { return other.peer == peer; });
   for (Connection& other : connections_) {

@@ -23,15 +23,15 @@ struct Outcome {
   };
   Kind kind = Kind::not_sent;
   SessionEnd end;                    ///< of the call-back that counts
-  Address peer;                      ///< who called back
-  Address source;                    ///< of fence_virt's connection
+  net::IpAddress peer;               ///< who called back
+  net::IpAddress source;             ///< of fence_virt's connection
   std::optional<ResponseClue> clue;  ///< if the response was wrong
   std::vector<LocalAddress> tried;
   std::vector<std::string> errors;
   unsigned rounds = 0;  ///< how often each address was sent from
   std::uint16_t callback_port = 0;
-  std::optional<Address> blocked;  ///< who tried to call back and did not get through
-  bool nobody_listens = false;     ///< a unicast host said that its port is closed
+  std::optional<net::IpAddress> blocked;  ///< who tried to call back and did not get through
+  bool nobody_listens = false;            ///< a unicast host said that its port is closed
 };
 
 struct Question {

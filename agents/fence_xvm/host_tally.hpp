@@ -5,8 +5,8 @@
 
 #include <vector>
 
+#include "core/base/ip_address.hpp"
 #include "core/base/time.hpp"
-#include "core/xvm/address.hpp"
 #include "core/xvm/agent_session.hpp"
 
 namespace duet::xvm {
@@ -14,8 +14,8 @@ namespace duet::xvm {
 class HostTally {
  public:
   struct Call {
-    Address host;
-    Address called;  ///< the local address that the host connected to
+    net::IpAddress host;
+    net::IpAddress called;  ///< the local address that the host connected to
     SessionEnd::Kind kind{};
     SessionPhase phase{};
     Instant ended;

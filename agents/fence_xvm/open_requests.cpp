@@ -31,7 +31,7 @@ OpenRequests OpenRequests::begin(bool changes_power, Instant now) {
   return earlier;
 }
 
-void OpenRequests::caught_up(const Address& host) {
+void OpenRequests::caught_up(const net::IpAddress& host) {
   if (mutant::active("HM18")) doubts_hosts_ = 0;
   if (!must_catch_up(host)) return;
   std::shift_right(caught_up_.begin(), caught_up_.end(), 1);
@@ -39,7 +39,7 @@ void OpenRequests::caught_up(const Address& host) {
   if (count_ < caught_up_.size()) ++count_;
 }
 
-bool OpenRequests::must_catch_up(const Address& host) const {
+bool OpenRequests::must_catch_up(const net::IpAddress& host) const {
   const auto known = std::span{caught_up_}.first(std::min<std::size_t>(count_, caught_up_.size()));
   return doubts_hosts_ != 0 && std::ranges::count(known, host) == 0;
 }

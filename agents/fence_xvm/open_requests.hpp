@@ -7,8 +7,8 @@
 #include <array>
 #include <cstdint>
 
+#include "core/base/ip_address.hpp"
 #include "core/base/time.hpp"
-#include "core/xvm/address.hpp"
 
 namespace duet::xvm {
 
@@ -19,11 +19,11 @@ class OpenRequests {
   /// Records that one host has answered the last request. Other hosts may still have the request queued.
   void answered() { unanswered_ = 0; }
   /// Records that `host` has reached the current request, and so has processed all earlier ones.
-  void caught_up(const Address& host);
+  void caught_up(const net::IpAddress& host);
 
   [[nodiscard]] bool last_is_unanswered() const { return unanswered_ != 0; }
   /// Whether a stale callback from `host` could change the power state, or be mistaken for such a change.
-  [[nodiscard]] bool must_catch_up(const Address& host) const;
+  [[nodiscard]] bool must_catch_up(const net::IpAddress& host) const;
 
  private:
   void doubt_all();
@@ -32,7 +32,7 @@ class OpenRequests {
   std::uint8_t unanswered_ = 0;
   std::uint8_t doubts_hosts_ = 0;  ///< if set, every host but the first `count_` of `caught_up_` must catch up
   std::uint8_t count_ = 0;
-  std::array<Address, 12> caught_up_ = {};
+  std::array<net::IpAddress, 12> caught_up_ = {};
 };
 
 }  // namespace duet::xvm

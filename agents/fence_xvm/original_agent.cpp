@@ -10,8 +10,8 @@
 #include <cerrno>
 #include <cstring>
 
-#include "agents/fence_xvm/socket_address.hpp"
 #include "core/base/concat.hpp"
+#include "platform/loop/unique_fd.hpp"
 
 namespace duet::xvm {
 
@@ -39,7 +39,7 @@ std::string without_own_keys(std::string_view input) {
 }
 
 bool make_standard_input(const std::string& text) {
-  const Fd file{::memfd_create("options", MFD_CLOEXEC)};
+  const UniqueFd file{::memfd_create("options", MFD_CLOEXEC)};
   return file && ::pwrite(file.get(), text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()) &&
          ::dup2(file.get(), STDIN_FILENO) == STDIN_FILENO;
 }

@@ -13,9 +13,9 @@ constexpr Duration probe_interval = 4s;
 
 }  // namespace
 
-QueueProbe::QueueProbe(Family family) : listener_{listen_on_free_port(family, port_)}, watch_{port_} {}
+QueueProbe::QueueProbe(net::Family family) : listener_{listen_on_free_port(family, port_)}, watch_{port_} {}
 
-QueueProbe::Step QueueProbe::after_refusal(const Address& host, Instant now) {
+QueueProbe::Step QueueProbe::after_refusal(const net::IpAddress& host, Instant now) {
   Sent& sent = sent_[host];
   if (!listener_ || (sent.count > 0 && now - sent.last < probe_interval)) return Step::wait;
   sent = {sent.count + 1, now};

@@ -18,13 +18,13 @@ class QueueProbe {
     send_again,
     give_up,  ///< the host's calls to this port are invisible, for example because of an external firewall
   };
-  explicit QueueProbe(Family family);
+  explicit QueueProbe(net::Family family);
 
   /// What to do about a host whose calls to the fixed port have just been refused.
-  [[nodiscard]] Step after_refusal(const Address& host, Instant now);
-  [[nodiscard]] std::optional<Address> next_caller() { return watch_.next_caller(); }
+  [[nodiscard]] Step after_refusal(const net::IpAddress& host, Instant now);
+  [[nodiscard]] std::optional<net::IpAddress> next_caller() { return watch_.next_caller(); }
   [[nodiscard]] std::uint16_t port() const { return port_; }
-  [[nodiscard]] const Fd& listener() const { return listener_; }
+  [[nodiscard]] const UniqueFd& listener() const { return listener_; }
 
  private:
   struct Sent {
@@ -32,9 +32,9 @@ class QueueProbe {
     Instant last;
   };
   std::uint16_t port_ = 0;
-  Fd listener_;
+  UniqueFd listener_;
   CallbackWatch watch_;
-  std::map<Address, Sent> sent_;
+  std::map<net::IpAddress, Sent> sent_;
 };
 
 }  // namespace duet::xvm

@@ -5,14 +5,14 @@
 #include <array>
 #include <cerrno>
 
-#include "agents/fence_xvm/socket_address.hpp"
 #include "core/xvm/agent_session.hpp"
+#include "platform/loop/unique_fd.hpp"
 
 namespace duet::xvm {
 
 /// Sends the session's pending output and feeds it the received bytes. Returns false if nothing was received: the
 /// caller then waits for the socket, unless the session has ended.
-[[nodiscard]] inline bool advance_session(const Fd& socket, AgentSession& session) {
+[[nodiscard]] inline bool advance_session(const UniqueFd& socket, AgentSession& session) {
   const Bytes output = session.take_output();
   if (!output.empty()) {  // 64 bytes always fit into the buffer of a socket that is served
     const ssize_t sent = ::send(socket.get(), output.data(), output.size(), MSG_NOSIGNAL);

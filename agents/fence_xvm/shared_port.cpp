@@ -21,7 +21,7 @@ constexpr std::uint64_t namespace_stride = 65'537;
 
 /// The namespace cookie, or 0 before Linux 5.14. Namespaces that share /run then share locks, which only costs time.
 std::uint64_t network_namespace() {
-  const Fd socket{::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0)};
+  const UniqueFd socket{::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0)};
   std::uint64_t cookie = 0;
   socklen_t length = sizeof cookie;
   return ::getsockopt(socket.get(), SOL_SOCKET, SO_NETNS_COOKIE, &cookie, &length) == 0 ? cookie : 0;

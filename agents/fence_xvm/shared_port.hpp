@@ -8,7 +8,7 @@
 #include <cstdint>
 
 #include "agents/fence_xvm/open_requests.hpp"
-#include "agents/fence_xvm/socket_address.hpp"
+#include "platform/loop/unique_fd.hpp"
 
 namespace duet::xvm {
 
@@ -29,7 +29,7 @@ class SharedPort {
  private:
   bool lock(off_t byte, short type);
 
-  Fd file_;
+  UniqueFd file_;
   off_t turn_ = 0;     ///< the byte that the holder locks; the port's record begins there
   off_t waiting_ = 0;  ///< the byte on which waiting agents hold a shared lock
 };

@@ -14,6 +14,7 @@
 #include "core/xvm/tcp_request.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/clock/random.hpp"
+#include "platform/net/ip_address.hpp"
 
 namespace duet::xvm {
 
@@ -37,29 +38,29 @@ bool wait_for(int fd, short events, Instant deadline) {
 }
 
 /// If the kernel would connect from an avoided address, binds to another one of that interface. False if there is none.
-bool choose_source(const Fd& socket, const AgentOptions& options, const SocketAddress& host) {
+bool choose_source(const UniqueFd& socket, const AgentOptions& options, const net::SocketAddress& host) {
   if (options.avoided.empty()) return true;
-  const Fd probe{::socket(static_cast<int>(options.family), SOCK_DGRAM | SOCK_CLOEXEC, 0)};  // sends nothing
-  SocketAddress usual;
+  const UniqueFd probe{::socket(static_cast<int>(options.family), SOCK_DGRAM | SOCK_CLOEXEC, 0)};  // sends nothing
+  net::SocketAddress usual;
   if (::connect(probe.get(), host.get(), host.length) != 0 ||
-      ::getsockname(probe.get(), usual.get(), &usual.length) != 0 || !options.avoids(address_of(usual))) {
+      ::getsockname(probe.get(), usual.get(), &usual.length) != 0 || !options.avoids(net::address_of(usual.get()))) {
     return true;
   }
   const auto all = usable_addresses(local_addresses(options.family).value_or(std::vector<LocalAddress>{}));
-  const auto former = std::ranges::find(all, address_of(usual), &LocalAddress::address);
+  const auto former = std::ranges::find(all, net::address_of(usual.get()), &LocalAddress::address);
   const auto other = std::ranges::find_if(all, [&](const LocalAddress& local) {
     return former != all.end() && local.index == former->index && !options.avoids(local.address);
   });
   if (other == all.end()) return false;
-  const SocketAddress source = socket_address(other->address, 0, other->index);
+  const net::SocketAddress source = net::socket_address(other->address, 0, static_cast<int>(other->index));
   return ::bind(socket.get(), source.get(), source.length) == 0;
 }
 
 /// Returns 0 on success, otherwise an errno value.
-int connect_socket(const Fd& socket, const AgentOptions& options, Instant deadline) {
+int connect_socket(const UniqueFd& socket, const AgentOptions& options, Instant deadline) {
   const int on = 1;
   ::setsockopt(socket.get(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-  const SocketAddress host = socket_address(options.group, options.port);
+  const net::SocketAddress host = net::socket_address(options.group, options.port);
   if (!choose_source(socket, options, host)) return EADDRNOTAVAIL;
   if (::connect(socket.get(), host.get(), host.length) != 0 && errno != EINPROGRESS) return errno;
   if (!wait_for(socket.get(), POLLOUT, deadline)) return ETIMEDOUT;
@@ -69,9 +70,9 @@ int connect_socket(const Fd& socket, const AgentOptions& options, Instant deadli
 }
 
 /// Empty if there is no connection by the deadline; `outcome` then has the reason.
-Fd connect_to_host(const AgentOptions& options, Instant deadline, Outcome& outcome) {
+UniqueFd connect_to_host(const AgentOptions& options, Instant deadline, Outcome& outcome) {
   for (;;) {
-    Fd socket{::socket(static_cast<int>(options.family), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
+    UniqueFd socket{::socket(static_cast<int>(options.family), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
     const int error = socket ? connect_socket(socket, options, deadline) : errno;
     if (error == 0) return socket;
     // Keep the earlier error on a timeout: the deadline may just have cut the last attempt short.
@@ -80,12 +81,12 @@ Fd connect_to_host(const AgentOptions& options, Instant deadline, Outcome& outco
       outcome.nobody_listens = error == ECONNREFUSED;
     }
     const Instant next = boot_now() + reconnect_pause;
-    if (next >= deadline) return Fd{};
+    if (next >= deadline) return UniqueFd{};
     wait_for(-1, 0, next);
   }
 }
 
-Outcome ask_on(const Fd& socket, const AgentOptions& options, const Question& question, const Secret* secret) {
+Outcome ask_on(const UniqueFd& socket, const AgentOptions& options, const Question& question, const Secret* secret) {
   const std::uint32_t seqno = new_seqno();
   const Datagram request = encode_tcp_request(request_for(options, question, seqno), secret);
   AgentSession session{session_setup(options, question, secret, seqno)};
@@ -108,8 +109,8 @@ Outcome ask_on(const Fd& socket, const AgentOptions& options, const Question& qu
   if (outcome.end.kind == SessionEnd::Kind::wrong_response) {
     outcome.clue = explain_response(*secret, session.challenge(), outcome.end.response);
   }
-  SocketAddress own;
-  if (::getsockname(socket.get(), own.get(), &own.length) == 0) outcome.source = address_of(own);
+  net::SocketAddress own;
+  if (::getsockname(socket.get(), own.get(), &own.length) == 0) outcome.source = net::address_of(own.get());
   return outcome;
 }
 
@@ -125,7 +126,7 @@ Outcome tcp_exchange(const AgentOptions& options, const Question& question, cons
   const Instant give_up = boot_now() + std::chrono::seconds{options.timeout};
   for (unsigned rejections = 0;;) {
     Outcome outcome;
-    const Fd socket = connect_to_host(options, std::min(give_up, boot_now() + connect_limit), outcome);
+    const UniqueFd socket = connect_to_host(options, std::min(give_up, boot_now() + connect_limit), outcome);
     if (!socket) return outcome;
     outcome = ask_on(socket, options, question, secret);
     const SessionEnd& end = outcome.end;

@@ -121,7 +121,7 @@ Failure nobody_answered(const Trouble& trouble, const std::string& limit) {
       .id = "E12",
       .what =
           fmt::format("{}: no host answered on {}:{} within {} s", trouble.device.id,
-                      shown(trouble.value("multicast_address", xvm::default_group(xvm::Family::ipv4))),
+                      shown(trouble.value("multicast_address", xvm::default_group(net::Family::ipv4))),
                       shown(trouble.value("ipport", std::to_string(xvm::default_port))), limit.empty() ? "4" : limit),
       .detail = lines_of(trouble.finding.said),
       .why = fmt::format(

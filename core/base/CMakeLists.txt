@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-# core/base: what every folder uses: results, strong types, time, limits, bytes, digests, escaping.
+# core/base: what every folder uses: results, strong types, time, limits, bytes, digests, escaping, IP addresses.
 duet_library(base LAYER 0
   SOURCES crc32c.cpp digest.cpp duration_text.cpp error.cpp escape.cpp invariant.cpp mutant.cpp url_text.cpp
-          look_alikes.cpp
+          look_alikes.cpp ip_address.cpp
   LINKS fmt::fmt tl::expected OpenSSL::Crypto)
 # An agent that uses one file would link the whole batch, and load libfmt and libcrypto at each start.
 if(NOT DUET_QUICK)

@@ -9,11 +9,11 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/ip_address.hpp"
 #include "core/base/result.hpp"
 #include "core/doctor/report.hpp"
 #include "core/message/ipc.hpp"
 #include "core/message/node_request.hpp"
-#include "core/xvm/address.hpp"
 
 namespace duet::doctor {
 
@@ -51,14 +51,14 @@ inline constexpr std::string_view agent_rule =
 [[nodiscard]] bool is_resource(const ClusterConfig& config, const std::string& unit);
 
 /// The address that it brings up; nullopt: it is no such resource, or its `ip` is no address.
-[[nodiscard]] std::optional<xvm::Address> floating_address(const Primitive& primitive);
+[[nodiscard]] std::optional<net::IpAddress> floating_address(const Primitive& primitive);
 
 /// Where an address would go on a machine by itself, without `nic`.
 struct Fit {
   std::string interface;  ///< empty: nowhere
   std::string misfit;     ///< then: "192.168.123.100/24 fits no interface of server1 (has ...)"
 };
-[[nodiscard]] Fit fit_address(const Machine& machine, const Primitive& primitive, const xvm::Address& ip);
+[[nodiscard]] Fit fit_address(const Machine& machine, const Primitive& primitive, const net::IpAddress& ip);
 
 /// What every machine must be asked for these checks; a view that is not there gives no resources.
 [[nodiscard]] ExamineMachine examination_for(const std::optional<ClusterView>& view);

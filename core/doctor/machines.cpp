@@ -32,7 +32,7 @@ bool has_numeric_links(const Facts& facts) {
   const auto conf = setup::read_conf(facts.corosync_conf);
   if (!conf) return false;
   for (const setup::CorosyncNode& node : setup::nodes_of(*conf)) {
-    const auto is_numeric = [](const auto& link) { return xvm::parse_address(link.second).has_value(); };
+    const auto is_numeric = [](const auto& link) { return net::parse_address(link.second).has_value(); };
     if (node.addresses.empty() || !std::ranges::all_of(node.addresses, is_numeric)) return false;
   }
   return true;
@@ -47,8 +47,8 @@ void check_name(const Machine& at, const Machine& meant, const NameFact& name, c
   }
   const std::string& first = name.addresses.front();
   const std::string says = fmt::format("'{}' resolves to {}{}", name.name, first, source_of(name));
-  const auto address = xvm::parse_address(first);
-  if (address && xvm::is_loopback(*address)) {
+  const auto address = net::parse_address(first);
+  if (address && address->is_loopback()) {
     const bool in_cluster = !at.facts->cluster.empty();
     // Debian's installer writes such a line for the machine's own name.
     if (at.name == meant.name && (!in_cluster || has_numeric_links(facts))) {

@@ -56,7 +56,7 @@ void check_mtu(const Machine& one, const Machine& two, Report& report) {
   }
 }
 
-void check_fits(const Machine& machine, const Primitive& primitive, const xvm::Address& ip, Report& report) {
+void check_fits(const Machine& machine, const Primitive& primitive, const net::IpAddress& ip, Report& report) {
   const Fit fit = fit_address(machine, primitive, ip);
   if (fit.misfit.empty()) {
     return report.passed(Area::network, machine.name, fmt::format("{} fits {}", primitive.id, fit.interface));
@@ -69,14 +69,14 @@ void check_fits(const Machine& machine, const Primitive& primitive, const xvm::A
 
 }  // namespace
 
-std::optional<xvm::Address> floating_address(const Primitive& primitive) {
+std::optional<net::IpAddress> floating_address(const Primitive& primitive) {
   const char* const name = primitive.agent.address_parameter();
   const std::string* ip = name == nullptr ? nullptr : parameter(primitive, name);
   if (ip == nullptr) return std::nullopt;
-  return xvm::parse_address(*ip);
+  return net::parse_address(*ip);
 }
 
-Fit fit_address(const Machine& machine, const Primitive& primitive, const xvm::Address& ip) {
+Fit fit_address(const Machine& machine, const Primitive& primitive, const net::IpAddress& ip) {
   std::string has;
   const char* nothing = "none";
   for (const AddressFact& fact : machine.facts->addresses) {
@@ -87,7 +87,7 @@ Fit fit_address(const Machine& machine, const Primitive& primitive, const xvm::A
     has += fmt::format("{}{} on {}", has.empty() ? "" : ", ", fact.address, fact.interface);
   }
   const std::string* length = parameter(primitive, "cidr_netmask");
-  const std::string text = xvm::to_text(ip) + (length == nullptr ? "" : "/" + *length);
+  const std::string text = ip.to_string() + (length == nullptr ? "" : "/" + *length);
   return {{}, fmt::format("{} fits no interface of {} (has {})", text, machine.name, has.empty() ? nothing : has)};
 }
 
@@ -101,7 +101,7 @@ ExamineMachine examination_for(const std::optional<ClusterView>& view) {
     agents.insert(primitive.agent.text());
     if (const std::string unit = unit_of(primitive); !unit.empty()) wanted.units.push_back(unit);
     const auto ip = floating_address(primitive);
-    if (ip && runs_nowhere(*view, primitive)) wanted.vacant.push_back(xvm::to_text(*ip));
+    if (ip && runs_nowhere(*view, primitive)) wanted.vacant.push_back(ip->to_string());
   }
   for (const FenceDevice& device : view->effective.devices) agents.insert("stonith:" + device.agent);
   wanted.agents.assign(agents.begin(), agents.end());

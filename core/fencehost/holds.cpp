@@ -35,14 +35,14 @@ void Holds::observe(const std::string& uuid, Activity activity, Instant now) {
   if (activity == Activity::off || !is_rejoining(record, now)) records_.erase(uuid);
 }
 
-void Holds::asked(const std::string& uuid, LaneId lane, const xvm::Address& source) {
+void Holds::asked(const std::string& uuid, LaneId lane, const net::IpAddress& source) {
   // Do not overwrite the requester after the domain has resumed: the domain may be querying its own status.
   if (!records_.contains(uuid) || (!is_paused(uuid) && records_.at(uuid).missed_by)) return;
   records_.at(uuid).lane = lane;
   records_.at(uuid).missed_by = source;
 }
 
-Hold Holds::decide(const std::string& uuid, LaneId lane, const xvm::Address& source, Instant now) {
+Hold Holds::decide(const std::string& uuid, LaneId lane, const net::IpAddress& source, Instant now) {
   if (!records_.contains(uuid)) {
     // A node that resumes finds that its peer has left the ring, and may try to fence the one that has waited for it.
     const auto back = std::ranges::find_if(records_, [&](const auto& entry) {

@@ -35,9 +35,9 @@ class Holds {
 
   void observe(const std::string& uuid, Activity activity, Instant now);
   /// Records that `source` has queried the status of a domain, perhaps because it has lost that node.
-  void asked(const std::string& uuid, LaneId lane, const xvm::Address& source);
+  void asked(const std::string& uuid, LaneId lane, const net::IpAddress& source);
   /// Decides whether to hold a power-off from `source`. The domain must just have been observed, and must not be off.
-  [[nodiscard]] Hold decide(const std::string& uuid, LaneId lane, const xvm::Address& source, Instant now);
+  [[nodiscard]] Hold decide(const std::string& uuid, LaneId lane, const net::IpAddress& source, Instant now);
 
   [[nodiscard]] bool is_paused(const std::string& uuid) const;
   /// The domains that must be observed until their pause is forgotten.
@@ -49,7 +49,7 @@ class Holds {
     std::optional<Instant> first_request = {};
     Instant last_request = {};
     LaneId lane = common_lane;
-    std::optional<xvm::Address> missed_by = {};
+    std::optional<net::IpAddress> missed_by = {};
   };
   [[nodiscard]] bool is_rejoining(const Record& record, Instant now) const;
 

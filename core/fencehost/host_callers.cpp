@@ -7,12 +7,12 @@
 
 namespace duet::fencehost {
 
-CallId HostService::accepted(Instant now, const xvm::Address& from, std::uint16_t port, const xvm::Block& random) {
+CallId HostService::accepted(Instant now, const net::IpAddress& from, std::uint16_t port, const xvm::Block& random) {
   const CallId id = next_call_++;
   ++counters_.accepted;
   if (!permissions_.knows(from)) {
     ++counters_.not_listed;
-    say_seldom(now, "callback", "connection from " + xvm::to_text(from) + " dropped: the address is in no group");
+    say_seldom(now, "callback", "connection from " + from.to_string() + " dropped: the address is in no group");
     commands_.emplace_back(HangUp{id});
     return id;
   }
@@ -23,7 +23,7 @@ CallId HostService::accepted(Instant now, const xvm::Address& from, std::uint16_
 
 /// At the limit, drops the oldest connection of the address with the most, so that a flood displaces only itself.
 void HostService::make_room_for_caller(Instant now) {
-  std::map<xvm::Address, std::size_t> counts;
+  std::map<net::IpAddress, std::size_t> counts;
   std::vector<CallId> silent;  // oldest first
   for (const auto& [id, caller] : callers_) {
     if (caller.has_request()) continue;
@@ -54,7 +54,7 @@ void HostService::caller_sent(Instant now, CallId id, Caller& caller, ByteView b
 void HostService::drop_caller(Instant now, CallId id, std::string_view why) {
   const Caller& caller = callers_.at(id);
   ++(caller.has_request() ? counters_.gone : counters_.incomplete);
-  say_seldom(now, "caller", "connection from " + xvm::to_text(caller.from) + " not served: it " + std::string{why});
+  say_seldom(now, "caller", "connection from " + caller.from.to_string() + " not served: it " + std::string{why});
   std::erase_if(queue_, [&](const Waiting& waiting) { return waiting.caller == id; });
   close_caller(id);
 }

@@ -76,7 +76,7 @@ Result<void> read_listener(const ConfNode& from, HostConfig& config) {
     if (!same_word(*family, "ipv4") && !same_word(*family, "ipv6")) {
       return tl::unexpected{bad_value(listener_key(config, "family"), *family, "ipv4, ipv6")};
     }
-    config.family = same_word(*family, "ipv6") ? xvm::Family::ipv6 : xvm::Family::ipv4;
+    config.family = same_word(*family, "ipv6") ? net::Family::ipv6 : net::Family::ipv4;
   }
   return read_port(from, config);
 }
@@ -84,9 +84,9 @@ Result<void> read_listener(const ConfNode& from, HostConfig& config) {
 Result<void> read_multicast(const ConfNode& from, HostConfig& config) {
   const std::string* address = from.find_value("address");
   const std::string text{address != nullptr ? *address : xvm::default_group(config.family)};
-  const auto group = xvm::parse_address(text);
-  if (!group || group->family != config.family || !xvm::is_multicast(*group)) {
-    const bool v6 = config.family == xvm::Family::ipv6;
+  const auto group = net::parse_address(text);
+  if (!group || group->family() != config.family || !group->is_multicast()) {
+    const bool v6 = config.family == net::Family::ipv6;
     return tl::unexpected{bad_value("listeners/multicast/address", text,
                                     std::string{v6 ? "an IPv6" : "an IPv4"} + " multicast address, for example " +
                                         std::string{xvm::default_group(config.family)} +
@@ -100,19 +100,19 @@ Result<void> read_multicast(const ConfNode& from, HostConfig& config) {
 }
 
 Result<void> read_tcp(const ConfNode& from, HostConfig& config) {
-  const bool v6 = config.family == xvm::Family::ipv6;
+  const bool v6 = config.family == net::Family::ipv6;
   const std::string* given = from.find_value("address");
   const std::string text = given != nullptr ? *given : v6 ? "::1" : "127.0.0.1";
-  const auto address = xvm::parse_address(text);
-  if (!address || address->family != config.family || xvm::is_multicast(*address) || xvm::is_link_local(*address) ||
-      xvm::is_mapped(*address)) {
+  const auto address = net::parse_address(text);
+  if (!address || address->family() != config.family || address->is_multicast() || address->needs_zone() ||
+      address->is_mapped()) {
     return tl::unexpected{
         bad_value("listeners/tcp/address", text,
                   v6 ? "an IPv6 address of this host that is not link-local, or ::"
                      : "an IPv4 address of this host, or 0.0.0.0 (for IPv6 also set family = \"ipv6\")")};
   }
   config.address = *address;
-  if (xvm::is_loopback(*address)) {
+  if (address->is_loopback()) {
     config.warnings.push_back("listeners/tcp/address is " + text + ": no other machine can connect to it");
   }
   if (from.find_value("interface") != nullptr) {
@@ -160,7 +160,7 @@ Group read_group(const ConfNode& from, std::size_t number, std::vector<std::stri
   group.name = name != nullptr ? *name : !from.value.empty() ? from.value : "group " + std::to_string(number);
   const std::string label = "groups/" + shown_setting(group.name);
   for (const std::string& text : from.all_values("ip")) {
-    const auto address = xvm::parse_address(text);
+    const auto address = net::parse_address(text);
     if (address) group.addresses.push_back(*address);
     if (!address) {
       warnings.push_back(label + ": ip = \"" + shown_setting(text) + "\" is not an IP address and matches no node");

@@ -31,9 +31,9 @@ struct HostConfig {
   std::string key_file{xvm::default_key_file};
   xvm::HashType least_hash = xvm::HashType::sha256;  ///< weaker datagrams are dropped
   xvm::HashType auth = xvm::HashType::sha256;        ///< of the challenges, exactly this one
-  xvm::Family family = xvm::Family::ipv4;
-  xvm::Address group;                        ///< multicast
-  xvm::Address address;                      ///< of the TCP listener; may be unspecified, for all of this machine
+  net::Family family = net::Family::ipv4;
+  net::IpAddress group;                      ///< multicast
+  net::IpAddress address;                    ///< of the TCP listener; may be unspecified, for all of this machine
   std::uint16_t port = xvm::default_port;    ///< 1 .. 65535
   std::string interface;                     ///< empty: the kernel's choice by its routes
   std::vector<std::string> uris;             ///< 1 .. uris_max

@@ -13,7 +13,7 @@ namespace duet::fencehost {
 namespace {
 
 std::string endpoint(const xvm::Request& request) {
-  return xvm::to_text(request.callback) + " port " + std::to_string(request.port);
+  return request.callback.to_string() + " port " + std::to_string(request.port);
 }
 
 }  // namespace
@@ -26,7 +26,7 @@ void HostService::datagram(Instant now, ByteView bytes, const Arrival& arrival) 
   const xvm::Request& request = waiting->request;
   if (!acceptable(request, arrival)) {
     say_seldom(now, "callback",
-               describe(request) + " from " + xvm::to_text(arrival.from) + " dropped: it asks for a callback to " +
+               describe(request) + " from " + arrival.from.to_string() + " dropped: it asks for a callback to " +
                    endpoint(request) +
                    (permissions_.knows(request.callback) ? ", which is not a usable callback address"
                                                          : ", which is in no group"));
@@ -37,7 +37,7 @@ void HostService::datagram(Instant now, ByteView bytes, const Arrival& arrival) 
   pump(now);
 }
 
-std::optional<HostService::Waiting> HostService::authenticate(Instant now, ByteView bytes, const xvm::Address& from,
+std::optional<HostService::Waiting> HostService::authenticate(Instant now, ByteView bytes, const net::IpAddress& from,
                                                               std::optional<CallId> caller) {
   const char* const noun = caller ? "request" : "datagram";
   const xvm::Secret* secret = rules_.secret;
@@ -55,7 +55,7 @@ std::optional<HostService::Waiting> HostService::authenticate(Instant now, ByteV
       return std::nullopt;
     }
     std::string text =
-        std::string{noun} + " from " + xvm::to_text(from) + " dropped: " + std::string{xvm::to_string(verdict)};
+        std::string{noun} + " from " + from.to_string() + " dropped: " + std::string{xvm::to_string(verdict)};
     if (verdict == xvm::MacVerdict::mismatch && rules_.secret != nullptr) {
       text += " (this host's key has fingerprint " + rules_.secret->fingerprint() + ")";
       if (!trimmed_) trimmed_ = rules_.secret->without_newline();
@@ -69,13 +69,13 @@ std::optional<HostService::Waiting> HostService::authenticate(Instant now, ByteV
   const auto request = caller ? xvm::decode_tcp_request(bytes) : xvm::decode_request(bytes);
   if (!request) {
     ++counters_.malformed;
-    say_seldom(now, "malformed", "request from " + xvm::to_text(from) + " dropped: " + request.error().what);
+    say_seldom(now, "malformed", "request from " + from.to_string() + " dropped: " + request.error().what);
     return std::nullopt;
   }
   if (!remember(*request, bytes)) {
     ++counters_.replayed;
     say_seldom(now, "replay",
-               describe(*request) + " from " + xvm::to_text(from) + " dropped: replay of an earlier " + noun);
+               describe(*request) + " from " + from.to_string() + " dropped: replay of an earlier " + noun);
     return std::nullopt;
   }
   return Waiting{*request, 0, secret, caller};
@@ -113,12 +113,12 @@ bool HostService::remember(const xvm::Request& request, ByteView bytes) {
 }
 
 bool HostService::acceptable(const xvm::Request& request, const Arrival& arrival) {
-  const xvm::Address& address = request.callback;
+  const net::IpAddress& address = request.callback;
   // An agent sends a request for each of its addresses, 127.0.0.1 included: from another machine that one means
   // nothing, and here it would make us talk to a program of our own.
-  const bool this_network = address.family == xvm::Family::ipv4 && address.bytes[0] == 0;  // Linux: this machine
-  if (xvm::is_multicast(address) || this_network || xvm::is_unspecified(address) || xvm::is_mapped(address) ||
-      (xvm::is_loopback(address) && !arrival.from_here)) {
+  const bool this_network = address.family() == net::Family::ipv4 && address.bytes()[0] == 0;  // Linux: this machine
+  if (address.is_multicast() || this_network || address.is_unspecified() || address.is_mapped() ||
+      (address.is_loopback() && !arrival.from_here)) {
     ++counters_.bad_callback;
     return false;
   }
@@ -174,12 +174,12 @@ bool HostService::unproven(const Call& call) const {
          (call.phase == Phase::proof && !(call.verb && changes_power(*call.verb)));
 }
 
-bool HostService::failing(const xvm::Address& address, Instant now) const {
+bool HostService::failing(const net::IpAddress& address, Instant now) const {
   const auto found = failing_.find(address);
   return found != failing_.end() && found->second > now;
 }
 
-void HostService::mark_failing(const xvm::Address& address, Instant now) {
+void HostService::mark_failing(const net::IpAddress& address, Instant now) {
   failing_[address] = now + failing_for;
   if (failing_.size() > failing_max) {
     failing_.erase(std::min_element(failing_.begin(), failing_.end(),
@@ -194,7 +194,7 @@ std::optional<std::size_t> HostService::best_waiting(Instant now, bool any_addre
     std::size_t calls = 0;
     bool unproven = false;
   };
-  std::map<xvm::Address, Load> loads;
+  std::map<net::IpAddress, Load> loads;
   for (const auto& [id, call] : calls_) {
     Load& load = loads[call.request.callback];
     ++load.calls;
@@ -202,7 +202,7 @@ std::optional<std::size_t> HostService::best_waiting(Instant now, bool any_addre
   }
   std::optional<std::size_t> second_choice;
   for (std::size_t i = queue_.size(); i-- > 0;) {
-    const xvm::Address& address = queue_[i].request.callback;
+    const net::IpAddress& address = queue_[i].request.callback;
     const auto load = loads.find(address);
     const bool busy =
         load != loads.end() && (load->second.calls >= calls_of_one_max || (load->second.unproven && !any_address));
@@ -217,7 +217,7 @@ std::optional<std::size_t> HostService::best_waiting(Instant now, bool any_addre
 bool HostService::make_room(Instant now) {
   const auto best = best_waiting(now, true);
   if (!best) return false;
-  const xvm::Address& wanted = queue_[*best].request.callback;
+  const net::IpAddress& wanted = queue_[*best].request.callback;
   const auto count = std::count_if(calls_.begin(), calls_.end(), [&](const auto& e) { return unproven(e.second); });
   const bool full = static_cast<std::size_t>(count) >= unproven_calls_max;
   std::optional<CallId> victim;

@@ -43,7 +43,7 @@ std::string HostService::describe(const xvm::Request& request) {
 }
 
 std::string HostService::describe_for(const xvm::Request& request) {
-  return describe(request) + " for " + xvm::to_text(request.callback);
+  return describe(request) + " for " + request.callback.to_string();
 }
 
 HostService::HostService(HostRules rules, const Permissions& permissions, ReplayMemory memory)
@@ -314,8 +314,8 @@ void HostService::answer(Instant now, CallId id, Bytes bytes) {
 /// The call is over without an answer. Who was not served may try again with its next datagram.
 void HostService::give_up(Instant now, CallId id, std::string_view why, bool hang_up) {
   const Call& call = calls_.at(id);
-  const std::string text = describe_for(call.request) + " not served: " + xvm::to_text(call.request.callback) +
-                           " port " + std::to_string(call.request.port) + " " + std::string{why};
+  const std::string text = describe_for(call.request) + " not served: " + call.request.callback.to_string() + " port " +
+                           std::to_string(call.request.port) + " " + std::string{why};
   has_twin(id, call) ? say(Weight::debug, text) : say_seldom(now, "call", text);
   if (hang_up) commands_.emplace_back(HangUp{id});
   release(now, id);

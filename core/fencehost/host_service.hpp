@@ -60,7 +60,7 @@ using CallId = std::uint64_t;
 // --- commands --------------------------------------------------------------------------------------------------------
 struct ConnectTo {
   CallId call = 0;
-  xvm::Address address;
+  net::IpAddress address;
   std::uint16_t port = 0;
   std::uint32_t scope = 0;  ///< interface index for link-local addresses
 };
@@ -87,7 +87,7 @@ struct Persist {
 };
 /// Tell a node that the domain it asked about runs here: see Notifier::running().
 struct TellRunning {
-  xvm::Address to;
+  net::IpAddress to;
   DomainId domain;  ///< under the name that the request had
   LaneId lane = common_lane;
   bool cut_off = false;
@@ -135,7 +135,7 @@ struct HostRules {
 
 /// How a datagram came in.
 struct Arrival {
-  xvm::Address from;
+  net::IpAddress from;
   bool from_here = false;   ///< sent by this machine
   std::uint32_t scope = 0;  ///< interface index
 };
@@ -146,7 +146,7 @@ class HostService {
 
   void datagram(Instant now, ByteView bytes, const Arrival& arrival);
   /// A connection to the TCP listener. It is refused by a HangUp. `random`: as for connected().
-  [[nodiscard]] CallId accepted(Instant now, const xvm::Address& from, std::uint16_t port, const xvm::Block& random);
+  [[nodiscard]] CallId accepted(Instant now, const net::IpAddress& from, std::uint16_t port, const xvm::Block& random);
   /// `random`: 64 fresh random bytes, used as our challenge.
   void connected(Instant now, CallId call, const xvm::Block& random);
   void received(Instant now, CallId call, ByteView bytes);
@@ -186,7 +186,7 @@ class HostService {
   };
   /// An accepted connection, until its request leaves the queue.
   struct Caller {
-    xvm::Address from;
+    net::IpAddress from;
     std::uint16_t port = 0;
     xvm::Block random{};
     Instant until{};   ///< for the request
@@ -210,7 +210,7 @@ class HostService {
 
   // host_datagram.cpp: from the datagram to the connection
   /// The request, if it is signed, well-formed and new.
-  [[nodiscard]] std::optional<Waiting> authenticate(Instant now, ByteView bytes, const xvm::Address& from,
+  [[nodiscard]] std::optional<Waiting> authenticate(Instant now, ByteView bytes, const net::IpAddress& from,
                                                     std::optional<CallId> caller);
   [[nodiscard]] bool acceptable(const xvm::Request& request, const Arrival& arrival);
   [[nodiscard]] bool remember(const xvm::Request& request, ByteView bytes);
@@ -222,8 +222,8 @@ class HostService {
   [[nodiscard]] bool make_room(Instant now);
   void begin(Instant now, const Waiting& waiting);
   [[nodiscard]] bool unproven(const Call& call) const;
-  [[nodiscard]] bool failing(const xvm::Address& address, Instant now) const;
-  void mark_failing(const xvm::Address& address, Instant now);
+  [[nodiscard]] bool failing(const net::IpAddress& address, Instant now) const;
+  void mark_failing(const net::IpAddress& address, Instant now);
   void forget_runs(Instant now);
   [[nodiscard]] static RunKey key_of(const xvm::Request& request);
 
@@ -268,7 +268,7 @@ class HostService {
   std::map<CallId, Caller> callers_;
   std::map<CallId, Call> calls_;
   std::map<std::uint64_t, CallId> orders_;
-  std::map<xvm::Address, Instant> failing_;
+  std::map<net::IpAddress, Instant> failing_;
   std::deque<xvm::Block> asked_;  ///< our latest challenges: nobody gets them answered by ourselves
   struct Silence {
     Instant until{};

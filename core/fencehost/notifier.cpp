@@ -15,10 +15,10 @@ void Notifier::ended(Instant now, const Ended& domain) {
   if (keys_.empty() || nobody || !is_uuid(domain.uuid)) return;
   ++ends_;
   queue(now, {domain.how, domain.name, ascii_lower(domain.uuid), sender_, ++sequence_},
-        to.value_or(std::vector<xvm::Address>{}));
+        to.value_or(std::vector<net::IpAddress>{}));
 }
 
-void Notifier::running(Instant now, const xvm::Address& to, const DomainId& domain, LaneId lane, bool cut_off) {
+void Notifier::running(Instant now, const net::IpAddress& to, const DomainId& domain, LaneId lane, bool cut_off) {
   if (!is_uuid(domain.uuid) || domain.name.size() > xvm::domain_length_max) return;
   queue(now,
         {.domain = domain.name,
@@ -30,7 +30,7 @@ void Notifier::running(Instant now, const xvm::Address& to, const DomainId& doma
         {to});
 }
 
-void Notifier::queue(Instant now, const xvm::Notice& notice, const std::vector<xvm::Address>& to) {
+void Notifier::queue(Instant now, const xvm::Notice& notice, const std::vector<net::IpAddress>& to) {
   for (const Sha256& key : keys_) {
     waiting_.push_back({{xvm::encode_notice(notice, key), to}, now});
     if (waiting_.size() > waiting_max) waiting_.pop_front();

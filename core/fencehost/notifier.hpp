@@ -17,7 +17,7 @@ namespace duet::fencehost {
 
 struct NoticeToSend {
   xvm::Datagram datagram{};
-  std::vector<xvm::Address> to;  ///< none: the multicast group, or the nodes that have used the TCP listener
+  std::vector<net::IpAddress> to;  ///< none: the multicast group, or the nodes that have used the TCP listener
 };
 
 class Notifier {
@@ -30,7 +30,7 @@ class Notifier {
   void ended(Instant now, const Ended& domain);
   /// Tells one node where a domain runs. Two such notices with the same sender and lane show it that this daemon lets
   /// only one of two nodes fence the other.
-  void running(Instant now, const xvm::Address& to, const DomainId& domain, LaneId lane, bool cut_off = false);
+  void running(Instant now, const net::IpAddress& to, const DomainId& domain, LaneId lane, bool cut_off = false);
   /// What is to be sent now.
   [[nodiscard]] std::vector<NoticeToSend> take(Instant now);
   [[nodiscard]] std::optional<Instant> next_wakeup() const;
@@ -38,7 +38,7 @@ class Notifier {
   [[nodiscard]] std::uint64_t count() const { return ends_; }
 
  private:
-  void queue(Instant now, const xvm::Notice& notice, const std::vector<xvm::Address>& to);
+  void queue(Instant now, const xvm::Notice& notice, const std::vector<net::IpAddress>& to);
 
   static constexpr std::array<Duration, 3> after{0ms, 20ms, 100ms};  ///< the end of the domain
   static constexpr std::size_t waiting_max = 1024;  ///< a host that goes down ends all its domains; the oldest go first

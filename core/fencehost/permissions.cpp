@@ -13,7 +13,7 @@ namespace duet::fencehost {
 
 namespace {
 
-bool names(const Group& group, const xvm::Address& source) {
+bool names(const Group& group, const net::IpAddress& source) {
   return std::find(group.addresses.begin(), group.addresses.end(), source) != group.addresses.end();
 }
 
@@ -48,7 +48,7 @@ bool may_share_domain(const Group& one, const Group& other) {
 
 bool share_address(const Group& one, const Group& other) {
   return std::any_of(one.addresses.begin(), one.addresses.end(),
-                     [&](const xvm::Address& address) { return names(other, address); });
+                     [&](const net::IpAddress& address) { return names(other, address); });
 }
 
 /// For each group the first one of those with which it is connected by addresses and domains.
@@ -92,21 +92,21 @@ std::vector<LaneId> lanes_of(const std::vector<Group>& groups) {
 Permissions::Permissions(std::optional<std::vector<Group>> groups)
     : groups_{std::move(groups)}, lanes_{groups_ ? lanes_of(*groups_) : std::vector<LaneId>{}} {}
 
-bool Permissions::knows(const xvm::Address& source) const {
+bool Permissions::knows(const net::IpAddress& source) const {
   return !groups_ || std::any_of(groups_->begin(), groups_->end(), [&](const Group& g) { return names(g, source); });
 }
 
-bool Permissions::allows(const xvm::Address& source, const DomainId& domain) const {
+bool Permissions::allows(const net::IpAddress& source, const DomainId& domain) const {
   return !groups_ || std::any_of(groups_->begin(), groups_->end(),
                                  [&](const Group& g) { return names(g, source) && lists(g, domain); });
 }
 
-std::optional<std::vector<xvm::Address>> Permissions::sources_of(const DomainId& domain) const {
+std::optional<std::vector<net::IpAddress>> Permissions::sources_of(const DomainId& domain) const {
   if (!groups_) return std::nullopt;
-  std::vector<xvm::Address> sources;
+  std::vector<net::IpAddress> sources;
   for (const Group& group : *groups_) {
     if (!lists(group, domain)) continue;
-    for (const xvm::Address& address : group.addresses) {
+    for (const net::IpAddress& address : group.addresses) {
       if (std::find(sources.begin(), sources.end(), address) == sources.end()) sources.push_back(address);
     }
   }

@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/xvm/address.hpp"
+#include "core/base/ip_address.hpp"
 
 namespace duet::fencehost {
 
@@ -21,9 +21,9 @@ using LaneId = std::uint32_t;
 inline constexpr LaneId common_lane = 0;
 
 struct Group {
-  std::string name;                     ///< for the log
-  std::vector<xvm::Address> addresses;  ///< who may ask
-  std::vector<std::string> domains;     ///< names or UUIDs, compared without case
+  std::string name;                       ///< for the log
+  std::vector<net::IpAddress> addresses;  ///< who may ask
+  std::vector<std::string> domains;       ///< names or UUIDs, compared without case
 };
 
 /// A domain as the hypervisor knows it.
@@ -40,10 +40,10 @@ class Permissions {
 
   [[nodiscard]] bool open() const { return !groups_; }
   /// False for an address that no group names: it is not even called back.
-  [[nodiscard]] bool knows(const xvm::Address& source) const;
-  [[nodiscard]] bool allows(const xvm::Address& source, const DomainId& domain) const;
+  [[nodiscard]] bool knows(const net::IpAddress& source) const;
+  [[nodiscard]] bool allows(const net::IpAddress& source, const DomainId& domain) const;
   /// Who may act on this domain, and so is told what becomes of it; nullopt: everybody.
-  [[nodiscard]] std::optional<std::vector<xvm::Address>> sources_of(const DomainId& domain) const;
+  [[nodiscard]] std::optional<std::vector<net::IpAddress>> sources_of(const DomainId& domain) const;
   /// The lane of a domain: of two that may be in one cluster it is the same (S5). Groups that share an address or a
   /// domain are one; one has a lane of its own if it lists two domains or more, since a group with one victim is half a
   /// cluster, and none of them in several groups. Everything else has the common lane. Whether a name and a UUID in two

@@ -59,17 +59,15 @@ class Fields {
   const char* wrong_ = nullptr;
 };
 
-xvm::Address read_address(Fields& in) {
-  xvm::Address address;
-  const auto family = in.number<std::uint8_t>();
-  if (family != static_cast<std::uint8_t>(xvm::Family::ipv4) &&
-      family != static_cast<std::uint8_t>(xvm::Family::ipv6)) {
-    in.refuse("an unknown address family");
-  } else {
-    address.family = static_cast<xvm::Family>(family);
-  }
-  for (std::uint8_t& byte : address.bytes) byte = in.number<std::uint8_t>();
-  return address;
+using AddressBytes = std::array<std::uint8_t, 16>;  ///< IPv4 uses the first four
+
+net::IpAddress read_address(Fields& in) {
+  const net::Family family{in.number<std::uint8_t>()};
+  AddressBytes bytes{};
+  for (std::uint8_t& byte : bytes) byte = in.number<std::uint8_t>();
+  if (family == net::Family::ipv4 || family == net::Family::ipv6) return {family, bytes};
+  in.refuse("an unknown address family");
+  return {};
 }
 
 ListPart read_list(Fields& in) {
@@ -145,8 +143,10 @@ Bytes encode(const Order& order) {
   out.put_le(order_kind);
   out.put_le(order.id);
   out.put_le(static_cast<std::uint8_t>(order.verb));
-  out.put_le(static_cast<std::uint8_t>(order.source.family));
-  out.put(order.source.bytes);
+  out.put_le(static_cast<std::uint8_t>(order.source.family()));
+  AddressBytes source{};
+  std::ranges::copy(order.source.bytes(), source.begin());
+  out.put(source);
   put_text(out, order.domain, xvm::domain_length_max);
   out.put_le(static_cast<std::uint64_t>(order.issued.since_origin().count()));
   put_text(out, order.uuid, xvm::domain_length_max);

@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "core/base/bytes.hpp"
+#include "core/base/ip_address.hpp"
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
-#include "core/xvm/address.hpp"
 #include "core/xvm/host_list.hpp"
 #include "core/xvm/notice.hpp"
 
@@ -40,7 +40,7 @@ enum class Verb : std::uint8_t {
 struct Order {
   std::uint64_t id = 0;
   Verb verb = Verb::probe;
-  xvm::Address source;      ///< for the groups
+  net::IpAddress source;    ///< for the groups
   std::string domain;       ///< name or UUID, as the agent sent it; empty for probe and list
   Instant issued{};         ///< boot-time clock of this machine, shared by both halves; an old order is not carried out
   std::string uuid{};       ///< off, on, reboot: what the look-up found. The name may be another domain's by now

@@ -9,7 +9,7 @@
 #include <optional>
 
 #include "core/base/escape.hpp"
-#include "core/xvm/address.hpp"
+#include "core/base/ip_address.hpp"
 
 namespace duet::setup {
 
@@ -42,8 +42,8 @@ CorosyncNode node_of(const ConfEntry& section) {
 }
 
 bool is_local(const std::string& address) {
-  const auto number = xvm::parse_address(address);
-  return number ? xvm::is_loopback(*number) : address == "localhost";
+  const auto number = net::parse_address(address);
+  return number ? number->is_loopback() : address == "localhost";
 }
 
 }  // namespace

@@ -8,8 +8,8 @@
 #include <set>
 
 #include "core/base/escape.hpp"
+#include "core/base/ip_address.hpp"
 #include "core/model/similar.hpp"
-#include "core/xvm/address.hpp"
 
 namespace duet::setup {
 
@@ -77,7 +77,7 @@ Result<void> set_addresses(ConfEntry& conf, unsigned number, const LinkAddresses
 /// families on one link, a node without an address.
 Result<void> check_links(const ConfEntry& conf) {
   std::set<std::string> seen;
-  std::map<unsigned, xvm::Family> families;
+  std::map<unsigned, net::Family> families;
   const auto nodes = nodes_of(conf);
   if (links_of(conf).size() > 1 && !std::ranges::all_of(nodes, &CorosyncNode::named)) {
     return fail(Errc::invalid_argument, "a node has no name in corosync.conf",
@@ -96,13 +96,13 @@ Result<void> check_links(const ConfEntry& conf) {
         return fail(Errc::invalid_argument, fmt::format("{} is used twice", escape_line(text, 64)),
                     "each link needs an address of its own on each node");
       }
-      const auto address = xvm::parse_address(text);
+      const auto address = net::parse_address(text);
       if (!address) continue;  // a name: corosync looks it up
-      if (xvm::is_loopback(*address) || xvm::is_multicast(*address) || xvm::is_unspecified(*address)) {
+      if (address->is_loopback() || address->is_multicast() || address->is_unspecified()) {
         return fail(Errc::invalid_argument, fmt::format("{} cannot be the address of {}", text, node.name),
                     "the other node would not reach it");
       }
-      if (families.emplace(link, address->family).first->second != address->family) {
+      if (families.emplace(link, address->family()).first->second != address->family()) {
         return fail(Errc::invalid_argument, fmt::format("link {} has an IPv4 and an IPv6 address", link),
                     "corosync requires one address family per link");
       }

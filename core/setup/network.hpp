@@ -5,21 +5,21 @@
 #include <optional>
 #include <string_view>
 
-#include "core/xvm/address.hpp"
+#include "core/base/ip_address.hpp"
 
 namespace duet::setup {
 
 struct InterfaceAddress {
-  xvm::Address address;
+  net::IpAddress address;
   unsigned prefix = 0;  ///< bits of the network
 };
 
 /// nullopt: no address, or a length that its family does not have. Without "/N" it is a network of its own.
 [[nodiscard]] std::optional<InterfaceAddress> parse_interface_address(std::string_view text);
 
-[[nodiscard]] bool in_network(const xvm::Address& address, const InterfaceAddress& network);
+[[nodiscard]] bool in_network(const net::IpAddress& address, const InterfaceAddress& network);
 
 /// Other machines can send to it: not loopback, link-local, multicast or unspecified.
-[[nodiscard]] bool is_reachable_kind(const xvm::Address& address);
+[[nodiscard]] bool is_reachable_kind(const net::IpAddress& address);
 
 }  // namespace duet::setup

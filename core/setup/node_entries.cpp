@@ -35,7 +35,7 @@ bool has_address(const NodeFacts& machine, const std::string& address) {
   const auto is_own = [&](const std::string& numeric) {
     return std::ranges::any_of(machine.addresses, [&](const AddressFact& fact) {
       const auto own = parse_interface_address(fact.address);
-      return own && own->address == xvm::parse_address(numeric);
+      return own && own->address == net::parse_address(numeric);
     });
   };
   const auto name = std::ranges::find(machine.names, address, &NameFact::name);

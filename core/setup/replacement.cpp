@@ -25,10 +25,10 @@ Result<void> check_ring_addresses(const NodeFacts& machine, const CorosyncNode& 
   for (const auto& [link, written] : node.addresses) {
     const auto name = std::ranges::find(machine.names, written, &NameFact::name);
     const bool resolves = name != machine.names.end() && !name->addresses.empty();
-    const auto wanted = xvm::parse_address(resolves ? name->addresses.front() : written);
+    const auto wanted = net::parse_address(resolves ? name->addresses.front() : written);
     if (!wanted) continue;
-    if (resolves && xvm::is_loopback(*wanted)) {
-      return fail(Errc::refused, fmt::format("the new machine resolves '{}' to {}", written, xvm::to_text(*wanted)),
+    if (resolves && wanted->is_loopback()) {
+      return fail(Errc::refused, fmt::format("the new machine resolves '{}' to {}", written, wanted->to_string()),
                   "corosync.conf has that name as its address, so corosync would not listen on the network",
                   "correct that line of /etc/hosts there, and run the command again");
     }

@@ -23,7 +23,7 @@ const NameFact* look_up(const AskedNode& at, const std::string& name) {
 
 /// The interface of the node that has this address.
 std::optional<InterfaceAddress> own_network(const AskedNode& node, const std::string& text) {
-  const auto address = xvm::parse_address(text);
+  const auto address = net::parse_address(text);
   if (!address || !is_reachable_kind(*address)) return std::nullopt;
   for (const AddressFact& fact : node.facts->addresses) {
     const auto own = parse_interface_address(fact.address);
@@ -46,7 +46,7 @@ std::string listed_addresses(const AskedNode& node) {
 std::string example_address(const AskedNode& node) {
   for (const AddressFact& fact : node.facts->addresses) {
     const auto own = parse_interface_address(fact.address);
-    if (own && is_reachable_kind(own->address)) return xvm::to_text(own->address);
+    if (own && is_reachable_kind(own->address)) return own->address.to_string();
   }
   return "ADDRESS";
 }
@@ -80,8 +80,8 @@ Error no_address(const AskedNode& node, const SetUpCluster& wanted) {
     return {Errc::invalid_argument, fmt::format("neither node can resolve '{}'", node.name), "", fix};
   }
   const std::string source = fact->source.empty() ? "" : fmt::format(" ({})", fact->source);
-  const auto address = xvm::parse_address(fact->addresses.front());
-  if (address && xvm::is_loopback(*address)) {
+  const auto address = net::parse_address(fact->addresses.front());
+  if (address && address->is_loopback()) {
     // The first release's command line recognizes E10 by this exact reason.
     return {Errc::invalid_argument,
             fmt::format("'{}' is {} on {} itself{}", node.name, fact->addresses.front(), node.name, source),
@@ -118,7 +118,7 @@ void choose(const std::vector<AskedNode>& nodes, const SetUpCluster& wanted, Lin
   }
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     if (!wanted.nodes[i].addresses.empty()) continue;
-    plan.addresses[i] = {xvm::to_text((i == 0 ? best.first : best.second).address)};
+    plan.addresses[i] = {(i == 0 ? best.first : best.second).address.to_string()};
     plan.notes.push_back(chosen_address_note(nodes[i].name, plan.addresses[i].front()));
   }
 }
@@ -126,7 +126,7 @@ void choose(const std::vector<AskedNode>& nodes, const SetUpCluster& wanted, Lin
 /// An address that was given, as a number of the node's own.
 Result<std::string> given_address(const AskedNode& node, const std::vector<AskedNode>& nodes, const std::string& text) {
   std::vector<std::string> meant{text};
-  if (!xvm::parse_address(text)) {
+  if (!net::parse_address(text)) {
     meant.clear();
     for (const AskedNode& at : nodes) {
       const NameFact* fact = look_up(at, text);
@@ -137,7 +137,7 @@ Result<std::string> given_address(const AskedNode& node, const std::vector<Asked
     }
   }
   for (const std::string& address : meant) {
-    if (const auto own = own_network(node, address)) return xvm::to_text(own->address);
+    if (const auto own = own_network(node, address)) return own->address.to_string();
   }
   return fail(Errc::invalid_argument,
               fmt::format("{} has no address {} that others can reach", node.name, escape_line(text, 64)),

@@ -111,8 +111,8 @@ class Reader {
 
   AgentCall call_;
   std::string domain_key_;
-  std::optional<Family> family_;
-  std::optional<Address> group_;
+  std::optional<net::Family> family_;
+  std::optional<net::IpAddress> group_;
   bool has_ipaddr_ = false;
   bool has_vsock_ = false;
 };
@@ -157,23 +157,23 @@ void Reader::set_family(std::string_view value) {
   if (same_word(value, "auto")) {
     family_.reset();
   } else if (same_word(value, "ipv4")) {
-    family_ = Family::ipv4;
+    family_ = net::Family::ipv4;
   } else if (same_word(value, "ipv6")) {
-    family_ = Family::ipv6;
+    family_ = net::Family::ipv6;
   } else {
     error(concat("Unsupported family: ", quoted_option(value), " (auto, ipv4, ipv6)"));
   }
 }
 
 void Reader::set_group(std::string_view value) {
-  group_ = parse_address(value);
-  if (!group_ || is_unspecified(*group_)) error("Not an IP address: multicast_address " + quoted_option(value));
+  group_ = net::parse_address(value);
+  if (!group_ || group_->is_unspecified()) error("Not an IP address: multicast_address " + quoted_option(value));
 }
 
 void Reader::set_host(std::string_view value) {
   has_ipaddr_ = true;
-  group_ = parse_address(value);
-  if (!group_ || is_unspecified(*group_) || is_multicast(*group_)) {
+  group_ = net::parse_address(value);
+  if (!group_ || group_->is_unspecified() || group_->is_multicast()) {
     error("Not the IP address of a host: ipaddr " + quoted_option(value));
   }
 }
@@ -192,7 +192,7 @@ void Reader::set_avoided(std::string_view value) {
   while (!value.empty()) {
     const std::string_view word = value.substr(0, value.find(','));
     value.remove_prefix(std::min(value.size(), word.size() + 1));
-    const auto address = parse_address(word);
+    const auto address = net::parse_address(word);
     if (!address) return error(concat("Invalid address in ", avoid_parameter, ": ", quoted_option(word)));
     call_.options.avoided.push_back(*address);
   }
@@ -233,11 +233,11 @@ void Reader::set(std::string_view key, std::optional<std::string_view> value) {
 void Reader::settle_family() {
   AgentOptions& options = call_.options;
   options.default_group = !group_;
-  if (group_ && family_ && group_->family != *family_) {
-    error(concat("multicast_address ", to_text(*group_), " does not match ip_family"));
+  if (group_ && family_ && group_->family() != *family_) {
+    error(concat("multicast_address ", group_->to_string(), " does not match ip_family"));
   }
-  options.family = family_ ? *family_ : group_ ? group_->family : Family::ipv4;
-  options.group = group_ ? *group_ : *parse_address(default_group(options.family));
+  options.family = family_ ? *family_ : group_ ? group_->family() : net::Family::ipv4;
+  options.group = group_ ? *group_ : *net::parse_address(default_group(options.family));
 }
 
 AgentCall Reader::finish() {

@@ -34,10 +34,10 @@ inline constexpr std::array<Action, 10> all_actions{
 
 struct AgentOptions {
   Agent agent = Agent::fence_xvm;
-  int debug = 0;                 ///< 1 and more: tell on stderr what is done
-  Family family = Family::ipv4;  ///< from ip_family, else from the address
-  Address group;                 ///< multicast group, or the unicast address of one host
-  bool default_group = true;     ///< no address was given
+  int debug = 0;                           ///< 1 and more: tell on stderr what is done
+  net::Family family = net::Family::ipv4;  ///< from ip_family, else from the address
+  net::IpAddress group;                    ///< multicast group, or the unicast address of one host
+  bool default_group = true;               ///< no address was given
   std::uint16_t port = default_port;
   std::optional<std::uint16_t> callback_port;  ///< empty: the number of `port`; 0: any free one
   unsigned retrans = 20;                       ///< tenths of a second between two datagrams, 1 .. 864000
@@ -49,11 +49,11 @@ struct AgentOptions {
   std::string domain;
   bool use_uuid = false;
   bool report_hold = false;
-  std::vector<Address> avoided;  ///< no request is sent from these
+  std::vector<net::IpAddress> avoided;  ///< no request is sent from these
   Action action = Action::reboot;
   /// False only if hash and auth are both none: then no key is read.
   [[nodiscard]] bool needs_key() const { return hash != HashType::none || auth != HashType::none; }
-  [[nodiscard]] bool avoids(const Address& source) const { return std::ranges::count(avoided, source) > 0; }
+  [[nodiscard]] bool avoids(const net::IpAddress& source) const { return std::ranges::count(avoided, source) > 0; }
 };
 
 /// Datagrams are sent this often, `retrans` apart: timeout / retrans, at least once.

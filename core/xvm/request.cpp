@@ -57,11 +57,11 @@ Datagram write_request(const Request& request, const Secret* secret, Reply reply
   std::copy(request.domain.begin(), request.domain.end(), out.begin() + at_domain);
   put_le(out, at_seqno, request.seqno);
   if (reply == Reply::by_callback) {
-    const std::size_t address_length = byte_length(request.callback.family);
-    out[at_address_length] = static_cast<std::uint8_t>(address_length);
-    std::copy_n(request.callback.bytes.begin(), address_length, out.begin() + at_address);
+    const ByteView address = request.callback.bytes();
+    out[at_address_length] = static_cast<std::uint8_t>(address.size());
+    std::ranges::copy(address, out.begin() + at_address);
     put_le(out, at_port, request.port);
-    put_le(out, at_family, static_cast<std::uint32_t>(request.callback.family));
+    put_le(out, at_family, static_cast<std::uint32_t>(request.callback.family()));
   }
   if (request.hash != HashType::none) {
     std::copy(request.random.begin(), request.random.end(), out.begin() + at_random);
@@ -101,12 +101,12 @@ Result<Request> read_request(ByteView datagram, Reply reply) {
     if (family != 0 || request.port != 0) return fail(Errc::malformed, "it names a callback, as for multicast");
     return request;
   }
-  if (family != static_cast<std::uint32_t>(Family::ipv4) && family != static_cast<std::uint32_t>(Family::ipv6)) {
+  if (family != static_cast<std::uint32_t>(net::Family::ipv4) &&
+      family != static_cast<std::uint32_t>(net::Family::ipv6)) {
     return fail(Errc::malformed, concat("unknown address family ", family));
   }
   if (request.port == 0) return fail(Errc::malformed, "callback port 0");
-  request.callback.family = Family{family};
-  std::copy_n(datagram.begin() + at_address, byte_length(request.callback.family), request.callback.bytes.begin());
+  request.callback = net::IpAddress{net::Family{family}, datagram.subspan(at_address)};
   return request;
 }
 

@@ -10,8 +10,8 @@
 #include <string_view>
 
 #include "core/base/bytes.hpp"
+#include "core/base/ip_address.hpp"
 #include "core/base/result.hpp"
-#include "core/xvm/address.hpp"
 #include "core/xvm/secret.hpp"
 
 namespace duet::xvm {
@@ -23,8 +23,8 @@ inline constexpr std::string_view default_key_file = "/etc/cluster/fence_xvm.key
 inline constexpr int multicast_hops = 2;  ///< TTL of the originals: one bridge or router away
 
 /// The multicast group of the originals.
-[[nodiscard]] constexpr std::string_view default_group(Family family) {
-  return family == Family::ipv4 ? "225.0.0.12" : "ff05::3:1";
+[[nodiscard]] constexpr std::string_view default_group(net::Family family) {
+  return family == net::Family::ipv4 ? "225.0.0.12" : "ff05::3:1";
 }
 
 /// The numbers are those of the wire. Metadata and validate-all are never sent.
@@ -38,7 +38,7 @@ struct Request {
   HashType hash = HashType::sha256;
   bool uuid_flag = false;   ///< set by agents, ignored by hosts: a UUID is recognised by its form
   std::string domain = {};  ///< name or UUID, at most 63 bytes without NUL, may be empty; foreign text, not validated
-  Address callback = {};    ///< where the agent listens, TCP
+  net::IpAddress callback = {};  ///< where the agent listens, TCP
   std::uint16_t port = 0;
   std::array<std::uint8_t, 6> random = {};  ///< new for each datagram; all zero with HashType::none
   std::uint32_t seqno = 0;                  ///< the same for all datagrams of one run of an agent

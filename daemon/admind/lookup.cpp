@@ -3,7 +3,6 @@
 // ask for many names at a time.
 #include "daemon/admind/lookup.hpp"
 
-#include <arpa/inet.h>
 #include <netdb.h>
 
 #include <algorithm>
@@ -12,9 +11,9 @@
 #include <sstream>
 
 #include "core/base/same_word.hpp"
-#include "core/xvm/address.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/loop/worker_pool.hpp"
+#include "platform/net/ip_address.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::admind {
@@ -26,15 +25,6 @@ struct FreeList {
   void operator()(addrinfo* list) const noexcept { freeaddrinfo(list); }
 };
 
-std::string text_of(const addrinfo& entry) {
-  char text[INET6_ADDRSTRLEN] = {};
-  const void* const address =
-      entry.ai_family == AF_INET
-          ? static_cast<const void*>(&reinterpret_cast<const sockaddr_in*>(entry.ai_addr)->sin_addr)
-          : static_cast<const void*>(&reinterpret_cast<const sockaddr_in6*>(entry.ai_addr)->sin6_addr);
-  return inet_ntop(entry.ai_family, address, text, sizeof text) == nullptr ? std::string{} : std::string{text};
-}
-
 Addresses ask_name_service(const std::string& name) {
   addrinfo hints{};
   hints.ai_socktype = SOCK_STREAM;
@@ -44,7 +34,7 @@ Addresses ask_name_service(const std::string& name) {
   Addresses addresses;
   for (const addrinfo* entry = found; entry != nullptr; entry = entry->ai_next) {
     if (entry->ai_family != AF_INET && entry->ai_family != AF_INET6) continue;
-    std::string text = text_of(*entry);
+    std::string text = net::address_of(entry->ai_addr).to_string();
     if (std::find(addresses.begin(), addresses.end(), text) == addresses.end()) addresses.push_back(std::move(text));
   }
   return addresses;
@@ -107,7 +97,7 @@ std::vector<NameFact> look_up(const std::vector<std::string>& names, Duration li
 std::vector<std::string> link_addresses(const setup::CorosyncNode& node) {
   std::vector<std::string> numeric;
   std::vector<std::string> names;
-  for (const auto& link : node.addresses) (xvm::parse_address(link.second) ? numeric : names).push_back(link.second);
+  for (const auto& link : node.addresses) (net::parse_address(link.second) ? numeric : names).push_back(link.second);
   for (const NameFact& fact : look_up(names, 1s)) {
     numeric.insert(numeric.end(), fact.addresses.begin(), fact.addresses.end());
   }

@@ -33,8 +33,8 @@ NoticeSource notice_source(const Attributes& parameters) {
   const xvm::AgentOptions options =
       xvm::read_stdin(lines, tcp ? xvm::Agent::fence_virt : xvm::Agent::fence_xvm).options;
   // A host that is asked by its own address tells its notices to the usual group all the same.
-  const bool group = xvm::is_multicast(options.group);
-  return {group ? options.group : *xvm::parse_address(xvm::default_group(options.family)), options.port,
+  const bool group = options.group.is_multicast();
+  return {group ? options.group : *net::parse_address(xvm::default_group(options.family)), options.port,
           options.key_file};
 }
 
@@ -46,7 +46,7 @@ void NoticeListener::follow(const std::vector<Attributes>& devices) {
   keys_.clear();
   for (const Attributes& parameters : devices) {
     const NoticeSource source = notice_source(parameters);
-    net::MulticastSettings settings{*net::IpAddress::parse(xvm::to_text(source.group)), source.port, {}, true};
+    net::MulticastSettings settings{source.group, source.port, {}, true};
     const bool heard = std::any_of(places_.begin(), places_.end(), [&](const auto& place) {
       return place->settings.group == settings.group && place->settings.port == settings.port;
     });

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
+#include "core/base/ip_address.hpp"
 #include "core/message/exec.hpp"
 #include "core/model/config.hpp"
-#include "core/xvm/address.hpp"
 #include "core/xvm/notice.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/net/multicast_listener.hpp"
@@ -21,7 +21,7 @@ namespace duet {
 
 /// Where the notices of one host arrive, and what they are signed with.
 struct NoticeSource {
-  xvm::Address group;
+  net::IpAddress group;
   std::uint16_t port = 0;
   std::string key_file;
   friend bool operator==(const NoticeSource&, const NoticeSource&) = default;

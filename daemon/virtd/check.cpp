@@ -12,7 +12,6 @@
 #include <thread>
 
 #include "core/base/escape.hpp"
-#include "daemon/virtd/addresses.hpp"
 #include "daemon/virtd/files.hpp"
 #include "daemon/virtd/panic_check.hpp"
 #include "daemon/virtd/tcp_listener.hpp"
@@ -64,11 +63,11 @@ void check_bridge(const std::string& interface, Report& report) {
 }
 
 void check_tcp(const fencehost::HostConfig& config, Report& report) {
-  const std::string address = xvm::to_text(config.address);
+  const std::string address = config.address.to_string();
   const auto network = net::read_network();
   if (!network) return report.bad(network.error());
-  const auto is_it = [&](const net::Address& own) { return own.address == to_net(config.address); };
-  if (!xvm::is_unspecified(config.address) && !xvm::is_loopback(config.address) &&
+  const auto is_it = [&](const net::Address& own) { return own.address == config.address; };
+  if (!config.address.is_unspecified() && !config.address.is_loopback() &&
       std::ranges::none_of(network->addresses, is_it)) {
     return report.bad({Errc::not_found, "address " + address, "no interface of this host has it",
                        "check listeners/tcp/address; the daemon starts anyway and can be reached once it appears"});
@@ -78,7 +77,7 @@ void check_tcp(const fencehost::HostConfig& config, Report& report) {
   if (!listener && listener.error().code != Errc::busy) return report.bad(listener.error());
   if (!listener) report.warn("TCP port " + port + " is in use: the daemon may already be running");
   report.good("TCP listener for the agent fence_virt, with ipaddr=" +
-              (xvm::is_unspecified(config.address) ? "ADDRESS" : address) + " ipport=" + port);
+              (config.address.is_unspecified() ? "ADDRESS" : address) + " ipport=" + port);
 }
 
 void check_network(const fencehost::HostConfig& config, Report& report) {
@@ -94,21 +93,20 @@ void check_network(const fencehost::HostConfig& config, Report& report) {
     if (!link->usable()) report.warn("interface " + config.interface + " is down");
     check_bridge(config.interface, report);
   }
-  const auto group = net::IpAddress::parse(xvm::to_text(config.group));
-  if (!group) return report.bad(group.error());
-  auto listener = net::MulticastListener::open({*group, config.port, config.interface});
+  auto listener = net::MulticastListener::open({config.group, config.port, config.interface});
   if (!listener && listener.error().code == Errc::busy) {
     report.warn("UDP port " + std::to_string(config.port) + " is in use: the daemon may already be running");
-    listener = net::MulticastListener::open({*group, 0, config.interface});
+    listener = net::MulticastListener::open({config.group, 0, config.interface});
   }
   if (!listener) return report.bad(listener.error());
   const auto joined = listener->refresh();
   if (!joined) return report.bad(joined.error());
   if (joined->empty()) {
-    return report.bad({Errc::not_found, "multicast group " + group->to_string(), "no interface to join it on",
+    return report.bad({Errc::not_found, "multicast group " + config.group.to_string(), "no interface to join it on",
                        "set interface in listeners/multicast"});
   }
-  for (const std::string& name : *joined) report.good("multicast group " + group->to_string() + " joined on " + name);
+  for (const std::string& name : *joined)
+    report.good("multicast group " + config.group.to_string() + " joined on " + name);
 }
 
 struct Inventory {

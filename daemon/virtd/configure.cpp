@@ -93,15 +93,15 @@ class Questions {
     const bool tcp = listener == Listener::tcp;
     for (;;) {
       const auto answer = text(tcp ? "TCP Listen IP Address" : "Multicast IP Address",
-                               value_or(node, "address", tcp ? "127.0.0.1" : xvm::default_group(xvm::Family::ipv4)));
+                               value_or(node, "address", tcp ? "127.0.0.1" : xvm::default_group(net::Family::ipv4)));
       if (!answer) return false;
-      const auto address = xvm::parse_address(*answer);
-      if (!address || xvm::is_multicast(*address) == tcp) {
+      const auto address = net::parse_address(*answer);
+      if (!address || address->is_multicast() == tcp) {
         dialogue_.print((tcp ? "Not the address of a host: " : "Not a multicast address: ") + escape_line(*answer, 64) +
                         "\n");
         continue;
       }
-      const bool v6 = address->family == xvm::Family::ipv6;
+      const bool v6 = address->family() == net::Family::ipv6;
       dialogue_.print(std::string{"\nUsing "} + (v6 ? "ipv6" : "ipv4") + " as family.\n\n");
       node.set("address", *answer);
       node.set("family", v6 ? "ipv6" : "ipv4");

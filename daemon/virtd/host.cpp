@@ -7,7 +7,6 @@
 
 #include <algorithm>
 
-#include "daemon/virtd/addresses.hpp"
 #include "daemon/virtd/order_channel.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
@@ -133,7 +132,7 @@ void Host::read_datagrams() {
   const Instant now = boot_now();
   parts_.listener.multicast->receive(
       datagrams_at_once, xvm::request_bytes, [&](const net::MulticastDatagram& datagram) {
-        service_.datagram(now, datagram.bytes, {to_wire(datagram.from), datagram.from_here, datagram.interface});
+        service_.datagram(now, datagram.bytes, {datagram.from, datagram.from_here, datagram.interface});
       });
   drain();
 }
@@ -142,7 +141,7 @@ void Host::send_notice(const fencehost::NoticeToSend& notice) const {
   if (parts_.listener.tcp) return parts_.listener.tcp->notify(notice.to, notice.datagram);
   const net::MulticastListener& multicast = *parts_.listener.multicast;
   if (notice.to.empty()) multicast.send(multicast.group(), notice.datagram);
-  for (const xvm::Address& address : notice.to) multicast.send(to_net(address), notice.datagram);
+  for (const net::IpAddress& address : notice.to) multicast.send(address, notice.datagram);
 }
 
 void Host::read_helper() {

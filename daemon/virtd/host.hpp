@@ -56,7 +56,7 @@ class Host {
   struct Peer {
     UniqueFd fd;
     FdWatch watch;
-    xvm::Address address;  ///< of an accepted connection
+    net::IpAddress address;  ///< of an accepted connection
     bool connecting = true;
     bool answered = false;  ///< the service knows it no more: what is left is sent, then it is closed
     Bytes rest;             ///< of the answer

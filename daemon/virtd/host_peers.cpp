@@ -13,6 +13,7 @@
 #include "daemon/virtd/host.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/clock/random.hpp"
+#include "platform/net/ip_address.hpp"
 
 namespace duet::virtd {
 
@@ -27,19 +28,8 @@ constexpr std::size_t tcp_peers_max = peers_max + fencehost::unsigned_max + fenc
 constexpr std::size_t callers_at_once = 16;  ///< then the other descriptors have their turn
 
 int begin_connect(int fd, const fencehost::ConnectTo& command) {
-  if (command.address.family == xvm::Family::ipv4) {
-    sockaddr_in to{};
-    to.sin_family = AF_INET;
-    to.sin_port = htons(command.port);
-    std::memcpy(&to.sin_addr, command.address.bytes.data(), sizeof to.sin_addr);
-    return connect(fd, reinterpret_cast<const sockaddr*>(&to), sizeof to);
-  }
-  sockaddr_in6 to{};
-  to.sin6_family = AF_INET6;
-  to.sin6_port = htons(command.port);
-  std::memcpy(&to.sin6_addr, command.address.bytes.data(), sizeof to.sin6_addr);
-  if (xvm::is_link_local(command.address)) to.sin6_scope_id = command.scope;
-  return connect(fd, reinterpret_cast<const sockaddr*>(&to), sizeof to);
+  const net::SocketAddress to = net::socket_address(command.address, command.port, static_cast<int>(command.scope));
+  return connect(fd, to.get(), to.length);
 }
 
 void set(int fd, int level, int option, int value) {
@@ -79,7 +69,7 @@ bool Host::make_room_for_peer() {
 }
 
 void Host::perform(const fencehost::ConnectTo& command) {
-  const bool v4 = command.address.family == xvm::Family::ipv4;
+  const bool v4 = command.address.family() == net::Family::ipv4;
   Peer peer;
   peer.fd = UniqueFd{socket(v4 ? AF_INET : AF_INET6, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
   const auto failed = [&](const char* what) {

@@ -56,7 +56,7 @@ void NoticeSender::read() {
   send();
 }
 
-void NoticeSender::tell_running(const xvm::Address& to, const fencehost::DomainId& domain, fencehost::LaneId lane,
+void NoticeSender::tell_running(const net::IpAddress& to, const fencehost::DomainId& domain, fencehost::LaneId lane,
                                 bool cut_off) {
   notifier_.running(boot_now(), to, domain, lane, cut_off);
   send();

@@ -18,7 +18,7 @@ class NoticeSender {
                std::function<void(const fencehost::NoticeToSend&)> transmit);
   /// Error: backend.
   [[nodiscard]] Result<void> start();
-  void tell_running(const xvm::Address& to, const fencehost::DomainId& domain, fencehost::LaneId lane, bool cut_off);
+  void tell_running(const net::IpAddress& to, const fencehost::DomainId& domain, fencehost::LaneId lane, bool cut_off);
   [[nodiscard]] std::uint64_t count() const { return notifier_.count(); }
 
  private:

@@ -27,7 +27,7 @@ bool lists(const ConfNode& group, const std::string& domain, const std::vector<D
 
 bool has_address(const ConfNode& group, const std::string& address) {
   return std::ranges::any_of(group.all_values("ip"), [&](const std::string& entry) {
-    return xvm::parse_address(entry) == xvm::parse_address(address);
+    return net::parse_address(entry) == net::parse_address(address);
   });
 }
 

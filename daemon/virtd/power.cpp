@@ -130,7 +130,7 @@ Outcome Power::find(Task& task) {
   if (task.renamed()) return task.end(OutcomeCode::failed, "the name now belongs to a different domain");
   const fencehost::DomainId id{task.domain.name, task.domain.uuid};
   if (!permissions_.allows(order.source, id)) {
-    return task.end(OutcomeCode::denied, "no group has both " + xvm::to_text(order.source) + " and " + id.name);
+    return task.end(OutcomeCode::denied, "no group has both " + order.source.to_string() + " and " + id.name);
   }
   if (order.verb == Verb::status && task.domain.migrated_away) {
     return task.end(OutcomeCode::failed, id.name + " was migrated to another host: its power state there is unknown");

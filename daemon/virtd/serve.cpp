@@ -12,7 +12,6 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "daemon/virtd/addresses.hpp"
 #include "daemon/virtd/files.hpp"
 #include "daemon/virtd/follower.hpp"
 #include "daemon/virtd/helper.hpp"
@@ -112,12 +111,12 @@ Result<void> open_former(const Options& options, Prepared& prepared, ReplayStore
 
 Result<Listening> open_listener(const fencehost::HostConfig& config, std::string& description) {
   if (config.listener == fencehost::Listener::tcp) {
-    description = xvm::to_text(config.address) + " TCP port " + std::to_string(config.port);
+    description = config.address.to_string() + " TCP port " + std::to_string(config.port);
     auto tcp = TcpListener::open(config.address, config.port);
     if (!tcp) return tl::unexpected{tcp.error()};
     return Listening{.tcp = std::move(*tcp)};
   }
-  const net::IpAddress group = to_net(config.group);
+  const net::IpAddress group = config.group;
   description = group.to_string() + " port " + std::to_string(config.port) +
                 (config.interface.empty() ? "" : " on " + config.interface);
   // Agents that get no answer also ask all hosts; not if they have a group of their own, which chooses some.

@@ -57,7 +57,7 @@ Result<std::vector<NodeDomain>> offered_nodes(const std::string& domains) {
   auto nodes = read_node_domains(domains);
   if (!nodes) return nodes;
   for (NodeDomain& node : *nodes) {
-    if (!xvm::parse_address(node.node)) {
+    if (!net::parse_address(node.node)) {
       return fail(Errc::malformed, "the node sent '" + escape_line(node.node, 64) + "' as an address", "",
                   "add --domains=NODE:VM,NODE2:VM2");
     }
@@ -275,8 +275,8 @@ Result<ConfNode> configured(std::optional<ConfNode> existing, const SetUpWishes&
   ConfNode& section = root.node("listeners").node(to_string(*listener));
   set_wanted(section, "interface", interface);
   set_wanted(section, "address", wishes.address);
-  if (const auto address = xvm::parse_address(wishes.address)) {
-    section.set("family", address->family == xvm::Family::ipv6 ? "ipv6" : "ipv4");
+  if (const auto address = net::parse_address(wishes.address)) {
+    section.set("family", address->family() == net::Family::ipv6 ? "ipv6" : "ipv4");
   }
   if (has_nodes || section.find_value("key_file") == nullptr) section.set("key_file", key_file);
   set_wanted(section, "key_file", wishes.key_file);

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "core/base/bytes.hpp"
+#include "core/base/ip_address.hpp"
 #include "core/base/result.hpp"
-#include "core/xvm/address.hpp"
 #include "platform/loop/unique_fd.hpp"
 
 namespace duet::virtd {
@@ -18,11 +18,11 @@ namespace duet::virtd {
 class TcpListener {
  public:
   /// The address need not exist yet: a bridge may come later, or be made again (V42). Errors: busy, backend.
-  static Result<TcpListener> open(const xvm::Address& address, std::uint16_t port);
+  static Result<TcpListener> open(const net::IpAddress& address, std::uint16_t port);
 
   struct Accepted {
     UniqueFd fd;  ///< non-blocking
-    xvm::Address from;
+    net::IpAddress from;
     std::uint16_t port = 0;
   };
   /// Readable when a connection waits.
@@ -33,16 +33,16 @@ class TcpListener {
   void close() { socket_.reset(); }
 
   /// Records a node that has proved that it has the key, as a receiver for notify().
-  void remember(const xvm::Address& node);
+  void remember(const net::IpAddress& node);
   /// Sends the datagram to each address, on this listener's port number. An empty `to` means the remembered nodes.
-  void notify(const std::vector<xvm::Address>& to, ByteView datagram) const;
+  void notify(const std::vector<net::IpAddress>& to, ByteView datagram) const;
 
  private:
   TcpListener(UniqueFd socket, std::uint16_t port) : socket_{std::move(socket)}, port_{port} {}
 
   UniqueFd socket_;
   std::uint16_t port_;
-  std::deque<xvm::Address> nodes_;  ///< remembered nodes, the most recent last
+  std::deque<net::IpAddress> nodes_;  ///< remembered nodes, the most recent last
 };
 
 }  // namespace duet::virtd

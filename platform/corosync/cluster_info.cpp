@@ -2,18 +2,20 @@
 // Keys of the configuration map to the values that duetd needs.
 #include "platform/corosync/cluster_info.hpp"
 
-#include <arpa/inet.h>
 #include <fmt/format.h>
 #include <ifaddrs.h>
+#include <netinet/in.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <climits>
+#include <cstring>
 #include <fstream>
 #include <memory>
 #include <sstream>
 
+#include "core/base/ip_address.hpp"
 #include "core/base/limits.hpp"
 #include "platform/corosync/cmap.hpp"
 
@@ -35,28 +37,17 @@ std::optional<std::string> first_address(const Cmap& map, const std::string& nod
   return std::nullopt;
 }
 
-std::string address_text(int family, const void* bytes) {
-  std::array<char, INET6_ADDRSTRLEN> text{};
-  return inet_ntop(family, bytes, text.data(), text.size()) == nullptr ? "" : text.data();
-}
-
-/// One spelling for each address; empty if the text is not a numeric address.
-std::string canonical_address(const std::string& text) {
-  const int family = text.find(':') == std::string::npos ? AF_INET : AF_INET6;
-  in6_addr bytes{};
-  return inet_pton(family, text.c_str(), &bytes) == 1 ? address_text(family, &bytes) : "";
-}
-
-bool is_own_address(const std::string& canonical) {
+bool is_own_address(const std::string& text) {
+  const auto wanted = net::parse_address(text);
   ifaddrs* all = nullptr;
-  if (getifaddrs(&all) != 0) return false;
+  if (!wanted || getifaddrs(&all) != 0) return false;
   const std::unique_ptr<ifaddrs, decltype(&freeifaddrs)> owner{all, &freeifaddrs};
   for (const ifaddrs* own = all; own != nullptr; own = own->ifa_next) {
     const int family = own->ifa_addr == nullptr ? AF_UNSPEC : own->ifa_addr->sa_family;
-    const void* bytes = nullptr;
-    if (family == AF_INET) bytes = &reinterpret_cast<const sockaddr_in*>(own->ifa_addr)->sin_addr;
+    if (family != static_cast<int>(wanted->family())) continue;
+    const void* bytes = &reinterpret_cast<const sockaddr_in*>(own->ifa_addr)->sin_addr;
     if (family == AF_INET6) bytes = &reinterpret_cast<const sockaddr_in6*>(own->ifa_addr)->sin6_addr;
-    if (bytes != nullptr && address_text(family, bytes) == canonical) return true;
+    if (std::memcmp(bytes, wanted->bytes().data(), wanted->bytes().size()) == 0) return true;
   }
   return false;
 }
@@ -68,16 +59,16 @@ bool has_quorum_device(const Cmap& map) {
 }
 
 std::string node_name(const std::optional<std::string>& name, const std::string& address) {
-  return name.value_or(canonical_address(address).empty() ? address : "");
+  return name.value_or(net::parse_address(address) ? "" : address);
 }
 
 std::string name_in_hosts(std::istream& hosts, const std::string& address) {
-  const std::string wanted = canonical_address(address);
-  for (std::string line; !wanted.empty() && std::getline(hosts, line);) {
+  const auto wanted = net::parse_address(address);
+  for (std::string line; wanted && std::getline(hosts, line);) {
     std::istringstream words{line.substr(0, line.find('#'))};
     std::string listed;
     std::string name;
-    if (words >> listed >> name && canonical_address(listed) == wanted) return name;
+    if (words >> listed >> name && net::parse_address(listed) == wanted) return name;
   }
   return {};
 }
@@ -86,7 +77,7 @@ std::string host_name_at(const std::string& address) {
   std::array<char, HOST_NAME_MAX + 1> buffer{};
   if (gethostname(buffer.data(), buffer.size() - 1) != 0) return {};
   std::string own = buffer.data();
-  if (is_own_address(canonical_address(address))) return own;
+  if (is_own_address(address)) return own;
   std::ifstream hosts{"/etc/hosts"};
   const std::string name = name_in_hosts(hosts, address);
   return own.find('.') == std::string::npos ? name.substr(0, name.find('.')) : name;

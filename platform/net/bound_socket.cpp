@@ -47,41 +47,12 @@ Place place_on(const IpAddress& address, int index) {
   return {address, per_link(address) ? index : 0};
 }
 
-SocketAddress socket_address(const IpAddress& address, std::uint16_t port, int index) {
-  SocketAddress out;
-  const ByteView bytes = address.bytes();
-  if (address.family() == Family::ipv4) {
-    auto* const v4 = reinterpret_cast<sockaddr_in*>(&out.storage);
-    v4->sin_family = AF_INET;
-    v4->sin_port = htons(port);
-    std::memcpy(&v4->sin_addr, bytes.data(), bytes.size());
-    out.length = sizeof *v4;
-  } else {
-    auto* const v6 = reinterpret_cast<sockaddr_in6*>(&out.storage);
-    v6->sin6_family = AF_INET6;
-    v6->sin6_port = htons(port);
-    v6->sin6_scope_id = static_cast<std::uint32_t>(index);
-    std::memcpy(&v6->sin6_addr, bytes.data(), bytes.size());
-    out.length = sizeof *v6;
-  }
-  return out;
-}
-
-IpAddress address_of(const sockaddr_storage& from) {
-  const auto* v4 = reinterpret_cast<const sockaddr_in*>(&from);
-  const auto* v6 = reinterpret_cast<const sockaddr_in6*>(&from);
-  const ByteView bytes = from.ss_family == AF_INET
-                             ? ByteView{reinterpret_cast<const std::uint8_t*>(&v4->sin_addr), 4}
-                             : ByteView{reinterpret_cast<const std::uint8_t*>(&v6->sin6_addr), 16};
-  return *IpAddress::from_bytes(bytes);
-}
-
 Result<UniqueFd> open_at(const Place& place, std::uint16_t port) {
   const Family family = place.address.family();
   UniqueFd fd{socket(family == Family::ipv4 ? AF_INET : AF_INET6, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
   if (!fd || !prepare(fd.get(), family)) return tl::unexpected{error_of(errno, "UDP socket")};
   const SocketAddress local = socket_address(place.address, port, place.index);
-  if (bind(fd.get(), reinterpret_cast<const sockaddr*>(&local.storage), local.length) != 0) {
+  if (bind(fd.get(), local.get(), local.length) != 0) {
     const int code = errno;
     return tl::unexpected{error_of(code, "UDP port " + std::to_string(port) + " of " + place.address.to_string())};
   }

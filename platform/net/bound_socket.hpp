@@ -26,15 +26,6 @@ struct Place {
 /// `address` as the interface `index` has it.
 [[nodiscard]] Place place_on(const IpAddress& address, int index);
 
-struct SocketAddress {
-  sockaddr_storage storage{};
-  socklen_t length = 0;
-};
-/// `index`: of the interface, for an IPv6 address that needs one.
-[[nodiscard]] SocketAddress socket_address(const IpAddress& address, std::uint16_t port, int index);
-/// Precondition: its family is AF_INET or AF_INET6.
-[[nodiscard]] IpAddress address_of(const sockaddr_storage& from);
-
 /// Non-blocking, tells with each datagram where it came in, and takes from groups only what it has joined itself.
 /// Errors: busy (the port is taken there), not_found (the address or the interface is not there, or not yet), backend.
 [[nodiscard]] Result<UniqueFd> open_at(const Place& place, std::uint16_t port);

@@ -28,26 +28,8 @@ using AddressField = std::array<std::uint8_t, 16>;
 constexpr int tickle_buffer = 8 * 1024 * 1024;
 
 IpAddress socket_end(const AddressField& field, std::uint8_t family) {
-  constexpr std::array<std::uint8_t, 12> mapped{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xFF, 0xFF};
-  const ByteView bytes{field};
-  if (family == AF_INET) return *IpAddress::from_bytes(bytes.first(4));
-  return *IpAddress::from_bytes(std::ranges::equal(bytes.first(mapped.size()), mapped) ? bytes.last(4) : bytes);
-}
-
-/// Calls `use` with the address in the form that the socket functions take.
-template <class Use>
-auto with_socket_address(const IpAddress& address, int link, Use use) {
-  sockaddr_in four{};
-  sockaddr_in6 six{};
-  if (address.family() == Family::ipv4) {
-    four.sin_family = AF_INET;
-    std::memcpy(&four.sin_addr, address.bytes().data(), sizeof four.sin_addr);
-    return use(reinterpret_cast<const sockaddr*>(&four), socklen_t{sizeof four});
-  }
-  six.sin6_family = AF_INET6;
-  six.sin6_scope_id = static_cast<std::uint32_t>(link);
-  std::memcpy(&six.sin6_addr, address.bytes().data(), sizeof six.sin6_addr);
-  return use(reinterpret_cast<const sockaddr*>(&six), socklen_t{sizeof six});
+  const IpAddress address{family == AF_INET ? Family::ipv4 : Family::ipv6, field};
+  return address.is_mapped() ? IpAddress{Family::ipv4, address.bytes().last(4)} : address;
 }
 
 }  // namespace
@@ -99,8 +81,8 @@ Result<TickleSocket> TickleSocket::open(const IpAddress& local) {
   if (held == network->addresses.end()) return fail(Errc::not_found, "this node does not have the address");
   UniqueFd fd{socket(local.family() == Family::ipv4 ? AF_INET : AF_INET6, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK,
                      IPPROTO_RAW)};
-  const auto bind_to = [&](const sockaddr* address, socklen_t size) { return bind(fd.get(), address, size); };
-  if (!fd || with_socket_address(local, held->link_index, bind_to) != 0)
+  const SocketAddress source = socket_address(local, 0, held->link_index);
+  if (!fd || bind(fd.get(), source.get(), source.length) != 0)
     return fail(Errc::backend, "no raw socket: " + std::generic_category().message(errno));
   setsockopt(fd.get(), SOL_SOCKET, SO_SNDBUFFORCE, &tickle_buffer, sizeof tickle_buffer);
   return TickleSocket{std::move(fd), local, held->link_index};
@@ -110,9 +92,8 @@ bool TickleSocket::send(const Client& client) const {
   if (client.address.is_multicast() || client.address.is_unspecified()) return false;
   const auto send_one = [&](bool syn) {
     const Bytes packet = encode_tickle(local_, client.local_port, client.address, client.port, syn);
-    return with_socket_address(client.address, link_, [&](const sockaddr* address, socklen_t size) {
-      return sendto(fd_.get(), packet.data(), packet.size(), 0, address, size) > 0;
-    });
+    const SocketAddress target = socket_address(client.address, 0, link_);
+    return sendto(fd_.get(), packet.data(), packet.size(), 0, target.get(), target.length) > 0;
   };
   const bool sent = send_one(false);
   return send_one(true) || sent;

@@ -1,56 +1,58 @@
 // SPDX-License-Identifier: Apache-2.0
-// IPv4 and IPv6 addresses as values, prefixes and netmasks. Pure: no socket, no name service.
+// IP addresses in the form that the socket functions take. All inline, so that the fence agents link no more for it.
 #pragma once
 
-#include <array>
-#include <compare>
-#include <cstdint>
-#include <optional>
-#include <string>
-#include <string_view>
+#include <netinet/in.h>
+#include <sys/socket.h>
 
-#include "core/base/bytes.hpp"
-#include "core/base/result.hpp"
+#include <cstdint>
+#include <cstring>
+
+#include "core/base/ip_address.hpp"
 
 namespace duet::net {
 
-enum class Family : std::uint8_t { ipv4, ipv6 };
+/// As constructed, it has room for the answer of accept() or getsockname().
+struct SocketAddress {
+  sockaddr_storage storage{};
+  socklen_t length = sizeof(sockaddr_storage);
 
-/// An address without port or zone. Whoever holds one needs no further check of its form.
-class IpAddress {
- public:
-  /// Dotted quad or IPv6 text, nothing around it. Error: Errc::invalid_argument.
-  static Result<IpAddress> parse(std::string_view text);
-  /// 4 or 16 bytes in network order; nothing for any other length.
-  static std::optional<IpAddress> from_bytes(ByteView bytes);
-
-  [[nodiscard]] Family family() const { return family_; }
-  /// 4 or 16 bytes, network order.
-  [[nodiscard]] ByteView bytes() const { return {bytes_.data(), family_ == Family::ipv4 ? 4U : 16U}; }
-  [[nodiscard]] std::string to_string() const;
-  /// 32 or 128.
-  [[nodiscard]] unsigned max_prefix() const { return family_ == Family::ipv4 ? 32 : 128; }
-
-  [[nodiscard]] bool is_unspecified() const;
-  [[nodiscard]] bool is_multicast() const;
-  /// 169.254.0.0/16 or fe80::/10.
-  [[nodiscard]] bool is_link_local() const;
-
-  /// True if both are of one family and their first `prefix` bits are equal.
-  [[nodiscard]] bool same_network(const IpAddress& other, unsigned prefix) const;
-  /// The address with all host bits behind `prefix` set (`ones`) or cleared.
-  [[nodiscard]] IpAddress with_host_bits(unsigned prefix, bool ones) const;
-
-  friend auto operator<=>(const IpAddress&, const IpAddress&) = default;
-
- private:
-  IpAddress() = default;
-  Family family_ = Family::ipv4;
-  std::array<std::uint8_t, 16> bytes_{};  ///< unused bytes of an IPv4 address are zero
+  [[nodiscard]] sockaddr* get() { return reinterpret_cast<sockaddr*>(&storage); }
+  [[nodiscard]] const sockaddr* get() const { return reinterpret_cast<const sockaddr*>(&storage); }
+  /// Both families have it in the same place.
+  [[nodiscard]] std::uint16_t port() const { return ntohs(reinterpret_cast<const sockaddr_in*>(&storage)->sin_port); }
 };
 
-/// "24", for IPv4 also "255.255.255.0". Range 1 .. 32 or 128: an address with prefix 0 would claim to be connected to
-/// everything. Error: Errc::invalid_argument with the allowed forms.
-[[nodiscard]] Result<unsigned> parse_netmask(std::string_view text, Family family);
+/// `index`: of the interface. The kernel ignores it unless an IPv6 address needs one.
+[[nodiscard]] inline SocketAddress socket_address(const IpAddress& address, std::uint16_t port, int index = 0) {
+  SocketAddress out;
+  const ByteView bytes = address.bytes();
+  if (address.family() == Family::ipv4) {
+    sockaddr_in v4{};
+    v4.sin_family = AF_INET;
+    v4.sin_port = htons(port);
+    std::memcpy(&v4.sin_addr, bytes.data(), sizeof v4.sin_addr);
+    out.length = sizeof v4;
+    std::memcpy(&out.storage, &v4, sizeof v4);
+  } else {
+    sockaddr_in6 v6{};
+    v6.sin6_family = AF_INET6;
+    v6.sin6_port = htons(port);
+    v6.sin6_scope_id = static_cast<std::uint32_t>(index);
+    std::memcpy(&v6.sin6_addr, bytes.data(), sizeof v6.sin6_addr);
+    out.length = sizeof v6;
+    std::memcpy(&out.storage, &v6, sizeof v6);
+  }
+  return out;
+}
+
+/// 0.0.0.0 if its family is neither AF_INET nor AF_INET6.
+[[nodiscard]] inline IpAddress address_of(const sockaddr* from) {
+  if (from->sa_family == AF_INET6)
+    return {Family::ipv6, reinterpret_cast<const sockaddr_in6*>(from)->sin6_addr.s6_addr};
+  if (from->sa_family != AF_INET) return {};
+  const in_addr& v4 = reinterpret_cast<const sockaddr_in*>(from)->sin_addr;
+  return {Family::ipv4, ByteView{reinterpret_cast<const std::uint8_t*>(&v4), sizeof v4}};
+}
 
 }  // namespace duet::net

@@ -184,8 +184,8 @@ void MulticastListener::receive_at(int fd, std::size_t most, std::size_t size,
     if (got < 0 && (errno == EAGAIN || errno == EWOULDBLOCK)) return;
     // Everything else concerns one datagram (or an ICMP error for an answer that we never send).
     if (got < 0 || (from.ss_family != AF_INET && from.ss_family != AF_INET6)) continue;
-    MulticastDatagram datagram{ByteView{buffer_}.first(static_cast<std::size_t>(got)), address_of(from),
-                               interface_of(header), false};
+    MulticastDatagram datagram{ByteView{buffer_}.first(static_cast<std::size_t>(got)),
+                               address_of(reinterpret_cast<const sockaddr*>(&from)), interface_of(header), false};
     datagram.from_here = datagram.interface == loopback_index;
     if (!datagram.from_here && !links_.contains(static_cast<int>(datagram.interface))) {
       ++elsewhere_;

@@ -7,9 +7,9 @@
 #include <array>
 #include <sstream>
 
+#include "core/base/ip_address.hpp"
 #include "core/base/same_word.hpp"
 #include "core/setup/node_entries.hpp"
-#include "core/xvm/address.hpp"
 #include "platform/net/network.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -63,7 +63,7 @@ std::optional<std::size_t> own_entry(const std::vector<setup::CorosyncNode>& nod
 std::string local_node_name() {
   const auto nodes = listed_nodes();
   const auto own = own_entry(nodes);
-  return own && (nodes[*own].named || !xvm::parse_address(nodes[*own].name)) ? nodes[*own].name : host_name();
+  return own && (nodes[*own].named || !net::parse_address(nodes[*own].name)) ? nodes[*own].name : host_name();
 }
 
 }  // namespace duet

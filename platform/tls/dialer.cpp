@@ -46,7 +46,7 @@ void Dialer::begin(Call& call) {
                     : UniqueFd{};
   if (!address) errno = EINVAL;
   if (call.fd) prepare_stream(call.fd.get());
-  if (call.fd && (connect(call.fd.get(), address->get(), address->size) == 0 || errno == EINPROGRESS)) return;
+  if (call.fd && (connect(call.fd.get(), address->get(), address->length) == 0 || errno == EINPROGRESS)) return;
   call.error = errno;
   call.fd.reset();
 }

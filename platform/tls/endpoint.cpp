@@ -17,7 +17,7 @@ std::string Endpoint::to_string() const {
   return (ipv6 ? "[" + address + "]" : address) + ":" + std::to_string(port);
 }
 
-Result<SocketAddress> to_socket_address(const Endpoint& endpoint) {
+Result<net::SocketAddress> to_socket_address(const Endpoint& endpoint) {
   addrinfo hints{};
   hints.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV;
   hints.ai_socktype = SOCK_STREAM;
@@ -26,24 +26,24 @@ Result<SocketAddress> to_socket_address(const Endpoint& endpoint) {
   if (getaddrinfo(endpoint.address.c_str(), port.c_str(), &hints, &found) != 0 || found == nullptr) {
     return fail(Errc::invalid_argument, "'" + endpoint.address + "' is not a numeric address");
   }
-  SocketAddress result;
+  net::SocketAddress result;
   std::memcpy(&result.storage, found->ai_addr, found->ai_addrlen);
-  result.size = found->ai_addrlen;
+  result.length = found->ai_addrlen;
   freeaddrinfo(found);
   return result;
 }
 
-Endpoint to_endpoint(const SocketAddress& address) {
+Endpoint to_endpoint(const net::SocketAddress& address) {
   std::array<char, NI_MAXHOST> host{};
   std::array<char, NI_MAXSERV> port{};
-  if (getnameinfo(address.get(), address.size, host.data(), host.size(), port.data(), port.size(),
+  if (getnameinfo(address.get(), address.length, host.data(), host.size(), port.data(), port.size(),
                   NI_NUMERICHOST | NI_NUMERICSERV) != 0) {
     return {};
   }
   return {host.data(), static_cast<std::uint16_t>(std::strtoul(port.data(), nullptr, 10))};
 }
 
-bool is_wildcard(const SocketAddress& address) {
+bool is_wildcard(const net::SocketAddress& address) {
   const std::string text = to_endpoint(address).address;
   return text == "0.0.0.0" || text == "::" || text == "::ffff:0.0.0.0";
 }

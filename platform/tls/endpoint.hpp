@@ -2,13 +2,12 @@
 // Endpoint: numeric address and TCP port. No name service is ever asked here.
 #pragma once
 
-#include <sys/socket.h>
-
 #include <compare>
 #include <cstdint>
 #include <string>
 
 #include "core/base/result.hpp"
+#include "platform/net/ip_address.hpp"
 
 namespace duet::tls {
 
@@ -20,19 +19,13 @@ struct Endpoint {
   friend auto operator<=>(const Endpoint&, const Endpoint&) = default;
 };
 
-struct SocketAddress {
-  sockaddr_storage storage{};
-  socklen_t size = 0;
-  [[nodiscard]] const sockaddr* get() const { return reinterpret_cast<const sockaddr*>(&storage); }
-};
-
 /// Error: invalid_argument if the address is not numeric.
-[[nodiscard]] Result<SocketAddress> to_socket_address(const Endpoint& endpoint);
+[[nodiscard]] Result<net::SocketAddress> to_socket_address(const Endpoint& endpoint);
 /// IPv4 and IPv6 only; empty address for anything else.
-[[nodiscard]] Endpoint to_endpoint(const SocketAddress& address);
+[[nodiscard]] Endpoint to_endpoint(const net::SocketAddress& address);
 
 /// 0.0.0.0 or ::, which stand for every address of the machine.
-[[nodiscard]] bool is_wildcard(const SocketAddress& address);
+[[nodiscard]] bool is_wildcard(const net::SocketAddress& address);
 
 /// For both ends of a connection: small frames leave at once, and a peer that has lost its power is noticed in 20 s.
 void prepare_stream(int fd);

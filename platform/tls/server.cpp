@@ -104,12 +104,11 @@ Result<void> Server::listen_on(const Endpoint& endpoint) {
   // The address may come later: with an interface, or when its check for duplicates has ended.
   if (!fd || setsockopt(fd.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
       setsockopt(fd.get(), IPPROTO_IP, IP_FREEBIND, &on, sizeof on) != 0 ||
-      bind(fd.get(), address->get(), address->size) != 0 || listen(fd.get(), SOMAXCONN) != 0) {
+      bind(fd.get(), address->get(), address->length) != 0 || listen(fd.get(), SOMAXCONN) != 0) {
     return failed();
   }
-  SocketAddress bound;
-  bound.size = sizeof bound.storage;
-  if (getsockname(fd.get(), reinterpret_cast<sockaddr*>(&bound.storage), &bound.size) != 0) return failed();
+  net::SocketAddress bound;
+  if (getsockname(fd.get(), bound.get(), &bound.length) != 0) return failed();
   auto watch = loop_.watch(fd.get(), POLLIN, [this, endpoint](short) { accept_one(endpoint); });
   if (!watch) return tl::unexpected{watch.error()};
   listeners_.emplace(endpoint, Listener{std::move(fd), std::move(*watch), to_endpoint(bound)});
@@ -121,10 +120,8 @@ Result<void> Server::listen_on(const Endpoint& endpoint) {
 void Server::accept_one(const Endpoint& wanted) {
   // One per turn: a flood of connects must not keep the loop from its other work.
   const auto listener = listeners_.find(wanted);
-  SocketAddress source;
-  source.size = sizeof source.storage;
-  UniqueFd fd{accept4(listener->second.fd.get(), reinterpret_cast<sockaddr*>(&source.storage), &source.size,
-                      SOCK_NONBLOCK | SOCK_CLOEXEC)};
+  net::SocketAddress source;
+  UniqueFd fd{accept4(listener->second.fd.get(), source.get(), &source.length, SOCK_NONBLOCK | SOCK_CLOEXEC)};
   if (!fd) {
     if (errno == EMFILE || errno == ENFILE || errno == ENOMEM || errno == ENOBUFS) pause_accepting(true);
     return;

@@ -138,7 +138,7 @@ class World {
     xvm::Request made;
     made.operation = static_cast<std::uint8_t>(byte() % 9);
     made.domain = std::string{"vm"} + static_cast<char>('a' + byte() % 3);
-    made.callback = *xvm::parse_address("192.0.2." + std::to_string(1 + byte() % 6));
+    made.callback = *net::parse_address("192.0.2." + std::to_string(1 + byte() % 6));
     made.port = 1229;
     made.seqno = byte() % 16;
     made.random[0] = byte();

@@ -23,8 +23,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     return 0;
   }
   DUET_INVARIANT(config->port != 0 && !config->uris.empty());
-  DUET_INVARIANT(config->listener == Listener::tcp ? !xvm::is_multicast(config->address)
-                                                   : xvm::is_multicast(config->group));
+  DUET_INVARIANT(config->listener == Listener::tcp ? !config->address.is_multicast() : config->group.is_multicast());
   DUET_INVARIANT(config->groups.has_value() == (root->find_node("groups") != nullptr));
   return 0;
 }

@@ -28,7 +28,7 @@ void check_call(const AgentCall& call) {
   if (!call.errors.empty()) return;
   DUET_INVARIANT(!options.domain.empty() || !needs_domain(options.action));
   DUET_INVARIANT(options.port != 0 && options.retrans > 0 && options.timeout > 0);
-  DUET_INVARIANT(options.group.family == options.family && !is_unspecified(options.group));
+  DUET_INVARIANT(options.group.family() == options.family && !options.group.is_unspecified());
   DUET_INVARIANT(!options.key_file.empty());
 }
 

@@ -6,7 +6,7 @@ namespace duet::sim {
 
 namespace {
 
-xvm::Address address_of(int node) {
+net::IpAddress address_of(int node) {
   return {.bytes = {192, 0, 2, static_cast<std::uint8_t>(node + 1)}};
 }
 

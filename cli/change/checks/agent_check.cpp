@@ -2,7 +2,6 @@
 // Checks against the agent's metadata.
 #include "cli/change/checks/agent_check.hpp"
 
-#include <arpa/inet.h>
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -16,6 +15,7 @@
 #include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/ip_address.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/meta_options.hpp"
@@ -123,8 +123,7 @@ tl::unexpected<Failure> unknown_parameter(const ParameterCheck& check, const std
 
 /// The agent's metadata calls it a string, and its start fails only on the node.
 bool is_address(const std::string& text) {
-  std::array<unsigned char, sizeof(in6_addr)> parsed{};
-  return inet_pton(AF_INET, text.c_str(), parsed.data()) == 1 || inet_pton(AF_INET6, text.c_str(), parsed.data()) == 1;
+  return net::parse_address(text).has_value();
 }
 
 /// Returns the valid values of an agent's parameter if the agent's metadata omits them; empty if Duet knows none.

@@ -7,7 +7,7 @@
 #include <map>
 
 #include "core/agentapi/agent_name.hpp"
-#include "core/xvm/address.hpp"
+#include "core/base/ip_address.hpp"
 
 namespace duet::cli {
 
@@ -15,8 +15,8 @@ namespace {
 
 /// One spelling for each numeric address; empty for other text.
 std::string usual_spelling(const std::string& text) {
-  const auto address = xvm::parse_address(text);
-  return address ? xvm::to_text(*address) : "";
+  const auto address = net::parse_address(text);
+  return address ? address->to_string() : "";
 }
 
 std::map<std::string, std::string> nodes_by_address(const setup::ConfEntry& conf) {

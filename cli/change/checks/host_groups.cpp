@@ -7,8 +7,8 @@
 #include <algorithm>
 
 #include "cli/words/words.hpp"
+#include "core/base/ip_address.hpp"
 #include "core/model/virt_agent.hpp"
-#include "core/xvm/address.hpp"
 
 namespace duet::cli {
 
@@ -28,7 +28,7 @@ std::set<std::string> link_addresses_in(const setup::ConfEntry& conf, const std:
   std::set<std::string> addresses;
   for (const setup::CorosyncNode& node : setup::nodes_of(conf)) {
     for (const auto& [link, text] : node.addresses) {
-      if (const auto numeric = xvm::parse_address(text)) addresses.insert(xvm::to_text(*numeric));
+      if (const auto numeric = net::parse_address(text)) addresses.insert(numeric->to_string());
       const auto name = std::ranges::find(names, text, &NameFact::name);
       if (name != names.end()) addresses.insert(name->addresses.begin(), name->addresses.end());
     }

@@ -89,8 +89,8 @@ Objections check_agent_on(const std::vector<doctor::Machine>& machines, const Cl
 
 /// E21, E22
 Objections check_address_on(const std::vector<doctor::Machine>& machines, const Primitive& wanted,
-                            const xvm::Address& address) {
-  const std::string text = xvm::to_text(address);
+                            const net::IpAddress& address) {
+  const std::string text = address.to_string();
   Objections found;
   bool is_ours = false;  // an interface of a node has it already: the resource takes over what runs
   for (const doctor::Machine& machine : machines) {
@@ -178,7 +178,7 @@ Outcome<void> review_on_machines(Shell& shell, const Invocation& call, const Clu
   if (agent) question.agents.push_back(wanted.agent.text());
   if (service || (agent && unit_name(unit))) question.units.push_back(unit);
   if (address) {
-    question.vacant.push_back(xvm::to_text(*address));
+    question.vacant.push_back(address->to_string());
     ClusterConfig alone;  // before E21 and E22, which advise the option that overrides this check too
     alone.primitives.push_back(wanted);
     found.add(check_foundations(shell, view.effective, alone));

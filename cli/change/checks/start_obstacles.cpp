@@ -35,7 +35,7 @@ std::string address_obstacle(const NodeFacts& facts, const AddressSettings& want
     if (!own || own->address == *wanted.ip || !setup::in_network(*wanted.ip, *own)) continue;
     if (fitting.empty() || fact.interface == wanted.nic) fitting = fact.interface;
   }
-  const std::string ip = xvm::to_text(*wanted.ip);
+  const std::string ip = wanted.ip->to_string();
   const std::string hint = fitting.empty() ? "" : fmt::format("; the network of {} is on {}", ip, fitting);
   const std::vector<std::string>& all = facts.examined->interfaces;
   if (!wanted.nic.empty() && !is_in_use && std::ranges::count(all, wanted.nic) == 0 &&

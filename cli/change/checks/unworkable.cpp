@@ -5,7 +5,6 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <bit>
 
 #include "cli/change/checks/foundations.hpp"
 #include "cli/change/checks/start_obstacles.hpp"
@@ -22,21 +21,6 @@ namespace {
 /// A busy node needs longer than this just to start an agent.
 constexpr Duration least_workable_timeout = 100ms;
 
-std::uint32_t ipv4_number(const xvm::Address& address) {
-  std::uint32_t number = 0;
-  for (std::size_t i = 0; i < 4; ++i) number = number << 8U | address.bytes.at(i);
-  return number;
-}
-
-/// Reads "24" or "255.255.255.0". Returns 0 if the text is neither.
-unsigned prefix_length(const std::string& text, xvm::Family family) {
-  const auto mask = xvm::parse_address(text);
-  if (!mask || mask->family != xvm::Family::ipv4 || family != xvm::Family::ipv4)
-    return parse_number<unsigned>(text).value_or(0);
-  const std::uint32_t bits = ipv4_number(*mask);
-  return std::countl_one(bits) == std::popcount(bits) ? static_cast<unsigned>(std::popcount(bits)) : 0;
-}
-
 struct Flaw {
   std::string what;
   std::string fix;
@@ -46,18 +30,18 @@ struct Flaw {
 std::optional<Flaw> address_flaw(const Primitive& primitive) {
   const auto wanted = address_settings(primitive);
   if (!wanted || !wanted->ip) return std::nullopt;
-  const xvm::Address& ip = *wanted->ip;
-  if (xvm::is_multicast(ip) || xvm::is_unspecified(ip))
-    return Flaw{xvm::to_text(ip) + " is not the address of a host", "choose a free address in the nodes' network"};
+  const net::IpAddress& ip = *wanted->ip;
+  if (ip.is_multicast() || ip.is_unspecified())
+    return Flaw{ip.to_string() + " is not the address of a host", "choose a free address in the nodes' network"};
   if (!wanted->netmask.empty()) {
-    const std::size_t bits = 8 * xvm::byte_length(ip.family);
-    const unsigned prefix = prefix_length(wanted->netmask, ip.family);
-    if (prefix == 0 || prefix > bits) {
-      return Flaw{fmt::format("cidr_netmask {} is no prefix length for {}", cited(wanted->netmask), xvm::to_text(ip)),
+    const unsigned bits = ip.max_prefix();
+    const unsigned prefix = net::parse_netmask(wanted->netmask, ip.family()).value_or(0);
+    if (prefix == 0) {
+      return Flaw{fmt::format("cidr_netmask {} is no prefix length for {}", cited(wanted->netmask), ip.to_string()),
                   fmt::format("a number from 1 to {}", bits)};
     }
-    if (bits == 32 && prefix < 31 && std::cmp_greater_equal(std::countr_one(ipv4_number(ip)), bits - prefix)) {
-      return Flaw{fmt::format("{}/{} is the broadcast address of its network", xvm::to_text(ip), prefix),
+    if (bits == 32 && prefix < 31 && ip == ip.with_host_bits(prefix, true)) {
+      return Flaw{fmt::format("{}/{} is the broadcast address of its network", ip.to_string(), prefix),
                   "choose another address or prefix length"};
     }
   }
@@ -104,7 +88,7 @@ bool is_address_of_both(const ClusterConfig& config, const Primitive& primitive)
 /// No neighbour sees such an address, so each node may have it, as for anycast or direct routing.
 bool is_private_to_node(const Primitive& primitive) {
   const AddressSettings address = *address_settings(primitive);
-  return address.in_namespace || (address.ip && xvm::is_loopback(*address.ip)) || address.nic == "lo" ||
+  return address.in_namespace || (address.ip && address.ip->is_loopback()) || address.nic == "lo" ||
          address.nic.starts_with("dummy") || address.nic.starts_with("tunl");
 }
 
@@ -133,7 +117,7 @@ std::optional<AddressSettings> address_settings(const Primitive& primitive) {
   const auto value = [&](const char* name) { return parameter_of(primitive, name); };
   const std::string nic = value("nic");
   const std::size_t colon = nic.find(':');  // eth0:web is the old spelling of a label
-  return AddressSettings{.ip = xvm::parse_address(value(primitive.agent.address_parameter())),
+  return AddressSettings{.ip = net::parse_address(value(primitive.agent.address_parameter())),
                          .netmask = value("cidr_netmask"),
                          .nic = nic.substr(0, colon),
                          .label = colon == std::string::npos ? value("iflabel") : nic.substr(colon + 1),

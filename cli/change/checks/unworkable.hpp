@@ -4,7 +4,7 @@
 #pragma once
 
 #include "cli/change/guard/guard.hpp"
-#include "core/xvm/address.hpp"
+#include "core/base/ip_address.hpp"
 
 namespace duet::cli {
 
@@ -13,7 +13,7 @@ inline constexpr std::size_t interface_name_max = 15;
 
 /// The parameters that the agents for floating addresses have in common. An empty string is not set.
 struct AddressSettings {
-  std::optional<xvm::Address> ip;
+  std::optional<net::IpAddress> ip;
   std::string netmask;
   std::string nic;
   std::string label;

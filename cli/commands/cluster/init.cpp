@@ -17,10 +17,10 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
+#include "core/base/ip_address.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 #include "core/setup/corosync_conf.hpp"
-#include "core/xvm/address.hpp"
 
 namespace duet::cli {
 
@@ -54,7 +54,7 @@ Outcome<void> check_init_options(Shell& shell, const Invocation& call) {
        {std::pair{"nic", "vip"}, {"check-url", "service"}, {"on-both", "service"}, {"fence-host", "fence-map"}}) {
     if (call.has(option) && !call.has(needed)) return usage_failure(fmt::format("'--{}' needs '--{}'", option, needed));
   }
-  if (const auto host = call.value("fence-host"); host && !xvm::parse_address(*host)) {
+  if (const auto host = call.value("fence-host"); host && !net::parse_address(*host)) {
     return usage_failure(fmt::format("{} is not an IP address", cited(*host)), "--fence-host=192.168.122.1");
   }
   if (call.has("group") && !has_resource) shell.warn("--group has no effect without --vip or --service");

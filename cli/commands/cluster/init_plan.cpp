@@ -10,12 +10,12 @@
 #include "cli/commands/cluster/init_on_both.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/ip_address.hpp"
 #include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/tickle.hpp"
 #include "core/model/ties.hpp"
-#include "core/xvm/address.hpp"
 
 namespace duet::cli {
 
@@ -87,13 +87,13 @@ class InitPlanner {
                            "add that of its network, as in ADDRESS/24");
     }
     ip_ = typed->substr(0, slash);
-    const auto wanted = xvm::parse_address(ip_);
+    const auto wanted = net::parse_address(ip_);
     if (!wanted) return usage_failure(fmt::format("{} is not an IP address", cited(ip_)), "write it as ADDRESS/PREFIX");
     network_["cidr_netmask"] = typed->substr(slash + 1);
     if (const auto nic = call_.value("nic")) network_["nic"] = *nic;
     for (const Primitive& known : config_.primitives) {
       const char* const name = known.agent.address_parameter();
-      if (name != nullptr && xvm::parse_address(setting_in(known.parameters, name)) == wanted) address_ = &known;
+      if (name != nullptr && net::parse_address(setting_in(known.parameters, name)) == wanted) address_ = &known;
     }
     address_id_ = address_ != nullptr ? address_->id : unused_id("VIP");
     plan_.named.push_back(address_id_);

@@ -147,8 +147,9 @@ class Borders:
         r"|pthread\.h|semaphore\.h|stdio\.h|csignal|ctime|fstream|iostream|filesystem|random|thread|mutex|shared_mutex"
         r"|condition_variable|future|semaphore|latch|barrier|stop_token|clocale|locale)$"
         r"|^(sys|netinet|arpa|net|linux)/")
-    # Where the end of the process is printed, and nowhere else.
-    ALLOWED = {("core/base/invariant.cpp", "cstdio"), ("core/base/invariant.cpp", "cstdlib")}
+    # Where the end of the process is printed; and inet_pton and inet_ntop, which only convert text.
+    ALLOWED = {("core/base/invariant.cpp", "cstdio"), ("core/base/invariant.cpp", "cstdlib"),
+               ("core/base/ip_address.cpp", "arpa/inet.h")}
     BAD = [
         ({"core/base/x.cpp": "#include <unistd.h>\n"}, "core/base/x.cpp:1: <unistd.h> is not for core"),
         ({"core/base/x.cpp": "#include <sys/socket.h>\n"}, "<sys/socket.h> is not for core"),

@@ -10,12 +10,12 @@ using namespace duet::xvm;
 namespace {
 
 LocalAddress local(const char* text, bool up = true, bool multicast = true) {
-  return {.address = *parse_address(text), .interface = "if", .index = 1, .up = up, .multicast = multicast};
+  return {.address = *net::parse_address(text), .interface = "if", .index = 1, .up = up, .multicast = multicast};
 }
 
 std::string names(const std::vector<LocalAddress>& list) {
   std::string text;
-  for (const LocalAddress& entry : list) text += to_text(entry.address) + " ";
+  for (const LocalAddress& entry : list) text += entry.address.to_string() + " ";
   return text;
 }
 
@@ -37,11 +37,11 @@ TEST_CASE("fence_xvm addresses: link-local and ::1 are the last resort", "[xvm]"
 }
 
 TEST_CASE("fence_xvm addresses: this machine's are found with their interface", "[xvm]") {
-  const auto all = local_addresses(Family::ipv4);
+  const auto all = local_addresses(net::Family::ipv4);
   REQUIRE(all);
   for (const LocalAddress& entry : *all) {
     CHECK(entry.index != 0);
     CHECK_FALSE(entry.interface.empty());
-    CHECK(entry.address.family == Family::ipv4);
+    CHECK(entry.address.family() == net::Family::ipv4);
   }
 }

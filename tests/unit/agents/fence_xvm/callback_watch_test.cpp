@@ -38,9 +38,9 @@ constexpr std::uint8_t ack = 16;
 }  // namespace
 
 TEST_CASE("fence_xvm watch: the first segment to our port names its sender", "[xvm]") {
-  CHECK(caller_of(ipv4(syn, 40000), 40000) == parse_address("10.99.0.1"));
-  CHECK(caller_of(ipv4(syn, 40000, 8), 40000) == parse_address("10.99.0.1"));
-  CHECK(caller_of(ipv6(syn, 40000), 40000) == parse_address("fd00::7"));
+  CHECK(caller_of(ipv4(syn, 40000), 40000) == net::parse_address("10.99.0.1"));
+  CHECK(caller_of(ipv4(syn, 40000, 8), 40000) == net::parse_address("10.99.0.1"));
+  CHECK(caller_of(ipv6(syn, 40000), 40000) == net::parse_address("fd00::7"));
 }
 
 TEST_CASE("fence_xvm watch: other packets say nothing", "[xvm]") {

@@ -20,7 +20,7 @@ std::string text(const Lines& lines) {
 AgentOptions options() {
   AgentOptions o;
   o.domain = "vm1";
-  o.group = *parse_address("225.0.0.12");
+  o.group = *net::parse_address("225.0.0.12");
   return o;
 }
 
@@ -29,7 +29,7 @@ Outcome ended(SessionEnd::Kind kind, SessionPhase phase) {
   outcome.kind = Outcome::Kind::failed;
   outcome.end.kind = kind;
   outcome.end.phase = phase;
-  outcome.peer = *parse_address("10.0.0.1");
+  outcome.peer = *net::parse_address("10.0.0.1");
   return outcome;
 }
 
@@ -43,7 +43,7 @@ Outcome answered(std::uint8_t answer) {
 Outcome silence() {
   Outcome outcome;
   outcome.kind = Outcome::Kind::no_callback;
-  outcome.tried = {{.address = *parse_address("10.0.0.2"), .interface = "eth0"}};
+  outcome.tried = {{.address = *net::parse_address("10.0.0.2"), .interface = "eth0"}};
   outcome.rounds = 15;
   outcome.callback_port = 40000;
   return outcome;
@@ -61,7 +61,7 @@ TEST_CASE("fence_xvm diagnosis: every cause has its own words", "[xvm]") {
   const AgentOptions o = options();
   all.push_back(explain_no_answer(silence(), o, &secret()));
   Outcome blocked = silence();
-  blocked.blocked = parse_address("10.0.0.1");
+  blocked.blocked = net::parse_address("10.0.0.1");
   all.push_back(explain_no_answer(blocked, o, &secret()));
   Outcome not_sent;
   not_sent.errors = {"eth0 10.0.0.2: send: Network is unreachable"};
@@ -80,7 +80,7 @@ TEST_CASE("fence_xvm diagnosis: every cause has its own words", "[xvm]") {
     all.push_back(explain_no_answer(wrong, o, &secret()));
   }
   for (const std::uint8_t answer : Bytes{1, 3, 4, 255}) all.push_back(explain_answer(answered(answer), o));
-  all.push_back(explain_unknown_domain(o, {}, *parse_address("10.0.0.1")));
+  all.push_back(explain_unknown_domain(o, {}, *net::parse_address("10.0.0.1")));
   std::set<std::string> different;
   for (const Lines& lines : all) {
     CHECK_FALSE(lines.empty());
@@ -111,6 +111,6 @@ TEST_CASE("fence_xvm diagnosis: unknown answers are shown as the original does",
 }
 
 TEST_CASE("fence_xvm diagnosis: names of others cannot write on the terminal", "[xvm]") {
-  const auto lines = explain_unknown_domain(options(), {{"evil\x1b[2J\n", "u", 1}}, *parse_address("10.0.0.1"));
+  const auto lines = explain_unknown_domain(options(), {{"evil\x1b[2J\n", "u", 1}}, *net::parse_address("10.0.0.1"));
   CHECK(text(lines).find('\x1b') == std::string::npos);
 }

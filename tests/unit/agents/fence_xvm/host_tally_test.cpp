@@ -10,8 +10,8 @@ TEST_CASE("host tally: only its own answer speaks for a host", "[fence_xvm][HM13
   using Kind = SessionEnd::Kind;
   const auto stays_open = [](const char* host, const char* called, Kind kind, Duration at) {
     HostTally tally;
-    tally.add({*parse_address("10.0.0.1"), *parse_address("10.0.0.9"), Kind::answered, {}, Instant{1s}});
-    tally.add({*parse_address(host), *parse_address(called), kind, {}, Instant{at}});
+    tally.add({*net::parse_address("10.0.0.1"), *net::parse_address("10.0.0.9"), Kind::answered, {}, Instant{1s}});
+    tally.add({*net::parse_address(host), *net::parse_address(called), kind, {}, Instant{at}});
     return tally.unanswered() != nullptr;
   };
   CHECK(stays_open("10.0.0.2", "10.0.0.9", Kind::closed, 0s));

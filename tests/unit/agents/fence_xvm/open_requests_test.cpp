@@ -7,8 +7,8 @@
 namespace duet::xvm {
 
 TEST_CASE("open requests: a power request stays open at each host that has not come to it", "[fence_xvm][S8][HM18]") {
-  const Address quick = *parse_address("10.0.0.1");
-  const Address stalled = *parse_address("10.0.0.2");
+  const net::IpAddress quick = *net::parse_address("10.0.0.1");
+  const net::IpAddress stalled = *net::parse_address("10.0.0.2");
   OpenRequests port;
   CHECK_FALSE(port.begin(true, Instant{1s}).must_catch_up(stalled));
   port.caught_up(quick);
@@ -19,7 +19,7 @@ TEST_CASE("open requests: a power request stays open at each host that has not c
 }
 
 TEST_CASE("open requests: the answer to a stale query must not pass for a power-off", "[fence_xvm][S8][HM17]") {
-  const Address host = *parse_address("10.0.0.1");
+  const net::IpAddress host = *net::parse_address("10.0.0.1");
   OpenRequests port;
   CHECK_FALSE(port.begin(false, Instant{1s}).last_is_unanswered());
   CHECK(OpenRequests{port}.begin(true, Instant{24h}).must_catch_up(host));

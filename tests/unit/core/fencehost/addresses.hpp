@@ -4,12 +4,12 @@
 
 #include <string_view>
 
-#include "core/xvm/address.hpp"
+#include "core/base/ip_address.hpp"
 
 namespace duet::fencehost::bench {
 
-inline xvm::Address at(std::string_view text) {
-  return *xvm::parse_address(text);
+inline net::IpAddress at(std::string_view text) {
+  return *net::parse_address(text);
 }
 
 }  // namespace duet::fencehost::bench

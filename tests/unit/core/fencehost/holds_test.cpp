@@ -10,7 +10,7 @@ namespace {
 
 struct HoldBench {
   Holds holds{pause_hold_default};
-  xvm::Address peer = *xvm::parse_address("192.0.2.1");
+  net::IpAddress peer = *net::parse_address("192.0.2.1");
   void see(Duration at, Activity activity) { holds.observe("vm", activity, Instant{at}); }
   Hold off(Duration at, Activity activity) {
     see(at, activity);
@@ -60,7 +60,7 @@ TEST_CASE("holds: a second job has a bound of its own only if the requests had e
 
 TEST_CASE("holds: a node that resumes cannot power off the one that has waited for it", "[fencehost][HM7]") {
   HoldBench bench;
-  const xvm::Address resumed = *xvm::parse_address("192.0.2.4");
+  const net::IpAddress resumed = *net::parse_address("192.0.2.4");
   bench.see(100s, Activity::paused);
   bench.holds.asked("vm", 1, bench.peer);
   bench.see(105s, Activity::active);

@@ -37,7 +37,7 @@ struct Host {
     xvm::Request made;
     made.operation = static_cast<std::uint8_t>(operation);
     made.domain = std::move(domain);
-    made.callback = *xvm::parse_address(from);
+    made.callback = *net::parse_address(from);
     made.port = port;
     made.seqno = ++seqno;
     made.random[0] = ++random;
@@ -46,7 +46,7 @@ struct Host {
   xvm::Datagram sign(const xvm::Request& made) { return xvm::encode_request(made, &key()); }
 
   /// Gives a datagram; returns the connections that the service wants for it.
-  std::vector<ConnectTo> send(ByteView bytes, Arrival arrival = {.from = *xvm::parse_address("192.0.2.1")}) {
+  std::vector<ConnectTo> send(ByteView bytes, Arrival arrival = {.from = *net::parse_address("192.0.2.1")}) {
     service.datagram(now, bytes, arrival);
     return take<ConnectTo>();
   }

@@ -15,7 +15,7 @@ struct TcpHost : bench::Host {
     xvm::Block ours{};
     ours[0] = static_cast<std::uint8_t>(last + 1);
     ours[1] = 0xC2;
-    last = service.accepted(now, *xvm::parse_address(from), static_cast<std::uint16_t>(40000 + last), ours);
+    last = service.accepted(now, *net::parse_address(from), static_cast<std::uint16_t>(40000 + last), ours);
     return last;
   }
   /// The request and the agent's challenge.
@@ -50,7 +50,7 @@ TEST_CASE("tcp listener: a request is served for the peer's address, wherever it
   host.service.received(host.now, call, ByteView{bytes}.subspan(cut));
   REQUIRE(host.agent_answers(call));
   const Order order = host.order();
-  CHECK(xvm::to_text(order.source) == "192.0.2.7");
+  CHECK(order.source.to_string() == "192.0.2.7");
   host.outcome(order, OutcomeCode::done, 0, 5);
   CHECK(host.answer(call) == 2);
   CHECK(host.count<ConnectTo>() == 0);

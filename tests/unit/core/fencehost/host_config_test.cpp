@@ -39,7 +39,7 @@ TEST_CASE("host_config: the TCP listener has a section of its own", "[fencehost]
   const auto usual = tcp("");
   REQUIRE(usual);
   CHECK(usual->listener == Listener::tcp);
-  CHECK(xvm::to_text(usual->address) == "127.0.0.1");
+  CHECK(usual->address.to_string() == "127.0.0.1");
   CHECK(usual->port == 1229);
   CHECK(warns(*usual, "no other machine can connect"));
   CHECK(warns(tcp(R"(auth = "sha512";)").value(), "fence_virtd uses sha256"));
@@ -59,7 +59,7 @@ TEST_CASE("host_config: defaults are those of the original", "[fencehost]") {
   CHECK(config->key_file == "/etc/cluster/fence_xvm.key");
   CHECK(config->least_hash == xvm::HashType::sha256);
   CHECK(config->auth == xvm::HashType::sha256);
-  CHECK(xvm::to_text(config->group) == "225.0.0.12");
+  CHECK(config->group.to_string() == "225.0.0.12");
   CHECK(config->port == 1229);
   CHECK(config->interface.empty());
   CHECK(read(file(R"(interface = "none";)"))->interface.empty());
@@ -67,7 +67,7 @@ TEST_CASE("host_config: defaults are those of the original", "[fencehost]") {
   CHECK_FALSE(config->groups);
   CHECK_FALSE(config->foreground);
   CHECK(warns(*config, "no groups"));
-  CHECK(xvm::to_text(read(file(R"(family = "IPv6";)"))->group) == "ff05::3:1");
+  CHECK(read(file(R"(family = "IPv6";)"))->group.to_string() == "ff05::3:1");
 }
 
 TEST_CASE("host_config: all keys", "[fencehost]") {
@@ -79,7 +79,7 @@ TEST_CASE("host_config: all keys", "[fencehost]") {
   CHECK(config->key_file == "/k");
   CHECK(config->least_hash == xvm::HashType::sha512);
   CHECK(config->auth == xvm::HashType::sha1);
-  CHECK(xvm::to_text(config->group) == "ff02::1:7");
+  CHECK(config->group.to_string() == "ff02::1:7");
   CHECK(config->port == 4000);
   CHECK(config->interface == "br0");
   CHECK(config->uris == std::vector<std::string>{"a:///", "b:///", "c:///"});  // read until the first gap
@@ -137,7 +137,7 @@ TEST_CASE("host_config: groups that are empty or broken allow nothing", "[fenceh
     REQUIRE(config->groups);
     const Permissions permissions{config->groups};
     CHECK_FALSE(permissions.open());
-    CHECK_FALSE(permissions.allows(*xvm::parse_address("192.0.2.1"), {"vm1", "u1"}));
+    CHECK_FALSE(permissions.allows(*net::parse_address("192.0.2.1"), {"vm1", "u1"}));
     CHECK(warns(*config, "groups"));
   }
 }

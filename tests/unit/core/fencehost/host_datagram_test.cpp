@@ -76,7 +76,7 @@ TEST_CASE("host_datagram: a run of an agent is served once, by the first of its 
   Host host;
   auto request = host.request(Operation::status, "vm1", "192.0.2.1");
   const CallId dead = host.send(request).at(0).call;
-  request.callback = *xvm::parse_address("192.0.2.2");
+  request.callback = *net::parse_address("192.0.2.2");
   request.random[1] = 1;
   const CallId good = host.send(request).at(0).call;
   request.random[1] = 2;
@@ -104,7 +104,7 @@ TEST_CASE("host_datagram: a failed call is tried again with the next datagram of
 }
 
 TEST_CASE("host_datagram: addresses that mean nothing, or are in no group, are not called", "[fencehost][X8]") {
-  const Permissions permissions{std::vector<Group>{{"g", {*xvm::parse_address("192.0.2.1")}, {"vm1"}}}};
+  const Permissions permissions{std::vector<Group>{{"g", {*net::parse_address("192.0.2.1")}, {"vm1"}}}};
   Host host{permissions};
   CHECK(host.send(host.request(Operation::status, "vm1", "192.0.2.9")).empty());
   CHECK(host.service.counters().not_listed == 1);
@@ -116,7 +116,7 @@ TEST_CASE("host_datagram: addresses that mean nothing, or are in no group, are n
     CHECK(open.send(open.request(Operation::status, "vm1", address)).empty());
   }
   const xvm::Datagram local = open.sign(open.request(Operation::status, "vm1", "127.0.0.1"));
-  CHECK(open.send(local, {.from = *xvm::parse_address("127.0.0.1"), .from_here = true}).size() == 1);
+  CHECK(open.send(local, {.from = *net::parse_address("127.0.0.1"), .from_here = true}).size() == 1);
 }
 
 TEST_CASE("host_datagram: at most four unproven calls, one for each address", "[fencehost][X3]") {
@@ -142,7 +142,7 @@ TEST_CASE("host_datagram: dead addresses hold up a request for less than 1 s", "
                           {});
   }
   const Instant began = host.now;
-  const auto wanted = *xvm::parse_address("192.0.2.1");
+  const auto wanted = *net::parse_address("192.0.2.1");
   host.service.datagram(host.now, host.sign(host.request(Operation::off, "vm1")), {});
   bool called = false;
   while (!called && host.now - began < 10s) {
@@ -163,7 +163,7 @@ TEST_CASE("host_datagram: one node that asks for what it may not have takes the 
     host.service.datagram(host.now, host.sign(host.request(Operation::off, "foreign", "192.0.2.66")), {});
     const auto calls = host.take<ConnectTo>();
     for (const ConnectTo& connect : calls) {
-      if (connect.address != *xvm::parse_address("192.0.2.66")) return true;
+      if (connect.address != *net::parse_address("192.0.2.66")) return true;
       host.agent_asks(connect.call);
       host.outcome(host.order(), OutcomeCode::denied);
     }

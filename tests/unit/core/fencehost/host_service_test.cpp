@@ -27,13 +27,13 @@ TEST_CASE("host_service: a status goes from datagram to answer", "[fencehost]") 
   const auto calls = host.send(host.request(Operation::status, "vm1"));
   REQUIRE(calls.size() == 1);
   CHECK(calls[0].port == 1229);
-  CHECK(xvm::to_text(calls[0].address) == "192.0.2.1");
+  CHECK(calls[0].address.to_string() == "192.0.2.1");
   host.agent_asks(calls[0].call);
   REQUIRE(host.agent_answers(calls[0].call));
   const Order order = host.order();
   CHECK(order.verb == Verb::status);
   CHECK(order.domain == "vm1");
-  CHECK(xvm::to_text(order.source) == "192.0.2.1");
+  CHECK(order.source.to_string() == "192.0.2.1");
   host.outcome(order, row.code, 0, row.state);
   CHECK(host.answer(calls[0].call) == row.answer);
   CHECK(host.service.open_calls() == 0);
@@ -50,7 +50,7 @@ TEST_CASE("host_service: only the daemon of one local hypervisor says that a dom
   const auto told = host.take<TellRunning>();
   REQUIRE(told.size() == (sole && running ? 1 : 0));
   if (told.empty()) return;
-  CHECK(xvm::to_text(told[0].to) == "192.0.2.1");
+  CHECK(told[0].to.to_string() == "192.0.2.1");
   CHECK(told[0].domain.name == "vm1");
   CHECK(told[0].lane == 4);
 }
@@ -136,7 +136,7 @@ TEST_CASE("host_service: the other addresses of an agent that is served are no t
   Host host;
   xvm::Request request = host.request(Operation::off, "a", "192.0.2.1");
   const CallId first = host.send(request).at(0).call;
-  request.callback = *xvm::parse_address("192.0.2.100");
+  request.callback = *net::parse_address("192.0.2.100");
   request.random[1] = 7;  // each datagram has its own
   const CallId second = host.send(request).at(0).call;
   host.agent_asks(first);
@@ -297,7 +297,7 @@ TEST_CASE("host_service: who is denied takes the run from nobody who is not", "[
     Host host;
     xvm::Request request = host.request(operation, "a", "192.0.2.1");
     const CallId denied = host.send(request).at(0).call;
-    request.callback = *xvm::parse_address("192.0.2.2");
+    request.callback = *net::parse_address("192.0.2.2");
     request.random[1] = 7;
     const CallId allowed = host.send(request).at(0).call;
     const bool power = operation == Operation::off;
@@ -307,7 +307,7 @@ TEST_CASE("host_service: who is denied takes the run from nobody who is not", "[
     if (!power) host.outcome(host.order(), OutcomeCode::denied);
     CHECK(host.answer(denied) == 3);
     // The permitted one, and also one that comes later.
-    request.callback = *xvm::parse_address("192.0.2.3");
+    request.callback = *net::parse_address("192.0.2.3");
     request.random[1] = 8;
     if (!power) host.service.ended(host.now, allowed, "closed");
     const CallId served = power ? allowed : host.send(request).at(0).call;
@@ -323,7 +323,7 @@ TEST_CASE("host_service: calls to other addresses end when one is served, not wh
   Host host;
   xvm::Request request = host.request(Operation::off, "a", "192.0.2.1");
   const CallId first = host.send(request).at(0).call;
-  request.callback = *xvm::parse_address("192.0.2.100");
+  request.callback = *net::parse_address("192.0.2.100");
   request.random[1] = 7;
   const CallId twin = host.send(request).at(0).call;
   for (const CallId call : {first, twin}) {

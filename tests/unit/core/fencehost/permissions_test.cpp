@@ -62,9 +62,9 @@ TEST_CASE("permissions: a cluster in one group has a lane of its own", "[fenceho
 }
 
 TEST_CASE("permissions: the halves of one cluster have one lane, however its groups are written", "[fencehost][S5]") {
-  const xvm::Address a = at("192.0.2.1");
-  const xvm::Address b = at("192.0.2.2");
-  const xvm::Address admin = at("192.0.2.9");
+  const net::IpAddress a = at("192.0.2.1");
+  const net::IpAddress b = at("192.0.2.2");
+  const net::IpAddress admin = at("192.0.2.9");
   const std::vector<std::vector<Group>> ways{
       {{"a fences b", {a}, {"vm2"}}, {"b fences a", {b}, {"vm1"}}},
       {{"a fences b", {a}, {"vm2", vm2.uuid}}, {"b fences a", {b}, {"vm1", vm1.uuid}}},

@@ -20,7 +20,7 @@ void every_truncation_fails(const Bytes& bytes, Decode decode) {
 
 TEST_CASE("power_wire: an order reads back, cut or longer it does not", "[fencehost]") {
   for (const Verb verb : {Verb::probe, Verb::lookup, Verb::status, Verb::list, Verb::off, Verb::on, Verb::reboot}) {
-    const Order order{42, verb, *xvm::parse_address("fd99::7"), "vm \x01 1", Instant{12345s}, "uuid"};
+    const Order order{42, verb, *net::parse_address("fd99::7"), "vm \x01 1", Instant{12345s}, "uuid"};
     const auto again = decode_order(encode(order));
     REQUIRE(again);
     CHECK(*again == order);
@@ -30,7 +30,7 @@ TEST_CASE("power_wire: an order reads back, cut or longer it does not", "[fenceh
 }
 
 TEST_CASE("power_wire: an order with a foreign value is refused", "[fencehost]") {
-  const Bytes good = encode(Order{1, Verb::off, *xvm::parse_address("192.0.2.1"), "vm", Instant{1s}});
+  const Bytes good = encode(Order{1, Verb::off, *net::parse_address("192.0.2.1"), "vm", Instant{1s}});
   for (const std::size_t at : {std::size_t{0}, std::size_t{9}, std::size_t{10}}) {
     for (const int value : {0, 8, 200}) {
       Bytes bad = good;

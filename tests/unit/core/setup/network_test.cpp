@@ -24,7 +24,7 @@ TEST_CASE("network: an address is in the network of an interface by its first bi
       {"::", "0.0.0.0/0", false},
   }));
   CAPTURE(row.address, row.network);
-  CHECK(in_network(*xvm::parse_address(row.address), *parse_interface_address(row.network)) == row.inside);
+  CHECK(in_network(*net::parse_address(row.address), *parse_interface_address(row.network)) == row.inside);
 }
 
 TEST_CASE("network: what is no address of an interface", "[setup]") {
@@ -32,9 +32,9 @@ TEST_CASE("network: what is no address of an interface", "[setup]") {
     CAPTURE(text);
     CHECK_FALSE(parse_interface_address(text));
   }
-  CHECK(is_reachable_kind(*xvm::parse_address("10.0.0.1")));
+  CHECK(is_reachable_kind(*net::parse_address("10.0.0.1")));
   for (const char* text : {"127.0.1.1", "fe80::1", "225.0.0.12", "0.0.0.0"}) {
-    CHECK_FALSE(is_reachable_kind(*xvm::parse_address(text)));
+    CHECK_FALSE(is_reachable_kind(*net::parse_address(text)));
   }
 }
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Unit tests of core/xvm. The vectors were captured from fence_xvm and fence_virtd 4.12.1.
 duet_test(xvm_test LABEL unit
-  SOURCES address_test.cpp agent_options_test.cpp agent_session_test.cpp challenge_test.cpp host_list_test.cpp
+  SOURCES agent_options_test.cpp agent_session_test.cpp challenge_test.cpp host_list_test.cpp
           notice_test.cpp request_test.cpp secret_test.cpp vectors.cpp
   DEPENDS xvm
   LINKS nlohmann_json::nlohmann_json)

@@ -28,8 +28,8 @@ TEST_CASE("fence_xvm options: without anything but a domain the defaults hold", 
   const AgentOptions& o = call.options;
   CHECK(o.action == Action::reboot);
   CHECK(o.domain == "vm1");
-  CHECK(o.family == Family::ipv4);
-  CHECK(to_text(o.group) == "225.0.0.12");
+  CHECK(o.family == net::Family::ipv4);
+  CHECK(o.group.to_string() == "225.0.0.12");
   CHECK(o.default_group);
   CHECK(o.port == 1229);
   CHECK_FALSE(o.callback_port);
@@ -56,8 +56,8 @@ TEST_CASE("fence_xvm options: every letter has its key, and both mean the same",
     CHECK(all(call->errors).empty());
     const AgentOptions& o = call->options;
     CHECK(o.debug == 2);
-    CHECK(o.family == Family::ipv6);
-    CHECK(to_text(o.group) == "ff05::9");
+    CHECK(o.family == net::Family::ipv6);
+    CHECK(o.group.to_string() == "ff05::9");
     CHECK_FALSE(o.default_group);
     CHECK(o.port == 1229);
     CHECK(o.retrans == 5);
@@ -180,9 +180,9 @@ TEST_CASE("fence_xvm options: too much on standard input is refused", "[xvm]") {
 }
 
 TEST_CASE("fence_xvm options: the family follows the address", "[xvm]") {
-  CHECK(args({"-a", "ff02::7", "-o", "list"}).options.family == Family::ipv6);
-  CHECK(to_text(args({"-i", "ipv6", "-o", "list"}).options.group) == "ff05::3:1");
-  CHECK(args({"-i", "AUTO", "-a", "192.0.2.1", "-o", "list"}).options.family == Family::ipv4);
+  CHECK(args({"-a", "ff02::7", "-o", "list"}).options.family == net::Family::ipv6);
+  CHECK(args({"-i", "ipv6", "-o", "list"}).options.group.to_string() == "ff05::3:1");
+  CHECK(args({"-i", "AUTO", "-a", "192.0.2.1", "-o", "list"}).options.family == net::Family::ipv4);
 }
 
 TEST_CASE("fence_xvm options: there is at least one attempt", "[xvm]") {
@@ -215,8 +215,8 @@ TEST_CASE("fence_virt options: ipaddr selects TCP, and everything else is for th
   using Kind = AgentCall::Kind;
   const auto virt = [](const std::string& lines) { return read_stdin("plug=vm1\n" + lines, Agent::fence_virt); };
   const AgentCall tcp = virt("ipaddr=fd00::1\nipport=4000\nserial_device=/dev/ttyS1");
-  CHECK((tcp.kind == Kind::run && tcp.errors.empty() && tcp.options.family == Family::ipv6));
-  CHECK(to_text(tcp.options.group) == "fd00::1");
+  CHECK((tcp.kind == Kind::run && tcp.errors.empty() && tcp.options.family == net::Family::ipv6));
+  CHECK(tcp.options.group.to_string() == "fd00::1");
   CHECK(tcp.options.port == 4000);
   CHECK(all(tcp.warnings) == "serial_device has no effect with ipaddr\n");
   for (const char* wrong : {"ipaddr=host", "ipaddr=", "ipaddr=0.0.0.0", "ipaddr=225.0.0.12"}) {
@@ -232,8 +232,8 @@ TEST_CASE("fence_virt options: ipaddr selects TCP, and everything else is for th
 TEST_CASE("fence_xvm options: addresses to avoid come as a list on standard input", "[xvm]") {
   const AgentCall call = read_stdin("action=monitor\navoid_addresses=192.0.2.1,2001:db8::1\n");
   CHECK(all(call.errors) + all(call.warnings) == "");
-  CHECK(call.options.avoids(*parse_address("192.0.2.1")));
-  CHECK(call.options.avoids(*parse_address("2001:db8::1")));
-  CHECK_FALSE(call.options.avoids(*parse_address("192.0.2.2")));
+  CHECK(call.options.avoids(*net::parse_address("192.0.2.1")));
+  CHECK(call.options.avoids(*net::parse_address("2001:db8::1")));
+  CHECK_FALSE(call.options.avoids(*net::parse_address("192.0.2.2")));
   CHECK_THAT(all(read_stdin("action=monitor\navoid_addresses=server1\n").errors), Catch::Contains("Invalid address"));
 }

@@ -15,7 +15,7 @@ Request example() {
           .hash = HashType::sha256,
           .uuid_flag = true,
           .domain = "vm1",
-          .callback = *parse_address("fd99::2"),
+          .callback = *net::parse_address("fd99::2"),
           .port = 40000,
           .random = {1, 2, 3, 4, 5, 6},
           .seqno = 0xFEDCBA98};
@@ -40,7 +40,7 @@ TEST_CASE("xvm request: each captured packet is verified and decoded", "[xvm][go
     const auto decoded = decode_request(vector.packet);
     REQUIRE(decoded);
     CHECK(*decoded == vector.fields);
-    CHECK(to_text(decoded->callback) == vector.address);
+    CHECK(decoded->callback.to_string() == vector.address);
   }
 }
 

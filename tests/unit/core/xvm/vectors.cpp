@@ -33,7 +33,7 @@ PacketVector packet(const Json& entry) {
   request.hash = HashType{fields.at("hashtype").get<std::uint8_t>()};
   request.uuid_flag = fields.at("flags") == 1;
   request.domain = fields.at("domain");
-  request.callback = parse_address(vector.address).value();
+  request.callback = net::parse_address(vector.address).value();
   request.port = fields.at("port");
   const Bytes random = from_hex(fields.at("random"));
   std::copy(random.begin(), random.end(), request.random.begin());

@@ -59,7 +59,7 @@ TEST_CASE("configure: what is not valid is asked for again", "[virtd]") {
   REQUIRE(result.end == Configured::write);
   const auto config = fencehost::read_host_config(*fencehost::parse_conf(result.text));
   REQUIRE(config);
-  CHECK(config->family == xvm::Family::ipv6);
+  CHECK(config->family == net::Family::ipv6);
   CHECK(config->port == 4000);
   CHECK(config->interface == "virbr0");
   CHECK(config->key_file == "/key");
@@ -91,7 +91,7 @@ TEST_CASE("configure: the TCP listener needs the address of a host", "[virtd]") 
   const auto config = fencehost::read_host_config(*fencehost::parse_conf(result.text));
   REQUIRE(config);
   CHECK(config->listener == fencehost::Listener::tcp);
-  CHECK(xvm::to_text(config->address) == "192.0.2.1");
+  CHECK(config->address.to_string() == "192.0.2.1");
   CHECK(config->port == 4000);
 }
 

@@ -145,7 +145,7 @@ struct Bench {
   std::vector<Outcome> early;
 
   Outcome run(Verb verb, const std::string& domain = "vm1") {
-    const Order order{7, verb, *xvm::parse_address("192.0.2.1"), domain, now};
+    const Order order{7, verb, *net::parse_address("192.0.2.1"), domain, now};
     return carry_out(order);
   }
   Outcome carry_out(const Order& order) {
@@ -265,7 +265,7 @@ TEST_CASE("power: nothing is changed for a requester that is gone", "[virtd][S5]
 
 TEST_CASE("power: an order that waited for too long is not carried out", "[virtd][S8]") {
   Bench bench;
-  const Order order{7, Verb::off, *xvm::parse_address("192.0.2.1"), "vm1", bench.now - 3s};
+  const Order order{7, Verb::off, *net::parse_address("192.0.2.1"), "vm1", bench.now - 3s};
   CHECK(bench.carry_out(order).code == OutcomeCode::failed);
   CHECK(bench.hypervisor.calls.empty());
 }
@@ -365,7 +365,7 @@ TEST_CASE("power: what has got the name since the look-up is left alone", "[virt
     Bench bench;
     const Outcome found = bench.run(Verb::lookup);
     REQUIRE(found.uuid == uuid1);
-    Order order{7, verb, *xvm::parse_address("192.0.2.1"), "vm1", bench.now, found.uuid};
+    Order order{7, verb, *net::parse_address("192.0.2.1"), "vm1", bench.now, found.uuid};
     bench.hypervisor.domain.uuid = "cc8f51a2-0000-4000-8000-000000000001";
     CHECK(bench.carry_out(order).code == OutcomeCode::failed);
     CHECK_FALSE(bench.hypervisor.called("destroy"));
@@ -472,7 +472,7 @@ TEST_CASE("power: what may be a definition that was left behind is started only 
     bench.hypervisor.domain.state = State::shut_off;
     bench.hypervisor.domain.unexplained = true;
     const Instant began = bench.now;
-    const Order order{7, Verb::on, *xvm::parse_address("192.0.2.1"), "vm1", began};
+    const Order order{7, Verb::on, *net::parse_address("192.0.2.1"), "vm1", began};
     const auto there = [&] { return !done_elsewhere || bench.now - began < 100ms; };
     const Outcome outcome = bench.power.carry_out(order, there, [](const Outcome&) {});
     CHECK(outcome.code == (done_elsewhere ? OutcomeCode::requester_gone : OutcomeCode::done));
@@ -541,8 +541,8 @@ TEST_CASE("power: an unknown domain is unknown, not off, no hypervisor is no ans
 
 TEST_CASE("power: groups are looked at here too, and give the lane", "[virtd][V37]") {
   Bench bench;
-  const xvm::Address other = *xvm::parse_address("192.0.2.2");
-  const xvm::Address own = *xvm::parse_address("192.0.2.1");
+  const net::IpAddress other = *net::parse_address("192.0.2.2");
+  const net::IpAddress own = *net::parse_address("192.0.2.1");
   bench.permissions = fencehost::Permissions{
       std::vector<fencehost::Group>{{"a", {other}, {"other"}}, {"b", {own}, {"vm1", "vanished"}}}};
   const Outcome found = bench.run(Verb::lookup);

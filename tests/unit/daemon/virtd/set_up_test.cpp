@@ -52,7 +52,7 @@ struct SetUpHost {
     return limit_key(root, is_new, wishes, offered, [this](const std::string& line) { said += line + "\n"; });
   }
   [[nodiscard]] bool allows(const char* address, const char* domain) const {
-    return fencehost::Permissions{read(root).groups}.allows(xvm::parse_address(address).value(), {domain, "none"});
+    return fencehost::Permissions{read(root).groups}.allows(net::parse_address(address).value(), {domain, "none"});
   }
 
   fencehost::ConfNode root;

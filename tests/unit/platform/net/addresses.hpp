@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Addresses from their text, for the tests of platform/net.
+// Addresses from their text.
 #pragma once
 
-#include "platform/net/ip_address.hpp"
+#include "core/base/ip_address.hpp"
 
 namespace duet::test {
 

@@ -29,11 +29,10 @@ struct Listener {
   Endpoint endpoint;
   explicit Listener(int backlog) {
     const auto address = to_socket_address({"127.0.0.1", 0});
-    REQUIRE(bind(fd.get(), address->get(), address->size) == 0);
+    REQUIRE(bind(fd.get(), address->get(), address->length) == 0);
     REQUIRE(listen(fd.get(), backlog) == 0);
-    SocketAddress bound;
-    bound.size = sizeof bound.storage;
-    REQUIRE(getsockname(fd.get(), reinterpret_cast<sockaddr*>(&bound.storage), &bound.size) == 0);
+    net::SocketAddress bound;
+    REQUIRE(getsockname(fd.get(), bound.get(), &bound.length) == 0);
     endpoint = to_endpoint(bound);
   }
 };

@@ -48,8 +48,8 @@ UniqueFd connect_plain(const tls::Endpoint& target, const std::string& source) {
   REQUIRE(from);
   REQUIRE(to);
   UniqueFd fd{socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)};
-  REQUIRE(bind(fd.get(), from->get(), from->size) == 0);
-  REQUIRE((connect(fd.get(), to->get(), to->size) == 0 || errno == EINPROGRESS));
+  REQUIRE(bind(fd.get(), from->get(), from->length) == 0);
+  REQUIRE((connect(fd.get(), to->get(), to->length) == 0 || errno == EINPROGRESS));
   return fd;
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Text forms and bit arithmetic of addresses.
-#include "platform/net/ip_address.hpp"
+#include "core/base/ip_address.hpp"
 
 #include <arpa/inet.h>
 
@@ -29,30 +29,36 @@ std::optional<unsigned> prefix_of_mask(ByteView mask) {
 
 }  // namespace
 
-Result<IpAddress> IpAddress::parse(std::string_view text) {
-  const std::string copy{text};
-  IpAddress address;
-  const bool nul_inside = text.find('\0') != std::string_view::npos;
-  if (!nul_inside && inet_pton(AF_INET, copy.c_str(), address.bytes_.data()) == 1) return address;
-  if (!nul_inside && inet_pton(AF_INET6, copy.c_str(), address.bytes_.data()) == 1) {
-    address.family_ = Family::ipv6;
-    return address;
+static_assert(static_cast<int>(Family::ipv4) == AF_INET && static_cast<int>(Family::ipv6) == AF_INET6);
+
+IpAddress::IpAddress(Family family, ByteView bytes) : family_{family} {
+  std::ranges::copy(bytes.first(max_prefix() / 8), bytes_.begin());
+}
+
+std::optional<IpAddress> parse_address(std::string_view text) {
+  const Family family = text.find(':') == std::string_view::npos ? Family::ipv4 : Family::ipv6;
+  std::array<std::uint8_t, 16> bytes{};
+  if (text.find('\0') != std::string_view::npos ||
+      inet_pton(static_cast<int>(family), std::string{text}.c_str(), bytes.data()) != 1) {
+    return std::nullopt;
   }
-  return fail(Errc::invalid_argument, "'" + copy + "' is not an IP address",
+  return IpAddress{family, bytes};
+}
+
+Result<IpAddress> IpAddress::parse(std::string_view text) {
+  if (const auto address = parse_address(text)) return *address;
+  return fail(Errc::invalid_argument, "'" + std::string{text} + "' is not an IP address",
               "allowed: IPv4 such as 192.0.2.1, IPv6 such as 2001:db8::1");
 }
 
 std::optional<IpAddress> IpAddress::from_bytes(ByteView bytes) {
   if (bytes.size() != 4 && bytes.size() != 16) return std::nullopt;
-  IpAddress address;
-  address.family_ = bytes.size() == 4 ? Family::ipv4 : Family::ipv6;
-  std::copy(bytes.begin(), bytes.end(), address.bytes_.begin());
-  return address;
+  return IpAddress{bytes.size() == 4 ? Family::ipv4 : Family::ipv6, bytes};
 }
 
 std::string IpAddress::to_string() const {
   std::array<char, INET6_ADDRSTRLEN> text{};
-  inet_ntop(family_ == Family::ipv4 ? AF_INET : AF_INET6, bytes_.data(), text.data(), text.size());
+  inet_ntop(static_cast<int>(family_), bytes_.data(), text.data(), text.size());
   return text.data();
 }
 
@@ -67,6 +73,15 @@ bool IpAddress::is_multicast() const {
 bool IpAddress::is_link_local() const {
   if (family_ == Family::ipv4) return bytes_[0] == 169 && bytes_[1] == 254;
   return bytes_[0] == 0xFE && (bytes_[1] & 0xC0) == 0x80;
+}
+
+bool IpAddress::is_loopback() const {
+  if (family_ == Family::ipv4) return bytes_[0] == 127;
+  return bytes_.back() == 1 && same_network(IpAddress{Family::ipv6}, 120);
+}
+
+bool IpAddress::is_mapped() const {
+  return bytes_[10] == 0xFF && bytes_[11] == 0xFF && same_network(IpAddress{Family::ipv6}, 80);
 }
 
 bool IpAddress::same_network(const IpAddress& other, unsigned prefix) const {

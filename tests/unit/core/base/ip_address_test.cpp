@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Addresses, prefixes and netmasks.
-#include "platform/net/ip_address.hpp"
+#include "core/base/ip_address.hpp"
 
 #include "tests/catch.hpp"
 #include "tests/unit/platform/net/addresses.hpp"
@@ -28,6 +28,9 @@ TEST_CASE("ip address: good texts are read and printed in their short form, othe
       {"2001:db8::1%eth0", nullptr},
       {"2001:db8:::1", nullptr},
       {"web.example", nullptr},
+      {"1.2.3.04", nullptr},
+      {"1:2:3:4:5:6:7:8:9", nullptr},
+      {"1.2.3.4::", nullptr},
   }));
   CAPTURE(row.text);
   const auto address = IpAddress::parse(row.text);
@@ -65,6 +68,15 @@ TEST_CASE("ip address: kinds are told apart", "[net]") {
   CHECK(address_of("fe80::1").is_link_local());
   CHECK(address_of("febf::1").is_link_local());
   CHECK_FALSE(address_of("fec0::1").is_link_local());
+  CHECK(address_of("fe80::1").needs_zone());
+  CHECK_FALSE(address_of("169.254.1.1").needs_zone());
+  CHECK(address_of("127.3.2.1").is_loopback());
+  CHECK(address_of("::1").is_loopback());
+  CHECK_FALSE(address_of("::2").is_loopback());
+  CHECK_FALSE(address_of("::101").is_loopback());
+  CHECK(address_of("::ffff:c000:201").is_mapped());
+  CHECK_FALSE(address_of("::1:ffff:c000:201").is_mapped());
+  CHECK_FALSE(address_of("192.0.2.1").is_mapped());
 }
 
 TEST_CASE("ip address: networks are compared bit by bit, never across families", "[net]") {
