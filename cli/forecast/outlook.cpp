@@ -55,14 +55,18 @@ void run_to_rest(ClusterConfig config, ClusterState state, const Proposal& propo
 void add_reported(const ClusterView& now, const Proposal& proposal, Obstacles& obstacles) {
   for (const NodeId node : now.state.joined()) {
     const Fitness& fitness = now.state.node(node).fitness;
-    if (fitness.mute.empty() && (!fitness.readiness || fitness.readiness->faults.empty())) continue;
+    std::vector<ObjectId> mutes;
+    for (const Primitive& one : now.effective.primitives) {
+      if (fitness.is_mute(one.id)) mutes.push_back(one.id);
+    }
+    if (mutes.empty() && (!fitness.readiness || fitness.readiness->faults.empty())) continue;
     const ClusterConfig after = proposal.then.value_or(edited(now.effective, proposal));
     const std::string name = after.node_name(node);
     for (const ServiceNote& fault : fitness.readiness.value_or(Readiness{}).faults) {
       if (!fault.is_doubt && is_same_resource(now.effective, after, fault.resource))
         obstacles.try_emplace({fault.resource, node}, Obstacle{Check::readiness, unready_text(name, fault)});
     }
-    for (const ObjectId& mute : fitness.mute) {
+    for (const ObjectId& mute : mutes) {
       for (const Primitive& follower : after.primitives) {
         if (follower.id == mute || !serves_through(after, follower.id, mute)) continue;
         obstacles.try_emplace({follower.id, node},
@@ -112,8 +116,7 @@ std::vector<NodeId> serving_nodes(const ClusterView& view, const ObjectId& id) {
 }
 
 bool answers(const ClusterView& view, const ObjectId& id, const std::vector<NodeId>& nodes) {
-  return std::ranges::any_of(
-      nodes, [&](NodeId node) { return std::ranges::count(view.state.node(node).fitness.mute, id) == 0; });
+  return std::ranges::any_of(nodes, [&](NodeId node) { return !view.state.node(node).fitness.is_mute(id); });
 }
 
 std::set<ObjectId> served(const ClusterView& view) {

@@ -10,6 +10,7 @@
 // Protobuf's lite runtime has no reflection, so macros name the accessors.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <variant>
 
@@ -37,6 +38,15 @@ const Value* if_present(const Value& value) {
 template <class Value>
 const Value* if_present(const std::optional<Value>& value) {
   return value ? &*value : nullptr;
+}
+
+/// The elements that `values` has from the index `from` to before `to`.
+template <class Value>
+std::vector<Value> slice(const std::vector<Value>& values, std::size_t from, std::size_t to) {
+  const auto at = [&](std::size_t i) {
+    return values.begin() + static_cast<std::ptrdiff_t>(std::min(i, values.size()));
+  };
+  return std::vector<Value>(at(from), at(to));
 }
 
 /// An alternative of a variant, and the accessors of its field in a oneof.
@@ -160,6 +170,19 @@ inline constexpr std::monostate unchecked;
   } while (false)
 #define DUET_FIELD_AS(proto, member, ...) DUET_NAMED_FIELD(proto, #proto, member, __VA_ARGS__)
 #define DUET_FIELD(member, ...) DUET_NAMED_FIELD(member, #member, value.member, __VA_ARGS__)
+/// A list of which 0.5.0 refuses more than `former` elements. Further ones travel in more_MEMBER, which it skips. The
+/// sender drops those beyond `limit`, because they must not cost the message.
+#define DUET_LONG_LIST(member, former, limit, ...)                                               \
+  do {                                                                                           \
+    auto head = slice(value.member, 0, former);                                                  \
+    auto tail = slice(value.member, former, limit);                                              \
+    DUET_FIELD_AS(member, head, as::List{former} __VA_OPT__(, ) __VA_ARGS__);                    \
+    DUET_FIELD_AS(more_##member, tail, as::List{(limit) - (former)} __VA_OPT__(, ) __VA_ARGS__); \
+    if constexpr (pass == Pass::take) {                                                          \
+      value.member = std::move(head);                                                            \
+      value.member.insert(value.member.end(), tail.begin(), tail.end());                         \
+    }                                                                                            \
+  } while (false)
 /// A Duration or an Instant, whose field is in nanoseconds and says so in its name.
 #define DUET_TIME(member) DUET_NAMED_FIELD(member##_ns, #member, value.member, )
 

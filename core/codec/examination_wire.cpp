@@ -10,9 +10,12 @@ namespace duet::v1 {
 
 namespace {
 
-constexpr std::size_t units_max = 256;   // of all resources that systemd runs, and a dozen of other cluster managers
-constexpr std::size_t vacant_max = 64;   // one for each address that is a resource
-constexpr std::size_t agents_max = 512;  // different ones, of resources and fence devices
+// What 0.5.0 decodes.
+constexpr std::size_t former_units = 256;
+constexpr std::size_t former_addresses = 64;
+constexpr std::size_t former_agents = 512;
+/// One for each resource, and as many for fence devices or the units of other cluster managers.
+constexpr std::size_t subjects_max = 2 * limits::resources;
 constexpr std::size_t agent_text_length = limits::unit_name_length + 16;  // with the standard in front
 
 }  // namespace
@@ -58,18 +61,18 @@ DUET_MESSAGE(CheckFact) {
 }
 
 DUET_MESSAGE(ExamineMachine) {
-  DUET_FIELD(units, as::List{units_max}, as::unit_name);
-  DUET_FIELD(vacant, as::List{vacant_max}, as::name);
-  DUET_FIELD(agents, as::List{agents_max}, as::ExactText{agent_text_length});
+  DUET_LONG_LIST(units, former_units, subjects_max, as::unit_name);
+  DUET_LONG_LIST(vacant, former_addresses, subjects_max, as::name);
+  DUET_LONG_LIST(agents, former_agents, subjects_max, as::ExactText{agent_text_length});
   DUET_FIELD(checks, as::List{limits::resources});
 }
 
 DUET_MESSAGE(Examination) {
-  DUET_FIELD(units, as::List{units_max});
-  DUET_FIELD(occupied, as::List{vacant_max});
+  DUET_LONG_LIST(units, former_units, subjects_max);
+  DUET_LONG_LIST(occupied, former_addresses, subjects_max);
   DUET_FIELD(fence_key_sha256, as::or_empty(as::digest));
   DUET_FIELD(watchdog);
-  DUET_FIELD(agents, as::List{agents_max});
+  DUET_LONG_LIST(agents, former_agents, subjects_max);
   DUET_FIELD(ring);
   DUET_FIELD(interfaces, as::List{duet::Examination::interfaces_max}, as::Text{limits::reason_length});
   DUET_FIELD(checks, as::List{limits::resources});

@@ -29,10 +29,13 @@ DUET_MESSAGE(Finding) {
 namespace {
 
 constexpr std::size_t history_max = 1000;   // ten times what a store keeps (StoreImage)
-constexpr std::size_t warnings_max = 1000;  // one for each resource
+constexpr std::size_t warnings_max = 1000;  // the last one counts those that do not fit
 constexpr std::size_t overrides_max = 1000;
 
-void put_warnings(ClusterView& wire, const std::vector<duet::Finding>& warnings) {
+void put_warnings(ClusterView& wire, const std::vector<duet::Finding>& all) {
+  std::vector<duet::Finding> warnings = slice(all, 0, warnings_max);
+  if (all.size() > warnings_max)
+    warnings.back() = {.text = std::to_string(all.size() - warnings_max + 1) + " more warnings are not shown"};
   for (const duet::Finding& one : warnings) wire.add_warnings(display_text(one.text_with_fix(), limits::text_length));
   const auto has_code = [](const duet::Finding& one) { return one.code != Code::other; };
   if (std::ranges::any_of(warnings, has_code)) put_value(*wire.mutable_coded_warnings(), warnings, as::List{});

@@ -18,9 +18,11 @@ static_assert(to_wire(duet::ChangeFate::unknown) == CHANGE_FATE_UNKNOWN &&
 
 namespace {
 
-constexpr std::size_t addresses_max = 64;  // of one machine or name; a host with many VLANs has a few dozen
-constexpr std::size_t names_asked = 64;    // names of two nodes and one address of each for 8 links
-constexpr std::size_t proof_size = 32;     // HMAC-SHA-256
+constexpr std::size_t addresses_max =
+    duet::KnownNode::addresses_max;  // of a name, and of a machine as 0.5.0 decodes it
+constexpr std::size_t machine_addresses_max = 4 * limits::resources;
+constexpr std::size_t names_asked = 64;  // names of two nodes and one address of each for 8 links
+constexpr std::size_t proof_size = 32;   // HMAC-SHA-256
 
 void take_proof(Check& check, const char* field, const std::string& wire, std::string& out) {
   if (wire.size() != proof_size) return check.refuse(field, {}, "32 bytes");
@@ -130,7 +132,7 @@ DUET_MESSAGE(NodeFacts) {
   DUET_FIELD(name, as::name);
   DUET_FIELD(version, as::name);
   DUET_FIELD(unix_ms, as::WallTime{});
-  DUET_FIELD(addresses, as::List{addresses_max});
+  DUET_LONG_LIST(addresses, addresses_max, machine_addresses_max);
   DUET_FIELD(names, as::List{names_asked});
   DUET_FIELD(cluster, as::or_empty(as::name));
   DUET_FIELD(corosync_conf_sha256, as::or_empty(as::digest));

@@ -202,10 +202,10 @@ DUET_MESSAGE(Impairment) {
 DUET_MESSAGE(Fitness) {
   constexpr as::List checks{duet::Fitness::checks_max};
   if constexpr (pass == Pass::put) {
-    wire.set_lists_checks(value.checks.has_value());
+    wire.set_lists_checks(value.checks && value.brief_checks.empty());
     for (const duet::Impairment& one : value.impairments) put(*wire.add_impairments(), one);
   } else {
-    if (wire.lists_checks()) value.checks.emplace();
+    if (wire.lists_checks() || !wire.brief_checks().empty()) value.checks.emplace();
     for (const Impairment& in : wire.impairments()) {
       duet::Impairment one;
       take(check, in, one);
@@ -215,6 +215,7 @@ DUET_MESSAGE(Fitness) {
   if (value.checks) DUET_FIELD_AS(checks, *value.checks, checks);
   DUET_FIELD(mute, checks, as::id);
   DUET_FIELD(uncheckable, checks, as::id);
+  DUET_FIELD(brief_checks, as::List{2 * limits::resources});  // deleted ones may still be stopping
   DUET_FIELD(long_stops, as::List{duet::Fitness::long_stops_max});
   DUET_FIELD(readiness);
   DUET_FIELD(sbd);

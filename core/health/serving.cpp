@@ -40,7 +40,7 @@ std::string_view silence_of(const ClusterView& view, const Primitive& primitive,
   if (!fitness.checks || on.pending ||
       check_settings_in_role(view.effective, primitive, on.promotion != Promotion::none).empty())
     return {};
-  if (const ServiceNote* verdict = fitness.check_of(primitive.id)) return verdict->text;
+  if (const auto verdict = fitness.check_of(primitive.id)) return *verdict;
   return fitness.lacks(Ability::check) ? "" : "its check has not passed yet";  // that lack is reported separately
 }
 
@@ -60,7 +60,7 @@ std::vector<ObjectId> followed_clones(const ClusterConfig& config, const ObjectI
 
 /// Clients reach the instance beside the address, however well the other one answers.
 bool is_mute_beside_follower(const ClusterView& view, const ObjectId& id, NodeId node) {
-  return std::ranges::count(view.state.node(node).fitness.mute, id) > 0 &&
+  return view.state.node(node).fitness.is_mute(id) &&
          std::ranges::any_of(view.effective.primitives, [&](const Primitive& one) {
            return is_running_on(view.state, one.id, node) &&
                   std::ranges::count(followed_clones(view.effective, one.id), id) > 0;
@@ -77,7 +77,7 @@ Severity level_of_silence(const ClusterView& view, const ObjectId& id, NodeId no
   const auto answers_on = [&](NodeId other) {
     return is_running_on(view.state, id, other) && silence_of(view, *view.effective.primitive(id), other).empty();
   };
-  const bool has_verdict = view.state.node(node).fitness.check_of(id) != nullptr;
+  const bool has_verdict = view.state.node(node).fitness.check_of(id).has_value();
   const bool is_promoted = resource.on.at(node).promotion != Promotion::none;
   return has_failed && has_verdict && (is_promoted || std::ranges::none_of(view.state.joined(), answers_on))
              ? Severity::error

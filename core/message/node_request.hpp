@@ -16,6 +16,8 @@ namespace duet {
 
 /// A machine whose key we trust: by the SHA-256 of its public key and by nothing else.
 struct KnownNode {
+  static constexpr std::size_t addresses_max = 64;  ///< a node introduces itself in a frame of 4 KiB
+
   std::string name;
   std::vector<std::string> addresses;  ///< numeric; tried in order
   std::uint16_t port = 2224;

@@ -6,7 +6,10 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <utility>
+
+#include "core/base/digest.hpp"
 
 namespace duet {
 
@@ -37,6 +40,29 @@ const AbilityWords& words_for(Ability ability) {
   return ability_words.at(static_cast<std::size_t>(ability));
 }
 
+// The lowest bits of a brief check. They are on the wire.
+constexpr std::uint64_t brief_passed = 1;
+constexpr std::uint64_t brief_failing = 2;
+constexpr std::uint64_t brief_mute = 4;
+constexpr std::uint64_t brief_uncheckable = 8;
+constexpr std::uint64_t brief_flags = 15;
+
+/// With these, an abridged report is smaller than the largest one that is not.
+constexpr std::size_t abridged_reasons = 32;
+
+std::uint64_t brief_key(std::string_view resource) {
+  QuickDigest digest;
+  digest.add(resource);
+  return digest.value() & ~brief_flags;
+}
+
+bool has_brief_flag(const std::vector<std::uint64_t>& briefs, std::string_view resource, std::uint64_t flag) {
+  if (briefs.empty()) return false;
+  const std::uint64_t key = brief_key(resource);
+  const auto found = std::ranges::lower_bound(briefs, key);
+  return found != briefs.end() && (*found & ~brief_flags) == key && (*found & flag) != 0;
+}
+
 }  // namespace
 
 void Fitness::add(Impairment impairment) {
@@ -57,10 +83,40 @@ const Impairment* Fitness::lack_of(Ability ability) const {
   return found == impairments.end() || found->imminent ? nullptr : &*found;
 }
 
-const ServiceNote* Fitness::check_of(std::string_view resource) const {
-  if (!checks) return nullptr;
+void Fitness::copy_checks(const Fitness& other) {
+  checks = other.checks;
+  mute = other.mute;
+  uncheckable = other.uncheckable;
+  brief_checks = other.brief_checks;
+}
+
+void Fitness::abridge_checks() {
+  if (!checks || std::max({checks->size(), mute.size(), uncheckable.size()}) <= checks_max) return;
+  std::map<std::uint64_t, std::uint64_t> flags;
+  for (const ServiceNote& check : *checks)
+    flags[brief_key(check.resource)] |= check.text.empty() ? brief_passed : brief_failing;
+  for (const ObjectId& id : std::exchange(mute, {})) flags[brief_key(id)] |= brief_mute;
+  for (const ObjectId& id : std::exchange(uncheckable, {})) flags[brief_key(id)] |= brief_uncheckable;
+  for (const auto& [key, set] : flags) brief_checks.push_back(key | set);
+  std::erase_if(*checks, [](const ServiceNote& check) { return check.text.empty(); });
+  checks->resize(std::min(checks->size(), abridged_reasons));
+}
+
+std::optional<std::string_view> Fitness::check_of(std::string_view resource) const {
+  if (!checks) return std::nullopt;
   const auto found = std::ranges::find(*checks, resource, &ServiceNote::resource);
-  return found == checks->end() ? nullptr : &*found;
+  if (found != checks->end()) return found->text;
+  if (has_brief_flag(brief_checks, resource, brief_passed)) return "";
+  if (has_brief_flag(brief_checks, resource, brief_failing)) return "its check does not pass";
+  return std::nullopt;
+}
+
+bool Fitness::is_mute(std::string_view resource) const {
+  return std::ranges::count(mute, resource) > 0 || has_brief_flag(brief_checks, resource, brief_mute);
+}
+
+bool Fitness::is_uncheckable(std::string_view resource) const {
+  return std::ranges::count(uncheckable, resource) > 0 || has_brief_flag(brief_checks, resource, brief_uncheckable);
 }
 
 std::string_view to_string(Ability ability) {

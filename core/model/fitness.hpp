@@ -108,13 +108,13 @@ struct Fitness {
   /// The fitness is sent with each heartbeat, which must stay small.
   static constexpr std::size_t why_length = 160;
   static constexpr std::size_t abilities = static_cast<std::size_t>(Ability::keep_stopped) + 1;
-  static constexpr std::size_t checks_max = 100;
+  static constexpr std::size_t checks_max = 100;  ///< in a list with ids; see abridge_checks()
   static constexpr std::size_t long_stops_max = 32;
 
   std::vector<Impairment> impairments = {};  ///< at most one for each ability, in their order
   std::optional<SbdReport> sbd = {};         ///< absent: not known, or the node has no use for sbd
   /// Each service check that has a verdict, with the reason for its failure. An empty text means that the check has
-  /// passed since the resource's start. Absent: the node does not report checks, or has too many.
+  /// passed since the resource's start. Absent: the node does not report checks.
   std::optional<std::vector<ServiceNote>> checks = {};
   std::optional<Readiness> readiness = {};  ///< absent: the node does not examine its readiness
   std::optional<DlmRequest> dlm = {};
@@ -123,6 +123,8 @@ struct Fitness {
   std::vector<ObjectId> mute = {};
   std::vector<ObjectId> uncheckable = {};  ///< resources whose check cannot run; only with `checks`
   std::vector<LongStop> long_stops = {};
+  /// After abridge_checks(): a sorted number for each check, with a digest of the resource's id and the verdict.
+  std::vector<std::uint64_t> brief_checks = {};
 
   /// The first reason for an ability is kept, unless it is only a warning and this one is not.
   void add(Impairment impairment);
@@ -130,8 +132,15 @@ struct Fitness {
   /// Null if the node has the ability.
   [[nodiscard]] const Impairment* lack_of(Ability ability) const;
   [[nodiscard]] bool lacks(Ability ability) const { return lack_of(ability) != nullptr; }
-  /// Null if the check has no verdict.
-  [[nodiscard]] const ServiceNote* check_of(std::string_view resource) const;
+  /// Takes all that `other` reports about service checks, except its impairments.
+  void copy_checks(const Fitness& other);
+  /// If a list has more than `checks_max` checks, all verdicts move to `brief_checks`, so that those of 1,000 resources
+  /// fit into a heartbeat. Only the first failures keep their reasons.
+  void abridge_checks();
+  /// Why the check fails; empty if it has passed, and nothing if it has no verdict.
+  [[nodiscard]] std::optional<std::string_view> check_of(std::string_view resource) const;
+  [[nodiscard]] bool is_mute(std::string_view resource) const;
+  [[nodiscard]] bool is_uncheckable(std::string_view resource) const;
   /// A copy with only what concerns the machine itself.
   [[nodiscard]] Fitness without_services() const { return {impairments, sbd}; }
   friend bool operator==(const Fitness&, const Fitness&) = default;

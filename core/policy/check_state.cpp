@@ -2,8 +2,6 @@
 // See check_state.hpp.
 #include "core/policy/check_state.hpp"
 
-#include <algorithm>
-
 #include "core/model/service_check.hpp"
 
 namespace duet {
@@ -23,10 +21,10 @@ CheckState check_state(const ClusterConfig& config, const ClusterState& state, c
     return CheckState::none;
   }
   if (!fitness.checks) return CheckState::unreported;
-  if (std::ranges::count(fitness.uncheckable, primitive.id) > 0) return CheckState::impossible;
-  if (std::ranges::count(fitness.mute, primitive.id) > 0) return CheckState::mute;
-  const ServiceNote* verdict = fitness.check_of(primitive.id);
-  return verdict != nullptr && verdict->text.empty() ? CheckState::passed : CheckState::awaited;
+  if (fitness.is_uncheckable(primitive.id)) return CheckState::impossible;
+  if (fitness.is_mute(primitive.id)) return CheckState::mute;
+  const auto verdict = fitness.check_of(primitive.id);
+  return verdict && verdict->empty() ? CheckState::passed : CheckState::awaited;
 }
 
 }  // namespace duet

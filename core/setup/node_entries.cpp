@@ -10,8 +10,6 @@ namespace duet::setup {
 
 namespace {
 
-constexpr std::size_t known_addresses_max = 64;  // the limit of KnownNode on the wire and on disk
-
 template <class Test>
 std::optional<std::size_t> first_entry(const std::vector<CorosyncNode>& nodes, const Test& test) {
   const auto found = std::ranges::find_if(nodes, test);
@@ -62,7 +60,7 @@ std::vector<std::string> merged_addresses(const std::vector<std::string>& first,
   std::vector<std::string> all;
   for (const auto* list : {&first, &others}) {
     for (const std::string& address : *list) {
-      if (all.size() < known_addresses_max && std::ranges::count(all, address) == 0) all.push_back(address);
+      if (all.size() < KnownNode::addresses_max && std::ranges::count(all, address) == 0) all.push_back(address);
     }
   }
   return all;

@@ -42,7 +42,7 @@ bool same_host(std::string_view a, std::string_view b) {
 
 std::vector<AddressFact> usable_addresses(const net::Network& network) {
   std::vector<AddressFact> facts;
-  for (const net::Address& address : network.addresses) {
+  for (const net::Address& address : net::oldest_first(network.addresses, KnownNode::addresses_max)) {
     const net::Link* const link = network.find_link(address.link_index);
     if (link == nullptr || !link->up || link->loopback || !address.address) continue;
     if (address.address->is_link_local() || address.tentative || address.duplicate) continue;

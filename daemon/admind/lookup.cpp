@@ -32,7 +32,8 @@ Addresses ask_name_service(const std::string& name) {
   if (getaddrinfo(name.c_str(), nullptr, &hints, &found) != 0) return {};
   const std::unique_ptr<addrinfo, FreeList> list{found};
   Addresses addresses;
-  for (const addrinfo* entry = found; entry != nullptr; entry = entry->ai_next) {
+  for (const addrinfo* entry = found; entry != nullptr && addresses.size() < KnownNode::addresses_max;
+       entry = entry->ai_next) {
     if (entry->ai_family != AF_INET && entry->ai_family != AF_INET6) continue;
     std::string text = net::address_of(entry->ai_addr).to_string();
     if (std::find(addresses.begin(), addresses.end(), text) == addresses.end()) addresses.push_back(std::move(text));

@@ -67,6 +67,7 @@ KnownNode TlsIntroducer::self() const {
   KnownNode self{local_node_name(), {}, port_, identity_.fingerprint()};
   if (const auto network = net::read_network()) {
     for (const AddressFact& fact : usable_addresses(*network)) {
+      if (self.addresses.size() == KnownNode::addresses_max) break;
       self.addresses.push_back(fact.address.substr(0, fact.address.find('/')));
     }
   }

@@ -87,7 +87,7 @@ std::vector<Place> MulticastListener::choose_places(const std::vector<Address>& 
     if (!per_link(group)) add({group, 0});
     for (const int index : links_) add(place_on(group, index));
   }
-  for (const Address& own : addresses) {
+  for (const Address& own : oldest_first(addresses, places_max - places.size())) {
     const bool wanted = own.address->family() == settings_.group.family() && links_.contains(own.link_index);
     if (wanted) add(place_on(*own.address, own.link_index));
   }

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <map>
 
 namespace duet::net {
 
@@ -265,6 +266,22 @@ Result<std::vector<Route>> read_routes(const std::function<bool(const Route&)>& 
   if (!done) return tl::unexpected{done.error()};
   if (!whole) return fail(Errc::malformed, "list routes", "an entry cannot be read");
   return routes;
+}
+
+std::vector<Address> oldest_first(const std::vector<Address>& addresses, std::size_t room) {
+  if (addresses.size() <= room) return addresses;
+  std::map<std::pair<int, Family>, std::size_t> counts;
+  std::multimap<std::size_t, Address> by_age;
+  const auto add = [&](const Address& one, Family family) {
+    if (one.address && one.address->family() == family) by_age.emplace(counts[{one.link_index, family}]++, one);
+  };
+  // The kernel appends a new IPv4 address to its list, and puts a new IPv6 address in front.
+  for (const Address& one : addresses) add(one, Family::ipv4);
+  std::for_each(addresses.rbegin(), addresses.rend(), [&](const Address& one) { add(one, Family::ipv6); });
+  std::vector<Address> sorted;
+  sorted.reserve(by_age.size());
+  for (const auto& [age, one] : by_age) sorted.push_back(one);
+  return sorted;
 }
 
 std::optional<Connection> find_connection(const Network& network, const IpAddress& address, const Link* only) {

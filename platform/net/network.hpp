@@ -96,6 +96,10 @@ struct Route {
 /// The IPv4 and IPv6 routes of all tables for which `wanted` is true.
 [[nodiscard]] Result<std::vector<Route>> read_routes(const std::function<bool(const Route&)>& wanted);
 
+/// For a caller that has room for only so many. If there are more, the oldest address of each interface and family
+/// comes first, then the second one, so that floating addresses do not displace a machine's own. Pure.
+[[nodiscard]] std::vector<Address> oldest_first(const std::vector<Address>& addresses, std::size_t room);
+
 struct Connection {
   const Link* link = nullptr;  ///< into the Network that was given
   unsigned prefix = 0;

@@ -64,7 +64,7 @@ std::vector<CheckFact> try_on_node(Shell& shell, const std::string& node, const 
 /// The node has no verdict of its own in maintenance, or just after a change of the check.
 bool fails_already(Shell& shell, const ClusterView& view, NodeId node, const ChangedCheck& check, bool can_try) {
   if (check.present.empty()) return false;
-  if (!can_try) return std::ranges::count(view.state.node(node).fitness.mute, check.resource->id) > 0;
+  if (!can_try) return view.state.node(node).fitness.is_mute(check.resource->id);
   const CheckFact fact = try_on_node(shell, view.effective.node_name(node), {{check.present}}).front();
   return fact.tried && !fact.complaint.empty();
 }

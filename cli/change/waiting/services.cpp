@@ -32,7 +32,7 @@ std::string awaited_check(const ClusterView& view, const ObjectId& id, NodeId no
   if (!fitness.checks || check_settings_in_role(view.effective, *view.effective.primitive(id), promoted).empty() ||
       std::ranges::count(wanted_monitors(view.effective, view.state, node), id, &MonitorDue::resource) == 0)
     return {};
-  if (const ServiceNote* verdict = fitness.check_of(id)) return verdict->text;
+  if (const auto verdict = fitness.check_of(id)) return std::string{*verdict};
   return fitness.lacks(Ability::check) ? "" : "its check has not passed yet";
 }
 
@@ -60,7 +60,7 @@ std::optional<Outage> first_outage(const ClusterView& view, const Plan& plan, co
         clone_options(view.effective, id)->promoted_max > 0)
       return Outage{id, "it is not promoted: " + role->second.why.text, true};
     const auto is_awaited = [&](NodeId node) {
-      const bool cannot_run = std::ranges::count(view.state.node(node).fitness.uncheckable, id) > 0;
+      const bool cannot_run = view.state.node(node).fitness.is_uncheckable(id);
       return (wanted.needs_proof || !cannot_run) && !awaited_check(view, id, node).empty();
     };
     const auto awaited = std::ranges::find_if(nodes, is_awaited);

@@ -159,9 +159,7 @@ std::vector<ObjectId> serving_users(Shell& shell, const ClusterView& view, const
   std::vector<ObjectId> serving;
   for (const Primitive& primitive : view.effective.primitives) {
     const auto is_read = [&](const ListedContent& file) { return names_file(primitive.meta, file.name); };
-    const auto answers = [&](NodeId node) {
-      return std::ranges::count(view.state.node(node).fitness.mute, primitive.id) == 0;
-    };
+    const auto answers = [&](NodeId node) { return !view.state.node(node).fitness.is_mute(primitive.id); };
     if (std::ranges::any_of(files, is_read) && std::ranges::any_of(nodes_running(shell, view, primitive), answers))
       serving.push_back(primitive.id);
   }

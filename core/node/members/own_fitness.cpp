@@ -69,9 +69,7 @@ Fitness OwnFitness::judge() const {
   }
   fitness.add_all(of_executor_);
   fitness.add_all(of_disks_);
-  fitness.checks = of_executor_.checks;
-  fitness.mute = of_executor_.mute;
-  fitness.uncheckable = of_executor_.uncheckable;
+  fitness.copy_checks(of_executor_);
   if (!gone && !silent) fitness.long_stops = of_executor_.long_stops;
   fitness.readiness = readiness_.report();
   fitness.addresses = of_executor_.addresses;

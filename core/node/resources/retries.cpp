@@ -33,9 +33,10 @@ void RetryTimers::start_ended(const ObjectId& resource) {
 
 void RetryTimers::checks_reported(const Fitness& of_executor) {
   silent_.clear();
-  for (const ServiceNote& check : of_executor.checks.value_or(std::vector<ServiceNote>{})) {
-    if (check.text.empty()) unanswered_.erase(check.resource);
-    if (!check.text.empty()) silent_.insert(check.resource);
+  for (const Primitive& primitive : config_.effective().primitives) {
+    const auto verdict = of_executor.check_of(primitive.id);
+    if (verdict && verdict->empty()) unanswered_.erase(primitive.id);
+    if (verdict && !verdict->empty()) silent_.insert(primitive.id);
   }
 }
 

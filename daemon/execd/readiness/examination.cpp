@@ -198,7 +198,12 @@ class Examiner {
   void add(ServiceNote fault) {
     fault.text = note_text(fault.text);
     fault.quote = note_text(fault.quote);
-    if (!fault.text.empty() && found_.faults.size() < Readiness::faults_max) found_.faults.push_back(std::move(fault));
+    if (fault.text.empty()) return;
+    std::vector<ServiceNote>& faults = found_.faults;
+    // In a full list a doubt makes room for a fault. Otherwise the node would seem able to serve.
+    const auto lesser = std::ranges::find(faults, true, &ServiceNote::is_doubt);
+    if (faults.size() == Readiness::faults_max && !fault.is_doubt && lesser != faults.end()) faults.erase(lesser);
+    if (faults.size() < Readiness::faults_max) faults.push_back(std::move(fault));
   }
 
   /// The resource could not serve on this node.

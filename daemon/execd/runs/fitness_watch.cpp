@@ -96,9 +96,7 @@ void FitnessWatch::set_checks(const Fitness& checks) {
   std::erase_if(next.impairments,
                 [](const Impairment& one) { return one.ability == Ability::check || one.ability == Ability::serve; });
   next.add_all(checks);
-  next.checks = checks.checks;
-  next.mute = checks.mute;
-  next.uncheckable = checks.uncheckable;
+  next.copy_checks(checks);
   replace(next);
 }
 

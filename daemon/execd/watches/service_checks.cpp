@@ -95,8 +95,7 @@ void ServiceChecks::report_warnings() {
     if (tally.is_mute()) fitness.mute.push_back(resource);
     if (!tally.obstacle().empty()) fitness.uncheckable.push_back(resource);
   }
-  if (std::max(fitness.checks->size(), fitness.uncheckable.size()) > Fitness::checks_max)
-    fitness = fitness.without_services();
+  fitness.abridge_checks();
   if (std::exchange(reported_, fitness) != fitness && hooks_.fitness) hooks_.fitness(fitness);
 }
 

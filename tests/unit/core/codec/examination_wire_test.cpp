@@ -3,6 +3,7 @@
 #include "core/codec/examination_wire.hpp"
 
 #include "core/codec/node_codec.hpp"
+#include "core/codec/node_wire.hpp"
 #include "tests/unit/core/codec/exchange.hpp"
 
 using namespace duet;
@@ -29,4 +30,32 @@ TEST_CASE("examination wire: a check brings no other variable into the environme
   };
   CHECK(is_taken("check-failures"));
   CHECK_FALSE(is_taken("PATH"));
+}
+
+TEST_CASE("examination wire: 1,000 resources are examined, and 0.5.0 gets lists that it decodes", "[codec]") {
+  ExamineMachine wanted;
+  NodeFacts facts{.name = "a", .version = "1"};
+  Examination& found = facts.examined.emplace();
+  for (std::size_t i = 0; i < limits::resources; ++i) {
+    const std::string name = "n" + std::to_string(i);
+    for (auto* list : {&wanted.units, &wanted.vacant, &wanted.agents}) list->push_back(name + ".service");
+    facts.addresses.push_back({"eth0", name, 1500});
+    found.units.emplace_back().name = name + ".service";
+    found.occupied.push_back({name, name});
+    found.agents.emplace_back().agent = name;
+  }
+  test::round_trip(NodeRequest{1, "", DescribeNode{{}, wanted}}, decode_node_request);
+  NodeReply reply;
+  reply.number = 1;
+  reply.body = facts;
+  test::round_trip(reply, decode_node_reply);
+
+  v1::ExamineMachine question;
+  put(question, wanted);
+  CHECK(std::array{question.units_size(), question.vacant_size(), question.agents_size()} == std::array{256, 64, 512});
+  v1::NodeFacts answer;
+  put(answer, facts);
+  const v1::Examination& part = answer.examined();
+  CHECK(std::array{answer.addresses_size(), part.units_size(), part.occupied_size(), part.agents_size()} ==
+        std::array{64, 256, 64, 512});
 }

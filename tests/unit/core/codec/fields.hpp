@@ -59,7 +59,7 @@ DUET_FIELDS(Readiness, 5);
 DUET_FIELDS(DlmRequest, 2);
 DUET_FIELDS(AddressReport, 2);
 DUET_FIELDS(LongStop, 2);
-DUET_FIELDS(Fitness, 9);
+DUET_FIELDS(Fitness, 10);
 DUET_FIELDS(NodeState, 14);
 DUET_FIELDS(FenceEvent, 13);
 DUET_FIELDS(PreparedEntry, 4);

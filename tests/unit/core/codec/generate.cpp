@@ -253,6 +253,7 @@ Fitness Generator::fitness() {
   out.addresses = {list<std::uint64_t>(3, [this] { return u64(); }), notes()};
   out.dlm = maybe<DlmRequest>([this] { return DlmRequest{boot(), flip()}; });
   out.long_stops = list<LongStop>(3, [this] { return LongStop{id(), u32()}; });
+  if (out.checks) out.brief_checks = list<std::uint64_t>(3, [this] { return u64(); });
   return out;
 }
 

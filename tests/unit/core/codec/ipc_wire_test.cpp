@@ -58,3 +58,15 @@ TEST_CASE("ipc wire: warnings are also sent as sentences, which suffice if none 
   take(check, wire, copy);
   CHECK(std::get<ClusterView>(copy.body).warnings.at(0).text == "it is down; repair it");
 }
+
+TEST_CASE("ipc wire: too many warnings are counted, and do not cost the view", "[codec]") {
+  IpcReply reply = test::sample_ipc_replies()[0].second;
+  std::get<ClusterView>(reply.body).warnings.assign(1005, {.code = Code::resource_orphaned, .text = "left"});
+  v1::IpcReply wire;
+  put(wire, reply);
+  v1::Check check;
+  IpcReply copy;
+  take(check, wire, copy);
+  REQUIRE(check.ok());
+  CHECK(std::get<ClusterView>(copy.body).warnings.back().text == "6 more warnings are not shown");
+}

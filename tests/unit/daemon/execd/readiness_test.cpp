@@ -166,6 +166,16 @@ TEST_CASE_METHOD(IdleNode, "readiness: an address needs its interface, with a ca
   CHECK(fault_of({address}).empty());
 }
 
+TEST_CASE_METHOD(IdleNode, "readiness: doubts do not crowd a fault out of the report", "[execd]") {
+  write("fstab", "tmpfs /srv/d tmpfs defaults 0 0\n");
+  std::vector<ReadinessSubject> subjects(Readiness::faults_max, data);
+  REQUIRE(std::ranges::count(examine_readiness(subjects, machine).faults, true, &ServiceNote::is_doubt) == 16);
+  subjects.push_back({"ip", {"ocf", "heartbeat", "IPaddr2"}, {{"ip", "192.0.2.7"}}});
+  const Readiness found = examine_readiness(subjects, machine);
+  CHECK(found.faults.size() == Readiness::faults_max);
+  CHECK(found.faults.back().resource == "ip");
+}
+
 TEST_CASE_METHOD(IdleNode, "readiness: a port is taken only where the resource does not run", "[execd]") {
   proxy.listeners = {"0.0.0.0:80"};
   machine.listeners = {{"127.0.0.1:8080", 8080}};

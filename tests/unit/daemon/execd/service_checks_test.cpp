@@ -53,6 +53,15 @@ TEST_CASE("checks: failures count in a row, after the start period or the first 
   CHECK(tally.failure() == "check of http://a failed 3 times: why");
 }
 
+TEST_CASE_METHOD(HintBench, "checks: more than a list holds are still reported", "[execd]") {
+  Fitness fitness;
+  ServiceChecks checks{*loop, "/nonexistent", {hint, [&](const Fitness& now) { fitness = now; }, {}}};
+  for (std::size_t i = 0; i <= Fitness::checks_max; ++i)
+    checks.set("r" + std::to_string(i), {{"check-url", "http://a"}, {"check-failures", "1"}});
+  CHECK(test::run_until(*loop, [&] { return fitness.brief_checks.size() == Fitness::checks_max + 1; }));
+  CHECK(fitness.is_uncheckable("r100"));
+}
+
 TEST_CASE_METHOD(HintBench, "checks: one that cannot run is a warning and no failure", "[execd]") {
   Fitness fitness;
   const char* program = GENERATE(as<const char*>{}, "/nonexistent", "/bin/false");

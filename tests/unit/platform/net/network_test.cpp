@@ -174,3 +174,16 @@ TEST_CASE("parse address: a length that does not fit the family is refused", "[n
   NetlinkMessage empty{RTM_NEWADDR, 0, view_of(body)};
   CHECK_FALSE(parse_address(payload_of(empty)));
 }
+
+TEST_CASE("network: floating addresses do not displace the machine's own", "[net]") {
+  const auto on = [](int link, const char* text) { return Address{link, address_of(text)}; };
+  const std::vector<Address> all{on(2, "10.0.0.1"), on(2, "10.0.0.100"), on(2, "10.0.0.101"),
+                                 on(3, "10.1.0.1"), on(2, "fd00::100"),  on(2, "fd00::1")};
+  const auto texts = [&](std::size_t room) {
+    std::string text;
+    for (const Address& one : oldest_first(all, room)) text += one.address->to_string() + " ";
+    return text;
+  };
+  CHECK(texts(3) == "10.0.0.1 10.1.0.1 fd00::1 10.0.0.100 fd00::100 10.0.0.101 ");
+  CHECK(texts(6).starts_with("10.0.0.1 10.0.0.100 "));
+}
