@@ -35,6 +35,8 @@ struct PlacementDecision {
   /// Of a clone with an instance for each node: why it should run there or not. `node` is then the first of `nodes`.
   std::map<NodeId, Why> instances = {};
   NodeList nodes = {};  ///< only with `instances`
+  /// Of the first one of the resources that wait together for a fail-back: how long they wait.
+  Duration failback_delay{0};
 
   [[nodiscard]] bool includes(NodeId id) const { return node == id || std::ranges::count(nodes, id) > 0; }
 };

@@ -4,12 +4,12 @@
 
 #include <optional>
 
-#include "core/policy/board.hpp"
+#include "core/policy/node_chooser.hpp"
 
 namespace duet::policy {
 
-/// Why the chain, for which `to` has the higher score, stays on `from` for now.
-[[nodiscard]] std::optional<Why> failback_wait(const Board& board, const Chain& chain, std::size_t from,
-                                               std::size_t to);
+/// The choice of `from`, if the chain stays there for now although `to` has the higher score.
+[[nodiscard]] std::optional<Choice> failback_wait(const Board& board, const Chain& chain, std::size_t from,
+                                                  std::size_t to);
 
 }  // namespace duet::policy

@@ -119,6 +119,7 @@ class GroupPlacer {
 
   void place_chain(const Choice& choice) {
     const std::string& name = board_.node_name(choice.node);
+    board_.placed[chain_.front()].failback_delay = choice.failback_delay;
     std::optional<std::size_t> missing;
     for (const std::size_t i : chain_) {
       Placed& placed = board_.placed[i];

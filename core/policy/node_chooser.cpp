@@ -401,9 +401,9 @@ std::optional<Choice> choose_node(const Board& board, const Chain& chain, const 
                   {Reason::stays_for_now,
                    fmt::format("it would move to {}, but {}", board.node_name(choice.node), obstacles.front().text)}};
   }
-  auto wait = instances.reason_to_wait(from, choice.node);
-  if (!wait && choice.why.reason == Reason::score) wait = failback_wait(board, chain, from, choice.node);
-  return wait ? Choice{from, std::move(*wait)} : choice;
+  if (auto wait = instances.reason_to_wait(from, choice.node)) return Choice{from, std::move(*wait)};
+  if (choice.why.reason != Reason::score) return choice;
+  return failback_wait(board, chain, from, choice.node).value_or(std::move(choice));
 }
 
 }  // namespace duet::policy

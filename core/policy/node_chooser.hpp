@@ -12,6 +12,7 @@ namespace duet::policy {
 struct Choice {
   std::size_t node = 0;
   Why why;
+  Duration failback_delay{0};  ///< how long the chain stays on `node` before it fails back
 };
 
 /// Empty if the first member can run on none of the candidates.

@@ -13,6 +13,7 @@ struct Placed {
   std::optional<std::size_t> node;
   Why why;
   std::vector<NodeVerdict> verdicts;  ///< per node
+  Duration failback_delay{0};         ///< as in PlacementDecision
 };
 
 /// One entry for each resource of the picture.

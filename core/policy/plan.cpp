@@ -26,6 +26,7 @@ void add_decision(const policy::Picture& picture, const policy::Resource& resour
   }
   if (placed.node) decision.node = picture.nodes[*placed.node].id;
   decision.why = std::move(placed.why);
+  decision.failback_delay = placed.failback_delay;
 }
 
 }  // namespace

@@ -19,13 +19,12 @@ void FailbackTimers::follow_plan() {
   const ClusterConfig& config = config_.effective();
   if (acting_coordinator(state_) != self() || !has_failback_delays(config)) return;
   for (const auto& [id, placed] : planner_.plan().placement) {
-    if (placed.why.reason != Reason::failback_delay) continue;
+    if (placed.why.reason != Reason::failback_delay || placed.failback_delay == Duration{0}) continue;
     const NodeId target = placed.node == self() ? *config_.peer() : self();
-    const Duration delay = resource_options(config, *config.primitive(id)).failback_delay;
     const ResourceOnNode* there = state_.find(id, target);
-    if (delay == Duration{0} || there == nullptr || there->failback_due) continue;
+    if (there == nullptr || there->failback_due) continue;
     const auto known = before.find(id);
-    timers_.emplace(id, Timer{target, delay, known == before.end() ? now() : known->second.since});
+    timers_.emplace(id, Timer{target, placed.failback_delay, known == before.end() ? now() : known->second.since});
   }
 }
 

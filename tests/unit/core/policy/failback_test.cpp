@@ -24,4 +24,23 @@ TEST_CASE("failback: the delay of a member that cannot run holds no group back",
   CHECK(scene.plan().placement.at("A").node == NodeId{1});
 }
 
+TEST_CASE("failback: a resource waits for the delay of those that would return with it", "[policy]") {
+  const std::string away = "primitive A failback-delay=30s\nprimitive B\non A server4 running\non B server4 running\n";
+  const auto waits = [&](const std::string& more) {
+    const Plan plan = Scene{away + more}.plan();
+    CHECK((plan.placement.at("B").failback_delay == 30s) == (plan.placement.at("B").node == NodeId{4}));
+    return plan.placement.at("A").node == NodeId{4} && plan.placement.at("B").node == NodeId{4};
+  };
+  const std::string tied = "colocation c A with B INFINITY\n";
+  CHECK(waits(tied + "location l A server1 100"));
+  CHECK(waits(tied + "location l B server1 100"));
+  CHECK(
+      waits("primitive C\non C server4 running\ncolocation c A with C INFINITY\ncolocation d C with B INFINITY\n"
+            "location l B server1 100"));
+  CHECK(waits("colocation c A with B 500000\nlocation l A server1 100"));
+  CHECK_FALSE(waits("colocation c A with B 500\nlocation l B server1 100"));
+  CHECK_FALSE(waits(tied + "location l A server1 100\npreferred A server1"));
+  CHECK_FALSE(waits(tied + "location l B server1 100\nlocation cli-prefer-A A server1 INFINITY"));
+}
+
 }  // namespace duet::test
