@@ -18,8 +18,8 @@ namespace duet::cli {
 
 namespace {
 
-/// Finding out that nobody has an address takes 1 s. A server reads some thousand certificates in 3 s, and may be
-/// tested twice.
+/// Finding out that nobody has an address takes 1 s, and 4 s for 1,000. A server reads some thousand certificates in 3
+/// s, and may be tested twice.
 constexpr Duration patience = 8s;
 
 Failure cannot_run(const Primitive& wanted, const std::string& node, const std::string& refusal) {
@@ -144,6 +144,14 @@ Objections check_service_on(const std::vector<doctor::Machine>& machines, const 
   return found;
 }
 
+void warn_of_late(Objections& found, const std::string& subject, const std::vector<std::string>& late) {
+  for (const std::string& where : late) {
+    found.warn(Check::advice,
+               fmt::format("{} was not examined on {}: duet-admind did not answer in time", subject, where),
+               "duet doctor");
+  }
+}
+
 }  // namespace
 
 NodeAnswers examine_nodes(Shell& shell, const ClusterView& view, ExamineMachine question, Duration limit) {
@@ -188,11 +196,23 @@ Outcome<void> review_on_machines(Shell& shell, const Invocation& call, const Clu
   found = agent ? check_agent_on(machines, config, wanted) : Objections{};
   if (service) found.add(check_service_on(machines, wanted));
   if (address) found.add(check_address_on(machines, wanted, *address));
-  for (const std::string& where : late) {
-    found.warn(Check::advice,
-               fmt::format("{} was not examined on {}: duet-admind did not answer in time", wanted.id, where),
-               "duet doctor");
-  }
+  warn_of_late(found, wanted.id, late);
+  return judge(shell, call, found);
+}
+
+Outcome<void> review_addresses(Shell& shell, const Invocation& call, const ClusterView& view,
+                               std::vector<Primitive> wanted) {
+  std::erase_if(wanted, [](const Primitive& one) { return !doctor::floating_address(one); });
+  if (shell.is_file() || is_skipped(call, Check::address) || wanted.empty()) return {};
+  ClusterConfig added;
+  added.primitives = wanted;
+  if (auto good = judge(shell, call, check_foundations(shell, view.effective, added)); !good) return good;
+  ExamineMachine question;
+  for (const Primitive& one : wanted) question.vacant.push_back(doctor::floating_address(one)->to_string());
+  const auto [machines, late] = examine_nodes(shell, view, std::move(question), patience);
+  Objections found;
+  for (const Primitive& one : wanted) found.add(check_address_on(machines, one, *doctor::floating_address(one)));
+  warn_of_late(found, wanted.size() == 1 ? wanted.front().id : "the use of the new addresses", late);
   return judge(shell, call, found);
 }
 

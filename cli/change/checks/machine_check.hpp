@@ -32,4 +32,8 @@ struct Novelty {
 [[nodiscard]] Outcome<void> review_on_machines(Shell& shell, const Invocation& call, const ClusterView& view,
                                                const ClusterConfig& config, const Primitive& wanted, Novelty novelty);
 
+/// Judges E21 and E22 for all of `wanted`, with one question to the nodes: it takes as long for many as for one.
+[[nodiscard]] Outcome<void> review_addresses(Shell& shell, const Invocation& call, const ClusterView& view,
+                                             std::vector<Primitive> wanted);
+
 }  // namespace duet::cli

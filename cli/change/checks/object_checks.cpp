@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "cli/change/checks/alert_check.hpp"
 #include "cli/change/checks/device_trial.hpp"
@@ -39,8 +40,14 @@ bool is_stored(const ClusterConfig& config, const FenceDevice& wanted) {
   return before != nullptr && before->agent == wanted.agent && before->parameters == wanted.parameters;
 }
 
+/// What the resources of one change share.
+struct Review {
+  std::set<AgentRef> agents;         ///< the nodes are asked about each agent once
+  std::vector<Primitive> addresses;  ///< and about all new addresses together, at the end
+};
+
 Outcome<void> review_resource(Shell& shell, const Invocation& call, const ClusterView& view, const ClusterConfig& asked,
-                              const Primitive& wanted, std::set<AgentRef>& examined) {
+                              const Primitive& wanted, Review& review) {
   const Primitive* before = view.effective.primitive(wanted.id);
   if (before != nullptr && before->agent != wanted.agent) before = nullptr;
   if (before != nullptr && before->parameters == wanted.parameters) return {};
@@ -50,7 +57,8 @@ Outcome<void> review_resource(Shell& shell, const Invocation& call, const Cluste
   if (found.empty()) found = check_with_agent(shell, call, wanted.agent, wanted.id, wanted.parameters, Origin::file);
   if (auto good = judge(shell, call, naming_object(wanted.id, found)); !good) return good;
   Novelty novelty = novelty_of(wanted, before, resource_options(asked, wanted).stopped);
-  novelty.agent = novelty.agent && examined.insert(wanted.agent).second;
+  novelty.agent = novelty.agent && review.agents.insert(wanted.agent).second;
+  if (std::exchange(novelty.address, false)) review.addresses.push_back(wanted);
   return review_on_machines(shell, call, view, asked, wanted, novelty);
 }
 
@@ -90,7 +98,7 @@ Outcome<void> review_device(Shell& shell, const Invocation& call, const ClusterV
 
 Outcome<void> check_changed_objects(Shell& shell, const Invocation& call, const ClusterView& view,
                                     const ClusterConfig& asked) {
-  std::set<AgentRef> examined;  // the nodes are asked about each agent once
+  Review review;
   Instant told = shell.machine().now();
   for (const Primitive& wanted : asked.primitives) {
     if (const Instant now = shell.machine().now(); now - told >= check_progress_interval) {
@@ -98,9 +106,11 @@ Outcome<void> check_changed_objects(Shell& shell, const Invocation& call, const 
           fmt::format("Checked {} of {} resources...\n", &wanted - asked.primitives.data(), asked.primitives.size()));
       told = now;
     }
-    if (auto good = review_resource(shell, call, view, asked, wanted, examined); !good)
+    if (auto good = review_resource(shell, call, view, asked, wanted, review); !good)
       return failure(naming_object(wanted.id, good.error()));
   }
+  if (auto good = review_addresses(shell, call, view, std::move(review.addresses)); !good)
+    return failure(naming_object(good.error().subject, good.error()));
   if (auto good = judge(shell, call, check_sbd_change(shell, call, view, asked)); !good) return good;
   for (const FenceDevice& wanted : asked.devices) {
     if (is_stored(view.effective, wanted) && !needs_trial(view.effective, wanted)) continue;

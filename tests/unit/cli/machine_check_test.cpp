@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // E21, E22, E23: what the machines say to a resource before it is committed.
+#include <fmt/core.h>
+
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
+#include "tests/unit/cli/plan_file.hpp"
 
 namespace duet::cli::test {
 
@@ -67,6 +70,27 @@ TEST_CASE("machines: an address that a stranger has is refused, one that a node 
   CHECK(setup_of<DescribeNodes>(machines.daemon).examine->vacant == std::vector<std::string>{"192.168.122.100"});
   machines.held = "192.168.122.100";
   CHECK(machines.run(create).code == 0);
+}
+
+TEST_CASE("machines: one question covers all new addresses of a file", "[cli]") {
+  Machines machines;
+  std::vector<std::size_t> asked;
+  machines.daemon.admind.answer = [&, answer = machines.daemon.admind.answer](const SetupRequestBody& request,
+                                                                              const auto& more) {
+    const auto& vacant = std::get<DescribeNodes>(request).examine->vacant;
+    if (!vacant.empty()) asked.push_back(vacant.size());
+    return answer(request, more);
+  };
+  std::string resources;
+  for (int i = 101; i <= 200; ++i) {
+    resources += fmt::format(R"({}{{"id": "ip{}", "agent": "ocf:heartbeat:IPaddr2", "parameters": {{"ip": "{}{}"}}}})",
+                             i == 101 ? "" : ",", i, "192.168.122.", i);
+  }
+  const PlanFile file{R"({"schema": "duet.config/1", "resources": [)" + resources + "]}"};
+  machines.occupied = {{"192.168.122.199", "52:54:00:ab:cd:ef"}};
+  CHECK_THAT(machines.run("apply -f " + file.path()).err, Contains("Error: ip199: 192.168.122.199 is in use"));
+  CHECK(asked == std::vector<std::size_t>{100});
+  CHECK(machines.daemon.requests.empty());
 }
 
 TEST_CASE("machines: haproxy with a broken configuration is refused", "[cli][messages]") {

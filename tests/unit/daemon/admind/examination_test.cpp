@@ -32,14 +32,14 @@ TEST_CASE("neighbours: only who answered is in the kernel's table with an addres
       "IP address       HW type     Flags       HW address            Mask     Device\n"
       "192.168.122.100  0x1         0x2         52:54:00:ab:cd:ef     *        eth0\n"
       "192.168.122.101  0x1         0x0         00:00:00:00:00:00     *        eth0\n";
-  CHECK(hardware_of(table, "192.168.122.100") == "52:54:00:ab:cd:ef");
-  CHECK(hardware_of(table, "192.168.122.101").empty());
-  CHECK(hardware_of(table, "192.168.122.10").empty());
+  CHECK(parse_neighbours(table) == Neighbours{{"192.168.122.100", "52:54:00:ab:cd:ef"}});
 }
 
 TEST_CASE("neighbours: an old entry alone does not say that somebody has the address now", "[admind]") {
-  const char* none = "192.168.122.100  0x1         0x0         00:00:00:00:00:00     *        eth0\n";
-  const char* entry = "192.168.122.100  0x1         0x2         52:54:00:ab:cd:ef     *        eth0\n";
+  const Neighbours none =
+      parse_neighbours("192.168.122.100  0x1         0x0         00:00:00:00:00:00     *        eth0\n");
+  const Neighbours entry =
+      parse_neighbours("192.168.122.100  0x1         0x2         52:54:00:ab:cd:ef     *        eth0\n");
   CHECK(answers_now(none, entry, "192.168.122.100", false) == "52:54:00:ab:cd:ef");
   CHECK(answers_now(entry, entry, "192.168.122.100", false).empty());
   CHECK(answers_now(entry, entry, "192.168.122.100", true) == "52:54:00:ab:cd:ef");
