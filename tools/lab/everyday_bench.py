@@ -15,7 +15,7 @@ from .journal import Journal
 from .keepalived_bench import CONF
 from .node import Node
 from .settings import PREFIX, VIP, LabError
-from .watch import Watch
+from .watch import Seen, Watch
 
 LIMIT = 30  # seconds for the service to return by itself
 FAILED = "ERROR"  # a remark that makes tools/bench exit with 1
@@ -58,7 +58,8 @@ def _set_up(bench: Bench, journal: Journal, build_dir: str) -> None:
     bench.lab.up(journal, "keepalived", cluster=False, files=example.files())
     for priority, node, peer in ((101, first, second), (100, second, first)):
         node.write("/etc/keepalived/keepalived.conf", _SCRIPT + CONF.format(
-            priority=priority, address=f"{VIP}/{PREFIX}", instance=_INSTANCE.format(peer=peer.spec.address)))
+            priority=priority, address=f"{VIP}/{PREFIX}", interval=1,
+            instance=_INSTANCE.format(peer=peer.spec.address)))
         for unit in ("haproxy", "keepalived"):
             node.write(f"/etc/systemd/system/{unit}.service.d/restart.conf", _KEEP_RESTARTING)
         node.sh("systemctl enable --now haproxy keepalived")
@@ -114,12 +115,33 @@ def _repair(bench: Bench, journal: Journal) -> None:
     procs.wait_until(repaired, 90, "the repair", 1)
 
 
-def _await_advertisement(node: Node) -> None:
+def await_advertisement(node: Node) -> None:
+    """Returns when the node hears the other one's keepalived."""
     with network.entered(f"/proc/{node.init()}/ns/net"):
         listener = socket.socket(socket.AF_INET, socket.SOCK_RAW, _VRRP)
     with listener:
         listener.settimeout(5)
         listener.recv(1)
+
+
+def returns(watch: Watch, watched: float) -> bool:
+    """Whether the service is back within LIMIT. A page in the first `watched` seconds does not count."""
+    time.sleep(watched)
+    try:
+        watch.wait_served(LIMIT - watched)
+        time.sleep(1.5)  # the service may be interrupted again
+        watch.wait_served(LIMIT)
+    except LabError:
+        return False
+    return True
+
+
+def note_outage(bench: Bench, row: str, seen: Seen, returned: bool) -> None:
+    """The length of the outage, or that it has not ended."""
+    if returned:
+        bench.note(row, seen.gap())
+    else:
+        bench.remark(row, f"not back by itself within {LIMIT} s")
 
 
 def _measure(bench: Bench, fault: Fault, row: str, phase: float) -> None:
@@ -128,31 +150,21 @@ def _measure(bench: Bench, fault: Fault, row: str, phase: float) -> None:
     harm = fault.harm if is_duet else fault.under_keepalived or fault.harm
     with Watch(bench.lab) as watch:
         if not is_duet:
-            _await_advertisement(scene.idle)
+            await_advertisement(scene.idle)
         time.sleep(phase)
         if isinstance(harm, str):
             scene.active.sh(harm)
         else:
             harm(scene)
-        time.sleep(fault.watched)
-        try:
-            watch.wait_served(LIMIT - fault.watched)
-            time.sleep(1.5)  # the service may be interrupted again
-            watch.wait_served(LIMIT)
-            returned = True
-        except LabError:
-            returned = False
+        returned = returns(watch, fault.watched)
         seen = watch.stop()
     if seen.both:
         bench.remark(row, "address on both nodes")
     if is_duet:
         seen.check_exclusive()
-    if returned:
-        bench.note(row, seen.gap())
-    else:
-        bench.remark(row, f"not back by itself within {LIMIT} s")
-        if is_duet:
-            bench.progress.say(_status(scene.idle))
+    note_outage(bench, row, seen, returned)
+    if is_duet and not returned:
+        bench.progress.say(_status(scene.idle))
     if is_duet and any(fencehost.switched_off(line) for _, line in seen.fence):
         bench.remark(row, "a node powered off")
 

@@ -15,7 +15,7 @@ FAULTS = {"power cut": Node.crash, "cable pulled": Node.unplug, "frozen": Node.f
 DELAY = "5s"  # Duet's default
 
 
-def _give_each_host_a_key(bench: Bench, journal: Journal) -> None:
+def give_each_host_a_key(bench: Bench, journal: Journal) -> None:
     """The original agent believes the first host that calls back, so each host needs a key and a device of its own."""
     for node in bench.lab.nodes.values():
         key, path = os.urandom(4096), f"/etc/cluster/{node.spec.host}.key"
@@ -28,6 +28,13 @@ def _give_each_host_a_key(bench: Bench, journal: Journal) -> None:
         bench.tool("server1", "stonith", "create", node.spec.host, "fence_xvm", f"key_file={path}",
                    f"pcmk_host_map={node.name}:{node.spec.domain}", *(["notice=yes"] * (bench.pair.tool == "duet")))
     bench.tool("server1", "stonith", "delete", "vmfence")
+
+
+def delay_pacemaker(bench: Bench) -> None:
+    """Gives Pacemaker the fencing delay that Duet has by default."""
+    # A default priority would count the two fence devices too, and nodes of equal priority are fenced at once.
+    bench.tool("server1", "resource", "meta", "hagroup", "priority=1")
+    bench.tool("server1", "property", "set", f"priority-fencing-delay={DELAY}")
 
 
 def shorten_delay(lab: Lab) -> str:
@@ -54,12 +61,10 @@ def two_hosts(bench: Bench, journal: Journal, build_dir: str, rounds: int) -> No
     """Measures each fault with Duet's fencing delay, and Pacemaker also without it: a split can then kill both.
     Duet is also measured with the delay that its crash test names."""
     bench.pair.up(journal, build_dir, two_hosts=True)
-    _give_each_host_a_key(bench, journal)
+    give_each_host_a_key(bench, journal)
     if bench.pair.tool == "pcs":
         _measure(bench, "no fencing delay", rounds)
-        # A default priority would count the two fence devices too, and nodes of equal priority are fenced at once.
-        bench.tool("server1", "resource", "meta", "hagroup", "priority=1")
-        bench.tool("server1", "property", "set", f"priority-fencing-delay={DELAY}")
+        delay_pacemaker(bench)
     _measure(bench, f"fencing delay {DELAY}", rounds)
     if bench.pair.tool == "duet":
         bench.settled()

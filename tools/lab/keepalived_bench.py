@@ -19,7 +19,7 @@ CONF = """vrrp_instance web {{
     interface eth0
     virtual_router_id 51
     priority {priority}
-    advert_int 1
+    advert_int {interval}
     virtual_ipaddress {{
         {address}
     }}
@@ -32,17 +32,31 @@ class KeepalivedPair:
 
     name = tool = "keepalived"
     only = ("power_cut", "cable_pulled", "frozen", "waiting_clients")
+    interval: float = 1  # seconds between advertisements
+    version = ""
 
     def __init__(self, lab: Lab) -> None:
         self.lab = lab
 
-    def up(self, journal: Journal, _build_dir: str, instance: str = "") -> None:
+    def up(self, journal: Journal, _build_dir: str, instance: str = "", two_hosts: bool = False) -> None:
         """Starts a new lab with keepalived and no cluster manager. `instance`: more lines for the VRRP instance."""
-        self.lab.up(journal, "keepalived", None, cluster=False, files=example.files())
+        self.lab.up(journal, "keepalived", None, cluster=False, files=example.files(), two_hosts=two_hosts)
         for priority, node in zip((101, 100), self.lab.nodes.values()):
             node.write("/etc/keepalived/keepalived.conf",
-                       CONF.format(priority=priority, address=f"{VIP}/{PREFIX}", instance=instance))
+                       CONF.format(priority=priority, address=f"{VIP}/{PREFIX}", interval=self.interval,
+                                   instance=self.version + instance))
             node.run(["systemctl", "enable", "--now", "haproxy", "keepalived"])
+
+
+class FastKeepalivedPair(KeepalivedPair):
+    """keepalived with the tolerance of `token=fast`, which survives a stall of about 0.8 s.
+
+    The backup takes over 3.6 intervals after the last advertisement, so a stall of 2.6 intervals is always survived.
+    """
+
+    name = "keepalived-fast"
+    interval = 0.3
+    version = "    version 3\n"  # version 2 has only whole seconds
 
 
 class KeepalivedBench(Bench):

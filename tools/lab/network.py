@@ -6,7 +6,7 @@ import ctypes
 import os
 
 from . import procs, shared
-from .settings import BRIDGE, PREFIX
+from .settings import BRIDGE, PREFIX, Settings
 
 CLONE_NEWNET = 0x40000000
 LIBC = ctypes.CDLL(None, use_errno=True)
@@ -114,5 +114,14 @@ def cut_between(settings, port, address, cut):
     rules = f"""table netdev cut {{
         chain out {{ type filter hook ingress device "{port}" priority 0; ip daddr {address} drop; }}
         chain in {{ type filter hook egress device "{port}" priority 0; ip saddr {address} drop; }}
+    }}"""
+    procs.run(inside(settings, ["nft", rules]))
+
+
+def drop_all(settings: Settings, port: str) -> None:
+    """Drops every packet of the node behind `port`, which keeps its carrier: a fault behind the host's bridge."""
+    rules = f"""table netdev lost {{
+        chain out {{ type filter hook ingress device "{port}" priority 0; policy drop; }}
+        chain in {{ type filter hook egress device "{port}" priority 0; policy drop; }}
     }}"""
     procs.run(inside(settings, ["nft", rules]))

@@ -1,0 +1,96 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Losses of the active node that no host reports, with fencing first and with `requires=nothing`."""
+
+import random
+import time
+from collections.abc import Callable, Sequence
+from typing import NamedTuple
+
+from . import fencehost, hosts_bench, network
+from .bench import Bench
+from .everyday_bench import FAILED, await_advertisement, note_outage, returns
+from .journal import Journal
+from .lab import Lab
+from .node import Node
+from .settings import LabError
+from .watch import Watch
+
+STATELESS = "requires=nothing"
+
+
+class Loss(NamedTuple):
+    """One row."""
+    text: str
+    harm: Callable[[Lab, Node], object]
+    two_hosts: bool = False
+
+
+def _drop_packets(_lab: Lab, node: Node) -> None:
+    network.drop_all(node.host, node.port())
+
+
+def _kill_host(lab: Lab, node: Node) -> None:
+    lab.hosts()[node.spec.host].cut_power()
+
+
+def _drop_without_fence_host(lab: Lab, node: Node) -> None:
+    fencehost.stop(lab.journal())
+    _drop_packets(lab, node)
+
+
+FAULTS = {"dropped": Loss("dropped packets, carrier up", _drop_packets),
+          "dropped_two_hosts": Loss("dropped packets, two hosts", _drop_packets, two_hosts=True),
+          "dead_host": Loss("dead host", _kill_host, two_hosts=True),
+          "dead_fence_host": Loss("dropped packets, dead fence host", _drop_without_fence_host)}
+
+
+def _set_up(bench: Bench, journal: Journal, build_dir: str, loss: Loss, is_stateless: bool) -> None:
+    """Duet gets the address agent and the notices that `duet init` sets up."""
+    tool = bench.pair.tool
+    bench.pair.up(journal, build_dir, two_hosts=loss.two_hosts)
+    if tool == "keepalived":
+        return
+    if loss.two_hosts:
+        hosts_bench.give_each_host_a_key(bench, journal)
+        if tool == "pcs":
+            hosts_bench.delay_pacemaker(bench)
+    elif tool == "duet":
+        bench.tool("server1", "stonith", "update", "vmfence", "notice=yes")
+    if tool == "duet":
+        bench.replace_address_agent("ocf:duet:IPaddr2")
+    if is_stateless:
+        bench.tool("server1", "resource", "meta", "hagroup", STATELESS)
+
+
+def _measure(bench: Bench, loss: Loss, rows: Sequence[str], phase: float) -> bool:
+    """Returns whether the service came back. `phase`: when the loss comes, as a share of keepalived's interval."""
+    active = bench.settled()
+    with Watch(bench.lab) as watch:
+        if bench.pair.tool == "keepalived":
+            await_advertisement(next(node for node in bench.lab.nodes.values() if node is not active))
+            time.sleep(phase * bench.pair.interval)
+        loss.harm(bench.lab, active)
+        returned = returns(watch, 1)
+        seen = watch.stop()
+    if not any(STATELESS in row for row in rows):  # otherwise the node that is cut off may keep the address
+        seen.check_exclusive()
+    for row in rows:
+        note_outage(bench, row, seen, returned)
+    return returned
+
+
+def silent(bench: Bench, journal: Journal, build_dir: str, rounds: int, names: Sequence[str] = ()) -> None:
+    """Measures the losses with these names, or all. Each value gets a new lab, because a fencing may stay pending."""
+    for loss in (FAULTS[name] for name in names or FAULTS):
+        fenced, stateless = loss.text, f"{loss.text}, {STATELESS}"
+        # keepalived has no such setting, so its values stand in both rows.
+        for rows in [[fenced, stateless]] if bench.pair.tool == "keepalived" else [[fenced], [stateless]]:
+            offset = random.random()  # as for the everyday faults
+            for number in range(rounds):
+                try:
+                    _set_up(bench, journal, build_dir, loss, stateless in rows)
+                    if not _measure(bench, loss, rows, (number + offset) / rounds):
+                        break  # another round would only wait as long
+                except (LabError, TimeoutError) as problem:
+                    bench.remark(rows[-1], FAILED)
+                    bench.progress.say(str(problem))
