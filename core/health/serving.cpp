@@ -41,7 +41,7 @@ std::string_view silence_of(const ClusterView& view, const Primitive& primitive,
   if (!fitness.checks || on.pending ||
       check_settings_in_role(view.effective, primitive, on.promotion != Promotion::none).empty())
     return {};
-  if (const ServiceNote* verdict = fitness.check_of(primitive.id)) return verdict->text;
+  if (const auto verdict = fitness.check_of(primitive.id)) return *verdict;
   return fitness.lacks(Ability::check) ? "" : "its check has not passed yet";  // that lack is reported separately
 }
 
@@ -73,7 +73,7 @@ bool hangs_on(const ClusterState& state, const ObjectId& id, NodeId node) {
 
 /// The first checks after a start may fail harmlessly. After a resource failure, they show that it is still down.
 Severity level_of_silence(const ClusterView& view, const ObjectId& id, NodeId node) {
-  if (std::ranges::count(view.state.node(node).fitness.mute, id) > 0 && is_beside_follower(view, id, node))
+  if (view.state.node(node).fitness.is_mute(id) && is_beside_follower(view, id, node))
     return Severity::error;
   const ResourceState& resource = view.state.resources.at(id);
   const bool has_failed =
@@ -82,7 +82,7 @@ Severity level_of_silence(const ClusterView& view, const ObjectId& id, NodeId no
   const auto answers_on = [&](NodeId other) {
     return is_running_on(view.state, id, other) && silence_of(view, *view.effective.primitive(id), other).empty();
   };
-  const bool has_verdict = view.state.node(node).fitness.check_of(id) != nullptr;
+  const bool has_verdict = view.state.node(node).fitness.check_of(id).has_value();
   const bool is_promoted = resource.on.at(node).promotion != Promotion::none;
   return has_failed && has_verdict && (is_promoted || std::ranges::none_of(view.state.joined(), answers_on))
              ? Severity::error
