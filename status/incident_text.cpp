@@ -23,9 +23,11 @@ constexpr std::size_t single_clauses = 4;
 std::string loss_clause(const Incident& incident) {
   if (!incident.loss) return incident.cause.text;
   const NodeLoss& loss = *incident.loss;
-  if (loss.end != NodeLoss::End::fenced) return loss_text(loss);
-  return fmt::format("{} was fenced after {}{}", loss.node, seconds_text(loss.ended_ms),
-                     loss.reason.empty() ? "" : " (" + loss.reason + ")");
+  const bool has_ended = loss.end != NodeLoss::End::pending;
+  const std::string meanwhile = loss.taken_over && has_ended ? "; stateless services did not wait for that" : "";
+  if (loss.end != NodeLoss::End::fenced) return loss_text(loss) + meanwhile;
+  return fmt::format("{} was fenced after {}{}{}", loss.node, seconds_text(loss.ended_ms),
+                     loss.reason.empty() ? "" : " (" + loss.reason + ")", meanwhile);
 }
 
 std::vector<std::string> service_clauses(const Incident& incident, const ClusterConfig& config) {

@@ -79,7 +79,7 @@ void merge_splits(std::vector<Incident>& incidents, const ClusterView& view) {
 }  // namespace
 
 bool Incident::is_failover() const {
-  return loss ? loss->end != NodeLoss::End::returned : cause.cause == MoveCause::fencing;
+  return loss ? loss->end != NodeLoss::End::returned || loss->taken_over : cause.cause == MoveCause::fencing;
 }
 
 bool Incident::has(OutageRecord::State state) const {

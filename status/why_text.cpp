@@ -23,6 +23,7 @@
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/readiness.hpp"
+#include "core/model/stateless.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "status/advice.hpp"
@@ -300,6 +301,9 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
     }
     if (placed != plan.placement.end())
       out.text += fmt::format("  {}\n", escape_line(placed->second.why.text, sentence_length));
+    if (const auto known = view.state.resources.find(item.id);
+        known != view.state.resources.end() && known->second.is_taken_over())
+      out.text += "  it was started without fencing, so the other node may run it too\n";
     out.text += pending_text(view, item.id) + steps_text(view, plan, item.id);
     if (placed != plan.placement.end()) {
       for (const auto& [node, verdict] : placed->second.verdicts) {
@@ -453,6 +457,8 @@ Explanation why_node(const ClusterView& view, NodeId node) {
   if (status.unclean) {
     out.text += fmt::format("  {} {}\n", status.name, fencing_clause(view, node));
     out.text += "  Its resources are not started elsewhere until it is confirmed to be off.\n";
+    if (has_stateless_marks(view.effective))
+      out.text += "  Only stateless services (requires=nothing) may start before that, if their addresses are free.\n";
   }
   if (status.unclean && is_being_fenced(view, node) && cut_off(view) == nullptr) {
     const std::string doubt = doubt_about_fencing(view, node);

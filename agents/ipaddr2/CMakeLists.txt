@@ -8,4 +8,5 @@ duet_program(IPaddr2 DESTINATION lib/ocf/resource.d/duet SOURCES main.cpp DEPEND
 # relocations are the larger part of the start of a small program.
 target_link_options(IPaddr2 PRIVATE -Wl,--as-needed -static-libstdc++ -static-libgcc)
 
-duet_program(duet-address-check DESTINATION libexec/duet SOURCES address_check.cpp DEPENDS net LINKS fmt::fmt)
+duet_program(duet-address-check DESTINATION libexec/duet SOURCES address_check.cpp address_question.cpp
+  DEPENDS net LINKS fmt::fmt)

@@ -2,6 +2,7 @@
 // duet-address-check [--announce=]ADDRESS...: prints a line for each other machine that answers for one of these
 // addresses of this node, and announces the marked ones for which none does. It is a separate program, so that no root
 // daemon reads from the network.
+// duet-address-check --ask [ADDRESS NIC]...: prints whether a machine answers for each address that this node lacks.
 #include <fmt/core.h>
 #include <grp.h>
 #include <linux/capability.h>
@@ -14,6 +15,7 @@
 #include <array>
 #include <span>
 
+#include "agents/ipaddr2/address_question.hpp"
 #include "platform/net/rivals.hpp"
 
 namespace {
@@ -34,11 +36,23 @@ int give_up(const std::string& why, int code) {
   return code;
 }
 
+int ask(std::span<char*> words) {
+  if (words.size() % 2 != 0) return give_up("usage: duet-address-check --ask [ADDRESS NIC]...", EX_USAGE);
+  std::vector<duet::ipaddr2::AddressQuestion> questions;
+  for (std::size_t i = 0; i < words.size(); i += 2) questions.push_back({words[i], words[i + 1]});
+  if (!keep_only_raw_sockets()) return give_up("it must be started as root", EX_NOPERM);
+  const auto network = duet::net::read_network();
+  if (!network) return give_up(network.error().what, EX_OSERR);
+  for (const std::string& line : duet::ipaddr2::answer_lines(*network, questions)) fmt::print("{}\n", line);
+  return 0;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
   using namespace duet::net;
   if (argc < 2) return give_up("usage: duet-address-check [--announce=]ADDRESS...", EX_USAGE);
+  if (std::string_view{argv[1]} == "--ask") return ask({argv + 2, argv + argc});
   std::set<IpAddress> addresses;
   std::set<IpAddress> to_announce;
   for (const std::string_view word : std::span{argv + 1, argv + argc}) {

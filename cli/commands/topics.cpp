@@ -46,7 +46,7 @@ constexpr std::string_view status_words = R"(Terms in the status output
          DOWN      a resource that should be running is not
          UNKNOWN   this node cannot determine the state
   Node   online, standby, maintenance, pending (joining), OFFLINE (known to be down),
-         UNCLEAN (unreachable and not known to be down: resources that may run there are not started elsewhere)
+         UNCLEAN (unreachable and not known to be down: only stateless services are started elsewhere)
   Role   Started, Starting, Stopping, Stopped, FAILED, UNKNOWN (may be running on an unreachable node)
          of a promotable clone also Promoted, Unpromoted, Promoting, Demoting
   Flags  disabled, unmanaged, maintenance, blocked, failure ignored, UNCLEAN
@@ -164,8 +164,8 @@ constexpr std::string_view differences = R"(Differences from pcs
                pcmk_host_check extends a device beyond its map or list, except dynamic-list. A node that is cut off
                by a fabric device reboots itself
   status       shows UNKNOWN, never Started, for a resource that is not known to be running
-  requires     the values nothing, quorum and unfencing are refused: a resource never starts while it may still be
-               running on an unreachable node
+  requires     nothing and quorum mean the same, and are only for a stateless service with a floating address: it
+               starts without fencing once nobody answers for that address. unfencing is refused
   sets         a resource set is stored as the constraints between pairs that it stands for
   attributes   what agents write is kept beside the configuration, and is not part of its history or its export.
                A node that stops and leaves a resource running, as in maintenance, keeps its transient attributes

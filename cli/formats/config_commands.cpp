@@ -14,6 +14,7 @@
 #include "core/model/alerts.hpp"
 #include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
+#include "core/model/stateless.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {
@@ -56,7 +57,8 @@ class CommandWriter {
     for (const auto& group : config_.groups) {
       if (!wanted(group.id)) continue;
       add(fmt::format("resource group add {} {}", group.id, join(group.members, " ")));
-      if (!group.meta.empty()) add(fmt::format("resource meta {}{}", group.id, pairs(typed_meta(group))));
+      const Attributes meta = early_meta(group.id, typed_meta(group));
+      if (!meta.empty()) add(fmt::format("resource meta {}{}", group.id, pairs(meta)));
     }
     for (const auto& clone : config_.clones) {
       if (wanted(clone.id))
@@ -75,6 +77,7 @@ class CommandWriter {
       constraints();
       for (const std::string& words : commands_of_alerts(config_.alerts, secrets_)) add(words);
     }
+    for (const std::string& words : stateless_) add(words);
     return std::move(lines_);
   }
 
@@ -82,6 +85,18 @@ class CommandWriter {
   void add(const std::string& words) { lines_.push_back("duet " + words); }
 
   [[nodiscard]] std::string pairs(const Attributes& attributes) const { return pair_words(attributes, secrets_); }
+
+  /// A stateless service is accepted only once it is complete, and the part with its address first.
+  Attributes early_meta(const ObjectId& id, Attributes meta) {
+    if (!is_marked_stateless(meta)) return meta;
+    const bool has_address = std::ranges::any_of(primitives_of(config_, id), [this](const ObjectId& member) {
+      return config_.primitive(member)->agent.address_parameter() != nullptr;
+    });
+    Attributes late;
+    for (const char* name : {"requires", stateless_mark_name}) late.insert(meta.extract(name));
+    stateless_.insert(has_address ? stateless_.begin() : stateless_.end(), "resource meta " + id + pairs(late));
+    return meta;
+  }
 
   /// Named itself, or part of a named group or clone.
   [[nodiscard]] bool wanted(const std::string& id) const {
@@ -104,7 +119,7 @@ class CommandWriter {
   void primitive(const Primitive& item) {
     std::string text = fmt::format("resource create {} {}{}{}", item.id, shell_word(item.agent.text()),
                                    pairs(item.parameters), operation_words(item.operations));
-    if (!item.meta.empty()) text += " meta" + pairs(item.meta);
+    if (const Attributes meta = early_meta(item.id, item.meta); !meta.empty()) text += " meta" + pairs(meta);
     add(text + " --no-default-ops");
     const auto is_monitor = [](const Operation& one) { return one.action == "monitor" && !watches_stopped(one); };
     if (std::ranges::none_of(item.operations, is_monitor))
@@ -148,6 +163,7 @@ class CommandWriter {
   const std::vector<std::string>& ids_;
   Secrets secrets_;
   std::vector<std::string> lines_;
+  std::vector<std::string> stateless_;  ///< the commands that come last
 };
 
 }  // namespace

@@ -29,6 +29,7 @@ enum class Check : std::uint8_t {
   sbd,
   service,
   side_effect,
+  stateless,
   unique,
   values,
 };

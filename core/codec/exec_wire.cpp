@@ -129,6 +129,21 @@ DUET_MESSAGE(DisableAtBoot) {
   DUET_FIELD(units, as::List{limits::resources});
 }
 
+DUET_MESSAGE(FloatingAddress) {
+  DUET_FIELD(resource, as::id);
+  DUET_FIELD(address, as::Text{});
+  DUET_FIELD(nic, as::Text{});
+}
+
+DUET_MESSAGE(AskForAddresses) {
+  DUET_FIELD(question);
+  DUET_FIELD(addresses, as::List{limits::resources});
+}
+
+DUET_MESSAGE(AnnounceAddresses) {
+  DUET_FIELD(addresses, as::List{limits::resources});
+}
+
 DUET_MESSAGE(ExecRequest) {
   one_of<pass>(check, wire, value, "", "an order that is known here", DUET_CASE(hello, ExecHello),
                DUET_CASE(run_agent, RunAgent), DUET_CASE(cancel_run, CancelRun), DUET_CASE(ack_result, AckResult),
@@ -136,7 +151,8 @@ DUET_MESSAGE(ExecRequest) {
                DUET_CASE(unwatch_resource, UnwatchResource), DUET_CASE(forget_resource, ForgetResource),
                DUET_CASE(reboot_now, RebootNow), DUET_CASE(query_metadata, QueryMetadata),
                DUET_CASE(derive_notice_key, DeriveNoticeKey), DUET_CASE(rely_on_sbd, RelyOnSbd),
-               DUET_CASE(examine_readiness, ExamineReadiness), DUET_CASE(disable_at_boot, DisableAtBoot));
+               DUET_CASE(examine_readiness, ExamineReadiness), DUET_CASE(disable_at_boot, DisableAtBoot),
+               DUET_CASE(ask_for_addresses, AskForAddresses), DUET_CASE(announce_addresses, AnnounceAddresses));
 }
 
 DUET_MESSAGE(KeptRun) {
@@ -178,10 +194,22 @@ DUET_MESSAGE(BootLinkRemoved) {
   DUET_FIELD(link, as::Text{});
 }
 
+DUET_MESSAGE(AddressHeard) {
+  DUET_FIELD(resource, as::id);
+  DUET_FIELD(hearing, as::Choice{Hearing::answered});
+  DUET_FIELD(detail, as::Text{});
+}
+
+DUET_MESSAGE(AddressesHeard) {
+  DUET_FIELD(question);
+  DUET_FIELD(addresses, as::List{limits::resources});
+}
+
 DUET_MESSAGE(ExecReply) {
   one_of<pass>(check, wire, value, "", "a reply that is known here", DUET_CASE(welcome, ExecWelcome),
                DUET_CASE(run_begun, RunBegun), DUET_CASE(run_ended, RunEnded), DUET_CASE(resource_hint, ResourceHint),
-               DUET_CASE(fitness, Fitness), DUET_CASE(boot_link_removed, BootLinkRemoved));
+               DUET_CASE(fitness, Fitness), DUET_CASE(boot_link_removed, BootLinkRemoved),
+               DUET_CASE(addresses_heard, AddressesHeard));
 }
 
 }  // namespace duet::v1

@@ -30,6 +30,7 @@ DUET_MESSAGE(Handover) {
   DUET_FIELD(not_on_peer, as::List{limits::resources}, as::id);
   DUET_FIELD(peer_sbd);
   DUET_FIELD(instances, as::List{limits::resources}, as::id);
+  DUET_FIELD(took_over, as::List{limits::resources}, as::id);
 }
 
 }  // namespace duet::v1

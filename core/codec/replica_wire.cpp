@@ -102,6 +102,7 @@ DUET_MESSAGE(JoinReport) {
   DUET_FIELD(more);
   DUET_FIELD(caused_fencing, as::List{2 * limits::resources}, as::id);
   DUET_FIELD(failures, as::List{report_part});
+  DUET_FIELD(took_over, as::List{report_part}, as::id);
 }
 
 DUET_MESSAGE(JoinRecorded) {

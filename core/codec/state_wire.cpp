@@ -260,6 +260,9 @@ DUET_MESSAGE(ResourceOnNode) {
   DUET_FIELD(failback_due);
   DUET_FIELD(outdated_parameters);
   DUET_FIELD(sibling_ran);
+  DUET_FIELD(hearing, as::Choice{Hearing::answered});
+  DUET_FIELD(waived);
+  DUET_FIELD(took_over);
 }
 
 DUET_MESSAGE(ResourceState) {
@@ -341,6 +344,7 @@ DUET_MESSAGE(NodeLoss) {
   DUET_FIELD(end, as::Choice{duet::NodeLoss::End::returned});
   DUET_FIELD(noticed_ms, as::Milliseconds{});
   DUET_FIELD(ended_ms, as::Milliseconds{});
+  DUET_FIELD(taken_over);
 }
 
 DUET_MESSAGE(OutageRecord) {

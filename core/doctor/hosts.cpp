@@ -15,6 +15,7 @@
 #include "core/fencing/trial.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
+#include "core/model/stateless.hpp"
 #include "core/model/virt_agent.hpp"
 #include "core/sbd/judgement.hpp"
 
@@ -60,12 +61,19 @@ void check_host_of(const ClusterView& view, const FenceAgents& agents, const Nod
   const std::vector<std::string> controllers{lost.controllers.begin(), lost.controllers.end()};
   const std::string unless =
       controllers.empty() ? "" : fmt::format(", unless {} keeps its power", join(controllers, ","));
+  const bool has_stateless = has_stateless_marks(view.effective);
+  const auto is_address = [](const Primitive& one) { return one.agent.address_parameter() != nullptr; };
+  const char* trade = has_stateless || std::ranges::none_of(view.effective.primitives, is_address)
+                          ? ""
+                          : "; or let a stateless service start without fencing, at the risk of two copies in a split: "
+                            "duet resource meta ID requires=nothing";
   // This is only a hint: the cluster is as safe as before, so its monitoring must not start to raise warnings.
-  report.hint({Code::host_loss_uncovered, node.name}, Area::fence,
-              fmt::format("if the host of {0} loses power, its fence devices die with it, and nothing is taken over "
-                          "until 'duet stonith confirm {0}'{1}",
-                          node.name, unless),
-              "add a fencing level that does not need that host, such as fence_sbd or a power switch");
+  report.hint(
+      {Code::host_loss_uncovered, node.name}, Area::fence,
+      fmt::format("if the host of {0} loses power, its fence devices die with it, and nothing {2}is taken over "
+                  "until 'duet stonith confirm {0}'{1}",
+                  node.name, unless, has_stateless ? "but stateless services " : ""),
+      fmt::format("add a fencing level that does not need that host, such as fence_sbd or a power switch{}", trade));
 }
 
 LevelOffTime level_of(const DelayStatus& status) {

@@ -15,6 +15,7 @@
 #include "core/message/cut_off.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
+#include "core/model/members.hpp"
 #include "core/model/options.hpp"
 #include "core/policy/crash_loop.hpp"
 
@@ -30,8 +31,13 @@ Why stopped_why(const ClusterView& view, const Plan& plan, std::string_view id) 
     return op.resource == id && !op.ready && !op.waits_for.empty();
   });
   const Why lost{Reason::node_unclean, lost_node_clause(view)};
-  if (step != plan.operations.end()) return lost.text.empty() ? step->waits_for.front() : lost;
+  // A stateless service does not wait for the fencing, but for its address.
   const auto placed = plan.placement.find(ObjectId{id});
+  if (placed != plan.placement.end() && placed->second.why.reason == Reason::address_in_use) return placed->second.why;
+  if (step != plan.operations.end()) {
+    const Why& wait = step->waits_for.front();
+    return lost.text.empty() || wait.reason == Reason::address_in_use ? wait : lost;
+  }
   if (placed == plan.placement.end()) return lost;
   const PlacementDecision& decision = placed->second;
   if (!decision.node) return decision.why;
@@ -68,6 +74,7 @@ class Judge {
     add_all(unserved_reasons(view_, model_));
     if (view_.state.fork) add({Code::config_forked, Severity::error, "", "", *view_.state.fork, end_of_fork()});
     address_conflicts();
+    unfenced_takeovers();
     last_resorts();
     nodes();
     locks();
@@ -153,6 +160,20 @@ class Judge {
              std::string{to_string(one.ability)}, node.name, impairment_text(node.name, one),
              fmt::format("on {}: {}", node.name, diagnosis_of(one))});
       }
+    }
+  }
+
+  void unfenced_takeovers() {
+    const auto lost = std::ranges::find(model_.nodes, true, &NodeStatus::unclean);
+    if (lost == model_.nodes.end()) return;
+    for (const auto& [id, resource] : view_.state.resources) {
+      const ResourceOnNode* on = view_.state.find(id, view_.self);
+      if (on == nullptr || !on->took_over || on->activity != Activity::running) continue;
+      const ObjectId service = outermost(view_.effective, id);
+      add({Code::resource_unfenced, Severity::warning, service, view_.node_name,
+           fmt::format("{} runs on {} beside {}, which has not been fenced and may run it too", service,
+                       view_.node_name, lost->name),
+           fmt::format("duet why {}", lost->name)});
     }
   }
 

@@ -108,10 +108,24 @@ struct ManagedUnit {
 struct DisableAtBoot {
   std::vector<ManagedUnit> units;
 };
+struct FloatingAddress {
+  ObjectId resource;
+  std::string address;
+  std::string nic;  ///< empty: the interface that is in the address's network
+};
+/// Ask the network whether another machine has these addresses. The answer is AddressesHeard.
+struct AskForAddresses {
+  std::uint64_t question = 0;
+  std::vector<FloatingAddress> addresses;
+};
+/// Tell the neighbours again that these addresses are on this node.
+struct AnnounceAddresses {
+  std::vector<FloatingAddress> addresses;
+};
 
-using ExecRequest =
-    std::variant<ExecHello, RunAgent, CancelRun, AckResult, RunFenceAgent, WatchResource, UnwatchResource,
-                 ForgetResource, RebootNow, QueryMetadata, DeriveNoticeKey, RelyOnSbd, ExamineReadiness, DisableAtBoot>;
+using ExecRequest = std::variant<ExecHello, RunAgent, CancelRun, AckResult, RunFenceAgent, WatchResource,
+                                 UnwatchResource, ForgetResource, RebootNow, QueryMetadata, DeriveNoticeKey, RelyOnSbd,
+                                 ExamineReadiness, DisableAtBoot, AskForAddresses, AnnounceAddresses>;
 
 // ---- execd -> duetd -------------------------------------------------------------------------------------------------
 
@@ -154,8 +168,17 @@ struct BootLinkRemoved {
   ObjectId resource;
   std::string link;  ///< its path
 };
+struct AddressHeard {
+  ObjectId resource;
+  Hearing hearing = Hearing::unsent;
+  std::string detail;  ///< who has answered, or why the question could not be sent
+};
+struct AddressesHeard {
+  std::uint64_t question = 0;
+  std::vector<AddressHeard> addresses;
+};
 
 /// A Fitness replaces the one before. It is sent when it changes, and every 2 s as a sign of life.
-using ExecReply = std::variant<ExecWelcome, RunBegun, RunEnded, ResourceHint, Fitness, BootLinkRemoved>;
+using ExecReply = std::variant<ExecWelcome, RunBegun, RunEnded, ResourceHint, Fitness, BootLinkRemoved, AddressesHeard>;
 
 }  // namespace duet

@@ -32,6 +32,7 @@ struct Handover {
   std::vector<ObjectId> not_on_peer;  ///< resources that the peer neither runs nor can have been told to start
   std::optional<SbdReport> peer_sbd;  ///< the last report of a lost peer, if a fencing may rely on it
   std::vector<ObjectId> instances;    ///< the clones that run here, or ran here when the peer was lost
+  std::vector<ObjectId> took_over;    ///< resources that this node has started without evidence (S26)
   friend bool operator==(const Handover&, const Handover&) = default;
 };
 

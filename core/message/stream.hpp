@@ -95,6 +95,7 @@ struct JoinReport {
   std::vector<ReportedFailures>
       failures;  ///< of this life; they count instead of what the donor knew of the same operation
   std::vector<ObjectId> caused_fencing = {};  ///< resources for which the sender has fenced the other node (S23)
+  std::vector<ObjectId> took_over = {};       ///< resources that the sender has started without evidence (S26)
 };
 /// An item has at most limits::id_length + limits::reason_length bytes of text and some 100 of numbers.
 inline constexpr std::size_t report_part = 64;

@@ -2,7 +2,7 @@
 # core/model: configuration, shared state, plan and reasons.
 duet_library(model LAYER 1
   SOURCES features.cpp finding.cpp fitness.cpp state_check.cpp
-          network_need.cpp outage_record.cpp
+          network_need.cpp outage_record.cpp stateless.cpp
           config.cpp fence_cover.cpp maintenance.cpp option_tables.cpp options.cpp outcome_text.cpp properties.cpp
           score.cpp similar.cpp state.cpp text.cpp validate.cpp validate_graph.cpp validate_objects.cpp
           validate_values.cpp option_review.cpp alerts.cpp reason.cpp clone.cpp node_attributes.cpp rule.cpp

@@ -5,11 +5,13 @@
 #include <algorithm>
 #include <array>
 
+#include "core/model/stateless.hpp"
+
 namespace duet {
 
 std::span<const FeatureInfo> feature_table() {
   // A row goes when the floor reaches its minor.
-  static constexpr std::array<FeatureInfo, 0> rows{};
+  static constexpr std::array rows{FeatureInfo{"stateless services (requires=nothing)", 6, has_stateless_marks}};
   return rows;
 }
 

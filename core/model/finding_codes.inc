@@ -22,6 +22,7 @@ DUET_CODE(resource_not_recovered, "An unmanaged resource has failed or stopped."
 DUET_CODE(resource_maintenance, "A resource is in maintenance.")
 DUET_CODE(resource_held, "A command keeps a resource stopped until it ends.")
 DUET_CODE(resource_orphaned, "A resource that is no longer configured may still run.")
+DUET_CODE(resource_unfenced, "A stateless service runs beside a lost node that has not been fenced.")
 DUET_CODE(address_conflict, "Another machine answers for a floating address that runs.")
 DUET_CODE(probe_inconclusive, "A probe has not shown that a resource is stopped.")
 DUET_CODE(not_promoted, "No instance of a promotable clone is known to be promoted.")

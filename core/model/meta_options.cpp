@@ -9,6 +9,7 @@
 #include "core/model/group_order.hpp"
 #include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
+#include "core/model/stateless.hpp"
 #include "core/model/tickle.hpp"
 
 namespace duet {
@@ -63,8 +64,12 @@ constexpr auto meta_rows = std::to_array<MetaOption>({
       "fence each other"}},
     {MetaScope::inherited,
      {"requires", ValueKind::needs, "fencing",
-      "Condition for starting the resource: an unreachable node must be known to be off. Weaker conditions "
-      "are refused"}},
+      "fencing: an unreachable node must be known to be off before the resource starts. nothing or quorum, only for "
+      "a stateless service with a floating address: it starts once nobody answers for that address"}},
+    {MetaScope::inherited,
+     {stateless_mark_name, ValueKind::boolean, "false",
+      "Set together with requires=nothing or quorum when that is typed. In a stored configuration, a backup or a CIB, "
+      "those values do not count without it"}},
     {MetaScope::inherited,
      {"resource-stickiness", ValueKind::number, "0", "How strongly the resource prefers to stay on its current node"}},
     {MetaScope::inherited,

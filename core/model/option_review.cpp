@@ -17,6 +17,7 @@
 #include "core/model/retry_options.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/similar.hpp"
+#include "core/model/stateless.hpp"
 #include "core/model/temporary_stop.hpp"
 #include "core/model/text.hpp"
 #include "core/model/without_effect.hpp"
@@ -194,6 +195,8 @@ class OptionReview {
         unreadable(owner, name, value, "0, a positive whole number or INFINITY");
       } else if (!option->allows(value)) {
         unreadable(owner, name, value, option->allowed());
+      } else if (name == stateless_mark_name && !requires_no_fencing(meta)) {
+        no_effect(owner, name, "it only confirms requires=nothing or quorum of the same object");
       } else if (name == retry_name && parse_bool(value) == true && config_.primitive(owner) != nullptr) {
         if (const auto why = why_never_retried(config_, *config_.primitive(owner)); !why.empty())
           no_effect(owner, name, why);

@@ -47,6 +47,7 @@ std::string loss_text(const NodeLoss& loss) {
   const std::string reason = loss.reason.empty() ? "" : fmt::format(" ({})", loss.reason);
   switch (loss.end) {
     case NodeLoss::End::pending:
+      if (loss.taken_over) return loss.node + " was lost, and stateless services did not wait for its fencing";
       return reason.empty() ? loss.node + " was lost" : fmt::format("fencing of {} was requested{}", loss.node, reason);
     case NodeLoss::End::fenced:
       return fmt::format("{} was fenced{}", loss.node, reason);
@@ -86,7 +87,8 @@ std::string outcome_text(const OutageRecord& outage) {
 
 std::string outage_text(const OutageRecord& outage) {
   if (const auto move = move_of(outage)) return move_text(*move);
-  if (outage.service.empty() && outage.loss) return "no service was affected: " + loss_text(*outage.loss);
+  if (outage.service.empty() && outage.loss)
+    return (outage.loss->taken_over ? "after the takeover: " : "no service was affected: ") + loss_text(*outage.loss);
   return fmt::format("{}: {}", outcome_text(outage), outage.cause.text);
 }
 

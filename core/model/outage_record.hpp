@@ -23,6 +23,7 @@ struct NodeLoss {
   End end{};
   std::int64_t noticed_ms = 0;  ///< from the beginning of the incident
   std::int64_t ended_ms = 0;    ///< likewise
+  bool taken_over = false;      ///< a stateless service was served again before `end` was known
   friend bool operator==(const NodeLoss&, const NodeLoss&) = default;
 };
 

@@ -134,6 +134,8 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "{name} was lost, and returned without a reboot",
     "then {name} {was fenced|was lost while fencing was disabled|rebooted without leaving the cluster first}",
     "{name} {was lost|was fenced|was lost while fencing was disabled|rebooted without leaving the cluster first}",
+    "{name} was lost, and stateless services did not wait for its fencing",
+    "{name} has taken it over without fencing, and keeps it",
     "{name} was lost, and an administrator confirmed that it is off",
     "{name} is {in standby|in maintenance|leaving the cluster|not in the cluster|not managed}",
     "{name} is joining: its resources are not all probed yet",

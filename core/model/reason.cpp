@@ -73,6 +73,8 @@ std::string_view to_string(Reason reason) {
     case Reason::notification: return "notification";
     case Reason::migration: return "migration";
     case Reason::frozen_locks: return "frozen_locks";
+    case Reason::address_in_use: return "address_in_use";
+    case Reason::taken_over: return "taken_over";
   }
   // clang-format on
   return {};

@@ -82,6 +82,9 @@ enum class Reason : std::uint8_t {
   notification,
   migration,     ///< the steps of a live migration
   frozen_locks,  ///< DLM waits for a fencing
+  // Stateless services.
+  address_in_use,  ///< it is not certain that nobody answers for the service's addresses
+  taken_over,      ///< the copy that was started beside the lost node stays
 };
 
 /// The enumerator's name. Programs rely on these words, so none is ever renamed.

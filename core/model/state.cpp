@@ -112,6 +112,7 @@ void add_later_fields(QuickDigest& digest, const ResourceState& resource) {
     if (place.inconclusive_probes != 0) digest.add(place.inconclusive_probes);
     if (place.retries != 0) digest.add(place.retries);
     if (place.failback_due) add_enum(digest, Action::start);
+    if (place.took_over) add_enum(digest, Action::migrate_from);
     if (place.outdated_parameters != 0) digest.add(place.outdated_parameters);
   }
   digest.add(std::uint64_t{resource.unproven});
@@ -197,6 +198,17 @@ void ResourceState::forget_boot(NodeId node) {
   after.activity = Activity::stopped;
   after.caused_fencing = on[node].caused_fencing;
   on[node] = std::move(after);
+  for (auto& [id, place] : on) place.took_over = false;
+}
+
+bool ResourceState::is_taken_over() const {
+  return std::ranges::any_of(on, [](const auto& place) { return place.second.took_over; });
+}
+
+void ResourceState::settle_takeover() {
+  const auto is_down = [](const auto& place) { return place.second.probed && !place.second.may_run; };
+  if (std::ranges::none_of(on, is_down)) return;
+  for (auto& [id, place] : on) place.took_over = false;
 }
 
 void ResourceState::note_departure(NodeId node) {

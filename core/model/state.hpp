@@ -118,6 +118,16 @@ enum class Transit : std::uint8_t {
   arrived,   ///< the target: migrate_to has succeeded, and migrate_from is due
 };
 
+/// What this node has heard when it asked the network for an address of a stateless service (S26). The numbers are on
+/// the wire. For several addresses the highest value counts.
+enum class Hearing : std::uint8_t {
+  none,  ///< there is no reason to ask
+  silent,
+  asking,  ///< there is no recent result, or the silence is too short yet
+  unsent,  ///< the question could not be sent
+  answered,
+};
+
 struct MayRun {
   BootId boot;
   OpId since;  ///< highest order to start; evidence E1, E2 of an older operation does not count
@@ -156,6 +166,11 @@ struct ResourceOnNode {
   bool failback_due = false;  ///< failback-delay has passed for a move to this node; until the resource's next start
   /// Of a clone, while this node is lost: the other node's instance ran at the loss. So it is in no common state.
   bool sibling_ran = false;
+  /// Of a stateless service, while this node is absent without evidence; so these two are in no common state either.
+  Hearing hearing = Hearing::none;
+  bool waived = false;  ///< `may_run` keeps the resource from no other node
+  /// This copy was started although the other node may run one. It lasts until either is known to be stopped.
+  bool took_over = false;
   friend bool operator==(const ResourceOnNode&, const ResourceOnNode&) = default;
   [[nodiscard]] std::int32_t fail_count() const;  ///< sum, capped at Score::infinite
   void forget_failed_starts() { quick_failures = unanswered_starts = retries = 0; }
@@ -181,6 +196,10 @@ struct ResourceState {
   void forget_failures(NodeId node);
   /// The node's boot has ended: nothing runs there, and only `caused_fencing` is remembered.
   void forget_boot(NodeId node);
+  /// Whether any copy has `took_over`.
+  [[nodiscard]] bool is_taken_over() const;
+  /// Clears `took_over` once either copy is known to be stopped.
+  void settle_takeover();
   /// Remembers the role of an instance before the state forgets it.
   void note_departure(NodeId node);
   /// An order of a role change has been delivered.

@@ -125,6 +125,17 @@ std::set<ObjectId> related_primitives(const ClusterConfig& config, const std::ve
   return graph.primitives_from({ids.begin(), ids.end()});
 }
 
+std::set<ObjectId> bound_primitives(const ClusterConfig& config, const ObjectId& id) {
+  TieGraph graph{config};
+  for (const ColocationConstraint& item : config.colocations) {
+    if (item.score.is_infinity()) graph.tie(item.resource, item.with);
+  }
+  for (const OrderConstraint& item : config.orders) {
+    if (item.kind == OrderKind::mandatory) graph.tie(item.first, item.then);
+  }
+  return graph.primitives_from({id});
+}
+
 std::optional<std::set<ObjectId>> affected_primitives(const ClusterConfig& before, const ClusterConfig& after) {
   if (before.nodes != after.nodes || before.properties != after.properties || before.devices != after.devices ||
       before.levels != after.levels || before.resource_defaults != after.resource_defaults ||

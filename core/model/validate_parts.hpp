@@ -29,6 +29,8 @@ void check_values(const ClusterConfig& config, Findings& out);
 void check_clones(const ClusterConfig& config, Findings& out);
 // dlm.cpp: the DLM resource, its users, and the fencing that it needs.
 void check_dlm(const ClusterConfig& config, Findings& out);
+// stateless.cpp: services that start without fencing.
+void check_stateless(const ClusterConfig& config, Findings& out);
 // alerts.cpp: alerts and their recipients.
 void check_alerts(const ClusterConfig& config, Findings& out);
 // validate_graph.cpp: cycles of orders and colocations, constraints that contradict each other.

@@ -15,6 +15,7 @@
 #include "core/model/node_health.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/similar.hpp"
+#include "core/model/stateless.hpp"
 #include "core/model/text.hpp"
 #include "core/model/validate_parts.hpp"
 #include "core/model/without_effect.hpp"
@@ -122,22 +123,27 @@ void check_meta(std::string_view subject, const Attributes& meta, Findings& out)
   }
 }
 
-/// Nothing starts while it may run elsewhere, and no value of `requires` changes that: what says less is refused, what
-/// cannot be had is told.
+/// Only a stateless service starts while it may run elsewhere, and check_stateless() judges those. For anything else,
+/// a weaker value is refused, and one that cannot be had gets a warning.
 void check_requires(const ClusterConfig& config, Findings& out) {
   ClusterConfig bare;
   bare.properties = config.properties;
   const Requires usual = resource_options(bare, Primitive{}).needs;
   const auto check = [&](std::string_view subject, const Attributes& meta) {
     const auto found = meta.find("requires");
-    if (found == meta.end()) return;
+    const bool is_default = &meta == &config.resource_defaults;
+    if (found == meta.end() || (is_marked_stateless(meta) && !is_default)) return;
     const auto wanted = enum_from_text<Requires>(found->second);
-    const std::string fix = fmt::format("omit requires to use the default, {}", to_string(usual));
+    std::string fix = fmt::format("omit requires to use the default, {}", to_string(usual));
     if (ascii_lower(found->second) == "unfencing") {
       error(out, subject,
             fmt::format("{}: requires=unfencing is not supported: unfencing always comes before any start", subject),
             fix);
     } else if (wanted && *wanted < usual) {
+      if (usual == Requires::fencing) {
+        fix += fmt::format("; only a typed value counts, for a stateless service: duet resource meta {} requires={}",
+                           is_default ? "ID" : subject, to_string(*wanted));
+      }
       error(out, subject,
             fmt::format("{}: requires={} would start it {}", subject, to_string(*wanted),
                         usual == Requires::fencing ? "while a lost node may still run it" : "without quorum"),

@@ -3,6 +3,7 @@
 #include "core/node/driver_trace.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -15,6 +16,7 @@
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
 #include "core/model/own_address.hpp"
+#include "core/model/stateless.hpp"
 #include "core/model/without_effect.hpp"
 #include "core/node/node_core.hpp"
 
@@ -165,6 +167,8 @@ TraceText rules_text(const ClusterConfig& config) {
                  {"stonith", options.stonith_enabled ? "yes" : "no"}};
   if (!runs.empty()) text["address_runs"] = runs;
   text.merge(clones_text(config));
+  for (const StatelessService& service : stateless_services(config))
+    text["stateless"] += fmt::format("{}>{};", fmt::join(service.members, ","), fmt::join(service.addresses, ","));
   return text;
 }
 

@@ -237,6 +237,7 @@ void NodeCore::Impl::executor_replied(const ExecReply& reply) {
     return resources.operations.hinted(*hint);
   }
   if (const auto* link = std::get_if<BootLinkRemoved>(&reply)) return resources.boot_starts.link_removed(*link);
+  if (const auto* heard = std::get_if<AddressesHeard>(&reply)) return resources.stateless.heard(*heard);
   if (const auto* fitness = std::get_if<Fitness>(&reply)) {
     resources.retries.checks_reported(*fitness);
     return members.fitness.executor_reported(*fitness);
@@ -282,6 +283,7 @@ void NodeCore::Impl::poll() {
   members.reporter.poll(members.fence_controller.agent_may_still_strike());
   config.commits.poll();
   config.overrides.poll();
+  resources.stateless.poll();
   // 3. The plan. From here to end_round(), PlanStatus::is_new() tells whether its input has changed.
   base.planner.poll();
   // 4. Timers that only send a message or write a record. Their order does not matter.

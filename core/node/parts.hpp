@@ -24,6 +24,7 @@
 #include "core/node/resources/orders.hpp"
 #include "core/node/resources/role_flaps.hpp"
 #include "core/node/resources/start_retries.hpp"
+#include "core/node/resources/stateless_takeover.hpp"
 #include "core/node/stream.hpp"
 
 namespace duet::node {
@@ -87,6 +88,7 @@ struct FencingParts {
 /// Operations of resources.
 struct ResourceParts {
   Services& services;
+  StateWriter& writer;
   BaseParts& base;
   ConfigParts& config;
   FencingParts& fencing;
@@ -103,6 +105,7 @@ struct ResourceParts {
   CarrierLoss carrier{services, base.heartbeat};
   MonitorScheduler monitors{services, config.resources, base.planner, software, carrier};
   BootStarts boot_starts{services};
+  StatelessTakeover stateless{services, writer};
 };
 
 /// Nodes that join, leave or are lost, and what depends on that.
@@ -136,10 +139,11 @@ struct MemberParts {
 ///   - a change of view, which includes a lost connection to corosync and a blocked peer;
 ///   - the start of the process: the store is loaded, the own boot becomes known, and the handover is taken.
 ///
-/// Three components keep the writer, for what a node learns while it has no peer to agree with:
+/// Four components keep the writer, for what a node learns while it has no peer to agree with:
 ///   - EvidenceLog: evidence has become durable, or the disk has taken too long;
 ///   - OverrideCommitter: an emergency override has ended a maintenance;
-///   - FenceHistory: a fencing has ended while there is no stream.
+///   - FenceHistory: a fencing has ended while there is no stream;
+///   - StatelessTakeover: what it waives, and who answers for an address, while the peer is absent.
 struct Parts {
   Parts(NodeIdentity identity, const StoreImage& stored, std::vector<ClusterEvent> events, StreamReceiver::Route apply)
       : services{state, std::move(identity), stored, std::move(events)}, route{std::move(apply)} {}
@@ -151,7 +155,7 @@ struct Parts {
   BaseParts base{services};
   ConfigParts config{services, writer};
   FencingParts fencing{services, writer, base, config};
-  ResourceParts resources{services, base, config, fencing};
+  ResourceParts resources{services, writer, base, config, fencing};
   MemberParts members{services, base, config, fencing};
   StreamReceiver receiver{services,      base.filter,       base.heartbeat, base.solo,       config.commits,
                           fencing.power, members.snapshots, members.join,   members.changes, route};

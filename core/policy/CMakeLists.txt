@@ -5,7 +5,7 @@ duet_library(policy LAYER 4
           plan.cpp recovery.cpp starting.cpp trouble.cpp verdict.cpp last_resort.cpp
           action_graph.cpp assessment.cpp colocation_filter.cpp edges.cpp group_placer.cpp node_chooser.cpp progress.cpp
           instances.cpp links.cpp phases.cpp promotion.cpp role_results.cpp migrations.cpp score_feedback.cpp
-          deadlock.cpp address_runs.cpp
+          deadlock.cpp address_runs.cpp takeover.cpp
           unfit_nodes.cpp check_state.cpp failback.cpp followed_instances.cpp start_retry.cpp
           score_cause.cpp rule_ban.cpp dlm_demand.cpp instance_restart.cpp missing_software.cpp
   DEPENDS agentapi model base)

@@ -61,7 +61,7 @@ void locate(Assessment& facts, std::size_t i) {
     if (!anywhere) copy.is_current = picture.resources[i].state->last_node == picture.nodes[n].id;
     // A stuck node could restart nothing.
     const bool hands_over = is_stuck(picture.nodes[n]) && has_taker(picture, i, n);
-    const bool may_be_there = copy.is_active() || (copy.state->may_run && copy.is_current);
+    const bool may_be_there = copy.is_active() || (copy.state->may_run && copy.is_current && !copy.state->waived);
     if (!on_member && !picture.nodes[n].joined && may_be_there && !hands_over) status.holder = n;
   }
 }

@@ -10,6 +10,7 @@
 #include "core/model/maintenance.hpp"
 #include "core/policy/deadlock.hpp"
 #include "core/policy/progress.hpp"
+#include "core/policy/takeover.hpp"
 #include "core/policy/unfit_nodes.hpp"
 
 namespace duet::policy {
@@ -65,6 +66,8 @@ class EdgeFinder {
     const bool starts = vertex.step.action == Action::start;
     vertex.held_up = progress_.of(vertex.step.resource, starts ? OrderAction::start : OrderAction::stop).held_up;
     add_pending_maintenance(vertex);
+    if (!starts && is_surplus_address(vertex.step.resource, vertex.node)) return;
+    if (!starts) await_surplus_addresses(vertex);
     add_orders(vertex);
     add_dependants(vertex);
   }
@@ -76,6 +79,22 @@ class EdgeFinder {
     return action == OrderAction::start ? "started" : "stopped";
   }
   [[nodiscard]] const std::string& name(std::size_t node) const { return picture_.nodes[node].name; }
+
+  [[nodiscard]] bool is_surplus_address(std::size_t i, std::size_t node) const {
+    const auto place = placed_[i].node;
+    return needs_[i].stop[node] && is_contested_address(picture_.resources[i]) && place && place != node &&
+           facts_.at(i, *place).is_active();
+  }
+
+  /// Clients that still reach the surplus address would otherwise find no service behind it.
+  void await_surplus_addresses(Vertex& vertex) const {
+    if (!picture_.resources[vertex.step.resource].state->is_taken_over()) return;
+    for (std::size_t i = 0; i < needs_.size(); ++i) {
+      if (!is_surplus_address(i, vertex.node)) continue;
+      const std::string text = fmt::format("{} must be removed from {} first", id(i), name(vertex.node));
+      return vertex.edges.push_back({EdgeKind::gate, Step{i, Action::stop}, {Reason::taken_over, text}, vertex.node});
+    }
+  }
 
   void add_stop_gate(Vertex& vertex) const {
     const std::size_t i = vertex.step.resource;

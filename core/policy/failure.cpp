@@ -253,7 +253,7 @@ namespace {
 /// may have been moved by hand.
 void note_running(ResourceState& resource, NodeId node, const FailureEffect& effect) {
   resource.last_node = node;
-  if (!effect.stop_only) return;
+  if (!effect.stop_only || resource.is_taken_over()) return;
   for (const auto& [other, place] : resource.on) {
     const bool active = place.activity == Activity::running || place.activity == Activity::failed;
     if (other != node && active && place.probed && place.inconclusive_probes == 0) resource.fatal = true;

@@ -7,8 +7,10 @@
 
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/members.hpp"
 #include "core/model/migration.hpp"
 #include "core/model/service_check.hpp"
+#include "core/model/stateless.hpp"
 #include "core/policy/check_state.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/plan.hpp"
@@ -53,6 +55,7 @@ void carry_out(const ClusterConfig& config, ClusterState& state, const ObjectId&
   } else if (action != Action::demote) {
     place.may_run.reset();
   }
+  resource.settle_takeover();
 }
 
 void finish_pending(const ClusterConfig& config, ClusterState& state) {
@@ -153,6 +156,21 @@ bool lose_node(const ClusterConfig& config, ClusterState& state, NodeId node) {
   lost.unclean = true;
   lost.evidence.reset();
   return false;
+}
+
+std::vector<ObjectId> suppose_silence(const ClusterConfig& config, ClusterState& state, NodeId lost) {
+  std::vector<ObjectId> freed;
+  const ClusterOptions options = cluster_options(config);
+  for (const StatelessService& service : stateless_services(config)) {
+    if (is_partly_left_alone(config, options, service)) continue;
+    for (const ObjectId& id : service.members) {
+      ResourceOnNode& on = state.resources[id].on[lost];
+      on.hearing = Hearing::silent;
+      on.waived = true;
+      if (on.may_run && std::ranges::count(freed, outermost(config, id)) == 0) freed.push_back(outermost(config, id));
+    }
+  }
+  return freed;
 }
 
 void kill_resource(const ClusterConfig& config, ClusterState& state, const ObjectId& id, NodeId node) {

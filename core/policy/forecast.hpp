@@ -30,6 +30,10 @@ using ResourceAt = std::pair<ObjectId, NodeId>;
 /// covers it, or because fencing is switched off. False: nobody can tell, and what it may run is taken over by nobody.
 [[nodiscard]] bool lose_node(const ClusterConfig& config, ClusterState& state, NodeId node);
 
+/// After lose_node() has returned false: as if nobody answered for the addresses of stateless services (S26). Returns
+/// the services that may then leave the lost node.
+std::vector<ObjectId> suppose_silence(const ClusterConfig& config, ClusterState& state, NodeId lost);
+
 /// The state as if a monitor had just found the resource dead on this node.
 void kill_resource(const ClusterConfig& config, ClusterState& state, const ObjectId& id, NodeId node);
 

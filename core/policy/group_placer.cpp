@@ -10,6 +10,7 @@
 #include "core/policy/colocation_filter.hpp"
 #include "core/policy/node_chooser.hpp"
 #include "core/policy/starting.hpp"
+#include "core/policy/takeover.hpp"
 #include "core/policy/verdict.hpp"
 
 namespace duet::policy {
@@ -101,6 +102,7 @@ class GroupPlacer {
     if (board_.resource(i).unmanaged) return unmanaged_why(i);
     const Copy& copy = board_.facts.at(i, node);
     if (copy.is_unmanaged()) return {Reason::maintenance, fmt::format("{} is in maintenance", board_.node_name(node))};
+    if (auto why = address_obstacle(*board_.resource(i).state)) return std::move(*why);
     if (!copy.is_active()) return may_run_why(board_.picture.nodes[node]);
     return {Reason::held, fmt::format("it is on {}, which is joining", board_.node_name(node))};
   }

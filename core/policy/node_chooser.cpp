@@ -13,6 +13,7 @@
 #include "core/policy/followed_instances.hpp"
 #include "core/policy/score_cause.hpp"
 #include "core/policy/starting.hpp"
+#include "core/policy/takeover.hpp"
 
 namespace duet::policy {
 
@@ -198,12 +199,14 @@ struct Contest {
   }
 };
 
-/// The target of a move of a member, or of a resource that can only run where the chain does.
+/// The target of a move or takeover of a member, or of a resource that can only run where the chain does.
 std::optional<Choice> by_move(const Contest& contest) {
   const Board& board = contest.board;
   std::vector<std::size_t> queue = contest.chain;
   for (std::size_t k = 0; k < queue.size(); ++k) {
     const Resource& one = board.resource(queue[k]);
+    if (const auto taker = taker_of(one); taker && contest.fit.nodes[*taker] && board.is_allowed(queue[k], *taker))
+      return contest.choose(*taker, Reason::taken_over, "{} has taken it over without fencing, and keeps it");
     const auto node = one.state->preferred ? board.picture.node_index(*one.state->preferred) : std::nullopt;
     if (node && contest.fit.nodes[*node] && (k < contest.chain.size() || board.is_allowed(queue[k], *node))) {
       if (one.state->preferred != one.actual->preferred)

@@ -103,6 +103,7 @@ void Picture::add_resources() {
     resource.unmanaged = options.maintenance_mode || !resource.options.managed || resource.options.maintenance;
     const auto state = input.state.resources.find(primitive.id);
     resource.state = resource.actual = state == input.state.resources.end() ? &no_resource() : &state->second;
+    if (resource.state->is_taken_over()) resource.options.multiple_active = MultipleActive::stop_unexpected;
     const auto add_locations = [&](std::string_view id) {
       const auto found = locations.find(id);
       if (found != locations.end())

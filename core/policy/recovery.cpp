@@ -28,7 +28,8 @@ class Finder {
       stops_by_order(i);
       start(i);
       needs_[i].founded = is_founded(i);
-      needs_[i].keeps_serving = (resource(i).clone || has_suspected_copy(i)) && needs_[i].founded;
+      const bool may_run_twice = resource(i).clone || has_suspected_copy(i) || resource(i).state->is_taken_over();
+      needs_[i].keeps_serving = may_run_twice && needs_[i].founded;
     }
     return std::move(needs_);
   }

@@ -7,17 +7,18 @@
 
 #include "core/base/mutant.hpp"
 #include "core/policy/instance_restart.hpp"
+#include "core/policy/takeover.hpp"
 
 namespace duet::policy {
 
 namespace {
 
-/// S1 and S10.
+/// S1 and S10. Only a stateless service has a claim waived (S26).
 Claim claim_of(const NodeInfo& node, const Copy& copy) {
   const auto& pending = copy.state->pending;
   if (mutant::active("M34") && pending && pending->action == Action::stop) return Claim::none;
   if (copy.is_active() || copy.is_changing()) return Claim::active;
-  if (copy.state->may_run) return node.live ? Claim::unconfirmed : Claim::unreachable;
+  if (copy.state->may_run && !copy.state->waived) return node.live ? Claim::unconfirmed : Claim::unreachable;
   if (copy.needs_probe) return Claim::unprobed;
   const NodeState& state = *node.state;
   const bool proven = state.evidence && state.evidence->boot == state.incarnation.boot;
@@ -134,6 +135,7 @@ std::vector<Why> start_obstacles(const Assessment& facts, std::size_t resource, 
     if (!facts.at(resource, node).start_blockers[bit]) continue;
     out.push_back(why_of(static_cast<StartBlocker>(bit), picture, info, picture.nodes[node]));
   }
+  if (auto why = address_obstacle(*info.state)) out.push_back(std::move(*why));
   for (std::size_t other = 0; other < picture.nodes.size(); ++other) {
     if (other == node || leaving == other) continue;
     if (auto why = why_of(facts.at(resource, other).claim, info, picture.nodes[other])) out.push_back(std::move(*why));

@@ -294,7 +294,8 @@ std::optional<BootId> begin_incarnation(ClusterState& state, NodeId id, const In
     if (new_boot && resource.last_node == id) resource.last_node.reset();  // a start there is no restart in place (S6)
     ResourceOnNode& on = resource.on[id];
     on.probed = mutant::active("M13");
-    on.sibling_ran = false;
+    on.sibling_ran = on.waived = false;
+    on.hearing = Hearing::none;
     on.pending.reset();
     on.activity = mutant::active("M13") ? Activity::stopped : Activity::unknown;
     for (const auto& [other, there] : resource.on) {
@@ -331,6 +332,10 @@ void apply_join_report(ClusterState& state, NodeId id, const JoinReport& report)
     const auto found = state.resources.find(resource);
     if (found == state.resources.end()) continue;
     for (auto& [other, on] : found->second.on) on.caused_fencing = on.caused_fencing || other != id;
+  }
+  for (const ObjectId& resource : report.took_over) {
+    const auto found = state.resources.find(resource);
+    if (found != state.resources.end()) found->second.on[id].took_over = true;
   }
   for (const ReportedFailures& reported : report.failures) {
     const auto found = state.resources.find(reported.resource);

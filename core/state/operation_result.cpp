@@ -301,6 +301,7 @@ std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConf
       break;
   }
   after_any_action(at);
+  found->second.settle_takeover();
   return at.effects;
 }
 

@@ -63,6 +63,11 @@ void StateWriter::recall_peer(NodeId id, const Handover& handover) {
     const auto resource = state.resources.find(name);
     if (resource != state.resources.end()) resource->second.on[id].sibling_ran = true;
   }
+  for (const ObjectId& name : handover.took_over) {
+    const auto resource = state.resources.find(name);
+    if (resource == state.resources.end()) continue;
+    for (auto& [other, on] : resource->second.on) on.took_over = other != id;
+  }
 }
 
 void StateWriter::next_epoch() {

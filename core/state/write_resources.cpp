@@ -85,7 +85,10 @@ void StateWriter::apply_order(const Order& order) {
   if (local_effect(order.action) == Action::start) {
     on.needs_stop = false;  // from now on the flag refers to the instance that this start creates
     on.may_run = MayRun{state.node(order.node).incarnation.boot, order.id};
-    for (auto& [node, place] : resource.on) place.failback_due = false;
+    for (auto& [node, place] : resource.on) {
+      place.failback_due = false;
+      if (place.waived && place.may_run) on.took_over = true;
+    }
   }
   on.pending = PendingOp{order.id, order.action, order.why};
 }
@@ -127,6 +130,15 @@ bool StateWriter::expire_failures(const ClusterConfig& config, const FailureExpi
 
 void StateWriter::mark_caused_fencing(const ObjectId& resource, NodeId node) {
   if (read().find(resource, node) != nullptr) edit().resources.at(resource).on.at(node).caused_fencing = true;
+}
+
+bool StateWriter::set_waiver(const ObjectId& resource, NodeId absent, Hearing hearing, bool waived) {
+  const ResourceOnNode& known = *read().find(resource, absent);
+  if (known.hearing == hearing && known.waived == waived) return false;
+  ResourceOnNode& on = edit().resources.at(resource).on.at(absent);
+  on.hearing = hearing;
+  on.waived = waived;
+  return true;
 }
 
 void StateWriter::prefer_node(const ClusterConfig& config, const MoveResource& request) {

@@ -84,6 +84,8 @@ class StateWriter {
   [[nodiscard]] bool expire_failures(const ClusterConfig& config, const FailureExpired& expired);
   /// No effect if the resource or the node is unknown.
   void mark_caused_fencing(const ObjectId& resource, NodeId node);
+  /// Only for a node that is absent without evidence. Returns whether anything has changed.
+  bool set_waiver(const ObjectId& resource, NodeId absent, Hearing hearing, bool waived);
   /// The one-time preference of `resource move`.
   void prefer_node(const ClusterConfig& config, const MoveResource& request);
   void clean_up(const ClusterConfig& config, const CleanupResource& request);

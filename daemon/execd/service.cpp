@@ -15,6 +15,7 @@
 #include "daemon/execd/common/own_space.hpp"
 #include "daemon/execd/runs/notice_key.hpp"
 #include "daemon/execd/runs/paused_triggers.hpp"
+#include "daemon/execd/watches/address_questions.hpp"
 #include "platform/ipc/client.hpp"
 #include "platform/ipc/listen.hpp"
 #include "platform/log/log.hpp"
@@ -307,6 +308,19 @@ void Service::take(const ExamineReadiness& order) {
 void Service::take(const DisableAtBoot& order) {
   // Only the machine's own executor changes how the machine boots.
   if (settings_.is_service) boot_links_->set(order.units);
+}
+
+void Service::take(const AskForAddresses& order) {
+  // The next duetd numbers its questions anew.
+  ask_for_addresses(loop_, order, [this, client = client_](const AddressesHeard& heard) {
+    if (client == client_) reply(heard);
+  });
+}
+
+void Service::take(const AnnounceAddresses& order) {
+  for (const FloatingAddress& one : order.addresses)
+    log::write(log::Level::info, fmt::format("{}: announcing the address, which the peer may have had", one.resource));
+  announce_addresses(order);
 }
 
 void Service::take(const QueryMetadata& order) {

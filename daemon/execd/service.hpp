@@ -68,6 +68,8 @@ class Service {
   void take(const RelyOnSbd& order);
   void take(const ExamineReadiness& order);
   void take(const DisableAtBoot& order);
+  void take(const AskForAddresses& order);
+  void take(const AnnounceAddresses& order);
   void take(const QueryMetadata& order);
   void take(const DeriveNoticeKey& order);
 

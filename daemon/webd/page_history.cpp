@@ -49,8 +49,9 @@ Html event_words(const ClusterEvent& event, const ClusterConfig& config) {
 Html phases(const cli::Incident& incident, const Axis& axis) {
   if (!incident.loss) return {};
   const std::int64_t detected = axis.began + incident.loss->noticed_ms;
-  const std::int64_t fenced =
-      incident.is_unfenced() || !incident.is_failover() ? axis.ended : axis.began + incident.loss->ended_ms;
+  const bool has_waited = !incident.is_unfenced() && incident.is_failover();
+  const std::int64_t fenced = has_waited ? axis.began + incident.loss->ended_ms : axis.ended;
+  const bool has_returned = incident.loss->end == NodeLoss::End::returned;
   Html bars;
   Html legend;
   const auto add = [&](std::string_view phase, std::string_view name, std::int64_t from, std::int64_t to) {
@@ -58,7 +59,7 @@ Html phases(const cli::Incident& incident, const Axis& axis) {
     legend += Html{R"(<li class="{}">{} <b>{}</b></li>)", phase, name, cli::seconds_text(std::max(to, from) - from)};
   };
   add("detection", "Detection", axis.began, detected);
-  add("fencing", incident.is_failover() ? "Fencing" : "No contact", detected, fenced);
+  add("fencing", has_returned ? "No contact" : "Fencing", detected, fenced);
   if (!incident.outages.empty() && fenced < axis.ended) add("recovery", "Recovery", fenced, axis.ended);
   return Html{R"(<svg class="phases" aria-hidden="true">{}</svg><ul class="legend">{}</ul>)", bars, legend};
 }

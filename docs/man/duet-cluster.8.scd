@@ -46,11 +46,14 @@ examples, add *--help* to a command.
 
 duet-admind runs these commands on all nodes that they affect. Files are changed on both nodes or on neither.
 
-*duet init* _NAME_ _PEER_ [--token=_CODE_] [--fence-map=_MAP_ [--fence-host=_ADDRESS_]] [--vip=_ADDRESS_/_LENGTH_ [--nic=_INTERFACE_]] [--service=_UNIT_ [--check-url=_URL_] [--on-both]] [--group=_G_] [--no-start]
+*duet init* _NAME_ _PEER_ [--token=_CODE_] [--fence-map=_MAP_ [--fence-host=_ADDRESS_]] [--vip=_ADDRESS_/_LENGTH_ [--nic=_INTERFACE_]] [--service=_UNIT_ [--check-url=_URL_] [--on-both]] [--stateless] [--group=_G_] [--no-start]
 	Create a cluster from this node and a peer, optionally with a service. It pairs the nodes, sets up and starts the
 	cluster, and prints the equivalent commands. With *--fence-map* it installs the fence key on both nodes and creates
 	the fence device. It puts the address and the unit in one group; with *--on-both*, the unit runs on both nodes
 	instead. If a step fails, the completed steps are kept, and repeating the command resumes at the failed step.
+
+	*--stateless* sets *requires=nothing* on the group of *--vip*. The service then moves without waiting for the
+	fencing, and both nodes may run it during a network split.
 
 	With *--check-url*, *--wait* also waits until the check has passed on each node that runs the service.
 

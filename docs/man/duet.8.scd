@@ -104,6 +104,7 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 	_power-state_, _proof_ (the same as *--no-proof*), _readiness_, _sbd_,
 	_service_ (the unit, the server's own configuration test and the trial of a new check),
 	_side-effect_ (*--safe* lets no other resource stop or move),
+	_stateless_ (a service with *requires=nothing* has no unit that may keep data),
 	_unique_ (no other resource has the same address, unit or unique parameter) and
 	_values_ (every meta attribute and operation option has a value that can be read).
 
@@ -293,6 +294,9 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 
 *--on-both*
 	Run the service on both nodes, and move only the address.
+
+*--stateless*
+	Let the service start without fencing once nobody answers for its address.
 
 *--last-move*
 	Explain the resource's last move.

@@ -47,8 +47,8 @@ std::optional<Claim> claim_in(const ReceivedPacket& packet) {
 /// The questions of one probe on one segment, and their answers.
 class Neighbourhood::Inquiry {
  public:
-  Inquiry(Segment& segment, const Network& network, Link link)
-      : segment_{segment}, network_{network}, link_{std::move(link)} {}
+  Inquiry(Segment& segment, const Network& network, Link link, bool counts_probes)
+      : segment_{segment}, network_{network}, link_{std::move(link)}, counts_probes_{counts_probes} {}
 
   void add(const IpAddress& address) { asked_.try_emplace(address); }
   [[nodiscard]] int fd() const { return segment_.socket.fd(); }
@@ -115,13 +115,15 @@ class Neighbourhood::Inquiry {
     if (std::ranges::any_of(network_.links, is_sender)) return;
     if (claim.address == fixed_ && !claim.only_probes) segment_.proxies.insert(claim.mac);
     const auto found = asked_.find(claim.address);
-    if (found == asked_.end() || !found->second || (claim.only_probes && held_.contains(claim.address))) return;
+    if (found == asked_.end() || !found->second) return;
+    if (claim.only_probes && (!counts_probes_ || held_.contains(claim.address))) return;
     found->second->insert(claim.mac);
   }
 
   Segment& segment_;
   const Network& network_;
   Link link_;
+  bool counts_probes_;
   std::map<IpAddress, Claimants> asked_;
   std::set<IpAddress> held_;        ///< those of `asked_` that this machine has on the link
   std::optional<IpAddress> fixed_;  ///< another address of this machine there
@@ -166,7 +168,7 @@ std::vector<Neighbourhood::Claimants> Neighbourhood::probe(const Network& networ
       answers[i] = tl::unexpected{segment.error()};
       continue;
     }
-    Inquiry& inquiry = inquiries.try_emplace(*segment, **segment, network, link).first->second;
+    Inquiry& inquiry = inquiries.try_emplace(*segment, **segment, network, link, probing.counts_probes).first->second;
     inquiry.add(address);
     inquiry_of[i] = &inquiry;
   }

@@ -30,6 +30,7 @@ struct LinkAddress {
 struct Probing {
   int count = 3;
   Duration interval = 20ms;
+  bool counts_probes = true;  ///< false: only a host that has the address counts, not one that probes for it
 };
 
 /// Keeps one packet socket for each link and address family, because the kernel needs up to 20 ms to close one. Needs

@@ -24,6 +24,7 @@ class TruthOverlap final : public Checker {
     evaluated();
     const bool twice = model_.is_up(std::string{event.get("resource")}, 3 - event.node);
     const bool lied = model_.lied_about(model_.node(1).boot) || model_.lied_about(model_.node(2).boot);
+    if (model_.is_taken_over(std::string{event.get("resource")})) return;  // S26
     if (twice && !fencing_off_ && !lied) violated(now, fmt::format("{} is up on n1 and n2", event.get("resource")));
   }
 
@@ -222,6 +223,7 @@ class JustifiedStart final : public Checker {
   void check(Duration now, const TraceEvent& event) {
     const std::string resource{event.get("resource")};
     if (!what_.applies(model_, resource)) return;
+    if (event.get("action") == "start" && model_.may_take_over(event.node, resource)) return;  // S26 judges it
     evaluated();
     for (const auto& [other, node] : model_.nodes()) {
       if (other == event.node) continue;
@@ -275,6 +277,7 @@ class FailedStop final : public Checker {
       if (resource != event.get("resource") || (node != event.node && model_.is_cloned(resource))) continue;
       // A boot that never joined here has no part in anything (E7), as for S1b.
       if (node != event.node && !model_.recorded(event.node, node).contains(boot)) continue;
+      if (node != event.node && model_.may_take_over(event.node, resource)) continue;  // S26
       if (node != event.node && untold_.contains({resource, node, boot})) continue;
       const bool excused =
           node == event.node ? model_.node(node).boot != boot : model_.excluded(event.node, node, boot, resource);

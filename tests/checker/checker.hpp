@@ -42,6 +42,8 @@ class Checker {
 
   /// Only a cluster with a promotable clone gives it something to judge.
   [[nodiscard]] virtual bool needs_clones() const { return false; }
+  /// Likewise for a stateless service.
+  [[nodiscard]] virtual bool needs_stateless() const { return false; }
 
   [[nodiscard]] const std::string& id() const { return id_; }
   /// How often the invariant was really put to the test. 0 over a whole run of seeds is itself a failure.

@@ -14,6 +14,8 @@ using Checkers = std::vector<std::unique_ptr<Checker>>;
 
 /// S1a, S1b, S2, S24: exclusive activity.
 void add_activity_checkers(Checkers& all, const ClusterModel& model);
+/// S26: starts of stateless services without evidence.
+void add_stateless_checker(Checkers& all, const ClusterModel& model);
 /// S3a, S3b, S3c, S3d: the configuration never goes back.
 void add_commit_checkers(Checkers& all, const ClusterModel& model);
 /// L2: no fence loop.

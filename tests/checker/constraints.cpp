@@ -108,12 +108,19 @@ class RightOrder final : public Checker {
       }
     }
   }
+  /// S26: after a takeover, an address that both nodes have is removed before anything else.
+  [[nodiscard]] bool is_surplus_address(NodeNumber node, const std::string& resource) const {
+    const std::vector<std::string>* addresses = model_.stateless_addresses(node, resource);
+    return addresses != nullptr && std::ranges::count(*addresses, resource) > 0 && model_.is_taken_over(resource) &&
+           (model_.is_up(resource, 3 - node) || died_.contains({resource, 3 - node}));
+  }
   void before_stop(Duration now, const TraceEvent& event, const std::string& resource) {
     if (book_.newest() == nullptr) return;
     for (const Pair& pair : *book_.newest()) {
       if (pair.first != resource || !binds(now, event.node, pair)) continue;
       evaluated();
       if (!model_.is_up(resource, event.node)) continue;  // nothing is taken away from anybody
+      if (is_surplus_address(event.node, resource)) continue;
       if (model_.is_up(pair.then, event.node) && !(pair.in_run && go_together(event, pair.then, resource))) {
         violated(now, fmt::format("n{} stops {} while {} is still up", event.node, resource, pair.then));
       }

@@ -151,9 +151,40 @@ void ClusterModel::follow_clones(const TraceEvent& durable) {
   cloned_.insert(ids.begin(), ids.end());
 }
 
+void ClusterModel::follow_takeovers(const TraceEvent& event) {
+  for (const std::string& service : split(event.get("stateless"), ';')) {
+    const std::vector<std::string> sides = split(service, '>');
+    for (std::string& member : split(sides.front(), ','))
+      stateless_[{std::string{event.get("hash")}, std::move(member)}] = split(sides.back(), ',');
+  }
+  if (stateless_.empty() || event.kind != TraceKind::op_begin || event.get("action") != "start") return;
+  const std::string resource{event.get("resource")};
+  if (may_take_over(event.node, resource)) taken_over_.insert(resource);
+  if (!is_beside_unfenced(event.node)) taken_over_.erase(resource);
+}
+
+const std::vector<std::string>* ClusterModel::stateless_addresses(NodeNumber id, const std::string& resource) const {
+  if (stateless_.empty()) return nullptr;
+  const auto found = stateless_.find({node(id).disk.committed, resource});
+  return found == stateless_.end() ? nullptr : &found->second;
+}
+
+bool ClusterModel::is_beside_unfenced(NodeNumber id) const {
+  const NodeNumber other = 3 - id;
+  const auto may_run = [&](const std::string& boot) { return !excluded(id, other, boot, nullptr, false); };
+  return !node(id).view.contains(other) && std::ranges::any_of(recorded(id, other), may_run);
+}
+
+bool ClusterModel::may_take_over(NodeNumber id, const std::string& resource) const {
+  return stateless_addresses(id, resource) != nullptr && node(id).lost_peer && node(id).quorate &&
+         is_beside_unfenced(id);
+}
+
 void ClusterModel::on(Duration now, const TraceEvent& event) {
   if (event.kind == TraceKind::fault && event.get("fault") == "lie")
     lied_about_.insert(std::string{event.get("about")});
+  if (event.kind == TraceKind::op_begin || event.kind == TraceKind::commit_durable || event.kind == TraceKind::config)
+    follow_takeovers(event);
   if (event.node == 0) return;
   NodeModel& node = nodes_[event.node];
   switch (event.kind) {
@@ -218,6 +249,8 @@ void ClusterModel::on_view(Duration now, NodeModel& node, const TraceEvent& even
     if (quorate != node.quorate) node.quorate_changed = now;
     node.quorate = quorate;
   }
+  const bool lacks_machine = event.text.contains("corosync") && split(event.get("corosync"), ',').size() < 2;
+  if (lacks_machine || event.get("reason") == "node_down") node.lost_peer = node.has_met_peer;
   if (!event.text.contains("members")) return;
   node.end_view(now);
   for (const std::string& member : split(event.get("members"), ',')) {
@@ -252,6 +285,10 @@ void ClusterModel::on_join(NodeModel& node, const TraceEvent& event) {
   node.joined[member] = boot;
   node.assumed.erase(boot_key(member, boot));
   node.evidence.erase(boot_key(member, boot));  // it is back: what was true of it (E5) is over
+  if (node.view.size() > 1) {
+    node.has_met_peer = true;
+    node.lost_peer = false;
+  }
   if (member != event.node) return;
   // The joiner itself: whoever it met there and had joined before is joined to it, too.
   for (const auto& [other, other_boot] : node.greeted) {

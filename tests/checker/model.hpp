@@ -89,6 +89,8 @@ struct NodeModel {
   std::map<std::string, std::set<std::string>> evidence;
   std::set<std::string> assumed;            ///< those of them that only stonith-enabled=false is the reason for
   std::map<NodeNumber, std::string> noted;  ///< member -> boot whose hello it has written down last
+  bool has_met_peer = false;                ///< it has completed a join with the other node in this boot
+  bool lost_peer = false;                   ///< and corosync has lost that machine since the last join
   DiskModel disk;
 
   void end_view(Duration now) {
@@ -122,6 +124,14 @@ class ClusterModel {
   [[nodiscard]] bool is_cloned(const std::string& resource) const { return cloned_.contains(resource); }
   /// In any configuration of the trace so far: promotable, with promoted-max=1.
   [[nodiscard]] bool is_promoted_once(const std::string& resource) const { return promoted_once_.contains(resource); }
+  /// The addresses of the resource's service, if that is stateless by the node's committed configuration; else null.
+  [[nodiscard]] const std::vector<std::string>* stateless_addresses(NodeNumber id, const std::string& resource) const;
+  /// The node is alone, and has no evidence against a boot of the other one that it has recorded.
+  [[nodiscard]] bool is_beside_unfenced(NodeNumber id) const;
+  /// S26: the node may start the resource without evidence, if nobody answers for its addresses.
+  [[nodiscard]] bool may_take_over(NodeNumber id, const std::string& resource) const;
+  /// From such a start until the next one that needs no such leave. Only then may both nodes run the resource.
+  [[nodiscard]] bool is_taken_over(const std::string& resource) const { return taken_over_.contains(resource); }
   /// In truth, whatever the cluster believes.
   [[nodiscard]] const std::set<Place>& up() const { return up_; }
   [[nodiscard]] bool is_up(const std::string& resource, NodeNumber id) const { return up_.contains({resource, id}); }
@@ -131,6 +141,7 @@ class ClusterModel {
   [[nodiscard]] bool excluded(NodeNumber holder, NodeNumber id, const std::string& boot, const std::string* resource,
                               bool proof) const;
   void follow_clones(const TraceEvent& durable);
+  void follow_takeovers(const TraceEvent& event);
   void on_join(NodeModel& node, const TraceEvent& event);
   void on_view(Duration now, NodeModel& node, const TraceEvent& event);
   std::map<NodeNumber, NodeModel> nodes_;
@@ -140,6 +151,9 @@ class ClusterModel {
   std::map<std::string, std::set<std::string>> clones_by_hash_;
   std::set<std::string> cloned_;
   std::set<std::string> promoted_once_;
+  /// By the hash of a configuration and a member of a stateless service: its addresses.
+  std::map<std::pair<std::string, std::string>, std::vector<std::string>> stateless_;
+  std::set<std::string> taken_over_;
 };
 
 }  // namespace duet::checker

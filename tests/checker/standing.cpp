@@ -92,6 +92,8 @@ class Standing final : public Checker {
     const bool in_place = !ran_.insert(fmt::format("{}/{}", event.get("resource"), event.boot)).second;
     // With both in the view corosync is quorate, whether its other connection has told it yet or not.
     const bool stands = self.view.size() == 2 || (self.quorate && !self.view.empty());
+    // Only a node with corosync and quorum may take a stateless service over (S26).
+    if (stands && model_.may_take_over(event.node, std::string{event.get("resource")})) return;
     if (event.get("mode") == "inplace" && !in_place && !alone_by_evidence(event)) {
       violated(now,
                fmt::format("n{} starts {} as if in place, but it never ran there", event.node, event.get("resource")));

@@ -7,6 +7,7 @@ namespace duet::checker {
 Checkers make_checkers(const ClusterModel& model) {
   Checkers all;
   add_activity_checkers(all, model);
+  add_stateless_checker(all, model);
   add_commit_checkers(all, model);
   add_fencing_checkers(all, model);
   add_winner_checker(all, model);

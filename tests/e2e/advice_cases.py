@@ -302,6 +302,7 @@ SETTING_UP = [
 
 # These need a setting that another test has. It causes the finding, and follows the advice if there is any.
 ELSEWHERE = {
+    "resource_unfenced": "test_51_stateless.test_takeover_without_a_fence_host",
     "address_conflict": "test_16_networks.test_third_machine_is_a_warning",
     "config_forked": "test_73_advice.test_lone_commits_fork",
     "corosync_foreign_ring": "test_17_replacement.test_the_old_machine_must_be_off",

@@ -35,6 +35,8 @@ add_test(NAME sim.clones COMMAND duet-sim --clones --seeds 1..60 --self-check)
 set_tests_properties(sim.clones PROPERTIES LABELS sim TIMEOUT 900)
 add_test(NAME sim.dlm COMMAND duet-sim --dlm --seeds 1..30 --self-check)
 set_tests_properties(sim.dlm PROPERTIES LABELS sim TIMEOUT 900)
+add_test(NAME sim.stateless COMMAND duet-sim --stateless --seeds 1..40 --self-check)
+set_tests_properties(sim.stateless PROPERTIES LABELS sim TIMEOUT 900)
 # Plans that once showed a mistake, or that show a mutant.
 add_test(NAME sim.corpus COMMAND duet-sim --corpus "${CMAKE_CURRENT_SOURCE_DIR}/corpus")
 set_tests_properties(sim.corpus PROPERTIES LABELS sim TIMEOUT 900)

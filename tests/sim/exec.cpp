@@ -116,6 +116,15 @@ void SimExec::handle(const QueryMetadata& query) {
   });
 }
 
+void SimExec::handle(const AskForAddresses& ask) {
+  machine_.in_boot(70ms, [this, ask, connection = connection_] {
+    AddressesHeard heard{ask.question, {}};
+    for (const FloatingAddress& one : ask.addresses)
+      heard.addresses.push_back({one.resource, machine_.ask_network(one.resource), {}});
+    if (connection == connection_) reply(heard);
+  });
+}
+
 // ---- fence agents ---------------------------------------------------------------------------------------------------
 
 void SimExec::handle(const RunFenceAgent& run) {

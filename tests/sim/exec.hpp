@@ -98,6 +98,8 @@ class SimExec {
   void handle(const RelyOnSbd& order) { machine_.rely_on_sbd(order.relied_on); }
   void handle(const ExamineReadiness& /*its welcome does not offer that*/) {}
   void handle(const DisableAtBoot& /*no simulated unit starts at boot*/) {}
+  void handle(const AskForAddresses& ask);
+  void handle(const AnnounceAddresses& /*no simulated neighbour remembers an address*/) {}
   void handle(const ExecHello& hello);
 
   void begin(std::uint64_t number);

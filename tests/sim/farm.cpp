@@ -87,6 +87,7 @@ class Farm {
       if (!options_.mutant.empty() || count != 0 || result_.exit_status != 0 || id == options_.out_of_reach) continue;
       if (options_.ends_early && checker::Suite{}.by_name().at(id)->needs_whole_runs()) continue;
       if (!options_.has_clones && checker::Suite{}.by_name().at(id)->needs_clones()) continue;
+      if (!options_.has_stateless && checker::Suite{}.by_name().at(id)->needs_stateless()) continue;
       fmt::print("checker {} was evaluated 0 times: the run proves nothing about it\n", id);
       result_.exit_status = status_checker_idle;
     }

@@ -29,6 +29,7 @@ struct FarmOptions {
   std::function<std::optional<Plan>(std::uint64_t)> plan_of = draw_plan;
   bool ends_early = false;  ///< when all is well after the faults: no bound of the liveness phase is put to the test
   bool has_clones = false;
+  bool has_stateless = false;
   std::string out_of_reach;  ///< the checker, if any, to which the faults of these runs can give no work
   std::string mutant;        ///< a seed counts as failed only if it passes without this mistake
   std::string commit;

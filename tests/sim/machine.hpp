@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "core/model/attribute.hpp"
+#include "core/model/state.hpp"
 #include "core/trace/trace.hpp"
 #include "tests/sim/scheduler.hpp"
 
@@ -29,6 +29,8 @@ class Machine {
   /// another boot by now.
   [[nodiscard]] virtual bool send_to_peer(const std::string& resource, const std::string& boot,
                                           const std::function<void()>& release) = 0;
+  /// What a question for the address of this resource would bring now.
+  [[nodiscard]] virtual Hearing ask_network(const std::string& resource) = 0;
   /// CLOCK_BOOTTIME of this boot.
   [[nodiscard]] virtual Instant clock() const = 0;
   [[nodiscard]] virtual std::string boot_id() const = 0;

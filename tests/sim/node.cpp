@@ -59,6 +59,14 @@ std::string SimNode::peer_boot() {
   return peer.booted() ? peer.boot_id() : std::string{};
 }
 
+/// With the option service_net, the addresses are on corosync's network (1), where n1 also loses its carrier (2).
+Hearing SimNode::ask_network(const std::string& resource) {
+  const bool is_cut = world_.plan.option("service_net") != 0 && !(world_.corosync.path(0) && world_.corosync.path(1));
+  if (is_cut) return world_.plan.option("service_net") == 2 && index_ == 0 ? Hearing::unsent : Hearing::silent;
+  SimNode& peer = world_.node(1 - index_);
+  return peer.booted() && !peer.paused() && peer.exec()->is_up(resource) ? Hearing::answered : Hearing::silent;
+}
+
 bool SimNode::send_to_peer(const std::string& resource, const std::string& boot, const std::function<void()>& release) {
   SimNode& peer = world_.node(1 - index_);
   if (!peer.booted() || peer.paused() || peer.boot_id() != boot) return false;

@@ -50,6 +50,7 @@ class SimNode final : public Machine {
   void reboot(const std::string& why) override;
   void rely_on_sbd(bool relied_on) override;
   [[nodiscard]] std::string peer_boot() override;
+  [[nodiscard]] Hearing ask_network(const std::string& resource) override;
   [[nodiscard]] bool send_to_peer(const std::string& resource, const std::string& boot,
                                   const std::function<void()>& release) override;
   [[nodiscard]] Instant clock() const override;

@@ -131,6 +131,7 @@ void draw_further(Plan& plan) {
   // So many of the first resources are addresses of Duet's agent, which start and stop together in the group.
   Rng addresses{plan.seed, "addresses"};
   o["addresses"] = addresses.chance(1, 3) ? addresses.range(2, 4) : 0;
+  o["stateless"] = o["service_net"] = 0;  // see with_stateless()
   draw_faults(plan, rng, o["further"], &FaultKind::further);
   draw_steps(plan, rng, "word", o["words"]);
 }
@@ -617,6 +618,33 @@ Result<Plan> parse_plan(std::string_view text) {
   }
   if (plan.options.empty()) return fail(Errc::invalid_argument, "plan: it has no line \"seed N\"");
   return plan;
+}
+
+Plan with_stateless(Plan plan) {
+  Rng rng{plan.seed, "stateless"};
+  if (rng.chance(1, 3)) plan = with_clones(std::move(plan));
+  plan.options["stateless"] = rng.range(1, 3);
+  plan.options["service_net"] = rng.range(0, 2);
+  plan.options["resources"] = std::min<std::int64_t>(plan.option("resources"), 2);
+  // An older node would refuse the first configuration.
+  for (const char* name : {"minor_n1", "minor_n2"}) plan.options[name] = std::max<std::int64_t>(plan.option(name), 6);
+  // Losses that no device can answer, at some of which the service is moving or a duetd restarts.
+  for (std::int64_t i = rng.range(1, 3); i > 0; --i) {
+    const auto add = [&](const char* kind, std::string target, Duration at, Duration length, std::string words = {}) {
+      plan.faults.push_back({kind, std::move(target), std::chrono::floor<milliseconds>(at),
+                             std::chrono::floor<milliseconds>(length), rng.below(1000000), std::move(words)});
+    };
+    const Duration at = rng.between(safety_begin + 5s, safety_end(plan) - 60s);
+    const Duration length = rng.between(3s, 40s);
+    const bool dies = rng.chance(1, 4);
+    add(dies ? "power-loss" : "cut-link", dies ? draw_target("node", rng) : "link", at, length);
+    for (const char* node : {"n1", "n2"}) add("fence-net-cut", node, at, length + rng.between(0ms, 15s));
+    const std::string node = draw_target("node", rng);
+    if (rng.chance(1, 3)) add("command", node, at - rng.between(1ms, plan.ms("agent_ms") * 3), 0ms, "move s " + node);
+    if (rng.chance(1, 3)) add("kill-duetd", node, at + rng.between(0ms, length), 200ms);
+    if (rng.chance(1, 3)) add("resource-dies", node, at + rng.between(0ms, length), 1ms);
+  }
+  return in_order(std::move(plan));
 }
 
 Plan with_dlm(Plan plan) {

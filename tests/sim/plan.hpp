@@ -61,6 +61,8 @@ struct FaultKind {
 /// The same faults for a cluster that also has a clone, and a promotable clone with an address on its promoted node.
 /// In every second plan, the resources that are not cloned migrate live, and all reload.
 [[nodiscard]] Plan with_clones(Plan plan);
+/// Returns the plan with a stateless service `s` beside the other resources, and with losses that no device answers.
+[[nodiscard]] Plan with_stateless(Plan plan);
 /// Returns the plan with a DLM clone (dlm.hpp) and further network splits.
 [[nodiscard]] Plan with_dlm(Plan plan);
 

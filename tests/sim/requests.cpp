@@ -10,6 +10,7 @@
 #include "core/model/clone.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/model/members.hpp"
+#include "core/model/stateless.hpp"
 #include "tests/sim/request_parts.hpp"
 
 namespace duet::sim {
@@ -125,6 +126,30 @@ void add_clones(const Plan& plan, std::vector<ConfigEdit>& edits) {
   order.first_action = OrderAction::promote;
   order.then = "db-ip";
   edits.emplace_back(AddOrder{order});
+}
+
+/// The group `s` is an address and a proxy (1), a proxy and two addresses (2), or an address beside a cloned proxy (3).
+void add_stateless_service(const Plan& plan, std::vector<ConfigEdit>& edits) {
+  Rng rng{plan.seed, "stateless service"};
+  const std::int64_t shape = plan.option("stateless");
+  const auto add = [&](const char* id, const char* ip, bool in_group) {
+    Primitive made = primitive(id, plan, rng);
+    made.agent.type = ip != nullptr ? "IPaddr2" : "nginx";
+    if (ip != nullptr) made.parameters["ip"] = ip;
+    made.meta["allow-migrate"] = "false";
+    edits.emplace_back(
+        CreateResource{std::move(made), in_group ? std::optional{GroupPlace{"s", {}, {}}} : std::nullopt});
+  };
+  if (shape != 1) add("s-web", nullptr, shape == 2);
+  add("s-ip", "192.0.2.1", true);
+  if (shape == 1) add("s-web", nullptr, true);
+  if (shape == 2) add("s-ip2", "192.0.2.2", true);
+  if (shape == 3) {
+    edits.emplace_back(CreateClone{{"s-web-clone", "s-web", {}}});
+    edits.emplace_back(AddColocation{{"s-with-web", "s", "s-web-clone", Score::infinity()}});
+    edits.emplace_back(AddOrder{{"s-after-web", "s-web-clone", "s"}});
+  }
+  edits.emplace_back(UpdateResource{"s", {}, {{"requires", "nothing"}, {stateless_mark_name, "true"}}, {}});
 }
 
 NamedRequest wrong_request(const ClusterConfig& config, Rng& rng) {
@@ -364,6 +389,7 @@ AdminRequest initial_configuration(const Plan& plan) {
   const std::size_t first = rng.below(units.size());
   for (std::size_t i = 0; i < constraints; ++i) edits.push_back(constraint(units, first + i, rng));
   if (plan.option("clones") != 0) add_clones(plan, edits);
+  if (plan.option("stateless") != 0) add_stateless_service(plan, edits);
   return edit_request(std::move(edits), "initial configuration");
 }
 

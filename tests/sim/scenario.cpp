@@ -40,6 +40,7 @@ Scenario::Scenario(World& world)
   bounds_.start = agent * 12 + 500ms;  // up to six stops and six starts, strictly one after the other
   if (plan.option("clones") != 0) bounds_.start += agent * 4 + 2s;  // a demote, a promote, and their notifications
   if (plan.option("migration") != 0) bounds_.start += agent * 4;    // one more operation for each move
+  if (plan.option("stateless") != 0) bounds_.start += agent * 6;    // three more resources
   bounds_.own = 1s;
 }
 

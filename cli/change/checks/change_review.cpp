@@ -16,6 +16,7 @@
 #include "cli/words/arguments.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/option_review.hpp"
+#include "core/model/stateless.hpp"
 
 namespace duet::cli {
 
@@ -45,6 +46,20 @@ Objections check_monitors(const ClusterConfig& before, const ClusterConfig& afte
   return found;
 }
 
+Objections check_stateless_units(const ClusterConfig& before, const ClusterConfig& after) {
+  Objections found;
+  const std::vector<ObjectId> accepted = unknown_stateless_units(before);
+  for (const ObjectId& id : unknown_stateless_units(after)) {
+    if (std::ranges::count(accepted, id) > 0 && before.primitive(id)->agent == after.primitive(id)->agent) continue;
+    found.flaw(Check::stateless,
+               {.what = fmt::format("{} would be part of a service that starts without fencing", id),
+                .why = "Duet does not know whether its unit keeps data, and both nodes may then run it at once",
+                .fix = "if two copies do no harm: add --force",
+                .subject = id});
+  }
+  return found;
+}
+
 }  // namespace
 
 Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterConfig& before,
@@ -69,6 +84,7 @@ Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterC
   flaws.add(check_workable(shell, before, after));
   flaws.add(check_foundations(shell, before, after));
   flaws.add(check_dlm_change(shell, before, after));
+  flaws.add(check_stateless_units(before, after));
   if (auto good = judge(shell, call, flaws); !good) return good;
   // These describe the new configuration, and would mislead beside a refusal.
   Objections advice;

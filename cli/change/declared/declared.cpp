@@ -15,6 +15,7 @@
 #include "core/message/secret_use.hpp"
 #include "core/model/alerts.hpp"
 #include "core/model/options.hpp"
+#include "core/model/stateless.hpp"
 
 namespace duet::cli {
 
@@ -202,6 +203,7 @@ Outcome<Declared> declared_config(Shell& shell, const ClusterConfig& now, Cluste
   if (!file) return tl::unexpected(file.error());
   refer_to_kept_secrets(shell, now, *file);
   if (!prune) keep_rest(*file, plain);
+  add_stateless_marks(now, *file);
   std::vector<KeptState> kept = keep_operating_state(now, *file);
   return Declared{std::move(*file), std::move(kept)};
 }

@@ -27,6 +27,7 @@ constexpr auto check_names = std::to_array<std::pair<std::string_view, Check>>({
                                                                                 {"sbd", Check::sbd},
                                                                                 {"service", Check::service},
                                                                                 {"side-effect", Check::side_effect},
+                                                                                {"stateless", Check::stateless},
                                                                                 {"unique", Check::unique},
                                                                                 {"values", Check::values}});
 

@@ -14,6 +14,7 @@
 #include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
 #include "core/model/service_check.hpp"
+#include "core/model/stateless.hpp"
 #include "core/model/tickle.hpp"
 #include "core/model/ties.hpp"
 
@@ -57,6 +58,7 @@ class InitPlanner {
       if (auto good = check_url_of_instance(); !good) return tl::unexpected(good.error());
     }
     if (call_.has("service")) set_check();
+    if (call_.has("stateless")) mark_stateless();
     return std::move(plan_);
   }
 
@@ -262,7 +264,8 @@ class InitPlanner {
     plan_.steps.push_back({{"resource", "group", "remove", group_, service_id_}, GroupRemove{group_, {service_id_}}});
     // The service has inherited the group's meta attributes so far.
     Attributes meta = group->meta;
-    for (const char* not_inherited : {"ordered", members_ordered_name}) meta.erase(not_inherited);
+    for (const char* not_inherited : {"ordered", members_ordered_name, "requires", stateless_mark_name})
+      meta.erase(not_inherited);
     std::vector<std::string> words{"resource", "clone", service_id_};
     for (const auto& [name, value] : meta) words.push_back(fmt::format("{}={}", name, value));
     plan_.steps.push_back({std::move(words), CreateClone{Clone{service_id_ + "-clone", service_id_, meta}}});
@@ -296,6 +299,16 @@ class InitPlanner {
     const Group* group = config_.group(group_);
     if (group == nullptr || (colocated && ordered)) return {};
     return check_only_addresses(config_, *group, service_id_);
+  }
+
+  void mark_stateless() {
+    // An address of no group keeps its place, and no group is made for it.
+    const Group* group = config_.group(group_);
+    const bool is_alone = address_ != nullptr && config_.group_of(address_->id) == nullptr;
+    const ObjectId& id = is_alone ? address_->id : group_;
+    if (is_alone ? is_marked_stateless(address_->meta) : group != nullptr && is_marked_stateless(group->meta)) return;
+    plan_.steps.push_back({{"resource", "meta", id, "requires=nothing"},
+                           UpdateResource{id, {}, with_stateless_mark(config_, {{"requires", "nothing"}}), {}}});
   }
 
   void set_check() {

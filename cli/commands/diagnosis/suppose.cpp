@@ -9,6 +9,8 @@
 #include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/join.hpp"
+#include "core/model/stateless.hpp"
 #include "core/policy/favoured.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/setup/corosync_conf.hpp"
@@ -115,7 +117,8 @@ class Supposition {
       not_fenced_.insert(node.id);
       if (silent_.empty()) continue;
       simulation_.notes.push_back(
-          fmt::format("{} could not be fenced: if it then failed, its resources would not fail over", node.name));
+          fmt::format("{} could not be fenced: if it then failed, {} fail over", node.name,
+                      has_stateless_marks(config_) ? "only stateless services would" : "its resources would not"));
     }
     return {};
   }
@@ -151,6 +154,11 @@ class Supposition {
     } else if (lose(state_, *node)) {
       if (cluster_options(config_).stonith_enabled)
         simulation_.steps.push_back({"fence", "", name, "it is unreachable"});
+    } else if (const auto freed = suppose_silence(config_, state_, *node); !freed.empty()) {
+      simulation_.notes.push_back(
+          fmt::format("{} is unreachable and cannot be fenced: only its stateless services fail over ({}), once "
+                      "nobody answers for their addresses",
+                      name, join(freed, ", ")));
     } else {
       simulation_.waits.push_back(
           fmt::format("{} is unreachable and cannot be fenced: its resources do not fail over", name));
@@ -221,6 +229,8 @@ class Supposition {
     }
     simulation_.waits.emplace_back(
         "the nodes lose contact and neither can be fenced: each keeps its resources, nothing fails over");
+    if (has_stateless_marks(config_))
+      simulation_.notes.emplace_back("if its addresses are cut off too, a stateless service runs on both nodes");
   }
 
   Shell& shell_;

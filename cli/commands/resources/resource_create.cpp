@@ -26,6 +26,7 @@
 #include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
+#include "core/model/stateless.hpp"
 
 namespace duet::cli {
 
@@ -144,7 +145,7 @@ Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const C
     }
   }
   primitive.parameters = words.parameters;
-  primitive.meta = words.meta;
+  primitive.meta = with_stateless_mark(view.effective, words.meta);
   drop_empty(primitive.meta);
   if (call.has("disabled") && !clone) primitive.meta["target-role"] = "Stopped";
   return primitive;
@@ -302,6 +303,7 @@ Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
   std::vector<ConfigEdit> edits;
   if (primitive != nullptr) edits = replace_first(*primitive, words.operations, update->operations);
   Attributes meta = config.group(id) != nullptr ? with_member_order(words.meta) : words.meta;
+  meta = with_stateless_mark(config, std::move(meta));
   edits.emplace_back(UpdateResource{id, words.parameters, std::move(meta), std::move(update->operations)});
   return submit(shell, call, {.body = std::move(edits), .goal = goal_of(config, id)});
 }
@@ -314,7 +316,7 @@ Outcome<Exit> resource_meta(Shell& shell, const Invocation& call) {
   auto meta = parse_attributes(call.args_from(1));
   if (!meta) return tl::unexpected(meta.error());
   if ((*view)->effective.group(id) != nullptr) meta = with_member_order(*meta);
-  std::vector<ConfigEdit> edits{UpdateResource{id, {}, std::move(*meta), {}}};
+  std::vector<ConfigEdit> edits{UpdateResource{id, {}, with_stateless_mark((*view)->effective, std::move(*meta)), {}}};
   return submit(shell, call, {.body = std::move(edits), .goal = goal_of((*view)->effective, id)});
 }
 

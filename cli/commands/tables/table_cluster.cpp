@@ -13,9 +13,9 @@ constexpr std::array cluster_table{
     Command{.words = "init",
             .synopsis = "NAME PEER [--token=CODE] [--fence-map=MAP [--fence-host=ADDRESS]] "
                         "[--vip=ADDRESS/LENGTH [--nic=INTERFACE]] "
-                        "[--service=UNIT [--check-url=URL] [--on-both]] [--group=G] [--no-start]",
+                        "[--service=UNIT [--check-url=URL] [--on-both]] [--stateless] [--group=G] [--no-start]",
             .summary = "Create a cluster from this node and a peer, optionally with a service.",
-            .options = "token fence-map fence-host vip nic service check-url on-both group no-start",
+            .options = "token fence-map fence-host vip nic service check-url on-both stateless group no-start",
             .examples = "init TestCluster server4 --token=CODE | get CODE from 'duet token' on server4\n"
                         "init TestCluster server4 --vip=192.168.122.101/24 --service=nginx | add a service\n"
                         "init TestCluster server4 --token=CODE --dry-run | show the equivalent commands",

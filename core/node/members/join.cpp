@@ -137,7 +137,7 @@ std::uint16_t JoinProtocol::common_level() const {
 }
 
 void JoinProtocol::become_joiner(StateWriter& writer, NodeId donor) {
-  reporter_.keep_own_failures();
+  reporter_.keep_own_knowledge();
   turns_.forget_favoured();
   step_.log(Level::info, fmt::format("joining: receiving the cluster state from {}", name_of(donor)));
   snapshots_.expect(donor, hellos_.at(donor).hello.committed.position.index > 0);

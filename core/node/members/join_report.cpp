@@ -29,8 +29,9 @@ JoinReport take_part(JoinReport& rest) {
   move_fitting(rest.stop_failed, part.stop_failed, room, one);
   move_fitting(rest.failures, part.failures, room, [](const auto& item) { return item.failures.size() + 1; });
   move_fitting(rest.caused_fencing, part.caused_fencing, room, one);
-  part.more =
-      !rest.operations.empty() || !rest.stop_failed.empty() || !rest.failures.empty() || !rest.caused_fencing.empty();
+  move_fitting(rest.took_over, part.took_over, room, one);
+  part.more = !rest.operations.empty() || !rest.stop_failed.empty() || !rest.failures.empty() ||
+              !rest.caused_fencing.empty() || !rest.took_over.empty();
   return part;
 }
 
@@ -40,7 +41,11 @@ void trace_join(StepContext& step, NodeId member, const BootId& boot, const char
   step.trace(TraceKind::join, {{"member", std::to_string(member.get())}, {"member_boot", boot.get()}, {"step", stage}});
 }
 
-void JoinReporter::keep_own_failures() {
+void JoinReporter::keep_own_knowledge() {
+  for (const auto& [id, resource] : state_.resources) {
+    const ResourceOnNode* on = state_.find(id, self());
+    if (on != nullptr && on->took_over) took_over_.insert(id);
+  }
   if (state_.node(self()).incarnation != step_.incarnation()) return;
   for (const auto& [id, resource] : state_.resources) {
     const ResourceOnNode* on = state_.find(id, self());
@@ -65,6 +70,7 @@ JoinReport JoinReporter::whole_report() const {
   }
   for (const auto& [id, failures] : own_failures_) report.failures.push_back(failures);
   report.caused_fencing = causes_.against_peer();
+  report.took_over.assign(took_over_.begin(), took_over_.end());
   return report;
 }
 
@@ -129,6 +135,7 @@ void JoinReporter::apply(StateWriter& writer, NodeId sender, const JoinReport& r
   if (report.more) return;
   report_sent_ = false;
   own_failures_.clear();
+  took_over_.clear();
   executor_.report_delivered();
 }
 

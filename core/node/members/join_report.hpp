@@ -16,8 +16,8 @@ class JoinReporter : public Component {
   JoinReporter(Services& services, FailedStopLedger& stops, const FencingCauses& causes)
       : Component{services}, executor_{services.executor}, failed_stops_{stops}, causes_{causes} {}
 
-  /// Call before a snapshot replaces the state: only this node knows what failed here while the peer was away.
-  void keep_own_failures();
+  /// Call before a snapshot replaces the state: only this node knows what has failed here, and what it has taken over.
+  void keep_own_knowledge();
   /// No join completes while a fence agent may still act, because its target must not be running resources then (S8).
   void poll(bool agent_may_still_strike);
   void apply(StateWriter& writer, NodeId sender, const JoinReport& report);
@@ -38,6 +38,7 @@ class JoinReporter : public Component {
   const FencingCauses& causes_;
   bool report_sent_ = false;                           ///< sent in the current epoch, and not delivered yet
   std::map<ObjectId, ReportedFailures> own_failures_;  ///< kept until the report has been delivered
+  std::set<ObjectId> took_over_;                       ///< likewise
   std::set<Incarnation> recording_;                    ///< joins in the write queue
   std::set<Incarnation> recorded_;                     ///< joins that are durable and were announced in this epoch
 };

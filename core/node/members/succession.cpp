@@ -93,6 +93,10 @@ std::optional<Handover> Succession::handover() {
   next.machine_lost = is_absent && peer.unclean && !next.turn.seen_since_loss;
   next.had_common_join = peer_.had_common_join();
   if (next.machine_lost && !sbd_.saw_daemon_leave()) next.peer_sbd = peer.fitness.sbd;
+  for (const auto& [id, resource] : state_.resources) {
+    const ResourceOnNode* here = state_.find(id, self());
+    if (here != nullptr && here->took_over) next.took_over.push_back(id);
+  }
   if (step_.is_shutting_down()) {
     keep_only_loss(next);
     return next.machine_lost ? std::optional{next} : std::nullopt;

@@ -424,6 +424,12 @@ void IncidentLog::finish(Track& track, OutageRecord::State state) {
   const bool kept_running = open.heard_again && !open.is_touched;
   track.restored = kept_running ? *open.heard_again : now();
   open.record.state = state;
+  // Only a stateless service can be served here before the loss has ended (S26).
+  const bool is_takeover = open.is_of_loss && loss_ && open.record.loss && track.node == self() && !has_peer();
+  if (is_takeover && state == OutageRecord::State::served) {
+    loss_->record.taken_over = open.record.loss->taken_over = true;
+    open.record.move = bounded({MoveCause::fencing, loss_text(*open.record.loss)});
+  }
   if (open.is_migration) open.record.down_ms += span_ms(open.since, now());
   open.record.lasted_ms = open.is_migration ? 0 : span_ms(open.since, track.restored);
   if (state == OutageRecord::State::served) open.record.to = name_of(*track.node);

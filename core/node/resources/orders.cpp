@@ -7,6 +7,7 @@
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
 #include "core/policy/starting.hpp"
+#include "core/policy/takeover.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -51,6 +52,8 @@ const char* OrderDispatcher::obstacle_to_start(const Order& order) {
   // Quorum is reported on another connection, so its loss can overtake the request (S6). Two members have quorum
   // whatever was reported last, and must apply each request alike.
   if (had_quorum_ && !view_.is_quorate() && view_.group().size() == 1) return "quorum was lost after the decision";
+  // The same holds for an answer, which only a node that is alone listens for (S26).
+  if (policy::address_obstacle(state_.resources.at(order.resource))) return "its address is not known to be free";
   NodeId target = order.node;
   for (const auto& [id, on] : state_.resources.at(order.resource).on) {
     if (order.action != Action::migrate_to || id == order.node) continue;

@@ -7,6 +7,7 @@
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/known_agents.hpp"
+#include "daemon/execd/watches/address_questions.hpp"
 #include "platform/loop/worker_pool.hpp"
 #include "platform/net/neighbourhood.hpp"
 #include "platform/process/run.hpp"
@@ -15,7 +16,6 @@ namespace duet::execd {
 
 namespace {
 
-constexpr const char* address_check_program = "/usr/libexec/duet/duet-address-check";
 constexpr Duration survey_interval = 20s;
 constexpr Duration survey_in_conflict = 3s;      ///< so that the warning ends soon after the repair
 constexpr int announcements_after_conflict = 2;  ///< as after a start in RFC 5227 2.3

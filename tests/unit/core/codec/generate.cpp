@@ -194,6 +194,9 @@ ResourceOnNode Generator::on_node() {
   out.failback_due = flip();
   out.outdated_parameters = u32();
   out.sibling_ran = flip();
+  out.hearing = static_cast<Hearing>(below(5));
+  out.waived = flip();
+  out.took_over = flip();
   return out;
 }
 
@@ -521,7 +524,8 @@ StreamMessage Generator::stream(std::size_t index) {
       std::get<Tick>(out.body).delay = {{{u64(), u32() % OutletTime::longest_ms}}, u32(), u32(), u32()};
       break;
     case 3:
-      out.body = JoinReport{list<ReportedOp>(3, reported), ids(), flip(), list<ReportedFailures>(2, failures), ids()};
+      out.body =
+          JoinReport{list<ReportedOp>(3, reported), ids(), flip(), list<ReportedFailures>(2, failures), ids(), ids()};
       break;
     case 4:
       out.body = JoinRecorded{node(), incarnation()};
@@ -682,6 +686,10 @@ ExecRequest Generator::exec_request(std::size_t index) {
                               })};
     case 13:
       return DisableAtBoot{list<ManagedUnit>(3, [this] { return ManagedUnit{id(), agent()}; })};
+    case 14:
+      return AskForAddresses{u64(), list<FloatingAddress>(3, [this] { return FloatingAddress{id(), text(), text()}; })};
+    case 15:
+      return AnnounceAddresses{list<FloatingAddress>(3, [this] { return FloatingAddress{id(), text(), text()}; })};
     default:
       return RelyOnSbd{flip()};
   }
@@ -715,6 +723,10 @@ ExecReply Generator::exec_reply(std::size_t index) {
       return ResourceHint{id(), text(), flip()};
     case 5:
       return BootLinkRemoved{id(), text()};
+    case 6:
+      return AddressesHeard{u64(), list<AddressHeard>(3, [this] {
+                              return AddressHeard{id(), static_cast<Hearing>(below(5)), text()};
+                            })};
     default:
       return fitness();
   }

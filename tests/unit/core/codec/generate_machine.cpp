@@ -44,7 +44,7 @@ ControlSbd Generator::control_sbd() {
 OutageRecord Generator::outage() {
   const auto reason = [this] { return move_record().reason; };
   const auto loss = [this] {
-    return NodeLoss{name(), pick<CauseKind>(), id(), static_cast<NodeLoss::End>(below(6)), u32(), u32()};
+    return NodeLoss{name(), pick<CauseKind>(), id(), static_cast<NodeLoss::End>(below(6)), u32(), u32(), flip()};
   };
   return {u32(),
           reason(),

@@ -20,6 +20,7 @@ TEST_CASE("handover: it is read whole or not at all", "[codec]") {
   test::refuses_other_lengths(bytes, decode_handover);
   test::check_vector("ledger.hex", "handover", bytes);
   left.instances = {"web"};
+  left.took_over = {"VIP"};
   CHECK((decode_handover(encode(left)) == left));
   ++bytes.front();  // the kind
   CHECK_FALSE(decode_handover(bytes).has_value());

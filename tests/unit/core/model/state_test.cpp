@@ -109,6 +109,7 @@ TEST_CASE("digest: every field that decides changes it", "[model][S16]") {
        }},
       {"stop failed", [](ClusterState& s) { s.resources["R"].on[one].stop_failed = true; }},
       {"unavailable", [](ClusterState& s) { s.resources["R"].on[one].unavailable.emplace(); }},
+      {"took over", [](ClusterState& s) { s.resources["R"].on[one].took_over = true; }},
       {"caused fencing", [](ClusterState& s) { s.resources["R"].on[one].caused_fencing = true; }},
       {"quick failures", [](ClusterState& s) { s.resources["R"].on[one].quick_failures = 1; }},
       {"unproven", [](ClusterState& s) { s.resources["R"].unproven = true; }},

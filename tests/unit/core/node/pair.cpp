@@ -223,6 +223,15 @@ void Pair::execute(NodeId id, const ExecRequest& request) {
   if (const auto* sbd = std::get_if<RelyOnSbd>(&request)) node.sbd_relied_on = sbd->relied_on;
   if (const auto* wish = std::get_if<ExamineReadiness>(&request)) node.examinations.push_back(*wish);
   if (const auto* boot = std::get_if<DisableAtBoot>(&request)) node.not_at_boot = boot->units;
+  if (const auto* ask = std::get_if<AskForAddresses>(&request)) {
+    ++node.questions;
+    AddressesHeard heard{ask->question, {}};
+    for (const FloatingAddress& one : ask->addresses) heard.addresses.push_back({one.resource, node.hears, {}});
+    events_.emplace_back(id, ExecReplied{heard});
+  }
+  if (const auto* announce = std::get_if<AnnounceAddresses>(&request)) {
+    for (const FloatingAddress& one : announce->addresses) node.announced.push_back(one.address);
+  }
   if (const auto* watch = std::get_if<WatchResource>(&request)) {
     node.watched.insert(watch->resource);
     node.slowed[watch->resource] = watch->unanswered_starts;

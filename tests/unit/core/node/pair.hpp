@@ -50,6 +50,9 @@ struct PairNode {
   std::vector<ExamineReadiness> examinations;  ///< asked of its duet-execd
   std::map<ObjectId, std::uint32_t> slowed;    ///< `unanswered_starts` of the last watch
   std::vector<ManagedUnit> not_at_boot;        ///< as its duet-execd was last told
+  Hearing hears = Hearing::silent;             ///< when it asks for an address
+  int questions = 0;
+  std::vector<std::string> announced;
   bool rebooted = false;
   bool sbd_relied_on = false;
   bool disk_fails = false;

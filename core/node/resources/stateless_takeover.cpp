@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+// See stateless_takeover.hpp. Both nodes of a split run this, so the node that had the service asks too before it
+// starts an address again.
+#include "core/node/resources/stateless_takeover.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/base/limits.hpp"
+#include "core/base/mutant.hpp"
+
+namespace duet::node {
+
+namespace {
+
+/// The questions begin before corosync reports the loss, so that the takeover need not wait for a result.
+constexpr Duration peer_overdue = limits::tick_interval + 250ms;
+constexpr Duration silence_counts = 1s;    ///< after the reply
+constexpr Duration question_expires = 2s;  ///< a later reply may be about the past
+constexpr Duration quick_pause = 250ms;    ///< between questions, while a start may be near
+constexpr Duration slow_pause = 750ms;     ///< a split can last for days, and each question is a broadcast
+constexpr Duration quick_while_silent = 10s;
+
+const char* hearing_word(Hearing hearing) {
+  return hearing == Hearing::silent ? "silent" : hearing == Hearing::answered ? "answered" : "unsent";
+}
+
+}  // namespace
+
+void StatelessTakeover::poll() {
+  if (!services_) services_ = stateless_services(config_.effective());
+  const auto peer = config_.peer();
+  if (!peer || services_->empty() || channel_.receives_snapshot()) return;
+  const NodeState& other = state_.node(*peer);
+  const bool is_absent = other.membership == Membership::absent && other.in_ledger && !other.evidence;
+  const bool is_late = !is_absent && is_overdue(*peer);
+  if (!is_absent && !is_late) heard_.clear();
+  std::vector<FloatingAddress> wanted;
+  for (const StatelessService& service : *services_) {
+    const bool asks = is_absent ? follow_absence(service, *peer) : is_late;
+    for (const ObjectId& id : service.addresses) {
+      if (is_absent || state_.resources.at(id).is_taken_over()) unannounced_.insert(id);
+      if (runs_here(id)) {
+        heard_.erase(id);
+      } else if (asks) {
+        wanted.push_back(address_of(id));
+      }
+    }
+  }
+  if (!executor_.is_connected()) return;
+  if (!wanted.empty()) ask(std::move(wanted));
+  if (!is_absent) announce(*peer);
+}
+
+bool StatelessTakeover::runs_here(const ObjectId& id) const {
+  const ResourceOnNode& on = *state_.find(id, self());
+  return on.activity == Activity::running && !on.needs_stop;
+}
+
+bool StatelessTakeover::is_overdue(NodeId peer) {
+  const auto heard = peer_.last_heard(peer);
+  if (!heard || state_.node(peer).membership != Membership::joined) return false;
+  if (now() >= *heard + peer_overdue) return true;
+  step_.wake_at(*heard + peer_overdue);
+  return false;
+}
+
+bool StatelessTakeover::follow_absence(const StatelessService& service, NodeId peer) {
+  Hearing hearing = Hearing::silent;
+  for (const ObjectId& id : service.addresses) {
+    if (!runs_here(id)) hearing = std::max(hearing, hearing_of(id, peer));
+  }
+  if (mutant::active("ST1")) hearing = Hearing::silent;
+  const bool waivable = may_waive(service, peer);
+  // Until then the service counts as being on the lost node, so that nothing makes room for it here.
+  const bool waived = waivable && (hearing == Hearing::silent || has_begun(service));
+  for (const ObjectId& id : service.members) {
+    const bool is_claimed = !waivable && state_.find(id, peer)->may_run;
+    if (writer_.set_waiver(id, peer, is_claimed ? Hearing::none : hearing, waived)) step_.status_changed();
+  }
+  return wants_start(service, peer, waivable);
+}
+
+/// Only a node that has worked with its peer, and has then seen corosync lose it, goes on without evidence (S3e, S6).
+bool StatelessTakeover::may_waive(const StatelessService& service, NodeId peer) const {
+  const bool saw_loss = (peer_.saw_machine_loss() && peer_.had_common_join()) || mutant::active("ST2");
+  if (!state_.node(peer).unclean || !saw_loss || !view_.may_decide()) return false;
+  if ((view_.sees(peer) || config_.fencing_is_cancelled(peer)) && !has_begun(service)) return false;
+  // The peer may have committed what is only prepared here, and knows no emergency change of this node.
+  const auto allows = [&](const ClusterConfig& config) {
+    return !is_partly_left_alone(config, cluster_options(config), service);
+  };
+  if (!allows(config_.effective()) || !allows(config_.committed())) return false;
+  if (!state_.prepared) return true;
+  const ClusterConfig& next = state_.prepared->entry.config;
+  return allows(next) && std::ranges::count(stateless_services(next), service.members, &StatelessService::members) > 0;
+}
+
+bool StatelessTakeover::has_begun(const StatelessService& service) const {
+  return std::ranges::any_of(service.members, [&](const ObjectId& id) { return state_.find(id, self())->took_over; });
+}
+
+bool StatelessTakeover::wants_start(const StatelessService& service, NodeId peer, bool waivable) const {
+  const ClusterConfig& config = config_.effective();
+  if (node_options(*config.node(self())).standby) return false;
+  return std::ranges::any_of(service.members, [&](const ObjectId& id) {
+    return !runs_here(id) && (waivable || !state_.find(id, peer)->may_run) &&
+           !resource_options(config, *config.primitive(id)).stopped;
+  });
+}
+
+/// If a split finds an address on neither node, as during a move, both would hear silence at the same moment. So the
+/// node that had it last lets the other one go first.
+bool StatelessTakeover::yields_to(NodeId peer, const ObjectId& address) {
+  const auto last = state_.resources.at(address).last_node;
+  const auto lost = peer_.absent_since();
+  if ((last ? *last == peer : self() < peer) || !lost || !state_.node(peer).unclean) return false;
+  const Instant until = *lost + view_.transport().gives_up_after;
+  if (now() < until) step_.wake_at(until);
+  return now() < until;
+}
+
+Hearing StatelessTakeover::hearing_of(const ObjectId& address, NodeId peer) {
+  const auto found = heard_.find(address);
+  if (found == heard_.end()) return Hearing::asking;
+  const Heard& heard = found->second;
+  if (heard.hearing != Hearing::silent) return heard.hearing;
+  if (now() >= heard.at + silence_counts) return Hearing::asking;
+  step_.wake_at(heard.at + silence_counts);
+  // A machine that has answered may stall for as long as corosync would wait for it.
+  const bool is_short = heard.answered && heard.at < *heard.answered + view_.transport().gives_up_after;
+  return is_short || yields_to(peer, address) ? Hearing::asking : Hearing::silent;
+}
+
+FloatingAddress StatelessTakeover::address_of(const ObjectId& id) const {
+  const Primitive& primitive = *config_.effective().primitive(id);
+  const auto nic = primitive.parameters.find("nic");
+  return {id, floating_address_of(primitive), nic == primitive.parameters.end() ? "" : nic->second};
+}
+
+void StatelessTakeover::ask(std::vector<FloatingAddress> addresses) {
+  const Instant due = asked_at_ ? *asked_at_ + question_expires : next_question_;
+  if (now() < due) return step_.wake_at(due);
+  asked_at_ = now();
+  step_.execute(AskForAddresses{++question_, std::move(addresses)});
+  step_.wake_at(now() + question_expires);
+}
+
+void StatelessTakeover::heard(const AddressesHeard& reply) {
+  if (reply.question != question_ || !asked_at_) return;
+  const bool is_stale = now() > *std::exchange(asked_at_, std::nullopt) + question_expires;
+  next_question_ = now() + slow_pause;
+  for (const AddressHeard& one : reply.addresses) {
+    if (one.hearing < Hearing::silent || (is_stale && one.hearing == Hearing::silent)) continue;
+    Heard& heard = heard_[one.resource];
+    heard.at = now();
+    if (one.hearing == Hearing::answered) heard.answered = now();
+    if (std::exchange(heard.hearing, one.hearing) != one.hearing) {
+      heard.since = now();
+      step_.log(Level::notice, one.resource + ": ",
+                one.hearing == Hearing::silent ? "nobody answers for its address" : one.detail);
+    }
+    if (one.hearing == Hearing::silent && now() < heard.since + quick_while_silent)
+      next_question_ = now() + quick_pause;
+    step_.trace(TraceKind::decision,
+                {{"rule", "address_heard"}, {"resource", one.resource}, {"what", hearing_word(one.hearing)}});
+  }
+}
+
+/// Once the peer is known not to have an address, whichever node took it over.
+void StatelessTakeover::announce(NodeId peer) {
+  std::vector<FloatingAddress> due;
+  std::erase_if(unannounced_, [&](const ObjectId& id) {
+    const ResourceOnNode* here = state_.find(id, self());
+    if (here == nullptr) return true;
+    const ResourceOnNode& there = *state_.find(id, peer);
+    if (!here->probed || here->pending) return false;
+    if (!runs_here(id)) return true;
+    if (there.may_run || (!there.probed && !state_.node(peer).evidence)) return false;
+    due.push_back(address_of(id));
+    return true;
+  });
+  if (!due.empty()) step_.execute(AnnounceAddresses{std::move(due)});
+}
+
+void StatelessTakeover::forget_silences() {
+  asked_at_.reset();
+  next_question_ = {};
+  for (auto& [id, heard] : heard_) heard.hearing = Hearing::asking;
+}
+
+}  // namespace duet::node

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// S26, and what it exempts from S1a, S1b, S2, S6 and S14: each exemption beside a trace just outside it.
+#include "tests/checker/limit.hpp"
+
+namespace duet::checker {
+
+namespace {
+
+/// n2 runs the address `ip`.
+std::string stateless_pair(const std::string& services = "ip,web>ip;") {
+  return "5 n1/a commit_durable step=entry hash=h stateless=" + services + R"(
+  5 n1/a commit_durable step=committed hash=h
+  6 n2/b truth_up resource=ip
+)";
+}
+const std::string loses_peer = "10 n1/a view members=1 left=2 reason=node_down ring=4\n";
+const std::string hears_silence = "11 n1/a decision rule=address_heard resource=ip what=silent\n";
+const std::string takes_address = "12 n1/a op_begin resource=ip action=start op=3.1.1 mode=inplace\n";
+
+}  // namespace
+
+TEST_CASE("S26: a start without evidence needs a recent silence for each address", "[checker][S26]") {
+  const std::string lost = stateless_pair() + loses_peer;
+  check_limit("S26", lost + hears_silence + "@ n1/a op_begin resource=ip action=start op=3.1.1\n", "13.1", "13.2");
+  check_limit("S26", lost + "11 n1/a decision rule=address_heard resource=ip what=@\n" + takes_address, "silent",
+              "unsent");
+  check_limit("S26",
+              lost + "10 n1/a decision rule=address_heard resource=ip what=silent\n" +
+                  "@ n1/a decision rule=address_heard resource=ip what=answered\n" + takes_address,
+              "11", "10.8");
+  check_limit("S26", stateless_pair("@") + loses_peer + hears_silence + takes_address, "ip>ip;", "ip,ip2>ip,ip2;");
+  check_limit("S26", lost + "11 n1/a @ resource=ip\n12 n1/a op_begin resource=web action=start op=3.1.1\n", "truth_up",
+              "truth_down");
+}
+
+TEST_CASE("S26: only a stateless service, and only after a witnessed loss, needs no evidence", "[checker][S26]") {
+  const std::string failed_stop = "7 n2/b exec_end resource=ip action=stop status=done rc=1\n";
+  const std::string start = hears_silence + takes_address + "12.1 n1/a truth_up resource=ip\n";
+  for (const char* id : {"S1a", "S1b", "S2", "S6"}) {
+    CAPTURE(id);
+    const std::string before = stateless_pair() + failed_stop;
+    check_limit(id, stateless_pair("@") + failed_stop + loses_peer + start, "ip>ip;", "other>other;");
+    check_limit(id, before + "10 n1/a view members=1 left=2 reason=@ ring=4\n" + start, "node_down", "process_down");
+    check_limit(id, before + loses_peer + "10 n1/a view corosync=1 quorate=@\n" + start, "yes", "no");
+    check_limit(id, before + loses_peer + "10.5 n1/a view members=@ ring=5\n" + start, "1", "1,2");
+  }
+}
+
+TEST_CASE("S26: a node that has booted alone has no such leave", "[checker][S26]") {
+  check_limit("S1b",
+              stateless_pair() + "@\n10 n1/a view corosync=1 quorate=yes\n10 n1/a view members=1 ring=4\n" +
+                  hears_silence + takes_address,
+              "9 n2/b pause", "9 n1/a boot");
+}
+
+TEST_CASE("S26: the leave to run twice ends with the next ordinary start", "[checker][S26]") {
+  check_limit("S1a", stateless_pair() + loses_peer + hears_silence + takes_address + R"(
+  20 n1/a view members=1,2 joined=2 ring=5
+  21 n1/a op_begin resource=ip action=@ op=4.1.1
+  22 n1/a truth_up resource=ip
+)",
+              "probe", "start");
+}
+
+TEST_CASE("S26: only the surplus address may stop before what follows it", "[checker][S26]") {
+  const auto trace = [](const std::string& services, const std::string& taken) {
+    return "5 n2/b commit_durable step=entry hash=h groups=ip,web; stateless=" + services + R"(
+  5 n2/b commit_durable step=committed hash=h
+  5 -- config hash=h groups=ip,web;
+)" + stateless_pair(services + " groups=ip,web;") +
+           "6 n2/b truth_up resource=web\n" + loses_peer + hears_silence + takes_address + "13 n1/a " + taken +
+           " resource=ip\n60 n2/b exec_begin resource=ip action=stop\n";
+  };
+  check_limit("S14", trace("@", "truth_up"), "ip,web>ip;", "ip,web,ip2>ip2;");
+  check_limit("S14", trace("ip,web>ip;", "@"), "truth_up", "decision");
+}
+
+}  // namespace duet::checker
