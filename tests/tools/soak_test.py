@@ -51,6 +51,21 @@ class Judges(JudgeTest):
         self.assertCountEqual(observer.exclusive(on_both=True), always)
         self.assertCountEqual(observer.exclusive(on_both=False), [*always, "haproxy"])
 
+    def test_only_a_stateless_group_may_run_twice_and_only_while_unplugged(self):
+        def twice(what=observer.VIP, kind="unplug", end=30, stateless=True):
+            return bool(list(judges.never_twice(Record(steps=[Applied(kind, "server1", 1, 20)], stateless=stateless,
+                                                       doubles={what: [Span(5, end)]}))))
+        self.assertFalse(twice() or twice("haproxy") or twice(observer.FRONT_ADDRESS))
+        for outside in ({"what": observer.DATABASE_ADDRESS}, {"what": "the primary"}, {"kind": "cut"}, {"end": 36},
+                        {"stateless": False}):
+            self.assertTrue(twice(**outside), outside)
+
+    def test_a_stateless_group_does_not_wait_for_the_fence_host(self):
+        steps = [Applied("kill-virtd", "server4", 0, 40), Applied("power-cut", "server1", 1, 25)]
+        for end, stateless, late in ((12, True, False), (14, True, True), (14, False, False)):
+            record = Record(steps=steps, stateless=stateless, outages={"web": [Span(1, end)]})
+            self.assertEqual(bool(list(judges.served_without_fencing(record))), late)
+
     def test_rows_may_be_stored_without_acknowledgement_but_not_the_reverse(self):
         self.border("lost-write", dict(acknowledged=[1, 2], stored=[1, 2, 3]), dict(stored=[1, 3]), dict(stored=[]))
 
@@ -337,7 +352,7 @@ class Accounts(JudgeTest):
 
 
 def drawn(seed, count=500):
-    return list(itertools.islice(schedule.draw(seed), count))
+    return list(itertools.islice((plan for plan in schedule.draw(seed) if not plan.stateless), count))
 
 
 class Schedules(unittest.TestCase):
@@ -350,7 +365,7 @@ class Schedules(unittest.TestCase):
             self.assertEqual(schedule.parse(separator.join(map(str, drawn(3)))), drawn(3))
 
     def test_the_second_step_begins_while_the_first_lasts(self):
-        for _, (first, second, *_), _ in (plan for plan in drawn(4) if len(plan.steps) > 1):
+        for _, (first, second, *_), *_ in (plan for plan in drawn(4) if len(plan.steps) > 1):
             self.assertLess(second.at, first.at + (first.seconds or 2))
 
     def test_each_hard_incident_comes_in_the_first_three_turns(self):
@@ -368,6 +383,13 @@ class Schedules(unittest.TestCase):
                                                                                       plan.steps[0].kind}]
         self.assertLessEqual(set(kinds.FAULTS), names(len(kinds.FAULTS)))
         self.assertEqual(set(kinds.FAULTS | kinds.COMMANDS | kinds.ROUTINE), names(500))
+
+    def test_the_first_three_turns_lose_a_stateless_group_in_each_way(self):
+        for seed, two_hosts in itertools.product(range(20), (False, True)):
+            rounds = [plan for plan in itertools.islice(schedule.draw(seed, two_hosts), 21) if plan.stateless]
+            self.assertLessEqual({"cut", "unplug", "host-power-cut" if two_hosts else "power-cut"},
+                                 {step.kind for plan in rounds for step in plan.steps})
+            self.assertEqual(schedule.parse(";".join(map(str, rounds)), two_hosts), rounds)
 
     def test_both_arrangements_come_early(self):
         for seed in range(50):

@@ -109,7 +109,7 @@ class _Soak:
                 print("building the pair ...", flush=True)
                 self.pair.build()
                 self.seen["pairs built"] += 1
-            self.pair.arrange(plan.on_both)
+            self.pair.arrange(plan.on_both, plan.stateless)
         except LabError as error:
             self.pair.keep_evidence(self.folder / "set-up", began)
             raise LabError(f"the pair could not be set up: {error}; see {self.folder}/set-up") from error
@@ -124,7 +124,8 @@ class _Soak:
         self.seen.update({"steps": len(record.steps), "steps skipped": len(record.skipped),
                           "fencings": len(record.fenced), "rows acknowledged": len(record.acknowledged) - rows,
                           "outages reported": len(_reported(record)),
-                          "stalls of this machine": len(record.stalls), "rounds with on-both": int(plan.on_both)})
+                          "stalls of this machine": len(record.stalls), "rounds with on-both": int(plan.on_both),
+                          "stateless rounds": int(plan.stateless)})
         lines = [f"{'FAIL' if findings else 'PASS'}  {number}: {plan}", _outline(record, began),
                  *(f"`{answer.command}`: {answer.text[:200] or 'no answer'}"
                    for answer in record.commands if answer.status != 0),

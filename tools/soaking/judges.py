@@ -8,6 +8,8 @@ from .kinds import KINDS, PASSING, Place
 from .record import Account, Applied, Event, Record, Reported, Span
 
 BOUNDS = {"web": 20.0, "front": 20.0, "database": 45.0}  # the longest allowed outage, without the steps' delays
+STATELESS_BOUND = 12.0  # the longest outage of a stateless group that need not wait for a fencing
+SURPLUS_AFTER_PLUG = 15.0  # until corosync and the nodes have joined again, and the second copy has stopped
 UNSERVED_AT_OK = 5.0
 SECOND_COPY_AT_OK = 10.0
 # After a cable is back, the client asks for the address again within a second, and haproxy has to find its back ends.
@@ -26,6 +28,9 @@ ANNOUNCEMENT = 1.0  # a client learns the new place of an address after the star
 # These steps neither stop a resource nor delay a fencing. A hung journal does: corosync stalls when it logs a loss.
 _BYSTANDERS = ("kill-helpers", "stop-helpers", "hang-dbus", "full-run", "full-disk", "changes", "daemon-reload",
                "promise", "reload-haproxy", "rename-host")
+# What the haproxy group may have on both nodes if it is stateless. The database has none of it.
+_OF_THE_GROUP = ("10.77.0.100", "10.88.0.100", "haproxy")
+_UNPLUGS = ("unplug", "host-unplug")
 # These steps stop resources of the haproxy group, on whichever node they are applied.
 _STOP_THE_GROUP = ("move", "restart", "secret", "second-copy")
 
@@ -40,10 +45,15 @@ def _without(span: Span, excused: Iterable[Span]) -> float:
 
 
 def never_twice(record: Record) -> Iterator[str]:
-    """No address, haproxy or primary is on both nodes, except for a copy that the soak itself started."""
+    """No address, haproxy or primary is on both nodes, except for a copy that the soak itself started. A stateless
+    group may be, while a node's cable is pulled: then nobody answers for its address."""
     planted = [step for step in record.steps if step.kind == "second-copy"]
+    unplugged = [step for step in record.steps if record.stateless and step.kind in _UNPLUGS]
     for what, spans in record.doubles.items():
         for begin, end in spans:
+            if what in _OF_THE_GROUP and any(step.begin <= begin <= step.end and end <= step.end + SURPLUS_AFTER_PLUG
+                                             for step in unplugged):
+                continue
             if what != "haproxy" or not any(step.begin <= begin and end <= step.end for step in planted):
                 yield f"{what} was on both nodes from {begin:.2f} s to {end:.2f} s"
 
@@ -167,9 +177,21 @@ def back_in_time(record: Record) -> Iterator[str]:
                        f"{counted:.1f} s of that count, and the bound is {bound:.0f} s")
 
 
+def served_without_fencing(record: Record) -> Iterator[str]:
+    """A stateless group outlives its node, whatever has become of the fence host."""
+    losses = [step for step in record.steps if step.kind not in ("kill-virtd", "stop-virtd", "kill-duetd")]
+    if not record.stateless or len(losses) != 1 or losses[0].kind not in (*_UNPLUGS, "power-cut", "host-power-cut"):
+        return
+    for service in ("web", "front"):
+        for outage in record.outages.get(service, []):
+            if _without(outage, record.stalls) > STATELESS_BOUND:
+                yield (f"the stateless {service} was unserved from {outage.begin:.1f} s to {outage.end:.1f} s, "
+                       f"and the bound is {STATELESS_BOUND:.0f} s")
+
+
 def _until_plugged(record: Record, service: str, outage: Span) -> Span:
     """The outage without the time that the client needs after a cable is back."""
-    plugged = [step.end for step in record.steps if step.kind in ("unplug", "host-unplug")
+    plugged = [step.end for step in record.steps if step.kind in _UNPLUGS
                and service in REACHABLE_AFTER_PLUG and outage.end <= step.end + REACHABLE_AFTER_PLUG[service]]
     return Span(outage.begin, min([outage.end, *plugged]))
 
@@ -299,7 +321,7 @@ def recovered(record: Record) -> Iterator[str]:
 JUDGES = {"twice": never_twice, "lost-write": no_write_lost, "fencing": fenced_with_cause, "outage": back_in_time,
           "retry": back_by_retry, "starts": starts_failed, "health": honest_health, "promise": promise_kept,
           "overstated": none_overstated, "unreported": none_unreported, "restored": honest_restoration,
-          "command": commands_answered, "recovery": recovered}
+          "command": commands_answered, "recovery": recovered, "stateless": served_without_fencing}
 
 
 def judge(record: Record) -> list[tuple[str, str]]:

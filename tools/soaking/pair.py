@@ -39,12 +39,13 @@ _UNITS = {
     "soak-rejoin": _AT_BOOT + f"Environment=ip={DATABASE_ADDRESS}\nExecStart=/usr/local/sbin/soak-rejoin\n",
     "soak-front": _AT_BOOT + f"ExecStart=sh -c '{ADD_INTERFACE}'\n",
 }
+_LOGIN = "echo first | duet resource create login ocf:lab:login password=- --group hagroup --before VIP"
 # The second address is the last member, so its client notices whenever Duet has stopped any part of the group.
 _MORE_RESOURCES = f"""set -e
 duet resource create late systemd:late --group hagroup
 duet resource create front ocf:heartbeat:IPaddr2 ip={FRONT_ADDRESS} cidr_netmask=24 op monitor interval=30s \
     --group hagroup
-echo first | duet resource create login ocf:lab:login password=- --group hagroup --before VIP"""
+{_LOGIN}"""
 
 
 def holds(node: Node, address: str) -> bool:
@@ -64,6 +65,7 @@ class Pair:
         self.acknowledged: list[int] = []
         self.drifts: list[tuple[Node, str]] = []  # with the script that repairs each
         self.on_both = False  # haproxy is a clone beside the group, instead of a member
+        self.stateless = False  # the group has requires=nothing
 
     def build(self) -> None:
         """Builds the pair from scratch, replacing any existing nodes."""
@@ -82,16 +84,29 @@ class Pair:
             first.run(["duet", "cluster", "auth", second.name, f"--token={second.sh('duet token')}"])
         example.run(first, f"{example.IN_NODE}/cluster.sh", "duet")
         first.sh(_MORE_RESOURCES)
-        self.on_both = False
+        self.on_both = self.stateless = False
         self.database.set_up(synchronous=True)
         for node in self.nodes:
             node.sh("systemctl enable soak-rejoin duetd")
         self._wait_healthy()
 
-    def arrange(self, on_both: bool) -> None:
-        """Changes the arrangement by creating its resources anew: a conversion would keep the address's agent."""
-        if on_both == self.on_both:
+    def arrange(self, on_both: bool, stateless: bool) -> None:
+        """Changes the arrangement. A stateless group cannot have the resource with the secret, for its agent's sake."""
+        if (on_both, stateless) == (self.on_both, self.stateless):
             return
+        first = self.nodes[0]
+        if self.stateless:
+            first.sh(f"duet resource meta hagroup requires= && {_LOGIN} --wait=40")
+        if on_both != self.on_both:
+            self._create_anew(on_both)
+        if stateless:
+            first.sh("duet resource delete login --yes")
+            first.sh("duet resource meta hagroup requires=nothing --force --wait=40")  # `late` is an unknown unit
+        self.on_both, self.stateless = on_both, stateless
+        self._wait_healthy()
+
+    def _create_anew(self, on_both: bool) -> None:
+        """A conversion would keep the address's agent."""
         first, second = self.nodes
         first.sh("duet resource delete hagroup --yes")
         if on_both:
@@ -101,8 +116,6 @@ class Pair:
             first.sh("duet resource delete haproxy-clone --yes")
             example.run(first, f"{example.IN_NODE}/cluster.sh", "duet")
         first.sh(f"{_MORE_RESOURCES} --wait=40")
-        self.on_both = on_both
-        self._wait_healthy()
 
     def down(self) -> None:
         """Removes the lab."""

@@ -25,6 +25,7 @@ def play(pair: Pair, plan: Round) -> tuple[Record, dict[str, str]]:
     """Returns the record, and the nodes' statuses by the moment at which they were taken."""
     observer, statuses = Observer(pair), {}
     record = observer.record
+    record.stateless = plan.stateless
     with observer.running():
         try:
             roles = pair.roles()

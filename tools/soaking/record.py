@@ -70,4 +70,5 @@ class Record:
     stalls: list[Span] = field(default_factory=list)  # of the machine that runs the soak
     acknowledged: list[int] = field(default_factory=list)  # rows, since the pair was built
     stored: list[int] | None = None  # None if no primary answered at the end
+    stateless: bool = False  # the haproxy group has requires=nothing
     unrecovered: str = ""  # why the pair did not become healthy again

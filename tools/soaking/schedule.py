@@ -6,13 +6,14 @@ import random
 import re
 from typing import Collection, Iterator, NamedTuple
 
-from .judges import BOUNDS, OK_BEFORE_CUT
+from .judges import BOUNDS, OK_BEFORE_CUT, STATELESS_BOUND
 from .kinds import COMMANDS, DRIFTS, FAULTS, HOST_FAULTS, KINDS, PASSING, ROUTINE
 
 # Nodes are named by their database role when the round begins, so a round can be replayed without those before it.
 ROLES = ("primary", "replica")
 _NEED_THE_GROUP = ("kill-haproxy", "stop-haproxy", "delete-address", "restart-haproxy", "reload-haproxy")
 _ON_BOTH = "on-both"
+_STATELESS = "stateless"
 _FAULTS_IN_A_TURN = 2  # of one arrangement
 # None of these is a cleanup, or kills a start, which would end the retries.
 _BESIDE_A_PASSING_CAUSE = ("kill-duetd", "kill-helpers", "hang-journal", "full-disk", "power-cut", "standby",
@@ -37,28 +38,34 @@ class Step(NamedTuple):
 
 
 class Round(NamedTuple):
-    """`web` is the node on which the haproxy group begins. With `on_both`, haproxy is a clone beside that group."""
+    """`web` is the node on which the haproxy group begins. With `on_both`, haproxy is a clone beside that group.
+    With `stateless`, the group has requires=nothing."""
     web: str
     steps: tuple[Step, ...]
     on_both: bool = False
+    stateless: bool = False
 
     def __str__(self) -> str:
-        return " ".join([f"web={self.web}", *[_ON_BOTH] * self.on_both, *map(str, self.steps)])
+        return " ".join([f"web={self.web}", *[_ON_BOTH] * self.on_both, *[_STATELESS] * self.stateless,
+                         *map(str, self.steps)])
 
 
 def draw(seed: int, two_hosts: bool = False) -> Iterator[Round]:
     """Yields endless rounds, in which the arrangements take turns. All faults occur before one repeats. Rounds in
     between test that a takeover works when the health is OK. Each turn begins with a passing cause and an incident
-    that is hard to report."""
+    that is hard to report, and a loss without fencing while the haproxy group is stateless."""
     dice = random.Random(seed)
     faults = FAULTS | HOST_FAULTS if two_hosts else FAULTS
     next_faults = _shuffled(faults, dice)
     causes = dice.sample(sorted(PASSING), len(PASSING))
     incidents = itertools.cycle(dice.sample(_INCIDENTS, len(_INCIDENTS)))
+    own_dice = random.Random(f"{seed} {_STATELESS}")
+    losses = _shuffled(["cut", "unplug", "host-power-cut" if two_hosts else "power-cut"], own_dice)
     # The number of causes is even, so on the way back each meets the other arrangement.
     for on_both, cause in zip(itertools.cycle(dice.sample([False, True], 2)), itertools.cycle(causes + causes[::-1])):
         yield _passing_round(cause, on_both, dice)
         yield next(incidents)(on_both, dice)
+        yield _stateless_round(next(losses), on_both, own_dice)
         for fault in itertools.islice(next_faults, _FAULTS_IN_A_TURN):
             others = ROUTINE if dice.random() < 0.25 else faults | COMMANDS
             yield _fault_round(fault, others, on_both and not KINDS[fault].group_only, dice)
@@ -113,6 +120,18 @@ def _passing_round(cause: str, on_both: bool, dice: random.Random) -> Round:
     return Round(web, (Step(0, at + dice.randint(1, 25), cause, web), beside), on_both)
 
 
+def _stateless_round(loss: str, on_both: bool, dice: random.Random) -> Round:
+    """The node of the haproxy group is lost and cannot be fenced, and then returns. The database must wait for it."""
+    web = dice.choice(ROLES)
+    survivor, seconds = ROLES[1 - ROLES.index(web)], int(STATELESS_BOUND) + dice.randint(3, 12)
+    steps = [Step(1, seconds, loss, web)]
+    if loss not in HOST_FAULTS:  # the nodes have joined again before the fence daemon is back
+        steps.insert(0, Step(0, seconds + 15, "kill-virtd", survivor))
+    if dice.random() < 0.3:
+        steps.append(Step(dice.randint(6, seconds), 0, "kill-duetd", survivor))
+    return Round(web, tuple(steps), on_both, True)
+
+
 def _healed_stall(on_both: bool, dice: random.Random) -> Round:
     """The node of the haproxy group stalls while it cannot be fenced, and recovers. Later it is lost and fenced."""
     web, stall = dice.choice(ROLES), dice.randint(6, 8)
@@ -151,11 +170,13 @@ def parse(text: str, two_hosts: bool = False) -> list[Round]:
     rounds = []
     for line in filter(str.strip, re.split(r"[;\n]", re.sub(r"#.*", "", text))):
         web, *steps = line.split()
-        if on_both := _ON_BOTH in steps:
-            steps.remove(_ON_BOTH)
+        on_both, stateless = _ON_BOTH in steps, _STATELESS in steps
+        steps = [word for word in steps if word not in (_ON_BOTH, _STATELESS)]
         if web not in [f"web={role}" for role in ROLES] or not steps:
             raise ScheduleError(f"'{line.strip()}' is no round: write web=primary or web=replica, then the steps")
-        rounds.append(Round(web.removeprefix("web="), tuple(map(_parse_step, steps)), on_both))
+        rounds.append(Round(web.removeprefix("web="), tuple(map(_parse_step, steps)), on_both, stateless))
+        if stateless and any(step.kind == "secret" for step in rounds[-1].steps):
+            raise ScheduleError(f"a stateless group has no resource with a secret; leave out {_STATELESS}")
     if not rounds:
         raise ScheduleError("the schedule has no round; an example: web=primary 0:kill-haproxy@primary")
     for step, on_both in ((step, one.on_both) for one in rounds for step in one.steps):
