@@ -73,8 +73,7 @@ bool hangs_on(const ClusterState& state, const ObjectId& id, NodeId node) {
 
 /// The first checks after a start may fail harmlessly. After a resource failure, they show that it is still down.
 Severity level_of_silence(const ClusterView& view, const ObjectId& id, NodeId node) {
-  if (view.state.node(node).fitness.is_mute(id) && is_beside_follower(view, id, node))
-    return Severity::error;
+  if (view.state.node(node).fitness.is_mute(id) && is_beside_follower(view, id, node)) return Severity::error;
   const ResourceState& resource = view.state.resources.at(id);
   const bool has_failed =
       !resource.on.at(node).failures.empty() ||

@@ -127,7 +127,7 @@ bool lacks_floating_address(std::string_view complaint, const ClusterConfig& con
     return false;
   std::string host{complaint.substr(before.size(), complaint.rfind(':', complaint.find(" failed")) - before.size())};
   std::erase_if(host, [](char letter) { return letter == '[' || letter == ']'; });
-  const auto address = xvm::parse_address(host);
+  const auto address = net::parse_address(host);
   return address && std::ranges::any_of(config.primitives,
                                         [&](const Primitive& one) { return doctor::floating_address(one) == address; });
 }
