@@ -56,7 +56,7 @@ std::vector<std::string> advised_words(std::string text) {
       "manages refused resolves runs stores supports takes uses waits command",
       ' ');
   if (text.ends_with(' ')) text += '%';  // the code appends the rest
-  for (const char* end : {", ", "; ", ": ", ". ", ".\n", "  ", " \\"})
+  for (const char* end : {", ", "; ", ": ", ". ", ".\n", "  ", " \\", " \"$@\""})
     text.resize(std::min(text.find(end), text.size()));
   text.resize(std::min(text.find_first_of("'`()[<>|&\n"), text.size()));
   std::vector<std::string> words;

@@ -199,7 +199,7 @@ TEST_CASE("cib: entities, broken XML and huge files are refused with the reason"
   CHECK_THAT(refusal_of("<!DOCTYPE cib [<!ENTITY x SYSTEM 'other.xml'>]><cib>&x;</cib>"), Contains("DOCTYPE"));
   CHECK_THAT(refusal_of("<cib>\n<configuration></cib>"), Contains("line 2"));
   CHECK_THAT(refusal_of(cib_of("") + "<cib/>"), Contains("line 1"));
-  CHECK_THAT(refusal_of(""), Contains("no complete XML element"));
+  CHECK_THAT(refusal_of(""), Contains("it is empty"));
   CHECK_THAT(refusal_of("<crm_mon/>"), Contains("no <configuration>"));
   CHECK_THAT(refusal_of(repeated("<a>", 1000)), Contains("nested"));
   CHECK_THAT(refusal_of("<cib>" + repeated("<a/>", xml_element_limit) + "</cib>"), Contains("elements"));
