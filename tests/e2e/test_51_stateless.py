@@ -37,7 +37,7 @@ def test_takeover_without_a_fence_host(c):
     with _stateless_without_fence_host(c):
         c.duet("server1", "resource create data ocf:labtest:Puppet op monitor interval=10s")
         c.duet("server1", "resource move data server1 --wait=30")
-        said = c.duet("server1", "simulate --down=server1 --fence-host-down").stdout
+        said = c.duet("server1", "simulate --down=server1 --fence-host-down", check=False).stdout
         expect("only its stateless services fail over (hagroup)" in said, said)
         with Watch(c) as watch:
             c.server1.unplug()
@@ -110,7 +110,7 @@ def test_what_is_refused(c):
     c.sh("server1", "duet config show --output-format=json | sed s/starts-unfenced/description/ >/run/c")
     c.duet("server1", "resource meta hagroup requires=")
     expect("starts-unfenced" not in c.duet("server1", "resource config hagroup").stdout, "the mark is left")
-    c.duet("server1", "apply /run/c --yes")
+    c.duet("server1", "apply -f /run/c --yes")
     expect("starts-unfenced" in c.duet("server1", "resource config hagroup").stdout, "apply has set no mark")
     c.duet("server1", "resource meta hagroup requires= description=")
 
