@@ -47,7 +47,8 @@ def test_takeover_without_a_fence_host(c):
         for words in ("hagroup runs on server4 beside server1, which has not been fenced", "server1: UNCLEAN"):
             expect(words in said, f"the status does not say '{words}':\n{said}")
         expect(c.where("data", "server4") is None, "an ordinary resource was taken over")
-        expect("without fencing" in c.duet("server4", "why VIP").stdout, "why does not tell of the takeover")
+        said = c.duet("server4", "why VIP", check=False).stdout
+        expect("without fencing" in said, "why does not tell of the takeover")
         expect("did not wait for its fencing" in c.duet("server4", "events --incidents").stdout, "no such incident")
         started, plugged = c.unit_start("server4"), c.now()
         c.server1.plug()
@@ -70,7 +71,7 @@ def _split_the_heartbeat(c, count):
             with links.dropping(c, HEARTBEAT):
                 c.wait(lambda: all(_is_unclean(c, name) for name in c.nodes), 20, "both nodes have seen the split", 0.3)
                 time.sleep(ON_HEARTBEAT_ALONE)
-                said = c.duet("server4", "why VIP").stdout
+                said = c.duet("server4", "why VIP", check=False).stdout
                 expect("another machine still answers for its address" in said, said)
             c.wait_online(40)
         seen = watch.stop(1)
