@@ -7,7 +7,8 @@ namespace duet::sim {
 namespace {
 
 net::IpAddress address_of(int node) {
-  return {.bytes = {192, 0, 2, static_cast<std::uint8_t>(node + 1)}};
+  const std::array<std::uint8_t, 4> bytes{192, 0, 2, static_cast<std::uint8_t>(node + 1)};
+  return {net::Family::ipv4, bytes};
 }
 
 }  // namespace
