@@ -10,9 +10,9 @@
     duet_package_files: "{{ query('fileglob', playbook_dir ~ '/duet_*.deb') }}"
     duet_fence_key: fence_xvm.key
     duet_config: |
-      duet stonith create vmfence fence_xvm pcmk_host_map={{ map | quote }}
-      duet resource create VIP ocf:heartbeat:IPaddr2 ip={{ ip | quote }} cidr_netmask=24 \
+      duet stonith create vmfence fence_xvm pcmk_host_map={{ map | quote }} notice=yes op monitor interval=30s
+      duet resource create VIP ocf:duet:IPaddr2 ip={{ ip | quote }} cidr_netmask=24 \
           op monitor interval=30s meta tickle-clients=true --group hagroup
-      duet resource create haproxy systemd:haproxy --group hagroup
+      duet resource create haproxy systemd:haproxy op monitor interval=60s --group hagroup
   roles:
     - duet

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "cli/change/declared/others_work.hpp"
 #include "cli/formats/config_text.hpp"
 #include "cli/shell/config_file.hpp"
 #include "cli/words/arguments.hpp"
@@ -204,7 +205,7 @@ Outcome<Declared> declared_config(Shell& shell, const ClusterConfig& now, Cluste
   refer_to_kept_secrets(shell, now, *file);
   if (!prune) keep_rest(*file, plain);
   add_stateless_marks(now, *file);
-  std::vector<KeptState> kept = keep_operating_state(now, *file);
+  std::vector<KeptState> kept = keep_others_work(now, *file);
   return Declared{std::move(*file), std::move(kept)};
 }
 

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <set>
 
+#include "cli/change/declared/others_work.hpp"
 #include "cli/commands/configuration/show.hpp"
 #include "cli/commands/tables/table.hpp"
 #include "cli/formats/command_lines.hpp"
@@ -18,6 +19,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/codec/config_codec.hpp"
 #include "core/model/options.hpp"
+#include "core/model/readiness.hpp"
 #include "core/model/rule.hpp"
 
 namespace duet::cli {
@@ -38,6 +40,7 @@ struct Statement {
   std::size_t line = 0;
   Invocation call;
   [[nodiscard]] bool is(std::string_view words) const { return call.command->words == words; }
+  [[nodiscard]] bool creates() const { return is("resource create") || is("stonith create"); }
 };
 
 tl::unexpected<Failure> no_configuration(const Invocation& call) {
@@ -89,7 +92,7 @@ ClusterConfig foreign_objects(const ClusterConfig& now, const std::vector<Statem
   std::set<ObjectId> cloned;
   for (const Statement& statement : statements) {
     const std::vector<std::string>& args = statement.call.args;
-    if (statement.is("resource create") || statement.is("stonith create")) made.insert(args[0]);
+    if (statement.creates()) made.insert(args[0]);
     if (statement.is("resource group add")) grouped.insert(args.begin() + 1, args.end());
     if (statement.is("resource clone") || statement.is("resource promotable") || statement.is("resource master"))
       cloned.insert(args.begin(), args.end());
@@ -144,6 +147,22 @@ void keep_spelling_of_rules(const ClusterConfig& now, ClusterConfig& file) {
   }
 }
 
+/// The ids of the orders and colocations without which `config` would not have this finding.
+std::vector<ObjectId> constraints_behind(ClusterConfig config, const Finding& finding) {
+  std::vector<ObjectId> ids;
+  const auto try_each = [&](auto& constraints) {
+    for (auto place = constraints.begin(); place != constraints.end(); ++place) {
+      auto item = std::move(*place);
+      place = constraints.erase(place);
+      if (std::ranges::count(validate(config), finding.text, &Finding::text) == 0) ids.push_back(item.id);
+      place = constraints.insert(place, std::move(item));
+    }
+  };
+  try_each(config.orders);
+  try_each(config.colocations);
+  return ids;
+}
+
 class Drafter {
  public:
   Drafter(Shell& shell, const ClusterConfig& now, ClusterConfig foreign)
@@ -161,8 +180,15 @@ class Drafter {
     shell_.draft = &draft_;
     const auto done = call.command->run(shell_, call);
     shell_.draft = nullptr;
+    if (!done && done.error().code == Exit::exists && statement.creates() && lines_.contains(call.args[0])) {
+      return failure({.what = fmt::format("line {} already makes {}", lines_.at(call.args[0]), call.args[0]),
+                      .fix = "remove one of the two lines, or choose another id"});
+    }
     if (!done) return tl::unexpected(done.error());
     if (!draft_.edits) return no_configuration(call);
+    // `create` drops an empty value, but the line has mentioned the list.
+    if (statement.creates() && std::ranges::count(call.args, fmt::format("{}=", ready_files_name)) > 0)
+      end_in_cluster(UpdateResource{call.args[0], {}, {{ready_files_name, ""}}, {}});
     for (const ConfigEdit& edit : *draft_.edits) {
       const auto error = std::visit([&](const auto& one) { return admin::apply(draft_.view.effective, one); }, edit);
       if (error && error->code != Errc::unchanged) return failure(to_failure(*error));
@@ -182,13 +208,16 @@ class Drafter {
     finish_values(file);
     keep_spelling_of_rules(rest_, file);
     if (auto fits = check_config_size(file, encode(file).size()); !fits) return tl::unexpected(fits.error());
-    auto declared = declared_config(shell_, rest_, std::move(file), prune, ask);
+    auto declared = declared_config(shell_, rest_, file, prune, ask);
     if (!declared) return declared;
+    keep_leftovers(rest_, file, declared->config);
     // duetd would refuse these too, but does not know the line.
     const std::vector<Finding> known = validate(rest_);
     for (const Finding& finding : validate(declared->config)) {
-      const auto line = lines_.find(finding.subject);
-      if (finding.is_error() && line != lines_.end() && std::ranges::count(known, finding.text, &Finding::text) == 0)
+      if (!finding.is_error() || std::ranges::count(known, finding.text, &Finding::text) > 0) continue;
+      if (finding.text.find("constraints form a cycle") != std::string::npos)
+        return failure(cycle_failure(declared->config, finding));
+      if (const auto line = lines_.find(finding.subject); line != lines_.end())
         return failure(at_line(line->second, {.what = finding.text, .fix = finding.fix}));
     }
     declared->lines = std::move(lines_);
@@ -196,6 +225,25 @@ class Drafter {
   }
 
  private:
+  /// The subject of a cycle is any of its resources. Its cause is a constraint, which may be only in the cluster.
+  [[nodiscard]] Failure cycle_failure(const ClusterConfig& config, const Finding& finding) const {
+    std::size_t last_line = 0;
+    std::vector<ObjectId> kept;
+    for (const ObjectId& id : constraints_behind(config, finding)) {
+      if (const auto line = lines_.find(id); line != lines_.end()) {
+        last_line = std::max(last_line, line->second);
+      } else {
+        kept.push_back(id);
+      }
+    }
+    Failure cycle{.code = Exit::data, .what = finding.text, .fix = "remove one of the constraints from the file"};
+    if (!kept.empty()) {
+      cycle.why = fmt::format("the cluster has {}, and what the file does not have stays", join(kept, ", "));
+      cycle.fix = "apply the file with --prune, or first: duet constraint delete " + kept.front();
+    }
+    return last_line == 0 ? cycle : at_line(last_line, cycle);
+  }
+
   /// The id of the object that the edit makes or changes; empty if it has none.
   static ObjectId subject_of(const ConfigEdit& edit) {
     return std::visit(

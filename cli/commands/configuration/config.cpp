@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "cli/change/change.hpp"
+#include "cli/change/declared/others_work.hpp"
 #include "cli/commands/configuration/declared_file.hpp"
 #include "cli/commands/configuration/known_config.hpp"
 #include "cli/commands/configuration/show.hpp"
@@ -80,8 +81,10 @@ Outcome<Exit> export_config(Shell& shell, const Invocation& call) {
   const auto view = view_with_known_config(shell);
   if (!view) return tl::unexpected(view.error());
   shell.out(fmt::format("{}\n", frame_begin));
-  print_commands(shell, for_export((*view)->effective));
+  print_commands(shell, for_export(without_leftovers((*view)->effective)));
   shell.out(fmt::format("{}\n", frame_end));
+  for (const KeptState& state : operating_state_of((*view)->effective))
+    shell.remark(escape_line(fmt::format("the export holds {}, so each apply of it sets that again", state.what)));
   return Exit::ok;
 }
 

@@ -9,8 +9,12 @@ namespace duet::cli {
 
 Outcome<Declared> declared_file(Shell& shell, const ClusterConfig& now, const std::string& path, bool prune,
                                 const SecretSource& ask) {
-  const auto text = text_of_file(path);
-  if (!text) return tl::unexpected(text.error());
+  auto text = text_of_file(path);
+  if (!text) {
+    // The usual advice is for commands that edit a file. One that is too large has a reason, and its own advice.
+    if (text.error().why.empty()) text.error().fix = "name a file of commands; to make one: duet export cmd >FILE";
+    return tl::unexpected(text.error());
+  }
   if (may_be_commands(*text)) {
     auto declared = declared_by_commands(shell, now, *text, prune, ask);
     return declared ? std::move(declared) : in_file(path, declared.error());

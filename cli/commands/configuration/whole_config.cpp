@@ -12,6 +12,7 @@
 #include "cli/change/commit/undone_failures.hpp"
 #include "cli/change/declared/declared.hpp"
 #include "cli/change/declared/former_secrets.hpp"
+#include "cli/change/declared/others_work.hpp"
 #include "cli/commands/configuration/declared_file.hpp"
 #include "cli/commands/configuration/pushed.hpp"
 #include "cli/commands/handlers.hpp"
@@ -164,6 +165,7 @@ Outcome<Exit> apply_file(Shell& shell, const Invocation& call) {
     ask = [&](const std::string& what) { return read_secret(shell, what, "-", {}).value_or(""); };
   auto wanted = declared_file(shell, (*view)->effective, *path, prune, ask);
   if (!wanted) return tl::unexpected(wanted.error());
+  tell_of_others_work(shell, (*view)->effective, wanted->config);
   const auto lines = std::move(wanted->lines);
   auto done = change_to_file(shell, call, *path, std::move(*wanted), prune ? Asking::deletions : Asking::nothing);
   if (const auto line = done ? lines.end() : lines.find(done.error().subject); line != lines.end())

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // `apply` and `diff` with a file of commands.
+#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "cli/formats/command_lines.hpp"
@@ -94,7 +95,8 @@ TEST_CASE("command file: what cannot be applied is refused with its line, and no
       {"duet node standby", "'node standby' needs the name of a node"},
       {"duet resource disable a --wait", "--wait cannot apply to a single line"},
       {"duet resource craete b Dummy", "no command 'resource craete'"},
-      {"duet resource create a systemd:nginx", "a exists with other settings"},
+      {"duet resource create a systemd:nginx", "line 1 already makes a"},
+      {"duet stonith create a fence_xvm", "line 1 already makes a"},
       {"duet constraint order a then nothing", "no resource 'nothing'"},
       {"duet constraint order a then a", ""}};
   for (const auto& [line, message] : cases) {
@@ -201,6 +203,111 @@ TEST_CASE("command file: a state is kept unless a line ends it", "[cli][commandf
   CHECK(cluster.config().locations.size() == 1);
   cluster.run("resource clear hagroup");
   CHECK(cluster.run("export cmd").out == text);
+}
+
+TEST_CASE("command file: an export has no leftover that would end a later state", "[cli][commandfile]") {
+  FiledCluster cluster;
+  const std::string plain = cluster.run("export cmd").out;
+  for (const char* line :
+       {"property set maintenance-mode=false stop-all-resources=false", "node attribute server4 standby=off",
+        "resource defaults update is-managed=true", "resource meta hagroup maintenance=false",
+        "resource meta VIP target-role=Started is-managed=true"})
+    cluster.run(line);
+  const Printed exported = cluster.run("export cmd");
+  CHECK(exported.out == plain);
+  CHECK(exported.err.empty());
+  CHECK(cluster.attempt(plain, "diff").code == 0);
+  CHECK(cluster.attempt(plain, "apply --prune").err == "unchanged\n");
+
+  cluster.run("property set maintenance-mode=true");
+  CHECK_THAT(cluster.attempt(plain).err, Contains("maintenance-mode=true of the cluster is kept"));
+  CHECK(cluster.config().properties.at("maintenance-mode") == "true");
+
+  // Below an unmanaged group, the member's value makes a difference.
+  cluster.run("resource meta hagroup is-managed=false");
+  const std::string overriding = cluster.run("export cmd").out;
+  CHECK_THAT(overriding, Contains("is-managed=true"));
+  for (const std::string& text : {plain, overriding}) CHECK(cluster.attempt(text, "diff").code == 0);
+  cluster.apply(plain + "duet resource meta hagroup is-managed=false\n");
+  CHECK(!cluster.config().primitive("VIP")->meta.contains("is-managed"));
+}
+
+TEST_CASE("command file: export and apply name the state that they hold, begin or end", "[cli][commandfile]") {
+  FiledCluster cluster;
+  for (const char* line : {"node standby server4", "resource disable haproxy", "resource ban hagroup server4"})
+    cluster.run(line);
+  const Printed held = cluster.run("export cmd");
+  CHECK_THAT(held.err, Contains("Note: the export holds standby=on of node server4") &&
+                           Contains("holds target-role=Stopped of haproxy") && Contains("holds constraint cli-ban-"));
+  CHECK(cluster.attempt(held.out).err == "unchanged\n");
+  CHECK_THAT(cluster.attempt("duet node attribute server4 standby=off\nduet resource enable haproxy\n").err,
+             Contains("Note: the file ends standby=on of node server4\n") &&
+                 Contains("the file ends target-role=Stopped of haproxy") && !Contains("the file sets"));
+  CHECK_THAT(cluster.attempt(held.out).err,
+             Contains("Note: the file sets standby=on of node server4 (to end it: duet node unstandby server4)") &&
+                 !Contains("the file ends") && !Contains("sets constraint"));
+}
+
+TEST_CASE("command file: ready-files stay unless mentioned, and a shorter list warns", "[cli][commandfile]") {
+  FiledCluster cluster;
+  const std::string silent = cluster.run("export cmd").out;
+  cluster.run("resource meta haproxy ready-files=haproxy.cfg");
+  const std::string stale = cluster.run("export cmd").out;
+  const std::string add = "resource meta haproxy ready-files=haproxy.cfg,site.pem,two.pem";
+  cluster.run(add);
+  CHECK(cluster.attempt(silent, "diff").code == 0);
+  for (const char* command : {"apply", "apply --prune"})
+    CHECK_THAT(cluster.attempt(silent, command).err, Contains("two.pem of haproxy is kept") && Contains("unchanged"));
+
+  const std::string warning = "the nodes no longer compare these files of haproxy: ";
+  CHECK(cluster.attempt(stale, "diff").code == 1);
+  const Printed shorter = cluster.attempt(stale, "apply --output-format=json");
+  CHECK_THAT(shorter.err, Contains("Warning: " + warning + "site.pem, two.pem\n"));
+  CHECK_THAT(shorter.out, Contains(warning));
+  for (const char* text : {"duet resource meta haproxy ready-files=\n",
+                           "duet resource create haproxy systemd:haproxy meta ready-files=\n"}) {
+    cluster.run(add);
+    CHECK_THAT(cluster.attempt(text).err, Contains(warning + "haproxy.cfg, site.pem, two.pem"));
+    CHECK(!cluster.config().primitive("haproxy")->meta.contains("ready-files"));
+  }
+}
+
+TEST_CASE("command file: the manual's example is the pair that init makes", "[cli][commandfile]") {
+  std::ifstream page{DUET_SCHEMAS "/../configuration-file.md"};
+  std::string example;
+  for (std::string line; std::getline(page, line) && (example.empty() || !line.empty());) {
+    if (!example.empty() || line == "    # The web pair") example += line + "\n";
+  }
+  FiledCluster cluster;
+  cluster.daemon.view = empty_view();
+  cluster.run(
+      "init TestCluster server4 --token=C0DE --fence-map=server1:Node1;server4:Node4 --vip=192.168.122.100/24 "
+      "--service=haproxy");
+  cluster.run("resource meta haproxy ready-files=haproxy.cfg");
+  const Printed difference = cluster.attempt(example, "diff");
+  INFO(difference.out << difference.err);
+  CHECK(difference.code == 0);
+}
+
+TEST_CASE("command file: a cycle is blamed on its constraints", "[cli][commandfile]") {
+  FiledCluster cluster;
+  const std::string both = "duet resource create a Dummy\nduet resource create b Dummy\n";
+  cluster.apply(both + "duet constraint order b then a id=back\n");
+  const Printed grouped = cluster.attempt(both + "duet resource group add g a b\n");
+  CHECK(grouped.code == 65);
+  CHECK_THAT(grouped.err, Contains("form a cycle") && !Contains("line ") && Contains("the cluster has back,") &&
+                              Contains("--prune, or first: duet constraint delete back"));
+  CHECK_THAT(cluster.attempt(both + "duet constraint order a then b\n").err,
+             Contains("line 3: these order") && Contains("the cluster has back,"));
+  CHECK_THAT(cluster.attempt(both + "duet constraint order b then a id=back\nduet resource group add g a b\n").err,
+             Contains("line 3: these order") && !Contains("--prune"));
+}
+
+TEST_CASE("command file: one that cannot be read leads to export cmd", "[cli][commandfile]") {
+  FiledCluster cluster;
+  const Printed refused = duet(cluster.daemon, "apply -f /");
+  CHECK(refused.code == 1);
+  CHECK_THAT(refused.err, Contains("duet export cmd >FILE") && !Contains("cib"));
 }
 
 TEST_CASE("command file: secrets and masked URLs stay, and are asked for only on a terminal", "[cli][commandfile]") {
