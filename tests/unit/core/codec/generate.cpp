@@ -506,10 +506,10 @@ StreamMessage Generator::stream(std::size_t index) {
   out.sequence = u64();
   out.epoch = u32();
   out.ring = u64();
-  const auto reported = [this] {
+  const auto ran = [this] {
     return ReportedOp{id(), maybe_op_id(), pick<Action>(), flip(), maybe<OpOutcome>([this] { return outcome(); })};
   };
-  const auto failures = [this] { return ReportedFailures{id(), failure_records(), flip()}; };
+  const auto failed = [this] { return ReportedFailures{id(), failure_records(), flip()}; };
   switch (index % std::variant_size_v<StreamBody>) {
     case 0:
       out.body = hello();
@@ -524,8 +524,7 @@ StreamMessage Generator::stream(std::size_t index) {
       std::get<Tick>(out.body).delay = {{{u64(), u32() % OutletTime::longest_ms}}, u32(), u32(), u32()};
       break;
     case 3:
-      out.body =
-          JoinReport{list<ReportedOp>(3, reported), ids(), flip(), list<ReportedFailures>(2, failures), ids(), ids()};
+      out.body = JoinReport{list<ReportedOp>(3, ran), ids(), flip(), list<ReportedFailures>(2, failed), ids(), ids()};
       break;
     case 4:
       out.body = JoinRecorded{node(), incarnation()};
