@@ -23,6 +23,7 @@
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/readiness.hpp"
+#include "core/model/reference_node.hpp"
 #include "core/model/stateless.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/crash_loop.hpp"
@@ -443,7 +444,7 @@ Explanation why_node(const ClusterView& view, NodeId node) {
     out.text += fmt::format("  {}\n", escape_line(impairment_text(status.name, one), 400));
   }
   for (const ServiceNote& fault : status.fitness.readiness.value_or(Readiness{}).faults) {
-    out.text += fmt::format("  {}\n", escape_line(unready_text(status.name, fault), 400));
+    out.text += fmt::format("  {}\n", escape_line(judge_fault(view.effective, view.state, node, fault).text, 400));
   }
   for (const ServiceNote& test : status.fitness.readiness.value_or(Readiness{}).tests) {
     if (!test.text.empty()) out.text += fmt::format("  {}\n", escape_line(verdict_text(test), 400));

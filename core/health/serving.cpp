@@ -16,6 +16,7 @@
 #include "core/model/known_agents.hpp"
 #include "core/model/members.hpp"
 #include "core/model/readiness.hpp"
+#include "core/model/reference_node.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/temporary_stop.hpp"
 #include "core/model/ties.hpp"
@@ -43,20 +44,6 @@ std::string_view silence_of(const ClusterView& view, const Primitive& primitive,
     return {};
   if (const auto verdict = fitness.check_of(primitive.id)) return *verdict;
   return fitness.lacks(Ability::check) ? "" : "its check has not passed yet";  // that lack is reported separately
-}
-
-/// The primitives of the clones without roles that the resource is colocated with.
-std::vector<ObjectId> followed_clones(const ClusterConfig& config, const ObjectId& id) {
-  std::vector<ObjectId> followed;
-  for (const ColocationConstraint& tie : config.colocations) {
-    const auto clone = tie.score > Score{0} ? clone_options(config, tie.with) : std::nullopt;
-    if (!clone || clone->promotable || clone->max < 2 ||
-        std::ranges::count(primitives_of(config, tie.resource), id) == 0)
-      continue;
-    if (config.clone_around(id) == nullptr)
-      std::ranges::copy(primitives_of(config, tie.with), std::back_inserter(followed));
-  }
-  return followed;
 }
 
 /// Clients reach the instance beside the address, however well the other one answers.
@@ -282,8 +269,11 @@ std::vector<Finding> unready_reasons(const ClusterView& view) {
                          fmt::format("{} has not examined its readiness yet", name)});
     for (const ServiceNote& fault : readiness->faults) {
       if (view.effective.primitive(fault.resource) == nullptr) continue;  // deleted since the node's report
-      reasons.push_back({Code::resource_not_ready, Severity::warning, fault.resource, name, unready_text(name, fault),
-                         fmt::format("repair it on {}; for details: duet doctor", name)});
+      const JudgedFault judged = judge_fault(view.effective, view.state, node, fault);
+      if (std::ranges::count(reasons, judged.text, &Finding::text) > 0) continue;  // both nodes report a difference
+      reasons.push_back({Code::resource_not_ready, Severity::warning, fault.resource, judged.node, judged.text,
+                         judged.node.empty() ? "find out which version is right, and roll that out: duet doctor"
+                                             : fmt::format("repair it on {}; for details: duet doctor", judged.node)});
     }
   }
   return reasons;

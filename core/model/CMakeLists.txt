@@ -8,6 +8,6 @@ duet_library(model LAYER 1
           validate_values.cpp option_review.cpp alerts.cpp reason.cpp clone.cpp node_attributes.cpp rule.cpp
           validate_clones.cpp without_effect.cpp migration.cpp
           power_state.cpp service_check.cpp ties.cpp move.cpp node_health.cpp readiness.cpp temporary_stop.cpp
-          stop_time.cpp covered_files.cpp known_agents.cpp meta_options.cpp dlm.cpp
+          reference_node.cpp stop_time.cpp covered_files.cpp known_agents.cpp meta_options.cpp dlm.cpp
           retry_options.cpp group_order.cpp public_phrases.cpp public_text.cpp operating_state.cpp own_address.cpp
   DEPENDS base)

@@ -9,6 +9,7 @@
 #include "core/health/status_model.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/readiness.hpp"
+#include "core/model/reference_node.hpp"
 
 namespace duet::cli {
 
@@ -36,13 +37,11 @@ void compare_node_files(const ClusterView& view, const Readiness& one, const Rea
         {Code::file_differs, file.resource}, Area::config, "",
         fmt::format("{} of {} differs between the nodes: after a failover it may serve something else",
                     file.name.empty() ? "the configuration" : "the file " + file.name, file.resource),
-        file.name.empty()
-            ? fmt::format("copy it to the other node; if they must differ: duet resource meta {} {}=false",
-                          file.resource, readiness_name)
-            : fmt::format(
-                  "roll out the right version; its PATH is in the server's directory or in {}, and this command "
-                  "on each node shows what differs: find -L PATH -type f -exec sha256sum {{}} +",
-                  readiness_list_path));
+        "on the node with the right version: duet rollout PATH PATH; that needs root's consent on both nodes: "
+        "duet consent give; " +
+            (file.name.empty()
+                 ? fmt::format("if they must differ: duet resource meta {} {}=false", file.resource, readiness_name)
+                 : "this command on each node shows what differs: find -L PATH -type f -exec sha256sum {} +"));
   }
 }
 
@@ -73,7 +72,8 @@ void check_health(const doctor::Facts& facts, doctor::Report& report) {
     report_tests(node, *readiness, report);
     for (const ServiceNote& fault : readiness->faults) {
       const Primitive* primitive = view.effective.primitive(fault.resource);
-      if (primitive != nullptr && !has_unit_finding(facts, node, *primitive))
+      // compare_node_files() reports a difference, and blames no node.
+      if (primitive != nullptr && differing_file_of(fault).empty() && !has_unit_finding(facts, node, *primitive))
         report.warning({Code::resource_not_ready, fault.resource}, Area::services, node,
                        fmt::format("not ready for {}: {}", fault.resource, fault.fullest_text()));
     }

@@ -2,9 +2,9 @@
 // See own_readiness.hpp.
 #include "core/node/members/own_readiness.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
+
+#include "core/model/reference_node.hpp"
 
 namespace duet::node {
 
@@ -71,20 +71,16 @@ void OwnReadiness::compare_files() {
   differs_since_ = std::move(since);
 }
 
-/// If only one node runs a resource, that node's file is the reference, and only the other node reports a fault.
+/// The node whose file is the reference reports no fault. judge_fault() decides whom a report blames.
 /// After a broken roll-out nobody is about to copy the file, and only one of the nodes may know of that end.
 std::optional<Readiness> OwnReadiness::report() const {
-  const auto runs_on = [this](const ObjectId& resource, NodeId node) {
-    const ResourceOnNode* on = state_.find(resource, node);
-    return on != nullptr && on->may_run;
-  };
   std::optional<Readiness> report = of_executor_;
   const bool follows_rollout = rollout_broke_ && now() - *rollout_broke_ < file_grace;
   for (const auto& [file, since] : differs_since_) {
     if (!report || report->faults.size() >= Readiness::faults_max) continue;
-    const bool is_reference = runs_on(file.first, self()) && !runs_on(file.first, *config_.peer());
+    const bool is_reference = reference_node(config_.effective(), state_, file.first) == self();
     if (!follows_rollout && (is_reference || now() - since < file_grace)) continue;
-    const std::string text = fmt::format("the file {} differs from that on {}", file.second, name_of(*config_.peer()));
+    const std::string text = file_difference_text(file.second, name_of(*config_.peer()));
     report->faults.push_back({.resource = file.first, .text = text, .is_doubt = true});
   }
   return report;

@@ -291,4 +291,29 @@ TEST_CASE_METHOD(ExaminedCluster, "health: two services on one port are not cove
   }
 }
 
+TEST_CASE_METHOD(ExaminedCluster, "health: a differing file blames only a node that serves no client",
+                 "[cli][status]") {
+  clone_haproxy();
+  fitness(server1).readiness->faults = {{"haproxy", "the file cfg differs from that on server4"}};
+  if (GENERATE(false, true))
+    fitness(server4).readiness->faults = {{"haproxy", "the file cfg differs from that on server1"}};
+  CHECK_THAT(run("status").out,
+             Catch::Contains("server4 is not ready for haproxy: the file cfg differs from that on server1") &&
+                 Catch::Contains("repair it on server4") && !Catch::Contains("repair it on server1") &&
+                 !Catch::Contains("also:"));
+  CHECK_THAT(run("why server1").out, !Catch::Contains("server1 is not ready"));
+  view.effective.colocations.clear();
+  CHECK_THAT(run("status").out, Catch::Contains("the file cfg of haproxy differs between the nodes") &&
+                                    !Catch::Contains("repair it on") && !Catch::Contains("also:"));
+}
+
+TEST_CASE_METHOD(ExaminedCluster, "doctor: a differing file is mended by a roll-out", "[cli][doctor]") {
+  const std::string name = GENERATE("", "cfg");
+  fitness(server1).readiness->files = {{"haproxy", name, "new"}};
+  fitness(server4).readiness->files = {{"haproxy", name, "old"}};
+  fitness(server1).readiness->faults = {{"haproxy", "the file cfg differs from that on server4"}};
+  CHECK_THAT(run("doctor").out, Catch::Contains("duet rollout PATH PATH") && Catch::Contains("duet consent give") &&
+                                    !Catch::Contains("not ready for"));
+}
+
 }  // namespace duet::cli::test

@@ -72,6 +72,22 @@ TEST_CASE("readiness: a listed file that differs is a fault of the idle node aft
   CHECK(pair.faults_of(pair.idle).empty());
 }
 
+TEST_CASE("readiness: of a clone, the file beside the address is the reference", "[node]") {
+  ExaminedPair pair;
+  REQUIRE_FALSE(pair.edit(n1, {CreateResource{primitive("web"), std::nullopt}, CreateClone{{"web-clone", "web", {}}},
+                               AddColocation{{"with", "hagroup", "web-clone", Score::infinity()}}})
+                    .error);
+  pair.advance(5s);
+  REQUIRE((pair.node(n1).running["web"] && pair.node(n4).running["web"]));
+  const NodeId serving = pair.runs_on("VIP").value();
+  const NodeId other = serving == n1 ? n4 : n1;
+  pair.report(serving, {.round = 1, .files = {{"web", "cfg", std::string(64, 'a')}}});
+  pair.report(other, {.round = 1, .files = {{"web", "cfg", std::string(64, 'b')}}});
+  pair.advance(125s);
+  CHECK(pair.faults_of(serving).empty());
+  CHECK(pair.faults_of(other).size() == 1);
+}
+
 TEST_CASE("readiness: files that a broken roll-out has left different are a fault at once", "[node]") {
   ExaminedPair pair;
   pair.report(pair.active, {.round = 1, .files = {{"haproxy", "cfg", std::string(64, 'a')}}});
