@@ -16,6 +16,7 @@
 #include "core/model/service_check.hpp"
 #include "daemon/execd/readiness/dlm.hpp"
 #include "daemon/execd/readiness/haproxy_binds.hpp"
+#include "daemon/execd/readiness/haproxy_files.hpp"
 #include "daemon/execd/readiness/server_processes.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/readiness/storage.hpp"
@@ -38,21 +39,6 @@ std::string value_in(const Attributes& attributes, const char* name) {
 
 bool is_switched_on(const ReadinessSubject& subject, const char* setting) {
   return parse_bool(value_in(subject.settings, setting)).value_or(true);
-}
-
-/// Concatenates the files as haproxy reads them: a directory stands for its .cfg files, sorted by name.
-std::string content_of_configuration(const std::vector<std::string>& paths) {
-  std::string content;
-  for (const std::string& path : paths) {
-    std::set<std::filesystem::path> files;
-    std::error_code error;
-    for (std::filesystem::directory_iterator entry{path, error}, end; !error && entry != end; entry.increment(error)) {
-      if (entry->path().extension() == ".cfg") files.insert(entry->path());
-    }
-    if (std::filesystem::is_regular_file(path, error)) files.insert(path);
-    for (const std::filesystem::path& file : files) content += read_file(file).value_or("");
-  }
-  return content;
 }
 
 ServiceNote address_fault(const ReadinessSubject& subject, const net::Network& network) {
@@ -406,9 +392,6 @@ class Examiner {
       const auto content = read_listed(*path);
       if (content) {
         add_digest(subject, name, *content);
-      } else if (content.error().code == Errc::not_found && !list()->files.contains(name)) {
-        doubt(subject,
-              fmt::format("{}, and {} has no line 'file {} PATH'", content.error().what, readiness_list_path, name));
       } else {
         doubt(subject, content.error().what);
       }

@@ -54,6 +54,19 @@ PemKeys keys_in(std::string_view text) {
   return keys;
 }
 
+/// Whether a PEM block begins, and does not end before the next one.
+bool is_cut_off(std::string_view text) {
+  constexpr std::string_view begin = "-----BEGIN ";
+  for (std::size_t at = text.find(begin), next = 0; at != std::string_view::npos; at = next) {
+    next = text.find(begin, at + 1);
+    if (at > 0 && text[at - 1] != '\n') continue;
+    const std::string_view block = text.substr(0, next).substr(at + begin.size());
+    const std::string end = fmt::format("-----END {}-----", block.substr(0, block.find('-')));
+    if (block.find(end) == std::string_view::npos) return true;
+  }
+  return false;
+}
+
 PemFile& add_pem_file(PemFiles& all, const std::string& path) {
   const auto [entry, is_new] = all.try_emplace(path);
   if (is_new)
@@ -118,6 +131,10 @@ Result<void> check_key_pairs(const ReadinessList& list, const std::vector<Listed
   PemFiles all;
   std::vector<std::filesystem::path> directories;
   for (const ListedContent& wanted : files) {
+    if (is_cut_off(wanted.content.view())) {
+      return fail(Errc::invalid_config, fmt::format("the new {} is cut off", wanted.name),
+                  "a certificate or key in it has no END line", "get the whole file, and roll it out again");
+    }
     const std::filesystem::path path = list.files.at(wanted.name);
     PemFile& file = add_pem_file(all, path);
     file.after = keys_in(wanted.content.view());

@@ -13,6 +13,7 @@
 #include "core/agentapi/agent_name.hpp"
 #include "daemon/execd/readiness/examination.hpp"
 #include "daemon/execd/readiness/haproxy_binds.hpp"
+#include "daemon/execd/readiness/haproxy_files.hpp"
 #include "daemon/execd/readiness/server_processes.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/rollout/file_swap.hpp"
@@ -252,6 +253,33 @@ Result<void> check_triable(const ReadinessList& list, const FileUser& user) {
               fmt::format("duet resource meta {} check-url=URL", user.resource));
 }
 
+/// The files and directories that a haproxy is started with; empty for another server, or if they are not known.
+std::vector<std::string> haproxy_arguments(const FileUser& user, const Settings& settings) {
+  const auto unit = unit_of_user(user);
+  const auto config = unit ? config_test_of(*unit) : config_test_of(user, settings.fence_directory);
+  return config && config->test.software == Software::haproxy ? config->files : std::vector<std::string>{};
+}
+
+/// A new file that nothing names is probably a mistyped path.
+void doubt_unnamed_files(const ReadinessList& list, const FileUser& user,
+                         const std::map<std::string, std::string_view>& drafts, const Settings& settings,
+                         StepReport& report) {
+  const std::vector<std::string> arguments = haproxy_arguments(user, settings);
+  for (const std::string& name : user.names) {
+    const std::string& path = list.files.at(name);
+    std::error_code error;
+    if (arguments.empty() || std::filesystem::exists(path, error) || is_haproxy_configuration(arguments, path))
+      continue;
+    const auto names_it = [&](const auto& draft) {
+      return draft.first != path && may_name_file(std::string{draft.second}, path);
+    };
+    if (may_name_file(content_of_configuration(arguments), path) || std::ranges::any_of(drafts, names_it)) continue;
+    report.doubts.push_back(user.doubt(
+        fmt::format("{} does not exist, and nothing would read it: the configuration of {} ({}) does not name it", path,
+                    user.resource, fmt::join(arguments, ", "))));
+  }
+}
+
 /// The examiner's verdicts with all new files in place.
 Result<std::vector<TestVerdict>> verdicts_on(const std::map<std::string, std::string_view>& drafts,
                                              const std::vector<FileUser>& users, const ManagedServices& services,
@@ -272,7 +300,14 @@ Result<std::vector<TestVerdict>> verdicts_on(const std::map<std::string, std::st
   const auto haproxy = std::ranges::find(verdicts, Software::haproxy, &TestVerdict::software);
   if (haproxy == verdicts.end()) return verdicts;
   const auto network = net::read_network();
+  std::vector<std::string> arguments;
+  for (const FileUser& user : users)
+    std::ranges::move(haproxy_arguments(user, settings), std::back_inserter(arguments));
   for (const auto& [path, content] : drafts) {
+    // Without known arguments, a file that exists shows by its own binds which ports haproxy holds.
+    if (std::error_code error;
+        arguments.empty() ? !std::filesystem::exists(path, error) : !is_haproxy_configuration(arguments, path))
+      continue;
     const std::string fault = new_bind_fault(
         read_without_links(path).value_or(""), std::string{content},
         net::read_listeners().value_or(std::vector<net::Listener>{}),
@@ -362,7 +397,10 @@ Result<StepReport> ManagedUsers::test(const ReadinessList& list, const std::vect
                 "correct the file, and roll it out again");
   }
   StepReport report;
-  for (const FileUser& user : *users) report_tests(user, *verdicts, report);
+  for (const FileUser& user : *users) {
+    doubt_unnamed_files(list, user, drafts, settings_, report);
+    report_tests(user, *verdicts, report);
+  }
   return report;
 }
 

@@ -3,7 +3,9 @@
 #include <fstream>
 
 #include "daemon/execd/readiness/examination.hpp"
+#include "daemon/execd/readiness/haproxy_files.hpp"
 #include "daemon/execd/readiness/software.hpp"
+#include "daemon/execd/rollout/key_pairs.hpp"
 #include "tests/catch.hpp"
 #include "tests/prerequisites.hpp"
 #include "tests/temporary_directory.hpp"
@@ -485,6 +487,42 @@ TEST_CASE_METHOD(IdleNode, "readiness: variables are read as by systemd, and onl
   CHECK(fault_of({proxy}).empty());
   CHECK(tested.at(0) ==
         std::vector<std::string>{"/usr/sbin/haproxy", "-c", "-Ws", "-dr", "-f", "/etc/c.cfg", "-f", "/etc/my d"});
+}
+
+TEST_CASE_METHOD(IdleNode, "readiness: a missing file of a server is named without the list", "[execd]") {
+  write("haproxy/haproxy.cfg", "");
+  proxy.settings = {{ready_files_name, "site.pem"}};
+  CHECK_THAT(fault_of({proxy}), Catch::EndsWith("/haproxy/site.pem: No such file or directory"));
+}
+
+TEST_CASE_METHOD(IdleNode, "haproxy reads only its arguments as configuration, and the files that they name",
+                 "[execd]") {
+  for (const char* name : {"h/haproxy.cfg", "h/conf.d/a.cfg", "h/certs/a.pem"}) write(name, "");
+  const std::string home = machine.etc_directory + "/h/";
+  const std::vector<std::string> arguments{home + "haproxy.cfg", home + "conf.d/"};
+  for (const char* name : {"haproxy.cfg", "conf.d/new.cfg"}) CHECK(is_haproxy_configuration(arguments, home + name));
+  for (const char* name : {"haproxy.conf", "errors/haproxy.cfg", "conf.d/new.conf"})
+    CHECK_FALSE(is_haproxy_configuration(arguments, home + name));
+  const std::string text = "user haproxy # haproxy.conf\nbind :443 ssl crt '" + home + "certs/' crt " + home +
+                           "site.pem\nuse_backend %[path,map(" + home + "paths.map)]\n";
+  for (const char* name : {"site.pem", "site.pem.key", "certs/new.pem", "paths.map"})
+    CHECK(may_name_file(text, home + name));
+  for (const char* name : {"haproxy.conf", "errors/haproxy.cfg", "other.pem"})
+    CHECK_FALSE(may_name_file(text, home + name));
+}
+
+TEST_CASE_METHOD(IdleNode, "roll-out: a PEM file that is cut off is refused as such", "[execd]") {
+  ReadinessList list;
+  list.files["pem"] = machine.etc_directory + "/site.pem";
+  const auto refusal = [&](const std::string& content) {
+    const auto checked = check_key_pairs(list, {{"pem", std::string{content}}}, machine.etc_directory);
+    return checked ? "" : checked.error().what;
+  };
+  const std::string whole = "-----BEGIN CERTIFICATE-----\r\nAAAA\r\n-----END CERTIFICATE-----\r\n";
+  CHECK(refusal(whole + whole).empty());
+  CHECK(refusal("# begins with -----BEGIN CERTIFICATE-----\n").empty());
+  for (const std::string& content : {whole.substr(0, 32), whole + whole.substr(0, 45), whole.substr(0, 35) + whole})
+    CHECK(refusal(content) == "the new pem is cut off");
 }
 
 }  // namespace duet::execd
