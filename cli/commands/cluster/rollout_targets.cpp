@@ -52,6 +52,14 @@ Outcome<RolloutTarget> target_at(const NodeSurvey& own, const std::string& path)
                     .why = "a name has up to 200 printable ASCII characters, without blanks and %",
                     .fix = "rename the file"});
   }
+  // Such a directory is a place whenever it exists, with or without a consent.
+  for (const std::string& directory : packaged_directories("/etc")) {
+    if (!lies_in(path, directory)) continue;
+    return failure({.code = Exit::not_found,
+                    .what = fmt::format("this node has no directory {}", directory),
+                    .why = "its server is not installed here, or that name is a link",
+                    .fix = "check the path, or install the server on both nodes"});
+  }
   return failure({.code = Exit::not_found,
                   .what = fmt::format("no consent covers {}", cited(path)),
                   .why = "a roll-out lets the other node run code as root, so root chooses where it may write",
@@ -71,6 +79,19 @@ Outcome<RolloutTarget> locate(const Outcome<NodeSurvey>& own, const std::string&
   return path->empty() ? RolloutTarget{word, "", {}} : target_at(*own, *path);
 }
 
+std::string advice_without_reader(const ClusterConfig& config, const RolloutTarget& target) {
+  if (target.path.empty()) return "name a new file by its path";
+  std::vector<std::string> services;
+  for (const Primitive& primitive : config.primitives) {
+    if (primitive.agent.address_parameter() == nullptr) services.push_back(primitive.id);
+  }
+  std::string advice =
+      "if its service is no resource yet, edit the file on both nodes, then add the service: duet help init";
+  if (services.empty()) return advice;
+  return fmt::format("{}; if {} reads it, add {} to that resource's ready-files", advice, join(services, " or "),
+                     target.name.substr(0, target.name.find('/')));
+}
+
 Failure unread(const ClusterConfig& config, const RolloutTarget& target) {
   std::set<std::string> known;
   for (const Primitive& primitive : config.primitives) {
@@ -81,9 +102,7 @@ Failure unread(const ClusterConfig& config, const RolloutTarget& target) {
   return {.code = Exit::not_found,
           .what = fmt::format("no resource has {} in its ready-files", cited(target.name)),
           .why = known.empty() ? "" : fmt::format("they have {}", fmt::join(known, ", ")),
-          .fix = target.path.empty() ? "name a new file by its path"
-                                     : "say which one reads it: duet resource meta ID ready-files=" +
-                                           target.name.substr(0, target.name.find('/'))};
+          .fix = advice_without_reader(config, target)};
 }
 
 }  // namespace

@@ -84,4 +84,11 @@ TEST_CASE_METHOD(SurveyedPair, "covered files: rollout sends a name, and compare
   CHECK(compared() == "haproxy.cfg,new.pem");
 }
 
+TEST_CASE_METHOD(SurveyedPair, "covered files: a server that is not installed, or no resource", "[cli][rollout]") {
+  CHECK_THAT(roll_out("/etc/apache2/ports.conf").err,
+             Catch::Contains("no directory /etc/apache2") && !Catch::Contains("consent"));
+  CHECK_THAT(roll_out("/etc/nginx/site.pem").err,
+             Catch::Contains("edit the file on both nodes") && Catch::Contains("if haproxy reads it, add nginx to"));
+}
+
 }  // namespace duet::cli::test
