@@ -34,6 +34,14 @@ std::set<std::string> keys_of_devices(const ClusterConfig& config) {
   return paths;
 }
 
+/// Why the node has not got a file.
+struct Lack {
+  std::string reason;  ///< empty: it has got it
+  bool can_roll_out = false;
+  std::string consent = {};  ///< the command that root must first run there
+  friend auto operator<=>(const Lack&, const Lack&) = default;
+};
+
 class NewcomerSupply {
  public:
   NewcomerSupply(Shell& shell, const ClusterConfig& config, std::string node, NodeSurvey own, NodeSurvey theirs)
@@ -43,7 +51,7 @@ class NewcomerSupply {
     const std::set<std::string> keys = keys_of_devices(config_);
     for (const std::string& path : keys) {
       if (own_.find(path) == nullptr)
-        lacking_["this node has no such file in /etc/cluster or in a consent"].push_back(path);
+        lacking_[{"this node has no such file in /etc/cluster or in a consent"}].push_back(path);
     }
     const auto supply_all = [&](bool plain) {
       for (const auto& [path, file] : own_.by_path) {
@@ -56,7 +64,7 @@ class NewcomerSupply {
     if (auto now = survey_of(shell_, node_)) theirs_ = std::move(*now);
     supply_all(false);
     if (!own_.list_digest.empty() && own_.list_digest != theirs_.list_digest)
-      lacking_["only root on that node writes this list"].emplace_back(readiness_list_path);
+      lacking_[{"only root on that node writes this list"}].emplace_back(readiness_list_path);
     report();
   }
 
@@ -84,40 +92,62 @@ class NewcomerSupply {
     // The files within a directory are sent one by one, unless only a line of readiness.conf covers it.
     const auto next = own_.by_path.lower_bound(path + '/');
     if (file.kind == EntryKind::directory && next != own_.by_path.end() && lies_in(next->first, path)) return;
-    if (const std::string reason = send(path, file, there != nullptr); !reason.empty()) {
-      lacking_[reason].push_back(path);
+    if (const Lack lack = send(path, file, there != nullptr); !lack.reason.empty()) {
+      lacking_[lack].push_back(path);
     } else if (there == nullptr && file.is_shared) {
       closed_.push_back(path);
     }
   }
 
-  /// Returns why the node has not got the file; empty if it has.
-  std::string send(const std::string& path, const CoveredFile& file, bool has_another) {
-    if (file.kind == EntryKind::directory) return "only single files are sent";
-    if (file.kind == EntryKind::other) return "links, programs and files with odd names are never sent";
-    if (has_another && !is_compared(path)) return "it has another version, which may differ on purpose";
+  Lack send(const std::string& path, const CoveredFile& file, bool has_another) {
+    if (file.kind == EntryKind::directory) return {"only single files are sent"};
+    if (file.kind == EntryKind::other) return {"links, programs and files with odd names are never sent"};
+    const bool is_read =
+        !readers_of(own_.places, file.name, path, config_.primitives, &Primitive::id, &Primitive::meta).empty();
+    const std::string consent = consent_needed(path);
+    if (has_another && !is_compared(path))
+      return {"it has another version, which may differ on purpose", is_read, consent};
     const std::string name = name_of_path(theirs_.places, path);
-    const auto allows = [&](const FilePlace& one) { return one.writable && lies_in(path, one.path); };
-    if (name.empty()) return "the service is not installed there, or root has not run there: duet consent give PATH";
-    if (std::ranges::none_of(theirs_.places, allows)) return "root has not run there: duet consent give";
-    if (!shell_.machine().root) return "only root can send files";
+    if (name.empty()) return {"the service is not installed there, or no consent there covers it", is_read, consent};
+    if (!consent.empty()) return {"root has given no consent there", is_read, consent};
+    if (!shell_.machine().root) return {"only root can send files", is_read};
     // The survey has passed through a daemon that reads from the network, so root looks at its own lists.
     const auto list = read_list_and_places(shell_.machine().file_root.value_or("") + readiness_list_path);
-    if (!list) return list.error().what;
-    if (path_of_name(list->places, file.name) != path) return "this node does not cover it";
+    if (!list) return {list.error().what};
+    if (path_of_name(list->places, file.name) != path) return {"this node does not cover it"};
     auto content = read_plain_file(path);
-    if (!content) return content.error().what;
-    if (content->size() > transfer_size_max) return "it is larger than 512 KiB";
+    if (!content) return {content.error().what};
+    if (content->size() > transfer_size_max) return {"it is larger than 512 KiB"};
     const auto sent = order(shell_, SupplyFile{node_, name, std::move(*content)});
-    return sent ? "" : sent.error().what;
+    return {sent ? "" : sent.error().what};
+  }
+
+  /// Empty if the node already allows the path to be written.
+  [[nodiscard]] std::string consent_needed(const std::string& path) const {
+    const auto allows = [&](const FilePlace& one) { return one.writable && lies_in(path, one.path); };
+    if (std::ranges::any_of(theirs_.places, allows)) return {};
+    for (const FilePlace& place : own_.places) {
+      if (place.kind == PlaceKind::typed && lies_in(path, place.path))
+        return "duet consent give " + shell_word(place.path);
+    }
+    return "duet consent give";
+  }
+
+  /// One roll-out takes the files together, because a configuration fails its test without the files that it names.
+  [[nodiscard]] std::string remedy(const Lack& lack, const std::vector<std::string>& paths) const {
+    if (!lack.can_roll_out) return "copy that to the same path on " + node_;
+    std::string arguments;
+    for (const std::string& path : paths) arguments += fmt::format(" {0} {0}", shell_word(path));
+    if (paths.size() > ListedContent::files_max) arguments = " PATH PATH [PATH PATH]...";
+    return fmt::format("{}once {} has joined, on this node: duet rollout{}",
+                       lack.consent.empty() ? "" : fmt::format("as root on {}: {}; ", node_, lack.consent), node_,
+                       arguments);
   }
 
   void report() {
     const auto listed = [](const std::vector<std::string>& paths) { return escape_line(join(paths, ", "), 2000); };
-    for (const auto& [reason, paths] : lacking_) {
-      shell_.warn(fmt::format("{} still lacks {}: {}", node_, listed(paths), reason),
-                  "copy that to the same path on " + node_);
-    }
+    for (const auto& [lack, paths] : lacking_)
+      shell_.warn(fmt::format("{} still lacks {}: {}", node_, listed(paths), lack.reason), remedy(lack, paths));
     std::vector<std::string> extra;
     for (const auto& [path, file] : theirs_.by_path) {
       if (own_.find(path) == nullptr && is_compared(path) && !own_.is_cut) extra.push_back(path);
@@ -138,8 +168,8 @@ class NewcomerSupply {
   std::string node_;
   NodeSurvey own_;
   NodeSurvey theirs_;
-  std::map<std::string, std::vector<std::string>> lacking_;  ///< the paths by their reason
-  std::vector<std::string> closed_;                          ///< added with mode 0600, but readable here
+  std::map<Lack, std::vector<std::string>> lacking_;  ///< the paths by their reason
+  std::vector<std::string> closed_;                   ///< added with mode 0600, but readable here
 };
 
 }  // namespace

@@ -497,6 +497,30 @@ TEST_CASE("cluster node: a machine is replaced in its place", "[cli][cluster]") 
   CHECK(cluster.run("cluster node clear server4").code == 0);
 }
 
+TEST_CASE("cluster node: files that the new node lacks are left to a consent and a roll-out", "[cli][cluster]") {
+  Cluster cluster;
+  cluster.call.file_root = "/nonexistent";
+  cluster.daemon.view.state.nodes[server4] = {};
+  cluster.daemon.view.state.nodes[server4].evidence.emplace().kind = EvidenceKind::clean_leave;
+  cluster.daemon.admind.answer = [](const SetupRequestBody& request, const auto&) {
+    NodeFacts machine;
+    machine.addresses = {{"eth0", "192.168.122.14/24", 1500}};
+    FileSurvey& survey = machine.examined.emplace().files.emplace();
+    survey.places = {{"haproxy", "/etc/haproxy", PlaceKind::packaged, false}};
+    const auto* asked = std::get_if<DescribeNodes>(&request);
+    if (asked != nullptr && asked->names == std::vector<std::string>{"server1"})
+      survey.files = {{"haproxy/a.cfg", "a"}, {"haproxy/b.pem", "b"}, {"haproxy/link", "c", EntryKind::other}};
+    SetupResult result;
+    result.nodes = {{"server4", {}, machine, {}}};
+    return result;
+  };
+  CHECK_THAT(cluster.run("cluster node add server4 --token=C0DE").err,
+             Catch::Contains("as root on server4: duet consent give; ") &&
+                 Catch::Contains("duet rollout /etc/haproxy/a.cfg /etc/haproxy/a.cfg /etc/haproxy/b.pem "
+                                 "/etc/haproxy/b.pem\n") &&
+                 Catch::Contains("never sent\n  Fix:  copy that"));
+}
+
 TEST_CASE("cluster node clear: a member keeps its key", "[cli][cluster]") {
   Cluster cluster;
   CHECK(cluster.run("cluster node clear server4").code == 107);
