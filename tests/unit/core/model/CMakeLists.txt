@@ -14,5 +14,5 @@ duet_test(model_test LABEL unit
           move_test.cpp node_health_test.cpp readiness_test.cpp temporary_stop_test.cpp known_agents_test.cpp
           dlm_test.cpp meta_options_test.cpp network_need_test.cpp retry_options_test.cpp group_order_test.cpp
           outage_record_test.cpp stop_time_test.cpp public_phrases_test.cpp public_text_test.cpp
-          own_address_test.cpp covered_files_test.cpp
+          own_address_test.cpp covered_files_test.cpp reference_node_test.cpp
   DEPENDS model)
