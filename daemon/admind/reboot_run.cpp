@@ -38,8 +38,8 @@ bool is_pinned(const Finding& reason) {
 
 /// A server that hangs on the node `left` is no reason to stay there.
 std::optional<Finding> health_fault(ClusterView view, bool accepts_pinned, const std::string& left) {
-  for (auto& [id, node] : view.state.nodes) {
-    if (view.effective.node_name(id) == left) node.fitness.hung.clear();
+  for (const Node& node : view.effective.nodes) {
+    if (node.name == left) view.state.nodes[node.id].fitness.hung.clear();
   }
   const Plan plan = plan_of(view);
   for (const Finding& reason : status_model(view, plan).reasons) {

@@ -2,6 +2,7 @@
 // See survey.hpp.
 #include "platform/listed/survey.hpp"
 
+#include <fmt/core.h>
 #include <sys/stat.h>
 
 #include <algorithm>
@@ -83,7 +84,7 @@ class Surveyor {
       std::string sendable = entry;
       std::ranges::replace_if(
           sendable, [](char c) { return c <= ' ' || c > '~' || c == '%'; }, '?');
-      add(name + '/' + sendable, directory / entry, level);
+      add(fmt::format("{}/{}", name, sendable), directory / entry, level);
     }
   }
 

@@ -36,14 +36,13 @@ TEST_CASE("S26: a start without evidence needs a recent silence for each address
 TEST_CASE("S26: only a stateless service, and only after a witnessed loss, needs no evidence", "[checker][S26]") {
   const std::string failed_stop = "7 n2/b exec_end resource=ip action=stop status=done rc=1\n";
   const std::string start = hears_silence + takes_address + "12.1 n1/a truth_up resource=ip\n";
-  for (const char* id : {"S1a", "S1b", "S2", "S6"}) {
-    CAPTURE(id);
-    const std::string before = stateless_pair() + failed_stop;
-    check_limit(id, stateless_pair("@") + failed_stop + loses_peer + start, "ip>ip;", "other>other;");
-    check_limit(id, before + "10 n1/a view members=1 left=2 reason=@ ring=4\n" + start, "node_down", "process_down");
-    check_limit(id, before + loses_peer + "10 n1/a view corosync=1 quorate=@\n" + start, "yes", "no");
-    check_limit(id, before + loses_peer + "10.5 n1/a view members=@ ring=5\n" + start, "1", "1,2");
-  }
+  const std::string before = stateless_pair() + failed_stop;
+  const std::string id = GENERATE(as<std::string>{}, "S1a", "S1b", "S2", "S6");
+  CAPTURE(id);
+  check_limit(id, stateless_pair("@") + failed_stop + loses_peer + start, "ip>ip;", "other>other;");
+  check_limit(id, before + "10 n1/a view members=1 left=2 reason=@ ring=4\n" + start, "node_down", "process_down");
+  check_limit(id, before + loses_peer + "10 n1/a view corosync=1 quorate=@\n" + start, "yes", "no");
+  check_limit(id, before + loses_peer + "10.5 n1/a view members=@ ring=5\n" + start, "1", "1,2");
 }
 
 TEST_CASE("S26: a node that has booted alone has no such leave", "[checker][S26]") {

@@ -36,7 +36,8 @@ AddressesHeard read_answers(const AskForAddresses& order, std::string_view outpu
   return heard;
 }
 
-void ask_for_addresses(Loop& loop, const AskForAddresses& order, std::function<void(const AddressesHeard&)> done) {
+void ask_for_addresses(Loop& loop, const AskForAddresses& order,
+                       const std::function<void(const AddressesHeard&)>& done) {
   static auto* const worker = new WorkerPool{2, 1};
   ProgramRun run{.command = {address_check_program, "--ask"},
                  .limit = question_limit,
