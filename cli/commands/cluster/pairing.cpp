@@ -183,6 +183,16 @@ Outcome<void> add_credentials(Shell& shell, const Invocation& call, const std::v
   return ask_for_password(shell, call, request);
 }
 
+/// Even a pairing without credentials stores addresses. So a dry run only asks who answers already, and meets no key.
+Outcome<SetupResult> try_pairing(Shell& shell, const Invocation& call, PairHosts& request) {
+  DescribeNodes question;
+  for (const HostAddress& host : request.hosts) question.names.push_back(host.name);
+  auto asked = order_anyway(shell, question);
+  if (!asked || !failure_of(*asked)) return asked;
+  if (auto good = add_credentials(shell, call, {}, request); !good) return tl::unexpected(good.error());
+  return SetupResult{};
+}
+
 /// Those of `hosts` that are named, or with the name alone where the request had named none.
 std::vector<HostAddress> only_these(const std::vector<HostAddress>& hosts, const std::vector<NodeOutcome>& nodes) {
   std::vector<HostAddress> left;
@@ -218,6 +228,7 @@ Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call, bool code_
   }
   PairHosts request;
   request.hosts = *hosts;
+  if (call.has("dry-run")) return try_pairing(shell, call, request);
   auto asked = order_anyway(shell, request);
   if (!asked) return tl::unexpected(asked.error());
   const std::vector<NodeOutcome> unpaired = take_unpaired(*asked);
@@ -226,7 +237,6 @@ Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call, bool code_
   if (unpaired.empty()) return asked;
   request.hosts = only_these(*hosts, unpaired);
   if (auto good = add_credentials(shell, call, unpaired, request); !good) return tl::unexpected(good.error());
-  if (call.has("dry-run")) return asked;
   auto paired = order(shell, std::move(request));
   if (paired && code_consents && call.has("token")) consent_after_pairing(shell);
   return paired;

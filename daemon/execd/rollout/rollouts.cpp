@@ -39,8 +39,8 @@ Rollouts::Rollouts(Loop& loop, const Settings& settings, ReadinessWatch& readine
 
 void Rollouts::take(ChangeFile order, const Done& done) {
   if (order.step == FileStep::supply && !readiness_.subjects().empty())
-    return done(
-        fail(Errc::refused, "this node is in the cluster, so it takes a file only with a test", "", "duet rollout"));
+    return done(fail(Errc::refused, "this node is in the cluster, so it takes a file only with a test", "",
+                     "duet rollout PATH DRAFT"));
   if (order.step == FileStep::install_first || order.step == FileStep::install_last) readiness_.postpone();
   const bool taken = rollout_worker().run([this, order = std::move(order), done] {
     const Result<FileState> result = steps_.take(order);

@@ -58,10 +58,16 @@ TEST_CASE("cluster auth: the tutorial's words, with one question about the stran
 TEST_CASE("cluster auth: a dry run asks for what the command needs, and sends none of it", "[cli][auth]") {
   Pairing pairing;
   const std::string line = "cluster auth server1 -u hacluster -p -";
-  CHECK(pairing.run(line + " --dry-run").code == pairing.run(line).code);
-  CHECK(pairing.run("cluster auth server4 -u hacluster -p secret --dry-run").code == 107);
+  const int code = pairing.run(line).code;
+  pairing.daemon.admind.answer = [](const SetupRequestBody& request, const auto&) {
+    CHECK(std::holds_alternative<DescribeNodes>(request));
+    SetupResult result;
+    result.error = Error{Errc::not_permitted, "server1 is not authorized", {}, {}};
+    return result;
+  };
+  CHECK(code != 0);
+  CHECK(pairing.run(line + " --dry-run").code == code);
   CHECK(pairing.run(line + " --dry-run", {.input = {"secret"}}).code == 0);
-  CHECK(pairing.last().password.empty());
 }
 
 TEST_CASE("cluster auth: no password travels to a key that nobody has confirmed", "[cli][auth]") {
