@@ -58,6 +58,7 @@ void Succession::inherit(StateWriter& writer, Handover handover) {
   peer_.set_machine_lost(handover.machine_lost);
   if (handover.had_common_join) peer_.note_common_join();
   if (handover.machine_lost && handover.turn.lost_at && *handover.turn.lost_at <= now()) {
+    peer_.inherit_loss(*handover.turn.lost_at);
     step_.log(Level::notice, fmt::format("{} was lost {}s ago, before duetd restarted", name_of(*other),
                                          (now() - *handover.turn.lost_at) / 1s));
   }

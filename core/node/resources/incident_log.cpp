@@ -101,6 +101,9 @@ void IncidentLog::read_events() {
     if (loss_) loss_->record.end = NodeLoss::End::rebooted;
     follow_loss(*peer);
   }
+  if (const auto lost = view_.is_open() && !loss_ ? peer_.take_inherited_loss() : std::nullopt)
+    loss_ = PeerLoss{*lost, {name_of(*peer)}, *lost - view_.transport().gives_up_after};
+  if (!knows_places_) follow_loss(*peer);  // the probes tell what does not run here, and make no event
   for (const ClusterEvent& event : events_.after(last_event_)) {
     last_event_ = event.number;
     if (event.node == peer) follow_peer(loss_, event, name_of(*peer), events_.fencing_cause(), now());
@@ -161,7 +164,8 @@ void IncidentLog::add_lost_services(NodeId peer, bool is_down) {
   for (const auto& [service, members] : *services_) {
     Track& track = tracks_[service];
     // What this process has never seen may have run on the lost node.
-    const bool is_unseen = !track.node && is_down && !knows_places_ && is_down_everywhere(members);
+    const bool is_unseen =
+        !track.node && !knows_places_ && (is_down ? is_down_everywhere(members) : is_down_on(members, self()));
     const bool was_there = track.node == peer && (!track.served.empty() || may_run_on(service, peer));
     if (track.open || (!is_unseen && !was_there) || serving_node(members, track) == self()) continue;
     track.node = peer;
@@ -231,10 +235,12 @@ std::optional<NodeId> IncidentLog::serving_node(const std::vector<ServiceMember>
   return std::nullopt;
 }
 
+bool IncidentLog::is_down_on(const std::vector<ServiceMember>& members, NodeId node) const {
+  return std::ranges::any_of(members, [&](const auto& one) { return state_of(one, node) >= MemberState::mute; });
+}
+
 bool IncidentLog::is_down_everywhere(const std::vector<ServiceMember>& members) const {
-  return std::ranges::all_of(config_.effective().nodes, [&](const Node& node) {
-    return std::ranges::any_of(members, [&](const auto& one) { return state_of(one, node.id) >= MemberState::mute; });
-  });
+  return std::ranges::all_of(config_.effective().nodes, [&](const Node& node) { return is_down_on(members, node.id); });
 }
 
 void IncidentLog::follow_service(const ObjectId& service, const std::vector<ServiceMember>& members, Track& track) {

@@ -74,6 +74,7 @@ class IncidentLog : public Component {
   [[nodiscard]] bool may_run_on(const ObjectId& service, NodeId node) const;
   [[nodiscard]] MemberState state_of(const ServiceMember& member, NodeId node) const;
   [[nodiscard]] std::optional<NodeId> serving_node(const std::vector<ServiceMember>& members, const Track& track) const;
+  [[nodiscard]] bool is_down_on(const std::vector<ServiceMember>& members, NodeId node) const;
   [[nodiscard]] bool is_down_everywhere(const std::vector<ServiceMember>& members) const;
   [[nodiscard]] std::optional<Origin> shared_origin(const ObjectId& id, const Track& track) const;
   [[nodiscard]] Origin new_origin(const ServiceMember& member, MemberState state, const Track& track) const;

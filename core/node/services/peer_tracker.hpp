@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <utility>
 
 #include "core/node/services/observer.hpp"
 #include "core/node/services/step_context.hpp"
@@ -31,9 +32,13 @@ class PeerTracker : public Observer {
   [[nodiscard]] std::optional<Instant> absent_since() const { return absent_since_; }
   void set_machine_lost(bool lost) { machine_lost_ = lost; }
   [[nodiscard]] bool saw_machine_loss() const { return machine_lost_; }
+  /// When corosync reported that loss to an earlier duetd. It is handed out once.
+  void inherit_loss(Instant reported) { inherited_loss_ = reported; }
+  [[nodiscard]] std::optional<Instant> take_inherited_loss() { return std::exchange(inherited_loss_, std::nullopt); }
   /// The peer is back, or known to be down.
   void end_absence() {
     machine_lost_ = false;
+    inherited_loss_.reset();
     absent_since_.reset();
   }
 
@@ -59,7 +64,8 @@ class PeerTracker : public Observer {
   const StepContext& step_;
   std::map<NodeId, Instant> heard_;      ///< the last message of each node, readable or not
   std::optional<Instant> absent_since_;  ///< the peer's duetd has left, and could have returned since this time
-  bool machine_lost_ = false;            ///< corosync was seen to lose the peer; false if the peer was never seen
+  std::optional<Instant> inherited_loss_;
+  bool machine_lost_ = false;  ///< corosync was seen to lose the peer; false if the peer was never seen
   /// This process has joined with the peer, so the peer cannot commit alone without evidence against this node. An
   /// administrator's confirmation counts as well. Never reset.
   bool had_common_join_ = false;

@@ -355,6 +355,19 @@ TEST_CASE_METHOD(Moving, "incidents: a new duetd learns of an outage that its pe
   CHECK(std::ranges::count(open_outages(*this, active), down_ms, &OutageRecord::down_ms) >= 1);
 }
 
+TEST_CASE_METHOD(Moving, "incidents: a new duetd inherits a loss whose fencing is still due", "[node]") {
+  fence_works = false;
+  lose(active);
+  advance(12s);
+  replace(other, node(other).core->handover());
+  alone(other);
+  advance(3s);
+  const std::vector<OutageRecord> open = open_outages(*this, other);
+  const auto group = std::ranges::find(open, "hagroup", &OutageRecord::service);
+  REQUIRE(group != open.end());
+  CHECK((group->lasted_ms >= 15'000 && group->lasted_ms < 20'000 && group->began_unseen));
+}
+
 TEST_CASE("incidents: a promotable clone serves again at its promotion", "[node]") {
   Database pair;
   pair.serve();
