@@ -149,6 +149,10 @@ void keep_spelling_of_rules(const ClusterConfig& now, ClusterConfig& file) {
 
 /// The ids of the orders and colocations without which `config` would not have this finding.
 std::vector<ObjectId> constraints_behind(ClusterConfig config, const Finding& finding) {
+  ClusterConfig bare = config;  // one validation for each constraint would delay every other error
+  bare.orders.clear();
+  bare.colocations.clear();
+  if (std::ranges::count(validate(bare), finding.text, &Finding::text) > 0) return {};
   std::vector<ObjectId> ids;
   const auto try_each = [&](auto& constraints) {
     for (auto place = constraints.begin(); place != constraints.end(); ++place) {
@@ -215,8 +219,9 @@ class Drafter {
     const std::vector<Finding> known = validate(rest_);
     for (const Finding& finding : validate(declared->config)) {
       if (!finding.is_error() || std::ranges::count(known, finding.text, &Finding::text) > 0) continue;
-      if (finding.text.find("constraints form a cycle") != std::string::npos)
-        return failure(cycle_failure(declared->config, finding));
+      const auto causes = constraints_behind(declared->config, finding);
+      if (!causes.empty() && std::ranges::count(causes, finding.subject) == 0)
+        return failure(constraints_failure(causes, finding));
       if (const auto line = lines_.find(finding.subject); line != lines_.end())
         return failure(at_line(line->second, {.what = finding.text, .fix = finding.fix}));
     }
@@ -225,23 +230,24 @@ class Drafter {
   }
 
  private:
-  /// The subject of a cycle is any of its resources. Its cause is a constraint, which may be only in the cluster.
-  [[nodiscard]] Failure cycle_failure(const ClusterConfig& config, const Finding& finding) const {
+  /// The subject of a finding such as a cycle is a resource. Its cause is a constraint, which may be only in the
+  /// cluster.
+  [[nodiscard]] Failure constraints_failure(const std::vector<ObjectId>& causes, const Finding& finding) const {
     std::size_t last_line = 0;
     std::vector<ObjectId> kept;
-    for (const ObjectId& id : constraints_behind(config, finding)) {
+    for (const ObjectId& id : causes) {
       if (const auto line = lines_.find(id); line != lines_.end()) {
         last_line = std::max(last_line, line->second);
       } else {
         kept.push_back(id);
       }
     }
-    Failure cycle{.code = Exit::data, .what = finding.text, .fix = "remove one of the constraints from the file"};
+    Failure refusal{.code = Exit::data, .what = finding.text, .fix = "remove one of the constraints from the file"};
     if (!kept.empty()) {
-      cycle.why = fmt::format("the cluster has {}, and what the file does not have stays", join(kept, ", "));
-      cycle.fix = "apply the file with --prune, or first: duet constraint delete " + kept.front();
+      refusal.why = fmt::format("the cluster has {}, and what the file does not have stays", join(kept, ", "));
+      refusal.fix = "apply the file with --prune, or first: duet constraint delete " + kept.front();
     }
-    return last_line == 0 ? cycle : at_line(last_line, cycle);
+    return last_line == 0 ? refusal : at_line(last_line, refusal);
   }
 
   /// The id of the object that the edit makes or changes; empty if it has none.
