@@ -16,6 +16,13 @@ constexpr std::size_t queue_limit = 64;  // messages that corosync accepts befor
 constexpr Duration sent_again = 20ms;    // a lost packet is asked for when the token comes round
 constexpr Duration per_byte = 10us;      // of a narrow link: 100 kB a second
 constexpr Duration window = 500ms;       // corosync's flow control: so much is on the way over a narrow link
+
+/// The bytes that the network's faults count. The records of outages are left out: they hold readings of the wall
+/// clock, so their size would give two runs that must be equal two different networks (S13).
+std::size_t counted_size(StreamMessage message) {
+  if (Tick* tick = std::get_if<Tick>(&message.body)) tick->outages.clear();
+  return encode(message).size();
+}
 }  // namespace
 
 SimCorosync::SimCorosync(Scheduler& scheduler, const Plan& plan)
@@ -132,7 +139,7 @@ void SimCorosync::lose_large_until(Duration end, std::size_t bytes) {
 
 bool SimCorosync::is_too_large(int node, const Item& item) const {
   return scheduler_.now() < large_lost_until_ && item.from != node && item.message != nullptr &&
-         encode(*item.message).size() > largest_;
+         counted_size(*item.message) > largest_;
 }
 
 /// corosync counts rotations of the token, whose speed depends on the traffic. The other node notices when the rings
@@ -358,7 +365,7 @@ Duration SimCorosync::way(int node, const Item& item) {
   if (now < slow_until_) way += rng_.between(0us, slowest);
   while (now < lose_until_ && way < slowest && rng_.below(100) < lost_percent_) way += sent_again;
   if (now < narrow_until_ && item.message != nullptr) {  // one after the other
-    way += std::max(Duration{0}, member(node).arrival - now) + encode(*item.message).size() * per_byte;
+    way += std::max(Duration{0}, member(node).arrival - now) + counted_size(*item.message) * per_byte;
   }
   return way;
 }

@@ -31,6 +31,22 @@ TEST_CASE("run: the checks of the simulator itself see a run that is another one
   CHECK(check_itself(plan, later, SelfCheck::with_noise, "", "") == 11);
 }
 
+TEST_CASE("run: the wall times in a heartbeat do not change its way over a narrow link", "[sim][S13]") {
+  const sim::Plan plan = *parse_plan(R"(seed 163104648155
+option consensus_ms 300
+option power_check 1
+fault 61.558s admin n2 0.000s 443146
+fault 122.316s admin n2 0.000s 434632
+fault 128.916s narrow-link link 118.896s 599538
+fault 143.040s fence-race link 10.586s 752009
+fault 166.638s admin n1 0.000s 807982
+fault 170.258s admin n2 0.000s 437309
+fault 181.683s admin n2 0.000s 358686
+fault 196.916s break-cpg n1 0.727s 759621
+)");
+  CHECK(check_itself(plan, run_plan(plan), SelfCheck::with_noise, "", "") == 0);
+}
+
 TEST_CASE("run: a cluster without faults and without an administrator violates nothing", "[sim]") {
   sim::Plan plan = draw_plan(5);
   plan.faults.clear();
