@@ -75,8 +75,7 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 *--confirm-within*=_T_
 	Make the change provisional: after _T_ (5min, 30s) it is rolled back on both nodes unless you run *duet confirm*.
 	Later changes with this option are rolled back with it. Those without stay, except for what needs an object that the
-	rollback removes; while a node runs 0.5.0, they are rolled back too. Use it for changes that could cut off your access
-	to the cluster.
+	rollback removes. Use it for changes that could cut off your access to the cluster.
 
 *--safe* [*--no-strict*]
 	Without this option, duet refuses a command that would leave down a service that it does not ask to stop. With it,
