@@ -125,10 +125,10 @@ examples, add *--help* to a command.
 
 *duet report* [_FILE_] [--from=_T_] [--to=_T_] [--this-node] [--overwrite]
 	Collect the data needed for remote troubleshooting in one tar.gz file: status, events, configuration, history, the
-	findings of *duet doctor*, corosync.conf, versions, and the journal of corosync, Duet and the services (the newest
-	5,000 lines of each) between *--from* and *--to*
-	(default: the last day). Passwords and keys are hidden; names and addresses are not. *duet cluster report* is an
-	alias. Each node has a folder. If the other node cannot be reached, the report is made without it, with a warning.
+	findings of *duet doctor*, corosync.conf, versions, the private logs with the output of agents, and the journal of
+	corosync, Duet and the services (the newest 5,000 lines of each) between *--from* and *--to*
+	(default: the last day). The passwords and keys that Duet recognises are hidden; names and addresses are not.
+	*duet cluster report* is an alias. Each node has a directory. If the other node cannot be reached, the report is made without it, with a warning.
 
 # SEE ALSO
 

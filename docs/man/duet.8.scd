@@ -37,7 +37,7 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 	*status*, *watch*, *events*, *why*, *why-not*, *doctor*, *report*, *verify*, *simulate*, *crash-test*
 
 *duet-resource*(8)
-	*resource*, *constraint*, *tag*, *rollout*
+	*resource*, *constraint*, *tag*, *rollout*, *consent*
 
 *duet-stonith*(8)
 	*stonith*
@@ -369,13 +369,15 @@ reached 64 KiB, old secrets are dropped, but never one of the present configurat
 |  *107*
 :< dangerous: would leave a service down, needs --yes, or refused by --safe
 |  *108*
-:< exists with different settings
+:< exists with different settings, or a push conflicts with a later change
 |  *109*
 :< ambiguous name
 |  *112*
 :< result unknown: check duet history
 |  *124*
 :< --wait timed out
+|  *130*
+:< interrupted; the change continues
 
 *status --check* exits with 0 (OK), 1 (WARNING), 2 (CRITICAL) or 3 (UNKNOWN). *why* exits with 1 if there is nothing to
 explain.
