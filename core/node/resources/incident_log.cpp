@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/message/ipc_compat.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/lost_carrier.hpp"
 #include "core/model/members.hpp"
@@ -54,6 +55,8 @@ Duration time_to_notice(const Primitive& primitive, const ClusterEvent& failure)
 IncidentLog::IncidentLog(Services& services, Heartbeat& heartbeat) : Component{services}, heartbeat_{heartbeat} {
   for (const ClusterEvent& event : events_.after(0)) {
     last_event_ = event.number;
+    if (step_of(event) == EventStep::started && event.node) left_running_[event.subject] = *event.node;
+    if (step_of(event) == EventStep::stopped) left_running_.erase(event.subject);
     if (event.facts && event.facts->move) sequence_ = std::max(sequence_, event.facts->move->sequence);
     if (event.facts && event.facts->outage) sequence_ = std::max(sequence_, event.facts->outage->sequence);
   }
@@ -71,6 +74,8 @@ void IncidentLog::poll() {
       if (track.open && !services_->contains(service)) finish(track, OutageRecord::State::stopped);
     }
     std::erase_if(tracks_, [this](const auto& track) { return !services_->contains(track.first); });
+    std::erase_if(left_running_,
+                  [this](const auto& one) { return !services_->contains(outermost(config_.effective(), one.first)); });
   }
   read_events();
   for (const auto& [service, members] : *services_) follow_service(service, members, tracks_[service]);
@@ -248,7 +253,10 @@ void IncidentLog::follow_service(const ObjectId& service, const std::vector<Serv
     const bool is_news = track.open || track.served.size() != members.size();
     if (std::exchange(track.node, node) != node || is_news) track.move.reset();
     if (is_news) track.served.clear();
-    for (const ServiceMember& member : members) track.served.insert(member.primitive.id);
+    for (const ServiceMember& member : members) {
+      track.served.insert(member.primitive.id);
+      left_running_.erase(member.primitive.id);
+    }
     if (track.open) finish(track, OutageRecord::State::served);
   } else if (track.open) {
     const bool is_due = now() - track.open->since >= noted_after || do_all_leave();
@@ -258,6 +266,7 @@ void IncidentLog::follow_service(const ObjectId& service, const std::vector<Serv
     for (const NodeId joined : state_.joined()) {
       if (is_in_place(config_.effective(), state_, members.front().primitive.id, joined)) track.node = joined;
     }
+    follow_left_running(service, members, track);
   } else {
     for (const ServiceMember& member : members) {
       const MemberState state = state_of(member, *track.node);
@@ -269,6 +278,19 @@ void IncidentLog::follow_service(const ObjectId& service, const std::vector<Serv
     }
   }
   follow_unfinished(service, members, track);
+}
+
+/// After a power cut of both nodes, nobody has seen the outage begin.
+void IncidentLog::follow_left_running(const ObjectId& service, const std::vector<ServiceMember>& members,
+                                      Track& track) {
+  const auto found = left_running_.find(members.front().primitive.id);
+  if (found == left_running_.end() || !is_down_everywhere(members)) return;
+  if (!unseen_origin_)
+    unseen_origin_ = {
+        now(), unix_ms(now()), {MoveCause::reboot, "the cluster was down, and had not stopped its services"}};
+  track.node = found->second;
+  left_running_.erase(found);
+  begin(service, track, *unseen_origin_, now());
 }
 
 /// An earlier duetd, or the peer, has left an interim record. The outage either goes on, or has ended unseen.

@@ -84,6 +84,7 @@ class IncidentLog : public Component {
   void add_lost_services(NodeId peer, bool is_down);
   void end_loss();
   void follow_service(const ObjectId& service, const std::vector<ServiceMember>& members, Track& track);
+  void follow_left_running(const ObjectId& service, const std::vector<ServiceMember>& members, Track& track);
   void follow_unfinished(const ObjectId& service, const std::vector<ServiceMember>& members, Track& track);
   void begin(const ObjectId& service, Track& track, const Origin& origin, Instant since);
   void note(Track& track, bool is_for_peer = false);
@@ -96,10 +97,12 @@ class IncidentLog : public Component {
   std::optional<ServiceTable> services_;  ///< computed on first use
   std::map<ObjectId, Track> tracks_;
   std::map<ObjectId, OutageRecord> unfinished_;  ///< interim records of outages that this process has not seen begin
+  std::map<ObjectId, NodeId> left_running_;      ///< where the events of an earlier duetd leave each resource running
   std::vector<Awaited> awaited_;
   std::optional<PeerLoss> loss_;
   std::optional<Origin> loss_origin_;  ///< set once the loss interrupts services
   std::optional<Origin> last_origin_;
+  std::optional<Origin> unseen_origin_;  ///< of the services that have stopped while no duetd ran
   std::optional<Instant> paused_;
   std::uint64_t last_event_ = 0;
   std::uint64_t sequence_ = 0;

@@ -35,7 +35,8 @@ void Pair::restart(NodeId id, const ExecWelcome& welcome) {
   NodeIdentity identity{id, id == n1 ? "server1" : "server4", "test", {{n1, "server1", {}}, {n4, "server4", {}}}, "1"};
   identity.minor = node.minor;
   identity.features = node.features;
-  node.core = std::make_unique<NodeCore>(identity, node.disk);
+  auto stored = node.keeps_events && node.core ? node.core->events(0) : std::vector<ClusterEvent>{};
+  node.core = std::make_unique<NodeCore>(identity, node.disk, std::move(stored));
   if (const auto handover = std::exchange(inherited_, std::nullopt)) node.core->inherit(*handover);
   node.stopped.reset();
   node.up = true;

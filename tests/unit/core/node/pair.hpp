@@ -27,7 +27,8 @@ struct PairNode {
   std::uint16_t minor = stream_minor;                       ///< of its next duetd
   std::span<const FeatureInfo> features = feature_table();  ///< likewise
   bool up = false;
-  StoreImage disk;  ///< what a restart finds
+  StoreImage disk;            ///< what a restart finds
+  bool keeps_events = false;  ///< and the events too
   std::vector<StoreRecord> written;
   std::map<ObjectId, bool> running;  ///< truth
   std::set<ObjectId> promoted;       ///< likewise

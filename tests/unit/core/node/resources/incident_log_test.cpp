@@ -345,6 +345,25 @@ TEST_CASE_METHOD(Moving, "incidents: the last node stores its outages before it 
   CHECK(outages(*this, active).at(0).state == State::down);
 }
 
+TEST_CASE_METHOD(Moving, "incidents: a power cut of both nodes is one, of unknown length", "[node]") {
+  const bool was_disabled = GENERATE(false, true);
+  if (was_disabled) change({UpdateResource{"hagroup", {}, {{"target-role", "Stopped"}}, {}}});
+  for (const NodeId id : {n1, n4}) node(id).keeps_events = true;
+  separate();
+  boot(n1, "cold 1");
+  boot(n4, "cold 4");
+  meet();
+  advance(4s);
+  if (was_disabled) change({UpdateResource{"hagroup", {}, {{"target-role", ""}}, {}}});
+  for (const NodeId teller : {n1, n4}) {
+    const std::vector<OutageRecord> found = outages(*this, teller);
+    REQUIRE(found.size() == (was_disabled ? 0 : 1));
+    if (was_disabled) continue;
+    CHECK((found[0].state == State::served && found[0].began_unseen && found[0].cause.cause == MoveCause::reboot));
+    CHECK(outages(*this, teller, "follower").at(0).began_ms == found[0].began_ms);
+  }
+}
+
 TEST_CASE_METHOD(Moving, "incidents: a new duetd learns of an outage that its peer has seen begin", "[node]") {
   change({SetNodeAttributes{{n1, n4}, {{"standby", "on"}}}});
   const std::int64_t down_ms = open_outages(*this, other).at(0).down_ms;
