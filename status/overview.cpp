@@ -239,8 +239,24 @@ std::string table_text(const OverviewTable& cells, bool color) {
 }
 
 /// Leaves room for "..." and for the words that a line break moves down.
+std::size_t room_in(std::size_t lines, std::size_t columns) {
+  return lines * (std::max<std::size_t>(columns, 40) - 12) + 9;
+}
+
 std::string within_lines(const std::string& sentence, std::size_t lines, std::size_t columns) {
-  return abridge_line(sentence, lines * (std::max<std::size_t>(columns, 40) - 12) + 9) + '\n';
+  return abridge_line(sentence, room_in(lines, columns)) + '\n';
+}
+
+/// For "what happened where: reason". The reason is shortened, and left out if hardly a word of it would fit.
+std::string fact_within_lines(const std::string& when, const std::string& sentence, std::size_t lines,
+                              std::size_t columns) {
+  constexpr std::size_t shortest_reason = 16;
+  const std::size_t colon = sentence.find(": ");
+  const std::string fact = when + sentence.substr(0, colon);
+  const std::size_t room = room_in(lines, columns);
+  if (when.size() + sentence.size() <= room) return within_lines(when + sentence, lines, columns);
+  if (colon == std::string::npos || fact.size() + shortest_reason > room) return within_lines(fact, lines, columns);
+  return fmt::format("{}: {}\n", escape_line(fact), abridge_line(sentence.substr(colon + 2), room - fact.size() - 2));
 }
 
 std::string health_lines(const StatusModel& model, const OverviewOptions& options) {
@@ -266,10 +282,10 @@ std::string failure_lines(const StatusModel& model, const std::string& above, st
     const std::string result =
         failed.outcome.status == OpStatus::timed_out ? "timed out" : returned_text(failed.outcome.exit_code);
     const bool is_news = (above + text).find(failed.outcome.reason) == std::string::npos;
-    text += within_lines(
-        fmt::format("Failed {} ago: {} of {} on {}: {}", age_text(model.now_unix_ms - failed.outcome.unix_ms),
-                    failed.action, failed.resource, failed.node, is_news ? failed.outcome.reason : result),
-        i == 0 ? 2 : 1, columns);
+    text += fact_within_lines(fmt::format("Failed {} ago: ", age_text(model.now_unix_ms - failed.outcome.unix_ms)),
+                              fmt::format("{} of {} on {}: {}", failed.action, failed.resource, failed.node,
+                                          is_news ? failed.outcome.reason : result),
+                              i == 0 ? 2 : 1, columns);
   }
   if (actions.size() > overview_failures) text += fmt::format("{} failures in all: duet status\n", actions.size());
   return text;
@@ -334,9 +350,8 @@ std::string overview_text(const ClusterView& view, const StatusModel& model, con
   }
   std::string history = failure_lines(model, text, options.columns);
   if (const std::vector<MoveRecord> moves = moves_in(events); !moves.empty()) {
-    history += within_lines(fmt::format("Last move, {} ago: {}", age_text(model.now_unix_ms - moves.back().unix_ms),
-                                        move_sentence(moves.back())),
-                            2, options.columns);
+    history += fact_within_lines(fmt::format("Last move, {} ago: ", age_text(model.now_unix_ms - moves.back().unix_ms)),
+                                 move_sentence(moves.back()), 2, options.columns);
   }
   return without_repeated_quotes(history.empty() ? text : text + '\n' + history, model.failed_actions);
 }

@@ -136,6 +136,16 @@ TEST_CASE("watch: every state fits 80x24 with its last events", "[cli][watch][go
   CHECK(compared >= 3);
 }
 
+TEST_CASE("overview: a long reason does not push out where a service went", "[cli][watch]") {
+  FakeDaemon daemon;
+  daemon.view = states().begin()->second();
+  daemon.events.items = past_events(daemon.view.now_unix_ms);
+  MoveRecord& move = *(daemon.events.items.end() - 2)->facts->move;
+  for (int n = 0; n < 20; ++n) move.reason.text += " and more";
+  CHECK_THAT(duet(daemon, "status --compact").out,
+             Catch::Contains("hagroup moved from server4 to server1, away for 3.512s: server4 was"));
+}
+
 TEST_CASE("watch: without a terminal it names the command for a pipe", "[cli][watch]") {
   FakeDaemon daemon;
   const auto done = duet(daemon, "watch");
