@@ -51,11 +51,9 @@ Outcome<void> check_init_options(Shell& shell, const Invocation& call) {
   if ((has_resource || call.has("fence-map")) && call.has("no-start")) {
     return usage_failure("fencing and resources need a running cluster", "leave out --no-start");
   }
-  for (const auto& [option, needed] : {std::pair{"nic", "vip"},
-                                       {"check-url", "service"},
-                                       {"on-both", "service"},
-                                       {"stateless", "vip"},
-                                       {"fence-host", "fence-map"}}) {
+  if (call.has("stateless") && !has_resource) return usage_failure("'--stateless' needs '--vip' or '--service'");
+  for (const auto& [option, needed] :
+       {std::pair{"nic", "vip"}, {"check-url", "service"}, {"on-both", "service"}, {"fence-host", "fence-map"}}) {
     if (call.has(option) && !call.has(needed)) return usage_failure(fmt::format("'--{}' needs '--{}'", option, needed));
   }
   if (const auto host = call.value("fence-host"); host && !net::parse_address(*host)) {

@@ -15,6 +15,7 @@
 #include "core/model/members.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/stateless.hpp"
+#include "core/model/temporary_stop.hpp"
 #include "core/model/tickle.hpp"
 #include "core/model/ties.hpp"
 
@@ -50,7 +51,8 @@ class InitPlanner {
   Outcome<InitPlan> plan() {
     if (auto good = find_address(); !good) return tl::unexpected(good.error());
     if (auto good = find_service(); !good) return tl::unexpected(good.error());
-    const bool is_placed = service_ != nullptr && !call_.has("vip") && !call_.has("group") && !call_.has("on-both");
+    const bool is_placed = service_ != nullptr && !call_.has("vip") && !call_.has("group") && !call_.has("on-both") &&
+                           !call_.has("stateless");
     if (!is_placed && !plan_.named.empty()) {
       if (auto good = arrange(); !good) return tl::unexpected(good.error());
     }
@@ -188,8 +190,10 @@ class InitPlanner {
       return conflict(fmt::format("{} has another address than {}", group_, ip_),
                       "to add this one, name an existing or a new group for it: --group=NAME");
     }
-    if ((call_.has("on-both") || clone_ != nullptr) && !call_.has("vip") && !has_address(group_)) {
-      return usage_failure(fmt::format("a service on both nodes needs '--vip': {} has no address", group_));
+    const bool is_on_both = call_.has("on-both") || clone_ != nullptr;
+    if ((is_on_both || call_.has("stateless")) && !call_.has("vip") && !has_address(group_)) {
+      const char* const kind = is_on_both ? "service on both nodes" : "stateless service";
+      return usage_failure(fmt::format("a {} needs '--vip': {} has no address", kind, group_));
     }
     return {};
   }
@@ -303,10 +307,9 @@ class InitPlanner {
 
   void mark_stateless() {
     // An address of no group keeps its place, and no group is made for it.
-    const Group* group = config_.group(group_);
     const bool is_alone = address_ != nullptr && config_.group_of(address_->id) == nullptr;
     const ObjectId& id = is_alone ? address_->id : group_;
-    if (is_alone ? is_marked_stateless(address_->meta) : group != nullptr && is_marked_stateless(group->meta)) return;
+    if (const Attributes* meta = own_meta(config_, id); meta != nullptr && is_marked_stateless(*meta)) return;
     plan_.steps.push_back({{"resource", "meta", id, "requires=nothing"},
                            UpdateResource{id, {}, with_stateless_mark(config_, {{"requires", "nothing"}}), {}}});
   }

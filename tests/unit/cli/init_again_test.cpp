@@ -92,6 +92,13 @@ TEST_CASE("init again: --on-both clones only the service, as the commands that i
   CHECK_THAT(pair.init(pair.first, 0).err, Catch::Contains("haproxy keeps running on both nodes"));
 }
 
+TEST_CASE("init again: --stateless needs no --vip for a group that has its address", "[cli][init]") {
+  ServingPair pair;
+  pair.refuses("--service=nginx --group=other --stateless", "other has no address");
+  CHECK(pair.init("--service=haproxy --stateless", 1).code == 0);
+  CHECK(pair.config().group("hagroup")->meta.at("requires") == "nothing");
+}
+
 TEST_CASE("init again: a second instance that does not start is an error that names the way back", "[cli][init]") {
   ServingPair pair;
   pair.prepare("constraint location haproxy avoids server4");
