@@ -74,7 +74,7 @@ constexpr std::string_view fencing = R"(Fencing: an unreachable node must be kno
   duet why server4                             explain why a takeover is blocked and how to resolve it
   duet stonith confirm server4                 confirm manually that server4 is off; check that it is first
   Failed fencing is retried until it succeeds. Until then, resources that may be running on the unreachable node
-  are not started elsewhere.
+  are not started elsewhere, except a stateless service with requires=nothing.
 )";
 
 constexpr std::string_view two_node = R"(Two nodes: which node survives when they lose contact

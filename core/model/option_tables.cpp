@@ -72,7 +72,7 @@ std::string_view allowed_form(ValueKind kind) {
     case ValueKind::multiple:
       return "stop_start, stop_only, stop_unexpected or block";
     case ValueKind::needs:
-      return "fencing, or quorum if stonith-enabled=false";
+      return "fencing; for a stateless service also nothing or quorum";
     case ValueKind::text:
       return "text";
     case ValueKind::count:

@@ -86,7 +86,12 @@ struct StatelessFault {
 std::optional<StatelessFault> stateless_fault(const ClusterConfig& config, const StatelessCandidate& one) {
   for (const ObjectId& id : one.bound) {
     if (const std::string state = state_kept_by(config, *config.primitive(id)); !state.empty())
-      return StatelessFault{fmt::format("{} {}", id, state)};
+      return StatelessFault{fmt::format("{} {}", id, state),
+                            id == one.owner.id
+                                ? "leave requires unset"
+                                : fmt::format("keep {0} out of {1} and its mandatory constraints, or let {1} wait for "
+                                              "the fencing: duet resource meta {1} requires=",
+                                              id, one.owner.id)};
   }
   for (const ObjectId& id : one.service.members) {
     if (config.clone_around(id) != nullptr)

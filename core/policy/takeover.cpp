@@ -15,7 +15,7 @@ std::optional<Why> address_obstacle(const ResourceState& resource) {
     case Hearing::unsent:
       return Why{Reason::address_in_use, "this node cannot ask the network for its address, and tries again"};
     case Hearing::answered:
-      return Why{Reason::address_in_use, "another machine still answers for its address"};
+      return Why{Reason::address_in_use, "another machine still answers for an address of its service"};
     case Hearing::none:
     case Hearing::silent:
       break;

@@ -72,7 +72,7 @@ def _split_the_heartbeat(c, count):
                 c.wait(lambda: all(_is_unclean(c, name) for name in c.nodes), 20, "both nodes have seen the split", 0.3)
                 time.sleep(ON_HEARTBEAT_ALONE)
                 said = c.duet("server4", "why VIP", check=False).stdout
-                expect("another machine still answers for its address" in said, said)
+                expect("another machine still answers for an address" in said, said)
             c.wait_online(40)
         seen = watch.stop(1)
         expect(seen.both == 0, f"the address was on both nodes in {seen.both} samples")

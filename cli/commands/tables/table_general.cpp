@@ -28,7 +28,7 @@ constexpr std::array general_table{
     Command{.words = "report",
             .also = "cluster report",
             .synopsis = "[FILE] [--from=T] [--to=T] [--this-node] [--overwrite]",
-            .summary = "Collect both nodes' state, history, checks and logs in a file, without secrets.",
+            .summary = "Collect both nodes' state, history, checks and logs in a file, with known secrets hidden.",
             .options = "from to this-node overwrite",
             .examples = "report | the last day, into a new file in the current directory\n"
                         "report crash.tar.gz --from 02:00 --to 02:30 | today from 02:00 to 02:30",

@@ -58,6 +58,10 @@ bool StatelessTakeover::runs_here(const ObjectId& id) const {
   return on.activity == Activity::running && !on.needs_stop;
 }
 
+bool StatelessTakeover::is_in_standby() const {
+  return node_options(*config_.effective().node(self())).standby;
+}
+
 bool StatelessTakeover::is_overdue(NodeId peer) {
   const auto heard = peer_.last_heard(peer);
   if (!heard || state_.node(peer).membership != Membership::joined) return false;
@@ -86,7 +90,8 @@ bool StatelessTakeover::follow_absence(const StatelessService& service, NodeId p
 bool StatelessTakeover::may_waive(const StatelessService& service, NodeId peer) const {
   const bool saw_loss = (peer_.saw_machine_loss() && peer_.had_common_join()) || mutant::active("ST2");
   if (!state_.node(peer).unclean || !saw_loss || !view_.may_decide()) return false;
-  if ((view_.sees(peer) || config_.fencing_is_cancelled(peer)) && !has_begun(service)) return false;
+  const bool holds_back = view_.sees(peer) || config_.fencing_is_cancelled(peer) || is_in_standby();
+  if (holds_back && !has_begun(service)) return false;
   // The peer may have committed what is only prepared here, and knows no emergency change of this node.
   const auto allows = [&](const ClusterConfig& config) {
     return !is_partly_left_alone(config, cluster_options(config), service);
@@ -103,7 +108,7 @@ bool StatelessTakeover::has_begun(const StatelessService& service) const {
 
 bool StatelessTakeover::wants_start(const StatelessService& service, NodeId peer, bool waivable) const {
   const ClusterConfig& config = config_.effective();
-  if (node_options(*config.node(self())).standby) return false;
+  if (is_in_standby()) return false;
   return std::ranges::any_of(service.members, [&](const ObjectId& id) {
     return !runs_here(id) && (waivable || !state_.find(id, peer)->may_run) &&
            !resource_options(config, *config.primitive(id)).stopped;
@@ -158,8 +163,8 @@ void StatelessTakeover::heard(const AddressesHeard& reply) {
     if (one.hearing == Hearing::answered) heard.answered = now();
     if (std::exchange(heard.hearing, one.hearing) != one.hearing) {
       heard.since = now();
-      step_.log(Level::notice, one.resource + ": ",
-                one.hearing == Hearing::silent ? "nobody answers for its address" : one.detail);
+      const std::string what = one.hearing == Hearing::silent ? "nobody answers for its address" : one.detail;
+      step_.log(Level::notice, fmt::format("{}: {}", one.resource, what));  // no agent's words, so none is hidden
     }
     if (one.hearing == Hearing::silent && now() < heard.since + quick_while_silent)
       next_question_ = now() + quick_pause;

@@ -36,6 +36,7 @@ class StatelessTakeover : public Component {
   };
 
   [[nodiscard]] bool runs_here(const ObjectId& id) const;
+  [[nodiscard]] bool is_in_standby() const;
   [[nodiscard]] bool is_overdue(NodeId peer);
   [[nodiscard]] bool may_waive(const StatelessService& service, NodeId peer) const;
   [[nodiscard]] bool has_begun(const StatelessService& service) const;

@@ -110,6 +110,16 @@ TEST_CASE_METHOD(StatelessPair, "stateless: an answer or an unsent question mean
   CHECK(changes(other) == Calls{"start ip", "start proxy"});
 }
 
+TEST_CASE_METHOD(StatelessPair, "stateless: a survivor in standby promises no start", "[node][S26]") {
+  change({SetNodeAttributes{{other}, {{"standby", "on"}}}});
+  lose(active);
+  advance(10s);
+  CHECK_FALSE(says(Code::resource_unknown, "starts without fencing"));
+  REQUIRE_FALSE(edit(other, {SetNodeAttributes{{other}, {{"standby", ""}}}}).error);
+  advance(5s);
+  CHECK(changes(other) == Calls{"start ip", "start proxy"});
+}
+
 TEST_CASE_METHOD(StatelessPair, "stateless: the questions begin when the peer is overdue", "[node][S26]") {
   advance(10s);
   CHECK(node(other).questions == 0);
