@@ -80,8 +80,13 @@ AgentIndex agents_by(std::string_view AgentTraits::*column) {
   return index;
 }
 
-bool lists_word(std::string_view list, const std::string& word) {
-  return (' ' + std::string{list} + ' ').find(' ' + word + ' ') != std::string::npos;
+/// Each step of duetd asks this for each resource, so it copies nothing.
+bool lists_word(std::string_view list, std::string_view word) {
+  for (std::size_t at = list.find(word); at != std::string_view::npos; at = list.find(word, at + 1)) {
+    const std::size_t end = at + word.size();
+    if ((at == 0 || list[at - 1] == ' ') && (end == list.size() || list[end] == ' ')) return true;
+  }
+  return false;
 }
 
 /// Debian has a unit for each PostgreSQL cluster VERSION/NAME. Empty for another path.
