@@ -17,6 +17,7 @@
 #include "core/model/finding_codes.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
+#include "core/model/stateless.hpp"
 #include "core/policy/crash_loop.hpp"
 
 namespace duet {
@@ -178,11 +179,14 @@ class Judge {
   }
 
   void address_conflicts() {
+    const auto lost = std::ranges::find(model_.nodes, true, &NodeStatus::unclean);
+    std::string fix = "remove the address from the machine with that hardware address";
+    if (lost != model_.nodes.end() && has_stateless_marks(view_.effective))
+      fix = fmt::format("if that machine is {0}, reconnect or fence it (duet why {0}); otherwise {1}", lost->name, fix);
     for (const auto& node : model_.nodes) {
       for (const ServiceNote& conflict : node.fitness.addresses.conflicts) {
         add({Code::address_conflict, Severity::warning, conflict.resource, node.name,
-             fmt::format("{} on {}: {}", conflict.resource, node.name, conflict.text),
-             "remove the address from the machine with that hardware address"});
+             fmt::format("{} on {}: {}", conflict.resource, node.name, conflict.text), fix});
       }
     }
   }

@@ -120,6 +120,17 @@ TEST_CASE_METHOD(StatelessPair, "stateless: a survivor in standby promises no st
   CHECK(changes(other) == Calls{"start ip", "start proxy"});
 }
 
+TEST_CASE_METHOD(StatelessPair, "stateless: a conflict beside the unfenced peer may be that peer", "[node][S26]") {
+  lose(active);
+  advance(5s);
+  ClusterView view = node(other).core->view(now, {});
+  view.state.nodes.at(other).fitness.addresses.conflicts = {{"ip", "192.0.2.1 is also in use"}};
+  const std::vector<Finding> reasons = status_model(view, plan_of(view)).reasons;
+  const auto conflict = std::ranges::find(reasons, Code::address_conflict, &Finding::code);
+  REQUIRE(conflict != reasons.end());
+  CHECK_THAT(conflict->fix, Catch::Contains("reconnect or fence it"));
+}
+
 TEST_CASE_METHOD(StatelessPair, "stateless: the questions begin when the peer is overdue", "[node][S26]") {
   advance(10s);
   CHECK(node(other).questions == 0);
