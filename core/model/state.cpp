@@ -207,8 +207,11 @@ bool ResourceState::is_taken_over() const {
 
 void ResourceState::settle_takeover() {
   const auto is_down = [](const auto& place) { return place.second.probed && !place.second.may_run; };
-  if (std::ranges::none_of(on, is_down)) return;
-  for (auto& [id, place] : on) place.took_over = false;
+  if (!is_taken_over() || std::ranges::none_of(on, is_down)) return;
+  for (auto& [id, place] : on) {
+    place.took_over = false;
+    if (place.activity == Activity::running) last_node = id;  // the other copy may have been the last to report
+  }
 }
 
 void ResourceState::note_departure(NodeId node) {

@@ -193,6 +193,24 @@ TEST_CASE_METHOD(StatelessPair, "stateless: after a return the new copy stays, a
   CHECK(node(n1).core->state_digest() == node(n4).core->state_digest());
 }
 
+TEST_CASE_METHOD(StatelessPair, "stateless: the takeover after a return is as quick as the first", "[node][S26]") {
+  split(other);
+  meet();
+  advance(3s);
+  node(active).operations.clear();
+  lose(other);
+  advance(1s);
+  CHECK(changes(active) == Calls{"start ip", "start proxy"});
+}
+
+TEST_CASE_METHOD(StatelessPair, "stateless: the second copy of a node that returns is no outage", "[node][S26]") {
+  node(active).hanging.insert("ip stop");
+  split(other);
+  meet();
+  CHECK_FALSE(says(Code::resource_active_twice, "proxy"));
+  CHECK(says(Code::resource_unfenced, "proxy is active on"));
+}
+
 TEST_CASE_METHOD(StatelessPair, "stateless: a restarted duetd still takes over", "[node][S26]") {
   node(other).hears = Hearing::answered;
   lose(active);
