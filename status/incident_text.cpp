@@ -119,7 +119,8 @@ std::string newest_incident_text(const std::vector<Incident>& incidents, const s
   for (const ClusterEvent& event : steps_of(newest, events, view))
     text += event_line(event, view.effective, newest.began_ms);
   if (newest.has_lost(view.node_name))
-    text += fmt::format("For the steps, run 'duet events' on {}.\n", view.effective.node_name(newest.author));
+    text +=
+        fmt::format("For the steps that {} took, run 'duet events' there.\n", view.effective.node_name(newest.author));
   text += verdict_line(newest) + '\n';
   std::string earlier;
   for (const Incident& incident : incidents) {

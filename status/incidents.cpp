@@ -121,7 +121,8 @@ const Incident* last_failover(const std::vector<Incident>& incidents) {
 
 std::vector<ClusterEvent> steps_of(const Incident& incident, const std::vector<ClusterEvent>& events,
                                    const ClusterView& view) {
-  if (incident.has_lost(view.node_name)) return {};
+  // A node that has returned was up all along, and may have tried to fence the other one.
+  if (incident.has_lost(view.node_name) && incident.loss->end != NodeLoss::End::returned) return {};
   constexpr std::int64_t cause_counts_ms = 60'000;
   constexpr std::int64_t slack_ms = 20;  // the other node may have made the record, and has seen each step earlier
   const std::int64_t slack = incident.author == view.self ? 2 : slack_ms;

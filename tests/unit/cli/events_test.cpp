@@ -326,8 +326,9 @@ TEST_CASE("events: the node that was fenced has the same account, at its time, w
   FakeDaemon daemon = restored();
   daemon.view.self = server1;
   daemon.view.node_name = "server1";
-  CHECK_THAT(duet(daemon, "events").out,
-             Contains("run 'duet events' on server4.\nService restored after 3.500s") && !Contains("switched off"));
+  CHECK_THAT(
+      duet(daemon, "events").out,
+      Contains("server4 took, run 'duet events' there.\nService restored after 3.500s") && !Contains("switched off"));
   const std::string list = duet(daemon, "events -n 9").out;
   CHECK(list.find("moved from") < list.find("commit 8"));
 }
