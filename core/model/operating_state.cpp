@@ -72,6 +72,40 @@ const StateAttribute* as_state(StateHolder holder, const Attributes::value_type&
   return found == state_attributes.end() ? nullptr : found;
 }
 
+/// Whether it is an attribute of the operating state, with the value that holds without it.
+bool means_normal_operation(StateHolder holder, const Attributes::value_type& attribute) {
+  const std::string& value = attribute.second;
+  return std::ranges::any_of(state_attributes, [&](const StateAttribute& state) {
+    if (state.holder != holder || state.name != attribute.first || state.is_set(value)) return false;
+    return state.is_set == role_holds_back ? ascii_lower(value) == "started" : parse_bool(value).has_value();
+  });
+}
+
+/// Whether the attribute would make no difference on this holder of `config`.
+bool is_leftover(const ClusterConfig& config, StateHolder holder, const std::string& id,
+                 const Attributes::value_type& attribute) {
+  if (!means_normal_operation(holder, attribute)) return false;
+  if (holder != StateHolder::resource && holder != StateHolder::device) return true;
+  const auto differs = [&](const Attributes& outer) {
+    const auto found = outer.find(attribute.first);
+    return found != outer.end() && !means_normal_operation(holder, *found);
+  };
+  const Group* group = config.group_of(id);
+  const Clone* clone = config.clone_around(id);
+  return !differs(config.resource_defaults) && (group == nullptr || !differs(group->meta)) &&
+         (clone == nullptr || !differs(clone->meta));
+}
+
+using StatePlaces = std::map<std::pair<StateHolder, std::string>, Attributes*>;
+
+StatePlaces state_places(ClusterConfig& config) {
+  StatePlaces places;
+  each_state_holder(config, [&](StateHolder holder, const std::string& id, Attributes& values) {
+    places[{holder, id}] = &values;
+  });
+  return places;
+}
+
 std::string holder_text(StateHolder holder, const std::string& id) {
   if (holder == StateHolder::cluster) return "the cluster";
   if (holder == StateHolder::defaults) return "the resource defaults";
@@ -85,11 +119,8 @@ bool is_paused_monitor(const ClusterConfig& config, const Primitive& primitive, 
 
 class StateKeeper {
  public:
-  StateKeeper(const ClusterConfig& now, ClusterConfig& asked) : now_{now}, asked_{asked} {
-    each_state_holder(asked_, [this](StateHolder holder, const std::string& id, Attributes& values) {
-      places_[{holder, id}] = &values;
-    });
-  }
+  StateKeeper(const ClusterConfig& now, ClusterConfig& asked)
+      : now_{now}, asked_{asked}, places_{state_places(asked)} {}
 
   std::vector<KeptState> keep() {
     each_state_holder(now_, [this](StateHolder holder, const std::string& id, const Attributes& values) {
@@ -178,7 +209,7 @@ class StateKeeper {
 
   const ClusterConfig& now_;
   ClusterConfig& asked_;
-  std::map<std::pair<StateHolder, std::string>, Attributes*> places_;  ///< of `asked_`
+  StatePlaces places_;  ///< of `asked_`
   std::vector<KeptState> kept_;
 };
 
@@ -201,6 +232,30 @@ ClusterConfig without_operating_state(ClusterConfig config) {
 
 std::vector<KeptState> keep_operating_state(const ClusterConfig& now, ClusterConfig& asked) {
   return StateKeeper{now, asked}.keep();
+}
+
+std::vector<KeptState> state_carried_to(const ClusterConfig& now, const ClusterConfig& config) {
+  ClusterConfig silent = without_leftovers(without_operating_state(config));
+  for (const auto& place : state_places(silent)) place.second->erase("target-role");  // Promoted ends a stop too
+  return keep_operating_state(now, silent);
+}
+
+ClusterConfig without_leftovers(ClusterConfig config) {
+  each_state_holder(config, [&](StateHolder holder, const std::string& id, Attributes& values) {
+    std::erase_if(values, [&](const auto& attribute) { return is_leftover(config, holder, id, attribute); });
+  });
+  return config;
+}
+
+void keep_leftovers(const ClusterConfig& now, const ClusterConfig& written, ClusterConfig& asked) {
+  const StatePlaces places = state_places(asked);
+  each_state_holder(now, [&](StateHolder holder, const std::string& id, const Attributes& values) {
+    const auto place = places.find({holder, id});
+    if (place == places.end()) return;
+    for (const auto& attribute : values) {
+      if (is_leftover(written, holder, id, attribute)) place->second->insert(attribute);
+    }
+  });
 }
 
 }  // namespace duet

@@ -28,4 +28,18 @@ struct KeptState {
 /// takes out of a group or clone takes the state of that group or clone along.
 [[nodiscard]] std::vector<KeptState> keep_operating_state(const ClusterConfig& now, ClusterConfig& asked);
 
+/// The operating state of `now` that the objects of `config` would have if `config` said nothing about it.
+[[nodiscard]] std::vector<KeptState> state_carried_to(const ClusterConfig& now, const ClusterConfig& config);
+[[nodiscard]] inline std::vector<KeptState> operating_state_of(const ClusterConfig& config) {
+  return state_carried_to(config, config);
+}
+
+/// A leftover is a value that means normal operation and overrides nothing, such as maintenance-mode=false. In a file,
+/// it would end a later state.
+[[nodiscard]] ClusterConfig without_leftovers(ClusterConfig config);
+
+/// Copies the leftovers of `now` into `asked`, so that an export without them is no change. None of them overrides a
+/// state that the file, `written`, sets itself.
+void keep_leftovers(const ClusterConfig& now, const ClusterConfig& written, ClusterConfig& asked);
+
 }  // namespace duet

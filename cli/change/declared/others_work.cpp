@@ -6,65 +6,13 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <map>
 
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
-#include "core/model/options.hpp"
 #include "core/model/readiness.hpp"
 
 namespace duet::cli {
 
 namespace {
-
-enum class Level : std::uint8_t { cluster, node, defaults, object };
-using Holder = std::pair<Level, std::string>;
-
-template <class Config>
-auto state_holders(Config& config) {
-  std::map<Holder, decltype(&config.properties)> all{{{Level::cluster, ""}, &config.properties},
-                                                     {{Level::defaults, ""}, &config.resource_defaults}};
-  for (auto& node : config.nodes) all[{Level::node, node.name}] = &node.attributes;
-  const auto add = [&](auto& items) {
-    for (auto& item : items) all[{Level::object, item.id}] = &item.meta;
-  };
-  add(config.primitives);
-  add(config.groups);
-  add(config.clones);
-  add(config.devices);
-  return all;
-}
-
-/// Whether it is an attribute of the operating state, with the value that holds without it.
-bool means_normal_operation(Level level, const Attributes::value_type& attribute) {
-  const auto& [name, value] = attribute;
-  const bool is_off = !parse_bool(value).value_or(true);
-  if (level == Level::cluster) return is_off && (name == "maintenance-mode" || name == "stop-all-resources");
-  if (level == Level::node) return is_off && (name == "standby" || name == "maintenance");
-  if (name == "target-role") return ascii_lower(value) == "started";
-  return name == "is-managed" ? parse_bool(value).value_or(false) : is_off && name == "maintenance";
-}
-
-/// Whether the attribute would make no difference on this holder of `config`.
-bool is_leftover(const ClusterConfig& config, const Holder& holder, const Attributes::value_type& attribute) {
-  if (!means_normal_operation(holder.first, attribute)) return false;
-  if (holder.first != Level::object) return true;
-  const auto differs = [&](const Attributes& outer) {
-    const auto found = outer.find(attribute.first);
-    return found != outer.end() && !means_normal_operation(Level::object, *found);
-  };
-  const Group* group = config.group_of(holder.second);
-  const Clone* clone = config.clone_around(holder.second);
-  return !differs(config.resource_defaults) && (group == nullptr || !differs(group->meta)) &&
-         (clone == nullptr || !differs(clone->meta));
-}
-
-/// The operating state of `now` that the objects of `config` would have if `config` said nothing about it.
-std::vector<KeptState> state_carried_to(const ClusterConfig& now, const ClusterConfig& config) {
-  ClusterConfig silent = without_leftovers(without_operating_state(config));
-  for (const auto& entry : state_holders(silent)) entry.second->erase("target-role");  // Promoted ends a stop too
-  return keep_operating_state(now, silent);
-}
 
 void keep_ready_files(const ClusterConfig& now, ClusterConfig& file, std::vector<KeptState>& kept) {
   for (Primitive& item : file.primitives) {
@@ -91,27 +39,6 @@ void warn_of_uncompared_files(Shell& shell, const Primitive& old, const Primitiv
 }
 
 }  // namespace
-
-std::vector<KeptState> operating_state_of(const ClusterConfig& config) {
-  return state_carried_to(config, config);
-}
-
-ClusterConfig without_leftovers(ClusterConfig config) {
-  for (const auto& entry : state_holders(config))
-    std::erase_if(*entry.second, [&](const auto& attribute) { return is_leftover(config, entry.first, attribute); });
-  return config;
-}
-
-void keep_leftovers(const ClusterConfig& now, const ClusterConfig& written, ClusterConfig& asked) {
-  const auto places = state_holders(asked);
-  for (const auto& [holder, values] : state_holders(now)) {
-    const auto place = places.find(holder);
-    if (place == places.end()) continue;
-    for (const auto& attribute : *values) {
-      if (is_leftover(written, holder, attribute)) place->second->insert(attribute);
-    }
-  }
-}
 
 std::vector<KeptState> keep_others_work(const ClusterConfig& now, ClusterConfig& file) {
   std::vector<KeptState> kept = keep_operating_state(now, file);
