@@ -97,13 +97,15 @@ std::optional<Error> LocalConfig::commit_obstacle() const {
     }
     const std::string why = "a change saved on one node only could be lost or conflict with a change on the other";
     const std::string what = fmt::format("{} is unreachable and not confirmed to be off", name);
+    const bool is_assumed = node.evidence && node.evidence->kind == EvidenceKind::fencing_disabled;
     // Its machine is up, or has never been a member: to confirm it as off is no remedy.
-    if (!node.unclean) {
+    if (!node.unclean && !(is_assumed && has_had_a_boot(node))) {
       return Error{Errc::no_quorum, has_had_a_boot(node) ? what : name + " has not joined the cluster yet", why,
                    fmt::format("start it: duet cluster start {}; if it does not join: duet status", name)};
     }
     const std::string first =
-        options_.maintenance_mode
+        is_assumed ? fmt::format("start {},", name)
+        : options_.maintenance_mode
             ? fmt::format("bring {0} back, or fence it, which maintenance mode does not do: duet stonith fence {0};",
                           name)
             : fmt::format("start {}, restore fencing,", name);
