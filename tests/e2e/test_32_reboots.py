@@ -159,7 +159,10 @@ def test_a_node_that_does_not_come_back(c):
     """The job expires, and the other node is not touched, not even when the first one returns later."""
     _ready(c)
     before, served = c.boots(), c.unit_start("server1")
-    c.sh("server4", "mv /etc/corosync/authkey /root/authkey")
+    # The key goes during the reboot, because a node that lacks it beforehand is not rebooted.
+    drop_in = "/etc/systemd/system/corosync.service.d/lose-key.conf"
+    c.sh("server4", f"mkdir -p $(dirname {drop_in})")
+    c.server4.write(drop_in, "[Service]\nExecStartPre=-/bin/mv -n /etc/corosync/authkey /root/authkey\n")
     with _start(c, "server1", "--all --expires-after=20s") as command:
         _wait_rebooted(c, before, ["server4"])
         second = c.duet("server1", "node reboot server1", check=False)
@@ -167,7 +170,7 @@ def test_a_node_that_does_not_come_back(c):
         told = command.communicate(timeout=60)[0]
     expect(command.returncode == 124 and "server4 is not back" in told and "server1 is left as it is" in told, told)
     c.server4.wait_booted()
-    c.sh("server4", "mv /root/authkey /etc/corosync/authkey; duet cluster start")
+    c.sh("server4", f"rm {drop_in}; systemctl daemon-reload; mv /root/authkey /etc/corosync; duet cluster start")
     c.wait_settled(60)
     time.sleep(4)
     expect(c.duet("server4", "node reboot --status", check=False).returncode == 124, "the job has gone on")
