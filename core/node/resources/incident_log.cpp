@@ -67,6 +67,10 @@ std::int64_t IncidentLog::unix_ms(Instant at) const {
   return std::max<std::int64_t>(step_.wall().unix_ms - (now() - at) / 1ms, 0);
 }
 
+Instant IncidentLog::instant_of(std::int64_t wall_ms) const {
+  return now() - std::clamp<std::int64_t>(step_.wall().unix_ms - wall_ms, 0, limits::duration_max / 1ms) * 1ms;
+}
+
 void IncidentLog::poll() {
   if (!services_) {
     services_ = service_table(config_.effective());
@@ -77,6 +81,7 @@ void IncidentLog::poll() {
     std::erase_if(left_running_,
                   [this](const auto& one) { return !services_->contains(outermost(config_.effective(), one.first)); });
   }
+  if (heartbeat_.is_stalled()) stall_began_ = heartbeat_.last_delivery();
   read_events();
   for (const auto& [service, members] : *services_) follow_service(service, members, tracks_[service]);
   while (!awaited_.empty() && (now() >= awaited_.front().until || !has_peer())) {
@@ -302,10 +307,7 @@ void IncidentLog::follow_unfinished(const ObjectId& service, const std::vector<S
     outage.state = OutageRecord::State::unknown;
     awaited_.push_back({outage, now() + record_wait});
   } else if (track.open ? track.open->record.began_unseen : is_down_everywhere(members)) {
-    const auto instant = [this](std::int64_t ms) {
-      return now() - std::clamp<std::int64_t>(step_.wall().unix_ms - ms, 0, limits::duration_max / 1ms) * 1ms;
-    };
-    track.open = {outage, {instant(outage.began_ms), outage.began_ms, outage.cause}, instant(outage.down_ms)};
+    track.open = {outage, {instant_of(outage.began_ms), outage.began_ms, outage.cause}, instant_of(outage.down_ms)};
     track.open->is_noted = true;
     step_.status_changed();
   } else if (!track.open) {
@@ -427,10 +429,12 @@ void IncidentLog::ended(NodeId node, const OpResult& result) {
   const OpStatus status = result.outcome.status;
   const bool has_failed = status != OpStatus::voided && status != OpStatus::cancelled &&
                           (status != OpStatus::done || result.outcome.exit_code != 0);
-  if (!has_failed || !activates(result.action)) return;
+  if (!activates(result.action)) return;
   const auto found = tracks_.find(outermost(config_.committed(), result.resource));
   if (found == tracks_.end() || !found->second.open) return;
   Track& track = found->second;
+  track.open->worked_until = node == self() ? std::optional{instant_of(result.outcome.unix_ms)} : std::nullopt;
+  if (!has_failed) return;
   track.open->is_migration = false;
   if (!acquires(result.action) || track.node != node) return;
   if (std::exchange(track.open->record.failed_on, name_of(node)) != name_of(node)) note(track);
@@ -447,10 +451,17 @@ void IncidentLog::note(Track& track, bool is_for_peer) {
   if (is_for_peer || track.node == self() || !has_peer()) record(open.record);
 }
 
+/// A stalled ring holds back the last result or the check's verdict, while clients are already served.
+Instant IncidentLog::served_since(const Open& open) const {
+  const Instant until = heartbeat_.stalled_until();
+  if (!open.worked_until || now() > until + limits::tick_interval || *open.worked_until > until) return now();
+  return std::max(*open.worked_until, stall_began_);
+}
+
 void IncidentLog::finish(Track& track, OutageRecord::State state) {
   Open open = *std::exchange(track.open, std::nullopt);
   const bool kept_running = open.heard_again && !open.is_touched;
-  track.restored = kept_running ? *open.heard_again : now();
+  track.restored = kept_running ? *open.heard_again : state == OutageRecord::State::served ? served_since(open) : now();
   open.record.state = state;
   // Only a stateless service can be served here before the loss has ended (S26).
   const bool is_takeover = open.is_of_loss && loss_ && open.record.loss && track.node == self() && !has_peer();

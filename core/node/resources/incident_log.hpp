@@ -49,11 +49,12 @@ class IncidentLog : public Component {
     OutageRecord record;
     Origin origin;
     Instant since;
-    bool is_of_loss = false;                  ///< it depends on the node of `loss_`
-    bool is_migration = false;                ///< so far it moves without an interruption
-    bool is_touched = false;                  ///< it has been stopped or started
-    bool is_noted = false;                    ///< it has an interim record
-    std::optional<Instant> heard_again = {};  ///< its lost node has returned
+    bool is_of_loss = false;                   ///< it depends on the node of `loss_`
+    bool is_migration = false;                 ///< so far it moves without an interruption
+    bool is_touched = false;                   ///< it has been stopped or started
+    bool is_noted = false;                     ///< it has an interim record
+    std::optional<Instant> heard_again = {};   ///< its lost node has returned
+    std::optional<Instant> worked_until = {};  ///< the end of its last operation on this node
   };
   struct Track {
     std::optional<NodeId> node = {};  ///< where it is active, was last, or is being started
@@ -70,6 +71,7 @@ class IncidentLog : public Component {
 
   [[nodiscard]] bool has_peer() const { return state_.joined().size() > 1; }
   [[nodiscard]] std::int64_t unix_ms(Instant at) const;
+  [[nodiscard]] Instant instant_of(std::int64_t wall_ms) const;
   [[nodiscard]] bool do_all_leave() const;
   [[nodiscard]] bool may_run_on(const ObjectId& service, NodeId node) const;
   [[nodiscard]] MemberState state_of(const ServiceMember& member, NodeId node) const;
@@ -77,6 +79,7 @@ class IncidentLog : public Component {
   [[nodiscard]] bool is_down_on(const std::vector<ServiceMember>& members, NodeId node) const;
   [[nodiscard]] bool is_down_everywhere(const std::vector<ServiceMember>& members) const;
   [[nodiscard]] std::optional<Origin> shared_origin(const ObjectId& id, const Track& track) const;
+  [[nodiscard]] Instant served_since(const Open& open) const;
   [[nodiscard]] Origin new_origin(const ServiceMember& member, MemberState state, const Track& track) const;
 
   void read_events();
@@ -104,6 +107,7 @@ class IncidentLog : public Component {
   std::optional<Origin> last_origin_;
   std::optional<Origin> unseen_origin_;  ///< of the services that have stopped while no duetd ran
   std::optional<Instant> paused_;
+  Instant stall_began_;  ///< of the newest stall of corosync's ring
   std::uint64_t last_event_ = 0;
   std::uint64_t sequence_ = 0;
   BootId peer_boot_;

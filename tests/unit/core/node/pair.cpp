@@ -116,7 +116,7 @@ void Pair::run() {
       const auto [id, event] = events_.front();
       events_.pop_front();
       step(id, event);
-    } else if (!stream_.empty()) {
+    } else if (!stream_.empty() && !ring_stalls) {
       const StreamMessage message = stream_.front();
       stream_.pop_front();
       for (const NodeId id : view_) step(id, Delivered{message});

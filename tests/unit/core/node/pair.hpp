@@ -111,6 +111,7 @@ class Pair {
   bool plug_checks_hang = false;
   bool survivor_is_quorate = true;
   std::function<void(const StreamMessage&)> spy = [](const StreamMessage&) {};  ///< sees every multicast
+  bool ring_stalls = false;                                                     ///< multicasts wait
   bool wire_cut = false;                                                        ///< multicasts are dropped
   std::map<std::string, NodeId> plugs{{"vm1", n1}, {"vm4", n4}};
   std::set<NodeId> powered_off;

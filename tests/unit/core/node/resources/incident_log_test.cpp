@@ -364,6 +364,19 @@ TEST_CASE_METHOD(Moving, "incidents: a power cut of both nodes is one, of unknow
   }
 }
 
+TEST_CASE_METHOD(Moving, "incidents: a stall that holds back the last result does not prolong one", "[node]") {
+  node(other).hanging.insert("haproxy start");
+  REQUIRE_FALSE(act(other, MoveResource{"hagroup", other}).error);
+  ring_stalls = true;
+  advance(2s);
+  node(other).hanging.clear();
+  let_go(other);
+  advance(5s);
+  ring_stalls = false;
+  advance(3s);
+  for (const NodeId teller : {n1, n4}) CHECK(outages(*this, teller).at(0).lasted_ms == 2000);
+}
+
 TEST_CASE_METHOD(Moving, "incidents: a new duetd learns of an outage that its peer has seen begin", "[node]") {
   change({SetNodeAttributes{{n1, n4}, {{"standby", "on"}}}});
   const std::int64_t down_ms = open_outages(*this, other).at(0).down_ms;
