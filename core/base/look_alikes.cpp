@@ -32,6 +32,7 @@ constexpr std::array<LookAlike, 13> look_alikes{{
 }};
 
 const LookAlike* look_alike_at(std::string_view text) {
+  if (static_cast<unsigned char>(text.front()) < 0x80) return nullptr;  // a line can have megabytes
   const auto* found =
       std::ranges::find_if(look_alikes, [&](const auto& one) { return text.starts_with(one.character); });
   return found == look_alikes.end() ? nullptr : found;
