@@ -258,6 +258,9 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
   goal.named = typed;
   goal.target = *target;
   goal.promoted = *promoted;
+  const MoveResource move{id, *target};
+  const ClusterState& state = (*view)->state;
+  const auto obstacle = move_obstacle(config, state, move, (*view)->quorate);
   // A move back calls off one that is waiting or under way.
   const auto is_leaving = [&](const ObjectId& member) {
     const auto resource = (*view)->state.resources.find(member);
@@ -265,16 +268,17 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
   };
   const bool stays =
       (*view)->state.node(*target).membership == Membership::joined && std::ranges::none_of(goal.ids, is_leaving);
-  if (running == std::vector{*target} && stays && !call.has("dry-run")) {
+  // A group is there as soon as its first member is, but a member that cannot start there has not arrived.
+  const auto is_there = [&](const ObjectId& member) { return active_nodes(**view, {member}) == running; };
+  const bool has_arrived = *promoted || std::ranges::all_of(goal.ids, is_there) || !obstacle;
+  if (running == std::vector{*target} && stays && has_arrived && !call.has("dry-run")) {
     shell.note(fmt::format("{} is on {} already\n", typed, config.node_name(*target)));
     return Exit::ok;
   }
   Invocation strict = call;  // pcs: fail if other resources would be affected
   if (call.has("strict")) strict.options.emplace_back("safe", "");
-  const MoveResource move{id, *target};
   // An obstacle on the target is the better reason, and duetd gives it.
-  const ClusterState& state = (*view)->state;
-  if (!move_obstacle(config, state, move, (*view)->quorate)) {
+  if (!obstacle) {
     if (const auto refusal = move_in_vain(config, state, move, (*view)->quorate)) return failure(to_failure(*refusal));
   }
   goal.companions = moving_together(config, id);

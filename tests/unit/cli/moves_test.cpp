@@ -17,6 +17,16 @@ TEST_CASE("resource move: names the group, the other node, and says if it is the
   CHECK(daemon.requests.size() == 1);
 }
 
+TEST_CASE("resource move: a group whose last member cannot start is not there already", "[cli][move]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  ResourceOnNode& on = daemon.view.state.resources.at("haproxy").on.at(server1);
+  on.activity = Activity::stopped;
+  on.may_run.reset();
+  on.hard_ban = true;
+  CHECK_THAT(duet(daemon, "resource move hagroup server1").err, !Catch::Contains("already"));
+}
+
 TEST_CASE("resource ban and clear: ids of pcs, a warning that it is permanent", "[cli][ban]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
