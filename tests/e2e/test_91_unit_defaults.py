@@ -101,7 +101,8 @@ def test_a_unit_gets_its_own_time_to_stop(c):
         c.duet("server1", f"constraint location {name} prefers server1")
     c.duet("server1", "node unstandby server4 --wait=60")
     c.sh("server1", "systemctl stop --no-block duetd")
-    c.wait(lambda: "times out in 14m" in c.duet("server4", "why queue").stdout, 20, "the countdown is raised")
+    c.wait(lambda: "times out in 14m" in c.duet("server4", "why queue", check=False).stdout, 20,
+           "the countdown is raised")
     c.wait(lambda: c.sh("server1", "systemctl is-active duetd", check=False) == "inactive", 60, "duetd has left", 0.5)
     for name in ("queue", "spool"):
         c.wait_started(name, "server4")
