@@ -185,7 +185,7 @@ MACHINES = [
     Case("configuration_untested", [unit("app.service", SLEEPER), "duet resource create app systemd:app --wait"],
          "service", by_hand="duet resource delete app", undo=NO_UNITS),
     Case("file_differs", ["duet resource meta haproxy ready-files=", edit("server4", HAPROXY, "$a # more")], "config",
-         by_hand="both# duet consent give", fill={"PATH": HAPROXY}, choose=[0], undo=restore("server4", HAPROXY)),
+         undo=restore("server4", HAPROXY)),
     Case("foreign_manager", [unit("keepalived.service", SLEEPER + AT_BOOT), "systemctl enable --now keepalived"],
          "foreign"),
     Case("node_unreachable", "systemctl stop duet-admind.socket duet-admind || true", "firewall"),

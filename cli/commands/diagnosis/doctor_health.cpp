@@ -33,15 +33,18 @@ void compare_node_files(const ClusterView& view, const Readiness& one, const Rea
       return !listed.name.empty() && listed.resource == file.resource && listed.digest == file.digest;
     };
     if (primitive == nullptr || (file.name.empty() && std::ranges::any_of(one.files, is_named))) continue;
+    // Without ready-files, a roll-out is refused for a file that has its own line in readiness.conf.
+    const std::string mend = !file.name.empty() || primitive->meta.contains(ready_files_name)
+                                 ? "on the node with the right version: duet rollout PATH PATH; that needs root's "
+                                   "consent on both nodes: duet consent give; "
+                                 : "copy the right version to the other node; ";
     report.warning(
         {Code::file_differs, file.resource}, Area::config, "",
         fmt::format("{} of {} differs between the nodes: after a failover it may serve something else",
                     file.name.empty() ? "the configuration" : "the file " + file.name, file.resource),
-        "on the node with the right version: duet rollout PATH PATH; that needs root's consent on both nodes: "
-        "duet consent give; " +
-            (file.name.empty()
-                 ? fmt::format("if they must differ: duet resource meta {} {}=false", file.resource, readiness_name)
-                 : "this command on each node shows what differs: find -L PATH -type f -exec sha256sum {} +"));
+        mend + (file.name.empty()
+                    ? fmt::format("if they must differ: duet resource meta {} {}=false", file.resource, readiness_name)
+                    : "this command on each node shows what differs: find -L PATH -type f -exec sha256sum {} +"));
   }
 }
 

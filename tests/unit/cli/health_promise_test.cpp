@@ -311,6 +311,10 @@ TEST_CASE_METHOD(ExaminedCluster, "doctor: a differing file is mended by a roll-
   const std::string name = GENERATE("", "cfg");
   fitness(server1).readiness->files = {{"haproxy", name, "new"}};
   fitness(server4).readiness->files = {{"haproxy", name, "old"}};
+  Attributes& meta = std::ranges::find(view.effective.primitives, "haproxy", &Primitive::id)->meta;
+  meta.erase("ready-files");
+  if (name.empty()) CHECK_THAT(run("doctor").out, Catch::Contains("copy the right") && !Catch::Contains("rollout"));
+  meta["ready-files"] = "cfg";
   fitness(server1).readiness->faults = {{"haproxy", "the file cfg differs from that on server4"}};
   CHECK_THAT(run("doctor").out, Catch::Contains("duet rollout PATH PATH") && Catch::Contains("duet consent give") &&
                                     !Catch::Contains("not ready for"));
