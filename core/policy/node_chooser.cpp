@@ -77,13 +77,15 @@ bool accepts(const Board& board, std::size_t i, std::size_t node) {
 }
 
 bool can_be_on(const Board& board, std::size_t i, std::size_t node) {
-  const auto lacks_instance = [&](std::size_t index) {
+  const auto rules_out = [&](std::size_t index) {
     const ColocationEdge& edge = board.picture.colocations[index];
+    if (edge.score.is_minus_infinity())
+      return edge.binds(node) && board.placed[edge.with].node == node && !board.stays_down[edge.with];
     if (edge.on != node || !edge.score.is_infinity() || board.status(edge.with).pinned) return false;
     return board.stays_down[edge.with] || !accepts(board, edge.with, node);
   };
   return accepts(board, i, node) && (board.unit_is_placed[board.resource(i).unit] ||
-                                     std::ranges::none_of(board.resource(i).colocations, lacks_instance));
+                                     std::ranges::none_of(board.resource(i).colocations, rules_out));
 }
 
 /// Clone instances colocated with resource `i` cannot move, so `i` goes to a node where one of them can run.

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <tuple>
 
 #include "core/policy/dependence.hpp"
 #include "core/policy/group_placer.hpp"
@@ -36,7 +37,14 @@ struct Attempt {
   std::vector<std::size_t> lost;  ///< others have reckoned with them, and in the end they have no node
 };
 
-/// An instance for one node draws nothing to that node, but it runs only if all its leaders are on one node.
+/// A follower that is not critical does not draw its leader.
+void bind(Board& board, std::size_t leader, std::size_t follower) {
+  board.bound[follower].push_back(leader);
+  if (board.resource(follower).options.critical) board.bound[leader].push_back(follower);
+}
+
+/// An instance for one node draws nothing to that node. But it runs only if all its leaders are on one node, and its
+/// followers can only be there, too.
 void bind_leaders_of_instance(Board& board, std::size_t i) {
   const Resource& instance = board.resource(i);
   if (!instance.home || !instance.options.critical || board.cannot_run[i] || board.is_immobile(i)) return;
@@ -49,6 +57,13 @@ void bind_leaders_of_instance(Board& board, std::size_t i) {
       board.bound[edge.with].push_back(other);
     }
     leaders.push_back(edge.with);
+  }
+  for (const std::size_t index : instance.followers) {
+    const ColocationEdge& edge = board.picture.colocations[index];
+    const Resource& follower = board.resource(edge.resource);
+    // A role has no score where no instance runs, so it would hold its leaders where they are.
+    if (!edge.score.is_infinity() || follower.home || follower.is_role) continue;
+    for (const std::size_t leader : leaders) bind(board, leader, edge.resource);
   }
 }
 
@@ -71,30 +86,35 @@ Board new_board(const Assessment& facts, const Lessons& lessons) {
   for (const Ban& ban : lessons.bans) forbid(board.placed[ban.resource].verdicts[ban.node], ban.why);
   board.stays_down = board.cannot_run = cannot_run(facts, board.placed);
   for (const std::size_t i : lessons.down) board.stays_down[i] = true;
-  // A follower that is not critical does not draw its leader.
-  const auto bind = [&](std::size_t leader, std::size_t follower) {
-    board.bound[follower].push_back(leader);
-    if (picture.resources[follower].options.critical) board.bound[leader].push_back(follower);
-  };
   for (const ColocationEdge& edge : picture.colocations) {
     // An instance for one node has no choice, and must not draw anything to that node.
     const bool has_choice = !edge.on && !picture.resources[edge.resource].home;
-    if (edge.score.is_infinity() && has_choice) bind(edge.with, edge.resource);
+    if (edge.score.is_infinity() && has_choice) bind(board, edge.with, edge.resource);
   }
   for (const Unit& unit : picture.units) {
-    for (std::size_t k = 1; k < unit.members.size(); ++k) bind(unit.members[k - 1], unit.members[k]);
+    for (std::size_t k = 1; k < unit.members.size(); ++k) bind(board, unit.members[k - 1], unit.members[k]);
   }
   for (std::size_t i = 0; i < count; ++i) bind_leaders_of_instance(board, i);
   return board;
 }
 
+/// Whether resource `i` keeps one away that has followers. Those, and their other leaders, must know its node.
+bool repels_a_leader(const Board& board, std::size_t i) {
+  return std::ranges::any_of(board.resource(i).followers, [&](std::size_t index) {
+    const ColocationEdge& edge = board.picture.colocations[index];
+    const auto is_followed = [&](std::size_t m) { return !board.resource(m).followers.empty(); };
+    return edge.score.is_minus_infinity() && std::ranges::any_of(board.unit_of(edge.resource).members, is_followed);
+  });
+}
+
 std::vector<std::size_t> units_by_rank(const Board& board) {
-  std::vector<std::pair<std::int32_t, bool>> rank;
+  std::vector<std::tuple<bool, std::int32_t, bool>> rank;
   rank.reserve(board.picture.units.size());
   for (const Unit& unit : board.picture.units) {
-    auto& [priority, is_current] = rank.emplace_back(-Score::infinite, false);
+    auto& [repels, priority, is_current] = rank.emplace_back(false, -Score::infinite, false);
     for (const std::size_t i : unit.members) {
       priority = std::max(priority, board.resource(i).options.priority);
+      repels = repels || repels_a_leader(board, i);
       for (std::size_t n = 0; n < board.nodes(); ++n) is_current = is_current || board.facts.at(i, n).is_current;
     }
   }
