@@ -55,12 +55,29 @@ Duration time_to_notice(const Primitive& primitive, const ClusterEvent& failure)
 IncidentLog::IncidentLog(Services& services, Heartbeat& heartbeat) : Component{services}, heartbeat_{heartbeat} {
   for (const ClusterEvent& event : events_.after(0)) {
     last_event_ = event.number;
-    if (step_of(event) == EventStep::started && event.node) left_running_[event.subject] = *event.node;
-    if (step_of(event) == EventStep::stopped) left_running_.erase(event.subject);
+    recall_place(event);
     if (event.facts && event.facts->move) sequence_ = std::max(sequence_, event.facts->move->sequence);
     if (event.facts && event.facts->outage) sequence_ = std::max(sequence_, event.facts->outage->sequence);
   }
   find_unfinished();
+}
+
+void IncidentLog::recall_place(const ClusterEvent& event) {
+  if (!event.node) return;
+  const auto did = [&](EventAction action) {
+    return event.facts && event.facts->action == action && event.facts->result == EventResult::ok;
+  };
+  const bool has_role = is_promotable(config_.effective(), event.subject);
+  // A probe makes an event only if it finds the resource running.
+  if (has_role ? did(EventAction::promote) : step_of(event) == EventStep::started || did(EventAction::probe))
+    left_running_[event.subject] = *event.node;
+  const bool has_left = step_of(event) == EventStep::stopped || did(EventAction::demote);
+  if (has_left && left_on(event.subject) == event.node) left_running_.erase(event.subject);
+}
+
+std::optional<NodeId> IncidentLog::left_on(const ObjectId& resource) const {
+  const auto found = left_running_.find(resource);
+  return found == left_running_.end() ? std::nullopt : std::optional{found->second};
 }
 
 std::int64_t IncidentLog::unix_ms(Instant at) const {
@@ -173,9 +190,12 @@ void IncidentLog::add_lost_services(NodeId peer, bool is_down) {
   }
   for (const auto& [service, members] : *services_) {
     Track& track = tracks_[service];
-    // What this process has never seen may have run on the lost node.
+    // What this process has never seen may have run on the lost node. The events tell that sooner than the probes.
+    const ObjectId& first = members.front().primitive.id;
+    const bool is_single = members.front().promoted || config_.effective().clone_around(first) == nullptr;
     const bool is_unseen =
-        !track.node && !knows_places_ && (is_down ? is_down_everywhere(members) : is_down_on(members, self()));
+        !track.node && !knows_places_ &&
+        (is_down ? is_down_everywhere(members) : is_down_on(members, self()) || (is_single && left_on(first) == peer));
     const bool was_there = track.node == peer && (!track.served.empty() || may_run_on(service, peer));
     if (track.open || (!is_unseen && !was_there) || serving_node(members, track) == self()) continue;
     track.node = peer;
@@ -258,10 +278,7 @@ void IncidentLog::follow_service(const ObjectId& service, const std::vector<Serv
     const bool is_news = track.open || track.served.size() != members.size();
     if (std::exchange(track.node, node) != node || is_news) track.move.reset();
     if (is_news) track.served.clear();
-    for (const ServiceMember& member : members) {
-      track.served.insert(member.primitive.id);
-      left_running_.erase(member.primitive.id);
-    }
+    for (const ServiceMember& member : members) track.served.insert(member.primitive.id);
     if (track.open) finish(track, OutageRecord::State::served);
   } else if (track.open) {
     const bool is_due = now() - track.open->since >= noted_after || do_all_leave();
@@ -282,19 +299,19 @@ void IncidentLog::follow_service(const ObjectId& service, const std::vector<Serv
       break;
     }
   }
+  if (track.open || !track.served.empty()) left_running_.erase(members.front().primitive.id);
   follow_unfinished(service, members, track);
 }
 
 /// After a power cut of both nodes, nobody has seen the outage begin.
 void IncidentLog::follow_left_running(const ObjectId& service, const std::vector<ServiceMember>& members,
                                       Track& track) {
-  const auto found = left_running_.find(members.front().primitive.id);
-  if (found == left_running_.end() || !is_down_everywhere(members)) return;
+  const std::optional<NodeId> node = left_on(members.front().primitive.id);
+  if (!node || !is_down_everywhere(members)) return;
   if (!unseen_origin_)
     unseen_origin_ = {
         now(), unix_ms(now()), {MoveCause::reboot, "the cluster was down, and had not stopped its services"}};
-  track.node = found->second;
-  left_running_.erase(found);
+  track.node = node;
   begin(service, track, *unseen_origin_, now());
 }
 
@@ -412,6 +429,7 @@ void IncidentLog::ordered(const Order& order) {
   const bool was_open = track.open.has_value();
   track.move = order.move;
   follow_service(service, services_->at(service), track);
+  left_running_.erase(order.resource);  // whatever follows has this order as its cause
   if (!track.open && track.node && order.move && track.served.empty())
     begin(service, track, {now(), unix_ms(now()), *order.move}, now());
   if (!track.open) return;

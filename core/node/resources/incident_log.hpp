@@ -72,6 +72,7 @@ class IncidentLog : public Component {
   [[nodiscard]] bool has_peer() const { return state_.joined().size() > 1; }
   [[nodiscard]] std::int64_t unix_ms(Instant at) const;
   [[nodiscard]] Instant instant_of(std::int64_t wall_ms) const;
+  [[nodiscard]] std::optional<NodeId> left_on(const ObjectId& resource) const;
   [[nodiscard]] bool do_all_leave() const;
   [[nodiscard]] bool may_run_on(const ObjectId& service, NodeId node) const;
   [[nodiscard]] MemberState state_of(const ServiceMember& member, NodeId node) const;
@@ -82,6 +83,7 @@ class IncidentLog : public Component {
   [[nodiscard]] Instant served_since(const Open& open) const;
   [[nodiscard]] Origin new_origin(const ServiceMember& member, MemberState state, const Track& track) const;
 
+  void recall_place(const ClusterEvent& event);
   void read_events();
   void follow_loss(NodeId peer);
   void add_lost_services(NodeId peer, bool is_down);

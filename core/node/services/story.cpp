@@ -100,14 +100,18 @@ std::uint64_t EventLog::record(ClusterEvent event, EventFacts facts) {
 void EventLog::record_trigger(ClusterEvent event, EventFacts facts, const std::optional<std::set<ObjectId>>& affected) {
   trigger_ = record(std::move(event), std::move(facts));
   if (affected) {
-    for (const ObjectId& id : *affected) own_triggers_[id] = trigger_;
+    for (const ObjectId& id : *affected) own_triggers_[id] = {trigger_, step_.now()};
   } else {
-    general_trigger_ = trigger_;
+    general_trigger_ = {trigger_, step_.now()};
     own_triggers_.clear();
   }
 }
 
 std::uint64_t EventLog::trigger_of(const ObjectId& resource) const {
+  return last_trigger(resource).number;
+}
+
+const EventLog::Trigger& EventLog::last_trigger(const ObjectId& resource) const {
   const auto own = own_triggers_.find(resource);
   return own == own_triggers_.end() ? general_trigger_ : own->second;
 }
@@ -281,8 +285,8 @@ std::optional<PlannedJob> EventLog::running_job(Instant now) const {
 }
 
 const ClusterEvent* EventLog::recent_trigger(const ObjectId& resource) const {
-  const ClusterEvent* trigger = timeline_.find(trigger_of(resource));
-  return trigger != nullptr && step_.wall().unix_ms - trigger->unix_ms <= trigger_counts / 1ms ? trigger : nullptr;
+  const Trigger& trigger = last_trigger(resource);
+  return step_.now() - trigger.at <= trigger_counts ? timeline_.find(trigger.number) : nullptr;
 }
 
 void EventLog::add_use(ResourceUse& use) const {

@@ -67,16 +67,21 @@ class EventLog : public Observer {
     std::uint64_t lost = 0;     ///< the node's loss, or its request to leave
     std::uint64_t fencing = 0;  ///< the decision to fence the node
   };
+  struct Trigger {
+    std::uint64_t number = 0;
+    Instant at = {};  ///< the event's own time is wall time, which may jump (S13)
+  };
   void lost(NodeId node, Duration took, EventFacts facts);
+  [[nodiscard]] const Trigger& last_trigger(const ObjectId& resource) const;
 
   StepContext& step_;
   Timeline timeline_;
   std::optional<PlannedJob> job_;
   Instant job_reported_;
   CauseKind fencing_cause_{};
-  std::uint64_t trigger_ = 0;                       ///< the last event of record_trigger()
-  std::uint64_t general_trigger_ = 0;               ///< the last trigger that affected all resources
-  std::map<ObjectId, std::uint64_t> own_triggers_;  ///< later triggers, by affected resource
+  std::uint64_t trigger_ = 0;                 ///< the last event of record_trigger()
+  Trigger general_trigger_;                   ///< the last trigger that affected all resources
+  std::map<ObjectId, Trigger> own_triggers_;  ///< later triggers, by affected resource
   std::map<NodeId, NodeEvents> nodes_;
   std::map<std::pair<ObjectId, NodeId>, std::uint64_t> orders_;  ///< the cause of each operation in progress
   std::map<ObjectId, std::pair<std::uint64_t, Instant>> hints_;  ///< number and time of each resource's last hint

@@ -130,7 +130,7 @@ void Pair::run() {
 void Pair::step(NodeId id, const Event& event) {
   PairNode& node = nodes_[id];
   if (!node.up || node.stopped) return;
-  for (const Command& command : node.core->step(now, WallTime{now.since_origin() / 1ms}, event)) perform(id, command);
+  for (const Command& command : node.core->step(now, WallTime{wall_ms()}, event)) perform(id, command);
   node.core->check();
 }
 
@@ -247,7 +247,7 @@ void Pair::execute(NodeId id, const ExecRequest& request) {
     return;
   }
   OpOutcome outcome;
-  outcome.unix_ms = now.since_origin() / 1ms;
+  outcome.unix_ms = wall_ms();
   if (const auto lasting = node.always_exit.find(key); lasting != node.always_exit.end())
     node.next_exit.insert(*lasting);
   if (const auto forced = node.next_exit.find(key); forced != node.next_exit.end()) {

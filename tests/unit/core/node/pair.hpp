@@ -111,8 +111,10 @@ class Pair {
   bool plug_checks_hang = false;
   bool survivor_is_quorate = true;
   std::function<void(const StreamMessage&)> spy = [](const StreamMessage&) {};  ///< sees every multicast
-  bool ring_stalls = false;                                                     ///< multicasts wait
-  bool wire_cut = false;                                                        ///< multicasts are dropped
+  Duration wall_ahead{0};
+  [[nodiscard]] std::int64_t wall_ms() const { return (now.since_origin() + wall_ahead) / 1ms; }
+  bool ring_stalls = false;  ///< multicasts wait
+  bool wire_cut = false;     ///< multicasts are dropped
   std::map<std::string, NodeId> plugs{{"vm1", n1}, {"vm4", n4}};
   std::set<NodeId> powered_off;
   Instant now{1000s};

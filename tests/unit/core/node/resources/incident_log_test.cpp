@@ -222,6 +222,17 @@ TEST_CASE_METHOD(Moving, "incidents: the services of one cause share its beginni
   CHECK((group.began_ms == follower.began_ms && group.cause == follower.cause && group.loss == follower.loss));
 }
 
+TEST_CASE_METHOD(Moving, "incidents: a jump of the wall clock does not change the cause", "[node][S13]") {
+  change({AddOrder{{.id = "after", .first = "hagroup", .then = "follower"}}});
+  node(active).hanging = {"follower stop"};
+  change({SetNodeAttributes{{active}, {{"standby", "on"}}}}, "node standby");
+  wall_ahead = 3600s;
+  node(active).hanging.clear();
+  let_go(active);
+  advance(3s);
+  CHECK_THAT(outages(*this, other).at(0).move.value().text, Catch::Contains("'node standby'"));
+}
+
 TEST_CASE_METHOD(Moving, "incidents: a failed takeover is down until its service starts, on both nodes", "[node]") {
   node(other).always_exit["haproxy start"] = 1;
   powered_off.insert(active);
@@ -398,6 +409,38 @@ TEST_CASE_METHOD(Moving, "incidents: a new duetd inherits a loss whose fencing i
   const auto group = std::ranges::find(open, "hagroup", &OutageRecord::service);
   REQUIRE(group != open.end());
   CHECK((group->lasted_ms >= 15'000 && group->lasted_ms < 20'000 && group->began_unseen));
+}
+
+TEST_CASE("incidents: before its probes, a new duetd lists what ran on the lost node", "[node]") {
+  Database pair;
+  for (const NodeId id : {n1, n4}) pair.node(id).keeps_events = true;
+  pair.serve();
+  pair.fence_works = false;
+  const NodeId lost = GENERATE(n1, n4);
+  const NodeId left = lost == n1 ? n4 : n1;
+  pair.lose(lost);
+  pair.advance(12s);
+  pair.node(left).hanging = {"db probe", "ip probe"};
+  pair.replace(left, pair.node(left).core->handover());
+  pair.alone(left);
+  for (const char* service : {"db-clone", "ip"})
+    CHECK(std::ranges::count(open_outages(pair, left), service, &OutageRecord::service) == (lost == n1 ? 1 : 0));
+}
+
+TEST_CASE("incidents: after a power cut of both nodes, a promotable clone is down until its promotion", "[node]") {
+  Database pair;
+  for (const NodeId id : {n1, n4}) pair.node(id).keeps_events = true;
+  pair.serve();
+  pair.separate();
+  pair.boot(n1, "cold 1");
+  pair.boot(n4, "cold 4");
+  pair.meet();
+  pair.advance(4s);
+  CHECK(std::ranges::count(open_outages(pair, n4), "db-clone", &OutageRecord::service) == 1);
+  pair.serve();
+  pair.advance(2s);
+  const OutageRecord outage = outages(pair, n4, "db-clone").back();
+  CHECK((outage.state == State::served && outage.began_unseen && outage.from == "server1"));
 }
 
 TEST_CASE("incidents: a promotable clone serves again at its promotion", "[node]") {
