@@ -219,8 +219,10 @@ class Judge {
         if (item.nodes.size() < 2 || item.role == RunState::starting || item.role == RunState::stopping) continue;
         if (item.role == RunState::unknown) continue;  // no copy has been found, and services() says so
         // Clients reach only the copy that has the address, and the other one waits for its turn to stop.
+        const auto stops_it = [&](const PlannedOp& op) { return op.resource == item.id && op.action == Action::stop; };
         const bool is_harmless = view_.state.resources.at(item.id).is_taken_over() &&
-                                 view_.effective.primitive(item.id)->agent.address_parameter() == nullptr;
+                                 view_.effective.primitive(item.id)->agent.address_parameter() == nullptr &&
+                                 std::ranges::any_of(plan_.operations, stops_it);
         add({is_harmless ? Code::resource_unfenced : Code::resource_active_twice,
              is_harmless ? Severity::warning : Severity::error, item.id, "",
              fmt::format("{} is active on {} and {}", item.id, item.nodes[0], item.nodes[1]),

@@ -209,6 +209,10 @@ TEST_CASE_METHOD(StatelessPair, "stateless: the second copy of a node that retur
   meet();
   CHECK_FALSE(says(Code::resource_active_twice, "proxy"));
   CHECK(says(Code::resource_unfenced, "proxy is active on"));
+  // Nothing stops an unmanaged copy.
+  REQUIRE_FALSE(edit(other, {UpdateResource{"proxy", {}, {{"is-managed", "false"}}, {}}}).error);
+  advance(1s);
+  CHECK(says(Code::resource_active_twice, "proxy"));
 }
 
 TEST_CASE_METHOD(StatelessPair, "stateless: a restarted duetd still takes over", "[node][S26]") {
