@@ -271,8 +271,10 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
   // A group is there as soon as its first member is, but a member that cannot start there has not arrived.
   const auto is_there = [&](const ObjectId& member) { return active_nodes(**view, {member}) == running; };
   const bool has_arrived = *promoted || std::ranges::all_of(goal.ids, is_there) || !obstacle;
-  if (running == std::vector{*target} && stays && has_arrived && !call.has("dry-run")) {
-    shell.note(fmt::format("{} is on {} already\n", typed, config.node_name(*target)));
+  if (running == std::vector{*target} && stays && has_arrived) {
+    const std::string text = fmt::format("{} is on {} already", typed, config.node_name(*target));
+    if (call.has("dry-run")) return would(shell, text);
+    shell.note(text + "\n");
     return Exit::ok;
   }
   Invocation strict = call;  // pcs: fail if other resources would be affected

@@ -17,6 +17,16 @@ TEST_CASE("resource move: names the group, the other node, and says if it is the
   CHECK(daemon.requests.size() == 1);
 }
 
+TEST_CASE("resource move: the dry run for an unmanaged group that is there already agrees", "[cli][move]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.view.effective.groups.front().meta["is-managed"] = "false";
+  daemon.view.committed.config = daemon.view.effective;
+  CHECK(duet(daemon, "resource move hagroup server1").err == "hagroup is on server1 already\n");
+  CHECK(duet(daemon, "resource move hagroup server1 --dry-run").out ==
+        "hagroup is on server1 already\nNothing was changed.\n");
+}
+
 TEST_CASE("resource move: a group whose last member cannot start is not there already", "[cli][move]") {
   FakeDaemon daemon;
   daemon.view = tutorial_view();
