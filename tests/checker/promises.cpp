@@ -40,6 +40,14 @@ class Promises final : public Checker {
         return;
       case TraceKind::power_off:
         running_.erase(event.node);
+        [[fallthrough]];
+      case TraceKind::proc_exit:
+      case TraceKind::fence_done:
+      case TraceKind::fence_cancel:
+        ordered_off_.erase(event.node);
+        return;
+      case TraceKind::fence_dispatch:
+        ordered_off_[event.node] = event.get("target_boot");
         return;
       case TraceKind::admin_req:
         if (event.get("what") == "fence") to_fence_[client] = fenced_by(event);
@@ -97,6 +105,9 @@ class Promises final : public Checker {
 
   [[nodiscard]] Machine fenced_by(const TraceEvent& event) const {
     const auto target = static_cast<NodeNumber>(number(event, "target"));
+    // A request during a power-off shares its result, also if the machine has already come up again unheard.
+    if (const auto order = ordered_off_.find(event.node); order != ordered_off_.end() && event.node != target)
+      return {target, order->second};
     const auto boot = running_.find(target);
     return {target, boot == running_.end() ? "" : boot->second};
   }
@@ -154,6 +165,7 @@ class Promises final : public Checker {
   bool met_ = false;                                ///< since then; apart they may both commit what both had prepared
   std::map<NodeNumber, std::uint64_t> entries_to_;  ///< index of the newest entry on each disk
   std::map<NodeNumber, std::string> running_;       ///< boots
+  std::map<NodeNumber, std::string> ordered_off_;   ///< the boot that each node is powering off
   std::map<std::string, Machine> to_fence_;         ///< by request
 };
 

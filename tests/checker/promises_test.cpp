@@ -82,6 +82,16 @@ TEST_CASE("promises: who is told that a node was fenced finds its boot ended", "
   CHECK_FALSE(violates("S21", asked + "5 n1/a admin_resp client=4 what=fence result=failed\n"));
 }
 
+TEST_CASE("promises: a request to fence shares the result of a power-off that is under way", "[checker][S21]") {
+  const std::string ordered = "0 n2/b boot\n1 n1/a fence_dispatch target=2 target_boot=b\n";
+  const std::string reset = "2 n2/b power_off\n3 n2/c boot\n";
+  const std::string asked =
+      "5 n1/a admin_req client=4 what=fence target=2\n6 n1/a admin_resp client=4 what=fence result=ok\n";
+  CHECK_FALSE(violates("S21", ordered + reset + asked));
+  CHECK(violates("S21", ordered + asked));
+  CHECK(violates("S21", ordered + reset + "4 n1/a fence_done target=2 target_boot=b\n" + asked));
+}
+
 TEST_CASE("promises: what the run demands of an answer is looked at", "[checker][S21]") {
   CHECK(violates("S21", "1 -- expect rule=S21 what=false why=x\n"));
   CHECK_FALSE(violates("S21", "1 -- expect rule=S21 what=true why=x\n"));
