@@ -86,7 +86,10 @@ std::vector<Dependant> Progress::dependants(std::size_t resource, std::size_t no
       const std::optional<Spot> up = first_up_after(order, m);
       if (!up || (order.group && m != node)) continue;
       const bool is_surplus = needs_[resource].keeps_serving && placed_[resource].node != node;
-      if (is_surplus && (up->node != node || (up->resource != order.then && needs_[order.then].founded))) continue;
+      // The members of a group depend on the copy beside them, even if another one stays.
+      const bool is_member = picture_.resources[up->resource].unit == picture_.resources[resource].unit;
+      const bool has_other_base = !is_member && up->resource != order.then && needs_[order.then].founded;
+      if (is_surplus && (up->node != node || has_other_base)) continue;
       if (order.kind == OrderKind::mandatory || is_up(order.then, m)) found.push_back({order, up->resource, up->node});
     }
   }

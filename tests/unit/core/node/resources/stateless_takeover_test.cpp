@@ -193,6 +193,38 @@ TEST_CASE_METHOD(StatelessPair, "stateless: after a return the new copy stays, a
   CHECK(node(n1).core->state_digest() == node(n4).core->state_digest());
 }
 
+TEST_CASE_METHOD(StatelessPair, "stateless: a takeover that is under way at the return is finished", "[node][S26]") {
+  node(other).hanging = {"proxy start"};
+  split(other);
+  meet();
+  advance(1s);
+  CHECK(changes(other) == Calls{"start ip", "start proxy"});
+  node(other).hanging.clear();
+  let_go(other);
+  advance(3s);
+  CHECK(changes(active) == Calls{"stop ip", "stop proxy"});
+  CHECK((runs_on("ip") == other && runs_on("proxy") == other));
+}
+
+TEST_CASE_METHOD(StatelessPair, "stateless: a copy that gives way waits for its last member's start", "[node][S26]") {
+  for (const std::string number : {"2", "3"}) {
+    Primitive address = primitive("ip" + number);
+    address.agent.type = "IPaddr2";
+    address.parameters["ip"] = "192.0.2." + number;
+    change({CreateResource{address, GroupPlace{"web", {}, {}}}});
+  }
+  node(other).hanging = {"ip3 start"};
+  split(other);
+  REQUIRE_FALSE(edit(other, {SetNodeAttributes{{other}, {{"standby", "on"}}}}).error);
+  meet();
+  advance(2s);
+  CHECK(std::ranges::count(changes(other), "stop proxy") == 0);
+  node(other).hanging.clear();
+  let_go(other);
+  advance(3s);
+  CHECK(std::ranges::count(changes(other), "stop proxy") == 1);
+}
+
 TEST_CASE_METHOD(StatelessPair, "stateless: the takeover after a return is as quick as the first", "[node][S26]") {
   split(other);
   meet();
