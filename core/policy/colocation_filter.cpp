@@ -59,8 +59,10 @@ class ColocationFilter {
   [[nodiscard]] std::optional<std::size_t> member_apart_from(std::size_t leader) const {
     return first_of(board_.unit_of(leader).members, [&](std::size_t m) {
       const auto node = board_.placed[m].node;
-      if (!node || board_.stays_down[m] || !board_.picture.nodes[*node].joined || !facts_.at(m, *node).is_active())
-        return false;
+      if (!node || board_.stays_down[m] || !board_.picture.nodes[*node].joined) return false;
+      // In a group without order, a later member does not wait for the first.
+      const bool may_start_first = board_.resource(m).member.beside && !is_only_planned(m, *node);
+      if (!facts_.at(m, *node).is_active() && !may_start_first) return false;
       return node != board_.placed[leader].node || is_only_planned(leader, *node);
     });
   }
