@@ -207,8 +207,11 @@ class EdgeFinder {
     const bool right_node = !order.group || place == vertex.node;
     if (needs_[first].founded && right_node) {
       // The stop of another copy would take this resource down again, for as long as that stop is held up.
-      if (!order.pulls_down() || !progress_.of(first, OrderAction::stop).under_way) return {};
-      return Wait{{first, Action::stop}, fmt::format("the second copy of {} must be stopped first", id(first))};
+      for (const std::size_t base : {first, order.first}) {
+        if (!order.pulls_down() || !progress_.of(base, OrderAction::stop).under_way) continue;
+        return Wait{{base, Action::stop}, fmt::format("the second copy of {} must be stopped first", id(base))};
+      }
+      return {};
     }
     const bool runs = place && facts_.at(first, *place).serves && !needs_[first].stop[*place];
     const Step start{first, Action::start};
