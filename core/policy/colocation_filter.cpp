@@ -62,7 +62,8 @@ class ColocationFilter {
       if (!node || board_.stays_down[m] || !board_.picture.nodes[*node].joined) return false;
       // In a group without order, a later member does not wait for the first.
       const bool may_start_first = board_.resource(m).member.beside && !is_only_planned(m, *node);
-      if (!facts_.at(m, *node).is_active() && !may_start_first) return false;
+      const Copy& copy = facts_.at(m, *node);
+      if (!copy.is_active() && copy.in_progress != Action::start && !may_start_first) return false;
       return node != board_.placed[leader].node || is_only_planned(leader, *node);
     });
   }
