@@ -35,6 +35,8 @@ namespace {
 constexpr const char* group_name = "duet";
 /// After its join, a duetd has begun what was due within this time.
 constexpr Duration first_orders = 1s;
+/// A new duetd usually reaches duet-execd and corosync in a tenth of this.
+constexpr Duration first_connections = 2s;
 
 LeaveReason reason_of(corosync::Departure departure) {
   switch (departure) {
@@ -174,6 +176,7 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
       node_name_{local_node_name()} {}
 
 void Driver::start(std::unique_ptr<Store> store, RunRecord handover, RunRecord attempts) {
+  started_ = boot_now();
   network_.start();
   store_ = std::move(store);
   stored_ = store_->take_image();
@@ -481,6 +484,10 @@ std::string Driver::obstacle_to_successor() const {
   const ClusterView known = view();
   const Impairment* lack = known.state.node(known.self).fitness.lack_of(Ability::store);
   return lack == nullptr ? "" : lack->why;
+}
+
+Duration Driver::time_to_begin() const {
+  return core_ || !refused_.empty() ? Duration{0} : std::max(started_ + first_connections - boot_now(), Duration{0});
 }
 
 bool Driver::is_entering() const {

@@ -66,6 +66,8 @@ class Driver {
   [[nodiscard]] bool alone() const;
   /// This process is on its way into the group, and could not leave cleanly yet.
   [[nodiscard]] bool is_entering() const;
+  /// How much longer a new process may need to reach corosync. Until then its view has only what is stored.
+  [[nodiscard]] Duration time_to_begin() const;
   /// Why the next duetd could not open the store or join; empty if it could.
   [[nodiscard]] std::string obstacle_to_successor() const;
   /// One line for people.
@@ -111,6 +113,7 @@ class Driver {
   std::optional<Handover> handover_;  ///< as stored
   std::unique_ptr<CrashLoop> crashes_;
   Timer connect_{loop_, [this] { connect(); }};
+  Instant started_;
   std::optional<Instant> attempt_ends_;  ///< if this process still runs then, it is not in a crash loop
   bool has_joined_ = false;
   corosync::Session session_;

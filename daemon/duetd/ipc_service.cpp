@@ -109,16 +109,17 @@ void IpcService::frame(ipc::ConnectionId connection, const Bytes& bytes) {
 
 void IpcService::serve(Caller caller, const GetCluster& request) {
   const std::uint32_t wait_ms = std::min(request.wait_ms, longest_wait_ms);
-  if (request.newer_than == 0 || driver_.generation() > request.newer_than || wait_ms == 0) {
-    return reply(caller, view(caller));
-  }
+  const bool awaits_change = request.newer_than != 0 && driver_.generation() <= request.newer_than && wait_ms > 0;
+  // The stored state alone would show a lasting outage as over.
+  const Duration wait = awaits_change ? wait_ms * 1ms : driver_.time_to_begin();
+  if (wait == Duration{0}) return reply(caller, view(caller));
   const std::uint64_t id = next_++;
   auto limit = std::make_unique<Timer>(loop_, [this, id, caller] {
     waiting_.erase(id);
     reply(caller, view(caller));
   });
-  limit->arm_in(std::chrono::milliseconds{wait_ms});
-  waiting_.emplace(id, Waiting{caller, request.newer_than, std::move(limit)});
+  limit->arm_in(wait);
+  waiting_.emplace(id, Waiting{caller, awaits_change ? request.newer_than : driver_.generation(), std::move(limit)});
 }
 
 void IpcService::serve(Caller caller, const GetEvents& request) {

@@ -5,6 +5,7 @@ server1 suffers the fault. Each row is examined twice: during the incident, and 
 
 import contextlib
 import html
+import json
 import re
 import time
 from dataclasses import dataclass, replace
@@ -255,6 +256,21 @@ def test_report_has_the_newest_lines(c):
     text = c.sh("server1", "tar -xzOf /root/report.tar.gz duet-report/server1/services.txt")
     numbers = [int(number) for number in re.findall(r"request (\d+)", text)]
     expect(numbers[-4000:] == list(range(2001, 6001)), f"the report ends with {numbers[-5:]}")
+
+
+def test_a_new_duetd_knows_of_the_outage(c):
+    """While server1 is lost and unfenced, each answer of server4 has the outage, also the first one of a new duetd."""
+    _prepare(c, "server1")
+    with _dead_host(c):
+        c.server1.crash()
+        c.wait(lambda: "UNCLEAN" in c.duet("server4", "status", check=False).stdout, 30, "the loss is noticed", 0.5)
+        c.sh("server4", "mkdir -p /run/told; systemctl kill -s KILL duetd; for n in $(seq 100); do sleep 0.01;"
+                        " duet events --output-format=json >/run/told/$n 2>/dev/null || rm /run/told/$n; done")
+        told = c.sh("server4", "for one in /run/told/*; do tr -d '\\n' <$one; echo; done; rm -r /run/told")
+        newest = [json.loads(line)["incidents"][:1] for line in told.splitlines()]
+        states = [[one["state"] for incident in found for one in incident["services"]] for found in newest]
+        expect(len(states) > 3 and all(one == ["down"] for one in states), f"the answers had {states}")
+    c.ready("server1")
 
 
 def test_history_outlasts_a_power_cut(c):
