@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <fmt/core.h>
 #include <sys/prctl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <array>
@@ -25,6 +26,7 @@ using namespace duet;
 
 /// Agents keep running while duetd restarts, and an error would fail their operation.
 constexpr Duration restart_patience = 30s;
+constexpr Duration leaver_poll = 250ms;
 constexpr useconds_t retry_pause_us = 50'000;
 constexpr useconds_t attempt_pause_us = 250'000;
 /// Longer than the usual time limit of an operation, which ends the tool too.
@@ -37,6 +39,15 @@ std::string read_to_end(int descriptor) {
   for (ssize_t size = 0; (size = read(descriptor, part.data(), part.size())) > 0;)
     text.append(part.data(), static_cast<std::size_t>(size));
   return text;
+}
+
+/// The duetd that finishes an interrupted leave has a socket of its own. The usual one is then closed, or accepts
+/// connections that nobody answers.
+Result<ipc::Client> connect_to_leaver() {
+  constexpr const char* path = "/run/duetd/leave.sock";
+  struct stat file {};
+  if (stat(path, &file) != 0) return fail(Errc::not_running, "no leave has been interrupted");
+  return ipc::Client::connect(path, {file.st_uid});  // only root and duetd can write in that directory
 }
 
 class LocalCluster : public tools::Cluster {
@@ -102,12 +113,14 @@ class LocalCluster : public tools::Cluster {
 
   Result<IpcReplyBody> ask_once(const Bytes& request, Instant deadline) {
     if (!client_) {
-      auto connected = ipc::Client::connect("/run/duet/duetd.sock", {0});
+      auto connected = connect_to_leaver();
+      asks_leaver_ = connected.has_value();
+      if (!connected) connected = ipc::Client::connect("/run/duet/duetd.sock", {0});
       if (!connected) return tl::unexpected{connected.error()};
       client_.emplace(std::move(*connected));
     }
     if (auto sent = client_->send(request, deadline); !sent) return tl::unexpected{sent.error()};
-    const auto frame = client_->receive(deadline, ipc_reply_max);
+    const auto frame = receive(deadline);
     auto reply = frame ? decode_ipc_reply(*frame) : tl::unexpected{frame.error()};
     if (!reply) return tl::unexpected{reply.error()};
     const auto* answer = std::get_if<AdminReply>(&reply->body);
@@ -117,7 +130,16 @@ class LocalCluster : public tools::Cluster {
     return std::move(reply->body);
   }
 
+  Result<Bytes> receive(Instant deadline) {
+    while (true) {
+      auto frame = client_->receive(std::min(deadline, boot_now() + leaver_poll), ipc_reply_max);
+      if (frame || frame.error().code != Errc::timeout || boot_now() >= deadline) return frame;
+      if (!asks_leaver_ && connect_to_leaver()) return fail(Errc::disconnected, "another duetd finishes the leave");
+    }
+  }
+
   std::optional<ipc::Client> client_;
+  bool asks_leaver_ = false;
 };
 
 std::string variable(const char* name) {

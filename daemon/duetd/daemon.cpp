@@ -77,8 +77,10 @@ Result<void> Daemon::open(const DuetdOptions& options) {
                          notifier_.status(driver_->status());
                        },
                        [this](const std::string& reason, int status) { ended(reason, status); }});
-  if (!finishes_stop_) {
-    if (auto done = admit_clients(options, std::move(*listener)); !done) return done;
+  if (finishes_stop_) {
+    admit_agents(options);
+  } else if (auto done = admit_clients(options, std::move(*listener)); !done) {
+    return done;
   }
   auto member = RunRecord::open(options.run_directory, member_record);
   if (!member) return tl::unexpected{member.error()};
@@ -104,6 +106,16 @@ Result<void> Daemon::admit_clients(const DuetdOptions& options, UniqueFd listene
     log::write(log::Level::warning, "the read-only socket is not served: " + done.error().what);
   }
   return {};
+}
+
+/// systemd hands no socket to a stop command, but agents write attributes while they demote or stop a resource.
+void Daemon::admit_agents(const DuetdOptions& options) {
+  if (options.run_directory.empty()) return;
+  auto listener = ipc::listen_on_path(options.run_directory + "/leave.sock", 0600);
+  auto ipc = listener ? IpcService::create(*loop_, std::move(*listener), *driver_, Role::admin)
+                      : tl::unexpected{listener.error()};
+  if (!ipc) return log::write(log::Level::warning, "the calls of agents are not answered: " + ipc.error().what);
+  ipc_ = std::move(*ipc);
 }
 
 Result<void> Daemon::admit_readers(const DuetdOptions& options) {

@@ -34,6 +34,7 @@ class Daemon {
   explicit Daemon(std::unique_ptr<Loop> loop) : loop_{std::move(loop)}, notifier_{*loop_} {}
   Result<void> open(const DuetdOptions& options);
   Result<void> admit_clients(const DuetdOptions& options, UniqueFd listener);
+  void admit_agents(const DuetdOptions& options);
   Result<void> admit_readers(const DuetdOptions& options);
   Result<void> watch_signals();
   void terminate();
@@ -45,7 +46,7 @@ class Daemon {
   std::unique_ptr<Loop> loop_;
   Notifier notifier_;
   std::unique_ptr<Driver> driver_;
-  std::unique_ptr<IpcService> ipc_;      ///< null while it only finishes a stop, because the sockets are gone by then
+  std::unique_ptr<IpcService> ipc_;
   std::unique_ptr<IpcService> readers_;  ///< null without a socket for them
   std::vector<SignalWatch> signals_;
   Timer postponed_reload_{*loop_, [this] { make_way(); }};

@@ -17,9 +17,11 @@ def _serving(c):
     return [node for node in c.nodes if c.sh(node, "systemctl is-active haproxy", check=False) == "active"]
 
 
-def _play(c, scripts):
+def _play(c, scripts, prepare=None):
     """Runs each script on the serving node. Afterwards that node is a member, or the other one serves."""
     c.ready("server1")
+    if prepare:
+        prepare()
     boots, fencings = c.boots(), c.fencings()
     with Watch(c) as watch:
         for script in scripts:
@@ -72,6 +74,24 @@ def test_stop_after_a_crash(c):
 def test_stop_after_a_crash_of_both_daemons(c):
     """duet-execd comes back for the leave that duetd-leave.service makes."""
     _play(c, ["kill -9 $(systemctl show -p MainPID --value duetd duet-execd); systemctl stop duetd"])
+
+
+def test_agents_are_answered_in_an_interrupted_leave(c):
+    """duetd is killed during its leave. The duetd that finishes the leave answers the calls of a stopping agent."""
+    def add_agent():
+        c.duet("server1", "resource create slow ocf:labtest:Puppet --group hagroup")
+        c.wait_started("slow", "server1")
+        for name in c.nodes:
+            c.sh(name, "mkdir -p /run/puppet/slow; echo 'for n in $(seq 20); do attrd_updater -n step -U $n;"
+                       " sleep 0.1; done' >/run/puppet/slow/stop.sh")
+
+    kill = ("until grep -q 'stop begin' /var/log/puppet.log; do sleep 0.05; done;"
+            "kill -9 $(systemctl show -p MainPID --value duetd)")
+    _play(c, [f": >/var/log/puppet.log; ({kill}) & systemctl {job}; until grep -q 'stop [0-9]' /var/log/puppet.log;"
+              " do sleep 0.1; done" for job in ("restart corosync", "stop duetd")], add_agent)
+    for name in c.nodes:
+        c.sh(name, "rm /run/puppet/slow/stop.sh")
+    c.duet("server1", "resource delete slow")
 
 
 def test_sockets_and_patterns(c):

@@ -270,7 +270,9 @@ def test_a_new_duetd_knows_of_the_outage(c):
         newest = [json.loads(line)["incidents"][:1] for line in told.splitlines()]
         states = [[one["state"] for incident in found for one in incident["services"]] for found in newest]
         expect(len(states) > 3 and all(one == ["down"] for one in states), f"the answers had {states}")
-    c.ready("server1")
+    c.wait_served("server4", 90)
+    _power_on(c)
+    c.wait_settled(60)
 
 
 def test_history_outlasts_a_power_cut(c):
