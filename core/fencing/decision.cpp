@@ -31,7 +31,9 @@ FenceVeto veto_of_automatic_fencing(const FenceInputs& in) {
   if (in.cancelled) return FenceVeto::cancelled;
   // An attempt survives a new view, but not a pause.
   if (!in.self.fresh && !in.self.solo && (in.self.just_woke || !in.begun)) return FenceVeto::not_fresh;
-  if (in.self.starts_nothing && !in.begun) return FenceVeto::starts_nothing;
+  // An administrator's request does not turn into an automatic fencing that could not have begun.
+  const bool has_begun = in.begun && in.begun->cause != CauseKind::administrator;
+  if (in.self.starts_nothing && !has_begun) return FenceVeto::starts_nothing;
   return in.self.in_charge ? FenceVeto::none : FenceVeto::not_in_charge;
 }
 

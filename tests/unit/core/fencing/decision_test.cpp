@@ -111,6 +111,7 @@ TEST_CASE("fence decision: what forbids the fencing of a lost peer", "[fencing][
        FenceVeto::not_fresh},
       {[](S& s) { s.in.self.starts_nothing = true; }, FenceVeto::starts_nothing},
       {[](S& s) { s.in.self.starts_nothing = true; s.begin(CauseKind::lost); }, FenceVeto::none},
+      {[](S& s) { s.in.self.starts_nothing = true; s.begin(CauseKind::administrator); }, FenceVeto::starts_nothing},
       {[](S& s) { s.in.self.in_charge = false; }, FenceVeto::not_in_charge},
       {[](S& s) { s.in.self.stream_stalled = true; }, FenceVeto::none},
       {[](S& s) { s.in.self.stream_stalled = true; s.in.race.favoured = false; }, FenceVeto::stream_stalled},
