@@ -291,6 +291,7 @@ class RealSuccess final : public Checker {
     bool done = false;      ///< the agent of this run ended with 0
     bool verified = false;  ///< then the same device was asked, and said off
     std::string device = {};
+    bool is_reset = false;
   };
 
   void answered(const TraceEvent& event) {
@@ -298,12 +299,13 @@ class RealSuccess final : public Checker {
     if (event.get("action") == "status") {
       // Several supplies are asked once more at the end. One that no longer answers has not taken back its "off".
       if (event.get("rc") == "2" && event.get("device") == last.device) last.verified = last.done;
-      if (event.get("rc") == "0") last.verified = false;
+      if (event.get("rc") == "0" && !last.is_reset) last.verified = false;
     } else if (event.get("run") == last.run) {
       last.done = event.get("rc") == "0";
       last.device = event.get("device");
       // After a reset the machine is on again, so no query can confirm it. The boot must be over all the same.
-      if (event.get("action") == "reboot") last.verified = last.done;
+      last.is_reset = event.get("action") == "reboot";
+      if (last.is_reset) last.verified = last.done;
     }
   }
 

@@ -132,6 +132,8 @@ TEST_CASE("fencing exemptions: a fault allows no fencing once the pair has settl
   check_limit("L2", healed + success_at("@"), "129.9", "130.1");
   check_limit("L2", cut + "7 n2/b view members=@\n" + success_at("200"), "2", "1,2");
   check_limit("L2", healed + "200 n1/a fence_done result=ok cause_kind=@\n", "stop_failed", "lost");
+  check_limit("L2", healed + "199 n2/b power_off why=@\n" + success_at("200"), "shutdown", "fenced");
+  check_limit("L2", healed + "199 n2/b power_off why=shutdown\n" + success_at("200") + "@", "", success_at("201"));
 }
 
 TEST_CASE("fencing exemptions: a pair whose DLM asks for a fencing has not settled", "[checker][L2]") {

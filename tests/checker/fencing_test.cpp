@@ -183,6 +183,12 @@ TEST_CASE("fencing: a reset needs no query, but must succeed and end the boot", 
   CHECK(violated_by(ordered + dies + reset("0") + fence_done).empty());
   CHECK(violated_by(ordered + dies + reset("1") + fence_done).contains("S7"));
   CHECK(violated_by(ordered + reset("0") + fence_done).contains("S7"));
+  // The machine is on again after a reset, but must not be after a power-off.
+  const std::string says = "7 n1/a dev_result device=d1 action=status target=2 run=8 rc=";
+  const std::string off = "7 n1/a dev_result device=d1 action=off target=2 run=7 rc=0\n" + says + "2\n";
+  CHECK(violated_by(ordered + dies + reset("0") + says + "0\n" + fence_done).empty());
+  CHECK(violated_by(ordered + dies + off + fence_done).empty());
+  CHECK(violated_by(ordered + dies + off + says + "0\n" + fence_done).contains("S7"));
 }
 
 TEST_CASE("fencing: evidence is caught when it is about another boot, or not true", "[checker][S8]") {

@@ -108,6 +108,11 @@ class OnePerFault final : public Checker {
       if (split(event.get("members"), ',').size() == 2) whole_.insert(event.node);
     }
     if (event.kind == TraceKind::power_off) whole_.clear();
+    // A shutdown waits for minutes for a stop that is held up, and only then leaves its resources behind.
+    if (event.kind == TraceKind::power_off && event.get("why") == "shutdown" && expired_ > 0) {
+      --expired_;
+      ++allowed_;
+    }
     if (event.kind == TraceKind::fault) disturbed_until_ = std::max(disturbed_until_, fault_end(now, event));
     // After a split, DLM keeps asking for a fencing, which maintenance mode can postpone without limit.
     const bool asked =
