@@ -67,6 +67,10 @@ void IncidentLog::recall_place(const ClusterEvent& event) {
   const auto did = [&](EventAction action) {
     return event.facts && event.facts->action == action && event.facts->result == EventResult::ok;
   };
+  // Of a move while this node was off, it has only the peer's record.
+  if (event.facts && event.facts->outage && event.facts->outage->state == OutageRecord::State::served) {
+    for (const ObjectId& id : primitives_of(config_.effective(), event.subject)) left_running_[id] = *event.node;
+  }
   const bool has_role = is_promotable(config_.effective(), event.subject);
   // A probe makes an event only if it finds the resource running.
   if (has_role ? did(EventAction::promote) : step_of(event) == EventStep::started || did(EventAction::probe))

@@ -427,6 +427,19 @@ TEST_CASE("incidents: before its probes, a new duetd lists what ran on the lost 
     CHECK(std::ranges::count(open_outages(pair, left), service, &OutageRecord::service) == (lost == n1 ? 1 : 0));
 }
 
+TEST_CASE_METHOD(Moving, "incidents: a new duetd knows of a move that happened while its node was off", "[node]") {
+  for (const NodeId id : {n1, n4}) node(id).keeps_events = true;
+  lose_and_boot(active);
+  REQUIRE(runs_on("haproxy") == other);
+  fence_works = false;
+  lose(other);
+  advance(12s);
+  node(active).hanging = {"VIP probe", "haproxy probe"};
+  replace(active, node(active).core->handover());
+  alone(active);
+  CHECK(std::ranges::count(open_outages(*this, active), "hagroup", &OutageRecord::service) == 1);
+}
+
 TEST_CASE("incidents: after a power cut of both nodes, a promotable clone is down until its promotion", "[node]") {
   Database pair;
   for (const NodeId id : {n1, n4}) pair.node(id).keeps_events = true;
