@@ -24,8 +24,8 @@ TEST_CASE("preview: a standby or move has its steps in order", "[cli][dry-run]")
 }
 
 TEST_CASE("preview: nothing is said to happen when nothing would", "[cli][dry-run]") {
-  CHECK(preview_of(GENERATE("resource meta VIP priority=3", "resource move hagroup server1")) ==
-        "Nothing would start, stop or move.\n");
+  CHECK(preview_of("resource meta VIP priority=3") == "Nothing would start, stop or move.\n");
+  CHECK(preview_of("resource move hagroup server1") == "hagroup is on server1 already\n");
 }
 
 TEST_CASE("preview: new parameters restart the resource and what depends on it", "[cli][dry-run]") {
