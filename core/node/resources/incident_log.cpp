@@ -225,6 +225,7 @@ void IncidentLog::end_loss() {
       const bool was_leaving = open.record.move && open.record.from == loss.record.node;
       if (was_leaving) open.record.move->text += "; then " + loss_text(loss.record);
       open.record.move = bounded(was_leaving ? *open.record.move : MoveReason{cause, loss_text(loss.record)});
+      note(track);  // no other duetd knows of this outage
     } else if (!loss.silent_since || open.since < *loss.silent_since) {
       open.record.loss.reset();
     } else {

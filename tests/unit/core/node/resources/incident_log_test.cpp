@@ -440,6 +440,24 @@ TEST_CASE_METHOD(Moving, "incidents: a new duetd knows of a move that happened w
   CHECK(std::ranges::count(open_outages(*this, active), "hagroup", &OutageRecord::service) == 1);
 }
 
+TEST_CASE_METHOD(Moving, "incidents: a takeover outlasts a crash of duetd just after the fencing", "[node]") {
+  node(other).keeps_events = true;
+  node(other).hanging = {"VIP start"};
+  powered_off.insert(active);
+  node(active).running.clear();
+  lose(active);
+  for (int step = 0; step < 80 && !node(other).last_hanging; ++step) advance(100ms);
+  const std::int64_t down_ms = open_outages(*this, other).at(0).down_ms;
+  node(other).hanging.clear();
+  restart(other);
+  alone(other);
+  advance(5s);
+  REQUIRE(runs_on("haproxy") == other);
+  const std::vector<OutageRecord> found = outages(*this, other);
+  REQUIRE_FALSE(found.empty());
+  CHECK((found.back().state == State::served && found.back().down_ms == down_ms && found.back().loss));
+}
+
 TEST_CASE("incidents: after a power cut of both nodes, a promotable clone is down until its promotion", "[node]") {
   Database pair;
   for (const NodeId id : {n1, n4}) pair.node(id).keeps_events = true;
