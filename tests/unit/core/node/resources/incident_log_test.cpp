@@ -217,8 +217,8 @@ TEST_CASE_METHOD(Moving, "incidents: a restart in place is one, on both nodes", 
 
 TEST_CASE_METHOD(Moving, "incidents: the services of one cause share its beginning", "[node]") {
   inject(GENERATE(0U, 1U, 2U, 5U));
-  const OutageRecord group = outages(*this, other).at(0);
-  const OutageRecord follower = outages(*this, other, "follower").at(0);
+  const OutageRecord group = outages(*this, other).back();
+  const OutageRecord follower = outages(*this, other, "follower").back();
   CHECK((group.began_ms == follower.began_ms && group.cause == follower.cause && group.loss == follower.loss));
 }
 
@@ -238,7 +238,7 @@ TEST_CASE_METHOD(Moving, "incidents: a failed takeover is down until its service
   powered_off.insert(active);
   lose(active);
   advance(5s);
-  const OutageRecord interim = outages(*this, other).at(0);
+  const OutageRecord interim = outages(*this, other).at(1);
   CHECK((interim.state == State::down && interim.loss->end == NodeLoss::End::fenced && !interim.failed_on.empty()));
   node(active).always_exit["haproxy start"] = 1;
   node(active).running.clear();
@@ -481,7 +481,7 @@ TEST_CASE("incidents: a promotable clone serves again at its promotion", "[node]
   pair.powered_off.insert(n1);
   pair.lose(n1);
   pair.advance(8s);
-  CHECK(outages(pair, n4, "db-clone").empty());
+  CHECK(outages(pair, n4, "db-clone").back().state == State::down);
   pair.node(n4).hanging.clear();
   pair.let_go(n4);
   pair.advance(1s);
