@@ -55,10 +55,11 @@ struct FenceRace {
   bool delay_is_configured = false;
   bool delay_is_unsure = false;  ///< `delay` is learnt, and the peer may use either it or the default
   DelaySpread devices = {};
-  bool yields = false;             ///< the ring stalled while the preferred survivor ran, so that node may be late
-  bool leaves = false;             ///< this node is shutting down: if it won the race, no node would be left to serve
-  bool peer_was_favoured = false;  ///< the peer was the preferred survivor in the last common state, agreed or not
-  bool was_paused = false;         ///< this node was paused between the peer's last heartbeat and the loss
+  bool yields = false;  ///< the ring stalled while the preferred survivor ran, so that node may be late
+  bool leaves = false;  ///< this node is shutting down: if it won the race, no node would be left to serve
+  /// Whether the peer was the preferred survivor in the last common state, agreed or not. Empty before the first one.
+  std::optional<bool> peer_was_favoured = {};
+  bool was_paused = false;  ///< this node was paused between the peer's last heartbeat and the loss
   bool is_coordinator = false;
   Contest contest = Contest::none;
 };

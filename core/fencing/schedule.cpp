@@ -81,10 +81,10 @@ class Slots {
   /// A paused target cannot strike, so the order need not wait for a slot.
   [[nodiscard]] Window while_held(Instant ready) const { return {Rule::held, ready, ready + window_length(race_)}; }
 
-  /// If both nodes are held, the favoured one still goes first: its slot comes within one round, and it may have learnt
-  /// of the hold later than the other.
+  /// The favoured node goes first, also if both nodes are held. The other one also waits for a paused peer that goes
+  /// last, because that peer may not know that it is favoured.
   [[nodiscard]] Window after_resume() const {
-    const int rounds = race_.favoured.value_or(!race_.peer_was_favoured) || mutant::active("HM16") ? 0 : 2;
+    const int rounds = was_favoured() || mutant::active("HM16") ? 0 : 3;
     const Instant start =
         in_both_grids(next(late(), order_.since + rejoin_hold + rounds * round())) + order_.level_delay;
     return {Rule::resumed, start, start + window_length(race_)};
@@ -95,6 +95,8 @@ class Slots {
     if (race_.favoured) return *race_.favoured ? 0 : 1;
     return race_.has_lower_id ? 2 : 3;
   }
+  /// A node that has not finished its first join has no claim to go first.
+  [[nodiscard]] bool was_favoured() const { return race_.favoured.value_or(race_.peer_was_favoured == false); }
   [[nodiscard]] bool counts_from_loss() const { return race_.contest == Contest::loss && race_.loss && exist(); }
   [[nodiscard]] Instant origin() const {
     return counts_from_loss() && !mutant::active("PM11") ? race_.loss->reported : order_.raised;
@@ -134,7 +136,7 @@ class Slots {
   }
   /// After a pause of this node, the preferred survivor's held order is due just when a late node's would be.
   [[nodiscard]] bool goes_last() const {
-    const bool peer_may_be_held = race_.was_paused && race_.peer_was_favoured && is_late_at(origin());
+    const bool peer_may_be_held = race_.was_paused && !was_favoured() && is_late_at(origin());
     return counts_from_loss() &&
            ((race_.leaves && !mutant::active("PM32")) || (race_.yields && !mutant::active("PM26")) ||
             (peer_may_be_held && !mutant::active("HM20")));

@@ -13,7 +13,7 @@ struct Handover {
   /// The members of FenceTurns, which decide this node's slot in a fencing race.
   struct Turn {
     std::optional<bool> favoured;
-    bool peer_was_favoured = false;
+    std::optional<bool> peer_was_favoured;
     bool ring_stalled = false;
     std::optional<Instant> lost_at;  ///< the next three members apply only if this one is set
     Instant in_time_until;

@@ -100,7 +100,7 @@ FenceRace FenceTurns::race_against(NodeId other) {
           .delay_is_configured = config_.options().priority_fencing_delay.has_value(),
           .delay_is_unsure = delay_.is_unsure(),
           .devices = planner_.device_delays(),
-          .yields = ring_stalled_ && peer_was_favoured_,
+          .yields = ring_stalled_ && peer_was_favoured_.value_or(false),
           .leaves = step_.is_shutting_down(),
           .peer_was_favoured = peer_was_favoured_,
           .was_paused = was_paused_};

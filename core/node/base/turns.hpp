@@ -41,12 +41,12 @@ class FenceTurns : public Component {
   Planner& planner_;
   const Heartbeat& heartbeat_;
   LearntDelay& delay_;
-  std::optional<bool> favoured_;    ///< see FenceRace::favoured
-  std::optional<PeerLoss> loss_;    ///< set from the loss of the peer's machine until its next heartbeat
-  bool seen_since_loss_ = false;    ///< corosync has seen the machine after `loss_`
-  bool peer_was_favoured_ = false;  ///< see FenceRace::peer_was_favoured
-  bool was_paused_ = false;         ///< see FenceRace::was_paused
-  bool ring_stalled_ = false;       ///< the ring stalled on one node only; stays set until both nodes agree again
+  std::optional<bool> favoured_;           ///< see FenceRace::favoured
+  std::optional<bool> peer_was_favoured_;  ///< see FenceRace::peer_was_favoured
+  std::optional<PeerLoss> loss_;           ///< set from the loss of the peer's machine until its next heartbeat
+  bool seen_since_loss_ = false;           ///< corosync has seen the machine after `loss_`
+  bool was_paused_ = false;                ///< see FenceRace::was_paused
+  bool ring_stalled_ = false;  ///< the ring stalled on one node only; stays set until both nodes agree again
 };
 
 }  // namespace duet::node

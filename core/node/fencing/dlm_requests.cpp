@@ -49,7 +49,7 @@ void DlmRequests::ask(ClientId client, NodeId target) {
     asked_ = Asked{asked_ ? asked_->first : now(), now()};
   }
   if (!report_ && asked_ && now() - asked_->first >= dlm_request_proof) {
-    report_ = DlmRequest{boot, !turns_.race_against(target).peer_was_favoured};
+    report_ = DlmRequest{boot, !turns_.race_against(target).peer_was_favoured.value_or(false)};
     step_.log(Level::warning, fmt::format("DLM grants no lock until {} is fenced", name_of(target)));
   }
   answer_error(client, {Errc::refused, fmt::format("{} is not confirmed to be off", name_of(target))});

@@ -28,7 +28,7 @@ FenceRace race_of(bool lower_id, Favoured favoured, Duration delay = 5s, DelaySp
           .loss = PeerLoss{lost, lost + 3s},
           .delay = delay,
           .devices = devices,
-          .peer_was_favoured = favoured == false,
+          .peer_was_favoured = favoured ? Favoured{!*favoured} : std::nullopt,
           .contest = Contest::loss};
 }
 
@@ -152,13 +152,13 @@ TEST_CASE("schedule pairs: a node that is told late comes after the first window
 
 TEST_CASE("schedule pairs: a node that was paused through the loss avoids the held order", "[fencing][S5][HM20]") {
   const bool lower_id = GENERATE(true, false);
-  const bool favoured = GENERATE(true, false);
-  FenceRace paused = race_of(lower_id, favoured);
+  const auto [own, other] = GENERATE(from_range(roles));
+  FenceRace paused = race_of(lower_id, own);
   paused.was_paused = true;
   Duration gap = 1h;
   for (Duration resumed = 4s; resumed < 30s; resumed += 100ms) {
     // The peer learns of the resume with its next power-off request, and corosync needs up to its detection time.
-    const Window held = power_off_window(race_of(!lower_id, !favoured),
+    const Window held = power_off_window(race_of(!lower_id, other),
                                          {.after = After::resume, .raised = lost, .since = lost + resumed + 1s});
     for (const Duration detection : {0s, 2s, 5s}) {
       gap = std::min(gap, closest({{held.earliest, held.earliest, held.rule}}, told_late(paused, resumed + detection)));
