@@ -593,7 +593,8 @@ Plan with_clones(Plan plan) {
   for (const Fault& fault : std::vector{plan.faults}) {
     const Duration lead = std::chrono::floor<milliseconds>(rng.between(1ms, plan.ms("agent_ms") * 2));
     if (fault.at - lead < safety_begin) continue;
-    const std::string words = fmt::format("move r{} n{}", rng.range(1, plan.option("resources")), rng.range(1, 2));
+    const auto resource = rng.range(1, plan.option("resources"));  // compilers differ in the order of arguments
+    const std::string words = fmt::format("move r{} n{}", resource, rng.range(1, 2));
     plan.faults.push_back({"command", fmt::format("n{}", rng.range(1, 2)), fault.at - lead, 0ms, 0, words});
   }
   return in_order(std::move(plan));
