@@ -110,8 +110,10 @@ class JustifiedStart final : public Checker {
     const bool is_target = number(event, "target") == event.node;
     if (event.kind == TraceKind::op_end && is_outcome) {
       has_sent_[here] = hands_over;
-      // A probe that finds nothing on the source does not contradict an earlier order that has not begun yet.
-      if (action != "probe" || event.get("status") != "done" || event.get("rc") != "7") valid_order_.erase(there);
+      // That the source has nothing left does not contradict an earlier order that has not begun yet.
+      const bool is_empty = event.get("status") == "done" && ((action == "probe" && event.get("rc") == "7") ||
+                                                              (action == "stop" && event.get("rc") == "0"));
+      if (!is_empty) valid_order_.erase(there);
     }
     if (event.kind == TraceKind::msg_send && orders && (is_target ? handed_over_[here] : has_sent_[here])) {
       valid_order_[is_target ? here : there] = event.get("op");

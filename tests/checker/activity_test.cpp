@@ -91,6 +91,12 @@ TEST_CASE("activity: a source that orders migrate_from knows how its migrate_to 
   CHECK_FALSE(duet::checker::violates("S1b", runs_on_n1 + ended + "0" + sent + probed + "7" + ordered));
   CHECK(duet::checker::violates("S1b", runs_on_n1 + ended + "0" + sent + probed + "0" + ordered));
   CHECK(duet::checker::violates("S1b", runs_on_n1 + ended + "0" + probed + "7" + sent + ordered));
+
+  const std::string stopped = "\n8.5 n1/a op_end resource=r action=stop op=2.10.1 status=done rc=";
+  CHECK_FALSE(duet::checker::violates("S1b", runs_on_n1 + ended + "0" + sent + stopped + "0" + ordered));
+  CHECK(duet::checker::violates("S1b", runs_on_n1 + ended + "0" + sent + stopped + "1" + ordered));
+  CHECK(duet::checker::violates("S1b", runs_on_n1 + ended + "0" + sent + stopped + "0" + restarted + ordered));
+  CHECK(duet::checker::violates("S1b", runs_on_n1 + ended + "0" + stopped + "0" + sent + ordered));
 }
 
 TEST_CASE("activity: a probe that finds nothing on the source leaves a waiting migrate_from valid", "[checker][S1]") {

@@ -58,10 +58,12 @@ class TrueCause final : public Checker {
         if (event.get("process") != "duetd") return;
         for (auto& [resource, probe] : awaited_[event.boot]) probe.clear();
         gone_[event.node] = silent_from(now, event.node);
+        waiting_.erase(event.node);
         outside_.erase(event.node);
         return;
       case TraceKind::boot:
         outside_.erase(event.node);
+        waiting_.erase(event.node);
         return;
       case TraceKind::view:
         if (!event.text.contains("members")) return;
@@ -72,8 +74,14 @@ class TrueCause final : public Checker {
         }
         return;
       case TraceKind::admin_req:
-        if (event.get("what") == "fence") asked_[target_of(event)].push_back(now);
+        if (event.get("what") == "fence") {
+          asked_[target_of(event)].push_back(now);
+          if (target_of(event) != event.node) waiting_[event.node].emplace(event.get("client"));
+        }
         if (event.get("what") == "dlm") dlm_asked_[event.boot] = now;
+        return;
+      case TraceKind::admin_resp:
+        waiting_[event.node].erase(std::string{event.get("client")});
         return;
       case TraceKind::fence_done:
         if (event.get("result") == "ok" && event.get("cause_kind") == "administrator") answered(now, event);
@@ -155,10 +163,10 @@ class TrueCause final : public Checker {
     if (!open.empty()) open.erase(open.begin());
   }
 
-  /// An agent that repeats its request must have been killed when the loss ended.
+  /// An agent that repeats its request must have been killed when the loss ended, unless an administrator waits for it.
   void check_arrival(Duration now, const TraceEvent& power_off) {
     const NodeNumber killer = 3 - power_off.node;
-    if (number(power_off, "retried_ms") == 0 || !orders_for_loss_[killer]) return;
+    if (number(power_off, "retried_ms") == 0 || !orders_for_loss_[killer] || !waiting_[killer].empty()) return;
     evaluated();
     const Duration arrived =
         now - std::chrono::milliseconds{number(power_off, "took_ms") - number(power_off, "retried_ms")};
@@ -253,10 +261,11 @@ class TrueCause final : public Checker {
   std::set<std::string> failed_by_rule_;
   std::map<std::pair<std::string, std::string>, Duration> dismissed_;  ///< boot that has evidence against a boot: since
   std::map<NodeNumber, std::vector<Duration>> asked_;
-  std::map<std::string, Duration> dlm_asked_;  ///< by boot id: when DLM last asked for a fencing
-  std::map<NodeNumber, Duration> gone_;        ///< since when the last duetd that ended has been silent
-  std::map<NodeNumber, Duration> slept_;       ///< when the last pause began
-  std::map<NodeNumber, Duration> outside_;     ///< since when the running duetd has been outside the process group
+  std::map<NodeNumber, std::set<std::string>> waiting_;  ///< a node's clients that wait for the fencing of its peer
+  std::map<std::string, Duration> dlm_asked_;            ///< by boot id: when DLM last asked for a fencing
+  std::map<NodeNumber, Duration> gone_;                  ///< since when the last duetd that ended has been silent
+  std::map<NodeNumber, Duration> slept_;                 ///< when the last pause began
+  std::map<NodeNumber, Duration> outside_;  ///< since when the running duetd has been outside the process group
 };
 
 class RealSuccess final : public Checker {

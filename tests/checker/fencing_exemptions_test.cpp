@@ -117,6 +117,17 @@ TEST_CASE("fencing exemptions: an order may strike after a rejoin only if its de
               "2100", "2300");
 }
 
+TEST_CASE("fencing exemptions: an order outlasts a rejoin while an administrator waits for it", "[checker][S4]") {
+  const auto asked = [](const std::string& target, const std::string& then) {
+    return "4 n1/a admin_req what=fence client=2 target=" + target + "\n" + loses_b("5") + fences_b("6", "lost") +
+           then +
+           "8 n1/a view members=1,2 joined=2 ring=5\n"
+           "10 n2/b power_off why=fenced_by_n1_boot_a took_ms=4000 retried_ms=3000\n";
+  };
+  check_limit("S4", asked("@", ""), "2", "1");
+  check_limit("S4", asked("2", "7 n1/a admin_resp client=@ result=failed\n"), "3", "2");
+}
+
 TEST_CASE("fencing exemptions: only the device that had the order can verify it", "[checker][S7]") {
   check_limit("S7",
               fences_b("5", "lost") +

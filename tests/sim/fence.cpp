@@ -22,6 +22,7 @@ constexpr int code_held = 4;
 constexpr int code_rejoining = 5;
 
 /// ipmitool repeats an unanswered request for about this long.
+constexpr Duration suspect_for = 45s;  // longer than a loss takes to be fenced
 constexpr Duration agent_gives_up = 20s;
 
 constexpr const char* metadata = R"(<?xml version="1.0"?>
@@ -114,7 +115,10 @@ void SimFence::send(Request request, Done done, const InAgent& in_agent) {
     time += slow_off_;
     request.slowly_ends = grid_.boot_of(request.target);
   }
-  if (wrong == DeviceFault::slow) time = rng.between(3s, 70s);
+  if (wrong == DeviceFault::slow) {
+    time = rng.between(3s, 70s);
+    if (request.action == "off" && request.target >= 0) request.slowly_ends = grid_.boot_of(request.target);
+  }
   ++open_;
   scheduler_.after(time, [this, request, done = std::move(done)] {
     --open_;
@@ -211,6 +215,7 @@ void SimFence::switch_off(const Request& request) {
                               request.requester_boot != grid_.boot_of(request.requester))) {
     recorder_.record(scheduler_.now(),
                      TraceEvent{TraceKind::fault, 0, {}, 0, {{"fault", "fence-slow"}, {"target", request.device}}});
+    suspect_until_ = scheduler_.now() + suspect_for;
   }
   grid_.cut_power(request.target, fmt::format("fenced_by_n{}_boot_{}", request.requester + 1, request.requester_boot),
                   scheduler_.now() - request.asked, request.retried);

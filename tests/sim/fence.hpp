@@ -69,6 +69,8 @@ class SimFence {
   void repair();
   /// The host has orders that it has not carried out; perhaps nobody waits for them any more.
   [[nodiscard]] bool busy() const { return open_ != 0; }
+  /// A late power-off has just struck. The next order would strike a machine that is powered on at once.
+  [[nodiscard]] bool has_struck_late() const { return scheduler_.now() < suspect_until_; }
   /// Both supplies of a node: somebody pressed the button.
   void reset_switches(int node, bool on);
   [[nodiscard]] std::uint64_t switched_off() const { return switched_off_; }
@@ -126,6 +128,7 @@ class SimFence {
   std::map<std::pair<int, std::string>, bool> supply_off_;
   Duration slow_off_;
   Duration longest_off_{0};
+  Duration suspect_until_{0};
   std::uint64_t switched_off_ = 0;
   std::uint64_t open_ = 0;
   bool has_lied_ = false;

@@ -60,7 +60,7 @@ void World::heal() {
   for (int i = 0; i < 2; ++i) {
     SimNode& one = node(i);
     if (!one.powered()) {
-      power_up(i, plan.ms("boot_ms"));
+      if (!fence.has_struck_late()) power_up(i, plan.ms("boot_ms"));
     } else if (one.booted()) {
       one.exec()->set_running(true);
       one.start_corosync();
