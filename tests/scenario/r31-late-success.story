@@ -23,6 +23,7 @@ n2 has fenced n1
 n2 r1 is up
 n1 boots
 n1 has joined
+-- fence-slow d1
 n1 is switched off by the other node
 n2 wants to fence n1: peer is no longer part of the cluster
 n2 has fenced n1
