@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Duet: top of the build. One static library per folder; each folder lists its own sources.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
 include(DuetDefaults)
 include(DuetTools)
@@ -8,6 +8,7 @@ include(DuetVersion)
 project(duet VERSION ${duet_version} LANGUAGES CXX)
 
 include(CTest)
+include(DuetLanguage)
 include(DuetOptions)
 include(DuetDependencies)
 include(DuetPrecompiledHeaders)

@@ -168,7 +168,7 @@ Outcome<AgentOutput> run_agent(const AgentCall& call) {
                              .input = call.input,
                              .timeout = call.timeout,
                              .with_errors = call.with_errors});
-  if (!output) return tl::unexpected(output.error());
+  if (!output) return std::unexpected(output.error());
   return AgentOutput{output->exit_code, std::move(output->text)};
 }
 

@@ -7,7 +7,6 @@ if(fmt_VERSION VERSION_LESS 9)
   # There format.h cannot follow a use of core.h, which happens when files are compiled in batches.
   target_compile_options(fmt::fmt INTERFACE "SHELL:-include fmt/format.h")
 endif()
-find_package(tl-expected REQUIRED)
 find_package(Protobuf REQUIRED)
 find_package(OpenSSL REQUIRED)
 find_package(SQLite3 REQUIRED)

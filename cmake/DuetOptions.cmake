@@ -1,10 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-# Language standard, warnings, sanitizers and hardening that every target of ours is built with.
+# Warnings, sanitizers and hardening that every target of ours is built with.
 include(DuetProbes)
 
-set(CMAKE_CXX_STANDARD 20)
-set(CMAKE_CXX_STANDARD_REQUIRED ON)
-set(CMAKE_CXX_EXTENSIONS OFF)
 # Targets can share a precompiled header only if they agree in these options. CMAKE_POSITION_INDEPENDENT_CODE would
 # give libraries -fPIC and programs -fPIE (all our libraries are static), and libqb adds -pthread to its users alone.
 add_compile_options(-fPIE -pthread)
@@ -63,14 +60,9 @@ if(DUET_WARNINGS_AS_ERRORS)  # other builds are spared the time that these analy
     target_compile_options(duet_warnings INTERFACE -Wshadow=local)
   endif()
   # The demo must not fail because a newer compiler has a new warning.
-  if(NOT DUET_QUICK OR "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^Clang 14\\.")
+  if(NOT DUET_QUICK OR "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^Clang 22\\.")
     target_compile_options(duet_warnings INTERFACE -Werror)
   endif()
-endif()
-if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # At -O1, GCC 12 reports an overflow in the move of a std::string that cannot happen.
-  # The release build of `tools/test full` keeps the warnings.
-  target_compile_options(duet_warnings INTERFACE -Wno-array-bounds -Wno-stringop-overread -Wno-stringop-overflow)
 endif()
 
 add_library(duet_test_options INTERFACE)
@@ -81,7 +73,7 @@ if(DUET_SANITIZE)
   add_compile_options(-fsanitize=${DUET_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
   add_link_options(-fsanitize=${DUET_SANITIZE})
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    # GCC 12 takes members of a std::variant for uninitialised once a sanitizer is on; other builds keep the warning.
+    # GCC takes members of a std::variant for uninitialised once a sanitizer is on; other builds keep the warning.
     add_compile_options(-Wno-maybe-uninitialized)
   endif()
 endif()

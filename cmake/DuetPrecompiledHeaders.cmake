@@ -45,10 +45,10 @@ function(duet_make_precompiled_header kind)
   add_library(${target} STATIC EXCLUDE_FROM_ALL "${source}")
   set_property(TARGET ${target} PROPERTY UNITY_BUILD OFF)
   target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
-  target_link_libraries(${target} PRIVATE duet_warnings fmt::fmt tl::expected ${ARG_OPTIONS})
+  target_link_libraries(${target} PRIVATE duet_warnings fmt::fmt ${ARG_OPTIONS})
   target_precompile_headers(${target} PRIVATE
-    <algorithm> <array> <charconv> <chrono> <deque> <functional> <map> <memory> <optional> <set> <span> <string>
-    <string_view> <variant> <vector> <fmt/format.h> <tl/expected.hpp> ${ARG_HEADERS})
+    <algorithm> <array> <charconv> <chrono> <deque> <expected> <functional> <map> <memory> <optional> <set> <span>
+    <string> <string_view> <variant> <vector> <fmt/format.h> ${ARG_HEADERS})
   if(duet_shares_code AND ARG_SHARED)
     target_precompile_headers(${target} PRIVATE "\"cmake/precompiled/${ARG_SHARED}\"")
     target_compile_options(${target} PRIVATE -fpch-codegen)

@@ -2,7 +2,7 @@
 # Tools that make a build faster, and that a machine may lack. Included before project(), which fixes the compiler.
 option(DUET_QUICK "Build as quickly as possible, for the demo and the tests: with Clang and lld where installed" OFF)
 if(DUET_QUICK AND NOT DEFINED CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
-  find_program(clang clang++ NO_CACHE)
+  find_program(clang clang++-22 NO_CACHE)
   if(clang)
     set(CMAKE_CXX_COMPILER "${clang}" CACHE FILEPATH "The C++ compiler")
   endif()

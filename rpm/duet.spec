@@ -25,7 +25,6 @@ Source0:        duet-%{version}.tar.gz
 
 BuildRequires:  cmake >= 3.25
 BuildRequires:  corosynclib-devel >= 3.1
-BuildRequires:  expected-devel
 BuildRequires:  fmt-devel >= 8.1
 BuildRequires:  gcc-c++ >= 11
 BuildRequires:  glibc-static

@@ -12,7 +12,7 @@ target_compile_definitions(duet_fencexvm PRIVATE DUET_VERSION="${PROJECT_VERSION
 duet_program(fence_xvm DESTINATION libexec/duet SOURCES main.cpp DEPENDS fencexvm xvm LINKS ${DUET_CRYPTO_ARCHIVE})
 duet_program(fence_virt DESTINATION libexec/duet SOURCES virt_main.cpp DEPENDS fencexvm xvm
   LINKS ${DUET_CRYPTO_ARCHIVE})
-# They start for every monitor: no library is loaded that they do not use, and the C++ library is inside.
+# They start for every monitor: no library is loaded that they do not use.
 foreach(agent fence_xvm fence_virt)
-  target_link_options(${agent} PRIVATE -Wl,--as-needed,--gc-sections -static-libstdc++ -static-libgcc)
+  target_link_options(${agent} PRIVATE -Wl,--as-needed,--gc-sections -static-libgcc)
 endforeach()

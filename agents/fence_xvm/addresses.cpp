@@ -19,7 +19,7 @@ namespace duet::xvm {
 
 namespace {
 
-tl::unexpected<Error> failed(const char* call, const LocalAddress& from) {
+std::unexpected<Error> failed(const char* call, const LocalAddress& from) {
   return fail(Errc::backend,
               concat(from.interface, " ", from.address.to_string(), ": ", call, ": ", std::strerror(errno)));
 }

@@ -14,7 +14,7 @@ constexpr Duration refresh_limit{5s};
 OcfResult<net::Network> network_around(const Target& target) {
   if (auto entered = enter_namespace(target); !entered) {
     if (entered.error().code == OcfExit::installed) return net::Network{};  // the address is gone with its namespace
-    return tl::unexpected{entered.error()};
+    return std::unexpected{entered.error()};
   }
   auto network = net::read_network();
   if (!network) return failed(network.error());
@@ -39,11 +39,11 @@ void monitor(Calls calls) {
   for (Call& call : calls) {
     const auto parameters = parse_parameters(call.environment());
     if (!parameters) {
-      call.finish(tl::unexpected{parameters.error()});
+      call.finish(std::unexpected{parameters.error()});
       continue;
     }
     if (!network) network = network_around(parameters->target);
-    if (!*network) return finish_all(calls, tl::unexpected{network->error()});
+    if (!*network) return finish_all(calls, std::unexpected{network->error()});
     const auto running = check_running(**network, *parameters);
     if (!running || parameters->arp_count_refresh == 0) {
       call.finish(running);
@@ -60,13 +60,13 @@ void monitor(Calls calls) {
 
 OcfResult<void> validate(const OcfEnvironment& environment) {
   const auto parameters = parse_parameters(environment);
-  if (!parameters) return tl::unexpected{parameters.error()};
+  if (!parameters) return std::unexpected{parameters.error()};
   if (environment.check_level() < 10) return {};
   if (auto entered = enter_namespace(parameters->target); !entered) return entered;
   const auto network = net::read_network();
   if (!network) return failed(network.error());
   const auto place = choose_place(*network, *parameters);
-  if (!place) return tl::unexpected{place.error()};
+  if (!place) return std::unexpected{place.error()};
   return {};
 }
 

@@ -12,7 +12,7 @@ namespace {
 
 Result<net::LinkAddress> place_of_question(const net::Network& network, const AddressQuestion& question) {
   const auto address = net::IpAddress::parse(question.address);
-  if (!address) return tl::unexpected{address.error()};
+  if (!address) return std::unexpected{address.error()};
   const net::Link* link = network.find_link(std::string_view{question.nic});
   if (question.nic.empty()) link = net::find_connection(network, *address).value_or(net::Connection{}).link;
   if (link == nullptr) return fail(Errc::not_found, "this node has no interface for it");

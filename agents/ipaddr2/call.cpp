@@ -35,7 +35,7 @@ void finish_all(Calls calls, const OcfResult<void>& result) {
   for (Call& call : calls) call.finish(result);
 }
 
-tl::unexpected<OcfFailure> failed(const Error& error) {
+std::unexpected<OcfFailure> failed(const Error& error) {
   const OcfExit code = error.code == Errc::not_permitted ? OcfExit::permission : OcfExit::generic;
   return ocf_fail(code, error.why.empty() ? error.what : error.what + ": " + error.why);
 }

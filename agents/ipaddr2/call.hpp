@@ -44,7 +44,7 @@ class Call {
 using Calls = std::span<Call>;
 
 void finish_all(Calls calls, const OcfResult<void>& result);
-[[nodiscard]] tl::unexpected<OcfFailure> failed(const Error& error);
+[[nodiscard]] std::unexpected<OcfFailure> failed(const Error& error);
 [[nodiscard]] OcfResult<void> require_root();
 /// All calls of a list have the same namespace. Failure installed if there is no such namespace.
 [[nodiscard]] OcfResult<void> enter_namespace(const Target& target);

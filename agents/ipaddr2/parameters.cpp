@@ -17,12 +17,12 @@ constexpr unsigned arp_count_max = 1000;
 constexpr unsigned arp_interval_max_ms = 60'000;
 constexpr unsigned drain_max_ms = 5000;  ///< well within the timeout of a stop
 
-tl::unexpected<OcfFailure> wrong(std::string_view name, std::string_view value, std::string_view allowed) {
+std::unexpected<OcfFailure> wrong(std::string_view name, std::string_view value, std::string_view allowed) {
   return ocf_fail(OcfExit::configured, "parameter " + std::string{name} + ": '" + std::string{value} +
                                            "' is not valid, allowed: " + std::string{allowed});
 }
 
-tl::unexpected<OcfFailure> not_offered(std::string_view name, std::string_view value) {
+std::unexpected<OcfFailure> not_offered(std::string_view name, std::string_view value) {
   return ocf_fail(OcfExit::configured, "parameter " + std::string{name} + "=" + std::string{value} +
                                            " is not supported by this agent: it manages one address on one node");
 }
@@ -110,11 +110,11 @@ OcfResult<void> read_broadcast(const OcfEnvironment& environment, Parameters& pa
 
 OcfResult<void> read_announcements(const OcfEnvironment& environment, Parameters& parameters) {
   const auto count = number_of(environment, "arp_count", {1, arp_count_max});
-  if (!count) return tl::unexpected{count.error()};
+  if (!count) return std::unexpected{count.error()};
   const auto refresh = number_of(environment, "arp_count_refresh", {0, arp_count_max});
-  if (!refresh) return tl::unexpected{refresh.error()};
+  if (!refresh) return std::unexpected{refresh.error()};
   const auto interval = number_of(environment, "arp_interval", {1, arp_interval_max_ms});
-  if (!interval) return tl::unexpected{interval.error()};
+  if (!interval) return std::unexpected{interval.error()};
   parameters.arp_count = *count;
   parameters.arp_count_refresh = *refresh;
   parameters.arp_interval = std::chrono::milliseconds{*interval};
@@ -138,7 +138,7 @@ OcfResult<void> read_switches(const OcfEnvironment& environment, Parameters& par
         Switch{"noprefixroute", parameters.noprefixroute}, Switch{"flush_routes", parameters.flush_routes},
         Switch{"run_arping", run_arping}, Switch{"duplicate_check", parameters.duplicate_check}}) {
     const auto value = boolean_of(environment, entry.name);
-    if (!value) return tl::unexpected{value.error()};
+    if (!value) return std::unexpected{value.error()};
     entry.value = *value;
   }
   parameters.duplicate_check = parameters.duplicate_check || run_arping;
@@ -159,7 +159,7 @@ OcfResult<void> read_lifetime(const OcfEnvironment& environment, Parameters& par
 OcfResult<void> refuse_what_is_not_offered(const OcfEnvironment& environment) {
   for (const std::string_view name : {"lvs_support", "lvs_ipv6_addrlabel", "unique_clone_address"}) {
     const auto value = boolean_of(environment, name);
-    if (!value) return tl::unexpected{value.error()};
+    if (!value) return std::unexpected{value.error()};
     if (*value) return not_offered(name, text_of(environment, name));
   }
   for (const std::string_view name : {"mac", "clusterip_hash"}) {
@@ -200,16 +200,16 @@ OcfResult<unsigned> parse_drain_ms(const OcfEnvironment& environment) {
 
 OcfResult<Parameters> parse_parameters(const OcfEnvironment& environment) {
   auto target = parse_target(environment);
-  if (!target) return tl::unexpected{target.error()};
-  if (auto refused = refuse_what_is_not_offered(environment); !refused) return tl::unexpected{refused.error()};
+  if (!target) return std::unexpected{target.error()};
+  if (auto refused = refuse_what_is_not_offered(environment); !refused) return std::unexpected{refused.error()};
   if (target->ip.family() == net::Family::ipv6 && target->ip.is_link_local() && target->nic.empty()) {
     return ocf_fail(OcfExit::configured,
                     "parameter nic is required for a link-local address: every interface has that network");
   }
-  if (const auto drain = parse_drain_ms(environment); !drain) return tl::unexpected{drain.error()};
+  if (const auto drain = parse_drain_ms(environment); !drain) return std::unexpected{drain.error()};
   Parameters parameters{.target = std::move(*target)};
   for (const auto read : {read_prefix, read_label, read_broadcast, read_announcements, read_switches, read_lifetime}) {
-    if (auto done = read(environment, parameters); !done) return tl::unexpected{done.error()};
+    if (auto done = read(environment, parameters); !done) return std::unexpected{done.error()};
   }
   return parameters;
 }

@@ -48,7 +48,7 @@ OcfResult<Place> choose_place(const net::Network& network, const Parameters& par
     if (link == nullptr) return ocf_fail(OcfExit::installed, "this node has no interface " + target.nic);
   }
   const auto prefix = choose_prefix(network, parameters, *link);
-  if (!prefix) return tl::unexpected{prefix.error()};
+  if (!prefix) return std::unexpected{prefix.error()};
   Place place{link, *prefix, {}};
   if (!parameters.label.empty() && target.ip.family() == net::Family::ipv4) {
     place.label = link->name + ":" + parameters.label;

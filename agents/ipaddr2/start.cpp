@@ -93,7 +93,7 @@ class Starter {
       if (start.added) continue;
       const auto link = prepare(start);
       // The address that it follows may yet provide its network.
-      if (!link && start.call->has_turn()) start.call->finish(tl::unexpected{link.error()});
+      if (!link && start.call->has_turn()) start.call->finish(std::unexpected{link.error()});
       if (!link || *link == nullptr) continue;
       candidates.push_back({&start, (*link)->index});
       if (!start.parameters.duplicate_check || !net::can_announce(**link) || !(*link)->usable()) continue;
@@ -107,7 +107,7 @@ class Starter {
       const auto free = at ? is_free(start, questions[*at].link, answers[*at]) : true;
       if (!start.call->has_turn()) continue;
       if (!free) {
-        start.call->finish(tl::unexpected{free.error()});
+        start.call->finish(std::unexpected{free.error()});
       } else if (const auto added = *free ? add(candidate) : OcfResult<void>{}; !added) {
         start.call->finish(added);
       }
@@ -118,13 +118,13 @@ class Starter {
   OcfResult<const net::Link*> prepare(Start& start) {
     const Parameters& parameters = start.parameters;
     const auto up = is_up(parameters);
-    if (!up) return tl::unexpected{up.error()};
+    if (!up) return std::unexpected{up.error()};
     if (*up) {
       mark_added(start);
       return nullptr;
     }
     const auto place = choose_place(network_, parameters);
-    if (!place) return tl::unexpected{place.error()};
+    if (!place) return std::unexpected{place.error()};
     const net::Link& link = *place->link;
     // A dedicated interface is set up. On others it is left to check_link() to complain.
     if (!link.up && !parameters.target.nic.empty() && is_dedicated(network_, link, parameters.target) &&
@@ -134,8 +134,8 @@ class Starter {
     const auto due = carrier_due_.find(link.index);
     if (!link.usable() && due != carrier_due_.end() && boot_now() < due->second) return nullptr;
     if (auto single = refuse_elsewhere(network_, parameters.target, link); !single)
-      return tl::unexpected{single.error()};
-    if (auto works = check_link(link, parameters.needs_carrier); !works) return tl::unexpected{works.error()};
+      return std::unexpected{single.error()};
+    if (auto works = check_link(link, parameters.needs_carrier); !works) return std::unexpected{works.error()};
     return &link;
   }
 
@@ -145,7 +145,7 @@ class Starter {
     for (const Holding& holding : find_holdings(network_, parameters.target)) {
       const bool fits = !parameters.prefix || *parameters.prefix == holding.address->prefix;
       const auto done = fits ? check_reachable(holding, parameters.needs_carrier) : remove_entry(netlink_, holding);
-      if (!done) return tl::unexpected{done.error()};
+      if (!done) return std::unexpected{done.error()};
       right = right || fits;
     }
     if (right) return true;
@@ -204,7 +204,7 @@ class Starter {
     const Holding& holding = holdings.front();
     if (holding.address->duplicate) {
       static_cast<void>(remove_entry(netlink_, holding));
-      return tl::unexpected{check_reachable(holding).error()};
+      return std::unexpected{check_reachable(holding).error()};
     }
     // Without a carrier the detection does not even begin.
     if (!holding.address->tentative || (!holding.link->usable() && !start.parameters.needs_carrier)) return true;
@@ -218,7 +218,7 @@ class Starter {
     std::vector<Call*> done;
     for (Start& start : starts_) {
       const auto usable = start.added ? is_usable(start) : false;
-      if (!usable) start.call->finish(tl::unexpected{usable.error()});
+      if (!usable) start.call->finish(std::unexpected{usable.error()});
       if (!usable || !*usable) continue;
       const Parameters& parameters = start.parameters;
       announce_once(neighbours_, network_, parameters.target);
@@ -265,7 +265,7 @@ void start(Calls calls) {
     if (auto parameters = parse_parameters(call.environment())) {
       starts.push_back({&call, std::move(*parameters)});
     } else {
-      call.finish(tl::unexpected{parameters.error()});
+      call.finish(std::unexpected{parameters.error()});
     }
   }
   if (const auto done = start_all(std::move(starts)); !done) finish_all(calls, done);

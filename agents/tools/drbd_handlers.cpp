@@ -55,7 +55,7 @@ bool are_all_up_to_date(std::string_view lines) {
 Reply fence_peer(const Call& call, Cluster& cluster) {
   const Instant deadline = cluster.now() + fencing_patience;
   for (auto view = cluster.view();; view = cluster.view(view->generation)) {
-    const auto lock = view ? lock_of(*view, call) : tl::unexpected{view.error()};
+    const auto lock = view ? lock_of(*view, call) : std::unexpected{view.error()};
     if (!lock) return refused(lock.error());
     const std::string* holder = attribute_in_force(view->state, *lock);
     if (holder != nullptr && *holder != view->node_name) {
@@ -76,8 +76,8 @@ Reply unfence_peer(const Call& call, Cluster& cluster) {
   if (disks.exit_code != 0) return {exit_error, {}, "the lock stays, because `drbdadm dstate` has failed"};
   if (!are_all_up_to_date(disks.out)) return {0, {}, "the lock stays until all volumes are up to date"};
   const auto view = cluster.view();
-  const auto lock = view ? lock_of(*view, call) : tl::unexpected{view.error()};
-  const auto written = lock ? cluster.write({*lock, std::nullopt}) : tl::unexpected{lock.error()};
+  const auto lock = view ? lock_of(*view, call) : std::unexpected{view.error()};
+  const auto written = lock ? cluster.write({*lock, std::nullopt}) : std::unexpected{lock.error()};
   return written ? Reply{} : refused(written.error());
 }
 

@@ -54,20 +54,20 @@ class LocalCluster : public tools::Cluster {
  public:
   Result<ClusterView> view(std::uint64_t newer_than) override {
     auto reply = ask(GetCluster{newer_than, newer_than == 0 ? 0U : 1000U});
-    if (!reply) return tl::unexpected{reply.error()};
+    if (!reply) return std::unexpected{reply.error()};
     if (auto* view = std::get_if<ClusterView>(&*reply)) return std::move(*view);
     return fail(Errc::malformed, "duetd has sent the wrong kind of answer");
   }
 
   Result<bool> write(const WriteAttribute& write) override {
-    return act(write).map([](const AdminReply& reply) { return !reply.emergency; });
+    return act(write).transform([](const AdminReply& reply) { return !reply.emergency; });
   }
 
   Result<void> fence_for_dlm(NodeId target) override {
     const auto reply = act(FenceForDlm{target});
     if (reply) return {};
     client_.reset();  // a late answer must not be taken for that of the next request
-    return tl::unexpected{reply.error()};
+    return std::unexpected{reply.error()};
   }
 
   tools::Reply execute(const char* path, std::vector<std::string> words) override {
@@ -93,7 +93,7 @@ class LocalCluster : public tools::Cluster {
     AdminRequest request;
     request.body = std::move(action);
     const auto reply = ask(std::move(request));
-    if (!reply) return tl::unexpected{reply.error()};
+    if (!reply) return std::unexpected{reply.error()};
     if (const auto* answer = std::get_if<AdminReply>(&*reply)) return *answer;
     return fail(Errc::malformed, "duetd has sent the wrong kind of answer");
   }
@@ -116,15 +116,15 @@ class LocalCluster : public tools::Cluster {
       auto connected = connect_to_leaver();
       asks_leaver_ = connected.has_value();
       if (!connected) connected = ipc::Client::connect("/run/duet/duetd.sock", {0});
-      if (!connected) return tl::unexpected{connected.error()};
+      if (!connected) return std::unexpected{connected.error()};
       client_.emplace(std::move(*connected));
     }
-    if (auto sent = client_->send(request, deadline); !sent) return tl::unexpected{sent.error()};
+    if (auto sent = client_->send(request, deadline); !sent) return std::unexpected{sent.error()};
     const auto frame = receive(deadline);
-    auto reply = frame ? decode_ipc_reply(*frame) : tl::unexpected{frame.error()};
-    if (!reply) return tl::unexpected{reply.error()};
+    auto reply = frame ? decode_ipc_reply(*frame) : std::unexpected{frame.error()};
+    if (!reply) return std::unexpected{reply.error()};
     const auto* answer = std::get_if<AdminReply>(&reply->body);
-    if (answer != nullptr && answer->error) return tl::unexpected{*answer->error};
+    if (answer != nullptr && answer->error) return std::unexpected{*answer->error};
     const auto* view = std::get_if<ClusterView>(&reply->body);
     if (view != nullptr && view->effective.nodes.empty()) return fail(Errc::not_running, "duetd is still starting");
     return std::move(reply->body);

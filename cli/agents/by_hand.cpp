@@ -36,7 +36,7 @@ Outcome<std::string> trusted(const std::string& directory, const std::string& na
 Outcome<AgentOutput> run_script(const AgentPaths& paths, const AgentRunner& runner, const AgentRef& agent,
                                 const OcfCall& call) {
   auto path = trusted(paths.init_d, agent.type);
-  if (!path) return tl::unexpected(path.error());
+  if (!path) return std::unexpected(path.error());
   const std::string action = call.action == "monitor" ? "status" : call.action;
   auto output = runner({.command = {*path, action},
                         .environment = plain_environment(),
@@ -50,7 +50,7 @@ Outcome<AgentOutput> run_script(const AgentPaths& paths, const AgentRunner& runn
 Outcome<AgentOutput> run_ocf(const AgentPaths& paths, const AgentRunner& runner, const AgentRef& agent,
                              const OcfCall& call) {
   const auto path = trusted(paths.ocf, ocf_agent_file(paths.ocf, agent.provider, agent.type));
-  if (!path) return tl::unexpected(path.error());
+  if (!path) return std::unexpected(path.error());
   auto environment = ocf_environment(call);
   if (!environment) return failure(to_failure(environment.error()));
   auto output = runner({.command = {*path, call.action},

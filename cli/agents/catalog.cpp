@@ -169,7 +169,7 @@ class DirectoryCatalog final : public AgentCatalog {
       call.environment.emplace_back("OCF_RA_VERSION_MINOR=1");
     }
     auto output = runner_(call);
-    if (!output) return tl::unexpected(output.error());
+    if (!output) return std::unexpected(output.error());
     auto parsed = parse_agent_metadata(output->text);
     if (!parsed) {
       return failure({.what = fmt::format("{}: {}", agent.text(), parsed.error().what),
@@ -182,9 +182,9 @@ class DirectoryCatalog final : public AgentCatalog {
     if (agent.standard != "ocf" && agent.standard != "stonith") return {};
     auto call = agent.standard == "ocf" ? ocf_validation(agent, id, revealed(parameters))
                                         : fence_validation(agent, revealed(parameters));
-    if (!call) return tl::unexpected(to_failure(call.error()));
+    if (!call) return std::unexpected(to_failure(call.error()));
     auto output = runner_(*call);
-    if (!output) return tl::unexpected(output.error());
+    if (!output) return std::unexpected(output.error());
     if (output->exit_code == 0) return {};
     std::string why = exit_reason(output->text);
     if (why.empty()) {
@@ -222,13 +222,13 @@ class DirectoryCatalog final : public AgentCatalog {
     ocf.timeout = 20s;
     ocf.parameters = parameters;
     auto environment = ocf_environment(ocf);
-    if (!environment) return tl::unexpected(environment.error());
+    if (!environment) return std::unexpected(environment.error());
     return AgentCall{{ocf_path(agent), "validate-all"}, std::move(*environment), {}, true};
   }
 
   [[nodiscard]] Result<AgentCall> fence_validation(const AgentRef& agent, const Attributes& parameters) const {
     auto input = stonith_input("validate-all", parameters);
-    if (!input) return tl::unexpected(input.error());
+    if (!input) return std::unexpected(input.error());
     return AgentCall{{fence_path(agent.type)}, plain_environment(), std::move(*input), true};
   }
 
@@ -321,7 +321,7 @@ std::string guess_agent(const AgentRef& agent, const std::string& shown, const s
 }
 
 /// E02
-tl::unexpected<Failure> not_installed(AgentCatalog& catalog, const AgentRef& agent, std::string_view node) {
+std::unexpected<Failure> not_installed(AgentCatalog& catalog, const AgentRef& agent, std::string_view node) {
   const bool fence = agent.standard == "stonith";
   const std::string shown = fence ? agent.type : agent.text();
   const std::string guess = guess_agent(agent, shown, catalog.list());
@@ -351,7 +351,7 @@ std::unique_ptr<AgentCatalog> directory_catalog(AgentPaths paths, AgentRunner ru
 Outcome<ResolvedAgent> resolve_agent(AgentCatalog& catalog, std::string_view typed, std::string_view node) {
   if (typed.find(':') != std::string_view::npos) {
     auto agent = AgentRef::parse(typed);
-    if (!agent) return tl::unexpected(to_failure(agent.error()));
+    if (!agent) return std::unexpected(to_failure(agent.error()));
     if (agent->standard == "stonith") {
       return usage_failure(fmt::format("{} is a fence agent", cited(typed)),
                            fmt::format("duet stonith create ID {}", agent->type));

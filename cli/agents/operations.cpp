@@ -44,8 +44,8 @@ Outcome<std::vector<Operation>> typed_operations(const std::vector<OperationWord
   std::vector<Operation> operations;
   for (const auto& words : typed) {
     auto operation = to_operation(words);
-    if (!operation) return tl::unexpected(operation.error());
-    if (auto added = add_operation(operations, std::move(*operation)); !added) return tl::unexpected(added.error());
+    if (!operation) return std::unexpected(operation.error());
+    if (auto added = add_operation(operations, std::move(*operation)); !added) return std::unexpected(added.error());
   }
   return operations;
 }

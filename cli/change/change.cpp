@@ -113,7 +113,7 @@ Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& c
   const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body);
   if (edits == nullptr || change.reviewed) return {};
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const auto after = apply_edits((*view)->effective, *edits, true);
   if (const auto& trial = (*view)->committed.unconfirmed; trial && after) {
     const auto alone = apply_edits(trial->before, *edits, true);
@@ -140,7 +140,7 @@ std::optional<Proposal> proposal_of(const Change& change) {
 Outcome<Approval> begin_approval(Shell& shell, const Invocation& call) {
   if (shell.format == Format::cmd) return no_commands_of_change();  // of a command that can show, too
   const auto limit = wait_limit(call);
-  if (!limit) return tl::unexpected(limit.error());
+  if (!limit) return std::unexpected(limit.error());
   if (call.has("brief") && !call.has("dry-run")) shell.warn("--brief has no effect without --dry-run");
   if (call.has("no-strict") && !call.has("safe")) shell.warn("--no-strict has no effect without --safe");
   return Approval{.wait_limit = *limit};
@@ -148,9 +148,9 @@ Outcome<Approval> begin_approval(Shell& shell, const Invocation& call) {
 
 Outcome<void> add_outlook(Shell& shell, const Invocation& call, const Proposal& proposal, Approval& approval) {
   auto outlook = examine(shell, call, proposal);
-  if (!outlook) return tl::unexpected(outlook.error());
+  if (!outlook) return std::unexpected(outlook.error());
   approval.outlook = std::move(*outlook);
-  return shell.view().map([&](const ClusterView* view) { approval.before = *view; });
+  return shell.view().transform([&](const ClusterView* view) { approval.before = *view; });
 }
 
 /// Two commands that each take one node away must not both pass. duetd takes no such condition with an emergency
@@ -172,7 +172,7 @@ Outcome<AdminReply> send_change(Shell& shell, const Invocation& call,
                                 const CallOptions& waiting, const std::optional<ConfigPosition>& based_on) {
   if (const auto* action = std::get_if<ClusterAction>(&body); action != nullptr && dry_run) {
     auto view = shell.view();
-    if (!view) return tl::unexpected(view.error());
+    if (!view) return std::unexpected(view.error());
     if (const auto obstacle = action_obstacle(**view, *action)) return failure(to_failure(*obstacle));
     AdminReply reply;
     reply.position = (*view)->committed.position;
@@ -186,13 +186,13 @@ Outcome<AdminReply> send_change(Shell& shell, const Invocation& call,
   request.body = std::move(body);
   request.based_on = based_on;
   auto reply = shell.change(std::move(request), waiting);
-  if (!reply) return tl::unexpected(reply.error());
+  if (!reply) return std::unexpected(reply.error());
   for (const auto& note : reply->notes) shell.warn(note);
   if (reply->error && reply->error->code != Errc::unchanged) return failure(to_failure(*reply->error));
   return std::move(*reply);
 }
 
-tl::unexpected<Failure> no_commands_of_change() {
+std::unexpected<Failure> no_commands_of_change() {
   return usage_failure("a change cannot be printed as commands", "text or json");
 }
 
@@ -227,11 +227,11 @@ Outcome<Exit> unchanged(Shell& shell) {
 
 Outcome<Exit> unchanged_config(Shell& shell, const Invocation& call) {
   const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   if (const auto& trial = (*view)->committed.unconfirmed) warn_of_trial(shell, *trial, "whatever it has brought");
   if (!shell.is_file() && may_be_behind(**view) && !call.has("dry-run")) {
     const auto reply = send_change(shell, call, std::vector<ConfigEdit>{}, false, {}, (*view)->committed.position);
-    if (!reply) return tl::unexpected(reply.error());
+    if (!reply) return std::unexpected(reply.error());
   }
   return unchanged(shell);
 }
@@ -244,10 +244,10 @@ Outcome<void> review_result(Shell& shell, const Invocation& call, const ClusterV
 Outcome<Approval> approve(Shell& shell, const Invocation& call, const Change& change) {
   auto approval = begin_approval(shell, call);
   if (!approval) return approval;
-  if (auto good = review_edits(shell, call, change); !good) return tl::unexpected(good.error());
+  if (auto good = review_edits(shell, call, change); !good) return std::unexpected(good.error());
   Objections& objections = approval->outlook.objections;
   if (const auto proposal = proposal_of(change)) {
-    if (auto good = add_outlook(shell, call, *proposal, *approval); !good) return tl::unexpected(good.error());
+    if (auto good = add_outlook(shell, call, *proposal, *approval); !good) return std::unexpected(good.error());
   } else if (const auto view = shell.view()) {  // some actions are meant for a duetd that has no configuration
     approval->before = **view;
     if (call.has("wait")) approval->outlook.to_serve = foresee(**view, {.goal = change.goal}).to_serve;
@@ -256,14 +256,14 @@ Outcome<Approval> approve(Shell& shell, const Invocation& call, const Change& ch
   // duetd's own refusal comes first, because no option overrides it.
   if (call.has("dry-run") || std::ranges::any_of(objections, refuses)) {
     auto tried = send_change(shell, call, change.body, true, {}, change.based_on);
-    if (!tried) return tl::unexpected(tried.error());
+    if (!tried) return std::unexpected(tried.error());
     approval->tried = std::move(*tried);
   }
   for (Objection& objection : objections) {
     if (approval->tried.emergency && objection.weight == Weight::outage) objection.weight = Weight::doubt;
   }
   objections.insert(objections.end(), change.questions.begin(), change.questions.end());
-  if (auto good = judge(shell, call, objections); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, objections); !good) return std::unexpected(good.error());
   return approval;
 }
 
@@ -272,7 +272,7 @@ Outcome<Approval> approve(Shell& shell, const Invocation& call, const Proposal& 
   if (!approval) return approval;
   auto good = add_outlook(shell, call, proposal, *approval);
   if (good) good = judge(shell, call, approval->outlook.objections);
-  if (!good) return tl::unexpected(good.error());
+  if (!good) return std::unexpected(good.error());
   return approval;
 }
 
@@ -282,20 +282,20 @@ Outcome<std::optional<Approval>> approve_exit(Shell& shell, const Invocation& ca
   if (is_forced && !would_refuse(shell, call, Check::outage, Weight::doubt)) return std::nullopt;
   auto view = shell.view();
   if (!view && view.error().code != Exit::not_running && which.verb != ClusterVerb::destroy)
-    return tl::unexpected(view.error());
+    return std::unexpected(view.error());
   if (!view && which.names.size() == 1 && which.names.front() != shell.machine().host_name) {
     shell.look_from(which.names.front());
     view = shell.view();
   }
   if (!view) return std::nullopt;
   auto nodes = find_nodes(**view, which.names, which.all);
-  if (!nodes) return tl::unexpected(nodes.error());
+  if (!nodes) return std::unexpected(nodes.error());
   Proposal proposal{.asks = is_forced ? Asks::at_any_cost : nodes->size() > 1 ? Asks::everything : Asks::by_name};
   if (nodes->size() == 1) proposal.goal = goal_of_node(**view, *nodes);
   std::erase_if(*nodes, [&](NodeId node) { return (*view)->state.node(node).membership == Membership::absent; });
   if (nodes->empty()) return std::nullopt;
   (is_forced ? proposal.lost : proposal.leaving) = std::move(*nodes);
-  return approve(shell, call, proposal).map([](Approval approval) { return std::optional{std::move(approval)}; });
+  return approve(shell, call, proposal).transform([](Approval approval) { return std::optional{std::move(approval)}; });
 }
 
 Goal goal_of_node(const ClusterView& view, const std::vector<NodeId>& nodes) {
@@ -333,21 +333,21 @@ Outcome<Exit> submit(Shell& shell, const Invocation& call, const Change& change)
   }
   for (int attempt = 1;; ++attempt) {
     const auto approval = approve(shell, call, change);
-    if (!approval) return tl::unexpected(approval.error());
+    if (!approval) return std::unexpected(approval.error());
     if (call.has("dry-run")) {
       // Without a delay, an agent may still bring what the goal lacks.
       const bool is_held_up = call.has("wait") && !approval->outlook.delays.empty();
       if (auto good = is_held_up ? check_reachable(approval->outlook, change.goal) : Outcome<void>{}; !good)
-        return tl::unexpected(good.error());
+        return std::unexpected(good.error());
       return show_preview(shell, call, *approval);
     }
     const auto basis = basis_of(change, approval->before);
     auto reply = send_change(shell, call, change.body, false, change.waiting, basis);
     if (reply) return conclude(shell, call, change, *approval, std::move(*reply));
     if (basis == change.based_on || reply.error().code != Exit::failed || attempt == attempts_max)
-      return tl::unexpected(reply.error());
+      return std::unexpected(reply.error());
     const auto view = shell.refresh(1s);
-    if (!view || (*view)->committed.position == basis) return tl::unexpected(reply.error());
+    if (!view || (*view)->committed.position == basis) return std::unexpected(reply.error());
   }
 }
 

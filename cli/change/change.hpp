@@ -70,7 +70,7 @@ struct Approval {
                                               const std::optional<ConfigPosition>& based_on = {});
 
 /// Exit 64: --output-format=cmd is for what commands show.
-[[nodiscard]] tl::unexpected<Failure> no_commands_of_change();
+[[nodiscard]] std::unexpected<Failure> no_commands_of_change();
 
 /// --dry-run of what is done on this machine: one sentence about it.
 [[nodiscard]] Outcome<Exit> would(Shell& shell, const std::string& what);

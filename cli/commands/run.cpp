@@ -122,7 +122,7 @@ Outcome<void> use_file(Shell& shell, const Invocation& call) {
   const bool may_create =
       call.command->words.ends_with(" create") && (shell.machine().as_pcs || path.ends_with(".xml"));
   auto file = file_connection(path, config_context(shell), may_create);
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   shell.connect_to(std::move(*file));
   return {};
 }
@@ -156,7 +156,7 @@ Outcome<void> apply_options(Shell& shell, const Invocation& call) {
   shell.force = call.has("force");
   if (const auto within = call.value("confirm-within")) {
     auto time = to_duration("--confirm-within", *within);
-    if (!time) return tl::unexpected(time.error());
+    if (!time) return std::unexpected(time.error());
     shell.confirm_within = *time;
   }
   if (const auto text = call.value("request-timeout")) {
@@ -168,7 +168,7 @@ Outcome<void> apply_options(Shell& shell, const Invocation& call) {
   }
   if (const auto format = call.value("output-format")) {
     auto parsed = parse_format(*format);
-    if (!parsed) return tl::unexpected(parsed.error());
+    if (!parsed) return std::unexpected(parsed.error());
     shell.format = *parsed;
   }
   if (call.words == "status xml") shell.format = Format::xml;
@@ -198,7 +198,7 @@ Outcome<void> await_both_nodes(Shell& shell, const Invocation& call) {
   if (shell.is_file() || !needs_both_nodes(call)) return {};
   const auto view = shell.refresh(Duration{0});
   // The command reports any other failure itself, after the mistakes in its words.
-  if (!view && view.error().code == Exit::timeout) return tl::unexpected(view.error());
+  if (!view && view.error().code == Exit::timeout) return std::unexpected(view.error());
   if (!view || !is_forming(**view)) return {};
   await_forming(shell, **view);
   shell.forget_view();
@@ -255,9 +255,9 @@ int run(Shell& shell, const std::vector<std::string>& typed) {
     };
     shell.verbose = given("-v") || given("--verbose");
     if (given("json") || given("--output-format=json")) shell.format = Format::json;
-    return finish(shell, tl::unexpected(call.error()));
+    return finish(shell, std::unexpected(call.error()));
   }
-  if (auto good = apply_options(shell, *call); !good) return finish(shell, tl::unexpected(good.error()));
+  if (auto good = apply_options(shell, *call); !good) return finish(shell, std::unexpected(good.error()));
   if (call->has("help")) return finish(shell, show_help(shell, *call));
   if (call->has("version")) return finish(shell, version(shell, *call));
   if (call->command == nullptr) {
@@ -265,7 +265,7 @@ int run(Shell& shell, const std::vector<std::string>& typed) {
     shell.out(top_help(command_table(), topic_names()));
     return arguments.empty() ? 0 : static_cast<int>(Exit::usage);
   }
-  if (auto good = await_both_nodes(shell, *call); !good) return finish(shell, tl::unexpected(good.error()));
+  if (auto good = await_both_nodes(shell, *call); !good) return finish(shell, std::unexpected(good.error()));
   const auto result = call->command->run(shell, *call);
   if (auto refusal = std::exchange(shell.held_refusal, {})) return finish(shell, failure(std::move(*refusal)));
   return finish(shell, result);

@@ -97,7 +97,7 @@ class WordSplitter {
   [[nodiscard]] std::vector<std::string> words() { return std::exchange(words_, {}); }
 
  private:
-  static tl::unexpected<Failure> shell_syntax(char character) {
+  static std::unexpected<Failure> shell_syntax(char character) {
     return failure({.what = fmt::format("'{}' is syntax of the shell", character),
                     .why = "the file is read without a shell: it has one command a line, and no variables",
                     .fix = "if it belongs to a value, put that value in single quotes"});
@@ -223,7 +223,7 @@ Failure at_line(std::size_t number, Failure what) {
 
 Outcome<std::vector<CommandLine>> read_command_lines(std::string_view text) {
   const auto plain = without_byte_order_mark(text);
-  if (!plain) return tl::unexpected(plain.error());
+  if (!plain) return std::unexpected(plain.error());
   std::vector<CommandLine> commands;
   WordSplitter splitter;
   bool has_frame = false;

@@ -308,7 +308,7 @@ Outcome<ClusterConfig> parse_config_json(std::string_view text, const ConfigCont
     return failure({.code = Exit::data, .what = what, .fix = "compare it with the output of: duet export"});
   };
   const auto parsed = parse_json_input(text);
-  if (!parsed) return tl::unexpected(parsed.error());
+  if (!parsed) return std::unexpected(parsed.error());
   const Json& json = *parsed;
   if (!json.is_object()) return bad("it is not a JSON object");
   Reader reader;

@@ -104,10 +104,10 @@ Outcome<nlohmann::json> parse_json_input(std::string_view text) {
   if (text.substr(0, 4).find('\0') != std::string_view::npos) {
     return failure({.code = Exit::data, .what = "it is UTF-16 text or binary data", .fix = "save it as UTF-8"});
   }
-  if (auto fits = check_json_size(text); !fits) return tl::unexpected(fits.error());
+  if (auto fits = check_json_size(text); !fits) return std::unexpected(fits.error());
   nlohmann::json root;
   JsonTreeBuilder builder{text, root};
-  if (nlohmann::json::sax_parse(text, &builder)) return Outcome<nlohmann::json>(tl::in_place, std::move(root));
+  if (nlohmann::json::sax_parse(text, &builder)) return Outcome<nlohmann::json>(std::in_place, std::move(root));
   return failure({.code = Exit::data, .what = builder.error()});
 }
 

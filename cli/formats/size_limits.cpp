@@ -51,7 +51,7 @@ constexpr std::array list_limits{
     ListLimit{"operation_defaults", limits::parameters_per_resource, true},
 };
 
-tl::unexpected<Failure> config_too_large(std::string why, Exit code = Exit::usage) {
+std::unexpected<Failure> config_too_large(std::string why, Exit code = Exit::usage) {
   return failure(
       {.code = code, .what = "the configuration is too large", .why = std::move(why), .fix = size_limits_advice()});
 }
@@ -114,7 +114,7 @@ class JsonMeasure {
     if (!open_.empty() && open_.back().limit.holds_pairs) pair_bytes_ += bytes;
   }
 
-  [[nodiscard]] tl::unexpected<Failure> refuse(const std::string& why, Exit code = Exit::data) const {
+  [[nodiscard]] std::unexpected<Failure> refuse(const std::string& why, Exit code = Exit::data) const {
     return config_too_large(fmt::format("line {}: {}", std::ranges::count(text_.substr(0, token_), '\n') + 1, why),
                             code);
   }

@@ -36,7 +36,7 @@ std::vector<std::string> option_names() {
   return names;
 }
 
-tl::unexpected<Failure> unknown_option(std::string_view typed) {
+std::unexpected<Failure> unknown_option(std::string_view typed) {
   const std::string hint = option_hint(typed);
   return usage_failure(fmt::format("no option {}", cited(typed)),
                        !hint.empty() ? hint : did_you_mean(typed, option_names()));
@@ -94,7 +94,7 @@ Outcome<Split> split_options(const std::vector<std::string>& arguments) {
     } else if (word == "--") {
       only_words = true;
     } else if (auto taken = take_option(arguments, i, out); !taken) {
-      return tl::unexpected(taken.error());
+      return std::unexpected(taken.error());
     }
   }
   return out;
@@ -142,7 +142,7 @@ std::size_t known_prefix(CommandTable table, const std::vector<std::string>& wor
 }
 
 /// E01, with the command that was probably meant.
-tl::unexpected<Failure> no_command(CommandTable table, const std::vector<std::string>& words) {
+std::unexpected<Failure> no_command(CommandTable table, const std::vector<std::string>& words) {
   const std::size_t known = known_prefix(table, words);
   const std::string prefix = join({words.begin(), words.begin() + static_cast<std::ptrdiff_t>(known)}, " ");
   const std::string lead = prefix.empty() ? "" : prefix + " ";
@@ -233,7 +233,7 @@ std::vector<std::string> next_words(CommandTable table, std::string_view prefix,
 
 Outcome<Invocation> parse(CommandTable table, const std::vector<std::string>& arguments) {
   auto parts = split_options(arguments);
-  if (!parts) return tl::unexpected(parts.error());
+  if (!parts) return std::unexpected(parts.error());
   Invocation call;
   call.options = std::move(parts->options);
   std::vector<std::string> typed;
@@ -261,7 +261,7 @@ Outcome<Invocation> parse(CommandTable table, const std::vector<std::string>& ar
   call.words = found.spelling;
   call.args.assign(words.begin() + static_cast<std::ptrdiff_t>(found.length), words.end());
   if (help || call.has("version")) return call;
-  if (auto good = check(table, call, words); !good) return tl::unexpected(good.error());
+  if (auto good = check(table, call, words); !good) return std::unexpected(good.error());
   return call;
 }
 

@@ -19,7 +19,7 @@ namespace duet::cli {
 /// `path` may be "-". Error 1: it cannot be read, or is too large.
 [[nodiscard]] Outcome<std::string> text_of_file(const std::string& path);
 /// Names the file in an error about its content.
-[[nodiscard]] tl::unexpected<Failure> in_file(const std::string& path, Failure what);
+[[nodiscard]] std::unexpected<Failure> in_file(const std::string& path, Failure what);
 
 /// `path` may be "-". Errors: 1 it cannot be read, 65 see parse_xml().
 [[nodiscard]] Outcome<XmlElement> read_xml_file(const std::string& path);

@@ -53,7 +53,7 @@ class FileConnection final : public Connection {
       reply.error = config.error();
     } else if (!change->dry_run) {
       const auto text = is_xml_ ? as_cib(*config) : config_json(*config, Secrets::shown);
-      if (!text) return tl::unexpected(text.error());
+      if (!text) return std::unexpected(text.error());
       if (auto written = write_named_file(path_, *text); !written) {
         return failure({.what = fmt::format("the configuration cannot be written: {}", written.error().what)});
       }
@@ -64,7 +64,7 @@ class FileConnection final : public Connection {
   }
 
  private:
-  static tl::unexpected<Failure> needs_cluster() {
+  static std::unexpected<Failure> needs_cluster() {
     return failure({.code = Exit::usage,
                     .what = "this command needs a running cluster; a file holds only the configuration",
                     .fix = "leave out -f"});
@@ -77,7 +77,7 @@ class FileConnection final : public Connection {
     const auto root = parse_xml(xml);
     CibContext context;
     context.base.name = config.name;
-    const auto again = root ? read_cib(*root, context) : tl::unexpected(root.error());
+    const auto again = root ? read_cib(*root, context) : std::unexpected(root.error());
     if (again && same_objects(again->config, config)) return xml;
     return failure({.what = "a CIB cannot hold this change, so the file was left as it is",
                     .why = "it has no place for some settings",
@@ -111,7 +111,7 @@ std::optional<ObjectId> id_inside_itself(const ClusterConfig& config) {
 Outcome<Cib> parse_cib_text(std::string_view text, const ConfigContext& context, CibContext cib_context) {
   if (cib_context.base.nodes.empty()) cib_context.base.nodes = context.nodes;
   const auto root = parse_xml(text);
-  if (!root) return tl::unexpected(root.error());
+  if (!root) return std::unexpected(root.error());
   auto cib = read_cib(*root, cib_context);
   if (!cib) return cib;
   if (auto lost = cib->texts(Fate::unsupported); !lost.empty()) {
@@ -154,14 +154,14 @@ Outcome<std::string> text_of_file(const std::string& path) {
                   .fix = "create the file: duet config --output-format=json > FILE, or duet cluster cib FILE"});
 }
 
-tl::unexpected<Failure> in_file(const std::string& path, Failure what) {
+std::unexpected<Failure> in_file(const std::string& path, Failure what) {
   what.what = fmt::format("'{}': {}", escape_line(path, 200), what.what);
   return failure(std::move(what));
 }
 
 Outcome<XmlElement> read_xml_file(const std::string& path) {
   const auto text = text_of_file(path);
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return std::unexpected(text.error());
   auto root = parse_xml(*text);
   return root ? std::move(root) : in_file(path, root.error());
 }
@@ -169,7 +169,7 @@ Outcome<XmlElement> read_xml_file(const std::string& path) {
 Outcome<Cib> read_config_file(const std::string& path, const ConfigContext& context, const ClusterConfig& base,
                               const std::string& scope) {
   const auto text = text_of_file(path);
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return std::unexpected(text.error());
   return parse_config_file(path, *text, context, base, scope);
 }
 
@@ -185,9 +185,9 @@ Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path, co
                                                      bool may_create) {
   const bool is_new = may_create && ::access(path.c_str(), F_OK) != 0 && errno == ENOENT;
   const auto text = is_new ? Outcome<std::string>{"<configuration/>"} : text_of_file(path);
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return std::unexpected(text.error());
   auto file = parse_either(path, *text, context, {.unix_ms = context.unix_ms});
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   if (file->is_partial) {
     return failure({.code = Exit::data,
                     .what = fmt::format("'{}' holds only one section of a CIB", escape_line(path, 200)),

@@ -22,7 +22,7 @@ namespace {
 
 constexpr std::size_t largest_small_file = 64UL * 1024;
 
-tl::unexpected<Failure> cannot_read(const std::string& path, std::string_view why) {
+std::unexpected<Failure> cannot_read(const std::string& path, std::string_view why) {
   return failure({.code = Exit::failed, .what = fmt::format("cannot read '{}': {}", escape_line(path, 200), why)});
 }
 

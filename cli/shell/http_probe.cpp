@@ -118,7 +118,7 @@ Outcome<std::unique_ptr<Probe>> http_probe(const std::string& url) {
 
 Outcome<std::unique_ptr<Probe>> probe_with(const std::string& program, const std::string& url) {
   const auto target = with_port_number(url);
-  if (!target) return tl::unexpected(target.error());
+  if (!target) return std::unexpected(target.error());
   if (const auto check = parse_check({{check_url_name, *target}}); !check) {
     return usage_failure(fmt::format("--probe={} is not a valid URL", url), check.error().fix);
   }

@@ -31,7 +31,7 @@ struct KeyBytes {
   ~KeyBytes() { OPENSSL_cleanse(bytes.data(), bytes.size()); }
 };
 
-tl::unexpected<Failure> trouble(std::string_view what, const std::string& path, int error) {
+std::unexpected<Failure> trouble(std::string_view what, const std::string& path, int error) {
   const bool refused = error == EACCES || error == EPERM || error == EROFS;
   const bool missing = error == ENOENT || error == ENOTDIR;
   const Exit code = refused ? Exit::not_permitted : (missing ? Exit::not_found : Exit::failed);
@@ -40,7 +40,7 @@ tl::unexpected<Failure> trouble(std::string_view what, const std::string& path, 
                   .fix = refused ? "run the command as root" : ""});
 }
 
-tl::unexpected<Failure> no_key(const std::string& path, std::string_view why) {
+std::unexpected<Failure> no_key(const std::string& path, std::string_view why) {
   return failure({.code = Exit::invalid_config,
                   .what = fmt::format("{} does not contain a usable key", escape_line(path, 200)),
                   .why = std::string{why},
@@ -58,7 +58,7 @@ Outcome<void> make_directory(const std::string& path) {
   return trouble("cannot create the directory", path, errno);
 }
 
-tl::unexpected<Failure> is_there(const std::string& path) {
+std::unexpected<Failure> is_there(const std::string& path) {
   const auto facts = read_key_facts(path);
   return failure({.code = Exit::exists,
                   .what = fmt::format("{} exists", escape_line(path, 200)),
@@ -100,9 +100,9 @@ Outcome<void> check_key_path(const std::string& path, bool replace) {
 }
 
 Outcome<KeyFacts> make_key_file(const std::string& path, bool replace) {
-  if (auto good = check_key_path(path, replace); !good) return tl::unexpected(good.error());
+  if (auto good = check_key_path(path, replace); !good) return std::unexpected(good.error());
   const std::string directory = directory_of(path);
-  if (auto made = make_directory(directory); !made) return tl::unexpected(made.error());
+  if (auto made = make_directory(directory); !made) return std::unexpected(made.error());
   KeyBytes key;
   fill_random(key.bytes);
   const auto error =

@@ -16,7 +16,7 @@ class RemoteConnection final : public Connection {
   Outcome<IpcReplyBody> call(IpcRequestBody body, const CallOptions& /*options*/) override {
     const Bytes question = encode(IpcRequest{++number_, std::move(body)});
     const auto result = setup_.call(AskDuetdOn{node_, {std::string{question.begin(), question.end()}}}, {});
-    if (!result) return tl::unexpected(result.error());
+    if (!result) return std::unexpected(result.error());
     if (result->error) return failure(failure_of(*result->error));
     auto reply = decode_ipc_reply(as_bytes(result->answer));
     if (!reply) return failure(to_failure(reply.error()));

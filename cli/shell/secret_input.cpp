@@ -27,7 +27,7 @@ Outcome<std::string> read_secret(Shell& shell, std::string_view prompt, const st
   }
   if (typed.starts_with('@')) {
     auto text = read_small_file(typed.substr(1));
-    if (!text) return tl::unexpected(text.error());
+    if (!text) return std::unexpected(text.error());
     return text->substr(0, text->find_first_of("\r\n"));
   }
   if (shell.machine().as_pcs) return literal_secret(shell, typed, forms);
@@ -42,7 +42,7 @@ Outcome<void> read_secrets(Shell& shell, Attributes& parameters) {
   for (auto& [name, value] : parameters) {
     if (!is_secret(name) || value.empty()) continue;
     auto secret = read_secret(shell, name, value, fmt::format("{0}=@/root/fence.pw  or  {0}=-", name));
-    if (!secret) return tl::unexpected(secret.error());
+    if (!secret) return std::unexpected(secret.error());
     value = std::move(*secret);
   }
   return {};

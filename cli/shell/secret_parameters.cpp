@@ -14,7 +14,7 @@ Outcome<void> replace_secrets(AdminRequest& request, const SecretReferences& in_
       const bool refers = is_secret_reference(value);
       if (refers ? in_use.contains(value) : value.empty() || !is_secret(name)) continue;
       auto reference = keep(refers ? KeepSecret{{}, value} : KeepSecret{value});
-      if (!reference) return tl::unexpected(reference.error());
+      if (!reference) return std::unexpected(reference.error());
       value = std::move(*reference);
     }
   }

@@ -47,7 +47,7 @@ class SetupSocket final : public Setup {
   explicit SetupSocket(ConnectionOptions options) : options_{std::move(options)} {}
 
   Outcome<SetupResult> call(SetupRequestBody body, const SetupWaiting& waiting) override {
-    if (auto open = connect(); !open) return tl::unexpected(open.error());
+    if (auto open = connect(); !open) return std::unexpected(open.error());
     const Duration limit = command_traits(body).limit;
     const Duration usual = limit > short_request ? std::max(options_.timeout, limit) : options_.timeout;
     const Duration silence = waiting.limit.value_or(usual);
@@ -85,7 +85,7 @@ class SetupSocket final : public Setup {
     return failure(to_failure(client.error()));
   }
 
-  tl::unexpected<Failure> give_up(const Error& error) {
+  std::unexpected<Failure> give_up(const Error& error) {
     client_.reset();
     return failure(unheard(error));
   }

@@ -122,7 +122,7 @@ Outcome<IpcReplyBody> Shell::call(IpcRequestBody body, const CallOptions& option
 
 namespace {
 
-tl::unexpected<Failure> cannot_be_taken_back() {
+std::unexpected<Failure> cannot_be_taken_back() {
   return usage_failure("--confirm-within applies only to configuration changes",
                        "this command cannot be rolled back automatically");
 }
@@ -165,14 +165,14 @@ Outcome<const ClusterView*> Shell::refresh(Duration wait) {
     request.wait_ms = static_cast<std::uint32_t>(std::min<std::int64_t>(wait / 1ms, 30'000));
   }
   auto view = fetch_view(request);
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   view_ = std::move(*view);
   return &*view_;
 }
 
 Outcome<ClusterView> Shell::fetch_view(const GetCluster& request) {
   auto reply = call(request);
-  if (!reply) return tl::unexpected(reply.error());
+  if (!reply) return std::unexpected(reply.error());
   auto* view = std::get_if<ClusterView>(&*reply);
   if (view == nullptr) return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
   return std::move(*view);
@@ -183,21 +183,21 @@ Outcome<HistoryReply> Shell::history(std::uint32_t count, bool brief) {
   while (all.more) {
     auto reply = call(GetHistory{count - static_cast<std::uint32_t>(all.items.size()),
                                  all.items.empty() ? 0 : all.items.front().position.index, brief});
-    if (!reply) return tl::unexpected(reply.error());
+    if (!reply) return std::unexpected(reply.error());
     auto* page = std::get_if<HistoryReply>(&*reply);
     if (page == nullptr) return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
     std::ranges::move(all.items, std::back_inserter(page->items));
     all = std::move(*page);
   }
   if (all.items.empty()) {  // a configuration has at least one commit
-    if (auto known = view(); !known) return tl::unexpected(known.error());
+    if (auto known = view(); !known) return std::unexpected(known.error());
   }
   return all;
 }
 
 Outcome<std::vector<ClusterEvent>> Shell::events(std::uint64_t newer_than) {
   auto reply = call(GetEvents{newer_than});
-  if (!reply) return tl::unexpected(reply.error());
+  if (!reply) return std::unexpected(reply.error());
   if (auto* events = std::get_if<EventsReply>(&*reply)) return std::move(events->items);
   return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
 }
@@ -206,7 +206,7 @@ Outcome<std::string> Shell::keep_secret(KeepSecret secret) {
   const SetupWaiting waiting{
       .progress = [this](const SetupProgress& line) { warn(escape_line(line.node + ": " + line.text, 400)); }};
   auto result = setup_->call(std::move(secret), waiting);
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   if (result->error) return failure(to_failure(*result->error));
   return std::move(result->text);
 }
@@ -223,7 +223,7 @@ Outcome<AdminReply> Shell::change(AdminRequest request, const CallOptions& optio
   if (!request.dry_run && !is_file_) {  // a preview goes no further than the duetd of this node
     auto replaced = replace_secrets(request, view_ ? references_of(view_->effective) : SecretReferences{},
                                     [this](KeepSecret secret) { return keep_secret(std::move(secret)); });
-    if (!replaced) return tl::unexpected(replaced.error());
+    if (!replaced) return std::unexpected(replaced.error());
   }
   auto reply = call(request, options);
   // The peer has begun to join since the command looked at the cluster. Nothing was changed.
@@ -231,7 +231,7 @@ Outcome<AdminReply> Shell::change(AdminRequest request, const CallOptions& optio
     if (auto now = fetch_view()) await_forming(*this, std::move(*now));
     reply = call(std::move(request), options);
   }
-  if (!reply) return tl::unexpected(reply.error());
+  if (!reply) return std::unexpected(reply.error());
   if (auto* answer = std::get_if<AdminReply>(&*reply)) return std::move(*answer);
   return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
 }

@@ -88,7 +88,7 @@ class WordReader {
       } else {
         good = add_attribute(out_.parameters, word, "argument");
       }
-      if (!good) return tl::unexpected(good.error());
+      if (!good) return std::unexpected(good.error());
     }
     return std::move(out_);
   }
@@ -153,7 +153,7 @@ class WordReader {
   ResourceWords out_;
 };
 
-tl::unexpected<Failure> bad_on_fail(const std::string& text) {
+std::unexpected<Failure> bad_on_fail(const std::string& text) {
   std::vector<std::string> names;
   for (const auto value : enum_values<OnFail>) names.emplace_back(to_string(value));
   const std::string guess = did_you_mean(text, names);
@@ -173,7 +173,7 @@ Outcome<void> set_operation_role(Operation& operation, const std::string& value)
 Outcome<void> set_option(Operation& operation, const std::string& name, const std::string& value) {
   if (name == "interval" || name == "timeout" || name == "start-delay") {
     auto time = to_duration(name, value);
-    if (!time) return tl::unexpected(time.error());
+    if (!time) return std::unexpected(time.error());
     if (name == "interval") operation.interval = *time;
     if (name == "timeout") operation.timeout = *time;
     if (name == "start-delay") operation.start_delay = *time;
@@ -215,7 +215,7 @@ Outcome<ResourceWords> parse_resource_words(const std::vector<std::string>& word
 Outcome<Attributes> parse_attributes(const std::vector<std::string>& words, bool may_be_empty) {
   Attributes attributes;
   for (const auto& word : words) {
-    if (auto good = add_attribute(attributes, word, "argument"); !good) return tl::unexpected(good.error());
+    if (auto good = add_attribute(attributes, word, "argument"); !good) return std::unexpected(good.error());
   }
   if (attributes.empty() && !may_be_empty) return usage_failure("at least one name=value is needed");
   return attributes;
@@ -230,7 +230,7 @@ Outcome<Operation> to_operation(const OperationWords& words) {
   Operation operation;
   operation.action = words.action;
   for (const auto& [name, value] : words.options) {
-    if (auto good = set_option(operation, name, value); !good) return tl::unexpected(good.error());
+    if (auto good = set_option(operation, name, value); !good) return std::unexpected(good.error());
   }
   if (words.action == "monitor" && !words.options.contains("interval")) operation.interval = 60s;
   if (words.action != "monitor" && words.action != "status" && operation.interval.count() != 0) {

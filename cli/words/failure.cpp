@@ -61,7 +61,7 @@ std::string failure_text(const Failure& failure, bool with_id) {
   return text;
 }
 
-tl::unexpected<Failure> usage_failure(std::string what, std::string fix) {
+std::unexpected<Failure> usage_failure(std::string what, std::string fix) {
   return failure({.code = Exit::usage, .what = std::move(what), .fix = std::move(fix)});
 }
 

@@ -2,8 +2,8 @@
 // Exit codes and failures of the command line: what is printed as "Error: ..." and with which code the program ends.
 #pragma once
 
+#include <expected>
 #include <string>
-#include <tl/expected.hpp>
 #include <utility>
 #include <vector>
 
@@ -46,14 +46,10 @@ struct Failure {
 
 /// A value or a Failure, which may not be ignored.
 template <class T>
-struct [[nodiscard]] Outcome : tl::expected<T, Failure> {
-  using Base = tl::expected<T, Failure>;
-  using Base::Base;
-  Outcome(Base base) : Base{std::move(base)} {}  // NOLINT: implicit on purpose
-};
+using Outcome = std::expected<T, Failure>;
 
-[[nodiscard]] inline tl::unexpected<Failure> failure(Failure what) {
-  return tl::unexpected<Failure>{std::move(what)};
+[[nodiscard]] inline std::unexpected<Failure> failure(Failure what) {
+  return std::unexpected<Failure>{std::move(what)};
 }
 
 /// The code that an error of the core or of the daemon ends the program with.
@@ -64,6 +60,6 @@ struct [[nodiscard]] Outcome : tl::expected<T, Failure> {
 [[nodiscard]] std::string failure_text(const Failure& failure, bool with_id);
 
 /// Wrong arguments: exit 64.
-[[nodiscard]] tl::unexpected<Failure> usage_failure(std::string what, std::string fix = {});
+[[nodiscard]] std::unexpected<Failure> usage_failure(std::string what, std::string fix = {});
 
 }  // namespace duet::cli

@@ -67,7 +67,7 @@ Outcome<std::vector<NodeId>> find_nodes(const ClusterView& view, const std::vect
   for (const auto& name : names) {
     auto node = find_node(view.effective, name);
     if (!node && (name == "all" || name == "both")) node.error().fix = "did you mean '--all'?";
-    if (!node) return tl::unexpected(node.error());
+    if (!node) return std::unexpected(node.error());
     if (std::find(found.begin(), found.end(), *node) == found.end()) found.push_back(*node);
   }
   return found;

@@ -19,12 +19,12 @@ std::optional<std::string> value_of_type(const std::string& word, const std::str
   return word.starts_with(type + '%') ? std::optional{word.substr(type.size() + 1)} : std::nullopt;
 }
 
-tl::unexpected<Failure> invalid_pattern(const std::string& pattern) {
+std::unexpected<Failure> invalid_pattern(const std::string& pattern) {
   return usage_failure(fmt::format("the pattern {} is invalid or too complex", cited(pattern)),
                        "use a POSIX extended expression without back references, such as regexp%^web-");
 }
 
-tl::unexpected<Failure> nothing_matches(std::string_view kind, const std::string& word) {
+std::unexpected<Failure> nothing_matches(std::string_view kind, const std::string& word) {
   return failure({.code = Exit::not_found,
                   .what = fmt::format("no {} matches {}", kind, cited(word)),
                   .why = "a pattern applies only to what exists now, and not to the members of groups and clones",
@@ -66,14 +66,16 @@ Outcome<std::vector<ObjectId>> resources_named(const ClusterConfig& config, cons
     return std::move(*ids);
   }
   const std::string id = value_of_type(word, "resource").value_or(word);
-  return need(config, id, Wanted::resource_or_device).map([&] { return std::vector{id}; });
+  return need(config, id, Wanted::resource_or_device).transform([&] { return std::vector{id}; });
 }
 
 Outcome<std::vector<NodeId>> nodes_named(const ClusterConfig& config, const std::string& word) {
   const auto pattern = value_of_type(word, "regexp");
   const auto attribute = value_of_type(word, "attrib");
   if (!pattern && !attribute) {
-    return find_node(config, value_of_type(word, "node").value_or(word)).map([](NodeId id) { return std::vector{id}; });
+    return find_node(config, value_of_type(word, "node").value_or(word)).transform([](NodeId id) {
+      return std::vector{id};
+    });
   }
   const auto is_wanted = [&](const auto& pair) { return pair.first + '=' + pair.second == attribute; };
   std::vector<NodeId> ids;

@@ -78,7 +78,7 @@ class Way {
     for (const ColocationConstraint& item : to_.colocations) add(AddColocation{item});
     for (const OrderConstraint& item : to_.orders) add(AddOrder{item});
     alerts();
-    if (error_) return tl::unexpected{*error_};
+    if (error_) return std::unexpected{*error_};
     if (!same_objects(now_, to_)) {
       return fail(
           Errc::invalid_argument, "the configuration contradicts itself",

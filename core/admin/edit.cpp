@@ -56,12 +56,12 @@ Result<ClusterConfig> apply_edits(const ClusterConfig& config, const std::vector
     if (!error) {
       changed = true;
     } else if (error->code != Errc::unchanged) {
-      return tl::unexpected{*error};
+      return std::unexpected{*error};
     }
   }
   if (!changed || after == config) return fail(Errc::unchanged, "unchanged");
-  if (const auto error = check_validity(config, after)) return tl::unexpected{*error};
-  if (const auto error = check_danger(config, after, confirmed)) return tl::unexpected{*error};
+  if (const auto error = check_validity(config, after)) return std::unexpected{*error};
+  if (const auto error = check_danger(config, after, confirmed)) return std::unexpected{*error};
   return after;
 }
 
@@ -74,7 +74,7 @@ Result<ClusterConfig> changed_by(const AdminRequest& request, const ClusterConfi
   const auto& edits = std::get<std::vector<ConfigEdit>>(request.body);
   const auto names_nodes = [](const ConfigEdit& edit) { return std::holds_alternative<InitCluster>(edit); };
   if ((unconfirmed || request.confirm_within) && std::ranges::any_of(edits, names_nodes)) {
-    return tl::unexpected{rename_on_trial()};
+    return std::unexpected{rename_on_trial()};
   }
   if (request.verdict == Verdict::none) return apply_edits(config, edits, request.confirmed);
   if (!unconfirmed) {

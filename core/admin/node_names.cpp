@@ -64,7 +64,7 @@ Result<Attributes> renamed_parameters(FenceDevice before, const std::vector<Node
     if (name == "pcmk_host_list" || name == "pcmk_delay_base") value = with_word_replaced(value, was.name, now.name);
   }
   auto map = parse_host_map(device_parameter(before, "pcmk_host_map"));
-  if (!map) return tl::unexpected{map.error()};
+  if (!map) return std::unexpected{map.error()};
   if (std::erase_if(*map, [&](const HostMapEntry& entry) { return entry.node == now.name; }) > 0) {
     store_host_map(after, *map);
   }
@@ -108,7 +108,7 @@ bool mentions_node(const std::string& text, std::string_view name) {
 
 Result<ClusterConfig> with_node_name(ClusterConfig config, NodeId node, const std::string& name) {
   const auto now = std::ranges::find(config.nodes, node, &Node::id);
-  if (now == config.nodes.end()) return tl::unexpected{admin::not_found(config, "node", config.node_name(node))};
+  if (now == config.nodes.end()) return std::unexpected{admin::not_found(config, "node", config.node_name(node))};
   if (now->name == name) return config;
   for (const Node& other : config.nodes) {
     if (other.id == node || !same_word(other.name, name)) continue;
@@ -121,14 +121,14 @@ Result<ClusterConfig> with_node_name(ClusterConfig config, NodeId node, const st
   }
   for (LocationRule& location : config.rules) {
     const auto rule = parse_rule(location.expression);
-    if (!rule) return tl::unexpected{rule.error()};
+    if (!rule) return std::unexpected{rule.error()};
     Rule renamed = *rule;
     rename_in_rule(renamed, was, *now);
     if (renamed != *rule) location.expression = rule_text(renamed);
   }
   for (FenceDevice& device : config.devices) {
     auto parameters = renamed_parameters(device, config.nodes, was, *now);
-    if (!parameters) return tl::unexpected{parameters.error()};
+    if (!parameters) return std::unexpected{parameters.error()};
     device.parameters = std::move(*parameters);
   }
   return config;

@@ -3,10 +3,10 @@
 // the agent's main() hands over the environment and does the printing.
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 namespace duet {
@@ -34,10 +34,10 @@ struct OcfFailure {
 };
 
 template <class T>
-using OcfResult = tl::expected<T, OcfFailure>;
+using OcfResult = std::expected<T, OcfFailure>;
 
-[[nodiscard]] inline tl::unexpected<OcfFailure> ocf_fail(OcfExit code, std::string reason) {
-  return tl::unexpected<OcfFailure>{OcfFailure{code, std::move(reason)}};
+[[nodiscard]] inline std::unexpected<OcfFailure> ocf_fail(OcfExit code, std::string reason) {
+  return std::unexpected<OcfFailure>{OcfFailure{code, std::move(reason)}};
 }
 
 /// A read-only view of `NAME=value` entries that outlive it, e.g. those that main() gets.

@@ -3,7 +3,7 @@
 duet_library(base LAYER 0
   SOURCES crc32c.cpp digest.cpp duration_text.cpp error.cpp escape.cpp invariant.cpp mutant.cpp url_text.cpp
           look_alikes.cpp ip_address.cpp
-  LINKS fmt::fmt tl::expected OpenSSL::Crypto)
+  LINKS fmt::fmt OpenSSL::Crypto)
 # An agent that uses one file would link the whole batch, and load libfmt and libcrypto at each start.
 if(NOT DUET_QUICK)
   set_property(TARGET duet_base PROPERTY UNITY_BUILD OFF)

@@ -101,16 +101,16 @@ IpAddress IpAddress::with_host_bits(unsigned prefix, bool ones) const {
 Result<unsigned> parse_netmask(std::string_view text, Family family) {
   if (family == Family::ipv4 && text.find('.') != std::string_view::npos) {
     const auto mask = IpAddress::parse(text);
-    if (!mask || mask->family() != Family::ipv4) return tl::unexpected{bad_netmask(text, family)};
+    if (!mask || mask->family() != Family::ipv4) return std::unexpected{bad_netmask(text, family)};
     const auto length = prefix_of_mask(mask->bytes());
-    if (!length || *length == 0) return tl::unexpected{bad_netmask(text, family)};
+    if (!length || *length == 0) return std::unexpected{bad_netmask(text, family)};
     return *length;
   }
   unsigned length = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), length);
   const bool whole = error == std::errc{} && end == text.data() + text.size();
   if (!whole || length == 0 || length > (family == Family::ipv4 ? 32U : 128U)) {
-    return tl::unexpected{bad_netmask(text, family)};
+    return std::unexpected{bad_netmask(text, family)};
   }
   return length;
 }

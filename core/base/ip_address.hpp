@@ -55,7 +55,6 @@ class IpAddress {
   /// The address with all host bits behind `prefix` set (`ones`) or cleared.
   [[nodiscard]] IpAddress with_host_bits(unsigned prefix, bool ones) const;
 
-  // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the 0 of the generated comparison for a pointer
   friend auto operator<=>(const IpAddress&, const IpAddress&) = default;
 
  private:

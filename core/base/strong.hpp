@@ -13,7 +13,6 @@ class Strong {
   constexpr Strong() = default;
   constexpr explicit Strong(Rep value) : value_{std::move(value)} {}
   [[nodiscard]] constexpr const Rep& get() const { return value_; }
-  // Implicitly constexpr where Rep allows it. GCC 11 refuses the keyword for a std::string.
   friend auto operator<=>(const Strong&, const Strong&) = default;
 
  private:

@@ -68,18 +68,18 @@ template <class Wire, class Value>
 [[nodiscard]] Result<Value> unseal(Kind kind, ByteView bytes, std::size_t limit, std::string_view subject,
                                    Errc refused_value = Errc::malformed) {
   const Result<ByteView> body = open_envelope(kind, bytes, limit, subject);
-  if (!body) return tl::unexpected<duet::Error>{body.error()};
+  if (!body) return std::unexpected<duet::Error>{body.error()};
   Wire wire;
   Check check{refused_value};
   if (!wire.ParseFromArray(body->data(), static_cast<int>(body->size()))) {
     Check damaged;
     damaged.refuse("body", {}, "a message of this kind");
-    return tl::unexpected<duet::Error>{damaged.error(subject)};
+    return std::unexpected<duet::Error>{damaged.error(subject)};
   }
   Value value;
   take(check, wire, value);
   if constexpr (HasSecrets<Wire>) wipe(wire);
-  if (!check.ok()) return tl::unexpected<duet::Error>{check.error(subject)};
+  if (!check.ok()) return std::unexpected<duet::Error>{check.error(subject)};
   return value;
 }
 

@@ -152,13 +152,13 @@ Bytes encode(const StoreRecord& record) {
 Result<StoreRecord> decode_record(std::uint16_t type, ByteView bytes) {
   constexpr std::string_view subject = "store record";
   const Result<ByteView> body = v1::open_envelope(v1::Kind::record, bytes, limits::snapshot_total, subject);
-  if (!body) return tl::unexpected<Error>{body.error()};
+  if (!body) return std::unexpected<Error>{body.error()};
   v1::Check check;
   StoreRecord record;
   if (!v1::take_any_record(check, type, *body, record)) {
     check.refuse("type", std::to_string(type), "a known type of record");
   }
-  if (!check.ok()) return tl::unexpected<Error>{check.error(subject)};
+  if (!check.ok()) return std::unexpected<Error>{check.error(subject)};
   return record;
 }
 

@@ -55,7 +55,7 @@ std::uint32_t checksum(Bytes message) {
   return crc32c(message);
 }
 
-tl::unexpected<Error> refused(Errc code, std::string why) {
+std::unexpected<Error> refused(Errc code, std::string why) {
   return fail(code, "stream message refused", std::move(why));
 }
 
@@ -120,7 +120,7 @@ Result<StreamMessage> decode_stream(ByteView bytes) {
   if (message.sender.get() == 0) return refused(Errc::malformed, "sender: 0 is not a node id");
   v1::Check check;
   v1::decode_stream_body(check, type, in.rest(), message.body);
-  if (!check.ok()) return tl::unexpected<Error>{check.error("stream message")};
+  if (!check.ok()) return std::unexpected<Error>{check.error("stream message")};
   return message;
 }
 
@@ -132,7 +132,7 @@ Result<Propose> decode_proposal(ByteView bytes) {
   v1::Check check;
   StreamBody body;
   v1::decode_stream_body(check, static_cast<std::uint16_t>(v1::StreamType::propose), bytes, body);
-  if (!check.ok()) return tl::unexpected<Error>{check.error("proposal")};
+  if (!check.ok()) return std::unexpected<Error>{check.error("proposal")};
   return std::get<Propose>(std::move(body));
 }
 

@@ -27,7 +27,7 @@ class Reader {
 
   Result<ConfNode> file() {
     ConfNode root;
-    if (auto read = items(root, 0); !read) return tl::unexpected{read.error()};
+    if (auto read = items(root, 0); !read) return std::unexpected{read.error()};
     if (root.nodes.empty() && root.values.empty()) {
       return fail(Errc::malformed, "the configuration is empty", "there is no section in it");
     }
@@ -64,7 +64,7 @@ class Reader {
     if (peek() == '=') {
       ++pos_;
       auto text = quoted();
-      if (!text) return tl::unexpected{text.error()};
+      if (!text) return std::unexpected{text.error()};
       value = *text;
       skip();
       if (peek() == ';') {
@@ -94,7 +94,7 @@ class Reader {
   Result<std::string> quoted() {
     const std::size_t began = line_;
     skip();
-    if (peek() != '"') return tl::unexpected{unexpected("a value in quotation marks", began).error()};
+    if (peek() != '"') return std::unexpected{unexpected("a value in quotation marks", began).error()};
     const std::size_t begin = pos_ + 1;
     const std::size_t end = text_.find('"', begin);
     if (end == std::string_view::npos) {

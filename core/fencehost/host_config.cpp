@@ -45,7 +45,7 @@ Result<void> read_hash(const ConfNode& from, const char* key, xvm::HashType& int
   if (const std::string* text = from.find_value(key)) {
     const auto type = xvm::parse_hash_type(*text);
     const std::string where = listener_key(config, key);
-    if (!type) return tl::unexpected{bad_value(where, *text, "none, sha1, sha256, sha512")};
+    if (!type) return std::unexpected{bad_value(where, *text, "none, sha1, sha256, sha512")};
     into = *type;
     if (into == xvm::HashType::none) {
       warnings.push_back(where + " = \"none\": any machine that reaches this port " +
@@ -62,7 +62,7 @@ Result<void> read_port(const ConfNode& from, HostConfig& config) {
   const std::string* text = from.find_value("port");
   if (text == nullptr) return {};
   const auto port = parse_port(*text);
-  if (!port) return tl::unexpected{bad_value(listener_key(config, "port"), *text, "1 .. 65535")};
+  if (!port) return std::unexpected{bad_value(listener_key(config, "port"), *text, "1 .. 65535")};
   config.port = *port;
   return {};
 }
@@ -74,7 +74,7 @@ Result<void> read_listener(const ConfNode& from, HostConfig& config) {
   if (auto read = read_hash(from, "auth", config.auth, config); !read) return read;
   if (const std::string* family = from.find_value("family")) {
     if (!same_word(*family, "ipv4") && !same_word(*family, "ipv6")) {
-      return tl::unexpected{bad_value(listener_key(config, "family"), *family, "ipv4, ipv6")};
+      return std::unexpected{bad_value(listener_key(config, "family"), *family, "ipv4, ipv6")};
     }
     config.family = same_word(*family, "ipv6") ? net::Family::ipv6 : net::Family::ipv4;
   }
@@ -87,10 +87,10 @@ Result<void> read_multicast(const ConfNode& from, HostConfig& config) {
   const auto group = net::parse_address(text);
   if (!group || group->family() != config.family || !group->is_multicast()) {
     const bool v6 = config.family == net::Family::ipv6;
-    return tl::unexpected{bad_value("listeners/multicast/address", text,
-                                    std::string{v6 ? "an IPv6" : "an IPv4"} + " multicast address, for example " +
-                                        std::string{xvm::default_group(config.family)} +
-                                        (v6 ? "" : " (for IPv6 also set family = \"ipv6\")"))};
+    return std::unexpected{bad_value("listeners/multicast/address", text,
+                                     std::string{v6 ? "an IPv6" : "an IPv4"} + " multicast address, for example " +
+                                         std::string{xvm::default_group(config.family)} +
+                                         (v6 ? "" : " (for IPv6 also set family = \"ipv6\")"))};
   }
   config.group = *group;
   // "none" is what `fence_virtd -c` offers for no particular interface, and people copy it into the file.
@@ -106,7 +106,7 @@ Result<void> read_tcp(const ConfNode& from, HostConfig& config) {
   const auto address = net::parse_address(text);
   if (!address || address->family() != config.family || address->is_multicast() || address->needs_zone() ||
       address->is_mapped()) {
-    return tl::unexpected{
+    return std::unexpected{
         bad_value("listeners/tcp/address", text,
                   v6 ? "an IPv6 address of this host that is not link-local, or ::"
                      : "an IPv4 address of this host, or 0.0.0.0 (for IPv6 also set family = \"ipv6\")")};
@@ -132,7 +132,7 @@ Result<void> read_pause_hold(const ConfNode& from, Duration& into) {
   const auto [end, code] = std::from_chars(text->data(), text->data() + text->size(), seconds);
   into = seconds * 1s;
   if (code == std::errc{} && end == text->data() + text->size() && into <= pause_hold_max) return {};
-  return tl::unexpected{
+  return std::unexpected{
       bad_value("backends/libvirt/pause_hold", *text, "0 .. " + std::to_string(pause_hold_max / 1s) + " (seconds)")};
 }
 
@@ -234,9 +234,9 @@ Result<HostConfig> read_host_config(const ConfNode& root) {
                 root.nodes.empty() ? "" : "the first section is " + shown_setting(root.nodes.front().name));
   }
   if (auto chosen = choose(*daemon, "listener", {"multicast", "tcp"}, "|serial|vsock|"); !chosen) {
-    return tl::unexpected{chosen.error()};
+    return std::unexpected{chosen.error()};
   }
-  if (auto chosen = choose(*daemon, "backend", {"libvirt"}, "|cpg|"); !chosen) return tl::unexpected{chosen.error()};
+  if (auto chosen = choose(*daemon, "backend", {"libvirt"}, "|cpg|"); !chosen) return std::unexpected{chosen.error()};
   HostConfig config;
   config.foreground = leading_number(daemon->find_value("foreground")) != 0;
   const std::string* wait = daemon->find_value("wait_for_init");
@@ -244,12 +244,12 @@ Result<HostConfig> read_host_config(const ConfNode& root) {
   config.debug = leading_number(daemon->find_value("debug"));
   config.listener = *parse_listener(*daemon->find_value("listener"));
   const ConfNode& listener = section(section(root, "listeners"), to_string(config.listener));
-  if (auto read = read_listener(listener, config); !read) return tl::unexpected{read.error()};
+  if (auto read = read_listener(listener, config); !read) return std::unexpected{read.error()};
   if (auto read = (config.listener == Listener::tcp ? read_tcp : read_multicast)(listener, config); !read) {
-    return tl::unexpected{read.error()};
+    return std::unexpected{read.error()};
   }
   if (auto read = read_libvirt(section(section(root, "backends"), "libvirt"), config); !read) {
-    return tl::unexpected{read.error()};
+    return std::unexpected{read.error()};
   }
   read_groups(root, config);
   return config;

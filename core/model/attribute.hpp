@@ -30,7 +30,6 @@ struct AttributeKey {
   AttributeKind kind{};
   NodeId node;  ///< 0 if and only if the kind is `cluster`
   std::string name;
-  // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the 0 of the generated comparison for a pointer
   friend auto operator<=>(const AttributeKey&, const AttributeKey&) = default;
 };
 

@@ -21,7 +21,7 @@ inline constexpr std::string_view hidden_from_readers = "<hidden: root sees it i
 
 class PublicText {
  public:
-  PublicText() = default;  // GCC 11 takes no list for an initializer_list that has a default
+  PublicText() = default;
   /// For a program that knows no configuration. `names` are those of resources, nodes and agents.
   PublicText(std::initializer_list<std::string> names) : names_{names} {}
   explicit PublicText(const ClusterConfig& config);

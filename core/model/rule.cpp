@@ -27,7 +27,7 @@ struct RuleToken {
   bool quoted = false;
 };
 
-tl::unexpected<Error> bad_rule(std::string why) {
+std::unexpected<Error> bad_rule(std::string why) {
   return fail(Errc::invalid_argument, "the rule cannot be read", std::move(why),
               "defined|not_defined ATTRIBUTE, or ATTRIBUTE eq|ne|lt|lte|gt|gte [TYPE] VALUE, joined by and, or, ( )");
 }
@@ -71,7 +71,7 @@ class RuleParser {
     }
     return std::nullopt;
   }
-  [[nodiscard]] tl::unexpected<Error> unexpected(std::string_view wanted) const {
+  [[nodiscard]] std::unexpected<Error> unexpected(std::string_view wanted) const {
     if (at_ == tokens_.size()) return bad_rule(fmt::format("{} is missing at its end", wanted));
     return bad_rule(fmt::format("expected {}, not '{}'", wanted, escape_line(tokens_[at_].text, 80)));
   }
@@ -161,7 +161,7 @@ std::partial_ordering compare_with_rule(const std::string& value, const Rule& ru
 
 Result<Rule> parse_rule(std::string_view text) {
   auto tokens = rule_tokens(text);
-  return tokens ? RuleParser{std::move(*tokens)}.run() : tl::unexpected{tokens.error()};
+  return tokens ? RuleParser{std::move(*tokens)}.run() : std::unexpected{tokens.error()};
 }
 
 std::string_view to_string(Rule::Kind kind) {

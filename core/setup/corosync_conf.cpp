@@ -102,7 +102,7 @@ Result<void> update_options(ConfEntry& conf, OptionGroup group, const OptionPair
   ConfEntry changed = conf;
   for (const auto& [name, value] : pairs) {
     const auto option = check_option(group, name, value);
-    if (!option) return tl::unexpected{option.error()};
+    if (!option) return std::unexpected{option.error()};
     if (value.empty()) {
       remove_option(changed, path_of(**option));
     } else {

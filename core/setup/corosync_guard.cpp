@@ -34,7 +34,7 @@ bool begins_with(std::string_view text, std::string_view begin) {
   return text.substr(0, begin.size()) == begin;
 }
 
-tl::unexpected<Error> refuse(const ConfEntry& entry, std::string why) {
+std::unexpected<Error> refuse(const ConfEntry& entry, std::string why) {
   return fail(Errc::invalid_config,
               fmt::format("corosync.conf line {}: '{}: {}' is not accepted from another machine", entry.line,
                           entry.name, escape_line(entry.value, 128)),

@@ -143,7 +143,7 @@ const std::string* find_link_option(const ConfEntry& conf, unsigned number, std:
 Result<void> set_link_options(ConfEntry& conf, unsigned number, const OptionPairs& options) {
   for (const auto& [name, value] : options) {
     const auto option = check_option(OptionGroup::link, name, value);
-    if (!option) return tl::unexpected{option.error()};
+    if (!option) return std::unexpected{option.error()};
     if ((*option)->name == "linknumber") continue;
     if (!value.empty()) {
       set_option(make_interface(conf, number), (*option)->key, value);
@@ -165,7 +165,7 @@ Result<unsigned> add_link(ConfEntry& conf, const LinkAddresses& addresses, const
   while (links.count(number) != 0) ++number;
   for (const auto& [name, value] : options) {
     if (name != "linknumber") continue;
-    if (const auto good = check_option(OptionGroup::link, name, value); !good) return tl::unexpected{good.error()};
+    if (const auto good = check_option(OptionGroup::link, name, value); !good) return std::unexpected{good.error()};
     if (!value.empty()) number = static_cast<unsigned>(value.front() - '0');
   }
   if (links.count(number) != 0) {
@@ -174,7 +174,7 @@ Result<unsigned> add_link(ConfEntry& conf, const LinkAddresses& addresses, const
   }
   if (number >= links_max) return fail(Errc::limit, "there are already 8 links", "knet supports at most 8");
   if (addresses.empty()) return fail(Errc::invalid_argument, "a link needs an address for each node");
-  if (auto changed = change_link(conf, number, addresses, options); !changed) return tl::unexpected{changed.error()};
+  if (auto changed = change_link(conf, number, addresses, options); !changed) return std::unexpected{changed.error()};
   return number;
 }
 

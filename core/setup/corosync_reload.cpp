@@ -136,7 +136,7 @@ Result<std::vector<ConfEntry>> reload_steps(const ConfEntry& before, const ConfE
   if (now != before) steps.push_back(now);
   for (const unsigned link : moved) {
     const auto spare = spare_number(now);
-    if (!spare) return tl::unexpected{spare.error()};
+    if (!spare) return std::unexpected{spare.error()};
     set_option(now, spare_mark, fmt::format("{} {}", *spare, link));
     go_to(with_link(now, after, link, *spare));
     go_to(without_link(now, link));

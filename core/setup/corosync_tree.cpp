@@ -46,7 +46,7 @@ class Reader {
   Result<void> entries(ConfEntry& into, const std::string& path) {
     while (!rest_.empty()) {
       auto line = next_line();
-      if (!line) return tl::unexpected{line.error()};
+      if (!line) return std::unexpected{line.error()};
       if (line->empty()) continue;
       if (*line == "}") {
         if (path.empty()) return error("this closing brace has no matching section");
@@ -102,7 +102,7 @@ class Reader {
     return opens ? entries(into.entries.back(), full) : Result<void>{};
   }
 
-  [[nodiscard]] tl::unexpected<Error> error(std::string why) const {
+  [[nodiscard]] std::unexpected<Error> error(std::string why) const {
     return fail(Errc::malformed, fmt::format("corosync.conf line {} cannot be read", number_), std::move(why));
   }
 
@@ -196,16 +196,16 @@ ConfEntry& first_section(ConfEntry& root, std::string_view path) {
 }  // namespace
 
 Result<ConfEntry> read_conf(std::string_view text) {
-  if (auto size = check_size(text); !size) return tl::unexpected{size.error()};
+  if (auto size = check_size(text); !size) return std::unexpected{size.error()};
   ConfEntry root;
-  if (auto read = Reader{text}.entries(root, ""); !read) return tl::unexpected{read.error()};
+  if (auto read = Reader{text}.entries(root, ""); !read) return std::unexpected{read.error()};
   return root;
 }
 
 Result<std::string> write_conf(const ConfEntry& root) {
   std::string out;
-  if (auto written = write_entries(root, 0, out); !written) return tl::unexpected{written.error()};
-  if (auto size = check_size(out); !size) return tl::unexpected{size.error()};
+  if (auto written = write_entries(root, 0, out); !written) return std::unexpected{written.error()};
+  if (auto size = check_size(out); !size) return std::unexpected{size.error()};
   return out;
 }
 

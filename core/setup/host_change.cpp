@@ -17,7 +17,7 @@ bool contains(const std::vector<std::string>& names, const std::string& name) {
 /// An answer, or what the node refused with.
 Result<NodeReply> ask(ChangeHost& host, const std::string& node, const NodeRequestBody& request) {
   auto reply = host.ask(node, request);
-  if (reply && reply->error) return tl::unexpected{*reply->error};
+  if (reply && reply->error) return std::unexpected{*reply->error};
   return reply;
 }
 
@@ -102,7 +102,7 @@ Result<void> settle_staged(ChangeHost& host) {
   const std::string& change = record.staged->change;
   const std::string& decides = record.staged->members.front();
   const auto reply = ask(host, decides, AskChange{change});
-  if (!reply) return tl::unexpected{reply.error()};
+  if (!reply) return std::unexpected{reply.error()};
   const ChangeFate* fate = std::get_if<ChangeFate>(&reply->body);
   if (fate == nullptr) return fail(Errc::malformed, fmt::format("{} sent an unexpected reply", decides));
   switch (*fate) {
@@ -130,16 +130,16 @@ Result<std::vector<std::string>> change_hosts(ChangeHost& host, const StageChang
     const auto staged = ask(host, node, change);
     if (staged) continue;
     give_up(host, change);
-    return tl::unexpected{staged.error()};
+    return std::unexpected{staged.error()};
   }
   const auto decided = host.save(ChangeDecision{change.change, change.members});
   if (!decided && !host.save(ChangeDecision{})) {
     // Whether it is on the disk nobody knows. `running` stays, so that the answer is "not decided yet".
-    return tl::unexpected{decided.error()};
+    return std::unexpected{decided.error()};
   }
   if (!decided) {
     give_up(host, change);
-    return tl::unexpected{decided.error()};
+    return std::unexpected{decided.error()};
   }
   const auto waiting = tell_decided(host);
   host.set_running("");

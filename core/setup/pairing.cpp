@@ -80,7 +80,7 @@ std::string pairing_code(const PairingRandom& random) {
 
 Result<PairingKey> pairing_key(std::string_view code) {
   const auto digits = digits_of(code);
-  if (!digits) return tl::unexpected{digits.error()};
+  if (!digits) return std::unexpected{digits.error()};
   std::array<std::uint8_t, 18> bytes{};
   for (std::size_t bit = 0; bit < 5 * code_digits; ++bit) {
     const unsigned set = (*digits)[bit / 5] >> (4 - bit % 5) & 1U;
@@ -118,8 +118,8 @@ void PairingOffer::open(const PairingKey& key, Instant now) {
 
 Result<std::string> PairingOffer::accept(Instant now, const PairingSession& session, std::string_view proof) {
   const auto refuse = [&](std::string why) {
-    return tl::unexpected{Error{Errc::refused, fmt::format("{} refused the code", machine_), std::move(why),
-                                fmt::format("on {}: {}", machine_, command_), MessageId::code_refused}};
+    return std::unexpected{Error{Errc::refused, fmt::format("{} refused the code", machine_), std::move(why),
+                                 fmt::format("on {}: {}", machine_, command_), MessageId::code_refused}};
   };
   if (!offer_) return refuse("no code has been generated there since duet-admind started");
   if (!same_proof(proof, pairing_proof(offer_->key, PairingSide::caller, session))) {

@@ -40,7 +40,7 @@ struct TreeBuilder {
   std::set<std::string> escaped = {};  ///< names of the next element's escaped attributes
 
   void refuse(Errc code, std::string why) {
-    if (!refusal) refusal = fail(code, std::move(why)).value();
+    if (!refusal) refusal = fail(code, std::move(why)).error();
     xmlStopParser(parser);
   }
 };
@@ -148,7 +148,7 @@ void parser_error(void* user, ParserError* error) {
   const std::string_view message = error->message != nullptr ? error->message : "";
   const std::string first_line = escape_line(message.substr(0, message.find('\n')), 200);
   const std::string remark = look_alike_remark(builder.text, static_cast<std::size_t>(error->line));
-  builder.refusal = fail(Errc::malformed, fmt::format("line {}: {}{}", error->line, first_line, remark)).value();
+  builder.refusal = fail(Errc::malformed, fmt::format("line {}: {}{}", error->line, first_line, remark)).error();
 }
 
 /// libxml2 makes a document of its own when it meets a declaration.
@@ -181,7 +181,7 @@ Result<void> run_parser(std::string_view text, xmlSAXHandler& handler, TreeBuild
     xmlParseChunk(parser.get(), part.data(), static_cast<int>(part.size()), at + chunk >= text.size() ? 1 : 0);
     if (!builder.refusal) check_parser_load(builder);
   }
-  if (builder.refusal) return tl::unexpected{std::move(*builder.refusal)};
+  if (builder.refusal) return std::unexpected{std::move(*builder.refusal)};
   return {};
 }
 
@@ -224,8 +224,8 @@ Result<XmlElement> read_xml(std::string_view text, XmlKind kind, const XmlQuotas
   // A shell's here-document often begins with an empty line, which XML forbids before its declaration.
   text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
   TreeBuilder builder{.kind = kind, .text = text, .quotas = quotas};
-  if (auto counted = run_parser(text, counting, builder); !counted) return tl::unexpected{counted.error()};
-  if (auto built = run_parser(text, handler, builder); !built) return tl::unexpected{built.error()};
+  if (auto counted = run_parser(text, counting, builder); !counted) return std::unexpected{counted.error()};
+  if (auto built = run_parser(text, handler, builder); !built) return std::unexpected{built.error()};
   if (builder.open.size() != 1 || builder.open.front().children.empty()) {
     return fail(Errc::malformed, "it has no complete XML element");
   }

@@ -55,7 +55,7 @@ std::string element_text(xmlNode* element) {
 
 Result<std::vector<std::string>> xml_matches(std::string_view document, const std::string& path) {
   const auto found = select_elements(document, path);
-  if (!found) return tl::unexpected{found.error()};
+  if (!found) return std::unexpected{found.error()};
   std::vector<std::string> texts;
   for (xmlNode* element : found->elements) texts.push_back(element_text(element));
   return texts;
@@ -63,7 +63,7 @@ Result<std::vector<std::string>> xml_matches(std::string_view document, const st
 
 Result<std::string> xml_without(std::string_view document, const std::string& path) {
   const auto found = select_elements(document, path);
-  if (!found) return tl::unexpected{found.error()};
+  if (!found) return std::unexpected{found.error()};
   // Unlink all matches before freeing any, because one match may contain another.
   for (xmlNode* element : found->elements) xmlUnlinkNode(element);
   for (xmlNode* element : found->elements) xmlFreeNode(element);

@@ -17,7 +17,7 @@ namespace {
 /// A key of this machine, to be given to the others.
 Result<NodeFile> own_key(const Tools& tools, FileKind kind) {
   auto file = tools.machine.order(ReadKey{kind}, file_limit);
-  if (!file) return tl::unexpected{file.error()};
+  if (!file) return std::unexpected{file.error()};
   if (!file->exists) {
     const bool fence = kind == FileKind::fence_key;
     return fail(Errc::not_found, tools.nodes.self() + (fence ? " has no fence key" : " has no corosync key"), "",

@@ -13,14 +13,14 @@ namespace {
 
 constexpr Duration patience{10s};  // for another change on this machine; most take milliseconds
 
-tl::unexpected<Error> under_way() {
+std::unexpected<Error> under_way() {
   return fail(Errc::busy, "another change to the cluster's files is in progress", "", "try again in a minute");
 }
 
 Result<void> check_base(Machine& machine, const Nodes& nodes, const StageChange& change) {
   if (change.based_on.empty()) return {};
   const auto file = machine.order(ReadFile{FileKind::corosync_conf}, file_limit);
-  if (!file) return tl::unexpected{file.error()};
+  if (!file) return std::unexpected{file.error()};
   const auto is_in_force = [&](const NodeFile& wanted) { return wanted.content.view() == file->content.view(); };
   if (!file->exists || file->sha256 == change.based_on || std::ranges::any_of(change.files, is_in_force)) return {};
   return fail(Errc::refused, "corosync.conf on " + nodes.self() + " is not the file that this change was made from",
@@ -36,7 +36,7 @@ class Changes::Host final : public setup::ChangeHost {
 
   Result<void> order(const MachineOrderBody& order) override {
     const auto done = changes_.machine_.order(order, order_traits(order).limit);
-    if (!done) return tl::unexpected{done.error()};
+    if (!done) return std::unexpected{done.error()};
     return {};
   }
   Result<void> trust(const std::vector<KnownNode>& nodes) override {
@@ -44,7 +44,7 @@ class Changes::Host final : public setup::ChangeHost {
   }
   Result<NodeReply> ask(const std::string& node, const NodeRequestBody& request) override {
     auto answer = nodes_.ask(node, request, node_traits(request).limit);
-    if (!answer) return tl::unexpected{answer.error()};
+    if (!answer) return std::unexpected{answer.error()};
     return NodeReply{0, {}, std::move(*answer)};
   }
 

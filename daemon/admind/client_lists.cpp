@@ -38,7 +38,7 @@ Result<std::vector<ClientList>> ClientLists::read_lists(const std::string& tickl
     if (list != records.end() && is_remote && count++ < ClientList::connections_max)
       net::append_client(list->second, client);
   });
-  if (!read) return tl::unexpected{read.error()};
+  if (!read) return std::unexpected{read.error()};
   for (auto& [address, connections] : records)
     lists.push_back({{address.bytes().begin(), address.bytes().end()}, std::move(connections)});
   return lists;
@@ -46,15 +46,15 @@ Result<std::vector<ClientList>> ClientLists::read_lists(const std::string& tickl
 
 Result<void> ClientLists::share(Nodes& nodes, const std::string& tickled) {
   auto lists = read_lists(tickled);
-  if (!lists) return tl::unexpected{lists.error()};
+  if (!lists) return std::unexpected{lists.error()};
   if (!is_due_.exchange(false) && *lists == sent_) return {};
   sent_ = std::move(*lists);
   if (sent_.empty()) return {};
   const auto peer = peer_of(nodes);
-  const auto sent = peer ? nodes.ask(*peer, ShareClients{sent_}, client_list_limit) : tl::unexpected{peer.error()};
+  const auto sent = peer ? nodes.ask(*peer, ShareClients{sent_}, client_list_limit) : std::unexpected{peer.error()};
   if (sent) return {};
   is_due_ = true;
-  return tl::unexpected{sent.error()};
+  return std::unexpected{sent.error()};
 }
 
 void ClientLists::receive(const ShareClients& message) {

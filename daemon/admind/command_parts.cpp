@@ -25,7 +25,7 @@ Result<FileState> own_corosync_conf(Nodes& nodes) {
 
 Result<std::vector<std::string>> names_in(const Nodes& nodes, std::string_view text) {
   const auto conf = setup::read_conf(text);
-  if (!conf) return tl::unexpected{conf.error()};
+  if (!conf) return std::unexpected{conf.error()};
   std::vector<std::string> names;
   for (const setup::CorosyncNode& node : setup::nodes_of(*conf))
     names.push_back(node.named ? node.name : nodes.name_at(node.name));
@@ -36,7 +36,7 @@ Result<std::vector<std::string>> names_or_cluster(Nodes& nodes, const std::vecto
   if (!names.empty()) return names;
   if (!all) return std::vector{nodes.self()};
   const auto file = own_corosync_conf(nodes);
-  if (!file) return tl::unexpected{file.error()};
+  if (!file) return std::unexpected{file.error()};
   return names_in(nodes, file->content.view());
 }
 
@@ -49,7 +49,7 @@ Result<void> check_paired(const Tools& tools, const std::vector<std::string>& na
 
 Result<std::string> peer_of(Nodes& nodes) {
   const auto names = names_or_cluster(nodes, {}, true);
-  if (!names) return tl::unexpected{names.error()};
+  if (!names) return std::unexpected{names.error()};
   const auto peer = std::ranges::find_if(*names, [&](const std::string& name) { return !nodes.is_self(name); });
   if (peer == names->end()) return fail(Errc::refused, "the cluster has no second node");
   return *peer;

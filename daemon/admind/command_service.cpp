@@ -55,7 +55,7 @@ Result<std::unique_ptr<CommandService>> CommandService::create(Loop& loop, Uniqu
       {[self](ipc::ConnectionId, const ipc::PeerCredentials& peer) { return self->admit(peer); },
        [self](ipc::ConnectionId connection, Bytes bytes) { self->frame(connection, std::move(bytes)); },
        [self](ipc::ConnectionId connection, const std::string&) { self->closed(connection); }});
-  if (!server) return tl::unexpected{server.error()};
+  if (!server) return std::unexpected{server.error()};
   service->server_ = std::move(*server);
   return service;
 }

@@ -69,7 +69,7 @@ NodeAnswer ConnectedNodes::ask_other(const KnownNode& node, const NodeRequestBod
   for (const std::string& address : node.addresses) target.endpoints.push_back({address, node.port});
   const Instant now = boot_now();
   auto client = tls::Client::connect(identity_, target, now + std::min(limit, connect_limit));
-  if (!client) return tl::unexpected{client.error()};
+  if (!client) return std::unexpected{client.error()};
   if (!client->trusted()) {
     return fail(Errc::not_permitted, node.name + " no longer trusts this node", "", "duet cluster auth " + node.name);
   }

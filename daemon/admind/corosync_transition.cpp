@@ -122,7 +122,7 @@ class Transition {
     if (auto good = check_addresses(); !good) return good;
     if (live_) {
       const auto steps = setup::reload_steps(confs_.front(), confs_.back());
-      if (!steps) return tl::unexpected{steps.error()};
+      if (!steps) return std::unexpected{steps.error()};
       confs_.resize(1);
       confs_.insert(confs_.end(), steps->begin(), steps->end());
     }
@@ -181,7 +181,7 @@ class Transition {
     const auto answers = ask_all(tools_.nodes, names_, DescribeNode{{words.begin(), words.end()}}, question_limit);
     for (std::size_t i = 0; i < names_.size(); ++i) {
       auto facts = part_of<NodeFacts>(answers[i], names_[i]);
-      if (!facts) return tl::unexpected{facts.error()};
+      if (!facts) return std::unexpected{facts.error()};
       machines_.push_back(std::move(*facts));
     }
     return {};
@@ -311,12 +311,12 @@ void expect_addresses(const Tools& tools, std::string_view conf) {
 Result<void> check_reloadable(Nodes& nodes) {
   if (call_within(question_limit, corosync::is_running) != true) return {};  // the reload reports this error
   const auto file = own_corosync_conf(nodes);
-  if (!file) return tl::unexpected{file.error()};
+  if (!file) return std::unexpected{file.error()};
   const auto conf = setup::read_conf(file->content.view());
-  if (!conf) return tl::unexpected{conf.error()};
+  if (!conf) return std::unexpected{conf.error()};
   if (auto good = setup::check_startable(*conf); !good) return good;
   const auto names = names_in(nodes, file->content.view());
-  if (!names) return tl::unexpected{names.error()};
+  if (!names) return std::unexpected{names.error()};
   return check_against_ring(nodes, *names, *conf);
 }
 

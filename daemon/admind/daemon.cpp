@@ -56,13 +56,13 @@ constexpr Duration supply_retry_after_refusal = 30s;
 
 Result<std::unique_ptr<Daemon>> Daemon::create(const Options& options) {
   auto loop = Loop::create();
-  if (!loop) return tl::unexpected{loop.error()};
+  if (!loop) return std::unexpected{loop.error()};
   auto identity = tls::Identity::open(options.state_directory);
-  if (!identity) return tl::unexpected{identity.error()};
+  if (!identity) return std::unexpected{identity.error()};
   auto memory = Memory::open(options.state_directory);
-  if (!memory) return tl::unexpected{memory.error()};
+  if (!memory) return std::unexpected{memory.error()};
   std::unique_ptr<Daemon> daemon{new Daemon{std::move(*loop), options, std::move(*identity), std::move(*memory)}};
-  if (auto done = daemon->open(); !done) return tl::unexpected{done.error()};
+  if (auto done = daemon->open(); !done) return std::unexpected{done.error()};
   return daemon;
 }
 
@@ -113,10 +113,10 @@ ConnectedNodes Daemon::own_nodes() {
 Result<void> Daemon::open() {
   if (auto done = watch_signals(); !done) return done;
   auto listener = options_.socket.empty() ? ipc::listen_from_systemd() : ipc::listen_on_path(options_.socket, 0660);
-  if (!listener) return tl::unexpected{listener.error()};
+  if (!listener) return std::unexpected{listener.error()};
   auto peers =
       PeerService::create(*loop_, {identity_, *memory_, local_, desk_, introducer_, machine_, changes_, keys_});
-  if (!peers) return tl::unexpected{peers.error()};
+  if (!peers) return std::unexpected{peers.error()};
   peers_ = std::move(*peers);
   memory_->on_distrust([this](const std::string& fingerprint) {
     desk_.withdraw(fingerprint);
@@ -124,7 +124,7 @@ Result<void> Daemon::open() {
   });
   auto commands = CommandService::create(*loop_, std::move(*listener),
                                          {identity_, *memory_, machine_, changes_, local_, desk_, introducer_, keys_});
-  if (!commands) return tl::unexpected{commands.error()};
+  if (!commands) return std::unexpected{commands.error()};
   commands_ = std::move(*commands);
   return watch_addresses();
 }
@@ -135,25 +135,25 @@ Result<void> Daemon::watch_signals() {
       notifier_.stopping();
       loop_->stop();
     });
-    if (!watch) return tl::unexpected{watch.error()};
+    if (!watch) return std::unexpected{watch.error()};
     signals_.push_back(std::move(*watch));
   }
   auto watch = loop_->watch_signal(SIGHUP, [this] { listen_again(); });
-  if (!watch) return tl::unexpected{watch.error()};
+  if (!watch) return std::unexpected{watch.error()};
   signals_.push_back(std::move(*watch));
   return {};
 }
 
 Result<void> Daemon::watch_addresses() {
   auto addresses = net::AddressWatch::open();
-  if (!addresses) return tl::unexpected{addresses.error()};
+  if (!addresses) return std::unexpected{addresses.error()};
   addresses_ = std::move(*addresses);
   auto ready = loop_->watch(addresses_->fd(), POLLIN, [this](short) {
     if (addresses_->read_events()) return addresses_changed();
     log::write(log::Level::error, "cannot monitor this machine's addresses any longer");
     addresses_ready_.reset();
   });
-  if (!ready) return tl::unexpected{ready.error()};
+  if (!ready) return std::unexpected{ready.error()};
   addresses_ready_ = std::move(*ready);
   return {};
 }

@@ -17,7 +17,7 @@ Result<Bytes> call_duetd(const std::string& socket, const IpcRequest& request, D
   const Instant deadline = boot_now() + limit;
   auto client = ipc::Client::connect(socket, {0, geteuid()});
   if (!client) return fail(client.error().code, "duetd", client.error().what, "duet cluster start");
-  if (auto sent = client->send(encode(request), deadline); !sent) return tl::unexpected{sent.error()};
+  if (auto sent = client->send(encode(request), deadline); !sent) return std::unexpected{sent.error()};
   return client->receive(deadline, ipc_reply_max);
 }
 
@@ -25,22 +25,22 @@ Result<Bytes> call_duetd(const std::string& socket, const IpcRequest& request, D
 
 Result<void> tell_duetd(const std::string& socket, const IpcRequestBody& request, Duration limit) {
   const auto answer = call_duetd(socket, {1, request}, limit);
-  const auto reply = answer ? decode_ipc_reply(*answer) : tl::unexpected{answer.error()};
-  if (!reply) return tl::unexpected{reply.error()};
+  const auto reply = answer ? decode_ipc_reply(*answer) : std::unexpected{answer.error()};
+  if (!reply) return std::unexpected{reply.error()};
   const auto* const done = std::get_if<AdminReply>(&reply->body);
-  return done != nullptr && done->error ? tl::unexpected{*done->error} : Result<void>{};
+  return done != nullptr && done->error ? std::unexpected{*done->error} : Result<void>{};
 }
 
 Result<DuetdAnswer> ask_duetd(const std::string& socket, const AskDuetd& ask) {
   const auto request = decode_ipc_request(as_bytes(ask.question));
-  if (!request) return tl::unexpected{request.error()};
+  if (!request) return std::unexpected{request.error()};
   if (std::holds_alternative<AdminRequest>(request->body) || std::holds_alternative<JobList>(request->body)) {
     return fail(Errc::refused, "duetd accepts only read-only requests from other machines", "",
                 "run the command on that node");
   }
   // Encoded anew: nothing but what was understood goes on. The limit ends before whoever asked gives up.
   const auto answer = call_duetd(socket, *request, duetd_limit - 1s);
-  if (!answer) return tl::unexpected{answer.error()};
+  if (!answer) return std::unexpected{answer.error()};
   if (answer->size() > duetd_answer_max) {
     return fail(Errc::limit, "duetd's answer is too large to send to another machine", "",
                 "run the command on that node");

@@ -13,21 +13,21 @@ NodeAnswer answer_in(NodeReply reply) {
   if (!reply.error) return std::move(reply.body);
   Error& error = *reply.error;
   for (std::string* text : {&error.what, &error.why, &error.fix}) *text = escape_line(*text, limits::text_length);
-  return tl::unexpected{std::move(error)};
+  return std::unexpected{std::move(error)};
 }
 
 NodeAnswer exchange(tls::Client& client, const NodeRequest& request, Instant deadline) {
   Bytes bytes = encode(request);
   const auto sent = client.send(bytes, deadline);
   wipe(bytes);
-  if (!sent) return tl::unexpected{sent.error()};
+  if (!sent) return std::unexpected{sent.error()};
   const auto answer = client.receive(deadline, node_body_max);
   if (!answer) {
     return fail(Errc::unknown_result, answer.error().what, answer.error().why,
                 "the request may have been carried out; check that node's log: journalctl -u duet-admind");
   }
   auto reply = decode_node_reply(*answer);
-  if (!reply) return tl::unexpected{reply.error()};
+  if (!reply) return std::unexpected{reply.error()};
   return answer_in(std::move(*reply));
 }
 

@@ -25,7 +25,7 @@ constexpr int contention_looks = 20;
 constexpr Duration contention_pause = 50ms;
 constexpr Duration command_job_limit = 30min;  ///< more than the limits of all steps of a roll-out
 
-tl::unexpected<Error> job_in_progress(const PlannedJob& job) {
+std::unexpected<Error> job_in_progress(const PlannedJob& job) {
   return fail(Errc::busy, fmt::format("the {} is in progress", job.title),
               fmt::format("{} has begun it, and only one planned job runs at a time", job.author),
               job.kind == PlannedJob::Kind::reboot
@@ -35,11 +35,11 @@ tl::unexpected<Error> job_in_progress(const PlannedJob& job) {
 
 /// Why the other node has not sent its list. A node below the floor cannot read the request, so no job begins beside
 /// it: it would skip checks that the steps rely on.
-tl::unexpected<Error> without_list(Nodes& nodes, const Error& error) {
-  if (error.code != Errc::malformed) return tl::unexpected{error};
+std::unexpected<Error> without_list(Nodes& nodes, const Error& error) {
+  if (error.code != Errc::malformed) return std::unexpected{error};
   const std::string peer = nodes.peer();
   const auto facts = part_of<NodeFacts>(ask_node(nodes, peer, DescribeNode{}), peer);
-  if (!facts || !setup::is_below_floor(facts->version)) return tl::unexpected{on_node(peer, error)};
+  if (!facts || !setup::is_below_floor(facts->version)) return std::unexpected{on_node(peer, error)};
   return fail(Errc::refused, fmt::format("{} runs duet {}", peer, facts->version),
               fmt::format("this version works only beside {} or later", oldest_release), setup::floor_advice(peer));
 }
@@ -60,9 +60,9 @@ JobBoard::JobBoard(Memory& memory, Hooks hooks)
 }
 
 Result<JobList> JobBoard::control(Nodes& nodes, const ControlJob& request) {
-  if (request.verb == ControlJob::Verb::check) return check(nodes, request.job.id).map([] { return JobList{}; });
+  if (request.verb == ControlJob::Verb::check) return check(nodes, request.job.id).transform([] { return JobList{}; });
   if (request.verb == ControlJob::Verb::begin)
-    return begin(nodes, request.job, request.limit).map([](const PlannedJob& job) { return JobList{{job}}; });
+    return begin(nodes, request.job, request.limit).transform([](const PlannedJob& job) { return JobList{{job}}; });
   end(request.job);
   keep_up(nodes);
   return JobList{};
@@ -84,7 +84,7 @@ Result<void> JobBoard::check(Nodes& nodes, const std::string& id) {
 Result<PlannedJob> JobBoard::begin(Nodes& nodes, PlannedJob job, Duration limit) {
   job = {job.kind,       job.title,         job.id.empty() ? new_id() : job.id,
          nodes.author(), JobState::running, wall_now().unix_ms};
-  if (const auto idle = check(nodes, job.id); !idle) return tl::unexpected{idle.error()};
+  if (const auto idle = check(nodes, job.id); !idle) return std::unexpected{idle.error()};
   std::unique_lock lock{mutex_};
   for (const KeptJob& kept : jobs_) {
     if (kept.is_own && kept.job.is_running()) return job_in_progress(kept.job);
@@ -105,7 +105,7 @@ Result<PlannedJob> JobBoard::begin(Nodes& nodes, PlannedJob job, Duration limit)
   lock.unlock();
   if (!won && won.error().code == Errc::busy) static_cast<void>(share(nodes));
   publish();
-  return won.map([&] { return job; });
+  return won.transform([&] { return job; });
 }
 
 Result<void> JobBoard::contend(Nodes& nodes, const std::string& id) {

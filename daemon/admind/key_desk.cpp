@@ -37,14 +37,14 @@ Result<FenceKey> KeyDesk::give(const FetchFenceKey& request, const setup::Pairin
   if (code == codes_.end()) {  // a wrong try at each of the codes
     auto refused = new_offer().accept(boot_now(), session, request.proof);
     for (Code& one : codes_) refused = one.offer.accept(boot_now(), session, request.proof);
-    return tl::unexpected{refused.error()};
+    return std::unexpected{refused.error()};
   }
   if (request.needs_domains && domains_.empty()) {
     return fail(Errc::refused, machine_ + " has no host map to give",
                 "a new host limits the key to the pair's machines", "add --domains=NODE:VM,NODE2:VM2 to this command");
   }
   auto proof = code->offer.accept(boot_now(), session, request.proof);
-  if (!proof) return tl::unexpected{proof.error()};
+  if (!proof) return std::unexpected{proof.error()};
   if (request.accepted) std::erase(awaited_, code->host);
   if (request.accepted && !awaited_.empty()) {
     return fail(Errc::try_again, "the nodes keep their old key until " + awaited_.front() + " accepts the new one");

@@ -16,13 +16,13 @@ namespace duet::admind {
 namespace {
 
 NodeAnswer done(const Result<void>& result) {
-  if (!result) return tl::unexpected{result.error()};
+  if (!result) return std::unexpected{result.error()};
   return NodeReplyBody{};
 }
 
 template <class Part>
 NodeAnswer answer_with(Result<Part> result) {
-  if (!result) return tl::unexpected{std::move(result.error())};
+  if (!result) return std::unexpected{std::move(result.error())};
   return NodeReplyBody{std::move(*result)};
 }
 
@@ -70,7 +70,7 @@ void LocalNode::spare() {
 
 NodeAnswer LocalNode::serve(const DescribeNode& request) {
   const auto conf = parts_.machine.order(ReadFile{FileKind::corosync_conf}, file_limit);
-  if (!conf) return tl::unexpected{conf.error()};
+  if (!conf) return std::unexpected{conf.error()};
   NodeFacts facts = describe_machine(request.names, *conf, parts_.state_directory);
   if (request.examine) facts.examined = examine(*request.examine, parts_.machine);
   return facts;
@@ -90,7 +90,7 @@ NodeAnswer LocalNode::serve(const AddSecrets& request) {
 
 NodeAnswer LocalNode::serve(const ControlCluster& request) {
   const auto ended = parts_.machine.order(request, limit_of(request.verb));
-  if (!ended) return tl::unexpected{ended.error()};
+  if (!ended) return std::unexpected{ended.error()};
   return NodeReplyBody{};
 }
 
@@ -100,13 +100,13 @@ NodeAnswer LocalNode::serve(const CauseFault& request) {
                 "when it has finished: duet crash-test");
   }
   const auto taken = parts_.machine.order(request, question_limit);
-  if (!taken) return tl::unexpected{taken.error()};
+  if (!taken) return std::unexpected{taken.error()};
   return NodeReplyBody{};
 }
 
 NodeAnswer LocalNode::serve(const AskDuetd& request) {
   auto answer = ask_duetd(parts_.duetd_socket, request);
-  if (!answer) return tl::unexpected{answer.error()};
+  if (!answer) return std::unexpected{answer.error()};
   return std::move(*answer);
 }
 

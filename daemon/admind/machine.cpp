@@ -19,7 +19,7 @@ Result<FileState> ExecdMachine::order(const MachineOrderBody& order, Duration li
   Bytes bytes = encode(MachineOrder{1, order});
   const auto sent = client->send(bytes, deadline);
   wipe(bytes);
-  if (!sent) return tl::unexpected{sent.error()};
+  if (!sent) return std::unexpected{sent.error()};
   const auto answer = client->receive(deadline, machine_body_max);
   if (!answer) {
     return fail(Errc::unknown_result, "duet-execd did not answer",
@@ -27,8 +27,8 @@ Result<FileState> ExecdMachine::order(const MachineOrderBody& order, Duration li
                 "journalctl -u duet-execd");
   }
   auto reply = decode_machine_reply(*answer);
-  if (!reply) return tl::unexpected{reply.error()};
-  if (reply->error) return tl::unexpected{std::move(*reply->error)};
+  if (!reply) return std::unexpected{reply.error()};
+  if (reply->error) return std::unexpected{std::move(*reply->error)};
   return reply->file.value_or(FileState{});
 }
 

@@ -18,7 +18,7 @@ constexpr std::size_t digest_size = 32;
 
 Result<AdmindState> load(const DurableDirectory& directory, const char* name) {
   const auto content = directory.read(name, node_body_max + digest_size);
-  if (!content) return tl::unexpected{content.error()};
+  if (!content) return std::unexpected{content.error()};
   const ByteView bytes = as_bytes(*content);
   const std::size_t size = bytes.size() < digest_size ? 0 : bytes.size() - digest_size;
   const Sha256 digest = sha256(bytes.first(size));
@@ -47,7 +47,7 @@ bool has_key(const std::vector<KnownNode>& nodes, const std::string& fingerprint
 
 Result<std::unique_ptr<Memory>> Memory::open(const std::string& directory) {
   auto opened = DurableDirectory::open(directory, ".");
-  if (!opened) return tl::unexpected{opened.error()};
+  if (!opened) return std::unexpected{opened.error()};
   Result<AdmindState> state = load(*opened, state_file);
   if (!state && (state.error().code == Errc::malformed || opened->has(file_before))) {
     if (auto before = load(*opened, file_before)) {
@@ -57,7 +57,7 @@ Result<std::unique_ptr<Memory>> Memory::open(const std::string& directory) {
       static_cast<void>(opened->keep(file_before, state_file));
     }
   }
-  if (!state && state.error().code != Errc::not_found) return tl::unexpected{state.error()};
+  if (!state && state.error().code != Errc::not_found) return std::unexpected{state.error()};
   return std::unique_ptr<Memory>{new Memory{std::move(*opened), state ? std::move(*state) : AdmindState{}}};
 }
 

@@ -56,7 +56,7 @@ class Memory {
 };
 
 /// The error for a name that Memory::find() does not know.
-[[nodiscard]] inline tl::unexpected<Error> not_paired(const std::string& name) {
+[[nodiscard]] inline std::unexpected<Error> not_paired(const std::string& name) {
   return fail(Errc::not_found, name + " is not paired with this node", "",
               "on " + name + ": duet token; here: duet cluster auth " + name + " --token CODE");
 }

@@ -27,7 +27,7 @@ enum class Standing : std::uint8_t {
 
 Result<Standing> standing_of(Nodes& nodes, const std::string& name) {
   const auto key = digest_on(nodes, name, FileKind::corosync_key);
-  if (!key) return tl::unexpected{key.error()};
+  if (!key) return std::unexpected{key.error()};
   const bool same_key = digest_on(nodes, nodes.self(), FileKind::corosync_key) == *key;
   if (!key->empty() && same_key) return Standing::established;
   if (cluster_name_on(nodes, name) != cluster_name_on(nodes, nodes.self())) return Standing::newcomer;
@@ -39,10 +39,10 @@ Result<void> check_predecessor(Nodes& nodes, Standing standing) {
   const Bytes question = encode(IpcRequest{1, GetCluster{}});
   const AskDuetd ask{std::string(question.begin(), question.end())};
   const auto answer = part_of<DuetdAnswer>(nodes.ask(nodes.self(), ask, duetd_limit), nodes.self());
-  if (!answer && answer.error().code == Errc::timeout) return tl::unexpected{answer.error()};
+  if (!answer && answer.error().code == Errc::timeout) return std::unexpected{answer.error()};
   if (!answer) return {};
   const auto reply = decode_ipc_reply(as_bytes(answer->answer));
-  if (!reply) return tl::unexpected{reply.error()};
+  if (!reply) return std::unexpected{reply.error()};
   const auto* view = std::get_if<ClusterView>(&reply->body);
   if (view == nullptr) return {};
   for (const auto& [id, node] : view->state.nodes) {
@@ -61,7 +61,7 @@ Result<void> admit_newcomer(const Tools& tools, const std::vector<std::string>& 
   const auto known = peer == names.end() ? std::nullopt : tools.memory.find(*peer);
   if (self == names.end() || !known) return {};  // change_files() reports these errors
   const auto standing = standing_of(tools.nodes, *peer);
-  if (!standing) return tl::unexpected{standing.error()};
+  if (!standing) return std::unexpected{standing.error()};
   if (*standing == Standing::established) return {};
   if (auto vacant = check_predecessor(tools.nodes, *standing); !vacant) return vacant;
   change.nodes = {tools.introducer.self(), *known};

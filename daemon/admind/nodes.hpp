@@ -59,7 +59,7 @@ std::vector<NodeAnswer> ask_all(Nodes& nodes, const std::vector<std::string>& na
 /// The part of an answer that was asked for. Error: malformed if the node answered something else.
 template <class Part>
 [[nodiscard]] Result<Part> part_of(NodeAnswer answer, const std::string& node) {
-  if (!answer) return tl::unexpected{std::move(answer.error())};
+  if (!answer) return std::unexpected{std::move(answer.error())};
   if (auto* part = std::get_if<Part>(&*answer)) return std::move(*part);
   return fail(Errc::malformed, "unexpected reply from " + node, "the reply does not match the request",
               "compare the versions: duet --version on both nodes");

@@ -60,13 +60,13 @@ Result<void> take(Options& options, int found) {
       break;
     case Option::port: {
       const auto number = parse_port(optarg);
-      if (!number) return tl::unexpected{number.error()};
+      if (!number) return std::unexpected{number.error()};
       options.listen.port = *number;
       break;
     }
     case Option::listen: {
       const auto address = net::IpAddress::parse(optarg);
-      if (!address) return tl::unexpected{address.error()};
+      if (!address) return std::unexpected{address.error()};
       options.listen.addresses.push_back(address->to_string());
       break;
     }
@@ -83,7 +83,7 @@ Result<Options> parse_options(int argc, char** argv) {
   optind = 0;
   opterr = 0;
   for (int found = 0; (found = getopt_long(argc, argv, "fdh", known.data(), nullptr)) != -1;) {
-    if (auto taken = take(options, found); !taken) return tl::unexpected{taken.error()};
+    if (auto taken = take(options, found); !taken) return std::unexpected{taken.error()};
   }
   if (optind < argc) return fail(Errc::invalid_argument, argv[optind], "is not a valid option", "duet-admind --help");
   return options;

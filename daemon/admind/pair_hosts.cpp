@@ -39,7 +39,7 @@ class Pairing {
     // Whoever may ask us is an administrator here. A password is checked all the same: a wrong one is to show now.
     if (!wanted_.password.empty()) {
       const auto right = tools_.machine.order(CheckPassword{wanted_.user, wanted_.password}, pairing_limit);
-      if (!right) return tl::unexpected{right.error()};
+      if (!right) return std::unexpected{right.error()};
     } else if (!key_) {
       return fail(Errc::not_permitted, host.name + " is not authorized yet", "",
                   "give the password, or a code: duet token");
@@ -49,7 +49,7 @@ class Pairing {
 
   Result<void> with_other(const HostAddress& host) {
     auto met = tools_.introducer.meet(host);
-    if (!met) return tl::unexpected{met.error()};
+    if (!met) return std::unexpected{met.error()};
     Introduction& other = **met;
     const setup::PairingSession session = other.session();
     outcome_.fingerprint = session.answerer;
@@ -68,7 +68,7 @@ class Pairing {
       return stored ? already(host) : stored;
     }
     auto node = key_ ? by_code(other, session) : by_password(host, other, session);
-    if (!node) return tl::unexpected{node.error()};
+    if (!node) return std::unexpected{node.error()};
     if (node->fingerprint != session.answerer) {
       return fail(Errc::malformed, host.name + " claims a key that differs from the key of its connection");
     }
@@ -83,7 +83,7 @@ class Pairing {
     const PairByCode request{tools_.introducer.self(),
                              setup::pairing_proof(*key_, setup::PairingSide::caller, session)};
     auto answer = part_of<PairByCode>(other.ask(request, pairing_limit), outcome_.node);
-    if (!answer) return tl::unexpected{answer.error()};
+    if (!answer) return std::unexpected{answer.error()};
     if (!setup::same_proof(answer->proof, setup::pairing_proof(*key_, setup::PairingSide::answerer, session))) {
       return fail(Errc::not_permitted,
                   outcome_.node + " does not know the code: another machine may be answering in its place", "",
@@ -125,9 +125,9 @@ class Pairing {
 
 Result<std::vector<HostAddress>> hosts_of_cluster(Nodes& nodes) {
   const auto file = own_corosync_conf(nodes);
-  if (!file) return tl::unexpected{file.error()};
+  if (!file) return std::unexpected{file.error()};
   const auto conf = setup::read_conf(file->content.view());
-  if (!conf) return tl::unexpected{conf.error()};
+  if (!conf) return std::unexpected{conf.error()};
   std::vector<HostAddress> hosts;
   for (const setup::CorosyncNode& node : setup::nodes_of(*conf)) {
     const std::string name = node.named ? node.name : nodes.name_at(node.name);

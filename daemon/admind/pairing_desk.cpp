@@ -40,8 +40,8 @@ Result<PairByCode> PairingDesk::pair(const PairByCode& request, const setup::Pai
     consent.code_sha256 = code_sha256_;
     return offer_.accept(boot_now(), session, request.proof);
   }();
-  if (!proof) return tl::unexpected{proof.error()};
-  if (auto stored = remember(request.self, session, self, source); !stored) return tl::unexpected{stored.error()};
+  if (!proof) return std::unexpected{proof.error()};
+  if (auto stored = remember(request.self, session, self, source); !stored) return std::unexpected{stored.error()};
   static_cast<void>(machine_.order(consent, order_traits(consent).limit));  // `init` tells of a consent that is missing
   return PairByCode{self, std::move(*proof)};
 }
@@ -50,13 +50,13 @@ Result<KnownNode> PairingDesk::pair(const PairByPassword& request, const setup::
                                     const KnownNode& self, const std::string& source) {
   {
     const std::lock_guard lock{mutex_};
-    if (auto admitted = attempts_.begin(source, boot_now()); !admitted) return tl::unexpected{admitted.error()};
+    if (auto admitted = attempts_.begin(source, boot_now()); !admitted) return std::unexpected{admitted.error()};
   }
   constexpr Duration pam_limit{12s};  // duet-execd gives PAM 10 s
   const auto right = machine_.order(CheckPassword{request.user, request.password}, pam_limit);
   if (!right) {
     std::this_thread::sleep_for(1s);  // SEC-TLS 2b
-    if (right.error().code != Errc::not_permitted) return tl::unexpected{right.error()};
+    if (right.error().code != Errc::not_permitted) return std::unexpected{right.error()};
     // One answer for all reasons: a stranger must not learn what is wrong with which account.
     return fail(Errc::not_permitted, "the password was rejected", "the log of that machine has the reason",
                 "there: journalctl -u duet-execd");
@@ -65,7 +65,7 @@ Result<KnownNode> PairingDesk::pair(const PairByPassword& request, const setup::
     const std::lock_guard lock{mutex_};
     attempts_.succeeded(source);
   }
-  if (auto stored = remember(request.self, session, self, source); !stored) return tl::unexpected{stored.error()};
+  if (auto stored = remember(request.self, session, self, source); !stored) return std::unexpected{stored.error()};
   return self;
 }
 

@@ -52,7 +52,7 @@ Result<std::unique_ptr<PeerService>> PeerService::create(Loop& loop, Parts parts
        .frame = [self](tls::ConnectionId connection, Bytes bytes) { self->frame(connection, std::move(bytes)); },
        .closed = [](tls::ConnectionId, const std::string&) {},
        .rejected = note_refused});
-  if (!server) return tl::unexpected{server.error()};
+  if (!server) return std::unexpected{server.error()};
   service->server_ = std::move(*server);
   return service;
 }
@@ -84,7 +84,7 @@ void PeerService::frame(tls::ConnectionId connection, Bytes bytes) {
   Caller caller{connection, 0, *peer};
   auto request = decode_node_request(bytes);
   wipe(bytes);
-  if (!request) return reply(caller, tl::unexpected{request.error()});
+  if (!request) return reply(caller, std::unexpected{request.error()});
   caller.number = request->number;
   if (is_pairing(request->body)) return pair(caller, std::move(*request));
   // Asked again for each request: the key may have been forgotten since the connection was made.
@@ -114,7 +114,7 @@ NodeAnswer PeerService::carry_out(const Caller& caller, Nodes& nodes, const Node
   if (!parts_.memory.owner_of(caller.peer.fingerprint)) return unknown_to_us();
   if (const auto* change = std::get_if<StageChange>(&request)) {
     const auto allowed = check_own_place(*change, local_node_name(), parts_.identity.fingerprint());
-    if (!allowed) return tl::unexpected{allowed.error()};
+    if (!allowed) return std::unexpected{allowed.error()};
   }
   return parts_.local.answer(nodes, request);
 }
@@ -129,11 +129,11 @@ void PeerService::pair(const Caller& caller, NodeRequest request) {
       if (const auto* fetch = std::get_if<FetchFenceKey>(&request.body)) return give_key(*fetch, session);
       if (const auto* by_code = std::get_if<PairByCode>(&request.body)) {
         auto paired = parts_.desk.pair(*by_code, session, self, caller.peer.source.address);
-        if (!paired) return tl::unexpected{paired.error()};
+        if (!paired) return std::unexpected{paired.error()};
         return std::move(*paired);
       }
       auto paired = parts_.desk.pair(std::get<PairByPassword>(request.body), session, self, caller.peer.source.address);
-      if (!paired) return tl::unexpected{paired.error()};
+      if (!paired) return std::unexpected{paired.error()};
       return std::move(*paired);
     }();
     const std::string what{node_traits(request.body).text};
@@ -148,7 +148,7 @@ void PeerService::pair(const Caller& caller, NodeRequest request) {
 /// From a worker's thread. The caller has no more rights than before: this alone is answered to it.
 NodeAnswer PeerService::give_key(const FetchFenceKey& fetch, const setup::PairingSession& session) const {
   auto given = parts_.keys.give(fetch, session);
-  if (!given) return tl::unexpected{given.error()};
+  if (!given) return std::unexpected{given.error()};
   if (!fetch.accepted) return std::move(*given);
   struct Silence final : Progress {
     void say(const SetupProgress&) override {}
@@ -157,7 +157,7 @@ NodeAnswer PeerService::give_key(const FetchFenceKey& fetch, const setup::Pairin
   const Tools tools{nodes,         silence,        parts_.introducer, parts_.machine,
                     parts_.memory, parts_.changes, parts_.keys,       parts_.local.secrets()};
   const SetupResult used = use_fence_key(tools, std::move(given->key));
-  if (used.error) return tl::unexpected{*used.error};
+  if (used.error) return std::unexpected{*used.error};
   return FenceKey{std::move(given->proof), {}};
 }
 
@@ -176,7 +176,7 @@ void PeerService::refuse_later(const Caller& caller, const std::string& line, co
   loop_.post([this, life = std::weak_ptr{life_}, caller, line, error] {
     if (life.expired()) return;
     refused_.add(tls::Reject::unproved, caller.peer.source.to_string(), line, boot_now());
-    reply(caller, tl::unexpected{error});
+    reply(caller, std::unexpected{error});
   });
 }
 

@@ -39,9 +39,9 @@ Result<RebootJob> RebootDesk::control(Nodes& nodes, const ControlReboot& request
   Result<void> done = request.verb == RebootVerb::begin ? begin(nodes, request.job) : Result<void>{};
   if (request.verb == RebootVerb::check) {
     const auto idle = board_.control(nodes, {ControlJob::Verb::check});
-    done = idle ? run(nodes, request.job, true) : tl::unexpected{idle.error()};
+    done = idle ? run(nodes, request.job, true) : std::unexpected{idle.error()};
   }
-  if (!done) return tl::unexpected{done.error()};
+  if (!done) return std::unexpected{done.error()};
   const auto newest = board_.newest(PlannedJob::Kind::reboot);
   const std::lock_guard lock{mutex_};
   if (request.verb == RebootVerb::cancel) is_cancelled_ = true;
@@ -58,7 +58,7 @@ Result<void> RebootDesk::begin(Nodes& nodes, RebootJob job) {
   // A leave that has begun is awaited beyond the job's own time.
   const auto begun = board_.control(
       nodes, {ControlJob::Verb::begin, {PlannedJob::Kind::reboot, title, job.id}, job.time_left + stop_limit});
-  if (!begun) return tl::unexpected{begun.error()};
+  if (!begun) return std::unexpected{begun.error()};
   update([&](RebootJob& own) {
     own = job;
     is_cancelled_ = false;
@@ -92,7 +92,7 @@ RebootJob RebootDesk::update(const std::function<void(RebootJob&)>& edit) {
 Result<void> RebootDesk::run(Nodes& nodes, const RebootJob& job, bool only_check) {
   const Instant deadline = boot_now() + job.time_left;
   const auto target = peer_of(nodes);
-  if (!target) return tl::unexpected{target.error()};
+  if (!target) return std::unexpected{target.error()};
   const auto say = [this](const std::string& line) {
     log_("node reboot: " + line);
     update([&](RebootJob& own) {
@@ -116,7 +116,7 @@ Result<void> RebootDesk::run(Nodes& nodes, const RebootJob& job, bool only_check
       {boot_now, [](Duration time) { std::this_thread::sleep_for(time); }, say, is_cancelled, renew_readiness}};
   if (only_check) return steps.check();
   const auto boot = steps.run();
-  if (!boot) return tl::unexpected{boot.error()};
+  if (!boot) return std::unexpected{boot.error()};
   if (!job.both) return {};
   // From here on this node accepts its own reboot.
   RebootJob rest = update([](RebootJob& own) { own.state = RebootState::handed_over; });

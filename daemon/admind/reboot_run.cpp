@@ -77,7 +77,7 @@ bool is_working(const ClusterView& view, const Plan& plan) {
 }
 
 /// The reason for the end of a job becomes the `why` of the state in which the job leaves the nodes.
-tl::unexpected<Error> standing(const Error& reason, std::string state, const std::string& fix) {
+std::unexpected<Error> standing(const Error& reason, std::string state, const std::string& fix) {
   return fail(reason.code, std::move(state), reason.what + (reason.why.empty() ? "" : ": " + reason.why),
               reason.fix.empty() ? fix : reason.fix);
 }
@@ -96,7 +96,7 @@ Result<ClusterView> RebootRun::view_on(const std::string& node) {
   const Bytes question = encode(IpcRequest{1, GetCluster{}});
   const auto answer =
       part_of<DuetdAnswer>(nodes_.ask(node, AskDuetd{{question.begin(), question.end()}}, question_limit), node);
-  auto reply = answer ? decode_ipc_reply(as_bytes(answer->answer)) : tl::unexpected{answer.error()};
+  auto reply = answer ? decode_ipc_reply(as_bytes(answer->answer)) : std::unexpected{answer.error()};
   if (auto* view = reply ? std::get_if<ClusterView>(&reply->body) : nullptr) return std::move(*view);
   return fail(Errc::refused, fmt::format("the status of {} cannot be read", node), reply ? "" : reply.error().what);
 }
@@ -113,7 +113,7 @@ Result<ClusterView> RebootRun::own_view() {
 
 Result<void> RebootRun::order(const std::string& node, RebootStep step, const BootId& boot) {
   const auto done = ask_node(nodes_, node, RebootMachine{step, boot});
-  return done ? Result<void>{} : tl::unexpected{on_node(node, done.error())};
+  return done ? Result<void>{} : std::unexpected{on_node(node, done.error())};
 }
 
 Result<void> RebootRun::reason_to_end(const ClusterView& view) const {
@@ -130,10 +130,10 @@ Result<void> RebootRun::reason_to_end(const ClusterView& view) const {
 Result<void> RebootRun::await(const Condition& condition, int looks) {
   for (int held = 0;; hooks_.sleep(look_again)) {
     const auto view = own_view();
-    if (!view) return tl::unexpected{view.error()};
+    if (!view) return std::unexpected{view.error()};
     if (auto goes_on = reason_to_end(*view); !goes_on) return goes_on;
     const auto awaited = condition(*view);
-    if (!awaited) return tl::unexpected{awaited.error()};
+    if (!awaited) return std::unexpected{awaited.error()};
     if (hooks_.now() >= deadline_) return fail(Errc::timeout, "the job has expired", *awaited);
     held = awaited->empty() ? held + 1 : 0;
     if (held == looks) return {};
@@ -162,7 +162,7 @@ Result<void> RebootRun::check_pair(const ClusterView& view) {
 /// Has both nodes examine their readiness, and waits for the results.
 Result<void> RebootRun::renew_reports() {
   const auto before = own_view();
-  if (!before) return tl::unexpected{before.error()};
+  if (!before) return std::unexpected{before.error()};
   if (const auto asked = hooks_.renew_readiness(); !asked) {
     const Error& error = asked.error();
     return fail(error.code, fmt::format("duetd of {} has not renewed the readiness", self_),
@@ -239,7 +239,7 @@ Result<void> RebootRun::move_services() {
 }
 
 /// The node has served until now, so it can take the services back, unless the whole cluster is being stopped.
-tl::unexpected<Error> RebootRun::bring_back(const Error& reason) {
+std::unexpected<Error> RebootRun::bring_back(const Error& reason) {
   const auto view = view_on(self_);
   const auto checked = order(target_, RebootStep::check, job_.target_boot);
   const bool is_same_boot = checked || checked.error().code == Errc::busy;  // busy: a lock of logind
@@ -252,11 +252,11 @@ tl::unexpected<Error> RebootRun::bring_back(const Error& reason) {
 }
 
 Result<BootId> RebootRun::run() {
-  if (const auto good = check(); !good) return tl::unexpected{good.error()};
+  if (const auto good = check(); !good) return std::unexpected{good.error()};
   if (const auto fresh = renew_reports(); !fresh)
     return standing(fresh.error(), target_ + " is not rebooted", "duet why");
-  if (const auto good = check(); !good) return tl::unexpected{good.error()};
-  if (const auto moved = move_services(); !moved) return tl::unexpected{moved.error()};
+  if (const auto good = check(); !good) return std::unexpected{good.error()};
+  if (const auto moved = move_services(); !moved) return std::unexpected{moved.error()};
   hooks_.say(fmt::format("{}: rebooting; {} has recorded the leave and is serving", target_, self_));
   const Instant began = hooks_.now();
   // The shutdown may cut off the reply.

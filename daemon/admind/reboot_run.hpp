@@ -42,7 +42,7 @@ class RebootRun {
   [[nodiscard]] Result<void> check_pair(const ClusterView& view);
   [[nodiscard]] Result<std::string> takeover(ClusterView view);
   [[nodiscard]] std::optional<Finding> unhealthy(const ClusterView& view);
-  [[nodiscard]] tl::unexpected<Error> bring_back(const Error& reason);
+  [[nodiscard]] std::unexpected<Error> bring_back(const Error& reason);
   [[nodiscard]] Result<void> move_services();
 
   Nodes& nodes_;

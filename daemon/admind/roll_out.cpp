@@ -37,23 +37,23 @@ struct Rollout {
       state = fail(Errc::malformed, "its reply does not have a digest for each file", "",
                    "compare the versions: duet doctor");
     }
-    return state.map_error([&](const Error& error) { return on_node(node, error); });
+    return state.transform_error([&](const Error& error) { return on_node(node, error); });
   }
 
   /// Returns whether the last node has the new file. After `drop`, no installation can follow there.
   [[nodiscard]] Result<bool> settle() const {
     const auto final_file = step(last, FileStep::drop);
     // A machine that has replaced the last node may not list the file.
-    if (!final_file && final_file.error().code != Errc::refused) return tl::unexpected{final_file.error()};
+    if (!final_file && final_file.error().code != Errc::refused) return std::unexpected{final_file.error()};
     const bool is_new = final_file && final_file->digests == digests;
-    return step(first, is_new ? FileStep::keep : FileStep::restore).map([&](const FileState&) { return is_new; });
+    return step(first, is_new ? FileStep::keep : FileStep::restore).transform([&](const FileState&) { return is_new; });
   }
 };
 
 /// Which node has which file after a failure.
 std::string files_in_force(const Rollout& rollout) {
   const auto of_last = rollout.settle();
-  const auto of_first = of_last ? rollout.step(rollout.first, FileStep::drop) : tl::unexpected{of_last.error()};
+  const auto of_first = of_last ? rollout.step(rollout.first, FileStep::drop) : std::unexpected{of_last.error()};
   if (!of_first) {
     return "the roll-out is unfinished, and the health is not OK until it ends by itself, with the new file on both "
            "nodes or on neither";
@@ -79,7 +79,7 @@ class RolloutRun {
     }
     const auto first = take(rollout_.first, FileStep::test);
     const auto last = first ? take(rollout_.last, FileStep::test) : first;
-    if (!last) return tl::unexpected{last.error()};
+    if (!last) return std::unexpected{last.error()};
     is_copy_ = first->digests == rollout_.digests || last->digests == rollout_.digests;
     tell_doubts(rollout_.first, *first, *last);
     tell_doubts(rollout_.last, *last, *first);
@@ -114,7 +114,7 @@ class RolloutRun {
   }
 
   Result<void> install_on(const std::string& node, FileStep what, const std::vector<ObjectId>& guarded = {}) {
-    return take(node, what, guarded).map([&](const FileState& state) { tell_doubts(node, state, state); });
+    return take(node, what, guarded).transform([&](const FileState& state) { tell_doubts(node, state, state); });
   }
 
   void count_doubt(const std::string& text, bool is_of_content) {
@@ -203,7 +203,7 @@ SetupResult roll_out(Nodes& nodes, Progress& progress, const RollOutFile& wanted
 
 Result<void> finish_rollout(Nodes& nodes, const std::string& marker) {
   const auto peer = peer_of(nodes);
-  if (!peer) return tl::unexpected{peer.error()};
+  if (!peer) return std::unexpected{peer.error()};
   Rollout rollout{nodes, nodes.self(), *peer};
   std::istringstream words{marker};
   words >> rollout.change;
@@ -212,7 +212,7 @@ Result<void> finish_rollout(Nodes& nodes, const std::string& marker) {
     rollout.files.push_back({name});
   }
   if (rollout.files.empty()) return fail(Errc::malformed, "the note of an unfinished roll-out names no file");
-  return rollout.settle().map([](bool /*is_new*/) {});
+  return rollout.settle().transform([](bool /*is_new*/) {});
 }
 
 }  // namespace duet::admind

@@ -13,7 +13,7 @@ Result<std::string> SecretKeeper::keep(std::uint64_t client, const KeepSecret& w
   }
   const std::lock_guard file_lock{file_mutex_};
   const auto kept = machine_.order(ReadKey{FileKind::agent_secrets}, file_limit);
-  if (!kept) return tl::unexpected{kept.error()};
+  if (!kept) return std::unexpected{kept.error()};
   std::string reference = wanted.reference;
   if (reference.empty()) reference = reference_to(kept->content.view(), wanted.value.view());
   if (reference.empty()) reference = secret_reference(new_id());
@@ -23,8 +23,8 @@ Result<std::string> SecretKeeper::keep(std::uint64_t client, const KeepSecret& w
                   "a value of this form refers to a line of /etc/cluster/duet-secrets", "give the secret itself");
     }
     auto line = secret_line(reference, wanted.value.view());
-    if (!line) return tl::unexpected{line.error()};
-    if (const auto added = add({std::move(*line)}); !added) return tl::unexpected{added.error()};
+    if (!line) return std::unexpected{line.error()};
+    if (const auto added = add({std::move(*line)}); !added) return std::unexpected{added.error()};
   }
   const std::lock_guard held_lock{held_mutex_};
   held_[client].insert(reference);
@@ -44,7 +44,7 @@ Result<void> SecretKeeper::receive(AddSecrets offered) {
 Result<AddSecrets> SecretKeeper::offer() {
   SecretReferences needed = held();  // first: whatever is released from now on has been committed before the reading
   const auto kept = machine_.order(ReadKey{FileKind::agent_secrets}, file_limit);
-  if (!kept) return tl::unexpected{kept.error()};
+  if (!kept) return std::unexpected{kept.error()};
   needed.merge(references_in(kept->in_use));
   return AddSecrets{secrets_named(kept->content.view(), needed), kept->content};
 }
@@ -58,7 +58,7 @@ SecretReferences SecretKeeper::held() {
 
 Result<void> SecretKeeper::add(AddSecrets order) {
   order.held = references_text(held());
-  return machine_.order(MachineOrderBody{std::move(order)}, file_limit).map([](const FileState&) {});
+  return machine_.order(MachineOrderBody{std::move(order)}, file_limit).transform([](const FileState&) {});
 }
 
 }  // namespace duet::admind

@@ -42,7 +42,7 @@ std::vector<setup::AskedNode> ask_for_facts(const Tools& tools, const SetUpClust
           [&](const std::string& name, const NodeAnswer& answer) {
             const KnownNode node = known_as(tools, name);
             auto facts = part_of<NodeFacts>(answer, name);
-            if (!facts) facts = tl::unexpected{explain(facts.error(), node)};
+            if (!facts) facts = std::unexpected{explain(facts.error(), node)};
             asked.push_back({name, std::move(facts), node.addresses});
           });
   return asked;

@@ -59,7 +59,7 @@ Result<std::unique_ptr<Introduction>> TlsIntroducer::meet(const HostAddress& hos
                 "add it to /etc/hosts, or: duet host auth " + host.name + " addr=ADDRESS");
   }
   auto client = tls::Client::connect(identity_, target, boot_now() + connect_limit);
-  if (!client) return tl::unexpected{client.error()};
+  if (!client) return std::unexpected{client.error()};
   return std::make_unique<TlsIntroduction>(std::move(*client), identity_.fingerprint());
 }
 

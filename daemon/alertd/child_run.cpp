@@ -52,17 +52,17 @@ Result<void> ChildRun::start(Loop& loop, const Call& call) {
   const UniqueFd sink{ends[1]};
   fcntl(pipe_.get(), F_SETFL, O_NONBLOCK);
   const auto input = memory_file(call.input);
-  if (!input) return tl::unexpected{input.error()};
+  if (!input) return std::unexpected{input.error()};
   SpawnRequest request{call.program, {call.program}, {}, {{0, input->get()}, {1, sink.get()}, {2, sink.get()}}, true};
   for (const auto& [name, value] : call.environment) request.environment.push_back(fmt::format("{}={}", name, value));
   auto child = spawn(request);
-  if (!child) return tl::unexpected{child.error()};
+  if (!child) return std::unexpected{child.error()};
   child_ = std::move(*child);
   auto of_exit = loop.watch(child_.pidfd.get(), POLLIN, [this](short) { exited(); });
-  if (!of_exit) return tl::unexpected{of_exit.error()};
+  if (!of_exit) return std::unexpected{of_exit.error()};
   exit_watch_ = std::move(*of_exit);
   auto of_pipe = loop.watch(pipe_.get(), POLLIN, [this](short) { read_output(); });
-  if (!of_pipe) return tl::unexpected{of_pipe.error()};
+  if (!of_pipe) return std::unexpected{of_pipe.error()};
   pipe_watch_ = std::move(*of_pipe);
   return {};
 }

@@ -14,9 +14,9 @@ using namespace duet;
 
 Result<alertd::AlertSetup> fetch_from_helper() {
   auto client = ipc::Client::connect("/run/duet/alert-config.sock", {0});
-  if (!client) return tl::unexpected{client.error()};
+  if (!client) return std::unexpected{client.error()};
   const auto frame = client->receive(boot_now() + 8s);
-  if (!frame) return tl::unexpected{frame.error()};
+  if (!frame) return std::unexpected{frame.error()};
   return alertd::parse_setup(std::string{frame->begin(), frame->end()});
 }
 
@@ -25,7 +25,7 @@ Result<void> serve(Loop& loop, UniqueFd listener, const std::function<void()>& r
       .trusted = alertd::root_and({"duet"}), .admin_group = group_id("haclient"), .fetch_setup = fetch_from_helper};
   settings.webhook_environment = alertd::proxy_settings();
   const auto service = alertd::Service::create(loop, std::move(listener), std::move(settings));
-  if (!service) return tl::unexpected{service.error()};
+  if (!service) return std::unexpected{service.error()};
   run();
   return {};
 }

@@ -20,12 +20,12 @@ namespace {
 
 Result<void> run_body(const ProgramBody& body) {
   auto made = Loop::create();
-  if (!made) return tl::unexpected{made.error()};
+  if (!made) return std::unexpected{made.error()};
   Loop& loop = **made;
   const auto terminate = loop.watch_signal(SIGTERM, [&loop] { loop.stop(); });
-  if (!terminate) return tl::unexpected{terminate.error()};
+  if (!terminate) return std::unexpected{terminate.error()};
   auto listener = ipc::listen_from_systemd();
-  if (!listener) return tl::unexpected{listener.error()};
+  if (!listener) return std::unexpected{listener.error()};
   Notifier notifier{loop};
   return body(loop, std::move(*listener), [&] {
     notifier.ready();

@@ -38,7 +38,7 @@ Result<std::unique_ptr<Runner>> Runner::create(Loop& loop, UniqueFd listener, st
                            },
                            [self](ipc::ConnectionId client, const Bytes& frame) { self->serve(client, frame); },
                            [self](ipc::ConnectionId client, const std::string&) { self->runs_.erase(client); }});
-  if (!server) return tl::unexpected{server.error()};
+  if (!server) return std::unexpected{server.error()};
   runner->server_ = std::move(*server);
   return runner;
 }

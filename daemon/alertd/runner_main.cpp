@@ -18,7 +18,7 @@ Result<void> serve(Loop& loop, UniqueFd listener, const std::function<void()>& r
                                              {{"PATH", "/usr/libexec/duet/alert-bin:" + std::string{agent_search_path}},
                                               {"HOME", "/var/lib/duet-alert"},
                                               {"LC_ALL", "C"}});
-  if (!runner) return tl::unexpected{runner.error()};
+  if (!runner) return std::unexpected{runner.error()};
   std::uint64_t requests = 0;
   bool was_idle = true;
   Timer check{loop, [&] {

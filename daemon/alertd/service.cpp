@@ -50,7 +50,7 @@ Service::Service(Loop& loop, Settings settings, DurableDirectory directory)
 
 Result<std::unique_ptr<Service>> Service::create(Loop& loop, UniqueFd listener, Settings settings) {
   auto directory = DurableDirectory::open(settings.state_directory, ".");
-  if (!directory) return tl::unexpected{directory.error()};
+  if (!directory) return std::unexpected{directory.error()};
   std::unique_ptr<Service> service{new Service{loop, std::move(settings), std::move(*directory)}};
   Service* const self = service.get();
   auto server =
@@ -65,7 +65,7 @@ Result<std::unique_ptr<Service>> Service::create(Loop& loop, UniqueFd listener, 
                              self->watchers_.erase(client);
                              self->tests_.erase(client);
                            }});
-  if (!server) return tl::unexpected{server.error()};
+  if (!server) return std::unexpected{server.error()};
   service->server_ = std::move(*server);
   service->load();
   service->tick_.arm_in(self->settings_.tick);
@@ -78,7 +78,7 @@ Service::~Service() {
 
 void Service::load() {
   const auto text = directory_.read(state_file, state_file_max);
-  auto state = text ? parse_state(*text) : Result<SavedState>{tl::unexpected{text.error()}};
+  auto state = text ? parse_state(*text) : Result<SavedState>{std::unexpected{text.error()}};
   if (!state) {
     if (state.error().code == Errc::not_found) return;
     return log::write(log::Level::error, fmt::format("queued alerts are lost: {}/{} cannot be read: {}",

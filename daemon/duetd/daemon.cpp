@@ -43,9 +43,9 @@ bool Daemon::has_unfinished_stop(const DuetdOptions& options) {
 Result<std::unique_ptr<Daemon>> Daemon::create(const DuetdOptions& options) {
   if (options.socket.empty() && !options.finish_stop) wait_while_read_only(options.state_directory);
   auto loop = Loop::create();
-  if (!loop) return tl::unexpected{loop.error()};
+  if (!loop) return std::unexpected{loop.error()};
   std::unique_ptr<Daemon> daemon{new Daemon{std::move(*loop)}};
-  if (auto done = daemon->open(options); !done) return tl::unexpected{done.error()};
+  if (auto done = daemon->open(options); !done) return std::unexpected{done.error()};
   return daemon;
 }
 
@@ -54,17 +54,17 @@ Result<void> Daemon::open(const DuetdOptions& options) {
   std::optional<Tracer> trace;
   if (!options.trace_file.empty()) {
     auto opened = TraceFile::open(options.trace_file);
-    if (!opened) return tl::unexpected{opened.error()};
+    if (!opened) return std::unexpected{opened.error()};
     trace.emplace(std::move(*opened));
   }
   finishes_stop_ = options.finish_stop;
   auto listener = finishes_stop_           ? Result<UniqueFd>{}
                   : options.socket.empty() ? ipc::listen_from_systemd("duetd")
                                            : ipc::listen_on_path(options.socket, 0660);
-  if (!listener) return tl::unexpected{listener.error()};
+  if (!listener) return std::unexpected{listener.error()};
   auto store = Store::open(*loop_, options.state_directory,
                            [this](std::uint64_t token, const std::string& error) { driver_->persisted(token, error); });
-  if (!store) return tl::unexpected{store.error()};
+  if (!store) return std::unexpected{store.error()};
   driver_ = std::make_unique<Driver>(
       *loop_, options, std::move(trace),
       Driver::Handlers{[this](std::uint64_t client, const AdminReply& reply) {
@@ -83,15 +83,15 @@ Result<void> Daemon::open(const DuetdOptions& options) {
     return done;
   }
   auto member = RunRecord::open(options.run_directory, member_record);
-  if (!member) return tl::unexpected{member.error()};
+  if (!member) return std::unexpected{member.error()};
   member_ = std::move(*member);
   ByteWriter pid;
   pid.put_le(static_cast<std::uint32_t>(getpid()));
   member_.store(pid.bytes());
   auto handover = RunRecord::open(options.run_directory, "handover");
-  if (!handover) return tl::unexpected{handover.error()};
+  if (!handover) return std::unexpected{handover.error()};
   auto attempts = RunRecord::open(options.run_directory, "attempts");
-  if (!attempts) return tl::unexpected{attempts.error()};
+  if (!attempts) return std::unexpected{attempts.error()};
   if (options.socket.empty()) entry_patience_ = entry_limit;  // only systemd is known to start duet-execd and corosync
   driver_->start(std::move(*store), std::move(*handover), std::move(*attempts));
   return {};
@@ -99,7 +99,7 @@ Result<void> Daemon::open(const DuetdOptions& options) {
 
 Result<void> Daemon::admit_clients(const DuetdOptions& options, UniqueFd listener) {
   auto ipc = IpcService::create(*loop_, std::move(listener), *driver_, Role::admin);
-  if (!ipc) return tl::unexpected{ipc.error()};
+  if (!ipc) return std::unexpected{ipc.error()};
   ipc_ = std::move(*ipc);
   // Monitoring is no reason to keep a node out of its cluster.
   if (const auto done = admit_readers(options); !done) {
@@ -113,7 +113,7 @@ void Daemon::admit_agents(const DuetdOptions& options) {
   if (options.run_directory.empty()) return;
   auto listener = ipc::listen_on_path(options.run_directory + "/leave.sock", 0600);
   auto ipc = listener ? IpcService::create(*loop_, std::move(*listener), *driver_, Role::admin)
-                      : tl::unexpected{listener.error()};
+                      : std::unexpected{listener.error()};
   if (!ipc) return log::write(log::Level::warning, "the calls of agents are not answered: " + ipc.error().what);
   ipc_ = std::move(*ipc);
 }
@@ -122,9 +122,9 @@ Result<void> Daemon::admit_readers(const DuetdOptions& options) {
   if (options.read_socket.empty() && !options.socket.empty()) return {};  // not started by systemd
   auto listener = options.read_socket.empty() ? ipc::listen_from_systemd("duetd-read")
                                               : ipc::listen_on_path(options.read_socket, 0660);
-  if (!listener) return tl::unexpected{listener.error()};
+  if (!listener) return std::unexpected{listener.error()};
   auto readers = IpcService::create(*loop_, std::move(*listener), *driver_, Role::reader);
-  if (!readers) return tl::unexpected{readers.error()};
+  if (!readers) return std::unexpected{readers.error()};
   readers_ = std::move(*readers);
   return {};
 }
@@ -136,7 +136,7 @@ Result<void> Daemon::watch_signals() {
                                                           {SIGUSR1, [] { log::dump_blackbox(); }}};
   for (const auto& [number, action] : wanted) {
     auto watch = loop_->watch_signal(number, action);
-    if (!watch) return tl::unexpected{watch.error()};
+    if (!watch) return std::unexpected{watch.error()};
     signals_.push_back(std::move(*watch));
   }
   return {};

@@ -77,7 +77,7 @@ Result<std::unique_ptr<IpcService>> IpcService::create(Loop& loop, UniqueFd list
       {[self](ipc::ConnectionId connection, const ipc::PeerCredentials& peer) { return self->admit(connection, peer); },
        [self](ipc::ConnectionId connection, const Bytes& bytes) { self->frame(connection, bytes); },
        [self](ipc::ConnectionId connection, const std::string&) { self->forget(connection); }});
-  if (!server) return tl::unexpected{server.error()};
+  if (!server) return std::unexpected{server.error()};
   service->server_ = std::move(*server);
   return service;
 }

@@ -87,7 +87,7 @@ void OwnNetwork::start() {
     if (!look_.armed()) look_.arm_in(network_pause);
   };
   auto opened = net::AddressWatch::open();
-  auto watch = opened ? loop_.watch((*opened)->fd(), POLLIN, changed) : tl::unexpected{opened.error()};
+  auto watch = opened ? loop_.watch((*opened)->fd(), POLLIN, changed) : std::unexpected{opened.error()};
   if (!watch) return log::write(log::Level::warning, "cannot follow the network interfaces: " + watch.error().what);
   changes_ = std::move(*opened);
   readable_.emplace(std::move(*watch));

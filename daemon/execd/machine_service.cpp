@@ -106,7 +106,7 @@ Result<std::unique_ptr<MachineService>> MachineService::create(Loop& loop, const
   if (auto finished = service->files_.finish(); !finished) {
     log::write(log::Level::error, "cannot complete an interrupted file change: " + in_words(finished.error()));
   }
-  if (auto listening = service->listen(); !listening) return tl::unexpected{listening.error()};
+  if (auto listening = service->listen(); !listening) return std::unexpected{listening.error()};
   return service;
 }
 
@@ -146,7 +146,7 @@ MachineService::MachineService(Loop& loop, const Settings& settings, Service& ex
 Result<void> MachineService::listen() {
   auto listener = settings_.admin_socket.empty() ? ipc::listen_from_systemd("execd-admin")
                                                  : ipc::listen_on_path(settings_.admin_socket, 0660);
-  if (!listener) return tl::unexpected{listener.error()};
+  if (!listener) return std::unexpected{listener.error()};
   ipc::ServerOptions options;
   options.idle = Duration{0};
   auto server = ipc::Server::create(
@@ -154,7 +154,7 @@ Result<void> MachineService::listen() {
       {.connected = [this](ipc::ConnectionId, const ipc::PeerCredentials& peer) { return admit(peer); },
        .frame = [this](ipc::ConnectionId client, Bytes frame) { take_frame(client, std::move(frame)); },
        .closed = [](ipc::ConnectionId, const std::string&) {}});
-  if (!server) return tl::unexpected{server.error()};
+  if (!server) return std::unexpected{server.error()};
   server_ = std::move(*server);
   return {};
 }
@@ -172,7 +172,7 @@ void MachineService::take_frame(ipc::ConnectionId client, Bytes frame) {
   const Order order{client, decoded ? decoded->number : machine_order_number(frame),
                     decoded ? describe(decoded->body) : "invalid request"};
   wipe(frame);  // a key or a password may be in it
-  if (!decoded) return answer(order, tl::unexpected{decoded.error()});
+  if (!decoded) return answer(order, std::unexpected{decoded.error()});
   std::visit([&](auto& body) { take(order, body); }, decoded->body);
 }
 
@@ -262,7 +262,7 @@ void MachineService::take(const Order& order, ControlSbd& body) {
   }
   const bool taken = test_worker().run([this, order, body] {
     loop_.post([this, order, verb = body.verb, result = set_up_sbd(settings_, body)] {
-      if (!result) return answer(order, tl::unexpected{result.error()});
+      if (!result) return answer(order, std::unexpected{result.error()});
       if (changes_sbd(verb)) return switch_sbd(order, verb);
       answer(order, {}, *result);
     });
@@ -285,7 +285,7 @@ void MachineService::take(const Order& order, ChangeFile& body) {
 
 void MachineService::take(const Order& order, SurveyFiles& /*body*/) {
   const bool taken = test_worker().run([this, order] {
-    auto state = survey_files(settings_.etc_directory + "/duet/readiness.conf").map([](FileSurvey survey) {
+    auto state = survey_files(settings_.etc_directory + "/duet/readiness.conf").transform([](FileSurvey survey) {
       return FileState{.content = {}, .sha256 = {}, .survey = std::move(survey)};
     });
     loop_.post([this, order, state = std::move(state)] { answer_with(order, state); });
@@ -301,7 +301,7 @@ void MachineService::take(const Order& order, AcceptConsent& body) {
       [this, order](const Result<bool>& given) {
         if (!given) log::write(log::Level::error, "cannot record root's consent: " + in_words(given.error()));
         if (given == true) log::audit("root's pairing code was used, so roll-outs may write the servers' directories");
-        answer(order, given.map([](bool /*is_given*/) {}));
+        answer(order, given.transform([](bool /*is_given*/) {}));
       });
 }
 
@@ -313,7 +313,7 @@ void MachineService::take(const Order& order, ReadReport& body) {
 }
 
 void MachineService::answer_with(const Order& order, const Result<FileState>& file) {
-  file ? answer(order, {}, *file) : answer(order, tl::unexpected{file.error()});
+  file ? answer(order, {}, *file) : answer(order, std::unexpected{file.error()});
 }
 
 void MachineService::switch_sbd(const Order& order, SbdVerb verb) {

@@ -37,9 +37,9 @@ WorkerPool& key_reader() {
 
 Result<std::unique_ptr<Service>> Service::create(Loop& loop, const Settings& settings) {
   auto boot = read_boot_id();
-  if (!boot) return tl::unexpected{boot.error()};
+  if (!boot) return std::unexpected{boot.error()};
   auto places = Places::open(loop, settings);
-  if (!places) return tl::unexpected{places.error()};
+  if (!places) return std::unexpected{places.error()};
   if (const auto hierarchy = (*places)->cgroups()) {
     log::write(log::Level::info, "agents run in cgroups of the hierarchy " + *hierarchy);
   } else {
@@ -49,8 +49,8 @@ Result<std::unique_ptr<Service>> Service::create(Loop& loop, const Settings& set
   }
   std::unique_ptr<Service> service{new Service{loop, settings, std::move(*places), std::move(*boot)}};
   service->adopt();
-  if (auto traces = service->open_trace(); !traces) return tl::unexpected{traces.error()};
-  if (auto listening = service->listen(); !listening) return tl::unexpected{listening.error()};
+  if (auto traces = service->open_trace(); !traces) return std::unexpected{traces.error()};
+  if (auto listening = service->listen(); !listening) return std::unexpected{listening.error()};
   return service;
 }
 
@@ -134,7 +134,7 @@ void Service::adopt() {
 Result<void> Service::open_trace() {
   if (settings_.trace.empty()) return {};
   auto file = TraceFile::open(settings_.trace);
-  if (!file) return tl::unexpected{file.error()};
+  if (!file) return std::unexpected{file.error()};
   trace_.emplace(std::move(*file), boot_).adopt(operations_->kept());
   return {};
 }
@@ -142,7 +142,7 @@ Result<void> Service::open_trace() {
 Result<void> Service::listen() {
   auto listener =
       settings_.socket.empty() ? ipc::listen_from_systemd("execd") : ipc::listen_on_path(settings_.socket, 0660);
-  if (!listener) return tl::unexpected{listener.error()};
+  if (!listener) return std::unexpected{listener.error()};
   ipc::ServerOptions options;
   options.queue = reply_queue;
   options.idle = Duration{0};
@@ -152,7 +152,7 @@ Result<void> Service::listen() {
       {.connected = [this](ipc::ConnectionId id, const ipc::PeerCredentials& peer) { return admit(id, peer); },
        .frame = [this](ipc::ConnectionId, const Bytes& frame) { take_frame(frame); },
        .closed = [this](ipc::ConnectionId, const std::string& why) { disconnected(why); }});
-  if (!server) return tl::unexpected{server.error()};
+  if (!server) return std::unexpected{server.error()};
   server_ = std::move(*server);
   return {};
 }

@@ -136,7 +136,7 @@ std::optional<Result<Inventory>> ask_hypervisor(const fencehost::HostConfig& con
     hypervisor.emplace(virt::LibvirtSettings{config.uris, libvirt_limit, told});
     const bool connected = hypervisor->wait_connected(libvirt_limit);
     if (connected) {
-      found = hypervisor->list().map([&](const std::vector<virt::Domain>& domains) {
+      found = hypervisor->list().transform([&](const std::vector<virt::Domain>& domains) {
         return Inventory{domains, check_panic_devices(*hypervisor, config, domains)};
       });
       hypervisor.reset();  // it can be closed: nothing hangs in it

@@ -29,13 +29,13 @@ Result<fencehost::ConfNode> read_conf_file(const std::string& path) {
   if (!text) {
     Error error = text.error();
     error.fix = "run 'duet-virtd setup' to create it";
-    return tl::unexpected{std::move(error)};
+    return std::unexpected{std::move(error)};
   }
   auto root = fencehost::parse_conf(*text);
   if (!root) {
     Error error = root.error();
     error.what = path + ": " + error.what;
-    return tl::unexpected{std::move(error)};
+    return std::unexpected{std::move(error)};
   }
   return root;
 }
@@ -45,7 +45,7 @@ Result<xvm::Secret> read_key_file(const std::string& path, std::vector<std::stri
   if (!key) {
     Error error = key.error();
     error.fix = "make one with: dd if=/dev/urandom of=" + path + " bs=4096 count=1; chmod 0600 " + path;
-    return tl::unexpected{std::move(error)};
+    return std::unexpected{std::move(error)};
   }
   if (key->owner != geteuid() && key->owner != 0) {
     return fail(Errc::not_permitted, "key file " + path, "it belongs to user " + std::to_string(key->owner),
@@ -63,9 +63,9 @@ Result<xvm::Secret> read_key_file(const std::string& path, std::vector<std::stri
 }
 
 Result<void> make_directory(const std::string& path, unsigned mode) {
-  if (mkdir(path.c_str(), mode) != 0 && errno != EEXIST) return tl::unexpected{last_error(path)};
+  if (mkdir(path.c_str(), mode) != 0 && errno != EEXIST) return std::unexpected{last_error(path)};
   struct stat about {};
-  if (lstat(path.c_str(), &about) != 0) return tl::unexpected{last_error(path)};
+  if (lstat(path.c_str(), &about) != 0) return std::unexpected{last_error(path)};
   if (!S_ISDIR(about.st_mode) || about.st_uid != geteuid() || (about.st_mode & 022) != 0) {
     return fail(Errc::storage, path, "it must be a directory that this user owns and no other user can write to");
   }
@@ -89,12 +89,12 @@ Result<void> replace_with_backup(const std::string& path, const std::string& con
   const auto error = write_whole_file(AT_FDCWD, path, content, {.draft = fresh, .finish = verify_and_back_up});
   if (!error) return {};
   errno = error.value();
-  return tl::unexpected{refusal.value_or(last_error(path))};
+  return std::unexpected{refusal.value_or(last_error(path))};
 }
 
 Result<UniqueFd> write_pid_file(const std::string& path) {
   UniqueFd fd{open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644)};
-  if (!fd) return tl::unexpected{last_error(path)};
+  if (!fd) return std::unexpected{last_error(path)};
   // The lock, not the number, tells whether it runs: a number may belong to another process by now.
   if (flock(fd.get(), LOCK_EX | LOCK_NB) != 0) {
     return fail(Errc::busy, path, "another duet-virtd is running", "stop it, or give each its own file with -p");
@@ -102,7 +102,7 @@ Result<UniqueFd> write_pid_file(const std::string& path) {
   const std::string text = std::to_string(getpid());
   if (ftruncate(fd.get(), 0) != 0 ||
       pwrite(fd.get(), text.data(), text.size(), 0) != static_cast<ssize_t>(text.size())) {
-    return tl::unexpected{last_error(path)};
+    return std::unexpected{last_error(path)};
   }
   return fd;
 }

@@ -42,7 +42,7 @@ log::Level level_of(Weight weight) {
 Result<std::unique_ptr<Host>> Host::create(Loop& loop, HostParts parts, const fencehost::HostRules& rules,
                                            const fencehost::Permissions& permissions) {
   std::unique_ptr<Host> host{new Host{loop, std::move(parts), rules, permissions}};
-  if (auto opened = host->open(); !opened) return tl::unexpected{opened.error()};
+  if (auto opened = host->open(); !opened) return std::unexpected{opened.error()};
   return host;
 }
 
@@ -60,7 +60,7 @@ Result<void> Host::open() {
   parts_.replay.start();
   const auto watch = [this](int fd, FdWatch& into, void (Host::*ready)()) -> Result<void> {
     auto made = loop_.watch(fd, POLLIN, [this, ready](short) { (this->*ready)(); });
-    if (!made) return tl::unexpected{made.error()};
+    if (!made) return std::unexpected{made.error()};
     into = std::move(*made);
     return {};
   };
@@ -76,7 +76,7 @@ Result<void> Host::open() {
     return watch(parts_.listener.tcp->fd(), requests_, &Host::accept_callers);
   }
   auto links = net::AddressWatch::open();
-  if (!links) return tl::unexpected{links.error()};
+  if (!links) return std::unexpected{links.error()};
   links_ = std::move(*links);
   if (auto made = watch(parts_.listener.multicast->fd(), requests_, &Host::read_datagrams); !made) return made;
   if (auto made = watch(links_->fd(), link_events_, &Host::read_links); !made) return made;
@@ -96,7 +96,7 @@ void Host::join_again() {
 Result<void> Host::join() {
   if (!parts_.listener.multicast) return {};
   const auto names = parts_.listener.multicast->refresh();
-  if (!names) return tl::unexpected{names.error()};
+  if (!names) return std::unexpected{names.error()};
   std::string now;
   for (const std::string& name : *names) now += (now.empty() ? "" : ", ") + name;
   if (now.empty()) now = "nothing";

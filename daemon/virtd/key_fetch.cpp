@@ -58,7 +58,7 @@ int serve(const UniqueFd& socket, const std::string& from, const std::string& co
 
 Result<SecretText> hear(const UniqueFd& socket) {
   auto packet = receive_packet(socket.get(), true);
-  if (!packet) return tl::unexpected{packet.error()};
+  if (!packet) return std::unexpected{packet.error()};
   if (!*packet || (*packet)->bytes.empty()) return fail(Errc::backend, "the process that fetches the key died");
   Bytes& bytes = (*packet)->bytes;
   const std::string_view text{reinterpret_cast<const char*>(bytes.data()) + 1, bytes.size() - 1};
@@ -70,7 +70,7 @@ Result<SecretText> hear(const UniqueFd& socket) {
   Error error{bytes.front() == static_cast<std::uint8_t>(wait_mark) ? Errc::try_again : Errc::refused, "", "", ""};
   std::istringstream lines{std::string{text}};
   for (std::string* line : {&error.what, &error.why, &error.fix}) std::getline(lines, *line);
-  return tl::unexpected{std::move(error)};
+  return std::unexpected{std::move(error)};
 }
 
 }  // namespace
@@ -78,7 +78,7 @@ Result<SecretText> hear(const UniqueFd& socket) {
 Result<KeyFetch> KeyFetch::begin(const std::string& from, const std::string& code, const std::string& user,
                                  bool needs_domains) {
   auto channel = make_channel();
-  if (!channel) return tl::unexpected{channel.error()};
+  if (!channel) return std::unexpected{channel.error()};
   const pid_t child = fork();
   if (child < 0) return fail(Errc::backend, "cannot start a process");
   if (child == 0) {
@@ -87,9 +87,9 @@ Result<KeyFetch> KeyFetch::begin(const std::string& from, const std::string& cod
   }
   channel->helper.reset();
   auto key = hear(channel->parser);
-  if (!key) return tl::unexpected{key.error()};
+  if (!key) return std::unexpected{key.error()};
   const auto domains = hear(channel->parser);
-  if (!domains) return tl::unexpected{domains.error()};
+  if (!domains) return std::unexpected{domains.error()};
   return KeyFetch{std::move(channel->parser), std::move(*key), domains->view()};
 }
 
@@ -97,7 +97,7 @@ Result<void> KeyFetch::accepted() {
   const Bytes order{1};
   if (auto sent = send_packet(helper_.get(), order, -1, true); !sent) return sent;
   const auto done = hear(helper_);
-  if (!done) return tl::unexpected{done.error()};
+  if (!done) return std::unexpected{done.error()};
   return {};
 }
 

@@ -35,9 +35,9 @@ Result<KeyPair> KeyPair::open(const std::string& path) {
   const std::filesystem::path file{path};
   const std::filesystem::path folder = file.parent_path();
   auto directory = DurableDirectory::make(folder.parent_path().string(), folder.filename().string(), 0755);
-  if (!directory) return tl::unexpected{directory.error()};
+  if (!directory) return std::unexpected{directory.error()};
   auto turn = take_turn(path + ".lock");
-  if (!turn) return tl::unexpected{turn.error()};
+  if (!turn) return std::unexpected{turn.error()};
   const std::string name = file.filename().string();
   return KeyPair{std::move(*directory), std::move(*turn), name, former_key_of(name)};
 }
@@ -45,15 +45,15 @@ Result<KeyPair> KeyPair::open(const std::string& path) {
 Result<SecretText> KeyPair::read(const std::string& name) const {
   auto content = directory_.read(name, xvm::key_bytes_max);
   if (!content && content.error().code == Errc::not_found) return SecretText{};
-  if (!content) return tl::unexpected{content.error()};
+  if (!content) return std::unexpected{content.error()};
   return SecretText{std::move(*content)};
 }
 
 Result<KeyPair::Taken> KeyPair::accept(const SecretText& key) const {
   const auto present = read(name_);
   const auto former = read(former_);
-  if (!present) return tl::unexpected{present.error()};
-  if (!former) return tl::unexpected{former.error()};
+  if (!present) return std::unexpected{present.error()};
+  if (!former) return std::unexpected{former.error()};
   const bool replacing = !former->empty() && !(*former == *present);
   // Who wrote it may have been killed before it started the daemon again.
   if (key == *present) return replacing ? Taken::added : Taken::known;
@@ -65,20 +65,20 @@ Result<KeyPair::Taken> KeyPair::accept(const SecretText& key) const {
                 "finish the replacement first; on a node: duet stonith key distribute HOST");
   }
   if (!present->empty()) {
-    if (auto kept = directory_.keep(name_, former_); !kept) return tl::unexpected{kept.error()};
+    if (auto kept = directory_.keep(name_, former_); !kept) return std::unexpected{kept.error()};
   }
-  if (auto written = directory_.write(name_, key.view(), 0600); !written) return tl::unexpected{written.error()};
+  if (auto written = directory_.write(name_, key.view(), 0600); !written) return std::unexpected{written.error()};
   return Taken::added;
 }
 
 Result<bool> KeyPair::settle_on(const SecretText& key) const {
   const auto former = read(former_);
-  if (!former) return tl::unexpected{former.error()};
+  if (!former) return std::unexpected{former.error()};
   if (former->empty()) return false;
   const auto present = read(name_);
-  if (!present) return tl::unexpected{present.error()};
+  if (!present) return std::unexpected{present.error()};
   const auto gone = *present == key ? directory_.remove(former_) : directory_.rename(former_, name_);
-  if (!gone) return tl::unexpected{gone.error()};
+  if (!gone) return std::unexpected{gone.error()};
   return true;
 }
 

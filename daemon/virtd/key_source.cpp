@@ -28,7 +28,7 @@ std::string own_name() {
 
 Result<KeySource> KeySource::connect(const std::string& from, const std::string& code) {
   const auto key = setup::pairing_key(code);
-  if (!key) return tl::unexpected{key.error()};
+  if (!key) return std::unexpected{key.error()};
   tls::Target target{from, {}, {}, connect_limit};
   std::istringstream names{from};
   for (std::string name; std::getline(names, name, ',');) {
@@ -39,9 +39,9 @@ Result<KeySource> KeySource::connect(const std::string& from, const std::string&
   }
   // Known to nobody, and gone with this process: the code is what counts.
   const auto identity = tls::Identity::generate();
-  if (!identity) return tl::unexpected{identity.error()};
+  if (!identity) return std::unexpected{identity.error()};
   auto client = tls::Client::connect(*identity, target, boot_now() + connect_limit);
-  if (!client) return tl::unexpected{client.error()};
+  if (!client) return std::unexpected{client.error()};
   const Bytes exporter = client->exporter();
   setup::PairingSession session{
       {exporter.begin(), exporter.end()}, identity->fingerprint(), client->peer_fingerprint()};
@@ -53,13 +53,13 @@ Result<FenceKey> KeySource::ask(FetchFenceKey request, Duration limit) {
   request.host = own_name();
   request.proof = setup::pairing_proof(key_, setup::PairingSide::caller, session_);
   const auto sent = client_.send(encode(NodeRequest{1, {}, std::move(request)}), deadline);
-  if (!sent) return tl::unexpected{sent.error()};
+  if (!sent) return std::unexpected{sent.error()};
   auto answer = client_.receive(deadline, node_body_max);
-  if (!answer) return tl::unexpected{answer.error()};
+  if (!answer) return std::unexpected{answer.error()};
   auto reply = decode_node_reply(*answer);
   wipe(*answer);
-  if (!reply) return tl::unexpected{reply.error()};
-  if (reply->error) return tl::unexpected{std::move(*reply->error)};
+  if (!reply) return std::unexpected{reply.error()};
+  if (reply->error) return std::unexpected{std::move(*reply->error)};
   auto* const given = std::get_if<FenceKey>(&reply->body);
   const std::string expected = setup::pairing_proof(key_, setup::PairingSide::answerer, session_);
   if (given == nullptr || !setup::same_proof(given->proof, expected)) {
@@ -76,7 +76,7 @@ Result<FenceKey> KeySource::fetch(bool needs_domains) {
 
 Result<void> KeySource::accepted() {
   const auto done = ask({{}, {}, true}, change_limit);
-  if (!done) return tl::unexpected{done.error()};
+  if (!done) return std::unexpected{done.error()};
   return {};
 }
 

@@ -31,7 +31,7 @@ NoticeSender::NoticeSender(Loop& loop, UniqueFd follower, std::vector<Sha256> ke
 
 Result<void> NoticeSender::start() {
   auto watch = loop_.watch(follower_.get(), POLLIN, [this](short) { read(); });
-  if (!watch) return tl::unexpected{watch.error()};
+  if (!watch) return std::unexpected{watch.error()};
   events_ = std::move(*watch);
   return {};
 }

@@ -374,7 +374,7 @@ void Power::forget_gone(const Domain& domain) {
 
 Result<std::vector<xvm::HostRecord>> Power::list(const Order& order) {
   auto all = hypervisor_.list();
-  if (!all) return tl::unexpected{all.error()};
+  if (!all) return std::unexpected{all.error()};
   std::vector<xvm::HostRecord> visible;
   for (const Domain& domain : *all) {
     if (visible.size() >= fencehost::listed_domains_max) break;

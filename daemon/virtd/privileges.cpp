@@ -41,7 +41,7 @@ Result<passwd> find_user(const std::string& name) {
 Result<void> empty_bounding_set() {
   for (unsigned long capability = 0; prctl(PR_CAPBSET_READ, capability, 0, 0, 0) >= 0; ++capability) {
     if (prctl(PR_CAPBSET_DROP, capability, 0, 0, 0) != 0 && errno != EPERM) {
-      return tl::unexpected{rights_error("capability bounding set")};
+      return std::unexpected{rights_error("capability bounding set")};
     }
   }
   return {};
@@ -52,13 +52,13 @@ Result<void> drop_capabilities() {
   static_cast<void>(prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_CLEAR_ALL, 0, 0, 0));
   __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};
   std::array<__user_cap_data_struct, _LINUX_CAPABILITY_U32S_3> none{};
-  if (syscall(SYS_capset, &header, none.data()) != 0) return tl::unexpected{rights_error("capset")};
+  if (syscall(SYS_capset, &header, none.data()) != 0) return std::unexpected{rights_error("capset")};
   return {};
 }
 
 Result<void> seal() {
-  if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) return tl::unexpected{rights_error("no new privileges")};
-  if (prctl(PR_SET_DUMPABLE, 0, 0, 0, 0) != 0) return tl::unexpected{rights_error("not dumpable")};
+  if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) return std::unexpected{rights_error("no new privileges")};
+  if (prctl(PR_SET_DUMPABLE, 0, 0, 0, 0) != 0) return std::unexpected{rights_error("not dumpable")};
   return {};
 }
 
@@ -66,12 +66,12 @@ Result<void> seal() {
 
 Result<void> become(const std::string& user) {
   const auto entry = find_user(user);
-  if (!entry) return tl::unexpected{entry.error()};
+  if (!entry) return std::unexpected{entry.error()};
   if (entry->pw_uid == 0) return fail(Errc::refused, "user " + user, "it is root");
-  if (setgroups(0, nullptr) != 0) return tl::unexpected{rights_error("setgroups")};
-  if (setresgid(entry->pw_gid, entry->pw_gid, entry->pw_gid) != 0) return tl::unexpected{rights_error("setresgid")};
+  if (setgroups(0, nullptr) != 0) return std::unexpected{rights_error("setgroups")};
+  if (setresgid(entry->pw_gid, entry->pw_gid, entry->pw_gid) != 0) return std::unexpected{rights_error("setresgid")};
   if (auto emptied = empty_bounding_set(); !emptied) return emptied;
-  if (setresuid(entry->pw_uid, entry->pw_uid, entry->pw_uid) != 0) return tl::unexpected{rights_error("setresuid")};
+  if (setresuid(entry->pw_uid, entry->pw_uid, entry->pw_uid) != 0) return std::unexpected{rights_error("setresuid")};
   if (auto dropped = drop_capabilities(); !dropped) return dropped;
   if (setresuid(0, 0, 0) == 0) return fail(Errc::backend, "dropping root privileges", "the process could regain them");
   return seal();
@@ -81,10 +81,10 @@ Result<void> become_helper(const std::string& user) {
   if (auto emptied = empty_bounding_set(); !emptied) return emptied;
   if (!user.empty()) {
     const auto entry = find_user(user);
-    if (!entry) return tl::unexpected{entry.error()};
-    if (initgroups(user.c_str(), entry->pw_gid) != 0) return tl::unexpected{rights_error("initgroups")};
-    if (setresgid(entry->pw_gid, entry->pw_gid, entry->pw_gid) != 0) return tl::unexpected{rights_error("setresgid")};
-    if (setresuid(entry->pw_uid, entry->pw_uid, entry->pw_uid) != 0) return tl::unexpected{rights_error("setresuid")};
+    if (!entry) return std::unexpected{entry.error()};
+    if (initgroups(user.c_str(), entry->pw_gid) != 0) return std::unexpected{rights_error("initgroups")};
+    if (setresgid(entry->pw_gid, entry->pw_gid, entry->pw_gid) != 0) return std::unexpected{rights_error("setresgid")};
+    if (setresuid(entry->pw_uid, entry->pw_uid, entry->pw_uid) != 0) return std::unexpected{rights_error("setresuid")};
   }
   if (auto dropped = drop_capabilities(); !dropped) return dropped;
   return seal();
@@ -117,8 +117,8 @@ Result<void> only_local_sockets() {
   std::copy(code.begin(), code.end(), whole.begin());
   whole[8] = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EAFNOSUPPORT);
   const sock_fprog filter{static_cast<unsigned short>(whole.size()), whole.data()};
-  if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) return tl::unexpected{rights_error("no new privileges")};
-  if (prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) != 0) return tl::unexpected{rights_error("seccomp")};
+  if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) return std::unexpected{rights_error("no new privileges")};
+  if (prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) != 0) return std::unexpected{rights_error("seccomp")};
   return {};
 }
 

@@ -61,9 +61,9 @@ bool write_all(int fd, ByteView bytes, std::size_t at) {
 /// nothing from it.
 Result<UniqueFd> open_slots(const std::string& path, ByteView key, std::size_t slots) {
   UniqueFd fd{::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600)};
-  if (!fd) return tl::unexpected{replay_error(path)};
+  if (!fd) return std::unexpected{replay_error(path)};
   struct stat about {};
-  if (fstat(fd.get(), &about) != 0) return tl::unexpected{replay_error(path)};
+  if (fstat(fd.get(), &about) != 0) return std::unexpected{replay_error(path)};
   if (!S_ISREG(about.st_mode) || about.st_uid != geteuid() || (about.st_mode & 077) != 0) {
     return fail(Errc::not_permitted, path, "it must be a regular file that only this user can access", "remove it");
   }
@@ -73,18 +73,18 @@ Result<UniqueFd> open_slots(const std::string& path, ByteView key, std::size_t s
   const Bytes header = header_for(key);
   Bytes found(header_bytes);
   const ssize_t got = pread(fd.get(), found.data(), found.size(), 0);
-  if (got < 0) return tl::unexpected{replay_error(path)};
+  if (got < 0) return std::unexpected{replay_error(path)};
   const auto size = static_cast<off_t>(size_of(slots));
   const bool ours = static_cast<std::size_t>(got) == header_bytes && found == header;
   if (ours && about.st_size == size && about.st_blocks * 512 >= size) return fd;
-  if (!ours && ftruncate(fd.get(), 0) != 0) return tl::unexpected{replay_error(path)};
+  if (!ours && ftruncate(fd.get(), 0) != 0) return std::unexpected{replay_error(path)};
   if (const int error = posix_fallocate(fd.get(), 0, size); error != 0) {
     return fail(Errc::storage, path, std::strerror(error),
                 "its disk needs room for " + std::to_string(size) + " bytes");
   }
   if (ours) return fd;
   // Last: a file whose making was broken off has none, and is made again.
-  if (!write_all(fd.get(), header, 0) || fsync(fd.get()) != 0) return tl::unexpected{replay_error(path)};
+  if (!write_all(fd.get(), header, 0) || fsync(fd.get()) != 0) return std::unexpected{replay_error(path)};
   return fd;
 }
 
@@ -92,7 +92,7 @@ Result<UniqueFd> open_slots(const std::string& path, ByteView key, std::size_t s
 
 Result<ReplayFile> ReplayFile::open(const std::string& folder, ByteView key) {
   auto fd = open_slots(path_for(folder, key), key, replay_slots);
-  if (!fd) return tl::unexpected{fd.error()};
+  if (!fd) return std::unexpected{fd.error()};
   return ReplayFile{std::move(*fd)};
 }
 
@@ -100,7 +100,7 @@ Result<void> ReplayFile::load(fencehost::ReplayMemory& memory) {
   Bytes block(4096 * replay_slot_bytes);
   for (std::size_t at = header_bytes; at < size_of(replay_slots);) {
     const ssize_t read = pread(fd_.get(), block.data(), block.size(), static_cast<off_t>(at));
-    if (read < 0) return tl::unexpected{replay_error("replay memory")};
+    if (read < 0) return std::unexpected{replay_error("replay memory")};
     const auto size = static_cast<std::size_t>(read);
     for (std::size_t i = 0; i + replay_slot_bytes <= size; i += replay_slot_bytes) {
       const auto slot = fencehost::decode_slot(ByteView{block}.subspan(i, replay_slot_bytes));
@@ -115,22 +115,22 @@ Result<void> ReplayFile::load(fencehost::ReplayMemory& memory) {
 Result<void> ReplayFile::write(const std::vector<ReplaySlot>& slots) {
   for (const ReplaySlot& slot : slots) {
     if (!write_all(fd_.get(), fencehost::encode_slot(slot), place_of(slot, replay_slots))) {
-      return tl::unexpected{replay_error("replay memory")};
+      return std::unexpected{replay_error("replay memory")};
     }
   }
-  if (fdatasync(fd_.get()) != 0) return tl::unexpected{replay_error("replay memory")};
+  if (fdatasync(fd_.get()) != 0) return std::unexpected{replay_error("replay memory")};
   return {};
 }
 
 Result<ReplayRing> ReplayRing::open(const std::string& folder, ByteView key) {
   const std::string path = path_for(folder, key);
   auto fd = open_slots(path, key, replay_ring_slots);
-  if (!fd) return tl::unexpected{fd.error()};
+  if (!fd) return std::unexpected{fd.error()};
   struct statfs where {};
-  if (fstatfs(fd->get(), &where) != 0) return tl::unexpected{replay_error(path)};
+  if (fstatfs(fd->get(), &where) != 0) return std::unexpected{replay_error(path)};
   const bool in_memory = where.f_type == TMPFS_MAGIC || where.f_type == RAMFS_MAGIC;
   void* mapped = mmap(nullptr, size_of(replay_ring_slots), PROT_READ | PROT_WRITE, MAP_SHARED, fd->get(), 0);
-  if (mapped == MAP_FAILED) return tl::unexpected{replay_error(path)};
+  if (mapped == MAP_FAILED) return std::unexpected{replay_error(path)};
   // Not allowed to everybody; without it the pages might have to come back from swap first.
   static_cast<void>(mlock(mapped, size_of(replay_ring_slots)));
   return ReplayRing{std::move(*fd), static_cast<std::uint8_t*>(mapped), in_memory};

@@ -98,11 +98,11 @@ xvm::Block mark_of(const std::optional<xvm::Secret>& secret) {
 Result<void> open_former(const Options& options, Prepared& prepared, ReplayStore& replay) {
   auto former = read_key_file(former_key_of(prepared.config.key_file), prepared.config.warnings);
   if (!former && former.error().code == Errc::not_found) return {};
-  if (!former) return tl::unexpected{former.error()};
+  if (!former) return std::unexpected{former.error()};
   prepared.former = std::move(*former);
   if (prepared.former->fingerprint() == prepared.secret->fingerprint()) return {};  // a second name of the same file
   auto store = ReplayStore::open(options.state_directory, options.run_directory, mark_of(prepared.former));
-  if (!store) return tl::unexpected{store.error()};
+  if (!store) return std::unexpected{store.error()};
   replay.add(std::move(*store));
   prepared.config.warnings.push_back("the former key (fingerprint " + prepared.former->fingerprint() +
                                      ") is also accepted until the nodes have the new one: duet-virtd setup --from");
@@ -113,7 +113,7 @@ Result<Listening> open_listener(const fencehost::HostConfig& config, std::string
   if (config.listener == fencehost::Listener::tcp) {
     description = config.address.to_string() + " TCP port " + std::to_string(config.port);
     auto tcp = TcpListener::open(config.address, config.port);
-    if (!tcp) return tl::unexpected{tcp.error()};
+    if (!tcp) return std::unexpected{tcp.error()};
     return Listening{.tcp = std::move(*tcp)};
   }
   const net::IpAddress group = config.group;
@@ -123,7 +123,7 @@ Result<Listening> open_listener(const fencehost::HostConfig& config, std::string
   const bool usual_group = group.to_string() == xvm::default_group(config.family);
   auto multicast = net::MulticastListener::open(
       {.group = group, .port = config.port, .interface = config.interface, .all_hosts = usual_group});
-  if (!multicast) return tl::unexpected{multicast.error()};
+  if (!multicast) return std::unexpected{multicast.error()};
   return Listening{.multicast = std::move(*multicast)};
 }
 
@@ -135,25 +135,25 @@ Result<HostParts> open_parts(const Options& options, Prepared& prepared, UniqueF
   if (!secret) {
     // "none" twice is an explicit choice; everything else needs a key, and never falls back to having none (X1).
     if (config.least_hash != xvm::HashType::none || config.auth != xvm::HashType::none) {
-      return tl::unexpected{secret.error()};
+      return std::unexpected{secret.error()};
     }
     config.warnings.push_back(secret.error().what + ": " + secret.error().why + "; only unsigned requests are served");
   }
   auto listener = open_listener(config, prepared.description);
-  if (!listener) return tl::unexpected{listener.error()};
-  if (auto made = make_directory(options.state_directory, 0700); !made) return tl::unexpected{made.error()};
-  if (auto made = make_directory(options.run_directory, 0755); !made) return tl::unexpected{made.error()};
+  if (!listener) return std::unexpected{listener.error()};
+  if (auto made = make_directory(options.state_directory, 0700); !made) return std::unexpected{made.error()};
+  if (auto made = make_directory(options.run_directory, 0755); !made) return std::unexpected{made.error()};
   auto replay = ReplayStore::open(options.state_directory, options.run_directory, mark_of(prepared.secret));
-  if (!replay) return tl::unexpected{replay.error()};
+  if (!replay) return std::unexpected{replay.error()};
   if (prepared.secret) {
-    if (auto opened = open_former(options, prepared, *replay); !opened) return tl::unexpected{opened.error()};
+    if (auto opened = open_former(options, prepared, *replay); !opened) return std::unexpected{opened.error()};
   }
   if (!replay->in_memory()) {
     config.warnings.push_back(options.run_directory +
                               " is on a disk, not on a tmpfs as /run is: a hanging disk would delay fencing");
   }
   auto status = ipc::listen_on_path(options.run_directory + "/status", 0600);
-  if (!status) return tl::unexpected{status.error()};
+  if (!status) return std::unexpected{status.error()};
   std::vector<Sha256> notice_keys;
   for (const auto* key : {&prepared.secret, &prepared.former}) {
     if (*key) notice_keys.push_back(xvm::notice_key(**key));

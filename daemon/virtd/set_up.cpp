@@ -88,7 +88,7 @@ const ConfNode* section_of(const ConfNode& root, Listener listener) {
 /// The first IPv4 address, or else the first IPv6 address that is not link-local.
 Result<std::string> address_on(const std::string& interface) {
   const auto network = net::read_network();
-  if (!network) return tl::unexpected{network.error()};
+  if (!network) return std::unexpected{network.error()};
   const net::Link* const link = network->find_link(interface);
   for (const net::Family family : {net::Family::ipv4, net::Family::ipv6}) {
     for (const net::Address& own : network->addresses) {
@@ -103,7 +103,7 @@ Result<std::string> address_on(const std::string& interface) {
 /// Adds where the listener is to listen, if neither an option nor the file says that.
 Result<SetUpWishes> with_place(const ConfNode& root, SetUpWishes wishes) {
   const auto listener = listener_for(root, wishes);
-  if (!listener) return tl::unexpected{listener.error()};
+  if (!listener) return std::unexpected{listener.error()};
   const ConfNode* const section = section_of(root, *listener);
   const bool tcp = *listener == Listener::tcp;
   if (tcp && !wishes.address.empty()) {
@@ -114,12 +114,12 @@ Result<SetUpWishes> with_place(const ConfNode& root, SetUpWishes wishes) {
   if (wishes.interface.empty()) {
     if (section != nullptr && (!tcp || section->find_value("address") != nullptr)) return wishes;
     const auto bridge = bridge_of_domains(links_folder);
-    if (!bridge) return tl::unexpected{bridge.error()};
+    if (!bridge) return std::unexpected{bridge.error()};
     wishes.interface = *bridge;
   }
   if (!tcp) return wishes;
   const auto address = address_on(std::exchange(wishes.interface, {}));
-  if (!address) return tl::unexpected{address.error()};
+  if (!address) return std::unexpected{address.error()};
   wishes.address = *address;
   return wishes;
 }
@@ -127,9 +127,9 @@ Result<SetUpWishes> with_place(const ConfNode& root, SetUpWishes wishes) {
 /// What is written is what will be read.
 Result<fencehost::HostConfig> read_back(const ConfNode& root) {
   const auto text = fencehost::write_conf(root);
-  if (!text) return tl::unexpected{text.error()};
+  if (!text) return std::unexpected{text.error()};
   const auto again = fencehost::parse_conf(*text);
-  if (!again) return tl::unexpected{again.error()};
+  if (!again) return std::unexpected{again.error()};
   return fencehost::read_host_config(*again);
 }
 
@@ -137,19 +137,19 @@ Result<std::optional<ConfNode>> existing_conf(const std::string& path) {
   auto read = read_conf_file(path);
   if (read) return std::optional{std::move(*read)};
   if (read.error().code == Errc::not_found) return std::optional<ConfNode>{};
-  return tl::unexpected{read.error()};  // somebody's work, which is not replaced for a mistake in it
+  return std::unexpected{read.error()};  // somebody's work, which is not replaced for a mistake in it
 }
 
 /// True if the file has changed.
 Result<bool> write_conf(const std::string& path, const std::optional<ConfNode>& existing, const ConfNode& root,
                         const SetUpWishes& wishes, const Print& print) {
   const auto text = fencehost::write_conf(root);
-  if (!text) return tl::unexpected{text.error()};
+  if (!text) return std::unexpected{text.error()};
   if (existing && fencehost::write_conf(*existing).value_or("") == *text) {
     print(path + " exists and is left unchanged");
     return false;
   }
-  if (auto written = replace_with_backup(path, *text); !written) return tl::unexpected{written.error()};
+  if (auto written = replace_with_backup(path, *text); !written) return std::unexpected{written.error()};
   print(path + " written" + (wishes.interface.empty() ? "" : ", interface " + wishes.interface) +
         (wishes.address.empty() ? "" : ", address " + wishes.address));
   return true;
@@ -158,10 +158,10 @@ Result<bool> write_conf(const std::string& path, const std::optional<ConfNode>& 
 Result<void> make_key(const std::string& path, const Print& print) {
   if (access(path.c_str(), F_OK) == 0) return {};
   const auto files = KeyPair::open(path);
-  if (!files) return tl::unexpected{files.error()};
+  if (!files) return std::unexpected{files.error()};
   std::string random(new_key_bytes, '\0');
   fill_random({reinterpret_cast<std::uint8_t*>(random.data()), random.size()});
-  if (const auto written = files->accept(std::move(random)); !written) return tl::unexpected{written.error()};
+  if (const auto written = files->accept(std::move(random)); !written) return std::unexpected{written.error()};
   print(path +
         " created. The nodes need the same key. To use their key instead, run 'duet stonith key distribute HOST' on a "
         "node");
@@ -174,7 +174,7 @@ Result<void> restart_daemon(const Options& options, const Print& print) {
   if (!options.set_up.restart || access("/run/systemd/system", F_OK) != 0) return {};
   // systemd allows 90 s each for the stop and the start.
   const auto ran = run_to_end({.command = {systemctl, "try-restart", "duet-virtd.service"}, .limit = 200s});
-  if (!ran) return tl::unexpected{ran.error()};
+  if (!ran) return std::unexpected{ran.error()};
   if (ran->end.succeeded()) {
     print("duet-virtd restarted if it was running");
     return {};
@@ -187,7 +187,7 @@ Result<void> restart_daemon(const Options& options, const Print& print) {
 Result<void> take_key(const Options& options, const std::string& path, const KeyPair& files, KeyFetch& fetch,
                       const Print& print) {
   const auto taken = files.accept(fetch.key());
-  if (!taken) return tl::unexpected{taken.error()};
+  if (!taken) return std::unexpected{taken.error()};
   const bool added = *taken == KeyPair::Taken::added;
   print(path + (added ? " now holds the nodes' key" : " already holds the nodes' key"));
   if (added) {
@@ -203,7 +203,7 @@ Result<void> take_key(const Options& options, const std::string& path, const Key
   }
   print("the nodes use this key");
   const auto settled = files.settle_on(fetch.key());
-  if (!settled) return tl::unexpected{settled.error()};
+  if (!settled) return std::unexpected{settled.error()};
   return *settled ? restart_daemon(options, print) : Result<void>{};
 }
 
@@ -211,31 +211,31 @@ Result<void> take_key(const Options& options, const std::string& path, const Key
 Result<void> write_conf_and_key(const Options& options, const Print& print) {
   const SetUpWishes& typed = options.set_up;
   const auto existing = existing_conf(options.conf_file);
-  if (!existing) return tl::unexpected{existing.error()};
+  if (!existing) return std::unexpected{existing.error()};
   const bool is_new = !*existing;
   const auto wishes = with_place(existing->value_or(ConfNode{}), typed);
-  if (!wishes) return tl::unexpected{wishes.error()};
+  if (!wishes) return std::unexpected{wishes.error()};
   auto root = configured(*existing, *wishes, wishes->interface);
-  if (!root) return tl::unexpected{root.error()};
+  if (!root) return std::unexpected{root.error()};
   const auto config = read_back(*root);
-  if (!config) return tl::unexpected{config.error()};
-  if (const auto nodes = nodes_of(typed.domains); !nodes) return tl::unexpected{nodes.error()};
+  if (!config) return std::unexpected{config.error()};
+  if (const auto nodes = nodes_of(typed.domains); !nodes) return std::unexpected{nodes.error()};
   std::optional<KeyPair> files;
   std::optional<KeyFetch> fetch;
   if (!typed.from.empty()) {
     auto opened = KeyPair::open(config->key_file);
-    if (!opened) return tl::unexpected{opened.error()};
+    if (!opened) return std::unexpected{opened.error()};
     files.emplace(std::move(*opened));
     std::string code = typed.token;
     if (code == "-") std::getline(std::cin, code);
     auto begun = KeyFetch::begin(typed.from, code, options.user, is_new && typed.domains.empty());
-    if (!begun) return tl::unexpected{begun.error()};
+    if (!begun) return std::unexpected{begun.error()};
     fetch.emplace(std::move(*begun));
   }
   const auto regrouped = limit_key(*root, is_new, typed, fetch ? fetch->domains() : "", print);
-  if (!regrouped) return tl::unexpected{regrouped.error()};
+  if (!regrouped) return std::unexpected{regrouped.error()};
   const auto changed = write_conf(options.conf_file, *existing, *root, *wishes, print);
-  if (!changed) return tl::unexpected{changed.error()};
+  if (!changed) return std::unexpected{changed.error()};
   auto key =
       files && fetch ? take_key(options, config->key_file, *files, *fetch, print) : make_key(config->key_file, print);
   const bool moved = *changed && !(typed.listener.empty() && typed.address.empty() && typed.interface.empty());
@@ -266,7 +266,7 @@ Result<ConfNode> configured(std::optional<ConfNode> existing, const SetUpWishes&
   set_wanted(libvirt, "uri", wishes.uri);
   set_missing(libvirt, "uri", "qemu:///system");
   const auto listener = listener_for(root, wishes);
-  if (!listener) return tl::unexpected{listener.error()};
+  if (!listener) return std::unexpected{listener.error()};
   const ConfNode* const used = section_of(root, listener_of(root));
   const std::string* const used_key = used != nullptr ? used->find_value("key_file") : nullptr;
   // The nodes keep their key when the listener changes.
@@ -291,7 +291,7 @@ Result<bool> limit_key(ConfNode& root, bool is_new, const SetUpWishes& wishes, c
                        const Print& print) {
   const bool by_root = !wishes.domains.empty();
   const auto nodes = by_root ? nodes_of(wishes.domains) : offered_nodes(offered);
-  if (!nodes) return tl::unexpected{nodes.error()};
+  if (!nodes) return std::unexpected{nodes.error()};
   if (nodes->empty() && is_new) {
     return fail(Errc::invalid_argument, "the virtual machines of the pair are not known",
                 "without them, the key could power off every guest of this host",
@@ -299,12 +299,12 @@ Result<bool> limit_key(ConfNode& root, bool is_new, const SetUpWishes& wishes, c
   }
   if (nodes->empty()) return false;
   const auto config = read_back(root);
-  if (!config) return tl::unexpected{config.error()};
+  if (!config) return std::unexpected{config.error()};
   const bool has_groups = config->groups.has_value();
   const auto known = has_groups ? known_domains(*config) : std::vector<fencehost::DomainId>{};
   ConfNode limited = root;
   if (!allow_pair(limited, *nodes, known)) return false;
-  if (const auto readable = read_back(limited); !readable) return tl::unexpected{readable.error()};
+  if (const auto readable = read_back(limited); !readable) return std::unexpected{readable.error()};
   const std::string domains = escape_line(by_root ? wishes.domains : offered, limits::preview_length);
   if (!by_root && !is_new && (!has_groups || has_group_of(root, *nodes, known))) {
     print(std::string{has_groups ? "the groups stay as they are. If 'duet stonith test' fails on a node"

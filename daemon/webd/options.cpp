@@ -31,14 +31,14 @@ constexpr std::array<option, 11> long_options{{{"listen", required_argument, nul
                                                {"version", no_argument, nullptr, version_id},
                                                {nullptr, 0, nullptr, 0}}};
 
-tl::unexpected<Error> bad_option(std::string_view what, std::string why) {
+std::unexpected<Error> bad_option(std::string_view what, std::string why) {
   return fail(Errc::invalid_argument, escape_line(what, 80), std::move(why), "duet-webd --help");
 }
 
 Result<void> take_option(int id, const std::string& value, Options& options) {
   if (id == listen_id) {
     const auto address = http::ListenAddress::parse(value, default_port);
-    if (!address) return tl::unexpected{address.error()};
+    if (!address) return std::unexpected{address.error()};
     options.listen = *address;
   }
   if (id == host_id) {
@@ -105,10 +105,10 @@ Result<Options> parse_options(int argc, char** argv) {
       if (value.empty()) return bad_option(name, "has an empty value");
       if (id != host_id && !given.insert(id).second) return bad_option(name, "can be given only once");
     }
-    if (auto taken = take_option(id, value, options); !taken) return tl::unexpected{taken.error()};
+    if (auto taken = take_option(id, value, options); !taken) return std::unexpected{taken.error()};
   }
   if (optind < argc) return bad_option(argv[optind], "is not a valid option");
-  if (auto safe = check_protection(options); !safe) return tl::unexpected{safe.error()};
+  if (auto safe = check_protection(options); !safe) return std::unexpected{safe.error()};
   return options;
 }
 
@@ -133,11 +133,11 @@ const char* help_text() {
 
 Result<Credentials> read_credentials(const Options& options) {
   auto certificate = read_credential(options.certificate_file, false);
-  if (!certificate) return tl::unexpected{certificate.error()};
+  if (!certificate) return std::unexpected{certificate.error()};
   auto key = read_credential(options.key_file, true);
-  if (!key) return tl::unexpected{key.error()};
+  if (!key) return std::unexpected{key.error()};
   auto token = read_credential(options.token_file, true);
-  if (!token) return tl::unexpected{token.error()};
+  if (!token) return std::unexpected{token.error()};
   token->erase(token->find_last_not_of(" \t\r\n") + 1);
   const bool printable = std::all_of(token->begin(), token->end(), [](char c) { return c >= ' ' && c <= '~'; });
   if (!options.token_file.empty() && (token->size() < shortest_token || !printable || token->front() == ' ')) {

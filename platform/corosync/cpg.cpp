@@ -52,7 +52,7 @@ struct Cpg::Callbacks {
 
 Result<std::unique_ptr<Cpg>> Cpg::join(const std::string& group) {
   std::unique_ptr<Cpg> cpg{new Cpg};
-  if (auto opened = cpg->open(group); !opened) return tl::unexpected{opened.error()};
+  if (auto opened = cpg->open(group); !opened) return std::unexpected{opened.error()};
   return cpg;
 }
 
@@ -89,7 +89,7 @@ Result<std::vector<Cpg::Event>> Cpg::dispatch(std::size_t limit) {
   for (std::size_t i = 0; i < limit; ++i) {
     const cs_error_t code = cpg_dispatch(handle_, CS_DISPATCH_ONE_NONBLOCKING);
     if (code == CS_ERR_TRY_AGAIN) break;
-    if (auto done = check(code, "cpg_dispatch"); !done) return tl::unexpected{done.error()};
+    if (auto done = check(code, "cpg_dispatch"); !done) return std::unexpected{done.error()};
   }
   return std::exchange(events_, {});
 }

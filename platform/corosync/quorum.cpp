@@ -19,12 +19,12 @@ Result<votequorum_info> read_vote_info() {
   votequorum_handle_t votes = 0;
   votequorum_callbacks_t callbacks{};
   if (auto done = check(votequorum_initialize(&votes, &callbacks), "votequorum_initialize"); !done)
-    return tl::unexpected{done.error()};
+    return std::unexpected{done.error()};
   votequorum_info info{};
   const cs_error_t code = votequorum_getinfo(votes, VOTEQUORUM_QDEVICE_NODEID, &info);
   static_cast<void>(votequorum_finalize(votes));
   // Node 0 means the quorum device in this call; without one the answer is about the asking node.
-  if (auto done = check(code, "votequorum_getinfo"); !done) return tl::unexpected{done.error()};
+  if (auto done = check(code, "votequorum_getinfo"); !done) return std::unexpected{done.error()};
   return info;
 }
 
@@ -58,7 +58,7 @@ struct Quorum::Callbacks {
 
 Result<std::unique_ptr<Quorum>> Quorum::connect() {
   std::unique_ptr<Quorum> quorum{new Quorum};
-  if (auto opened = quorum->open(); !opened) return tl::unexpected{opened.error()};
+  if (auto opened = quorum->open(); !opened) return std::unexpected{opened.error()};
   return quorum;
 }
 
@@ -85,7 +85,7 @@ Result<void> Quorum::open() {
 
 Result<void> Quorum::read_settings() {
   const auto info = read_vote_info();
-  if (!info) return tl::unexpected{info.error()};
+  if (!info) return std::unexpected{info.error()};
   settings_.two_node = (info->flags & VOTEQUORUM_INFO_TWONODE) != 0;
   settings_.wait_for_all = (info->flags & VOTEQUORUM_INFO_WAIT_FOR_ALL) != 0;
   settings_.expected_votes = info->highest_expected;
@@ -100,7 +100,7 @@ Result<std::vector<QuorumState>> Quorum::dispatch(std::size_t limit) {
   for (std::size_t i = 0; i < limit; ++i) {
     const cs_error_t code = quorum_dispatch(handle_, CS_DISPATCH_ONE_NONBLOCKING);
     if (code == CS_ERR_TRY_AGAIN) break;
-    if (auto done = check(code, "quorum_dispatch"); !done) return tl::unexpected{done.error()};
+    if (auto done = check(code, "quorum_dispatch"); !done) return std::unexpected{done.error()};
   }
   return std::exchange(states_, {});
 }

@@ -30,18 +30,18 @@ constexpr std::size_t events_per_turn = 64;
 Result<Links> open_links(const std::string& group) {
   Links links;
   auto map = Cmap::connect();
-  if (!map) return tl::unexpected{map.error()};
+  if (!map) return std::unexpected{map.error()};
   auto quorum = Quorum::connect();
-  if (!quorum) return tl::unexpected{quorum.error()};
+  if (!quorum) return std::unexpected{quorum.error()};
   // Before the join: a failure afterwards would show the peer a member that comes and goes.
   auto veto = ShutdownVeto::open();
-  if (!veto) return tl::unexpected{veto.error()};
+  if (!veto) return std::unexpected{veto.error()};
   const auto self = local_node();
-  if (!self) return tl::unexpected{self.error()};
+  if (!self) return std::unexpected{self.error()};
   auto info = read_cluster_info(**map, NodeId{*self});
-  if (!info) return tl::unexpected{info.error()};
+  if (!info) return std::unexpected{info.error()};
   auto cpg = Cpg::join(group);
-  if (!cpg) return tl::unexpected{cpg.error()};
+  if (!cpg) return std::unexpected{cpg.error()};
   links.quorum = std::move(*quorum);
   links.cpg = std::move(*cpg);
   links.veto = std::move(*veto);

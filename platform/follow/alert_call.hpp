@@ -16,10 +16,10 @@ namespace duet {
                                                           const AlertRequest& request, Duration timeout) {
   const Instant deadline = boot_now() + timeout;
   auto client = ipc::Client::connect(socket, owners);
-  if (!client) return tl::unexpected{client.error()};
-  if (auto sent = client->send(encode(request), deadline); !sent) return tl::unexpected{sent.error()};
+  if (!client) return std::unexpected{client.error()};
+  if (auto sent = client->send(encode(request), deadline); !sent) return std::unexpected{sent.error()};
   const auto frame = client->receive(deadline, alert_frame_max);
-  if (!frame) return tl::unexpected{frame.error()};
+  if (!frame) return std::unexpected{frame.error()};
   return decode_alert_reply(*frame);
 }
 

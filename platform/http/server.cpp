@@ -160,7 +160,7 @@ Result<std::unique_ptr<Server>> Server::create(Loop& loop, UniqueFd listener, Se
   }
   const int events = MHD_get_daemon_info(server->daemon_, MHD_DAEMON_INFO_EPOLL_FD)->epoll_fd;
   auto watch = loop.watch(events, POLLIN, [self = server.get()](short) { self->run(); });
-  if (!watch) return tl::unexpected{watch.error()};
+  if (!watch) return std::unexpected{watch.error()};
   server->watch_ = std::move(*watch);
   return server;
 }

@@ -63,14 +63,14 @@ Result<UniqueFd> connect_checked(const std::string& path, const std::vector<uid_
     return fail(Errc::invalid_argument, "socket path must have 1 to 107 bytes: " + path);
   }
   path.copy(address.sun_path, path.size());
-  if (auto place = check_place(path, owners); !place) return tl::unexpected{place.error()};
+  if (auto place = check_place(path, owners); !place) return std::unexpected{place.error()};
   UniqueFd fd{socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)};
   if (!fd) return fail(Errc::backend, std::string{"socket: "} + std::strerror(errno));
   if (::connect(fd.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
-    return tl::unexpected{connect_error(path, errno)};
+    return std::unexpected{connect_error(path, errno)};
   }
   auto server = peer_credentials(fd.get());
-  if (!server) return tl::unexpected{server.error()};
+  if (!server) return std::unexpected{server.error()};
   if (!is_owner(server->uid, owners)) {
     return fail(Errc::not_permitted, path + " is served by user " + std::to_string(server->uid),
                 "that is not the user of the service");
@@ -90,7 +90,7 @@ Result<uid_t> user_id(const std::string& name) {
 
 Result<Client> Client::connect(const std::string& path, const std::vector<uid_t>& owners) {
   auto fd = connect_checked(path, owners);
-  if (!fd) return tl::unexpected{fd.error()};
+  if (!fd) return std::unexpected{fd.error()};
   return Client{std::move(*fd)};
 }
 
@@ -115,7 +115,7 @@ Result<Bytes> Client::receive(Instant deadline, std::size_t limit) {
   std::array<std::uint8_t, 64 * 1024> data;
   while (true) {
     auto frame = reader_.next();
-    if (!frame) return tl::unexpected{frame.error()};
+    if (!frame) return std::unexpected{frame.error()};
     if (*frame) return std::move(**frame);
     const ssize_t got = recv(fd_.get(), data.data(), data.size(), 0);
     if (got > 0) {
@@ -123,7 +123,7 @@ Result<Bytes> Client::receive(Instant deadline, std::size_t limit) {
     } else if (got == 0) {
       return fail(Errc::disconnected, "the connection was closed");
     } else if (errno == EAGAIN) {
-      if (auto ready = wait_ready(fd_.get(), POLLIN, deadline); !ready) return tl::unexpected{ready.error()};
+      if (auto ready = wait_ready(fd_.get(), POLLIN, deadline); !ready) return std::unexpected{ready.error()};
     } else if (errno != EINTR) {
       return fail(Errc::disconnected, std::string{"the connection ended: "} + std::strerror(errno));
     }

@@ -20,7 +20,7 @@ Result<std::unique_ptr<FramedSocket>> FramedSocket::create(Loop& loop, UniqueFd 
   std::unique_ptr<FramedSocket> made{
       new FramedSocket{loop, std::move(fd), frame_limit, queue_limit, std::move(handlers)}};
   auto watch = loop.watch(made->fd(), POLLIN, [raw = made.get()](short events) { raw->ready(events); });
-  if (!watch) return tl::unexpected{watch.error()};
+  if (!watch) return std::unexpected{watch.error()};
   made->watch_ = std::move(*watch);
   return made;
 }

@@ -75,7 +75,7 @@ Result<UniqueFd> listen_from_systemd(std::string_view name) {
   }
   const int flags = fcntl(found, F_GETFL);
   if (flags < 0 || fcntl(found, F_SETFL, flags | O_NONBLOCK) != 0 || fcntl(found, F_SETFD, FD_CLOEXEC) != 0) {
-    return tl::unexpected{system_error("fcntl")};
+    return std::unexpected{system_error("fcntl")};
   }
   return UniqueFd{found};
 }
@@ -88,13 +88,13 @@ Result<UniqueFd> listen_on_path(const std::string& path, mode_t mode) {
   }
   path.copy(address.sun_path, path.size());
   UniqueFd fd{socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)};
-  if (!fd) return tl::unexpected{system_error("socket")};
-  if (unlink(path.c_str()) != 0 && errno != ENOENT) return tl::unexpected{system_error("unlink " + path)};
+  if (!fd) return std::unexpected{system_error("socket")};
+  if (unlink(path.c_str()) != 0 && errno != ENOENT) return std::unexpected{system_error("unlink " + path)};
   const mode_t before = umask(static_cast<mode_t>(0777 & ~mode));
   const int bound = bind(fd.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address);
   umask(before);
-  if (bound != 0) return tl::unexpected{system_error("bind " + path)};
-  if (listen(fd.get(), SOMAXCONN) != 0) return tl::unexpected{system_error("listen")};
+  if (bound != 0) return std::unexpected{system_error("bind " + path)};
+  if (listen(fd.get(), SOMAXCONN) != 0) return std::unexpected{system_error("listen")};
   return fd;
 }
 

@@ -14,7 +14,7 @@ Result<std::unique_ptr<Server>> Server::create(Loop& loop, UniqueFd listener, Se
                                                ServerHandlers handlers) {
   std::unique_ptr<Server> server{new Server{loop, std::move(listener), options, std::move(handlers)}};
   auto watch = loop.watch(server->listener_.get(), POLLIN, [raw = server.get()](short) { raw->accept_one(); });
-  if (!watch) return tl::unexpected{watch.error()};
+  if (!watch) return std::unexpected{watch.error()};
   server->watch_ = std::move(*watch);
   return server;
 }

@@ -86,7 +86,7 @@ Result<Consent> read_consent(const std::string& etc) {
   const std::string file = etc + "/duet/consent";
   const auto text = read_roots_file(file);
   if (!text && text.error().code == Errc::not_found) return Consent{};
-  if (!text) return tl::unexpected{text.error()};
+  if (!text) return std::unexpected{text.error()};
   Consent consent{true};
   std::istringstream lines{*text};
   for (std::string line; std::getline(lines, line);) {
@@ -107,14 +107,14 @@ Result<void> write_consent(const std::string& etc, const std::vector<std::string
   std::string text = "# Roll-outs may write here, which lets the other node run code as root. See: duet consent\n";
   for (const std::string& path : paths) text += path + '\n';
   const auto directory = DurableDirectory::make(etc, "duet", 0755);
-  return directory ? directory->write("consent", text, 0644) : tl::unexpected{directory.error()};
+  return directory ? directory->write("consent", text, 0644) : std::unexpected{directory.error()};
 }
 
 Result<bool> give_first_consent(const std::string& etc) {
   const auto consent = read_consent(etc);
-  if (!consent) return tl::unexpected{consent.error()};
+  if (!consent) return std::unexpected{consent.error()};
   if (consent->is_decided) return false;
-  return write_consent(etc, packaged_directories(etc)).map([] { return true; });
+  return write_consent(etc, packaged_directories(etc)).transform([] { return true; });
 }
 
 Result<void> offer_consent(const std::string& run, std::string_view code) {

@@ -129,8 +129,8 @@ class ListedTree {
  public:
   Result<std::string> read(const std::filesystem::path& path, int depth) {
     const auto real = follow_roots_links(path);
-    const auto opened = real ? open_without_links(*real) : tl::unexpected{real.error()};
-    if (!opened) return tl::unexpected{opened.error()};
+    const auto opened = real ? open_without_links(*real) : std::unexpected{real.error()};
+    if (!opened) return std::unexpected{opened.error()};
     std::error_code error;
     const std::string descriptor = fmt::format("/proc/self/fd/{}", opened->get());
     if (depth > 0 && std::filesystem::is_other(descriptor, error)) return "";  // a socket has only its name
@@ -160,7 +160,7 @@ class ListedTree {
   static constexpr std::size_t entries_max = 1000;
   static constexpr int depth_max = 8;
 
-  static tl::unexpected<Error> too_large(const std::filesystem::path& path) {
+  static std::unexpected<Error> too_large(const std::filesystem::path& path) {
     return fail(Errc::limit, "a listed directory exceeds 1,000 entries, 8 levels or 16 MiB at " + path.string());
   }
 
@@ -199,7 +199,7 @@ Result<std::string> read_roots_file(const std::string& path) {
 
 Result<ReadinessList> read_readiness_list(const std::string& path) {
   const auto text = read_roots_file(path);
-  if (!text) return tl::unexpected{text.error()};
+  if (!text) return std::unexpected{text.error()};
   auto list = parse_readiness_list(*text);
   if (!list) list.error().what = fmt::format("{}, {}", path, list.error().what);
   return list;
@@ -211,7 +211,7 @@ Result<ReadinessList> read_list_and_places(const std::string& path) {
   if (!list) return list;
   const std::string etc = std::filesystem::path{path}.parent_path().parent_path();
   const auto consent = read_consent(etc);
-  if (!consent) return tl::unexpected{consent.error()};
+  if (!consent) return std::unexpected{consent.error()};
   for (const auto& [name, file] : list->files)
     list->places.push_back({name, normal_path(file), PlaceKind::line, list->replaceable.contains(name)});
   std::ranges::move(places_of_consent(etc, consent->paths), std::back_inserter(list->places));
@@ -241,7 +241,7 @@ Result<UniqueFd> open_without_links(const std::filesystem::path& path) {
 
 Result<std::string> read_without_links(const std::string& path) {
   const auto file = open_without_links(path);
-  if (!file) return tl::unexpected{file.error()};
+  if (!file) return std::unexpected{file.error()};
   struct stat found {};
   if (fstat(file->get(), &found) != 0 || !S_ISREG(found.st_mode)) {
     return fail(Errc::not_permitted, path + " is not a regular file");

@@ -96,7 +96,7 @@ class Surveyor {
 
 Result<FileSurvey> survey_files(const std::string& list_path) {
   const auto list = read_list_and_places(list_path);
-  if (!list) return tl::unexpected{list.error()};
+  if (!list) return std::unexpected{list.error()};
   FileSurvey survey = Surveyor{}.survey(list->places);
   if (const auto text = read_without_links(list_path)) survey.list_digest = to_hex(sha256(as_bytes(*text)));
   return survey;

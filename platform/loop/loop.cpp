@@ -116,22 +116,22 @@ void SignalWatch::reset() {
 
 Result<std::unique_ptr<Loop>> Loop::create() {
   std::unique_ptr<Loop> loop{new Loop};
-  if (auto opened = loop->open(); !opened) return tl::unexpected{opened.error()};
+  if (auto opened = loop->open(); !opened) return std::unexpected{opened.error()};
   return loop;
 }
 
 Result<void> Loop::open() {
   loop_ = qb_loop_create();
-  if (loop_ == nullptr) return tl::unexpected{system_error("qb_loop_create", errno)};
+  if (loop_ == nullptr) return std::unexpected{system_error("qb_loop_create", errno)};
   timer_fd_ = UniqueFd{timerfd_create(CLOCK_BOOTTIME, TFD_NONBLOCK | TFD_CLOEXEC)};
-  if (!timer_fd_) return tl::unexpected{system_error("timerfd_create", errno)};
+  if (!timer_fd_) return std::unexpected{system_error("timerfd_create", errno)};
   post_fd_ = UniqueFd{eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC)};
-  if (!post_fd_) return tl::unexpected{system_error("eventfd", errno)};
+  if (!post_fd_) return std::unexpected{system_error("eventfd", errno)};
   auto timer_watch = watch(timer_fd_.get(), POLLIN, [this](short) { run_timers(); });
-  if (!timer_watch) return tl::unexpected{timer_watch.error()};
+  if (!timer_watch) return std::unexpected{timer_watch.error()};
   timer_watch_ = std::move(*timer_watch);
   auto post_watch = watch(post_fd_.get(), POLLIN, [this](short) { run_posted(); });
-  if (!post_watch) return tl::unexpected{post_watch.error()};
+  if (!post_watch) return std::unexpected{post_watch.error()};
   post_watch_ = std::move(*post_watch);
   return {};
 }
@@ -165,7 +165,7 @@ Result<FdWatch> Loop::watch(int fd, short events, std::function<void(short)> rea
   const std::int32_t rc = qb_loop_poll_add(loop_, QB_LOOP_HIGH, fd, events, entry.get(), FdWatch::Entry::dispatch);
   if (rc != 0) {
     entry->fd = -1;
-    return tl::unexpected{system_error("qb_loop_poll_add", -rc)};
+    return std::unexpected{system_error("qb_loop_poll_add", -rc)};
   }
   return FdWatch{std::move(entry)};
 }
@@ -176,7 +176,7 @@ Result<SignalWatch> Loop::watch_signal(int signal, std::function<void()> receive
   entry->received = std::make_shared<std::function<void()>>(std::move(received));
   const std::int32_t rc =
       qb_loop_signal_add(loop_, QB_LOOP_HIGH, signal, entry.get(), SignalWatch::Entry::dispatch, &entry->handle);
-  if (rc != 0) return tl::unexpected{system_error("qb_loop_signal_add", -rc)};
+  if (rc != 0) return std::unexpected{system_error("qb_loop_signal_add", -rc)};
   return SignalWatch{std::move(entry)};
 }
 

@@ -55,10 +55,10 @@ std::string_view to_string(NetEvent::Kind kind) {
 
 Result<std::unique_ptr<AddressWatch>> AddressWatch::open() {
   auto fd = open_socket();
-  if (!fd) return tl::unexpected{fd.error()};
+  if (!fd) return std::unexpected{fd.error()};
   std::unique_ptr<AddressWatch> watch{new AddressWatch{std::move(*fd)}};
   std::vector<NetEvent> before;
-  if (auto read = watch->reread_links(before); !read) return tl::unexpected{read.error()};
+  if (auto read = watch->reread_links(before); !read) return std::unexpected{read.error()};
   return watch;
 }
 
@@ -67,7 +67,7 @@ Result<std::vector<NetEvent>> AddressWatch::read_events() {
   bool lost = false;
   while (true) {
     const auto received = recv_datagram(fd_.get(), buffer_);
-    if (!received) return tl::unexpected{received.error()};
+    if (!received) return std::unexpected{received.error()};
     if (*received == Received::nothing) break;
     if (*received == Received::overflow) lost = true;
     if (*received == Received::datagram) take_datagram(events, lost);
@@ -75,7 +75,7 @@ Result<std::vector<NetEvent>> AddressWatch::read_events() {
   if (!lost) return events;
   // What was read around the gap is covered by the user's reading of everything.
   events.assign(1, NetEvent{NetEvent::Kind::overflow, 0, {}});
-  if (auto read = reread_links(events); !read) return tl::unexpected{read.error()};
+  if (auto read = reread_links(events); !read) return std::unexpected{read.error()};
   return events;
 }
 
@@ -118,9 +118,9 @@ void AddressWatch::take_address(const Address& address, bool removed, std::vecto
 
 Result<void> AddressWatch::reread_links(std::vector<NetEvent>& events) {
   auto netlink = NetlinkSocket::open();
-  if (!netlink) return tl::unexpected{netlink.error()};
+  if (!netlink) return std::unexpected{netlink.error()};
   const auto links = read_links(*netlink);
-  if (!links) return tl::unexpected{links.error()};
+  if (!links) return std::unexpected{links.error()};
   std::map<int, Known> vanished = links_;
   for (const Link& link : *links) {
     vanished.erase(link.index);

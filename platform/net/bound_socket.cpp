@@ -50,11 +50,11 @@ Place place_on(const IpAddress& address, int index) {
 Result<UniqueFd> open_at(const Place& place, std::uint16_t port) {
   const Family family = place.address.family();
   UniqueFd fd{socket(family == Family::ipv4 ? AF_INET : AF_INET6, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
-  if (!fd || !prepare(fd.get(), family)) return tl::unexpected{error_of(errno, "UDP socket")};
+  if (!fd || !prepare(fd.get(), family)) return std::unexpected{error_of(errno, "UDP socket")};
   const SocketAddress local = socket_address(place.address, port, place.index);
   if (bind(fd.get(), local.get(), local.length) != 0) {
     const int code = errno;
-    return tl::unexpected{error_of(code, "UDP port " + std::to_string(port) + " of " + place.address.to_string())};
+    return std::unexpected{error_of(code, "UDP port " + std::to_string(port) + " of " + place.address.to_string())};
   }
   return fd;
 }

@@ -52,7 +52,7 @@ std::vector<Client> parse_clients(std::string_view records, Family family) {
 
 Result<void> read_connections(const std::function<void(const IpAddress& local, const Client&)>& visit) {
   auto netlink = NetlinkSocket::open(NETLINK_SOCK_DIAG);
-  if (!netlink) return tl::unexpected{netlink.error()};
+  if (!netlink) return std::unexpected{netlink.error()};
   // Unlike SOCK_DIAG_BY_FAMILY, this request covers both families in one walk through the kernel's table.
   inet_diag_req request{};
   for (const auto state : {TCP_ESTABLISHED, TCP_SYN_RECV, TCP_CLOSE_WAIT, TCP_FIN_WAIT1})
@@ -75,7 +75,7 @@ Result<void> read_connections(const std::function<void(const IpAddress& local, c
 Result<TickleSocket> TickleSocket::open(const IpAddress& local) {
   // bind() alone would accept any address with ip_nonlocal_bind.
   const auto network = read_network();
-  if (!network) return tl::unexpected{network.error()};
+  if (!network) return std::unexpected{network.error()};
   const auto held = std::ranges::find_if(
       network->addresses, [&](const Address& one) { return one.address == local && !one.tentative && !one.duplicate; });
   if (held == network->addresses.end()) return fail(Errc::not_found, "this node does not have the address");

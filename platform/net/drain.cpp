@@ -143,7 +143,7 @@ Result<std::vector<UniqueFd>> hold_back_connections(const std::set<IpAddress>& a
   std::vector<UniqueFd> filters;
   for (const std::vector<IpAddress>& table : tables) {
     auto filter = add_filter(table);
-    if (!filter) return tl::unexpected{filter.error()};
+    if (!filter) return std::unexpected{filter.error()};
     filters.push_back(std::move(*filter));
   }
   return filters;
@@ -152,7 +152,7 @@ Result<std::vector<UniqueFd>> hold_back_connections(const std::set<IpAddress>& a
 Result<std::set<IpAddress>> busy_addresses() {
   std::set<IpAddress> busy;
   const auto read = read_connections([&](const IpAddress& local, const Client&) { busy.insert(local); });
-  if (!read) return tl::unexpected{read.error()};
+  if (!read) return std::unexpected{read.error()};
   return busy;
 }
 

@@ -58,7 +58,7 @@ Result<std::vector<Socket>> read_tcp_sockets(std::initializer_list<int> states,
                                              std::optional<Socket> (*parse)(const inet_diag_msg&,
                                                                             const std::vector<NetlinkAttribute>&)) {
   auto netlink = NetlinkSocket::open(NETLINK_SOCK_DIAG);
-  if (!netlink) return tl::unexpected{netlink.error()};
+  if (!netlink) return std::unexpected{netlink.error()};
   std::vector<Socket> all;
   for (const int family : {AF_INET, AF_INET6}) {
     inet_diag_req_v2 request{};
@@ -77,7 +77,7 @@ Result<std::vector<Socket>> read_tcp_sockets(std::initializer_list<int> states,
           const auto attributes = split_attributes(view.payload.subspan(sizeof socket));
           if (auto parsed = attributes ? parse(socket, *attributes) : std::nullopt) all.push_back(std::move(*parsed));
         });
-    if (!dumped && family == AF_INET) return tl::unexpected{dumped.error()};  // a kernel may lack IPv6
+    if (!dumped && family == AF_INET) return std::unexpected{dumped.error()};  // a kernel may lack IPv6
   }
   return all;
 }

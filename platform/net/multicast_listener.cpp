@@ -54,7 +54,7 @@ Result<MulticastListener> MulticastListener::open(MulticastSettings settings) {
   UniqueFd ready{epoll_create1(EPOLL_CLOEXEC)};
   if (!ready) return fail(Errc::backend, "epoll", std::strerror(errno));
   MulticastListener listener{std::move(settings), std::move(ready)};
-  if (const auto begun = listener.refresh(); !begun) return tl::unexpected{begun.error()};
+  if (const auto begun = listener.refresh(); !begun) return std::unexpected{begun.error()};
   return listener;
 }
 
@@ -97,7 +97,7 @@ std::vector<Place> MulticastListener::choose_places(const std::vector<Address>& 
 Result<void> MulticastListener::listen_at(const Place& place) {
   if (sockets_.contains(place)) return {};
   auto fd = open_at(place, settings_.port);
-  if (!fd) return tl::unexpected{fd.error()};
+  if (!fd) return std::unexpected{fd.error()};
   epoll_event event{};
   event.events = EPOLLIN;
   event.data.fd = fd->get();
@@ -124,9 +124,9 @@ int MulticastListener::join(const Place& place, int fd, const std::set<int>& bef
 
 Result<std::vector<std::string>> MulticastListener::refresh() {
   auto netlink = NetlinkSocket::open();
-  if (!netlink) return tl::unexpected{netlink.error()};
+  if (!netlink) return std::unexpected{netlink.error()};
   const auto network = read_network(*netlink);
-  if (!network) return tl::unexpected{network.error()};
+  if (!network) return std::unexpected{network.error()};
   const std::set<int> before = std::exchange(links_, choose_links(*netlink, network->links));
   const std::vector<Place> places = choose_places(network->addresses);
   std::erase_if(sockets_, [&places](const auto& entry) {
@@ -144,7 +144,7 @@ Result<std::vector<std::string>> MulticastListener::refresh() {
     if (!place.address.is_multicast()) continue;
     if (const int error = join(place, fd.get(), before); error != 0) refused = error;
   }
-  if (trouble) return tl::unexpected{std::move(*trouble)};
+  if (trouble) return std::unexpected{std::move(*trouble)};
   if (joined_.empty() && refused != 0) {
     return fail(Errc::backend, "joining " + settings_.group.to_string(), std::strerror(refused));
   }

@@ -71,14 +71,14 @@ class Neighbourhood::Inquiry {
       if (family == Family::ipv4 || held_.contains(address)) continue;
       // Another host that probes for the same address asks this group, which we do not belong to yet.
       const auto joined = segment_.socket.join(group_mac(solicited_node_group(address)));
-      if (!joined) claimants = tl::unexpected{joined.error()};
+      if (!joined) claimants = std::unexpected{joined.error()};
     }
   }
 
   void ask() {
     if (fixed_) static_cast<void>(ask_for(*fixed_, true));  // without it a proxy counts as a holder, which is safe
     for (auto& [address, claimants] : asked_) {
-      if (auto sent = ask_for(address, held_.contains(address)); !sent) claimants = tl::unexpected{sent.error()};
+      if (auto sent = ask_for(address, held_.contains(address)); !sent) claimants = std::unexpected{sent.error()};
       listen();  // the answers to many questions would overflow the socket
     }
   }
@@ -87,7 +87,7 @@ class Neighbourhood::Inquiry {
     for (int i = 0; i < packets_per_turn; ++i) {
       const auto packet = segment_.socket.receive();
       if (!packet) {
-        for (auto& [address, claimants] : asked_) claimants = tl::unexpected{packet.error()};
+        for (auto& [address, claimants] : asked_) claimants = std::unexpected{packet.error()};
       }
       if (!packet || !*packet) return;
       if (const auto claim = claim_in(**packet)) note(*claim);
@@ -136,14 +136,14 @@ bool can_announce(const Link& link) {
 Result<Neighbourhood::Segment*> Neighbourhood::segment_for(const Link& link, Family family) {
   if (const auto known = segments_.find({link.index, family}); known != segments_.end()) return &known->second;
   auto socket = PacketSocket::open(link, family == Family::ipv4 ? PacketKind::arp : PacketKind::neighbour);
-  if (!socket) return tl::unexpected{socket.error()};
+  if (!socket) return std::unexpected{socket.error()};
   return &segments_.emplace(std::pair{link.index, family}, Segment{std::move(*socket)}).first->second;
 }
 
 Result<void> Neighbourhood::announce(const Link& link, const IpAddress& address) {
   if (!can_announce(link)) return {};
   const auto segment = segment_for(link, address.family());
-  if (!segment) return tl::unexpected{segment.error()};
+  if (!segment) return std::unexpected{segment.error()};
   PacketSocket& socket = (*segment)->socket;
   if (address.family() == Family::ipv6) {
     return socket.send(group_mac(all_nodes_group()), encode_advertisement({address, link.mac, forwards_ipv6(link)}));
@@ -165,7 +165,7 @@ std::vector<Neighbourhood::Claimants> Neighbourhood::probe(const Network& networ
     if (!can_announce(link)) continue;
     const auto segment = segment_for(link, address.family());
     if (!segment) {
-      answers[i] = tl::unexpected{segment.error()};
+      answers[i] = std::unexpected{segment.error()};
       continue;
     }
     Inquiry& inquiry = inquiries.try_emplace(*segment, **segment, network, link, probing.counts_probes).first->second;

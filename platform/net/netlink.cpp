@@ -165,14 +165,14 @@ Result<void> NetlinkSocket::send(NetlinkMessage& message, std::string_view what)
   kernel.nl_family = AF_NETLINK;
   const ssize_t sent =
       sendto(fd_.get(), bytes.data(), bytes.size(), 0, reinterpret_cast<const sockaddr*>(&kernel), sizeof kernel);
-  if (sent < 0) return tl::unexpected{kernel_error(what, errno)};
+  if (sent < 0) return std::unexpected{kernel_error(what, errno)};
   return {};
 }
 
 Result<std::vector<NetlinkView>> NetlinkSocket::receive(std::string_view what) {
   while (true) {
     const auto received = recv_datagram(fd_.get(), buffer_);
-    if (!received) return tl::unexpected{received.error()};
+    if (!received) return std::unexpected{received.error()};
     switch (*received) {
       case Received::foreign:
         continue;
@@ -196,7 +196,7 @@ Result<void> NetlinkSocket::execute(NetlinkMessage& message, std::string_view wh
   if (auto sent = send(message, what); !sent) return sent;
   while (true) {
     const auto messages = receive(what);
-    if (!messages) return tl::unexpected{messages.error()};
+    if (!messages) return std::unexpected{messages.error()};
     for (const NetlinkView& view : *messages) {
       if (view.type != NLMSG_ERROR) {
         if (each) each(view);
@@ -204,7 +204,7 @@ Result<void> NetlinkSocket::execute(NetlinkMessage& message, std::string_view wh
       }
       const auto code = verdict(view);
       if (!code) return fail(Errc::malformed, std::string{what}, "short netlink acknowledgement");
-      if (*code != 0) return tl::unexpected{kernel_error(what, *code)};
+      if (*code != 0) return std::unexpected{kernel_error(what, *code)};
       return {};
     }
   }
@@ -216,7 +216,7 @@ Result<void> NetlinkSocket::dump(NetlinkMessage& message, std::string_view what,
     begin();
     if (auto sent = send(message, what); !sent) return sent;
     const auto end = read_dump(what, each);
-    if (!end) return tl::unexpected{end.error()};
+    if (!end) return std::unexpected{end.error()};
     if (*end == DumpEnd::complete) return {};
     poll(nullptr, 0, attempt);
   }
@@ -228,16 +228,16 @@ Result<NetlinkSocket::DumpEnd> NetlinkSocket::read_dump(std::string_view what,
   DumpEnd end = DumpEnd::complete;
   while (true) {
     const auto messages = receive(what);
-    if (!messages) return tl::unexpected{messages.error()};
+    if (!messages) return std::unexpected{messages.error()};
     for (const NetlinkView& view : *messages) {
       if ((view.flags & NLM_F_DUMP_INTR) != 0) end = DumpEnd::interrupted;
       if (view.type == NLMSG_DONE) {
         // A dump that failed half-way ends with its errno.
         const int code = view.payload.size() < sizeof(int) ? 0 : -read_struct<int>(view.payload);
-        if (code > 0) return tl::unexpected{kernel_error(what, code)};
+        if (code > 0) return std::unexpected{kernel_error(what, code)};
         return end;
       }
-      if (view.type == NLMSG_ERROR) return tl::unexpected{kernel_error(what, verdict(view).value_or(EBADMSG))};
+      if (view.type == NLMSG_ERROR) return std::unexpected{kernel_error(what, verdict(view).value_or(EBADMSG))};
       each(view);
     }
   }

@@ -149,14 +149,14 @@ Result<std::vector<Link>> read_links(NetlinkSocket& netlink) {
         if (view.type != RTM_NEWLINK) return;
         if (auto link = parse_link(view.payload)) links.push_back(std::move(*link));
       });
-  if (!done) return tl::unexpected{done.error()};
+  if (!done) return std::unexpected{done.error()};
   return links;
 }
 
 Result<Network> read_network(NetlinkSocket& netlink) {
   Network network;
   auto links = read_links(netlink);
-  if (!links) return tl::unexpected{links.error()};
+  if (!links) return std::unexpected{links.error()};
   network.links = std::move(*links);
   const ifaddrmsg body{};
   NetlinkMessage request{RTM_GETADDR, NLM_F_REQUEST | NLM_F_DUMP, view_of(body)};
@@ -166,13 +166,13 @@ Result<Network> read_network(NetlinkSocket& netlink) {
         if (view.type != RTM_NEWADDR) return;
         if (auto address = parse_address(view.payload)) network.addresses.push_back(*address);
       });
-  if (!done) return tl::unexpected{done.error()};
+  if (!done) return std::unexpected{done.error()};
   return network;
 }
 
 Result<Network> read_network() {
   auto netlink = NetlinkSocket::open();
-  if (!netlink) return tl::unexpected{netlink.error()};
+  if (!netlink) return std::unexpected{netlink.error()};
   return read_network(*netlink);
 }
 
@@ -236,14 +236,14 @@ Result<int> find_route(NetlinkSocket& netlink, const IpAddress& address) {
       if (attribute.type == RTA_OIF) index = read_body<std::uint32_t>(attribute.value);
     }
   });
-  if (!done) return tl::unexpected{done.error()};
+  if (!done) return std::unexpected{done.error()};
   if (!index) return fail(Errc::backend, what, "it leads to no interface");
   return static_cast<int>(*index);
 }
 
 Result<std::vector<Route>> read_routes(const std::function<bool(const Route&)>& wanted) {
   auto netlink = NetlinkSocket::open();
-  if (!netlink) return tl::unexpected{netlink.error()};
+  if (!netlink) return std::unexpected{netlink.error()};
   std::vector<Route> routes;
   bool whole = true;
   const auto take = [&](const NetlinkView& view) {
@@ -263,7 +263,7 @@ Result<std::vector<Route>> read_routes(const std::function<bool(const Route&)>& 
   NetlinkMessage request{RTM_GETROUTE, NLM_F_REQUEST | NLM_F_DUMP, view_of(all)};
   const auto done = netlink->dump(
       request, "list routes", [&] { routes.clear(); }, take);
-  if (!done) return tl::unexpected{done.error()};
+  if (!done) return std::unexpected{done.error()};
   if (!whole) return fail(Errc::malformed, "list routes", "an entry cannot be read");
   return routes;
 }

@@ -50,16 +50,16 @@ Result<PacketSocket> PacketSocket::open(const Link& link, PacketKind kind) {
   if (!link.ethernet) return fail(Errc::refused, "packet socket: " + link.name + " is not an Ethernet interface");
   // Protocol 0: nothing is received before the filter is in place and the link is bound.
   UniqueFd fd{socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)};
-  if (fd.get() < 0) return tl::unexpected{last_error("socket")};
+  if (fd.get() < 0) return std::unexpected{last_error("socket")};
   if (kind == PacketKind::neighbour && !filter_neighbour_messages(fd.get())) {
-    return tl::unexpected{last_error("SO_ATTACH_FILTER")};
+    return std::unexpected{last_error("SO_ATTACH_FILTER")};
   }
   sockaddr_ll local{};
   local.sll_family = AF_PACKET;
   local.sll_protocol = protocol_of(kind);
   local.sll_ifindex = link.index;
   if (bind(fd.get(), reinterpret_cast<const sockaddr*>(&local), sizeof local) != 0) {
-    return tl::unexpected{last_error("bind")};
+    return std::unexpected{last_error("bind")};
   }
   return PacketSocket{std::move(fd), link.index, kind};
 }
@@ -71,7 +71,7 @@ Result<void> PacketSocket::join(const MacAddress& group) {
   request.mr_alen = static_cast<unsigned short>(group.size());
   std::memcpy(request.mr_address, group.data(), group.size());
   if (setsockopt(fd_.get(), SOL_PACKET, PACKET_ADD_MEMBERSHIP, &request, sizeof request) != 0) {
-    return tl::unexpected{last_error("PACKET_ADD_MEMBERSHIP")};
+    return std::unexpected{last_error("PACKET_ADD_MEMBERSHIP")};
   }
   return {};
 }
@@ -87,7 +87,7 @@ Result<void> PacketSocket::send(const MacAddress& to, ByteView payload) {
     const auto* const address = reinterpret_cast<const sockaddr*>(&target);
     if (sendto(fd_.get(), payload.data(), payload.size(), 0, address, sizeof target) >= 0) return {};
     // The packets for hundreds of addresses can fill the socket's buffer.
-    if (errno != EAGAIN || attempt == send_attempts) return tl::unexpected{last_error("sendto")};
+    if (errno != EAGAIN || attempt == send_attempts) return std::unexpected{last_error("sendto")};
     poll(nullptr, 0, 1);
   }
 }
@@ -104,7 +104,7 @@ Result<std::optional<ReceivedPacket>> PacketSocket::receive() {
   } while (size < 0 && errno == EINTR);
   if (size < 0) {
     if (errno == EAGAIN || errno == EWOULDBLOCK) return std::optional<ReceivedPacket>{};
-    return tl::unexpected{last_error("recvfrom")};
+    return std::unexpected{last_error("recvfrom")};
   }
   packet.payload.resize(static_cast<std::size_t>(size));
   std::memcpy(packet.from.data(), sender.sll_addr, packet.from.size());

@@ -77,15 +77,15 @@ Result<void> check_way(const std::string& path, struct stat& found) {
     const std::string part = std::move(ahead.front());
     ahead.pop_front();
     const auto next = part == "." ? reached : (part == ".." ? reached.parent_path() : reached / part);
-    if (lstat(next.c_str(), &found) != 0) return tl::unexpected{opening_error(path, errno)};
+    if (lstat(next.c_str(), &found) != 0) return std::unexpected{opening_error(path, errno)};
     if (!S_ISLNK(found.st_mode)) {
       if (auto checked = check_owner(next, found); !checked) return checked;
       reached = next;
       continue;
     }
-    if (++links > links_max) return tl::unexpected{opening_error(path, ELOOP)};
+    if (++links > links_max) return std::unexpected{opening_error(path, ELOOP)};
     const auto target = std::filesystem::read_symlink(next, error);
-    if (error) return tl::unexpected{opening_error(path, error.value())};
+    if (error) return std::unexpected{opening_error(path, error.value())};
     const auto parts = words_between(target.string(), "/");
     ahead.insert(ahead.begin(), parts.begin(), parts.end());
     if (target.is_absolute()) reached = "/";
@@ -123,7 +123,7 @@ Result<void> take_interpreter(std::string_view line, AgentFile& file) {
 Result<void> take_format(AgentFile& file) {
   std::array<char, head_size> bytes{};
   const ssize_t got = pread(file.fd.get(), bytes.data(), bytes.size(), 0);
-  if (got < 0) return tl::unexpected{opening_error(file.path, errno)};
+  if (got < 0) return std::unexpected{opening_error(file.path, errno)};
   if (got == 0) return fail(Errc::not_permitted, file.path + " is empty");
   const std::string_view head{bytes.data(), static_cast<std::size_t>(got)};
   file.script = head.starts_with("#!");
@@ -144,8 +144,8 @@ Result<AgentFile> open_program(AgentFile file, const struct stat& found) {
     return fail(Errc::not_permitted, file.path + " is on a file system that is mounted with noexec");
   }
   file.fd = UniqueFd{open(file.path.c_str(), O_RDONLY | O_CLOEXEC)};
-  if (!file.fd) return tl::unexpected{opening_error(file.path, errno)};
-  if (auto taken = take_format(file); !taken) return tl::unexpected{taken.error()};
+  if (!file.fd) return std::unexpected{opening_error(file.path, errno)};
+  if (auto taken = take_format(file); !taken) return std::unexpected{taken.error()};
   return file;
 }
 
@@ -159,8 +159,8 @@ Result<AgentFile> open_agent(const std::string& directory, const std::string& na
   }
   struct stat found {};
   // First, so that what is missing is reported as missing, whoever may write the directory.
-  if (stat(file.path.c_str(), &found) != 0) return tl::unexpected{opening_error(file.path, errno)};
-  if (auto checked = check_way(file.path, found); !checked) return tl::unexpected{checked.error()};
+  if (stat(file.path.c_str(), &found) != 0) return std::unexpected{opening_error(file.path, errno)};
+  if (auto checked = check_way(file.path, found); !checked) return std::unexpected{checked.error()};
   return open_program(std::move(file), found);
 }
 
@@ -168,11 +168,11 @@ Result<AgentFile> open_unprivileged_agent(const std::string& path) {
   AgentFile file;
   file.path = path;
   struct stat found {};
-  if (stat(path.c_str(), &found) != 0) return tl::unexpected{opening_error(path, errno)};
+  if (stat(path.c_str(), &found) != 0) return std::unexpected{opening_error(path, errno)};
   auto opened = open_program(std::move(file), found);
   if (!opened) return opened;
   if ((found.st_mode & S_IWOTH) != 0) return fail(Errc::not_permitted, path + " can be written by everyone");
-  if (access(path.c_str(), X_OK) != 0) return tl::unexpected{opening_error(path, errno)};
+  if (access(path.c_str(), X_OK) != 0) return std::unexpected{opening_error(path, errno)};
   return opened;
 }
 

@@ -25,7 +25,7 @@ struct alignas(4096) DirectBlock {
   std::array<char, 4096> bytes;
 };
 
-tl::unexpected<Error> disk_failure(const std::string& path) {
+std::unexpected<Error> disk_failure(const std::string& path) {
   const int number = errno;
   if (number == EBUSY) return fail(Errc::busy, path + " is in use", "it is mounted, or part of a volume or an array");
   const Errc code = number == ENOENT ? Errc::not_found : number == EACCES ? Errc::not_permitted : Errc::storage;

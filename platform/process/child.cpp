@@ -50,12 +50,12 @@ struct Parked {
 Result<Parked> park(const std::vector<std::pair<int, int>>& wanted) {
   Parked parked;
   const UniqueFd null{open("/dev/null", O_RDWR | O_CLOEXEC)};
-  if (!null) return tl::unexpected{system_error("open /dev/null")};
+  if (!null) return std::unexpected{system_error("open /dev/null")};
   std::vector<std::pair<int, int>> all{{0, null.get()}, {1, null.get()}, {2, null.get()}};
   all.insert(all.end(), wanted.begin(), wanted.end());
   for (const auto& [number, ours] : all) {
     UniqueFd copy{fcntl(ours, F_DUPFD_CLOEXEC, parking)};
-    if (!copy) return tl::unexpected{system_error("dup")};
+    if (!copy) return std::unexpected{system_error("dup")};
     parked.descriptors.emplace_back(number, std::move(copy));
     parked.highest = std::max(parked.highest, number);
   }
@@ -92,18 +92,18 @@ int execute(const char* program, char** arguments, char** environment, const Par
 
 Result<Child> spawn(const SpawnRequest& request) {
   auto parked = park(request.descriptors);
-  if (!parked) return tl::unexpected{parked.error()};
+  if (!parked) return std::unexpected{parked.error()};
   int ends[2];
-  if (pipe2(ends, O_CLOEXEC) != 0) return tl::unexpected{system_error("pipe")};
+  if (pipe2(ends, O_CLOEXEC) != 0) return std::unexpected{system_error("pipe")};
   const UniqueFd error_out{ends[0]};
   UniqueFd error_in{fcntl(ends[1], F_DUPFD_CLOEXEC, parking)};
   close(ends[1]);
-  if (!error_in) return tl::unexpected{system_error("dup")};
+  if (!error_in) return std::unexpected{system_error("dup")};
   std::vector<char*> arguments = pointers(request.arguments);
   std::vector<char*> environment = pointers(request.environment);
   Child child;
   child.pid = fork();
-  if (child.pid < 0) return tl::unexpected{system_error("fork")};
+  if (child.pid < 0) return std::unexpected{system_error("fork")};
   if (child.pid == 0) {
     if (request.own_session) setsid();
     const int error = request.account && !switch_to(*request.account)
@@ -122,7 +122,7 @@ Result<Child> spawn(const SpawnRequest& request) {
   if (got == 0) kill(child.pid, SIGKILL);  // without a pidfd its end would go unseen
   waitpid(child.pid, nullptr, 0);
   errno = got > 0 ? error : ESRCH;
-  return tl::unexpected{system_error("execute " + request.program)};
+  return std::unexpected{system_error("execute " + request.program)};
 }
 
 void raise_file_limit() {
@@ -188,10 +188,10 @@ Result<std::uint64_t> start_time_of(pid_t pid) {
 
 Result<UniqueFd> memory_file(std::string_view content) {
   UniqueFd fd{memfd_create("duet-stdin", MFD_CLOEXEC)};
-  if (!fd) return tl::unexpected{system_error("memfd_create")};
+  if (!fd) return std::unexpected{system_error("memfd_create")};
   for (std::size_t at = 0; at < content.size();) {
     const ssize_t written = pwrite(fd.get(), content.data() + at, content.size() - at, static_cast<off_t>(at));
-    if (written <= 0) return tl::unexpected{system_error("write")};
+    if (written <= 0) return std::unexpected{system_error("write")};
     at += static_cast<std::size_t>(written);
   }
   return fd;

@@ -21,7 +21,7 @@ namespace {
 
 constexpr std::size_t copied_max = 256 * 1024 * 1024;  ///< duetd's store has a few MiB
 
-tl::unexpected<Error> refused(int error, const std::string& path) {
+std::unexpected<Error> refused(int error, const std::string& path) {
   if (error == ENOENT) return fail(Errc::not_found, path, "there is no such directory");
   if (error == ELOOP || error == EXDEV || error == ENOTDIR) {
     return fail(Errc::not_permitted, path, "it is a symbolic link or not a directory",
@@ -61,7 +61,7 @@ Result<DurableDirectory> DurableDirectory::make(const std::string& base, const s
   return made;
 }
 
-tl::unexpected<Error> DurableDirectory::failed(const char* what, const std::string& name) const {
+std::unexpected<Error> DurableDirectory::failed(const char* what, const std::string& name) const {
   const int error = errno;
   return fail(Errc::storage, std::string{"cannot "} + what + ' ' + path_ + '/' + name, std::strerror(error),
               error == ENOSPC || error == EDQUOT ? "free space on that disk, then try again" : "");
@@ -131,14 +131,14 @@ Result<void> DurableDirectory::copy_away(const DurableDirectory& target, const s
   if (fstatat(fd_.get(), name.c_str(), &found, AT_SYMLINK_NOFOLLOW) != 0) return failed("read", name);
   if (!S_ISREG(found.st_mode)) return {};  // lost+found
   const auto content = read(name, copied_max);
-  if (!content) return tl::unexpected{content.error()};
+  if (!content) return std::unexpected{content.error()};
   if (auto written = target.write(name, *content, 0600); !written) return written;
   return remove(name);
 }
 
 Result<void> DurableDirectory::move_all(const DurableDirectory& target) const {
   const auto names = entries();
-  if (!names) return tl::unexpected{names.error()};
+  if (!names) return std::unexpected{names.error()};
   for (const std::string& name : *names) {
     if (renameat(fd_.get(), name.c_str(), target.fd_.get(), name.c_str()) == 0) continue;
     if (errno != EXDEV) return failed("move away", name);

@@ -44,7 +44,7 @@ class DurableDirectory {
   [[nodiscard]] Result<void> sync() const;
   [[nodiscard]] Result<std::vector<std::string>> entries() const;
   [[nodiscard]] Result<void> copy_away(const DurableDirectory& target, const std::string& name) const;
-  [[nodiscard]] tl::unexpected<Error> failed(const char* what, const std::string& name) const;
+  [[nodiscard]] std::unexpected<Error> failed(const char* what, const std::string& name) const;
 
   UniqueFd fd_;
   std::string path_;

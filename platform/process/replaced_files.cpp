@@ -47,8 +47,8 @@ Result<std::vector<ReplacedFile>> list_replaced_files(const std::string& base) {
 Result<void> keep_replaced_files(const std::string& base, const std::vector<ReplacedContent>& files) {
   if (files.empty()) return {};
   const auto directory = DurableDirectory::make(base, replaced_folder, 0700);
-  const auto earlier = directory ? list_replaced_files(base) : tl::unexpected{directory.error()};
-  if (!earlier) return tl::unexpected{earlier.error()};
+  const auto earlier = directory ? list_replaced_files(base) : std::unexpected{directory.error()};
+  if (!earlier) return std::unexpected{earlier.error()};
   const std::string number = std::to_string(earlier->empty() ? 1 : earlier->front().number + 1);
   const auto name_of = [&](const ReplacedContent& file) {
     std::string name = file.name;

@@ -48,7 +48,7 @@ std::optional<Ending> follow_output(const ProgramRun& run, const Child& child, i
 
 Result<FinishedRun> run_to_end(const ProgramRun& run) {
   const auto input = memory_file(run.input);
-  if (!input) return tl::unexpected{input.error()};
+  if (!input) return std::unexpected{input.error()};
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) return fail(Errc::backend, std::string{"pipe: "} + std::strerror(errno));
   const UniqueFd reading{ends[0]};
@@ -60,7 +60,7 @@ Result<FinishedRun> run_to_end(const ProgramRun& run) {
     request.descriptors.emplace_back(STDERR_FILENO,
                                      run.errors == StandardError::inherited ? STDERR_FILENO : writing.get());
   auto child = spawn(request);
-  if (!child) return tl::unexpected{child.error()};
+  if (!child) return std::unexpected{child.error()};
   writing.reset();
   FinishedRun finished;
   const auto cut_short = follow_output(run, *child, reading.get(), finished.output);

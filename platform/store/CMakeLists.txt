@@ -3,4 +3,4 @@
 duet_library(store LAYER 4
   SOURCES record_writer.cpp rows.cpp sqlite.cpp state_directory.cpp store.cpp store_file.cpp store_image.cpp witness.cpp
           event_file.cpp
-  DEPENDS base codec message model loop process LINKS SQLite::SQLite3 Threads::Threads)
+  DEPENDS base codec message model loop process LINKS SQLite3::SQLite3 Threads::Threads)

@@ -67,7 +67,7 @@ EventFile::~EventFile() {
 std::vector<ClusterEvent> EventFile::load() {
   const auto directory = DurableDirectory::open(directory_, ".");
   const auto content = directory ? directory->read(event_file_name, event_file_max)
-                                 : Result<std::string>{tl::unexpected{directory.error()}};
+                                 : Result<std::string>{std::unexpected{directory.error()}};
   if (!content) {
     if (content.error().code != Errc::not_found) report(error_text(content.error()));
     return {};

@@ -34,7 +34,7 @@ class RecordWriter {
   Result<void> operator()(const StoreAbandon& record) {
     std::string damage;
     auto entries = rows_.read(Table::entries, Rows::Order::by_key, damage);
-    if (!entries) return tl::unexpected{entries.error()};
+    if (!entries) return std::unexpected{entries.error()};
     const std::string above = entry_key(record.above);
     for (const Row& row : *entries) {
       if (row.key <= above) continue;
@@ -51,7 +51,7 @@ class RecordWriter {
     const auto prefix = fmt::format("{}/{}/", record.node.get(), record.incarnation.boot.get());
     std::string damage;
     auto evidence = rows_.read(Table::evidence, Rows::Order::by_key, damage);
-    if (!evidence) return tl::unexpected{evidence.error()};
+    if (!evidence) return std::unexpected{evidence.error()};
     for (const Row& row : *evidence) {
       if (!row.key.starts_with(prefix)) continue;
       if (auto done = rows_.erase(Table::evidence, row.key); !done) return done;

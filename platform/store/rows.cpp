@@ -25,8 +25,8 @@ constexpr std::int64_t format_version = 1;
 constexpr std::int64_t last_format_version = 15;
 
 template <class T>
-tl::unexpected<Error> error_of(const Result<T>& result) {
-  return tl::unexpected{result.error()};
+std::unexpected<Error> error_of(const Result<T>& result) {
+  return std::unexpected{result.error()};
 }
 
 Sha256 row_digest(Table table, std::int64_t sequence, std::string_view key, ByteView body) {

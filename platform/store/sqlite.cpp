@@ -31,7 +31,7 @@ bool is_of_disk(int code) {
   }
 }
 
-tl::unexpected<Error> failure(sqlite3* connection) {
+std::unexpected<Error> failure(sqlite3* connection) {
   const int code = sqlite3_extended_errcode(connection);
   std::string why = sqlite3_errmsg(connection);
   const int system = sqlite3_system_errno(connection);
@@ -130,9 +130,9 @@ Result<Statement> Sqlite::prepare(std::string_view sql) {
 
 Result<std::int64_t> Sqlite::number(std::string_view sql) {
   auto statement = prepare(sql);
-  if (!statement) return tl::unexpected{statement.error()};
+  if (!statement) return std::unexpected{statement.error()};
   const auto row = statement->step();
-  if (!row) return tl::unexpected{row.error()};
+  if (!row) return std::unexpected{row.error()};
   return *row ? statement->number(0) : 0;
 }
 

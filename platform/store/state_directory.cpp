@@ -17,7 +17,7 @@
 namespace duet {
 namespace {
 
-tl::unexpected<Error> system_failure(const std::string& path) {
+std::unexpected<Error> system_failure(const std::string& path) {
   return fail(Errc::storage, path, std::strerror(errno));
 }
 
@@ -42,7 +42,7 @@ Result<StateDirectory> StateDirectory::open(const std::string& path) {
   struct stat found {};
   if (lstat(path.c_str(), &found) != 0) return system_failure(path);
   if (!S_ISDIR(found.st_mode)) return fail(Errc::storage, path, "is not a directory");
-  if (auto ok = check_owner(path, found); !ok) return tl::unexpected{ok.error()};
+  if (auto ok = check_owner(path, found); !ok) return std::unexpected{ok.error()};
   const std::string name = path + "/lock";
   UniqueFd lock{::open(name.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600)};
   if (!lock) return system_failure(name);

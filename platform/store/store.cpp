@@ -16,9 +16,9 @@ constexpr auto quiet_before_maintenance = std::chrono::milliseconds{200};
 
 Result<std::unique_ptr<Store>> Store::open(Loop& loop, const std::string& directory, Answered answered) {
   auto state = StateDirectory::open(directory);
-  if (!state) return tl::unexpected{state.error()};
+  if (!state) return std::unexpected{state.error()};
   auto file = StoreFile::open(std::move(*state));
-  if (!file) return tl::unexpected{file.error()};
+  if (!file) return std::unexpected{file.error()};
   std::unique_ptr<Store> store{new Store{loop, std::move(*file), std::move(answered)}};
   if (store->worker_.joinable()) return store;
   return fail(Errc::backend, "no thread can be started", "processes or memory are used up");

@@ -78,19 +78,19 @@ std::string aside_name(const std::string& path) {
 
 Result<StoreFile> StoreFile::open(StateDirectory directory) {
   for (const char* const name : {"store.db", "store.db-wal", "store.witness", "store.db.damaged"}) {
-    if (auto ok = directory.check_file(name); !ok) return tl::unexpected{ok.error()};
+    if (auto ok = directory.check_file(name); !ok) return std::unexpected{ok.error()};
   }
   overwrite_in_place(directory.path());
   auto witness = Witness::open(directory.file("store.witness"));
-  if (!witness) return tl::unexpected{witness.error()};
+  if (!witness) return std::unexpected{witness.error()};
   StoreFile store{std::move(directory), std::move(*witness)};
-  if (auto done = store.load(); !done) return tl::unexpected{done.error()};
+  if (auto done = store.load(); !done) return std::unexpected{done.error()};
   return store;
 }
 
 Result<void> StoreFile::load() {
   auto damage = open_rows();
-  if (!damage) return tl::unexpected{damage.error()};
+  if (!damage) return std::unexpected{damage.error()};
   if (!damage->empty()) {
     if (auto done = set_aside(*damage); !done) return done;
   }
@@ -106,20 +106,20 @@ Result<void> StoreFile::load() {
 Result<std::string> StoreFile::open_rows() {
   const auto witnessed = mutant::active("M26") ? std::nullopt : witness_.read();
   if (witnessed && witnessed->generation > 0 && !exists(path())) return std::string{"store.db is missing; "};
-  if (auto done = write_log_again(); !done) return tl::unexpected{done.error()};
+  if (auto done = write_log_again(); !done) return std::unexpected{done.error()};
   auto rows = Rows::open(path());
   if (!rows) {
     if (rows.error().code == Errc::malformed) return "store.db cannot be opened: " + rows.error().why + "; ";
-    return tl::unexpected{rows.error()};
+    return std::unexpected{rows.error()};
   }
   rows_ = std::move(*rows);
-  if (auto done = sync_directory(directory_.path()); !done) return tl::unexpected{done.error()};
+  if (auto done = sync_directory(directory_.path()); !done) return std::unexpected{done.error()};
   std::string damage;
   const auto checked = rows_->check_structure();
-  if (!checked && checked.error().code != Errc::malformed) return tl::unexpected{checked.error()};
+  if (!checked && checked.error().code != Errc::malformed) return std::unexpected{checked.error()};
   if (!checked) damage += checked.error().why + "; ";
   auto loaded = read_image(*rows_);
-  if (!loaded && loaded.error().code != Errc::malformed) return tl::unexpected{loaded.error()};
+  if (!loaded && loaded.error().code != Errc::malformed) return std::unexpected{loaded.error()};
   if (!loaded) return damage + loaded.error().why + "; ";
   image_ = std::move(loaded->image);
   known_damage_ = std::move(loaded->known);
@@ -143,7 +143,7 @@ Result<void> StoreFile::set_aside(const std::string& why) {
     }
   }
   auto rows = Rows::open(path());
-  if (!rows) return tl::unexpected{rows.error()};
+  if (!rows) return std::unexpected{rows.error()};
   rows_ = std::move(*rows);
   if (const auto witnessed = witness_.read()) rows_->continue_from(witnessed->generation);
   if (auto done = rows_->begin(); !done) return done;
@@ -187,7 +187,7 @@ Result<void> StoreFile::reopen() {
   rows_.reset();
   if (auto done = write_log_again(); !done) return done;
   auto rows = Rows::open(path());
-  if (!rows) return tl::unexpected{rows.error()};
+  if (!rows) return std::unexpected{rows.error()};
   // A transaction whose commit failed may have reached the disk all the same: one more is possible, one less is not.
   if (rows->state().generation < acknowledged_.generation) {
     return fail(Errc::storage, "store", "store.db has lost transactions while it was in use", "restart duetd");
@@ -248,7 +248,7 @@ Result<void> StoreFile::transaction(const std::vector<StoreRecord>& records) {
 /// A configuration may use free pages only if the ledger's stay; if there are too few, more are taken from the disk.
 Result<void> StoreFile::reserve_for(std::size_t bytes) {
   const auto pages = rows_->free_pages();
-  if (!pages) return tl::unexpected{pages.error()};
+  if (!pages) return std::unexpected{pages.error()};
   // The row, its copy in the index of overflow pages, and some pages of the tables' own.
   const auto wanted = ledger_pages + 32 + static_cast<std::int64_t>(bytes / 2048);
   if (*pages >= wanted) return {};

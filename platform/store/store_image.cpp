@@ -23,7 +23,7 @@ class Reader {
   template <class Record>
   Result<std::vector<Record>> all(Table table, Rows::Order order, RecordType type) {
     auto rows = rows_.read(table, order, damage_);
-    if (!rows) return tl::unexpected{rows.error()};
+    if (!rows) return std::unexpected{rows.error()};
     std::vector<Record> records;
     for (const Row& row : *rows) {
       if (auto record = one<Record>(table, row, type)) records.push_back(std::move(*record));
@@ -54,7 +54,7 @@ Result<void> read_entries(Rows& rows, Reader& reader, StoreImage& image) {
     return fmt::format("commit {}.{}", position.epoch, position.index);
   };
   auto stored = rows.read(Table::entries, Rows::Order::by_key, image.damaged);
-  if (!stored) return tl::unexpected{stored.error()};
+  if (!stored) return std::unexpected{stored.error()};
   std::vector<PackedEntry>& good = image.older;
   for (Row& row : *stored) {
     const auto record = reader.one<StoreEntry>(Table::entries, std::exchange(row, {}), RecordType::entry);
@@ -84,7 +84,7 @@ Result<void> unpack_newest(StoreImage& image) {
     size += image.older.back().whole.size();
     if (size > limits::history_page && image.older.back().head.position < image.committed) break;
     auto entry = decode_entry(image.older.back().whole);
-    if (!entry) return tl::unexpected{entry.error()};
+    if (!entry) return std::unexpected{entry.error()};
     image.entries.push_back(std::move(*entry));
   }
   std::ranges::reverse(image.entries);
@@ -94,7 +94,7 @@ Result<void> unpack_newest(StoreImage& image) {
 Result<void> read_marks(Rows& rows, Reader& reader, LoadedImage& loaded) {
   StoreImage& image = loaded.image;
   auto marks = rows.read(Table::marks, Rows::Order::by_key, image.damaged);
-  if (!marks) return tl::unexpected{marks.error()};
+  if (!marks) return std::unexpected{marks.error()};
   for (const Row& row : *marks) {
     if (row.key == mark::committed) {
       if (const auto found = reader.one<StoreCommitted>(Table::marks, row, RecordType::committed)) {
@@ -137,29 +137,29 @@ Result<LoadedImage> read_image(Rows& rows) {
   LoadedImage loaded;
   StoreImage& image = loaded.image;
   Reader reader{rows, image.damaged};
-  if (auto done = read_marks(rows, reader, loaded); !done) return tl::unexpected{done.error()};
-  if (auto done = read_entries(rows, reader, image); !done) return tl::unexpected{done.error()};
-  if (auto done = unpack_newest(image); !done) return tl::unexpected{done.error()};
+  if (auto done = read_marks(rows, reader, loaded); !done) return std::unexpected{done.error()};
+  if (auto done = read_entries(rows, reader, image); !done) return std::unexpected{done.error()};
+  if (auto done = unpack_newest(image); !done) return std::unexpected{done.error()};
   auto joins = reader.all<StoreJoin>(Table::joins, Rows::Order::by_key, RecordType::join);
-  if (!joins) return tl::unexpected{joins.error()};
+  if (!joins) return std::unexpected{joins.error()};
   image.joins = std::move(*joins);
   auto evidence = reader.all<StoreEvidence>(Table::evidence, Rows::Order::by_age, RecordType::evidence);
-  if (!evidence) return tl::unexpected{evidence.error()};
+  if (!evidence) return std::unexpected{evidence.error()};
   for (StoreEvidence& one : *evidence) image.evidence.push_back(std::move(one.evidence));
   auto stops = reader.all<StoreStopFailed>(Table::stop_failed, Rows::Order::by_age, RecordType::stop_failed);
-  if (!stops) return tl::unexpected{stops.error()};
+  if (!stops) return std::unexpected{stops.error()};
   image.stop_failed = std::move(*stops);
   auto overrides = reader.all<StoreOverride>(Table::overrides, Rows::Order::by_age, RecordType::override_request);
-  if (!overrides) return tl::unexpected{overrides.error()};
+  if (!overrides) return std::unexpected{overrides.error()};
   for (StoreOverride& one : *overrides) image.overrides.push_back(std::move(one.request));
   auto events = reader.all<StoreFenceEvent>(Table::fence_events, Rows::Order::by_age, RecordType::fence_event);
-  if (!events) return tl::unexpected{events.error()};
+  if (!events) return std::unexpected{events.error()};
   for (StoreFenceEvent& one : *events) {
     image.fence_listings[one.event.id] = one.listing;
     image.fencing.push_back(std::move(one.event));
   }
   const auto content = rows.count_content();
-  if (!content) return tl::unexpected{content.error()};
+  if (!content) return std::unexpected{content.error()};
   if (*content != rows.state().content) image.damaged += "rows are missing or deleted rows have reappeared; ";
   return loaded;
 }

@@ -120,7 +120,7 @@ Client::~Client() {
 
 Result<Client> Client::connect(const Identity& identity, const Target& target, Instant deadline) {
   auto context = make_context(identity, Role::client);
-  if (!context) return tl::unexpected{context.error()};
+  if (!context) return std::unexpected{context.error()};
   std::vector<std::optional<Error>> errors(target.endpoints.size());
   // A server that is flooded by strangers sends some of them away at once: who insists gets in (server.cpp).
   const Instant insist = std::min(deadline, boot_now() + 3s);
@@ -135,7 +135,7 @@ Result<Client> Client::connect(const Identity& identity, const Target& target, I
     std::optional<Client>& client = greeting[*number];
     if (!client) {
       auto session = Session::create(*context, Role::client, target.fingerprints);
-      if (!session) return tl::unexpected{session.error()};
+      if (!session) return std::unexpected{session.error()};
       client = Client{std::move(dialer.call(*number).fd), std::move(*session), target.endpoints[*number]};
     }
     const auto welcomed = client->go_on_greeting(deadline);
@@ -154,7 +154,7 @@ Result<Client> Client::connect(const Identity& identity, const Target& target, I
     const int error = dialer.call(i).error;
     if (error != 0) errors[i] = connect_error({target.name, target.endpoints[i]}, error);
   }
-  return tl::unexpected{most_telling(target, errors)};
+  return std::unexpected{most_telling(target, errors)};
 }
 
 const std::string& Client::peer_fingerprint() const {
@@ -210,24 +210,24 @@ Result<std::optional<Bytes>> Client::take_frame() {
 /// As far as it goes without waiting for the other side. Returns whether its welcome has come.
 Result<bool> Client::go_on_greeting(Instant deadline) {
   session_->set_frame_limit(1);
-  if (auto flushed = flush(deadline); !flushed) return tl::unexpected{flushed.error()};
-  if (auto read = read_arrived(deadline); !read) return tl::unexpected{read.error()};
+  if (auto flushed = flush(deadline); !flushed) return std::unexpected{flushed.error()};
+  if (auto read = read_arrived(deadline); !read) return std::unexpected{read.error()};
   const auto welcome = take_frame();
-  if (!welcome) return tl::unexpected{welcome.error()};
+  if (!welcome) return std::unexpected{welcome.error()};
   if (*welcome) trusted_ = (*welcome)->front() == welcome_trusted;
   return welcome->has_value();
 }
 
 Result<Bytes> Client::receive(Instant deadline, std::size_t limit) {
   session_->set_frame_limit(limit);
-  if (auto flushed = flush(deadline); !flushed) return tl::unexpected{flushed.error()};
+  if (auto flushed = flush(deadline); !flushed) return std::unexpected{flushed.error()};
   while (true) {
     auto frame = take_frame();
-    if (!frame) return tl::unexpected{frame.error()};
+    if (!frame) return std::unexpected{frame.error()};
     if (*frame) return std::move(**frame);
     // Each time, so that a peer that never stops sending holds nobody longer than one that says nothing.
-    if (auto ready = ipc::wait_ready(fd_.get(), POLLIN, deadline); !ready) return tl::unexpected{ready.error()};
-    if (auto read = read_arrived(deadline); !read) return tl::unexpected{read.error()};
+    if (auto ready = ipc::wait_ready(fd_.get(), POLLIN, deadline); !ready) return std::unexpected{ready.error()};
+    if (auto read = read_arrived(deadline); !read) return std::unexpected{read.error()};
   }
 }
 

@@ -16,7 +16,7 @@ Result<std::unique_ptr<Connection>> Connection::create(Loop& loop, UniqueFd fd, 
   std::unique_ptr<Connection> made{
       new Connection{loop, std::move(fd), std::move(session), queue_limit, std::move(handlers)}};
   auto watch = loop.watch(made->fd_.get(), POLLIN, [raw = made.get()](short events) { raw->ready(events); });
-  if (!watch) return tl::unexpected{watch.error()};
+  if (!watch) return std::unexpected{watch.error()};
   made->watch_ = std::move(*watch);
   return made;
 }

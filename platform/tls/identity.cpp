@@ -31,7 +31,7 @@ using Text = Owned<BIO, BIO_free>;
 
 constexpr const char* file_name = "/identity.pem";
 
-tl::unexpected<Error> system_failure(const std::string& path) {
+std::unexpected<Error> system_failure(const std::string& path) {
   return fail(errno == EACCES || errno == EPERM ? Errc::not_permitted : Errc::storage, path, std::strerror(errno));
 }
 
@@ -98,7 +98,7 @@ Result<void> read_content(int file, const std::string& path, Content& content) {
   return {};
 }
 
-tl::unexpected<Error> damaged(const std::string& path, const std::string& why) {
+std::unexpected<Error> damaged(const std::string& path, const std::string& why) {
   return fail(
       Errc::malformed, path + " is corrupt", why,
       "restore it from a backup; or remove it: a new key is generated, and the other nodes must be paired again");
@@ -135,7 +135,7 @@ Result<Identity> Identity::load(const std::string& path) {
   if (!file && errno == ENOENT) return fail(Errc::not_found, path);
   if (!file) return system_failure(path);
   Content content;
-  if (auto read = read_content(file.get(), path, content); !read) return tl::unexpected{read.error()};
+  if (auto read = read_content(file.get(), path, content); !read) return std::unexpected{read.error()};
   ERR_clear_error();
   const Text text{BIO_new_mem_buf(content.bytes.data(), static_cast<int>(content.size))};
   Key key{PEM_read_bio_PrivateKey(text.get(), nullptr, no_password, nullptr)};
@@ -149,7 +149,7 @@ Result<Identity> Identity::load(const std::string& path) {
 }
 
 Result<Identity> Identity::open(const std::string& directory) {
-  if (auto made = make_directory(directory); !made) return tl::unexpected{made.error()};
+  if (auto made = make_directory(directory); !made) return std::unexpected{made.error()};
   const std::string path = directory + file_name;
   auto stored = load(path);
   if (stored || stored.error().code != Errc::not_found) return stored;
@@ -163,7 +163,7 @@ Result<Identity> Identity::open(const std::string& directory) {
   const std::uint8_t* content = nullptr;
   const long size = BIO_get_mem_data(text.get(), &content);
   if (auto written = write_durable(path, {content, static_cast<std::size_t>(size)}); !written) {
-    return tl::unexpected{written.error()};
+    return std::unexpected{written.error()};
   }
   return load(path);  // what the next start will see
 }

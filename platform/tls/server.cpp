@@ -45,7 +45,7 @@ struct Server::Entry {
 Result<std::unique_ptr<Server>> Server::create(Loop& loop, const Identity& identity, ServerOptions options,
                                                ServerHandlers handlers) {
   auto context = make_context(identity, Role::server);
-  if (!context) return tl::unexpected{context.error()};
+  if (!context) return std::unexpected{context.error()};
   return std::unique_ptr<Server>{new Server{loop, std::move(*context), options, std::move(handlers)}};
 }
 
@@ -93,7 +93,7 @@ std::vector<Error> Server::bind_missing() {
 
 Result<void> Server::listen_on(const Endpoint& endpoint) {
   auto address = to_socket_address(endpoint);
-  if (!address) return tl::unexpected{address.error()};
+  if (!address) return std::unexpected{address.error()};
   if (is_wildcard(*address)) return fail(Errc::invalid_argument, endpoint.to_string() + " is a wildcard address");
   const auto failed = [&] {
     const Errc code = errno == EADDRINUSE ? Errc::busy : (errno == EACCES ? Errc::not_permitted : Errc::backend);
@@ -110,7 +110,7 @@ Result<void> Server::listen_on(const Endpoint& endpoint) {
   net::SocketAddress bound;
   if (getsockname(fd.get(), bound.get(), &bound.length) != 0) return failed();
   auto watch = loop_.watch(fd.get(), POLLIN, [this, endpoint](short) { accept_one(endpoint); });
-  if (!watch) return tl::unexpected{watch.error()};
+  if (!watch) return std::unexpected{watch.error()};
   listeners_.emplace(endpoint, Listener{std::move(fd), std::move(*watch), to_endpoint(bound)});
   return {};
 }

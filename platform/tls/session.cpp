@@ -23,7 +23,7 @@ namespace {
 constexpr long stranger_record = 1024;
 
 /// The library's own words for what a peer has done wrong.
-tl::unexpected<Error> refused_by_library(const char* what) {
+std::unexpected<Error> refused_by_library(const char* what) {
   return fail(Errc::malformed, what, library_reason());
 }
 
@@ -42,8 +42,8 @@ Result<std::unique_ptr<Session>> Session::create(std::shared_ptr<SSL_CTX> contex
                                                  std::vector<std::string> pins) {
   std::unique_ptr<Session> made{new Session{std::move(context), role, std::move(pins)}};
   if (role == Role::server) return made;  // spends nothing until it is greeted
-  if (auto begun = made->begin(); !begun) return tl::unexpected{begun.error()};
-  if (auto greeting = made->advance(); !greeting) return tl::unexpected{greeting.error()};
+  if (auto begun = made->begin(); !begun) return std::unexpected{begun.error()};
+  if (auto greeting = made->advance(); !greeting) return std::unexpected{greeting.error()};
   return made;
 }
 
@@ -75,7 +75,7 @@ Result<void> Session::feed(ByteView received) {
   if (!greeted()) {
     greeting_.insert(greeting_.end(), received.begin(), received.end());
     auto whole = has_client_hello(greeting_);
-    if (!whole) return tl::unexpected{whole.error()};
+    if (!whole) return std::unexpected{whole.error()};
     if (!*whole) return {};
     if (auto begun = begin(); !begun) return begun;
     received = greeting_;
@@ -128,7 +128,7 @@ Result<void> Session::complete() {
 Result<std::optional<Bytes>> Session::next_frame() {
   auto frame = frames_.next();
   if (!frame || *frame || !established_) return frame;
-  if (auto done = decrypt(); !done) return tl::unexpected{done.error()};
+  if (auto done = decrypt(); !done) return std::unexpected{done.error()};
   return frames_.next();
 }
 

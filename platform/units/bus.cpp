@@ -107,7 +107,7 @@ void Bus::subscribe(const char* rule) {
 
 void Bus::answer_later(Answer answer, Error error) {
   loop_.post([answer = std::move(answer), error = std::move(error), life = std::weak_ptr{life_}] {
-    if (!life.expired()) answer(tl::unexpected{error});
+    if (!life.expired()) answer(std::unexpected{error});
   });
 }
 
@@ -118,7 +118,7 @@ int Bus::take_answer(sd_bus_message* message, void* data, void*) noexcept {
   const Answer answer = std::move(found->second->answer);
   bus->pending_.erase(found);
   if (const sd_bus_error* error = sd_bus_message_get_error(message)) {
-    answer(tl::unexpected{error_of(*error)});
+    answer(std::unexpected{error_of(*error)});
   } else {
     answer(message);
   }

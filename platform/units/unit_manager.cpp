@@ -109,7 +109,7 @@ Call manager_call(const char* member) {
 }
 
 Result<void> without_value(const Result<sd_bus_message*>& answer) {
-  return answer ? Result<void>{} : Result<void>{tl::unexpected{answer.error()}};
+  return answer ? Result<void>{} : Result<void>{std::unexpected{answer.error()}};
 }
 
 /// as, then the flags.
@@ -170,7 +170,7 @@ void UnitManager::query(const std::string& unit, std::function<void(const Result
   Call call = manager_call("LoadUnit");
   call.append = [&unit](sd_bus_message* message) { return sd_bus_message_append(message, "s", unit.c_str()); };
   bus_.call(call, [this, done = std::move(done)](Result<sd_bus_message*> answer) {
-    if (!answer) return done(tl::unexpected{answer.error()});
+    if (!answer) return done(std::unexpected{answer.error()});
     const char* path = nullptr;
     if (sd_bus_message_read(*answer, "o", &path) < 0) {
       return done(fail(Errc::backend, "cannot parse systemd's answer to LoadUnit"));
@@ -183,7 +183,7 @@ void UnitManager::get_state(const std::string& path, std::function<void(const Re
   Call call{path, properties_interface, "GetAll"};
   call.append = [](sd_bus_message* message) { return sd_bus_message_append(message, "s", unit_interface); };
   bus_.call(call, [this, path, done = std::move(done)](Result<sd_bus_message*> answer) {
-    if (!answer) return done(tl::unexpected{answer.error()});
+    if (!answer) return done(std::unexpected{answer.error()});
     Properties properties;
     if (!read_properties(*answer, properties)) {
       return done(fail(Errc::backend, "cannot parse the properties of the unit"));
@@ -204,7 +204,7 @@ void UnitManager::get_state(const std::string& path, std::function<void(const Re
 /// Triggers, so they are found by their names.
 void UnitManager::add_connections(const UnitState& socket, const std::function<void(const Result<UnitState>&)>& done) {
   const auto take_list = [socket, done](Result<sd_bus_message*> answer) {
-    if (!answer) return done(tl::unexpected{answer.error()});
+    if (!answer) return done(std::unexpected{answer.error()});
     UnitState state = socket;
     if (read_unit_list(*answer, state.triggers) < 0) return done(fail(Errc::backend, "cannot parse the list of units"));
     done(state);
@@ -214,7 +214,7 @@ void UnitManager::add_connections(const UnitState& socket, const std::function<v
     return sd_bus_message_append(message, "ss", "org.freedesktop.systemd1.Socket", "Accept");
   };
   bus_.call(call, [this, socket, done, take_list](Result<sd_bus_message*> answer) {
-    if (!answer) return done(tl::unexpected{answer.error()});
+    if (!answer) return done(std::unexpected{answer.error()});
     int accepts = 0;
     if (sd_bus_message_read(*answer, "v", "b", &accepts) < 0) return done(fail(Errc::backend, "cannot parse Accept"));
     if (accepts == 0) return done(socket);
@@ -234,7 +234,7 @@ void UnitManager::main_process(const std::string& path, std::function<void(const
     return sd_bus_message_append(message, "ss", service_interface, "MainPID");
   };
   bus_.call(call, [done = std::move(done)](Result<sd_bus_message*> answer) {
-    if (!answer) return done(tl::unexpected{answer.error()});
+    if (!answer) return done(std::unexpected{answer.error()});
     std::uint32_t pid = 0;
     if (sd_bus_message_read(*answer, "v", "u", &pid) < 0) return done(fail(Errc::backend, "MainPID"));
     done(pid);
@@ -245,7 +245,7 @@ void UnitManager::service_end(const std::string& path, std::function<void(const 
   Call call{path, properties_interface, "GetAll"};
   call.append = [](sd_bus_message* message) { return sd_bus_message_append(message, "s", service_interface); };
   bus_.call(call, [done = std::move(done)](Result<sd_bus_message*> answer) {
-    if (!answer) return done(tl::unexpected{answer.error()});
+    if (!answer) return done(std::unexpected{answer.error()});
     ServiceEnd end;
     const auto take = [&end](sd_bus_message* message, std::string_view name) {
       if (name == "Result") return read_text(message, end.result);
@@ -263,7 +263,7 @@ void UnitManager::stop_timeout(const std::string& path, std::function<void(const
   Call call{path, properties_interface, "GetAll"};
   call.append = [](sd_bus_message* message) { return sd_bus_message_append(message, "s", ""); };  // of any unit type
   bus_.call(call, [done = std::move(done)](Result<sd_bus_message*> answer) {
-    if (!answer) return done(tl::unexpected{answer.error()});
+    if (!answer) return done(std::unexpected{answer.error()});
     std::uint64_t microseconds = 0;
     const auto take = [&microseconds](sd_bus_message* message, std::string_view name) {
       return names_stop_timeout(name) ? sd_bus_message_read(message, "v", "t", &microseconds)
@@ -280,7 +280,7 @@ void UnitManager::has_remains(const std::string& unit, const std::string& path,
   Call call = manager_call("GetUnitProcesses");
   call.append = [&unit](sd_bus_message* message) { return sd_bus_message_append(message, "s", unit.c_str()); };
   bus_.call(call, [this, path, done = std::move(done)](Result<sd_bus_message*> answer) {
-    if (!answer) return done(tl::unexpected{answer.error()});
+    if (!answer) return done(std::unexpected{answer.error()});
     const bool some =
         sd_bus_message_enter_container(*answer, 'a', "(sus)") >= 0 && sd_bus_message_at_end(*answer, 0) == 0;
     if (!some) return done(false);
@@ -289,7 +289,7 @@ void UnitManager::has_remains(const std::string& unit, const std::string& path,
       return sd_bus_message_append(message, "ss", service_interface, "KillMode");
     };
     bus_.call(ask, [done](Result<sd_bus_message*> mode) {
-      if (!mode) return done(tl::unexpected{mode.error()});
+      if (!mode) return done(std::unexpected{mode.error()});
       std::string word;
       if (read_text(*mode, word) < 0) return done(fail(Errc::backend, "KillMode"));
       done(word == "control-group" || word == "mixed");
@@ -308,7 +308,7 @@ void UnitManager::begin_job(JobKind kind, const std::string& unit,
     return sd_bus_message_append(message, "ss", unit.c_str(), mode);
   };
   bus_.call(call, [done = std::move(done)](Result<sd_bus_message*> answer) {
-    if (!answer) return done(tl::unexpected{answer.error()});
+    if (!answer) return done(std::unexpected{answer.error()});
     const char* job = nullptr;
     if (sd_bus_message_read(*answer, "o", &job) < 0) {
       return done(fail(Errc::backend, "cannot parse systemd's answer to StartUnit"));
@@ -323,7 +323,7 @@ void UnitManager::job_type(const std::string& job, std::function<void(const Resu
     return sd_bus_message_append(message, "ss", "org.freedesktop.systemd1.Job", "JobType");
   };
   bus_.call(call, [done = std::move(done)](Result<sd_bus_message*> answer) {
-    if (!answer) return done(tl::unexpected{answer.error()});
+    if (!answer) return done(std::unexpected{answer.error()});
     std::string type;
     if (read_text(*answer, type) < 0) return done(fail(Errc::backend, "cannot parse the type of the job"));
     done(type);

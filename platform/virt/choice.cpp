@@ -64,7 +64,7 @@ Result<Domain> choose(std::string_view wanted, const std::vector<Result<Domain>>
   }
   // Whoever could not be asked may run what runs nowhere else.
   const bool runs = best != nullptr && active(*best) && best->state != State::crashed;
-  if (trouble != nullptr && !runs) return tl::unexpected{*trouble};
+  if (trouble != nullptr && !runs) return std::unexpected{*trouble};
   if (best == nullptr) return fail(Errc::not_found, what, "not found on any hypervisor");
   // The receiving copy of a migration is paused throughout, and is chosen until the source reports its job.
   Domain chosen = *best;

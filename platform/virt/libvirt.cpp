@@ -102,7 +102,7 @@ Result<void> read_state(const Connection& connection, virDomainPtr handle, const
   int state = 0;
   int reason = 0;
   if (virDomainGetState(handle, &state, &reason, 0) != 0) {
-    return tl::unexpected{call_error(connection, "state of " + domain.name)};
+    return std::unexpected{call_error(connection, "state of " + domain.name)};
   }
   domain.state = static_cast<State>(state);
   domain.migrated_away = state == VIR_DOMAIN_SHUTOFF && reason == VIR_DOMAIN_SHUTOFF_MIGRATED;
@@ -125,13 +125,13 @@ Result<Domain> describe(const Connection& connection, virDomainPtr handle, const
   const char* name = virDomainGetName(handle);
   char uuid[VIR_UUID_STRING_BUFLEN] = {};
   if (name == nullptr || virDomainGetUUIDString(handle, uuid) != 0) {
-    return tl::unexpected{call_error(connection, "name of a domain")};
+    return std::unexpected{call_error(connection, "name of a domain")};
   }
   domain.name = name;
   domain.uuid = uuid;
-  if (auto read = read_state(connection, handle, job, domain); !read) return tl::unexpected{read.error()};
+  if (auto read = read_state(connection, handle, job, domain); !read) return std::unexpected{read.error()};
   const int persistent = virDomainIsPersistent(handle);
-  if (persistent < 0) return tl::unexpected{call_error(connection, "kind of " + domain.name)};
+  if (persistent < 0) return std::unexpected{call_error(connection, "kind of " + domain.name)};
   domain.persistent = persistent == 1;
   return domain;
 }
@@ -269,7 +269,7 @@ auto Libvirt::ask(Link& link, Question question) {
   using Answer = std::invoke_result_t<Question, const Connection&>;
   for (bool again = true;; again = false) {
     const auto to = lease(link);
-    if (!to) return Answer{tl::unexpected{to.error()}};
+    if (!to) return Answer{std::unexpected{to.error()}};
     Answer answer = question(**to);
     if (answer || answer.error().code != Errc::disconnected || !again) return answer;
     std::vector<Connection> dead;  // they are as old as this one
@@ -283,10 +283,10 @@ template <class Call>
 Result<void> Libvirt::act(const Domain& on, const char* what, Call call) {
   if (on.host >= links_.size()) return fail(Errc::not_found, "domain " + on.name, "its host is not known");
   const auto to = lease(*links_[on.host]);
-  if (!to) return tl::unexpected{to.error()};
+  if (!to) return std::unexpected{to.error()};
   const DomainHandle handle{virDomainLookupByUUIDString(to->get(), on.uuid.c_str())};
-  if (!handle) return tl::unexpected{call_error(**to, "domain " + on.uuid)};
-  if (call(handle.get()) != 0) return tl::unexpected{call_error(**to, what + (" " + on.name))};
+  if (!handle) return std::unexpected{call_error(**to, "domain " + on.uuid)};
+  if (call(handle.get()) != 0) return std::unexpected{call_error(**to, what + (" " + on.name))};
   return {};
 }
 
@@ -427,7 +427,7 @@ Result<Domain> Libvirt::ask_host(std::size_t host, const std::string& wanted, De
     return ask(*links_[host], [&](const Connection& to) -> Result<Domain> {
       const DomainHandle handle{is_uuid(name) ? virDomainLookupByUUIDString(to.get(), name.c_str())
                                               : virDomainLookupByName(to.get(), name.c_str())};
-      if (!handle) return tl::unexpected{call_error(to, "domain " + wanted)};
+      if (!handle) return std::unexpected{call_error(to, "domain " + wanted)};
       return describe(to, handle.get(), job, host);
     });
   };
@@ -459,7 +459,7 @@ namespace {
 Result<std::vector<Domain>> list_of(const Connection& to, std::size_t host, unsigned filter) {
   virDomainPtr* all = nullptr;
   const int count = virConnectListAllDomains(to.get(), &all, filter);
-  if (count < 0) return tl::unexpected{call_error(to, "list of domains")};
+  if (count < 0) return std::unexpected{call_error(to, "list of domains")};
   std::vector<DomainHandle> handles;
   for (int i = 0; i < count; ++i) handles.emplace_back(all[i]);
   std::free(all);  // NOLINT: libvirt's array comes from malloc
@@ -468,7 +468,7 @@ Result<std::vector<Domain>> list_of(const Connection& to, std::size_t host, unsi
     auto domain = describe(to, handle.get(), std::nullopt, host);
     if (domain) found.push_back(std::move(*domain));
     // A domain may vanish between the list and the question about it.
-    if (!domain && domain.error().code != Errc::not_found) return tl::unexpected{domain.error()};
+    if (!domain && domain.error().code != Errc::not_found) return std::unexpected{domain.error()};
   }
   return found;
 }
@@ -511,7 +511,7 @@ Result<void> Libvirt::ask_all() {
   for (const auto& link : links_) {
     auto answered = ask(*link, [&](const Connection& to) -> Result<void> {
       if (answers(to)) return {};
-      return tl::unexpected{call_error(to, "libvirt at " + link->uri)};
+      return std::unexpected{call_error(to, "libvirt at " + link->uri)};
     });
     if (!answered) return answered;
   }
@@ -573,16 +573,16 @@ Result<std::string> Libvirt::read_xml(const Domain& domain, unsigned flags) {
     if (xml) text = xml.get();
     return xml ? 0 : -1;
   });
-  if (!read) return tl::unexpected{read.error()};
+  if (!read) return std::unexpected{read.error()};
   return text;
 }
 
 Result<void> Libvirt::start_from(const Domain& domain, const std::string& definition) {
   if (domain.host >= links_.size()) return fail(Errc::not_found, "domain " + domain.name, "its host is not known");
   const auto to = lease(*links_[domain.host]);
-  if (!to) return tl::unexpected{to.error()};
+  if (!to) return std::unexpected{to.error()};
   const DomainHandle handle{virDomainCreateXML(to->get(), definition.c_str(), 0)};
-  if (!handle) return tl::unexpected{call_error(**to, "start " + domain.name)};
+  if (!handle) return std::unexpected{call_error(**to, "start " + domain.name)};
   return {};
 }
 

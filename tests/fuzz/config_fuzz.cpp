@@ -18,7 +18,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     DUET_INVARIANT(stored && rule_text(*stored) == rule_text(*rule));
   }
   const auto from_cib = [](const XmlElement& root) {
-    return read_cib(root, {}).map([](const Cib& cib) { return cib.config; });
+    return read_cib(root, {}).transform([](const Cib& cib) { return cib.config; });
   };
   const auto config = looks_like_xml(text) ? parse_xml(text).and_then(from_cib) : parse_config_json(text);
   if (!config || std::ranges::any_of(validate(*config), &Finding::is_error)) return 0;

@@ -13,7 +13,7 @@ namespace {
 constexpr Duration admind_pause = 200ms;  // RestartSec of the unit
 constexpr std::uint64_t steps_max = 12;   // a change has 10 on the node that decides, 4 on the other one
 
-tl::unexpected<Error> gone(const std::string& who) {
+std::unexpected<Error> gone(const std::string& who) {
   return fail(Errc::disconnected, who, "does not answer");
 }
 
@@ -97,7 +97,7 @@ void SimAdmind::set_running(const std::string& change) {
 }
 
 Result<NodeReply> SimAdmind::ask(const std::string& node, const NodeRequestBody& request) {
-  if (auto there = step(); !there) return tl::unexpected{there.error()};
+  if (auto there = step(); !there) return std::unexpected{there.error()};
   if (node == fmt::format("n{}", index_ + 1)) return answer(request);
   const bool linked = world_.corosync.path(0) && world_.corosync.path(1);
   SimAdmind& other = pair_[static_cast<std::size_t>(1 - index_)];

@@ -107,8 +107,8 @@ std::string parameter_hint(const ParameterCheck& check, const std::string& name,
 }
 
 /// E03
-tl::unexpected<Failure> unknown_parameter(const ParameterCheck& check, const std::string& name,
-                                          const std::string& value) {
+std::unexpected<Failure> unknown_parameter(const ParameterCheck& check, const std::string& name,
+                                           const std::string& value) {
   const std::string describe = fmt::format("duet {} describe {}", check.fence ? "stonith" : "resource",
                                            check.agent.substr(check.agent.rfind(':') + 1));
   const std::string guess = parameter_hint(check, name, value);
@@ -242,7 +242,7 @@ Objections check_parameters(const ParameterCheck& check, const Attributes& param
             ? fmt::format("did you mean 'ip={} cidr_netmask={}'?", parts[0], escape_line(parts[1], 40))
             : "ip=192.168.122.100, ip=2001:db8::10";
     found.flaw(Check::parameters,
-               usage_failure(fmt::format("ip {} is not an address", cited(ip->second)), fix).value());
+               usage_failure(fmt::format("ip {} is not an address", cited(ip->second)), fix).error());
   }
   for (const auto& wanted : check.metadata.parameters) {
     const bool needed =

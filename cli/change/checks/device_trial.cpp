@@ -73,18 +73,18 @@ Objections check_device_use(Shell& shell, const ClusterConfig& config, const Fen
 
 Outcome<std::vector<TrialFinding>> ask_nodes(Shell& shell, const Invocation& call, const FenceDevice& device) {
   const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   auto reply =
       ask_devices(shell, call, TryDevice{device}, trial_limit((*view)->effective, device) + limits::trial_answer,
                   fmt::format("{}: querying the power state of each machine from both nodes", device.id));
-  if (!reply) return tl::unexpected(reply.error());
-  if (reply->error) return tl::unexpected(to_failure(*reply->error));
+  if (!reply) return std::unexpected(reply.error());
+  if (reply->error) return std::unexpected(to_failure(*reply->error));
   return std::move(reply->trial);
 }
 
 Outcome<void> trial_result(Shell& shell, const Outcome<std::vector<TrialFinding>>& findings,
                            const ClusterConfig& config, const FenceDevice& device, bool for_commit) {
-  if (!findings) return tl::unexpected(findings.error());
+  if (!findings) return std::unexpected(findings.error());
   for (const TrialFinding& finding : *findings) {
     if (finding.fault != TrialFault::not_tried) continue;
     shell.warn(fmt::format("{} was not tested on {}: {}", device.id, config.node_name(finding.node),

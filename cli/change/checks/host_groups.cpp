@@ -61,7 +61,7 @@ void add_machines(std::vector<HostMapEntry>& map, const ClusterConfig& config, c
 Outcome<std::string> host_domains(Shell& shell, const std::vector<HostMapEntry>& map) {
   if (map.empty()) return std::string{};
   const auto described = shell.setup(DescribeNodes{});
-  if (!described) return tl::unexpected(described.error());
+  if (!described) return std::unexpected(described.error());
   if (described->error) return failure(to_failure(*described->error));
   for (const HostMapEntry& entry : map) {
     if (std::ranges::count(described->nodes, entry.node, &NodeOutcome::node) > 0) continue;

@@ -87,7 +87,7 @@ Outcome<void> review_device(Shell& shell, const Invocation& call, const ClusterV
     found = check_with_agent(shell, call, {"stonith", "", wanted.agent}, wanted.id, wanted.parameters, origin);
   drop_empty(wanted.parameters);
   const auto strangers = check_host_map(view.effective, wanted.parameters);
-  if (!strangers) return tl::unexpected(strangers.error());
+  if (!strangers) return std::unexpected(strangers.error());
   found.add(*strangers);
   if (auto good = judge(shell, call, origin == Origin::file ? naming_object(wanted.id, found) : found); !good)
     return good;

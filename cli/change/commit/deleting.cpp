@@ -25,7 +25,7 @@ Outcome<std::vector<std::string>> present(const ClusterConfig& config, const Inv
   for (const auto& id : call.args) {
     auto found = need(config, id, wanted);
     if (!found && call.has("if-exists")) continue;
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     if (std::find(ids.begin(), ids.end(), id) == ids.end()) ids.push_back(id);
   }
   return ids;
@@ -48,10 +48,10 @@ void warn_of_unconfirmed_stops(Shell& shell, const ClusterView& view, const std:
 
 Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig config = (*view)->effective;
   auto ids = present(config, call, wanted);
-  if (!ids) return tl::unexpected(ids.error());
+  if (!ids) return std::unexpected(ids.error());
   if (ids->empty()) return unchanged_config(shell, call);
   std::vector<ConfigEdit> edits{DeleteObjects{*ids, call.has("if-exists")}};
   if (wanted == Wanted::device) return submit(shell, call, {.body = std::move(edits), .asks = Asks::for_device});

@@ -76,14 +76,14 @@ TemporaryStop::TemporaryStop(Shell& shell, const Invocation& call, const Cluster
 
 Outcome<ConfigPosition> TemporaryStop::stop(const std::optional<ConfigPosition>& based_on) {
   const auto limit = wait_limit(call_);
-  if (!limit) return tl::unexpected(limit.error());
+  if (!limit) return std::unexpected(limit.error());
   const auto reply = send_change(shell_, call_, disabling_.body, false, {}, based_on);
   if (!reply && reply.error().code == Exit::unknown_result) certainty_ = "may be";
-  if (!reply) return tl::unexpected(reply.error());
+  if (!reply) return std::unexpected(reply.error());
   if (!reply->error) certainty_ = "is";
   const auto stopped = wait_for(shell_, disabling_.goal, *limit);
   shell_.end_live();
-  if (!stopped) return tl::unexpected(stopped.error());
+  if (!stopped) return std::unexpected(stopped.error());
   if (HeldInterrupt::came()) return failure({.code = Exit::interrupted, .what = "interrupted", .fix = "duet status"});
   return reply->error ? *disabling_.based_on : reply->position;
 }
@@ -91,7 +91,7 @@ Outcome<ConfigPosition> TemporaryStop::stop(const std::optional<ConfigPosition>&
 Outcome<AdminReply> TemporaryStop::take_back() {
   shell_.forget_view();
   const auto view = shell_.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   return send_change(shell_, call_, end_of_temporary_stops((*view)->effective, ids_), false);
 }
 
@@ -110,13 +110,13 @@ Outcome<AdminReply> TemporaryStop::resume() {
   return reply;
 }
 
-tl::unexpected<Failure> TemporaryStop::give_up(Failure why) {
+std::unexpected<Failure> TemporaryStop::give_up(Failure why) {
   if (certainty_.empty()) return failure(std::move(why));
   auto resumed = resume();
   if (!resumed) {  // report this failure first: it matters more than the original one
     resumed.error().detail.push_back("Before that: " + why.what);
     if (why.code == Exit::unknown_result) resumed.error().code = why.code;
-    return tl::unexpected(resumed.error());
+    return std::unexpected(resumed.error());
   }
   if (why.code == Exit::timeout) why.fix = "repeat the command with a longer --wait";
   if (!resumed->error) why.detail.emplace_back("What this command had disabled is enabled again.");

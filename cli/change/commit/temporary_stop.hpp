@@ -23,7 +23,7 @@ class TemporaryStop {
   /// Restores the target-role of the resources that still exist. An error names the command to do so manually.
   [[nodiscard]] Outcome<AdminReply> resume();
   /// Calls resume() if a resource may have been disabled. Returns `why`, extended with the state of the resources.
-  [[nodiscard]] tl::unexpected<Failure> give_up(Failure why);
+  [[nodiscard]] std::unexpected<Failure> give_up(Failure why);
 
  private:
   [[nodiscard]] Outcome<AdminReply> take_back();

@@ -72,7 +72,7 @@ Outcome<void> clear_undone_failures(Shell& shell, const Invocation& call, const 
   const Instant deadline = shell.machine().now() + old_start_patience;
   auto view = shell.refresh(Duration{0});
   while (view && has_old_start(before, **view) && shell.machine().now() < deadline) view = shell.refresh(1s);
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   shell.confirm_within.reset();  // that is for the commit, which is made
   const ClusterConfig& config = (*view)->effective;
   auto blocked = plan_of(before).blocked;
@@ -88,7 +88,7 @@ Outcome<void> clear_undone_failures(Shell& shell, const Invocation& call, const 
         continue;
       }
       const auto sent = send_change(shell, call, ClusterAction{CleanupResource{id, node.id, false, true}}, false);
-      if (!sent) return tl::unexpected(sent.error());
+      if (!sent) return std::unexpected(sent.error());
       shell.note(fmt::format("Cleaned up {} on {}\n", id, node.name));
     }
   }

@@ -201,7 +201,7 @@ Outcome<Declared> declared_config(Shell& shell, const ClusterConfig& now, Cluste
   // Whatever is filled in from the cluster comes without its state, so that all of that is kept by one rule.
   const ClusterConfig plain = without_operating_state(now);
   auto file = completed_config(plain, std::move(read), ask);
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   refer_to_kept_secrets(shell, now, *file);
   if (!prune) keep_rest(*file, plain);
   add_stateless_marks(now, *file);
@@ -211,7 +211,7 @@ Outcome<Declared> declared_config(Shell& shell, const ClusterConfig& now, Cluste
 
 Outcome<ClusterConfig> restored_config(Shell& shell, const ClusterConfig& now, const std::string& path) {
   auto read = read_config_file(path, config_context(shell, now.nodes), now);
-  if (!read) return tl::unexpected(read.error());
+  if (!read) return std::unexpected(read.error());
   return completed_config(now, std::move(read->config));
 }
 

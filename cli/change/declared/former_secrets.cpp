@@ -54,7 +54,7 @@ Outcome<void> recover_secrets(Shell& shell, const Invocation& call, const Cluste
       *value = std::move(*recovered);
       continue;
     }
-    if (recovered.error().code != Exit::not_found) return tl::unexpected(recovered.error());
+    if (recovered.error().code != Exit::not_found) return std::unexpected(recovered.error());
     const std::string what = fmt::format("this node does not have the former secret of {}", escape_line(place, 200));
     const char* const fix = file.empty() ? "try the other node, or create that object again with its secret"
                                          : "put the backup's cluster/duet-secrets beside the file, or write the secret "

@@ -172,7 +172,7 @@ bool renew_readiness(Shell& shell, const Invocation& call, Duration limit) {
 
 Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& proposal) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   Outlook outlook = foresee(**view, proposal);
   if (shell.is_file()) {  // nothing runs there, and the push of the file is examined
     std::erase_if(outlook.objections, [](const Objection& one) { return one.weight != Weight::question; });
@@ -199,7 +199,7 @@ Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& p
     }
     look_again();
   }
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterView& now = **view;
   const ClusterConfig after = outlook.end.effective;
   auto [obstacles, unexamined] =

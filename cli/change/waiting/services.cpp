@@ -78,7 +78,7 @@ Outcome<void> await_serving(Shell& shell, const Awaited& wanted, Duration limit)
   std::map<ObjectId, int> failures;
   for (Duration pause{0};; pause = 250ms) {
     const auto fresh = shell.refresh(pause);
-    if (!fresh) return tl::unexpected(fresh.error());
+    if (!fresh) return std::unexpected(fresh.error());
     const ClusterView& view = **fresh;
     Goal goal;
     for (const auto& [id, resource] : view.state.resources) {

@@ -169,7 +169,7 @@ Outcome<Exit> wait_for(Shell& shell, const Goal& goal, Duration limit) {
   while (true) {
     if (!view) {
       shell.end_live();
-      return tl::unexpected(view.error());
+      return std::unexpected(view.error());
     }
     const Plan plan = plan_of(**view);
     const Standing now = standing(**view, plan, goal);

@@ -108,7 +108,7 @@ Outcome<Exit> only_shown(Shell& shell, const std::string& preview) {
 
 Outcome<Exit> carry_out(Shell& shell, SetupRequestBody body) {
   auto result = order(shell, std::move(body));
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   return ordered(shell, *result);
 }
 

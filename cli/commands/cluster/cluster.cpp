@@ -48,7 +48,7 @@ std::string names_text(Shell& shell, const ControlNodes& which) {
 /// A verb that needs no more than being said: with its dry run.
 Outcome<Exit> control(Shell& shell, const Invocation& call, ClusterVerb verb, std::string_view would) {
   auto which = which_nodes(shell, call, verb);
-  if (!which) return tl::unexpected(which.error());
+  if (!which) return std::unexpected(which.error());
   if (call.has("dry-run")) return only_shown(shell, fmt::format("{} on {}\n", would, names_text(shell, *which)));
   return carry_out(shell, std::move(*which));
 }
@@ -82,7 +82,7 @@ Outcome<void> wait_until_joined(Shell& shell, const Invocation& call, std::vecto
     // Another node was started, not this one: its daemons said that they are ready, no more can be known here.
     const bool here = std::find(names.begin(), names.end(), shell.machine().host_name) != names.end();
     const bool blind = !view && view.error().code == Exit::not_running && !here;
-    if (!view && !blind) return tl::unexpected(view.error());
+    if (!view && !blind) return std::unexpected(view.error());
     std::erase_if(names, [&](const std::string& name) {
       if (!blind && !is_joined(**view, entries, name)) return false;
       if (shell.format == Format::text && !shell.quiet) shell.say(fmt::format("{}: Started\n", name));
@@ -124,7 +124,7 @@ Outcome<void> await_takeover(Shell& shell, const Invocation& call, const Approva
                              const ControlNodes& which) {
   const ClusterView& before = approval.before;
   const auto left = find_nodes(before, which.names, which.all);
-  if (!left) return tl::unexpected(left.error());
+  if (!left) return std::unexpected(left.error());
   for (const NodeId node : before.state.joined()) {
     if (std::ranges::count(*left, node) > 0) continue;
     if (node != before.self) shell.look_from(before.effective.node_name(node));
@@ -145,33 +145,33 @@ bool has_nothing_to_lose(Shell& shell) {
 
 Outcome<SetupResult> start_nodes(Shell& shell, const Invocation& call, ControlNodes which) {
   auto limit = wait_limit(call);
-  if (!limit) return tl::unexpected(limit.error());
+  if (!limit) return std::unexpected(limit.error());
   auto result = order(shell, std::move(which));
   if (!result || !call.has("wait")) return result;
   std::vector<std::string> names;
   for (const auto& node : result->nodes) names.push_back(node.node);
   if (auto joined = wait_until_joined(shell, call, std::move(names), *limit); !joined)
-    return tl::unexpected(joined.error());
+    return std::unexpected(joined.error());
   return result;
 }
 
 Outcome<Exit> cluster_start(Shell& shell, const Invocation& call) {
   auto which = which_nodes(shell, call, ClusterVerb::start);
-  if (!which) return tl::unexpected(which.error());
+  if (!which) return std::unexpected(which.error());
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Start corosync and duetd on {}\n", names_text(shell, *which)));
   }
   auto result = start_nodes(shell, call, std::move(*which));
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   return ordered(shell, *result);
 }
 
 Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
   auto which = which_nodes(shell, call, ClusterVerb::stop);
-  if (!which) return tl::unexpected(which.error());
-  if (auto good = judge(shell, call, check_dlm_stops(shell, *which)); !good) return tl::unexpected(good.error());
+  if (!which) return std::unexpected(which.error());
+  if (auto good = judge(shell, call, check_dlm_stops(shell, *which)); !good) return std::unexpected(good.error());
   const auto approval = approve_exit(shell, call, *which);
-  if (!approval) return tl::unexpected(approval.error());
+  if (!approval) return std::unexpected(approval.error());
   const auto preview = [&](std::string_view would) {
     return *approval ? preview_text((*approval)->before, (*approval)->outlook, would) : "";
   };
@@ -181,15 +181,16 @@ Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
   shell.note(preview("will"));
   StepNotes steps{shell};
   auto result = order(shell, *which, [&] { steps.look(); });
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   if (auto served = *approval && call.has("wait") ? await_takeover(shell, call, **approval, *which) : Outcome<void>{};
       !served)
-    return tl::unexpected(served.error());
+    return std::unexpected(served.error());
   return ordered(shell, *result);
 }
 
 Outcome<Exit> cluster_kill(Shell& shell, const Invocation& call) {
-  if (auto good = approve_exit(shell, call, {ClusterVerb::kill, {}, false}); !good) return tl::unexpected(good.error());
+  if (auto good = approve_exit(shell, call, {ClusterVerb::kill, {}, false}); !good)
+    return std::unexpected(good.error());
   return control(shell, call, ClusterVerb::kill, "Kill duetd and corosync");
 }
 Outcome<Exit> cluster_enable(Shell& shell, const Invocation& call) {
@@ -206,13 +207,13 @@ Outcome<Exit> cluster_disable(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
   auto which = which_nodes(shell, call, ClusterVerb::destroy);
-  if (!which) return tl::unexpected(which.error());
-  if (auto good = judge(shell, call, check_dlm_stops(shell, *which)); !good) return tl::unexpected(good.error());
-  if (auto good = approve_exit(shell, call, *which); !good) return tl::unexpected(good.error());
+  if (!which) return std::unexpected(which.error());
+  if (auto good = judge(shell, call, check_dlm_stops(shell, *which)); !good) return std::unexpected(good.error());
+  if (auto good = approve_exit(shell, call, *which); !good) return std::unexpected(good.error());
   const std::string names = names_text(shell, *which);
   const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", names);
   if (which->all || !has_nothing_to_lose(shell)) {
-    if (auto sure = confirm(shell, call, what, "destroy"); !sure) return tl::unexpected(sure.error());
+    if (auto sure = confirm(shell, call, what, "destroy"); !sure) return std::unexpected(sure.error());
   }
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Stop the cluster and remove its configuration on {}\n", names));

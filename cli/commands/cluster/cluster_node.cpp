@@ -27,7 +27,7 @@ namespace {
 /// Returns corosync.conf. 105 unless the named node is one of its two.
 Outcome<setup::ConfEntry> need_place(Shell& shell, const Invocation& call) {
   auto conf = load_conf(shell, call);
-  if (!conf) return tl::unexpected(conf.error());
+  if (!conf) return std::unexpected(conf.error());
   std::vector<std::string> names;
   for (const auto& node : setup::nodes_of(conf->tree)) names.push_back(node.name);
   const std::string& name = call.args[0];
@@ -66,17 +66,17 @@ Outcome<setup::CorosyncNode> vacant_place(Shell& shell, const setup::ConfEntry& 
 }  // namespace
 
 Outcome<Exit> node_remove(Shell& shell, const Invocation& call) {
-  if (auto place = need_place(shell, call); !place) return tl::unexpected(place.error());
+  if (auto place = need_place(shell, call); !place) return std::unexpected(place.error());
   const std::string& name = call.args[0];
   if (name == shell.machine().host_name) {
     return failure(
         {.what = "a node cannot remove itself", .fix = "run the command on the other node, or: duet cluster destroy"});
   }
   const ControlNodes removal{ClusterVerb::destroy, {name}, false};
-  if (auto good = judge(shell, call, check_dlm_stops(shell, removal)); !good) return tl::unexpected(good.error());
-  if (auto good = approve_exit(shell, call, removal); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, check_dlm_stops(shell, removal)); !good) return std::unexpected(good.error());
+  if (auto good = approve_exit(shell, call, removal); !good) return std::unexpected(good.error());
   const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", name);
-  if (auto sure = confirm(shell, call, what, name); !sure) return tl::unexpected(sure.error());
+  if (auto sure = confirm(shell, call, what, name); !sure) return std::unexpected(sure.error());
   if (call.has("dry-run")) {
     return only_shown(shell,
                       fmt::format("Stop the cluster on {0}, remove its configuration there, forget {0}\n", name));
@@ -91,7 +91,7 @@ Outcome<Exit> node_remove(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> node_clear(Shell& shell, const Invocation& call) {
-  if (auto place = need_place(shell, call); !place) return tl::unexpected(place.error());
+  if (auto place = need_place(shell, call); !place) return std::unexpected(place.error());
   const auto view = shell.view();
   const Node* node = view ? (*view)->effective.node(call.args[0]) : nullptr;
   if (node != nullptr && (*view)->state.node(node->id).membership == Membership::joined) {
@@ -100,7 +100,7 @@ Outcome<Exit> node_clear(Shell& shell, const Invocation& call) {
                          .why = "without its key, no command could reach it any longer",
                          .fix = "name a machine that is permanently lost, or add --force"};
     if (auto good = judge(shell, call, {{Check::member, Weight::flaw, member}}); !good)
-      return tl::unexpected(good.error());
+      return std::unexpected(good.error());
   }
   if (call.has("dry-run")) return only_shown(shell, fmt::format("Forget the key of {}\n", call.args[0]));
   return carry_out(shell, ForgetHosts{{call.args[0]}});
@@ -112,13 +112,13 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
     return usage_failure(fmt::format("{} is not addr=ADDRESS", cited(call.args[1])),
                          "name one node: the new machine takes its name");
   }
-  if (auto limit = wait_limit(call); !limit) return tl::unexpected(limit.error());
+  if (auto limit = wait_limit(call); !limit) return std::unexpected(limit.error());
   const auto conf = need_place(shell, call);
-  if (!conf) return tl::unexpected(conf.error());
+  if (!conf) return std::unexpected(conf.error());
   // The vacancy is checked before the pairing, which forgets the old machine's key.
   const auto node = vacant_place(shell, *conf, name);
-  if (!node) return tl::unexpected(node.error());
-  if (auto paired = pair_hosts(shell, call); !paired) return tl::unexpected(paired.error());
+  if (!node) return std::unexpected(node.error());
+  if (auto paired = pair_hosts(shell, call); !paired) return std::unexpected(paired.error());
   if (call.has("dry-run")) {
     return only_shown(
         shell, fmt::format("Authorize {0}, send it corosync.conf, the keys, the secrets and the covered files\n"
@@ -126,16 +126,16 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
                            name, call.has("start") ? "Start the cluster there\n" : ""));
   }
   if (auto ready = prepare_newcomer(shell, *node, setup::cluster_of(*conf)); !ready)
-    return tl::unexpected(ready.error());
+    return std::unexpected(ready.error());
   // corosync's key is readable for root alone, and leaves its machine never: both get a new one.
   auto result = order(shell, ChangeCorosync{.conf = {}, .based_on = {}, .new_key = true});
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   // The old machine could have returned until the key changed.
-  if (auto still = vacant_place(shell, *conf, name); !still) return tl::unexpected(still.error());
+  if (auto still = vacant_place(shell, *conf, name); !still) return std::unexpected(still.error());
   supply_newcomer(shell, name);
   if (call.has("enable") || shell.machine().unit_enabled("duetd.service")) {
     auto done = order(shell, ControlNodes{ClusterVerb::enable, {call.args[0]}, false});
-    if (!done) return tl::unexpected(done.error());
+    if (!done) return std::unexpected(done.error());
   }
   if (const auto view = shell.view(); view && sbd::is_relied_on((*view)->effective)) {
     shell.warn(fmt::format("{} starts no resource until its sbd runs", call.args[0]),
@@ -144,7 +144,7 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
   if (call.has("start")) {
     auto done = start_nodes(shell, call, {ClusterVerb::start, {call.args[0]}, false});
     if (!done && done.error().code == Exit::timeout) done.error().fix = "duet doctor corosync";
-    if (!done) return tl::unexpected(done.error());
+    if (!done) return std::unexpected(done.error());
     if (call.has("wait")) warn_unless_fencing_works(shell, call);  // a node can test only after it has joined
   }
   return ordered(shell, *result);

@@ -35,7 +35,7 @@ Outcome<void> may_overwrite(Shell& shell, const Invocation& call, const SetupRes
 Outcome<SetupResult> set_up(Shell& shell, const Invocation& call, SetUpCluster request) {
   auto result = order_anyway(shell, request);
   if (result && result->error && result->error->code == Errc::dangerous) {
-    if (auto good = may_overwrite(shell, call, *result); !good) return tl::unexpected(good.error());
+    if (auto good = may_overwrite(shell, call, *result); !good) return std::unexpected(good.error());
     request.overwrite = true;
     result = order_anyway(shell, std::move(request));
   }
@@ -48,26 +48,26 @@ Outcome<SetupResult> set_up(Shell& shell, const Invocation& call, SetUpCluster r
 
 Outcome<Exit> cluster_setup(Shell& shell, const Invocation& call) {
   auto request = parse_setup(call);
-  if (!request) return tl::unexpected(request.error());
+  if (!request) return std::unexpected(request.error());
   request->keep_names = shell.machine().as_pcs;
   if (call.has("wait") && !call.has("start")) return usage_failure("'--wait' needs '--start' here");
-  if (auto limit = wait_limit(call); !limit) return tl::unexpected(limit.error());
+  if (auto limit = wait_limit(call); !limit) return std::unexpected(limit.error());
   if (call.value("encryption") == "0") shell.warn("corosync's messages are always encrypted");
   if (call.has("dry-run")) {
     request->dry_run = true;
     auto result = set_up(shell, call, std::move(*request));
-    if (!result) return tl::unexpected(result.error());
+    if (!result) return std::unexpected(result.error());
     return only_shown(shell, result->text);
   }
   auto result = set_up(shell, call, std::move(*request));
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   if (call.has("enable")) {
     if (auto done = order(shell, ControlNodes{ClusterVerb::enable, {}, true}); !done)
-      return tl::unexpected(done.error());
+      return std::unexpected(done.error());
   }
   if (call.has("start")) {
     if (auto done = start_nodes(shell, call, {ClusterVerb::start, {}, true}); !done)
-      return tl::unexpected(done.error());
+      return std::unexpected(done.error());
   }
   return ordered(shell, *result);
 }

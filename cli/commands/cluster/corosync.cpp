@@ -97,7 +97,7 @@ Result<void> links_changed(Shell& shell, const ConfEntry& before, ConfEntry& con
 
 Outcome<Exit> corosync_config(Shell& shell, const Invocation& call) {
   auto conf = load_conf(shell, call);
-  if (!conf) return tl::unexpected(conf.error());
+  if (!conf) return std::unexpected(conf.error());
   const CorosyncModel model = corosync_model(conf->tree);
   if (shell.format == Format::json) {
     shell.out(corosync_json(model));
@@ -111,7 +111,7 @@ Outcome<Exit> corosync_config(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> corosync_config_update(Shell& shell, const Invocation& call) {
   SetUpCluster wanted;
-  if (auto good = parse_corosync_words(call.args, false, wanted); !good) return tl::unexpected(good.error());
+  if (auto good = parse_corosync_words(call.args, false, wanted); !good) return std::unexpected(good.error());
   if (!wanted.transport.empty()) {
     return usage_failure("the transport of a cluster cannot be changed", "duet cluster setup --overwrite");
   }
@@ -152,7 +152,7 @@ Outcome<Exit> corosync_uuid(Shell& shell, const Invocation& call) {
     const Failure risk{.what = "the cluster already has a UUID",
                        .why = "monitoring systems may identify the cluster by it"};
     auto sure = judge(shell, call, {{Check::confirmation, Weight::question, risk, "replace"}});
-    if (!sure) return tl::unexpected(sure.error());
+    if (!sure) return std::unexpected(sure.error());
   }
   return change_conf(shell, call, [&](ConfEntry& conf) -> Result<void> {
     setup::set_option(conf, "totem.cluster_uuid", new_uuid());
@@ -162,11 +162,11 @@ Outcome<Exit> corosync_uuid(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> link_add(Shell& shell, const Invocation& call) {
   auto words = parse_link(call.args);
-  if (!words) return tl::unexpected(words.error());
+  if (!words) return std::unexpected(words.error());
   return change_conf(shell, call, [&](ConfEntry& conf) -> Result<void> {
     const ConfEntry before = conf;
     auto number = setup::add_link(conf, words->addresses, words->options);
-    if (!number) return tl::unexpected(number.error());
+    if (!number) return std::unexpected(number.error());
     setup::add_missing_pings(conf);
     return links_changed(shell, before, conf);
   });
@@ -176,7 +176,7 @@ Outcome<Exit> link_delete(Shell& shell, const Invocation& call) {
   std::vector<unsigned> numbers;
   for (const auto& word : call.args) {
     auto number = link_number(word);
-    if (!number) return tl::unexpected(number.error());
+    if (!number) return std::unexpected(number.error());
     numbers.push_back(*number);
   }
   return change_conf(shell, call, [&](ConfEntry& conf) {
@@ -188,9 +188,9 @@ Outcome<Exit> link_delete(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> link_update(Shell& shell, const Invocation& call) {
   auto number = link_number(call.args[0]);
-  if (!number) return tl::unexpected(number.error());
+  if (!number) return std::unexpected(number.error());
   auto words = parse_link(call.args_from(1));
-  if (!words) return tl::unexpected(words.error());
+  if (!words) return std::unexpected(words.error());
   ConfEntry before;
   ConfEntry after;
   auto updated = change_conf(shell, call, [&](ConfEntry& conf) {
@@ -209,10 +209,10 @@ Outcome<Exit> link_update(Shell& shell, const Invocation& call) {
 Outcome<Exit> corosync_show(Shell& shell, const Invocation& call) {
   if (shell.format != Format::text) return corosync_config(shell, call);
   auto conf = load_conf(shell, call);
-  if (!conf) return tl::unexpected(conf.error());
+  if (!conf) return std::unexpected(conf.error());
   if (!call.args.empty()) {  // both nodes have the same file, or that is what has to be known
     auto result = order(shell, DescribeNodes{{call.args[0]}});
-    if (!result) return tl::unexpected(result.error());
+    if (!result) return std::unexpected(result.error());
     const auto same = [&](const NodeOutcome& node) {
       return node.facts && node.facts->corosync_conf_sha256 == conf->digest;
     };
@@ -227,7 +227,7 @@ Outcome<Exit> corosync_show(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> corosync_sync(Shell& shell, const Invocation& call) {
   auto conf = load_conf(shell, call);
-  if (!conf) return tl::unexpected(conf.error());
+  if (!conf) return std::unexpected(conf.error());
   if (call.has("dry-run")) return only_shown(shell, "Copy this node's corosync.conf to the other node\n");
   return carry_out(shell, ChangeCorosync{.conf = {}, .based_on = conf->digest});
 }
@@ -247,7 +247,7 @@ Outcome<Exit> corosync_key(Shell& shell, const Invocation& call) {
 Outcome<Exit> corosync_reload(Shell& shell, const Invocation& call) {
   if (call.has("dry-run")) return only_shown(shell, "Reload the corosync configuration\n");
   auto result = order(shell, ReloadCorosync{});
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   if (shell.format == Format::text) shell.out("Corosync reloaded\n");
   return ordered(shell, *result);
 }

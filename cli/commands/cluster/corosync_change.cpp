@@ -19,9 +19,9 @@ namespace duet::cli {
 Outcome<LoadedConf> load_conf(Shell& shell, const Invocation& call) {
   const auto file = call.value("corosync_conf");
   auto text = file ? read_small_file(*file) : shell.machine().corosync_conf();
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return std::unexpected(text.error());
   auto tree = setup::read_conf(*text);
-  if (const auto usable = tree ? setup::check_conf_format(*tree) : tl::unexpected{tree.error()}; !usable) {
+  if (const auto usable = tree ? setup::check_conf_format(*tree) : std::unexpected{tree.error()}; !usable) {
     Failure what = to_failure(usable.error());
     what.code = Exit::data;
     return failure(std::move(what));
@@ -36,7 +36,7 @@ Outcome<LoadedConf> load_conf(Shell& shell, const Invocation& call) {
 Outcome<Exit> change_conf(Shell& shell, const Invocation& call,
                           const std::function<Result<void>(setup::ConfEntry&)>& edit) {
   auto conf = load_conf(shell, call);
-  if (!conf) return tl::unexpected(conf.error());
+  if (!conf) return std::unexpected(conf.error());
   setup::ConfEntry changed = conf->tree;
   setup::drop_spare_link(changed);
   if (auto done = edit(changed); !done && done.error().code != Errc::unchanged)
@@ -45,7 +45,7 @@ Outcome<Exit> change_conf(Shell& shell, const Invocation& call,
   if (auto good = setup::check_startable(changed); !good) return failure(to_failure(good.error()));
   Objections found = check_link_addresses(shell, call, conf->tree, changed);
   found.add(check_dlm_follows(shell, call, conf->tree, changed));
-  if (auto good = judge(shell, call, found); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, found); !good) return std::unexpected(good.error());
   auto text = setup::write_conf(changed);
   if (!text) return failure(to_failure(text.error()));
   if (call.has("dry-run")) return only_shown(shell, changed_lines(conf->text, *text));

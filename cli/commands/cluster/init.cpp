@@ -67,7 +67,7 @@ Outcome<void> check_init_options(Shell& shell, const Invocation& call) {
 /// repeated, because that would start a node that was stopped on purpose, and object to a corosync.conf edited since.
 Outcome<ClusterView> formed_cluster(Shell& shell, const Invocation& call) {
   const auto found = shell.view();
-  if (!found && found.error().code != Exit::not_running && !call.has("dry-run")) return tl::unexpected(found.error());
+  if (!found && found.error().code != Exit::not_running && !call.has("dry-run")) return std::unexpected(found.error());
   if (!found) {
     const auto conf = setup::read_conf(shell.machine().corosync_conf().value_or(""));
     if (call.has("dry-run") && conf && !setup::cluster_of(*conf).empty()) {
@@ -92,7 +92,7 @@ Outcome<ClusterView> formed_cluster(Shell& shell, const Invocation& call) {
       .what = fmt::format("this node is in cluster {} with {}", config.name, peer->name),
       .fix = fmt::format("to extend it, begin the command with: duet init {} {}", config.name, peer->name)};
   if (auto good = judge(shell, call, {{Check::member, Weight::flaw, member}}); !good)
-    return tl::unexpected(good.error());
+    return std::unexpected(good.error());
   return ClusterView{};  // `cluster setup` then replaces the cluster
 }
 
@@ -151,7 +151,7 @@ Outcome<Invocation> parse_step(const Invocation& call, Words words) {
   return parse(command_table(), words);
 }
 
-tl::unexpected<Failure> resumable(Failure why) {
+std::unexpected<Failure> resumable(Failure why) {
   why.detail.emplace_back("Completed steps are kept; run the same command again to continue.");
   return failure(std::move(why));
 }
@@ -160,7 +160,7 @@ Outcome<Exit> run_forming(Shell& shell, const Invocation& call, const std::vecto
   for (const Words& words : steps) {
     shell.note(command_line(words));
     const auto step = parse_step(call, words);
-    if (!step) return tl::unexpected(step.error());
+    if (!step) return std::unexpected(step.error());
     auto done = step->command->run(shell, *step);
     shell.forget_view();
     if (!done && &words != &steps.front()) return resumable(done.error());
@@ -188,14 +188,14 @@ Outcome<Change> checked_change(Shell& shell, const Invocation& call, const Clust
       continue;
     }
     const auto create = parse_step(call, step.words);
-    if (!create) return tl::unexpected(create.error());
+    if (!create) return std::unexpected(create.error());
     const auto more = creation_edits(shell, *create, edits);
-    if (!more) return tl::unexpected(more.error());
+    if (!more) return std::unexpected(more.error());
     edits.insert(edits.end(), more->begin(), more->end());
   }
   const auto after = apply_edits(view.effective, edits);
   if (!after) return failure(to_failure(after.error()));
-  if (auto good = review_result(shell, call, view, *after); !good) return tl::unexpected(good.error());
+  if (auto good = review_result(shell, call, view, *after); !good) return std::unexpected(good.error());
   if (cluster_options(*after).maintenance_mode) {
     shell.warn("this takes effect when maintenance mode ends", "duet property set maintenance-mode=false");
   }
@@ -217,20 +217,20 @@ Invocation for_the_commit(Invocation call) {
 Outcome<InitPlan> commit_resources(Shell& shell, const Invocation& call, Duration limit) {
   const auto view = shell.view();
   if (!view && !call.has("vip") && !call.has("service")) return InitPlan{};
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   auto plan = plan_init(call, **view);
   if (plan) plan_files(shell, call, **view, *plan);
   if (!plan || plan->steps.empty()) return plan;
   shell.note("As one change:\n" + command_lines({}, *plan));
   auto change = checked_change(shell, call, **view, *plan);
-  if (!change) return tl::unexpected(change.error());
+  if (!change) return std::unexpected(change.error());
   if (!(*view)->effective.primitives.empty())
     shell.note(preview_text(**view, foresee(**view, {.edits = std::get<std::vector<ConfigEdit>>(change->body)})));
   const ClusterView before = **view;
-  if (auto done = submit(shell, call, *change); !done) return tl::unexpected(done.error());
+  if (auto done = submit(shell, call, *change); !done) return std::unexpected(done.error());
   if (plan->converted.empty()) return plan;
   if (auto good = await_second_instance(shell, plan->converted, before, limit); !good) {
-    return tl::unexpected(good.error());
+    return std::unexpected(good.error());
   }
   return plan;
 }
@@ -243,14 +243,14 @@ bool lacks_fence_device(Shell& shell) {
 }  // namespace
 
 Outcome<Exit> init(Shell& shell, const Invocation& call) {
-  if (auto good = check_init_options(shell, call); !good) return tl::unexpected(good.error());
+  if (auto good = check_init_options(shell, call); !good) return std::unexpected(good.error());
   const auto limit = wait_limit(call);
-  if (!limit) return tl::unexpected(limit.error());
+  if (!limit) return std::unexpected(limit.error());
   const auto formed = formed_cluster(shell, call);
-  if (!formed) return tl::unexpected(formed.error());
+  if (!formed) return std::unexpected(formed.error());
   const auto forming = forming_steps(shell, call, formed->effective);
   auto plan = plan_init(call, *formed);
-  if (!plan) return tl::unexpected(plan.error());
+  if (!plan) return std::unexpected(plan.error());
   if (call.has("dry-run") && !formed->effective.nodes.empty()) {
     if (auto tried = try_first_step(shell, call, forming); !tried) return tried;
     plan_files(shell, call, *formed, *plan);
@@ -258,7 +258,7 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
   // Resources that the cluster would refuse are refused before the first step.
   if (!formed->effective.nodes.empty() && !plan->steps.empty() && (call.has("dry-run") || !forming.empty())) {
     auto change = checked_change(shell, call, *formed, *plan);
-    if (!change) return tl::unexpected(change.error());
+    if (!change) return std::unexpected(change.error());
     if (call.has("dry-run")) {
       shell.out(command_lines(forming, *plan));
       return submit(shell, call, *change);
@@ -279,7 +279,7 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
   const Instant began = shell.machine().now();
   if (auto done = wait_for(shell, {.ids = plan->named}, *limit); !done || !call.has("check-url")) return done;
   const auto passed = await_checks(shell, plan->named, *limit - (shell.machine().now() - began));
-  if (!passed) return tl::unexpected(passed.error());
+  if (!passed) return std::unexpected(passed.error());
   return Exit::ok;
 }
 

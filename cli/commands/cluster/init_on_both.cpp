@@ -129,7 +129,7 @@ Outcome<void> await_second_instance(Shell& shell, const ObjectId& service, const
   Instant last_busy = began;
   while (true) {
     const auto view = shell.refresh(250ms);
-    if (!view) return tl::unexpected(view.error());
+    if (!view) return std::unexpected(view.error());
     // systemd calls a simple unit started before its program has tried to bind.
     if (failures_of_instances(**view, service) > failures_of_instances(before, service)) {
       return not_on_both(Exit::failed, "an instance has failed");

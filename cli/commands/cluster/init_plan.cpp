@@ -49,15 +49,15 @@ class InitPlanner {
   InitPlanner(const Invocation& call, const ClusterView& view) : call_{call}, view_{view}, config_{view.effective} {}
 
   Outcome<InitPlan> plan() {
-    if (auto good = find_address(); !good) return tl::unexpected(good.error());
-    if (auto good = find_service(); !good) return tl::unexpected(good.error());
+    if (auto good = find_address(); !good) return std::unexpected(good.error());
+    if (auto good = find_service(); !good) return std::unexpected(good.error());
     const bool is_placed = service_ != nullptr && !call_.has("vip") && !call_.has("group") && !call_.has("on-both") &&
                            !call_.has("stateless");
     if (!is_placed && !plan_.named.empty()) {
-      if (auto good = arrange(); !good) return tl::unexpected(good.error());
+      if (auto good = arrange(); !good) return std::unexpected(good.error());
     }
     if (call_.has("on-both") || clone_ != nullptr) {
-      if (auto good = check_url_of_instance(); !good) return tl::unexpected(good.error());
+      if (auto good = check_url_of_instance(); !good) return std::unexpected(good.error());
     }
     if (call_.has("service")) set_check();
     if (call_.has("stateless")) mark_stateless();
@@ -138,7 +138,7 @@ class InitPlanner {
     return check_id(service_id_, "resource");
   }
 
-  static tl::unexpected<Failure> conflict(const std::string& what, const std::string& fix) {
+  static std::unexpected<Failure> conflict(const std::string& what, const std::string& fix) {
     return failure({.code = Exit::exists, .id = "E07", .what = what, .fix = fix});
   }
 

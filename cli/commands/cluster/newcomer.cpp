@@ -45,7 +45,7 @@ Outcome<NodeFacts> examine_newcomer(Shell& shell, const std::string& name, std::
     while (!units.empty() && wanted.units.size() < units_at_once)
       wanted.units.push_back(units.extract(units.begin()).value());
     auto result = order(shell, DescribeNodes{{name}, wanted});
-    if (!result) return tl::unexpected(result.error());
+    if (!result) return std::unexpected(result.error());
     if (result->nodes.empty() || !result->nodes[0].facts || !result->nodes[0].facts->examined) {
       return failure({.what = name + " has not described itself", .fix = "install the same version of Duet on it"});
     }
@@ -91,10 +91,10 @@ Outcome<void> check_released(Shell& shell, const std::string& name, const NodeFa
 
 Outcome<void> prepare_newcomer(Shell& shell, const setup::CorosyncNode& node, const std::string& cluster) {
   const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ResourceUnits units = units_of_resources((*view)->effective, NodeId{node.id});
   auto facts = examine_newcomer(shell, node.name, units.all);
-  if (!facts) return tl::unexpected(facts.error());
+  if (!facts) return std::unexpected(facts.error());
   if (auto fit = setup::check_newcomer(*facts, node, cluster); !fit) return failure(to_failure(fit.error()));
   const std::vector<std::string> released = units_to_release(*facts, units);
   if (facts->cluster_runs || !released.empty()) {
@@ -103,10 +103,10 @@ Outcome<void> prepare_newcomer(Shell& shell, const setup::CorosyncNode& node, co
       shell.note(fmt::format("{}: Disabling and stopping {}...\n", node.name, join(released, ", ")));
     // order() is bypassed, because its line "Successfully destroyed cluster" would mislead here.
     const auto cleared = shell.setup(ControlNodes{ClusterVerb::destroy, {node.name}, false, released});
-    if (!cleared) return tl::unexpected(cleared.error());
+    if (!cleared) return std::unexpected(cleared.error());
     if (auto wrong = failure_of(*cleared)) return failure(std::move(*wrong));
     facts = examine_newcomer(shell, node.name, units.all);
-    if (!facts) return tl::unexpected(facts.error());
+    if (!facts) return std::unexpected(facts.error());
   }
   return check_released(shell, node.name, *facts, units);
 }

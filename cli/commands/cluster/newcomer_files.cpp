@@ -39,7 +39,6 @@ struct Lack {
   std::string reason;  ///< empty: it has got it
   bool can_roll_out = false;
   std::string consent = {};  ///< the command that root must first run there
-  // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the 0 of the generated comparison for a pointer
   friend auto operator<=>(const Lack&, const Lack&) = default;
 };
 

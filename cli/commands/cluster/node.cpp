@@ -22,10 +22,10 @@ namespace {
 /// Sets or removes (empty value) one attribute of the named nodes; without a name it is this node, as in pcs.
 Outcome<Exit> set_attribute(Shell& shell, const Invocation& call, const std::string& name, const std::string& value) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   if (call.has("all") && !call.args.empty()) return usage_failure("--all cannot be combined with node names");
   auto nodes = find_nodes(**view, call.args, call.has("all"));
-  if (!nodes) return tl::unexpected(nodes.error());
+  if (!nodes) return std::unexpected(nodes.error());
   const auto is_set = [&](NodeId id) {
     const auto& attributes = (*view)->effective.node(id)->attributes;
     const auto found = attributes.find(name);
@@ -103,17 +103,17 @@ Outcome<Exit> node_unmaintenance(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> node_attribute(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   std::vector<NodeId> nodes;
   if (!call.args.empty()) {
     auto node = find_node(config, call.args[0]);
-    if (!node) return tl::unexpected(node.error());
+    if (!node) return std::unexpected(node.error());
     nodes = {*node};
   }
   if (call.args.size() > 1) {
     auto values = parse_attributes({call.args.begin() + 1, call.args.end()});
-    if (!values) return tl::unexpected(values.error());
+    if (!values) return std::unexpected(values.error());
     return set_node_attributes(shell, call, **view, nodes.front(), *values);
   }
   ClusterConfig shown;

@@ -31,7 +31,7 @@ struct RebootOrder {
 };
 
 Outcome<RebootJob> ask_reboot(Shell& shell, const std::string& node, RebootVerb verb, const RebootJob& job = {}) {
-  return order(shell, ControlRebootOn{node, {verb, job}}).map([](const SetupResult& result) {
+  return order(shell, ControlRebootOn{node, {verb, job}}).transform([](const SetupResult& result) {
     return result.reboot.value_or(RebootJob{});
   });
 }
@@ -69,7 +69,7 @@ bool says_more(const RebootJob& job, const RebootJob& other) {
 /// --status and --cancel. They use corosync.conf, because duetd of this node may have left.
 Outcome<Exit> find_reboots(Shell& shell, RebootVerb verb) {
   const auto text = shell.machine().corosync_conf();
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return std::unexpected(text.error());
   const auto conf = setup::read_conf(*text);
   const auto nodes = conf ? setup::nodes_of(*conf) : std::vector<setup::CorosyncNode>{};
   std::optional<RebootOrder> newest;
@@ -96,7 +96,7 @@ Outcome<RebootOrder> plan_reboots(const ClusterView& view, const Invocation& cal
   if (view.effective.nodes.size() != 2) return failure({.what = "the cluster has no second node to take the services"});
   // The idle node goes first, so that the services move only once, and to a node that has proven to boot.
   const auto first = call.has("all") ? less_busy_node(view) : find_node(view.effective, call.args[0]);
-  if (!first) return tl::unexpected(first.error());
+  if (!first) return std::unexpected(first.error());
   const NodeId other = view.effective.nodes[view.effective.nodes[0].id == *first ? 1 : 0].id;
   const std::string limit = call.value("expires-after").value_or("30min");
   const auto time = parse_duration(limit);
@@ -121,24 +121,24 @@ Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
       return usage_failure("--status and --cancel take neither --dry-run nor --expires-after");
     return find_reboots(shell, call.has("cancel") ? RebootVerb::cancel : RebootVerb::query);
   }
-  if (auto idle = refuse_beside_job(shell); !idle) return tl::unexpected(idle.error());
+  if (auto idle = refuse_beside_job(shell); !idle) return std::unexpected(idle.error());
   if (!renew_readiness(shell, call, thorough_renewal))
     return failure({.what = "a node has not finished examining its readiness", .fix = "duet status"});
   const auto view = shell.view();
-  auto planned = view ? plan_reboots(**view, call) : tl::unexpected(view.error());
-  if (!planned) return tl::unexpected(planned.error());
+  auto planned = view ? plan_reboots(**view, call) : std::unexpected(view.error());
+  if (!planned) return std::unexpected(planned.error());
   const auto checked = ask_reboot(shell, planned->runner, RebootVerb::check, planned->job);
   // duet-admind lets a service stop that may run only on the rebooted node, and nothing else.
   planned->job.force = !would_refuse(shell, call, Check::outage, Weight::flaw);
   if (!checked && planned->job.force) {
     const auto forced = ask_reboot(shell, planned->runner, RebootVerb::check, planned->job);
-    if (!forced) return tl::unexpected(forced.error());
+    if (!forced) return std::unexpected(forced.error());
   }
-  if (auto good = judge(shell, call, as_flaw(Check::outage, checked)); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, as_flaw(Check::outage, checked)); !good) return std::unexpected(good.error());
   const std::string sequence = planned->target + (planned->job.both ? ", then " + planned->runner : "");
   if (call.has("dry-run")) return only_shown(shell, "Would reboot " + sequence + ".");
   const auto begun = ask_reboot(shell, planned->runner, RebootVerb::begin, planned->job);
-  if (!begun) return tl::unexpected(begun.error());
+  if (!begun) return std::unexpected(begun.error());
   planned->job.id = begun->id;
   shell.note(
       fmt::format("Rebooting {}. That goes on if this command ends.\n"

@@ -70,12 +70,12 @@ class NodeRename {
   Outcome<Exit> run() {
     if (const auto planned = plan(); !planned) return failure(to_failure(planned.error()));
     if (new_conf_.empty() && after_ == view_.effective) return unchanged(shell_);
-    if (auto good = check_nodes(); !good) return tl::unexpected(good.error());
+    if (auto good = check_nodes(); !good) return std::unexpected(good.error());
     const auto tried = send_change(shell_, call_, naming_edits(after_), true);
-    if (!tried) return tl::unexpected(tried.error());
+    if (!tried) return std::unexpected(tried.error());
     warn_of_old_name();
     if (call_.has("dry-run")) {
-      if (auto good = prove_fencing(view_.effective); !good) return tl::unexpected(good.error());
+      if (auto good = prove_fencing(view_.effective); !good) return std::unexpected(good.error());
       return only_shown(shell_, changes_text() + tried->preview);
     }
     const PlannedJob job{PlannedJob::Kind::corosync_change,
@@ -88,13 +88,13 @@ class NodeRename {
 
  private:
   Outcome<Exit> rename() {
-    if (auto good = prove_fencing(view_.effective); !good) return tl::unexpected(good.error());
+    if (auto good = prove_fencing(view_.effective); !good) return std::unexpected(good.error());
     const HeldInterrupt held;
     if (auto done = apply(); !done) {
       const bool undone = done.error().code != Exit::unknown_result && undo();
       done.error().detail.emplace_back(undone ? "The node keeps its name."
                                               : "The rename may be incomplete: repeat the command to finish it.");
-      return tl::unexpected(done.error());
+      return std::unexpected(done.error());
     }
     shell_.note(fmt::format("{} is now called {}\n", call_.args[0], call_.args[1]));
     return ordered(shell_, {});
@@ -102,15 +102,15 @@ class NodeRename {
 
   Result<void> plan() {
     const auto node = node_to_rename(view_.effective, conf_.tree, call_.args[0]);
-    if (!node) return tl::unexpected{node.error()};
+    if (!node) return std::unexpected{node.error()};
     node_ = *node;
     setup::ConfEntry tree = conf_.tree;
     if (auto done = rename_entry(tree, node_, call_.args[1]); !done) return done;
     const auto text = setup::write_conf(tree);
-    if (!text) return tl::unexpected{text.error()};
+    if (!text) return std::unexpected{text.error()};
     if (tree != conf_.tree) new_conf_ = *text;
     auto after = with_node_name(view_.effective, node_, call_.args[1]);
-    if (!after) return tl::unexpected{after.error()};
+    if (!after) return std::unexpected{after.error()};
     after_ = std::move(*after);
     return {};
   }
@@ -125,7 +125,7 @@ class NodeRename {
     }
     if (!sbd::is_configured(view_.effective)) return {};
     const auto file = ask_sbd(shell_, call_.args[new_conf_.empty() ? 1 : 0], {SbdVerb::read});
-    if (!file) return tl::unexpected(file.error());
+    if (!file) return std::unexpected(file.error());
     if ((' ' + sbd::parse_variables(*file)["SBD_OPTS"]).find(" -n") != std::string::npos) return {};
     return failure({.what = fmt::format("sbd on {} takes the name of its slot from the host name", call_.args[0]),
                     .why = "under another host name it would no longer read the slot that fences it",
@@ -169,12 +169,12 @@ class NodeRename {
   Outcome<void> apply() {
     if (!new_conf_.empty()) {
       const auto sent = order(shell_, ChangeCorosync{.conf = new_conf_, .based_on = conf_.digest, .job = job_});
-      if (!sent) return tl::unexpected(sent.error());
+      if (!sent) return std::unexpected(sent.error());
       conf_changed_ = true;
     }
     if (after_ == view_.effective) return {};
     const auto reply = send_change(shell_, call_, naming_edits(after_), false, {}, view_.committed.position);
-    if (!reply) return tl::unexpected(reply.error());
+    if (!reply) return std::unexpected(reply.error());
     committed_ = !reply->error;
     shell_.forget_view();
     return prove_fencing(after_);
@@ -208,18 +208,18 @@ class NodeRename {
 }  // namespace
 
 Outcome<Exit> node_rename(Shell& shell, const Invocation& call) {
-  if (auto idle = refuse_beside_job(shell); !idle) return tl::unexpected(idle.error());
+  if (auto idle = refuse_beside_job(shell); !idle) return std::unexpected(idle.error());
   auto conf = load_conf(shell, call);
-  if (!conf) return tl::unexpected(conf.error());
+  if (!conf) return std::unexpected(conf.error());
   const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   return NodeRename{shell, call, **view, std::move(*conf)}.run();
 }
 
 Outcome<Exit> node_rename_corosync(Shell& shell, const Invocation& call) {
   auto done = change_conf(shell, call, [&](setup::ConfEntry& conf) -> Result<void> {
     const auto node = node_to_rename({}, conf, call.args[0]);
-    if (!node) return tl::unexpected{node.error()};
+    if (!node) return std::unexpected{node.error()};
     return rename_entry(conf, *node, call.args[1]);
   });
   if (done && !call.has("dry-run")) {

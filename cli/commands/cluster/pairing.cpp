@@ -61,11 +61,11 @@ Outcome<std::vector<HostAddress>> parse_hosts(const std::vector<std::string>& wo
                            "duet host auth server4 addr=192.168.122.14");
     }
     if (option) {
-      if (auto good = take_address(hosts.back(), option->second); !good) return tl::unexpected(good.error());
+      if (auto good = take_address(hosts.back(), option->second); !good) return std::unexpected(good.error());
       continue;
     }
     HostAddress host;
-    if (auto good = take_address(host, word); !good) return tl::unexpected(good.error());
+    if (auto good = take_address(host, word); !good) return std::unexpected(good.error());
     host.name = std::move(host.address);
     host.address.clear();
     hosts.push_back(std::move(host));
@@ -151,7 +151,7 @@ Outcome<void> ask_for_password(Shell& shell, const Invocation& call, PairHosts& 
   const std::string forms = "-p @/root/ha.pw  or  -p -";
   auto password = typed == "-" || typed.starts_with('@') ? read_secret(shell, "Password", typed, forms)
                                                          : literal_secret(shell, typed, forms);
-  if (!password) return tl::unexpected(password.error());
+  if (!password) return std::unexpected(password.error());
   request.password = std::move(*password);
   return {};
 }
@@ -169,7 +169,7 @@ Outcome<void> add_credentials(Shell& shell, const Invocation& call, const std::v
                               PairHosts& request) {
   if (const auto typed = call.value("token")) {
     auto code = pairing_code(shell, *typed);
-    if (!code) return tl::unexpected(code.error());
+    if (!code) return std::unexpected(code.error());
     request.code = std::move(*code);
     return {};
   }
@@ -189,7 +189,7 @@ Outcome<SetupResult> try_pairing(Shell& shell, const Invocation& call, PairHosts
   for (const HostAddress& host : request.hosts) question.names.push_back(host.name);
   auto asked = order_anyway(shell, question);
   if (!asked || !failure_of(*asked)) return asked;
-  if (auto good = add_credentials(shell, call, {}, request); !good) return tl::unexpected(good.error());
+  if (auto good = add_credentials(shell, call, {}, request); !good) return std::unexpected(good.error());
   return SetupResult{};
 }
 
@@ -222,7 +222,7 @@ std::vector<NodeOutcome> take_unpaired(SetupResult& asked) {
 
 Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call, bool code_consents) {
   auto hosts = parse_hosts(call.args);
-  if (!hosts) return tl::unexpected(hosts.error());
+  if (!hosts) return std::unexpected(hosts.error());
   if (call.value("token") == "") {
     return usage_failure("'--token' needs a code", "'duet token' on the other node prints one");
   }
@@ -230,13 +230,13 @@ Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call, bool code_
   request.hosts = *hosts;
   if (call.has("dry-run")) return try_pairing(shell, call, request);
   auto asked = order_anyway(shell, request);
-  if (!asked) return tl::unexpected(asked.error());
+  if (!asked) return std::unexpected(asked.error());
   const std::vector<NodeOutcome> unpaired = take_unpaired(*asked);
   // Who does not answer is told before anybody types a password.
   if (auto wrong = failure_of(*asked)) return failure(std::move(*wrong));
   if (unpaired.empty()) return asked;
   request.hosts = only_these(*hosts, unpaired);
-  if (auto good = add_credentials(shell, call, unpaired, request); !good) return tl::unexpected(good.error());
+  if (auto good = add_credentials(shell, call, unpaired, request); !good) return std::unexpected(good.error());
   auto paired = order(shell, std::move(request));
   if (paired && code_consents && call.has("token")) consent_after_pairing(shell);
   return paired;
@@ -244,7 +244,7 @@ Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call, bool code_
 
 Outcome<Exit> cluster_auth(Shell& shell, const Invocation& call) {
   auto result = pair_hosts(shell, call, true);
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Authorize {}\n", call.args.empty() ? "all nodes" : join(call.args, ", ")));
   }
@@ -260,7 +260,7 @@ Outcome<Exit> host_deauth(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> token(Shell& shell, const Invocation& /*call*/) {
   auto result = order(shell, MakePairingCode{});
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   const std::string fingerprint = result->hosts.empty() ? "" : result->hosts.front().fingerprint;
   consent_with_code(shell, result->text);
   if (shell.format == Format::json) {
@@ -279,7 +279,7 @@ Outcome<Exit> token(Shell& shell, const Invocation& /*call*/) {
 
 Outcome<Exit> pcsd_status(Shell& shell, const Invocation& call) {
   auto result = order_anyway(shell, DescribeNodes{call.args});
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   if (result->error && result->nodes.empty()) return failure(to_failure(*result->error));
   if (auto known = order(shell, ListHosts{})) {
     for (auto& node : result->nodes) {

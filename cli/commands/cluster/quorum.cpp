@@ -21,7 +21,7 @@ namespace duet::cli {
 
 Outcome<Exit> quorum_config(Shell& shell, const Invocation& call) {
   auto conf = load_conf(shell, call);
-  if (!conf) return tl::unexpected(conf.error());
+  if (!conf) return std::unexpected(conf.error());
   // With two nodes corosync waits for both unless it is told not to.
   Attributes options{{"two_node", "0"}, {"wait_for_all", "0"}};
   if (const auto* two = setup::find_option(conf->tree, "quorum.two_node")) options["two_node"] = *two;
@@ -55,14 +55,14 @@ Outcome<Exit> status_quorum(Shell& shell, const Invocation& /*call*/) {
     return Exit::ok;
   }
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   shell.out(json ? quorum_json(**view) : quorum_text(**view));
   return Exit::ok;
 }
 
 Outcome<Exit> quorum_update(Shell& shell, const Invocation& call) {
   auto typed = parse_attributes(call.args);
-  if (!typed) return tl::unexpected(typed.error());
+  if (!typed) return std::unexpected(typed.error());
   const auto wait = typed->find("wait_for_all");
   if (wait != typed->end() && wait->second == "0") {
     shell.warn("without wait_for_all a node that starts alone starts no resource until the other has joined",
@@ -76,7 +76,7 @@ Outcome<Exit> quorum_update(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> quorum_unblock(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   if (!(*view)->waiting_for_all) {
     return failure({.what = "this node is not waiting for the other node",
                     .why = (*view)->quorate ? "it has quorum" : "it has no quorum for another reason",
@@ -89,10 +89,10 @@ Outcome<Exit> quorum_unblock(Shell& shell, const Invocation& call) {
   const std::string risk = fmt::format(
       "{0} will continue without {1}. No resource starts here until {1} is fenced or you confirm that it is off",
       (*view)->node_name, other);
-  if (auto sure = confirm(shell, call, risk, other); !sure) return tl::unexpected(sure.error());
+  if (auto sure = confirm(shell, call, risk, other); !sure) return std::unexpected(sure.error());
   if (call.has("dry-run")) return only_shown(shell, fmt::format("Continue without {} until the next start\n", other));
   auto result = order(shell, UnblockQuorum{});
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   if (shell.format == Format::text) shell.out("Quorum unblocked\n");
   const ClusterOptions options = cluster_options((*view)->effective);
   const bool is_unclean =

@@ -65,7 +65,7 @@ Outcome<std::vector<std::string>> arguments_to_go_back(Shell& shell, const Outco
                                                        const std::string& name) {
   const auto kept = list_replaced_files(shell.machine().state_directory + "-execd");
   if (!kept) return failure(to_failure(kept.error()));
-  if (!own) return tl::unexpected(own.error());
+  if (!own) return std::unexpected(own.error());
   const auto precedes_present = [&](const ReplacedFile& old) {
     const CoveredFile* present = own->find(path_of_name(own->places, old.name));
     return present != nullptr && present->digest.starts_with(old.successor);
@@ -96,14 +96,14 @@ Outcome<std::vector<RolloutTarget>> find_targets(Shell& shell, const ClusterView
   std::vector<RolloutTarget> targets;
   for (std::size_t at = 0; at < arguments.size(); at += 2) {
     auto target = find_target(own, view.effective, arguments[at]);
-    if (!target) return tl::unexpected(target.error());
+    if (!target) return std::unexpected(target.error());
     targets.push_back(std::move(*target));
   }
   if (std::ranges::none_of(targets, [](const auto& one) { return one.name.find('/') != std::string::npos; }))
     return targets;
   for (const Node& node : view.effective.nodes) {
     if (node.id == view.self) continue;
-    if (const auto theirs = survey_of(shell, node.name); !theirs) return tl::unexpected(theirs.error());
+    if (const auto theirs = survey_of(shell, node.name); !theirs) return std::unexpected(theirs.error());
   }
   return targets;
 }
@@ -179,7 +179,7 @@ Outcome<SetupResult> order_under_guard(Shell& shell, const Invocation& call, Rol
   if (!stop && result->doubt.empty()) return result;
   const Objection doubt{Check::readiness, result->doubt.empty() ? Weight::doubt : Weight::outage,
                         stop.value_or(Failure{.what = "a doubt about the new content", .why = result->doubt})};
-  if (auto verdict = judge(shell, call, {doubt}); !verdict) return tl::unexpected(verdict.error());
+  if (auto verdict = judge(shell, call, {doubt}); !verdict) return std::unexpected(verdict.error());
   if (stop && !call.has("dry-run")) return failure(*stop);
   return result;
 }
@@ -195,18 +195,18 @@ void await_health(Shell& shell, const Invocation& call, const Failure& ended) {
 }  // namespace
 
 Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
-  if (auto idle = refuse_beside_job(shell); !idle) return tl::unexpected(idle.error());
+  if (auto idle = refuse_beside_job(shell); !idle) return std::unexpected(idle.error());
   const bool goes_back = call.has("back");
   if (goes_back ? call.args.size() != 1 : call.args.size() % 2 != 0)
     return usage_failure(goes_back ? "--back takes one NAME and no FILE" : "each NAME needs a FILE",
                          "duet rollout NAME FILE [NAME FILE]..., or: duet rollout NAME --back");
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const auto own = survey_of(shell, (*view)->effective.node_name((*view)->self));
   const auto named = find_target(own, (*view)->effective, call.args[0]);
-  if (!named) return tl::unexpected(named.error());
+  if (!named) return std::unexpected(named.error());
   view = view_after_move(shell, *named);
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const std::vector<NodeId> nodes = (*view)->state.joined();
   if (nodes.size() != 2) {
     return failure({.what = "a roll-out needs both nodes in the cluster",
@@ -215,13 +215,13 @@ Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
   }
   const NodeId first = trial_node(**view, *named);
   static_cast<void>(renew_readiness(shell, call));  // so that both nodes know a ready-files that was just set
-  if (view = shell.view(); !view) return tl::unexpected(view.error());
+  if (view = shell.view(); !view) return std::unexpected(view.error());
   const auto arguments = goes_back ? arguments_to_go_back(shell, own, named->name) : call.args;
-  const auto targets = arguments ? find_targets(shell, **view, own, *arguments) : tl::unexpected(arguments.error());
-  const auto files = targets ? read_drafts(*targets, *arguments) : tl::unexpected(targets.error());
-  if (!files) return tl::unexpected(files.error());
+  const auto targets = arguments ? find_targets(shell, **view, own, *arguments) : std::unexpected(arguments.error());
+  const auto files = targets ? read_drafts(*targets, *arguments) : std::unexpected(targets.error());
+  if (!files) return std::unexpected(files.error());
   if (auto good = judge(shell, call, goes_back ? Objections{} : empty_drafts(*files, *arguments)); !good)
-    return tl::unexpected(good.error());
+    return std::unexpected(good.error());
   const auto result = order_under_guard(shell, call,
                                         {.name = files->front().name,
                                          .content = files->front().content,
@@ -231,7 +231,7 @@ Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
                                          .more = {files->begin() + 1, files->end()},
                                          .serving = serving_users(shell, **view, *targets)});
   if (!result && !call.has("dry-run")) await_health(shell, call, result.error());
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   if (call.has("dry-run")) return only_shown(shell, "");
   if (own) compare_added_files(shell, *own, *targets);
   return ordered(shell, *result);

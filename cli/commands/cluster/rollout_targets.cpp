@@ -68,14 +68,14 @@ Outcome<RolloutTarget> target_at(const NodeSurvey& own, const std::string& path)
 
 Outcome<RolloutTarget> locate(const Outcome<NodeSurvey>& own, const std::string& word) {
   const bool has_slash = word.find('/') != std::string::npos;
-  if (!own && has_slash) return tl::unexpected(own.error());
+  if (!own && has_slash) return std::unexpected(own.error());
   if (!own) return RolloutTarget{word, "", {}};
   const std::string named = path_of_name(own->places, word);
   if (!has_slash && !named.empty()) return RolloutTarget{word, named, {}};
   std::error_code error;
   if (has_slash) return target_at(*own, named.empty() ? normal_path(std::filesystem::absolute(word, error)) : named);
   const auto path = path_by_base_name(*own, word);
-  if (!path) return tl::unexpected(path.error());
+  if (!path) return std::unexpected(path.error());
   return path->empty() ? RolloutTarget{word, "", {}} : target_at(*own, *path);
 }
 
@@ -143,7 +143,7 @@ void compare_added_files(Shell& shell, const NodeSurvey& before, const std::vect
     Outcome<Exit> done = Exit::ok;
     static_cast<void>(shell.record([&] {
       const auto step = parse(command_table(), words);
-      done = step ? step->command->run(shell, *step) : tl::unexpected(step.error());
+      done = step ? step->command->run(shell, *step) : std::unexpected(step.error());
     }));
     if (done) shell.note(fmt::format("The nodes compare the new file from now on: duet {}\n", join(words, " ")));
     if (!done) shell.warn("the nodes do not compare the new file: " + done.error().what, "duet " + join(words, " "));

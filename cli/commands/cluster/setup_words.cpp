@@ -118,7 +118,7 @@ Outcome<SetUpCluster> parse_setup(const Invocation& call) {
     request.name = call.args[at++];
   }
   for (; at < call.args.size() && !is_section(call.args[at]); ++at) {
-    if (auto good = take_node(call.args[at], request.nodes); !good) return tl::unexpected(good.error());
+    if (auto good = take_node(call.args[at], request.nodes); !good) return std::unexpected(good.error());
   }
   if (request.nodes.size() != 2) {
     return failure({.code = Exit::usage,
@@ -126,7 +126,7 @@ Outcome<SetUpCluster> parse_setup(const Invocation& call) {
                     .what = fmt::format("a cluster has exactly two nodes; {} given", request.nodes.size()),
                     .fix = std::string{example}});
   }
-  if (auto good = parse_corosync_words(call.args_from(at), true, request); !good) return tl::unexpected(good.error());
+  if (auto good = parse_corosync_words(call.args_from(at), true, request); !good) return std::unexpected(good.error());
   take_old_options(call, request);
   return request;
 }

@@ -21,7 +21,7 @@ namespace {
 
 Outcome<CorosyncAccess> parse_access(const std::vector<std::string>& words) {
   auto typed = parse_attributes(words);
-  if (!typed) return tl::unexpected(typed.error());
+  if (!typed) return std::unexpected(typed.error());
   CorosyncAccess access;
   for (const auto& [name, value] : *typed) {
     // It becomes part of a file's name.
@@ -74,24 +74,24 @@ Outcome<Exit> uidgid_list(Shell& shell, const Invocation& /*call*/) {
 
 Outcome<Exit> uidgid_add(Shell& shell, const Invocation& call) {
   auto access = parse_access(call.args);
-  if (!access) return tl::unexpected(access.error());
+  if (!access) return std::unexpected(access.error());
   const auto files = access_files(access_directory);
   if (std::any_of(files.begin(), files.end(), [&](const AccessFile& file) { return file.access == *access; })) {
     return unchanged(shell);
   }
-  if (auto root = check_call(shell, call); !root) return tl::unexpected(root.error());
+  if (auto root = check_call(shell, call); !root) return std::unexpected(root.error());
   if (call.has("dry-run")) {
-    if (const auto text = access_text(*access); !text) return tl::unexpected(text.error());
+    if (const auto text = access_text(*access); !text) return std::unexpected(text.error());
     return would(shell, fmt::format("A file in {} would be written.", access_directory));
   }
-  if (auto path = add_access(access_directory, *access); !path) return tl::unexpected(path.error());
+  if (auto path = add_access(access_directory, *access); !path) return std::unexpected(path.error());
   tell_rest(shell);
   return Exit::ok;
 }
 
 Outcome<Exit> uidgid_delete(Shell& shell, const Invocation& call) {
   auto access = parse_access(call.args);
-  if (!access) return tl::unexpected(access.error());
+  if (!access) return std::unexpected(access.error());
   const auto files = access_files(access_directory);
   const auto found =
       std::find_if(files.begin(), files.end(), [&](const AccessFile& file) { return file.access == *access; });
@@ -103,7 +103,7 @@ Outcome<Exit> uidgid_delete(Shell& shell, const Invocation& call) {
   if (access->uid == "duet") {
     return failure({.code = Exit::dangerous, .what = "duetd needs this entry to connect to corosync"});
   }
-  if (auto root = check_call(shell, call); !root) return tl::unexpected(root.error());
+  if (auto root = check_call(shell, call); !root) return std::unexpected(root.error());
   if (call.has("dry-run")) {
     return would(shell, fmt::format("{} would be deleted.", found->path));
   }

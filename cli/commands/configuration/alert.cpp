@@ -56,7 +56,7 @@ Outcome<AlertWords> parse_alert_words(const std::vector<std::string>& words, con
   for (const auto& [name, into] :
        {std::pair{"", &parsed.main}, std::pair{"options", &parsed.options}, std::pair{"meta", &parsed.meta}}) {
     auto attributes = parse_attributes(sections[name], true);
-    if (!attributes) return tl::unexpected(attributes.error());
+    if (!attributes) return std::unexpected(attributes.error());
     *into = std::move(*attributes);
   }
   return parsed;
@@ -104,12 +104,13 @@ Outcome<Exit> submit_alert(Shell& shell, const Invocation& call, const ClusterVi
     return submit(shell, call, {.body = std::vector<ConfigEdit>{edit}});  // URLs may be masked
   const auto valid = apply_edit(view.effective, edit, true);
   if (!valid && valid.error().code != Errc::unchanged) return failure(to_failure(valid.error()));
-  if (auto good = judge(shell, call, check_alert(shell, call, view, alert)); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, check_alert(shell, call, view, alert)); !good)
+    return std::unexpected(good.error());
   return submit(shell, call, {.body = std::vector<ConfigEdit>{edit}, .based_on = view.committed.position});
 }
 
 /// `kind` is "alert", "recipient" or both.
-tl::unexpected<Failure> no_such_alert(const ClusterConfig& config, std::string_view kind, const std::string& id) {
+std::unexpected<Failure> no_such_alert(const ClusterConfig& config, std::string_view kind, const std::string& id) {
   std::vector<std::string> known;
   for (const Alert& alert : config.alerts) {
     if (kind != "recipient") known.push_back(alert.id);
@@ -124,7 +125,7 @@ tl::unexpected<Failure> no_such_alert(const ClusterConfig& config, std::string_v
                   .subject = id});
 }
 
-tl::unexpected<Failure> exists_differently(const char* kind, const std::string& id) {
+std::unexpected<Failure> exists_differently(const char* kind, const std::string& id) {
   return failure({.code = Exit::exists,
                   .id = "E07",
                   .what = fmt::format("{} {} exists with other settings", kind, cited(id)),
@@ -156,7 +157,7 @@ Outcome<void> check_recipient_value(const Alert& alert, const std::string& value
 
 Outcome<Exit> alert_config(Shell& shell, const Invocation& /*call*/) {
   auto view = view_with_known_config(shell);
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const std::vector<Alert>& alerts = (*view)->effective.alerts;
   if (shell.format == Format::cmd) {
     for (const std::string& line : commands_of_alerts(alerts, Secrets::hidden)) shell.out("duet " + line + "\n");
@@ -168,13 +169,13 @@ Outcome<Exit> alert_config(Shell& shell, const Invocation& /*call*/) {
 
 Outcome<Exit> alert_create(Shell& shell, const Invocation& call) {
   const auto words = parse_alert_words(call.args, {"id", "path", "type", "description"});
-  if (!words) return tl::unexpected(words.error());
-  if (auto good = check_alert_type(*words); !good) return tl::unexpected(good.error());
+  if (!words) return std::unexpected(words.error());
+  if (auto good = check_alert_type(*words); !good) return std::unexpected(good.error());
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   Alert alert{words->value("id", unused_alert_id(config, "alert")), words->value("path")};
-  if (auto good = take_alert_words(shell, *words, alert); !good) return tl::unexpected(good.error());
+  if (auto good = take_alert_words(shell, *words, alert); !good) return std::unexpected(good.error());
   if (const Alert* now = config.alert(alert.id)) {
     alert.recipients = now->recipients;
     if (!same_but_for_secrets(*now, alert)) return exists_differently("alert", alert.id);
@@ -187,9 +188,9 @@ Outcome<Exit> alert_create(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> alert_update(Shell& shell, const Invocation& call) {
   const auto words = parse_alert_words(call.args_from(1), {"path", "description"});
-  if (!words) return tl::unexpected(words.error());
+  if (!words) return std::unexpected(words.error());
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const Alert* now = (*view)->effective.alert(call.args[0]);
   if (now == nullptr) return no_such_alert((*view)->effective, "alert", call.args[0]);
   Alert alert = *now;
@@ -197,13 +198,13 @@ Outcome<Exit> alert_update(Shell& shell, const Invocation& call) {
   if (alert.path.empty() != now->path.empty()) {
     return usage_failure("an alert cannot change between an agent and a webhook", "delete it and create another one");
   }
-  if (auto good = take_alert_words(shell, *words, alert); !good) return tl::unexpected(good.error());
+  if (auto good = take_alert_words(shell, *words, alert); !good) return std::unexpected(good.error());
   return submit_alert(shell, call, **view, alert);
 }
 
 Outcome<Exit> alert_delete(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   DeleteAlerts edit;
   for (const std::string& id : call.args) {
     if ((*view)->effective.alert(id) != nullptr) {
@@ -218,17 +219,17 @@ Outcome<Exit> alert_delete(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> recipient_add(Shell& shell, const Invocation& call) {
   const auto words = parse_alert_words(call.args_from(1), {"value", "id", "description"});
-  if (!words) return tl::unexpected(words.error());
+  if (!words) return std::unexpected(words.error());
   if (words->value("value").empty())
     return usage_failure("a recipient needs value=VALUE", "duet alert recipient add --help");
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   if (config.alert(call.args[0]) == nullptr) return no_such_alert(config, "alert", call.args[0]);
   Alert alert = *config.alert(call.args[0]);
   const std::string fresh_id = unused_alert_id(config, alert.id.substr(0, 50) + "-recipient");
   AlertRecipient recipient{words->value("id", fresh_id), words->value("value")};
-  if (auto good = take_alert_words(shell, *words, recipient); !good) return tl::unexpected(good.error());
+  if (auto good = take_alert_words(shell, *words, recipient); !good) return std::unexpected(good.error());
   if (const auto now = std::ranges::find(alert.recipients, recipient.id, &AlertRecipient::id);
       now != alert.recipients.end()) {
     if (!same_but_for_secrets(*now, recipient)) return exists_differently("alert recipient", recipient.id);
@@ -236,32 +237,32 @@ Outcome<Exit> recipient_add(Shell& shell, const Invocation& call) {
   } else {
     alert.recipients.push_back(recipient);
     if (auto good = judge(shell, call, as_flaw(Check::unique, check_recipient_value(alert, recipient.value))); !good)
-      return tl::unexpected(good.error());
+      return std::unexpected(good.error());
   }
   return submit_alert(shell, call, **view, alert);
 }
 
 Outcome<Exit> recipient_update(Shell& shell, const Invocation& call) {
   const auto words = parse_alert_words(call.args_from(1), {"value", "description"});
-  if (!words) return tl::unexpected(words.error());
+  if (!words) return std::unexpected(words.error());
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const Alert* now = alert_of_recipient((*view)->effective, call.args[0]);
   if (now == nullptr) return no_such_alert((*view)->effective, "recipient", call.args[0]);
   Alert alert = *now;
   AlertRecipient& recipient = *std::ranges::find(alert.recipients, call.args[0], &AlertRecipient::id);
-  if (auto good = take_alert_words(shell, *words, recipient); !good) return tl::unexpected(good.error());
+  if (auto good = take_alert_words(shell, *words, recipient); !good) return std::unexpected(good.error());
   if (const std::string value = words->value("value", recipient.value); value != recipient.value) {
     recipient.value = value;
     if (auto good = judge(shell, call, as_flaw(Check::unique, check_recipient_value(alert, value))); !good)
-      return tl::unexpected(good.error());
+      return std::unexpected(good.error());
   }
   return submit_alert(shell, call, **view, alert);
 }
 
 Outcome<Exit> recipient_delete(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   for (const std::string& id : call.args) {
     if (alert_of_recipient(config, id) == nullptr && !call.has("if-exists"))
@@ -279,7 +280,7 @@ Outcome<Exit> recipient_delete(Shell& shell, const Invocation& call) {
 Outcome<Exit> alert_test(Shell& shell, const Invocation& call) {
   constexpr Duration alertd_start_limit = 30s;  // startup of duet-alertd and its helpers; added to the test's timeout
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   const std::string id = call.args.empty() ? "" : call.args[0];
   if (!call.args.empty() && config.alert(id) == nullptr && alert_of_recipient(config, id) == nullptr) {

@@ -55,7 +55,7 @@ Outcome<void> spare_last_backup(const std::string& path, const ClusterConfig& co
 
 Outcome<Exit> config_backup(Shell& shell, const Invocation& call) {
   auto found = view_with_known_config(shell);
-  if (!found) return tl::unexpected(found.error());
+  if (!found) return std::unexpected(found.error());
   const ClusterView& view = **found;
   const auto damage = std::ranges::find(view.warnings, Code::store_corrupt, &Finding::code);
   if (damage != view.warnings.end()) {
@@ -72,8 +72,8 @@ Outcome<Exit> config_backup(Shell& shell, const Invocation& call) {
     shell.out(text);
   } else {
     const std::string& path = call.args[0];
-    if (auto spared = spare_last_backup(path, view.effective, text); !spared) return tl::unexpected(spared.error());
-    if (auto written = write_backup_file(path, text); !written) return tl::unexpected(written.error());
+    if (auto spared = spare_last_backup(path, view.effective, text); !spared) return std::unexpected(spared.error());
+    if (auto written = write_backup_file(path, text); !written) return std::unexpected(written.error());
   }
   if (!has_objects(view.effective)) shell.warn("the backup is empty: there are no resources, fence devices or alerts");
   return Exit::ok;

@@ -43,7 +43,7 @@ struct Statement {
   [[nodiscard]] bool creates() const { return is("resource create") || is("stonith create"); }
 };
 
-tl::unexpected<Failure> no_configuration(const Invocation& call) {
+std::unexpected<Failure> no_configuration(const Invocation& call) {
   const std::string_view words = call.command == nullptr ? "duet" : call.command->words;
   const bool removes = words.ends_with(" delete") || words == "resource unclone" || words == "stonith level clear";
   return failure({.what = fmt::format("'{}' does not describe the configuration", words),
@@ -188,7 +188,7 @@ class Drafter {
       return failure({.what = fmt::format("line {} already makes {}", lines_.at(call.args[0]), call.args[0]),
                       .fix = "remove one of the two lines, or choose another id"});
     }
-    if (!done) return tl::unexpected(done.error());
+    if (!done) return std::unexpected(done.error());
     if (!draft_.edits) return no_configuration(call);
     // `create` drops an empty value, but the line has mentioned the list.
     if (statement.creates() && std::ranges::count(call.args, fmt::format("{}=", ready_files_name)) > 0)
@@ -211,7 +211,7 @@ class Drafter {
     for (const Group& foreign : foreign_groups_) keep_members(foreign);
     finish_values(file);
     keep_spelling_of_rules(rest_, file);
-    if (auto fits = check_config_size(file, encode(file).size()); !fits) return tl::unexpected(fits.error());
+    if (auto fits = check_config_size(file, encode(file).size()); !fits) return std::unexpected(fits.error());
     auto declared = declared_config(shell_, rest_, file, prune, ask);
     if (!declared) return declared;
     keep_leftovers(rest_, file, declared->config);
@@ -331,7 +331,7 @@ class Drafter {
 Outcome<Declared> declared_by_commands(Shell& shell, const ClusterConfig& now, std::string_view text, bool prune,
                                        const SecretSource& ask) {
   const auto lines = read_command_lines(text);
-  if (!lines) return tl::unexpected(lines.error());
+  if (!lines) return std::unexpected(lines.error());
   std::vector<Statement> statements;
   for (const CommandLine& line : *lines) {
     auto call = parse_statement(line.words);

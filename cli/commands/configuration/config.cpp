@@ -48,10 +48,10 @@ Outcome<Exit> print(Shell& shell, const ClusterConfig& before, const ClusterConf
 Outcome<Exit> diff_file(Shell& shell, const Invocation& call) {
   if (!call.args.empty()) return usage_failure("'diff' compares commits or a file, not both", "duet diff -f FILE");
   auto view = view_with_known_config(shell);
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& now = (*view)->effective;
   auto asked = declared_file(shell, now, *call.value("file"), true);
-  if (!asked) return tl::unexpected(asked.error());
+  if (!asked) return std::unexpected(asked.error());
   return print(shell, now, asked->config);
 }
 
@@ -59,7 +59,7 @@ Outcome<Exit> diff_file(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> config_show(Shell& shell, const Invocation& /*call*/) {
   auto view = view_with_known_config(shell);
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig config = for_export((*view)->effective);
   if (shell.format == Format::json) {
     shell.out(config_json(config));
@@ -79,7 +79,7 @@ Outcome<Exit> export_config(Shell& shell, const Invocation& call) {
   if (shell.format == Format::text) shell.format = form == "json" ? Format::json : Format::cmd;
   if (shell.format != Format::cmd) return config_show(shell, call);
   const auto view = view_with_known_config(shell);
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   shell.out(fmt::format("{}\n", frame_begin));
   print_commands(shell, for_export(without_leftovers((*view)->effective)));
   shell.out(fmt::format("{}\n", frame_end));
@@ -100,7 +100,7 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
   }
   if (shell.format != Format::text) return config_show(shell, call);
   auto view = view_with_known_config(shell);
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   ClusterView shown = **view;
   shown.effective = for_export(std::move(shown.effective));
   std::string xml = cib_xml(shown, scope, Secrets::hidden, cib_fingerprint((*view)->effective, scope));
@@ -115,7 +115,7 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> config_adopt(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterAction request = GiveUpBranch{};
   if ((*view)->state.fork) {
     auto sure = confirm(shell, call,
@@ -123,7 +123,7 @@ Outcome<Exit> config_adopt(Shell& shell, const Invocation& call) {
                                     "configuration keep running on {0}, unmanaged",
                                     (*view)->node_name),
                         (*view)->node_name);
-    if (!sure) return tl::unexpected(sure.error());
+    if (!sure) return std::unexpected(sure.error());
   }
   shell.yes = true;
   return submit(shell, call,
@@ -139,7 +139,7 @@ Outcome<Exit> history(Shell& shell, const Invocation& call) {
     count = static_cast<std::uint32_t>(std::min<std::uint64_t>(*number, all_commits));
   }
   auto reply = shell.history(count, true);
-  if (!reply) return tl::unexpected(reply.error());
+  if (!reply) return std::unexpected(reply.error());
   if (shell.format == Format::json) {
     shell.out(history_json(*reply));
     return Exit::ok;
@@ -150,9 +150,9 @@ Outcome<Exit> history(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> show_commit(Shell& shell, const Invocation& call) {
   auto reply = shell.history(all_commits);
-  if (!reply) return tl::unexpected(reply.error());
+  if (!reply) return std::unexpected(reply.error());
   auto item = find_commit(*reply, call.args[0]);
-  if (!item) return tl::unexpected(item.error());
+  if (!item) return std::unexpected(item.error());
   const HistoryItem& commit = **item;
   const HistoryItem* before = commit_before(*reply, commit);
   const CommandDifference difference =
@@ -171,18 +171,18 @@ Outcome<Exit> show_commit(Shell& shell, const Invocation& call) {
 Outcome<Exit> diff_commits(Shell& shell, const Invocation& call) {
   if (call.has("file")) return diff_file(shell, call);
   auto reply = shell.history(all_commits);
-  if (!reply) return tl::unexpected(reply.error());
+  if (!reply) return std::unexpected(reply.error());
   if (reply->items.empty()) return print(shell, {}, {});
   const HistoryItem* before = reply->items.size() > 1 ? &reply->items[reply->items.size() - 2] : nullptr;
   const HistoryItem* after = &reply->items.back();
   if (!call.args.empty()) {
     auto first = find_commit(*reply, call.args[0]);
-    if (!first) return tl::unexpected(first.error());
+    if (!first) return std::unexpected(first.error());
     before = *first;
   }
   if (call.args.size() > 1) {
     auto second = find_commit(*reply, call.args[1]);
-    if (!second) return tl::unexpected(second.error());
+    if (!second) return std::unexpected(second.error());
     after = *second;
   }
   return print(shell, before == nullptr ? ClusterConfig{} : before->config, after->config);

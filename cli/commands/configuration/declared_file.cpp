@@ -13,14 +13,14 @@ Outcome<Declared> declared_file(Shell& shell, const ClusterConfig& now, const st
   if (!text) {
     // The usual advice is for commands that edit a file. One that is too large has a reason, and its own advice.
     if (text.error().why.empty()) text.error().fix = "name a file of commands; to make one: duet export cmd >FILE";
-    return tl::unexpected(text.error());
+    return std::unexpected(text.error());
   }
   if (may_be_commands(*text)) {
     auto declared = declared_by_commands(shell, now, *text, prune, ask);
     return declared ? std::move(declared) : in_file(path, declared.error());
   }
   auto file = parse_config_file(path, *text, config_context(shell, now.nodes), without_operating_state(now));
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   return declared_config(shell, now, std::move(file->config), prune);
 }
 

@@ -37,7 +37,7 @@ bool is_of_pacemaker(std::string_view name) {
 }
 
 /// E04
-tl::unexpected<Failure> no_property(std::string_view name, std::string_view value = {}) {
+std::unexpected<Failure> no_property(std::string_view name, std::string_view value = {}) {
   std::vector<std::string> names;
   for (const auto& property : known_properties()) names.emplace_back(property.name);
   std::string guess = did_you_mean(name, names);
@@ -81,7 +81,7 @@ std::string value_of(const ClusterConfig& config, const PropertyInfo& property) 
 /// `values` may have properties that have become defaults.
 Outcome<Exit> change_properties(Shell& shell, const Invocation& call, Attributes values) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   std::vector<ConfigEdit> edits;
   std::erase_if(values, [&](const auto& entry) {
@@ -113,7 +113,7 @@ Outcome<Exit> change_properties(Shell& shell, const Invocation& call, Attributes
 
 Outcome<Exit> property_set(Shell& shell, const Invocation& call) {
   auto typed = parse_attributes(call.args);
-  if (!typed) return tl::unexpected(typed.error());
+  if (!typed) return std::unexpected(typed.error());
   Attributes values;
   for (const auto& [name, value] : *typed) {
     if (is_of_pacemaker(name)) {
@@ -171,10 +171,10 @@ Outcome<Exit> property_show(Shell& shell, const Invocation& call) {
   std::vector<std::string> own = call.args;
   std::erase_if(own, [](const std::string& name) { return tuning_property(name) != nullptr; });
   auto wanted = named_properties(own);
-  if (!wanted) return tl::unexpected(wanted.error());
+  if (!wanted) return std::unexpected(wanted.error());
   if (own.empty() && !call.args.empty()) wanted->clear();
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const bool defaults = call.has("all") || !call.args.empty();
   ClusterConfig shown = without_content((*view)->effective);
   Attributes values;  // of those that are not set, too
@@ -205,7 +205,7 @@ Outcome<Exit> property_show(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> property_defaults(Shell& shell, const Invocation& call) {
   auto wanted = named_properties(call.args);
-  if (!wanted) return tl::unexpected(wanted.error());
+  if (!wanted) return std::unexpected(wanted.error());
   if (shell.format == Format::cmd) return usage_failure("defaults cannot be shown as commands", "text or json");
   Attributes values;
   std::string text;
@@ -219,7 +219,7 @@ Outcome<Exit> property_defaults(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> property_describe(Shell& shell, const Invocation& call) {
   auto wanted = named_properties(call.args);
-  if (!wanted) return tl::unexpected(wanted.error());
+  if (!wanted) return std::unexpected(wanted.error());
   if (shell.format == Format::json) {
     shell.out(property_descriptions_json(*wanted));
     return Exit::ok;

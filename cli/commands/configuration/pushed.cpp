@@ -48,7 +48,7 @@ Outcome<std::optional<PushBase>> find_push_base(Shell& shell, const ClusterView&
   };
   if (!file.origin.fingerprint.empty() && is_origin(view.effective, {})) return PushBase{view.effective};
   const auto history = shell.history(all_commits);
-  if (!history) return tl::unexpected(history.error());
+  if (!history) return std::unexpected(history.error());
   const std::vector<HistoryItem>& items = history->items;
   const auto found = std::find_if(items.rbegin(), items.rend(),
                                   [&](const HistoryItem& item) { return is_origin(item.config, item.position); });
@@ -89,7 +89,7 @@ Outcome<ClusterConfig> merged_push(const ClusterConfig& base, const ClusterConfi
 Outcome<Pushed> push_without_base(const ClusterConfig& now, Cib file) {
   const Asking asking = claims_origin(file) ? Asking::overwrites : Asking::deletions;
   auto asked = completed_config(now, std::move(file.config));
-  if (!asked) return tl::unexpected(asked.error());
+  if (!asked) return std::unexpected(asked.error());
   std::vector<KeptState> kept = keep_operating_state(now, *asked);
   return Pushed{{std::move(*asked), std::move(kept)}, asking};
 }
@@ -100,18 +100,18 @@ Outcome<Pushed> pushed_config(Shell& shell, const ClusterView& view, const std::
                               const std::string& original) {
   const ClusterConfig& now = view.effective;
   auto file = read_config_file(path, config_context(shell, now.nodes), now, scope);
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   const std::string source = push_source(view, path);
   const auto as_base = [](ClusterConfig config) { return std::optional{PushBase{std::move(config)}}; };
   const auto found = original.empty() ? find_push_base(shell, view, *file, source)
-                                      : restored_config(shell, now, original).map(as_base);
-  if (!found) return tl::unexpected(found.error());
+                                      : restored_config(shell, now, original).transform(as_base);
+  if (!found) return std::unexpected(found.error());
   if (!*found) return push_without_base(now, std::move(*file));
   const PushBase& base = **found;
   const auto mine = completed_config(base.config, std::move(file->config));
-  if (!mine) return tl::unexpected(mine.error());
+  if (!mine) return std::unexpected(mine.error());
   auto merged = merged_push(base.config, *mine, now);
-  if (!merged) return tl::unexpected(merged.error());
+  if (!merged) return std::unexpected(merged.error());
   if (base.commit && !same_objects(*merged, *mine)) {
     // Whoever pushes an old copy as it was saved wants to go back. "CIB updated" would tell them that they have.
     const std::string& part = file->origin.scope.empty() ? scope : file->origin.scope;

@@ -42,11 +42,11 @@ void print_commands(Shell& shell, const ClusterConfig& config) {
 
 Outcome<Exit> show_config(Shell& shell, const Invocation& /*call*/, const std::vector<std::string>& ids, bool devices) {
   auto view = view_with_known_config(shell);
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   for (const auto& id : ids) {
     auto found = need(config, id, devices ? Wanted::device : Wanted::resource);
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
   }
   std::vector<std::string> shown = ids;
   if (shown.empty() && devices) {

@@ -74,7 +74,7 @@ Objections plan_question(const CommandDifference& plan, const ClusterConfig& now
 Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig asked, Asking asking,
                         Asks asks = Asks::by_name, std::span<const HistoryItem> undone = {}) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig now = (*view)->effective;
   // What was shown is what is done: another administrator's commit, while somebody reads or something stops, is not
   // mixed with it.
@@ -94,9 +94,9 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   }
   // What will be refused is refused before anything was stopped.
   if (auto valid = apply_edits(now, *edits, true); !valid) return failure(to_failure(valid.error()));
-  if (auto good = check_ended_clones(**view, asked); !good) return tl::unexpected(good.error());
-  if (auto good = review_change(shell, call, now, asked); !good) return tl::unexpected(good.error());
-  if (auto good = check_changed_objects(shell, call, **view, asked); !good) return tl::unexpected(good.error());
+  if (auto good = check_ended_clones(**view, asked); !good) return std::unexpected(good.error());
+  if (auto good = review_change(shell, call, now, asked); !good) return std::unexpected(good.error());
+  if (auto good = check_changed_objects(shell, call, **view, asked); !good) return std::unexpected(good.error());
   Change change{.body = std::move(*edits), .based_on = based_on, .reviewed = true, .asks = asks};
   if (!undone.empty()) {
     change.after_commit = [&](const ClusterView& before) { return clear_undone_failures(shell, call, before, undone); };
@@ -108,9 +108,9 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
 Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::string& path, Declared wanted,
                              Asking asking, Asks asks = Asks::by_name) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const auto recovered = recover_secrets(shell, call, (*view)->effective, path, wanted.config);
-  if (!recovered) return tl::unexpected(recovered.error());
+  if (!recovered) return std::unexpected(recovered.error());
   for (const KeptState& state : wanted.kept) {
     const std::string text =
         fmt::format("{} is kept: the file does not mention it (to end it: {})", state.what, state.end);
@@ -123,11 +123,11 @@ Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::st
 
 Outcome<Exit> rollback(Shell& shell, const Invocation& call) {
   auto reply = shell.history(all_commits);
-  if (!reply) return tl::unexpected(reply.error());
+  if (!reply) return std::unexpected(reply.error());
   auto commit = find_commit(*reply, call.args[0]);
-  if (!commit) return tl::unexpected(commit.error());
+  if (!commit) return std::unexpected(commit.error());
   const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   // corosync.conf has the node names too, so going back does not undo a rename.
   Result<ClusterConfig> wanted = (*commit)->config;
   for (const Node& node : (*view)->effective.nodes) {
@@ -135,7 +135,7 @@ Outcome<Exit> rollback(Shell& shell, const Invocation& call) {
   }
   if (!wanted) return failure(to_failure(wanted.error()));
   const auto recovered = recover_secrets(shell, call, (*view)->effective, {}, *wanted);
-  if (!recovered) return tl::unexpected(recovered.error());
+  if (!recovered) return std::unexpected(recovered.error());
   return change_to(shell, call, *wanted, Asking::nothing, Asks::nothing,
                    {*commit, reply->items.data() + reply->items.size()});
 }
@@ -146,7 +146,7 @@ Outcome<Exit> confirm_changes(Shell& shell, const Invocation& call) {
   request.body = std::vector<ConfigEdit>{};
   request.verdict = Verdict::keep;
   auto reply = shell.change(std::move(request));
-  if (!reply) return tl::unexpected(reply.error());
+  if (!reply) return std::unexpected(reply.error());
   if (reply->error) return failure(to_failure(*reply->error));
   if (shell.format == Format::json) shell.out(result_json({.changed = true, .dry_run = false, .reply = *reply}));
   shell.note(fmt::format("commit {}: the change is confirmed and will not be rolled back\n", reply->position.index));
@@ -157,14 +157,14 @@ Outcome<Exit> apply_file(Shell& shell, const Invocation& call) {
   const auto path = call.value("file");
   if (!path) return usage_failure("no file to apply", "duet apply -f FILE, or -f - for standard input");
   const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const bool prune = call.has("prune");
   // Only a person, or whoever runs an export with sh, expects that standard input is read for a secret.
   SecretSource ask;
   if (*path == frame_path || (*path != "-" && shell.machine().input_is_terminal))
     ask = [&](const std::string& what) { return read_secret(shell, what, "-", {}).value_or(""); };
   auto wanted = declared_file(shell, (*view)->effective, *path, prune, ask);
-  if (!wanted) return tl::unexpected(wanted.error());
+  if (!wanted) return std::unexpected(wanted.error());
   tell_of_others_work(shell, (*view)->effective, wanted->config);
   const auto lines = std::move(wanted->lines);
   auto done = change_to_file(shell, call, *path, std::move(*wanted), prune ? Asking::deletions : Asking::nothing);
@@ -175,7 +175,7 @@ Outcome<Exit> apply_file(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> cib_push(Shell& shell, const Invocation& call) {
   auto words = take_filters(call.args, {"scope", "diff-against"});
-  if (!words) return tl::unexpected(words.error());
+  if (!words) return std::unexpected(words.error());
   if (words->rest.size() != 1) return usage_failure("'cluster cib-push' needs one file", "duet cluster cib-push FILE");
   const std::string& scope = words->values["scope"];
   const std::string& original = words->values["diff-against"];
@@ -184,9 +184,9 @@ Outcome<Exit> cib_push(Shell& shell, const Invocation& call) {
                          fmt::format("without diff-against, one of: {}", fmt::join(cib_scopes, ", ")));
   }
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   auto pushed = pushed_config(shell, **view, words->rest.front(), scope, original);
-  if (!pushed) return tl::unexpected(pushed.error());
+  if (!pushed) return std::unexpected(pushed.error());
   Invocation recorded = call;
   recorded.typed += pushed->source;
   auto done = change_to_file(shell, recorded, words->rest.front(), std::move(pushed->wanted), pushed->asking);
@@ -196,9 +196,9 @@ Outcome<Exit> cib_push(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> config_restore(Shell& shell, const Invocation& call) {
   const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   auto saved = restored_config(shell, (*view)->effective, call.args[0]);
-  if (!saved) return tl::unexpected(saved.error());
+  if (!saved) return std::unexpected(saved.error());
   return change_to_file(shell, call, call.args[0], {std::move(*saved)}, Asking::deletions, Asks::everything);
 }
 

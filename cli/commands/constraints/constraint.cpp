@@ -27,7 +27,7 @@ Outcome<Exit> delete_constraints(Shell& shell, const Invocation& call, std::vect
   std::sort(ids.begin(), ids.end());
   ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   ClusterConfig after = (*view)->effective;
   std::erase_if(after.rules, [&](const LocationRule& rule) { return std::ranges::binary_search(ids, rule.id); });
   std::vector<LocationRule> rules = after.rules;
@@ -62,13 +62,13 @@ Outcome<OrderSide> order_side(const ClusterConfig& config, const std::vector<std
   }
   if (position >= words.size()) return usage_failure("an order is: [ACTION] A then [ACTION] B");
   side.id = words[position++];
-  if (auto found = need(config, side.id, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, side.id, Wanted::resource); !found) return std::unexpected(found.error());
   return side;
 }
 
 Outcome<void> order_options(OrderConstraint& order, const std::vector<std::string>& words) {
   auto options = parse_attributes(words, true);
-  if (!options) return tl::unexpected(options.error());
+  if (!options) return std::unexpected(options.error());
   return set_order_options(order, *options);
 }
 
@@ -86,7 +86,7 @@ Outcome<void> take_roles(const ClusterConfig& config, std::vector<std::string>& 
       continue;
     }
     const auto role = to_role(is_option ? pair->second : word);
-    if (!role) return tl::unexpected(role.error());
+    if (!role) return std::unexpected(role.error());
     ((is_option ? pair->first == "rsc-role" : rest.empty()) ? constraint.role : constraint.with_role) = *role;
   }
   words = std::move(rest);
@@ -154,17 +154,17 @@ Outcome<Exit> order_add(Shell& shell, const Invocation& call) {
   if (call.args.empty()) return order_show(shell, call);
   if (call.args[0] == "set") return order_sets(shell, call, call.args);
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   std::size_t position = 0;
   auto first = order_side(config, call.args, position);
-  if (!first) return tl::unexpected(first.error());
+  if (!first) return std::unexpected(first.error());
   if (position >= call.args.size() || call.args[position] != "then") {
     return usage_failure("an order is: [ACTION] A then [ACTION] B", "duet constraint order VIP then haproxy");
   }
   ++position;
   auto then = order_side(config, call.args, position);
-  if (!then) return tl::unexpected(then.error());
+  if (!then) return std::unexpected(then.error());
   OrderConstraint order;
   order.first = first->id;
   order.then = then->id;
@@ -172,7 +172,7 @@ Outcome<Exit> order_add(Shell& shell, const Invocation& call) {
   order.then_action = then->action;
   if (auto good = order_options(order, {call.args.begin() + static_cast<std::ptrdiff_t>(position), call.args.end()});
       !good) {
-    return tl::unexpected(good.error());
+    return std::unexpected(good.error());
   }
   if (order.id.empty()) {
     order.id = fmt::format("order-{}-{}-{}", order.first, order.then, ascii_lower(to_string(order.kind)));
@@ -204,7 +204,7 @@ Outcome<Exit> order_add(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> order_delete(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   std::vector<std::string> ids;
   const ClusterConfig& config = (*view)->effective;
   for (const auto& order : config.orders) {
@@ -225,11 +225,11 @@ Outcome<Exit> order_delete(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   std::vector<std::string> words = call.args;
   ColocationConstraint constraint{"", "", "", Score::infinity()};
-  if (auto good = take_roles(config, words, constraint); !good) return tl::unexpected(good.error());
+  if (auto good = take_roles(config, words, constraint); !good) return std::unexpected(good.error());
   // pcs 0.9 also takes "A B".
   if (words.size() > 1 && words[1] != "with" && need(config, words[1], Wanted::resource)) {
     words.insert(words.begin() + 1, "with");
@@ -238,7 +238,7 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
     return usage_failure("a colocation is: A with B [SCORE]", "duet constraint colocation add haproxy with VIP");
   }
   for (const auto& id : {words[0], words[2]}) {
-    if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+    if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
   }
   constraint.resource = words[0];
   constraint.with = words[2];
@@ -247,7 +247,7 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
     std::string text = words[i];
     if (text.starts_with("id=")) {
       constraint.id = text.substr(3);
-      if (auto good = check_id(constraint.id, "constraint"); !good) return tl::unexpected(good.error());
+      if (auto good = check_id(constraint.id, "constraint"); !good) return std::unexpected(good.error());
       continue;
     }
     if (text.starts_with("influence=")) {
@@ -256,7 +256,7 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
     }
     if (text.starts_with("score=")) text = text.substr(6);
     auto score = to_score(text);
-    if (!score) return tl::unexpected(score.error());
+    if (!score) return std::unexpected(score.error());
     constraint.score = *score;
   }
   if (constraint.id.empty()) {
@@ -265,7 +265,7 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
   }
   Outcome<std::vector<ConfigEdit>> edits = std::vector<ConfigEdit>{};
   if (influence) edits = influence_edits(shell, config, constraint, *influence);
-  if (!edits) return tl::unexpected(edits.error());
+  if (!edits) return std::unexpected(edits.error());
   const auto is_same = [&](const ColocationConstraint& known) {
     return known.resource == constraint.resource && known.with == constraint.with && known.score == constraint.score &&
            known.role == constraint.role && known.with_role == constraint.with_role;
@@ -277,7 +277,7 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> colocation_delete(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   std::vector<std::string> ids;
   const bool with = call.args.size() == 3 && call.args[1] == "with";
   const std::string& second = call.args.size() > 1 ? call.args.back() : call.args[0];
@@ -300,7 +300,7 @@ Outcome<Exit> colocation_delete(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> constraint_delete(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const auto known = constraint_ids((*view)->effective);
   for (const auto& id : call.args) {
     if (std::find(known.begin(), known.end(), id) != known.end()) continue;

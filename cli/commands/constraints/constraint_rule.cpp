@@ -42,13 +42,13 @@ Outcome<void> set_rule_options(LocationRule& rule, Attributes options) {
       rule.id = value;
     } else if (name == "score") {
       const auto score = to_score(value);
-      if (!score) return tl::unexpected(score.error());
+      if (!score) return std::unexpected(score.error());
       rule.score = *score;
     } else if (name == "score-attribute") {
       rule.score_attribute = value;
     } else if (name == "role") {
       const auto role = to_role(value);
-      if (!role) return tl::unexpected(role.error());
+      if (!role) return std::unexpected(role.error());
       rule.role = *role;
     } else {
       return usage_failure(fmt::format("{} is not an option of a rule", cited(name)),
@@ -94,7 +94,7 @@ Outcome<void> set_order_options(OrderConstraint& order, const Attributes& option
       order.kind = *kind;
     } else if (name == "score" && !options.contains("kind")) {
       const auto score = to_score(value);
-      if (!score) return tl::unexpected(score.error());
+      if (!score) return std::unexpected(score.error());
       order.kind = *score == Score{0} ? OrderKind::optional : OrderKind::mandatory;
     } else if (name == "symmetrical") {
       const auto on = parse_bool(value);
@@ -132,19 +132,19 @@ Outcome<bool> is_exclusive_discovery(Shell& shell, const std::string& value) {
 
 Outcome<Exit> location_rule(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   const auto ids = located_resources(shell, config, call.args[0]);
-  if (!ids) return tl::unexpected(ids.error());
+  if (!ids) return std::unexpected(ids.error());
   const auto is_option = [](const std::string& word) { return word.find('=') < word.find(' '); };
   const auto expression_begins = std::find_if_not(call.args.begin() + 2, call.args.end(), is_option);
   auto options = parse_attributes({call.args.begin() + 2, expression_begins}, true);
-  if (!options) return tl::unexpected(options.error());
+  if (!options) return std::unexpected(options.error());
   auto expression = rule_expression({expression_begins, call.args.end()});
-  if (!expression) return tl::unexpected(expression.error());
+  if (!expression) return std::unexpected(expression.error());
   if (const auto discovery = options->extract("resource-discovery")) {
     const auto exclusive = is_exclusive_discovery(shell, discovery.mapped());
-    if (!exclusive) return tl::unexpected(exclusive.error());
+    if (!exclusive) return std::unexpected(exclusive.error());
     if (*exclusive) {
       return usage_failure("a rule cannot have resource-discovery=exclusive",
                            "add the opposite rule with score=-INFINITY");
@@ -154,7 +154,7 @@ Outcome<Exit> location_rule(Shell& shell, const Invocation& call) {
   std::vector<ConfigEdit> edits;
   for (const ObjectId& id : *ids) {
     LocationRule rule{"", id, *expression, Score::infinity()};
-    if (auto good = set_rule_options(rule, *options); !good) return tl::unexpected(good.error());
+    if (auto good = set_rule_options(rule, *options); !good) return std::unexpected(good.error());
     if (is_pattern && (rule.expression + rule.score_attribute).find('%') != std::string::npos) {
       return usage_failure("duet cannot put a part of the resource's id into a rule", "add a rule for each resource");
     }

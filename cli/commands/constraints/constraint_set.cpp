@@ -30,7 +30,7 @@ Outcome<void> set_option_of_set(ResourceSet& set, const std::string& name, const
     set.action = *action;
   } else if (name == "role" && !of_order) {
     const auto role = to_role(value);
-    if (!role) return tl::unexpected(role.error());
+    if (!role) return std::unexpected(role.error());
     set.role = *role;
   } else if (name == "require-all" && flag == false) {
     return failure({.id = "E24",
@@ -47,7 +47,7 @@ Outcome<void> set_option_of_set(ResourceSet& set, const std::string& name, const
 Outcome<SetWords> parse_sets(const ClusterConfig& config, const std::vector<std::string>& words, bool of_order) {
   const auto end = std::ranges::find(words, "setoptions");
   auto options = parse_attributes({end == words.end() ? end : end + 1, words.end()}, true);
-  if (!options) return tl::unexpected(options.error());
+  if (!options) return std::unexpected(options.error());
   SetWords parsed{{}, std::move(*options)};
   for (auto word = words.begin(); word != end; ++word) {
     Outcome<void> good;
@@ -59,7 +59,7 @@ Outcome<SetWords> parse_sets(const ClusterConfig& config, const std::vector<std:
       good = need(config, *word, Wanted::resource);
       parsed.sets.back().members.push_back(*word);
     }
-    if (!good) return tl::unexpected(good.error());
+    if (!good) return std::unexpected(good.error());
   }
   if (std::ranges::any_of(parsed.sets, [](const ResourceSet& set) { return set.members.empty(); })) {
     return usage_failure("a set needs at least one resource", "set A B [set C D]... [setoptions NAME=VALUE...]");
@@ -90,11 +90,11 @@ std::string base_id(const ClusterConfig& config, std::string_view kind, const Se
 
 Outcome<Exit> order_sets(Shell& shell, const Invocation& call, const std::vector<std::string>& words) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const auto parsed = parse_sets((*view)->effective, words, true);
-  if (!parsed) return tl::unexpected(parsed.error());
+  if (!parsed) return std::unexpected(parsed.error());
   OrderConstraint common;
-  if (auto good = set_order_options(common, parsed->options); !good) return tl::unexpected(good.error());
+  if (auto good = set_order_options(common, parsed->options); !good) return std::unexpected(good.error());
   const std::string base = base_id((*view)->effective, "order", *parsed);
   std::vector<ConfigEdit> edits;
   for (OrderConstraint& order : order_pairs(parsed->sets, common)) {
@@ -106,16 +106,16 @@ Outcome<Exit> order_sets(Shell& shell, const Invocation& call, const std::vector
 
 Outcome<Exit> colocation_sets(Shell& shell, const Invocation& call, const std::vector<std::string>& words) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const auto parsed = parse_sets((*view)->effective, words, false);
-  if (!parsed) return tl::unexpected(parsed.error());
+  if (!parsed) return std::unexpected(parsed.error());
   Outcome<Score> score = Score::infinity();
   for (const auto& [name, value] : parsed->options) {
     if (name == "score") score = to_score(value);
     if (name == "score" || name == "id") continue;
     return usage_failure(fmt::format("{} is not an option of a colocation", cited(name)), "score, id");
   }
-  if (!score) return tl::unexpected(score.error());
+  if (!score) return std::unexpected(score.error());
   const std::string base = base_id((*view)->effective, "colocation", *parsed);
   std::vector<ConfigEdit> edits;
   for (ColocationConstraint& colocation : colocation_pairs(parsed->sets, {{}, {}, {}, *score})) {

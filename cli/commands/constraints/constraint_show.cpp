@@ -28,7 +28,7 @@ Outcome<Exit> print(Shell& shell, const ClusterConfig& shown, const std::string&
 
 Outcome<Exit> location_show(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   const bool filtered = !call.args.empty() && (call.args[0] == "resources" || call.args[0] == "nodes");
   const std::vector<std::string> only = call.args_from(filtered ? 1 : 0);
@@ -47,7 +47,7 @@ Outcome<Exit> location_show(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> order_show(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   ClusterConfig shown = without_content((*view)->effective);
   shown.orders = (*view)->effective.orders;
   return print(shell, shown, order_text(shown, call.has("full")));
@@ -55,7 +55,7 @@ Outcome<Exit> order_show(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> colocation_show(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   ClusterConfig shown = without_content((*view)->effective);
   shown.colocations = (*view)->effective.colocations;
   return print(shell, shown, colocation_text(shown, call.has("full")));
@@ -63,7 +63,7 @@ Outcome<Exit> colocation_show(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> constraint_config(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   ClusterConfig shown = without_content((*view)->effective);
   shown.locations = (*view)->effective.locations;
   shown.rules = (*view)->effective.rules;
@@ -75,11 +75,11 @@ Outcome<Exit> constraint_config(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> constraint_ref(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   std::map<std::string, std::vector<std::string>> found;
   for (const auto& id : call.args) {
-    if (auto known = need(config, id, Wanted::resource); !known) return tl::unexpected(known.error());
+    if (auto known = need(config, id, Wanted::resource); !known) return std::unexpected(known.error());
     found[id] = constraint_ids(constraints_of(config, id));
   }
   if (shell.format == Format::json) {

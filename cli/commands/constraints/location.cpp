@@ -36,7 +36,7 @@ void note_replaced(Shell& shell, const ClusterConfig& config, const std::vector<
 Outcome<Exit> add_location(Shell& shell, const Invocation& call, std::vector<LocationConstraint> constraints,
                            std::vector<LocationRule> rules) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const auto& known = (*view)->effective.locations;
   std::vector<ConfigEdit> edits = rule_edits((*view)->effective, std::move(rules));
   for (auto& constraint : constraints) {
@@ -62,11 +62,11 @@ Outcome<LocationConstraint> location_of(const ClusterConfig& config, const std::
                                         const std::string& word, bool avoid) {
   const auto equals = word.find('=');
   auto node = find_node(config, std::string_view{word}.substr(0, equals));
-  if (!node) return tl::unexpected(node.error());
+  if (!node) return std::unexpected(node.error());
   Score score = Score::infinity();
   if (equals != std::string::npos) {
     auto parsed = to_score(std::string_view{word}.substr(equals + 1));
-    if (!parsed) return tl::unexpected(parsed.error());
+    if (!parsed) return std::unexpected(parsed.error());
     score = *parsed;
   }
   if (avoid) score = -score;
@@ -82,13 +82,13 @@ Outcome<bool> set_location_options(Shell& shell, LocationConstraint& constraint,
     const std::string value = word.substr(word.find('=') + 1);
     if (word.starts_with("role=")) {
       const auto role = to_role(value);
-      if (!role) return tl::unexpected(role.error());
+      if (!role) return std::unexpected(role.error());
       constraint.role = *role;
     } else if (word.starts_with("resource-discovery=")) {
       exclusive = is_exclusive_discovery(shell, value);
     } else {
       const auto score = to_score(word.starts_with("score=") ? value : word);
-      if (!score) return tl::unexpected(score.error());
+      if (!score) return std::unexpected(score.error());
       constraint.score = *score;
     }
   }
@@ -119,7 +119,7 @@ void add_exclusive(Shell& shell, const ClusterConfig& config, const LocationCons
 Outcome<Exit> location_set(Shell& shell, const Invocation& call) {
   if (call.args.empty()) return location_show(shell, call);
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   if (call.args.size() > 1 && call.args[1] == "rule") return location_rule(shell, call);
   if (call.args.size() < 3 || (call.args[1] != "prefers" && call.args[1] != "avoids")) {
@@ -127,14 +127,14 @@ Outcome<Exit> location_set(Shell& shell, const Invocation& call) {
                          "duet constraint location VIP prefers server1=100");
   }
   const auto ids = located_resources(shell, config, call.args[0]);
-  if (!ids) return tl::unexpected(ids.error());
+  if (!ids) return std::unexpected(ids.error());
   const bool avoid = call.args[1] == "avoids";
   std::vector<LocationConstraint> constraints;
   std::vector<LocationRule> rules = config.rules;
   for (const ObjectId& resource : *ids) {
     for (std::size_t i = 2; i < call.args.size(); ++i) {
       auto one = location_of(config, resource, call.args[i], avoid);
-      if (!one) return tl::unexpected(one.error());
+      if (!one) return std::unexpected(one.error());
       const std::string name = config.node_name(one->node);
       if ((one->score.is_infinity() || one->score.is_minus_infinity()) && config.device(resource) == nullptr) {
         shell.note(fmt::format("Note: this {} {} {}; use {}=100 for a preference\n", avoid ? "keeps" : "pins", resource,
@@ -152,16 +152,16 @@ Outcome<Exit> location_set(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> location_add(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
-  if (auto good = check_id(call.args[0], "constraint"); !good) return tl::unexpected(good.error());
+  if (auto good = check_id(call.args[0], "constraint"); !good) return std::unexpected(good.error());
   const auto ids = located_resources(shell, config, call.args[1]);
-  if (!ids) return tl::unexpected(ids.error());
+  if (!ids) return std::unexpected(ids.error());
   auto node = find_node(config, call.args[2]);
-  if (!node) return tl::unexpected(node.error());
+  if (!node) return std::unexpected(node.error());
   LocationConstraint constraint{call.args[0], "", *node, Score::infinity()};
   const auto exclusive = set_location_options(shell, constraint, call.args_from(3));
-  if (!exclusive) return tl::unexpected(exclusive.error());
+  if (!exclusive) return std::unexpected(exclusive.error());
   std::vector<LocationConstraint> constraints;
   std::vector<LocationRule> rules = config.rules;
   for (const ObjectId& id : *ids) {

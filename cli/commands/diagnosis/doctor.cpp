@@ -80,7 +80,7 @@ std::vector<doctor::Machine> ask_machines(Shell& shell, const doctor::Facts& fac
     if (node.facts) machines.push_back({node.node, std::move(*node.facts)});
     if (!node.facts) {
       const Error unknown{Errc::disconnected, node.node + " returned no information"};
-      machines.push_back({node.node, tl::unexpected{node.error.value_or(unknown)}});
+      machines.push_back({node.node, std::unexpected{node.error.value_or(unknown)}});
     }
   }
   return machines;
@@ -218,12 +218,12 @@ Outcome<void> mend(Shell& shell, const Invocation& call, std::vector<doctor::Che
 
 Outcome<Exit> doctor_command(Shell& shell, const Invocation& call) {
   const auto wish = read_wish(call);
-  if (!wish) return tl::unexpected(wish.error());
+  if (!wish) return std::unexpected(wish.error());
   std::vector<doctor::Check> checks = examine(shell, call, *wish);
   shell.out(shell.format == Format::json ? doctor_json(checks)
                                          : doctor_text(checks, shell.verbose, shell.color(), shell.out_columns()));
   if (call.has("fix")) {
-    if (auto mended = mend(shell, call, checks); !mended) return tl::unexpected(mended.error());
+    if (auto mended = mend(shell, call, checks); !mended) return std::unexpected(mended.error());
   }
   if (std::ranges::any_of(checks, &doctor::Check::is_error)) return Exit{2};
   return !std::ranges::all_of(checks, &doctor::Check::has_passed) && wish->warnings_fail ? Exit{1} : Exit::ok;

@@ -76,7 +76,7 @@ Outcome<void> choose_time(const Invocation& call, std::int64_t now_ms, Choice& c
     const auto text = call.value(option);
     if (!text) continue;
     const auto moment = to_moment(option, *text, now_ms);
-    if (!moment) return tl::unexpected(moment.error());
+    if (!moment) return std::unexpected(moment.error());
     *value = *moment;
   }
   return {};
@@ -89,21 +89,21 @@ Outcome<Choice> choice_of(const Invocation& call, const ClusterView& view) {
     if (!number || *number == 0) return usage_failure(fmt::format("-n {} is not a number above 0", cited(*text)));
     choice.count = *number;
   }
-  if (auto done = choose_time(call, view.now_unix_ms, choice); !done) return tl::unexpected(done.error());
+  if (auto done = choose_time(call, view.now_unix_ms, choice); !done) return std::unexpected(done.error());
   if (const auto id = call.value("resource")) {
     if (auto found = need(view.effective, *id, Wanted::resource_or_device); !found)
-      return tl::unexpected(found.error());
+      return std::unexpected(found.error());
     choice.subjects = primitives_of(view.effective, *id);
     choice.subjects.push_back(outermost(view.effective, *id));  // the subject of its moves, or a fence device
   }
   if (const auto name = call.value("node")) {
     const auto node = find_node(view.effective, *name);
-    if (!node) return tl::unexpected(node.error());
+    if (!node) return std::unexpected(node.error());
     choice.node = *node;
   }
   if (const auto word = call.value("kind")) {
     const auto kind = to_kind(*word);
-    if (!kind) return tl::unexpected(kind.error());
+    if (!kind) return std::unexpected(kind.error());
     choice.kind = *kind;
   }
   return choice;
@@ -121,9 +121,9 @@ Outcome<Exit> follow(Shell& shell, const Choice& choice, const std::vector<Clust
     shell.say(line_of(shell, event, **view));
   while (!shell.unread()) {
     view = shell.refresh(30s);
-    if (!view) return tl::unexpected(view.error());
+    if (!view) return std::unexpected(view.error());
     const auto news = shell.events(last);
-    if (!news) return tl::unexpected(news.error());
+    if (!news) return std::unexpected(news.error());
     for (const ClusterEvent& event : *news) {
       last = event.number;
       if (choice.takes(event)) shell.say(line_of(shell, event, **view));
@@ -141,11 +141,11 @@ Outcome<Exit> events(Shell& shell, const Invocation& call) {
                          "duet events --incidents [-n N] [--since=T] [--until=T] [--resource=ID] [--node=NODE]");
   }
   auto view = shell.view();  // before the events: what happens between the two is told by the next change
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   auto choice = choice_of(call, **view);
-  if (!choice) return tl::unexpected(choice.error());
+  if (!choice) return std::unexpected(choice.error());
   const auto all = shell.events(0);
-  if (!all) return tl::unexpected(all.error());
+  if (!all) return std::unexpected(all.error());
   if (call.has("follow")) {
     if (!call.has("count")) choice->count = before_follow;
     return follow(shell, *choice, *all);

@@ -32,9 +32,9 @@ Outcome<Exit> print(Shell& shell, const Explanation& explanation) {
 Outcome<Exit> why_moved(Shell& shell, const Invocation& call) {
   if (call.args.size() != 1) return usage_failure("--last-move needs one resource or group", "duet why --last-move ID");
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const std::string& id = call.args[0];
-  if (auto found = need((*view)->effective, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need((*view)->effective, id, Wanted::resource); !found) return std::unexpected(found.error());
   // The record of a move to the other node comes with that node's next heartbeat.
   LastMove told;
   for (Waiting wait{shell, 1250ms, 250ms}; !told.record && wait.again();) {
@@ -49,7 +49,7 @@ Outcome<Exit> why_moved(Shell& shell, const Invocation& call) {
 Outcome<Exit> why(Shell& shell, const Invocation& call) {
   if (call.has("last-move")) return why_moved(shell, call);
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   const Plan plan = plan_of(**view);
   if (call.args.empty()) return print(shell, why_health_text(status_model(**view, plan)));
@@ -61,10 +61,10 @@ Outcome<Exit> why(Shell& shell, const Invocation& call) {
     return print(shell, why_node(**view, node->id));
   }
   if (config.device(subject) != nullptr) return print(shell, why_device(**view, subject));
-  if (auto found = need(config, subject, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, subject, Wanted::resource); !found) return std::unexpected(found.error());
   if (call.args.size() == 1) return print(shell, why_resource(**view, plan, subject));
   auto node = find_node(config, call.args[1]);
-  if (!node) return tl::unexpected(node.error());
+  if (!node) return std::unexpected(node.error());
   return print(shell, why_not_on(**view, plan, subject, *node));
 }
 
@@ -75,11 +75,11 @@ Outcome<Exit> why_not(Shell& shell, const Invocation& call) {
 Outcome<Exit> verify(Shell& shell, const Invocation& call) {
   if (!call.args.empty()) {
     auto file = file_connection(call.args[0], config_context(shell), false);
-    if (!file) return tl::unexpected(file.error());
+    if (!file) return std::unexpected(file.error());
     shell.connect_to(std::move(*file));
   }
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   std::vector<Finding> findings = fencing_findings((*view)->effective, (*view)->state);
   findings.insert(findings.begin(), (*view)->unsafe.begin(), (*view)->unsafe.end());
   for (auto& finding : validate((*view)->effective)) findings.push_back(std::move(finding));

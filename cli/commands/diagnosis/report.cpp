@@ -66,7 +66,7 @@ Outcome<Span> span_of(const Invocation& call, std::int64_t now_ms) {
     const auto text = call.value(option);
     if (!text) continue;
     const auto moment = to_moment(option, *text, now_ms);
-    if (!moment) return tl::unexpected(moment.error());
+    if (!moment) return std::unexpected(moment.error());
     *value = *moment;
   }
   if (span.from_ms < span.to_ms) return span;
@@ -196,7 +196,7 @@ Outcome<std::string> through_gzip(Shell& shell, const char* option, std::string 
   gzip.timeout = 60s;
   gzip.output_limit = 2 * journal_limit;
   auto output = shell.machine().run(gzip);
-  if (!output) return tl::unexpected(output.error());
+  if (!output) return std::unexpected(output.error());
   if (output->exit_code != 0) return failure({.what = "gzip could not process the report"});
   return std::move(output->text);
 }
@@ -206,10 +206,10 @@ Outcome<std::vector<ArchiveFile>> report_of(Shell& shell, const std::string& nod
   do {
     read.offset = static_cast<std::uint32_t>(packed.size());
     const auto part = order(shell, ReadReportOn{node, read});
-    if (!part) return tl::unexpected(part.error());
+    if (!part) return std::unexpected(part.error());
     packed += part->answer;
   } while (packed.size() - read.offset == transfer_size_max && packed.size() < journal_limit);
-  return through_gzip(shell, "--decompress", std::move(packed)).map(plain_files_in);
+  return through_gzip(shell, "--decompress", std::move(packed)).transform(plain_files_in);
 }
 
 void add_folder(std::vector<ArchiveFile>& archive, const std::string& node, std::vector<ArchiveFile> files,
@@ -229,7 +229,7 @@ std::string file_name(const Invocation& call, const std::string& host, std::int6
 
 Outcome<void> write_packed(Shell& shell, const std::string& path, std::string archive) {
   const auto packed = through_gzip(shell, "--no-name", std::move(archive));
-  if (!packed) return tl::unexpected(packed.error());
+  if (!packed) return std::unexpected(packed.error());
   if (auto written = write_named_file(path, *packed); !written) {
     return failure({.what = fmt::format("the report cannot be written: {}", written.error().what)});
   }
@@ -242,7 +242,7 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
   const std::string host = shell.machine().host_name;
   const std::int64_t now_ms = shell.machine().unix_ms();
   const auto span = span_of(call, now_ms);
-  if (!span) return tl::unexpected(span.error());
+  if (!span) return std::unexpected(span.error());
   const std::string path = file_name(call, host, now_ms);
   if (::access(path.c_str(), F_OK) == 0 && !call.has("overwrite")) {
     return failure({.code = Exit::exists,
@@ -278,7 +278,7 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
   }
   shell.end_live();
   if (auto written = write_packed(shell, path, tar_archive(archive, now_ms)); !written)
-    return tl::unexpected(written.error());
+    return std::unexpected(written.error());
   shell.out(shell.format == Format::json ? list_json("duet.report/1", "files", {path}) : path + "\n");
   return Exit::ok;
 }

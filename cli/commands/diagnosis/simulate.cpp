@@ -23,12 +23,13 @@ Outcome<ClusterConfig> wanted_config(Shell& shell, const Invocation& call, const
   const auto path = call.value("file");
   const auto number = call.value("at");
   if (path && number) return usage_failure("-f and --at cannot be given together", "give one of them");
-  if (path) return declared_file(shell, now, *path, false).map([](Declared file) { return std::move(file.config); });
+  if (path)
+    return declared_file(shell, now, *path, false).transform([](Declared file) { return std::move(file.config); });
   if (!number) return now;
   auto reply = shell.history(all_commits);
-  if (!reply) return tl::unexpected(reply.error());
+  if (!reply) return std::unexpected(reply.error());
   auto commit = find_commit(*reply, *number);
-  if (!commit) return tl::unexpected(commit.error());
+  if (!commit) return std::unexpected(commit.error());
   return (*commit)->config;
 }
 
@@ -52,10 +53,10 @@ void assume_working_devices(ClusterConfig& config, Simulation& simulation) {
 /// From here on the shell sees the cluster of the CIB. False: its configuration is invalid, so there is no prediction.
 Outcome<bool> enter_cib(Shell& shell, const std::string& path, Simulation& simulation) {
   const auto root = read_xml_file(path);
-  if (!root) return tl::unexpected(root.error());
+  if (!root) return std::unexpected(root.error());
   const std::int64_t now = shell.machine().unix_ms();
   auto cib = read_cib(*root, {.unix_ms = now});
-  if (!cib) return tl::unexpected(cib.error());
+  if (!cib) return std::unexpected(cib.error());
   assume_working_devices(cib->config, simulation);
   review_cib(*cib);
   simulation.unsupported = cib->texts(Fate::unsupported);
@@ -72,10 +73,10 @@ Outcome<bool> enter_cib(Shell& shell, const std::string& path, Simulation& simul
 
 Outcome<void> predict(Shell& shell, const Invocation& call, Simulation& simulation) {
   auto found = shell.view();
-  if (!found) return tl::unexpected(found.error());
+  if (!found) return std::unexpected(found.error());
   const ClusterView& view = **found;
   auto config = wanted_config(shell, call, view.effective);
-  if (!config) return tl::unexpected(config.error());
+  if (!config) return std::unexpected(config.error());
 
   for (const Primitive& item : view.effective.primitives) {
     const std::string place = place_name(view.effective, view.state, item.id);
@@ -85,7 +86,7 @@ Outcome<void> predict(Shell& shell, const Invocation& call, Simulation& simulati
   }
   ClusterState state = state_after_commit(view.effective, *config, view.state);
   auto not_fenced = suppose(shell, call, *config, state, simulation);
-  if (!not_fenced) return tl::unexpected(not_fenced.error());
+  if (!not_fenced) return std::unexpected(not_fenced.error());
   if (simulation.no_node_left) {
     for (const Primitive& item : config->primitives) {
       simulation.places.push_back({item.id, place_name(view.effective, view.state, item.id), "", "no node is left"});
@@ -105,9 +106,9 @@ Outcome<Exit> simulate(Shell& shell, const Invocation& call) {
   Simulation simulation;
   const auto cib = call.value("cib");
   const Outcome<bool> is_valid = cib ? enter_cib(shell, *cib, simulation) : true;
-  if (!is_valid) return tl::unexpected(is_valid.error());
+  if (!is_valid) return std::unexpected(is_valid.error());
   if (auto good = *is_valid ? predict(shell, call, simulation) : Outcome<void>{}; !good) {
-    return tl::unexpected(good.error());
+    return std::unexpected(good.error());
   }
   shell.out(shell.format == Format::json ? simulation_json(simulation) : simulation_text(simulation));
   return (cib ? simulation.unsupported.empty() : simulation.all_served()) ? Exit::ok : Exit::failed;

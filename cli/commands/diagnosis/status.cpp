@@ -38,7 +38,7 @@ StatusOptions options_of(Shell& shell, const Invocation& call, const StatusModel
 
 Outcome<StatusModel> get_model(Shell& shell) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   return status_model(**view, plan_of(**view));
 }
 
@@ -72,7 +72,7 @@ Outcome<std::string> whole(Shell& shell, const Invocation& call, const StatusMod
   if (selects_sections(call)) return selected_status(shell, call, model, options);
   if (shell.format == Format::xml) {
     auto view = shell.view();
-    if (!view) return tl::unexpected(view.error());
+    if (!view) return std::unexpected(view.error());
     return status_xml(**view, model);
   }
   if (shell.format == Format::json) return status_json(model, options);
@@ -87,12 +87,12 @@ Outcome<std::string> whole(Shell& shell, const Invocation& call, const StatusMod
 Outcome<Exit> watch(Shell& shell, const Invocation& call) {
   while (true) {
     auto model = get_model(shell);
-    if (!model) return tl::unexpected(model.error());
+    if (!model) return std::unexpected(model.error());
     const auto text = whole(shell, call, *model);
-    if (!text) return tl::unexpected(text.error());
+    if (!text) return std::unexpected(text.error());
     shell.say(shell.out_terminal() ? "\033[H\033[2J" + *text : *text + "\n");
     if (shell.unread()) return Exit::ok;
-    if (auto next = shell.refresh(30s); !next) return tl::unexpected(next.error());
+    if (auto next = shell.refresh(30s); !next) return std::unexpected(next.error());
   }
 }
 
@@ -107,7 +107,7 @@ Outcome<Exit> status(Shell& shell, const Invocation& call) {
   if (call.has("watch")) return watch(shell, call);
   auto model = get_model(shell);
   if (!model) {
-    if (!call.has("check")) return tl::unexpected(model.error());
+    if (!call.has("check")) return std::unexpected(model.error());
     shell.out(fmt::format("DUET UNKNOWN - {}\n", model.error().what));
     return static_cast<Exit>(3);
   }
@@ -117,7 +117,7 @@ Outcome<Exit> status(Shell& shell, const Invocation& call) {
   }
   if (!call.args.empty()) return status_of(shell, call.args[0], std::move(*model));
   const auto text = whole(shell, call, *model);
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return std::unexpected(text.error());
   shell.out(*text);
   return Exit::ok;
 }
@@ -128,7 +128,7 @@ Outcome<Exit> status_resources(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> status_nodes(Shell& shell, const Invocation& call) {
   auto model = get_model(shell);
-  if (!model) return tl::unexpected(model.error());
+  if (!model) return std::unexpected(model.error());
   if (shell.format == Format::json) {
     shell.out(status_json(*model, {}));
     return Exit::ok;
@@ -141,7 +141,7 @@ Outcome<Exit> status_nodes(Shell& shell, const Invocation& call) {
   std::string offline;
   std::string all;
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   for (const auto& node : (*view)->effective.nodes) {
     const auto state = (*view)->state.nodes.find(node.id);
     const bool there = state != (*view)->state.nodes.end() && state->second.in_corosync;
@@ -157,7 +157,7 @@ Outcome<Exit> status_nodes(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> status_cluster(Shell& shell, const Invocation& call) {
   auto model = get_model(shell);
-  if (!model) return tl::unexpected(model.error());
+  if (!model) return std::unexpected(model.error());
   const StatusOptions options = options_of(shell, call, *model);
   if (shell.format == Format::json) {
     shell.out(status_json(*model, options));
@@ -189,7 +189,7 @@ Outcome<Exit> status_wait(Shell& shell, const Invocation& call) {
   Invocation with_limit = call;
   with_limit.options.emplace_back("wait", call.args.empty() ? "" : call.args[0]);
   auto limit = wait_limit(with_limit);
-  if (!limit) return tl::unexpected(limit.error());
+  if (!limit) return std::unexpected(limit.error());
   auto rested = wait_for(shell, Goal{}, *limit);
   if (rested && shell.format == Format::json) shell.out(answer_json(*rested == Exit::ok));
   return rested;

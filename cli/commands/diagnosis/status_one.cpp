@@ -60,14 +60,14 @@ std::string items_text(const StatusModel& model, bool color) {
 
 Outcome<Exit> status_of(Shell& shell, const std::string& id, StatusModel model) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   const auto node = std::find_if(model.nodes.begin(), model.nodes.end(), [&](const auto& n) { return n.name == id; });
   if (node == model.nodes.end()) {
-    if (auto found = need(config, id, Wanted::resource_or_device); !found) return tl::unexpected(found.error());
+    if (auto found = need(config, id, Wanted::resource_or_device); !found) return std::unexpected(found.error());
   }
   const auto events = events_of(shell, config, id);
-  if (!events) return tl::unexpected(events.error());
+  if (!events) return std::unexpected(events.error());
   if (shell.format == Format::json) {
     shell.out(object_json(model, id, *events, config));
     return Exit::ok;

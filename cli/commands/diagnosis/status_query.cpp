@@ -92,9 +92,9 @@ bool is_quantified(std::string_view quantifier, std::size_t matching, std::size_
 Outcome<bool> is_in_state(const ClusterConfig& config, const StatusModel& model, const std::string& id,
                           QueryWords words) {
   const auto state = find_state(words.front());
-  if (!state) return tl::unexpected(state.error());
+  if (!state) return std::unexpected(state.error());
   auto given = read_qualifiers(config, id, words.subspan(1));
-  if (!given) return tl::unexpected(given.error());
+  if (!given) return std::unexpected(given.error());
   given->emplace("members", "all");
   given->emplace("instances", words.front() == "stopped" ? "all" : "any");
   const auto matches = [&](const ItemStatus& item) {
@@ -132,7 +132,7 @@ Outcome<bool> is_of_type(const ClusterConfig& config, const std::string& id, Que
   return yes;
 }
 
-tl::unexpected<Failure> bad_query(const std::string& query) {
+std::unexpected<Failure> bad_query(const std::string& query) {
   const std::vector<std::string> queries{"exists",      "is-type",      "is-state",          "is-in-group",
                                          "is-in-clone", "is-in-bundle", "is-stonith",        "get-type",
                                          "get-members", "get-nodes",    "get-index-in-group"};
@@ -144,7 +144,7 @@ tl::unexpected<Failure> bad_query(const std::string& query) {
 
 Outcome<void> need_queried(const ClusterConfig& config, const std::string& id) {
   if (!primitives_of(config, id).empty() || config.device(id) != nullptr) return {};
-  if (auto found = need(config, id, Wanted::resource_or_device); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, id, Wanted::resource_or_device); !found) return std::unexpected(found.error());
   return failure({.code = Exit::not_found, .what = fmt::format("no resource {}", cited(id))});
 }
 
@@ -165,7 +165,7 @@ std::vector<std::string> queried_nodes(const ClusterView& view, const std::strin
 Outcome<std::vector<std::string>> queried_values(const ClusterView& view, const std::string& id,
                                                  const std::string& query) {
   const ClusterConfig& config = view.effective;
-  if (auto found = need_queried(config, id); !found) return tl::unexpected(found.error());
+  if (auto found = need_queried(config, id); !found) return std::unexpected(found.error());
   const auto one_value = [](const std::string& value) { return std::vector<std::string>{value}; };
   const Clone* clone = config.clone(id);
   const Group* group = config.group(id);
@@ -191,7 +191,7 @@ Outcome<bool> ask_query(const ClusterView& view, const std::string& id, const st
   const ClusterConfig& config = view.effective;
   const auto found = need_queried(config, id);
   if (query == "exists" && rest.empty()) return found.has_value();
-  if (!found) return tl::unexpected(found.error());
+  if (!found) return std::unexpected(found.error());
   const auto is_in = [&](const auto* owner) {
     return owner != nullptr && owner->id != id && (rest.empty() || owner->id == rest.front());
   };
@@ -208,15 +208,15 @@ Outcome<bool> ask_query(const ClusterView& view, const std::string& id, const st
 
 Outcome<Exit> status_query(Shell& shell, const Invocation& call) {
   const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   if (call.args.size() == 2 && call.args[1].starts_with("get-")) {
     const auto values = queried_values(**view, call.args[0], call.args[1]);
-    if (!values) return tl::unexpected(values.error());
+    if (!values) return std::unexpected(values.error());
     shell.out(shell.format == Format::json ? list_json("duet.query/1", "values", *values) : join(*values, "\n") + "\n");
     return Exit::ok;
   }
   const auto yes = ask_query(**view, call.args[0], call.args[1], QueryWords{call.args}.subspan(2));
-  if (!yes) return tl::unexpected(yes.error());
+  if (!yes) return std::unexpected(yes.error());
   if (shell.format == Format::json) shell.out(answer_json(*yes));
   shell.note(*yes ? "True\n" : "False\n");
   return *yes ? Exit::ok : Exit::failed;

@@ -75,14 +75,14 @@ Outcome<std::string> selected_status(Shell& shell, const Invocation& call, Statu
     if (option != "include" && option != "exclude") continue;
     for (const std::string_view word : split(list, ',')) {
       if (auto good = choose_section(shell, word, option == "include", options); !good)
-        return tl::unexpected(good.error());
+        return std::unexpected(good.error());
     }
   }
   const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   if (const auto name = call.value("node")) {
     const auto node = find_node((*view)->effective, *name);
-    if (!node) return tl::unexpected(node.error());
+    if (!node) return std::unexpected(node.error());
     options.sections.try_emplace("summary", false);  // the summary would count only one node
     keep_only_node((*view)->effective.node_name(*node), model);
   }
@@ -95,7 +95,7 @@ Outcome<std::string> selected_status(Shell& shell, const Invocation& call, Statu
   for (const auto& [name, element] : status_sections) {
     if (!options.shows(name, true)) hidden += fmt::format(" | /*/{}", element);
   }
-  return xml_without(status_xml(**view, model), hidden).map_error(to_failure);
+  return xml_without(status_xml(**view, model), hidden).transform_error(to_failure);
 }
 
 }  // namespace duet::cli

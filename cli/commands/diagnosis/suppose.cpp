@@ -43,17 +43,17 @@ class Supposition {
       : shell_{shell}, view_{view}, call_{call}, config_{config}, state_{state}, simulation_{simulation} {}
 
   Outcome<std::set<NodeId>> run() {
-    if (auto good = lose_hosts(); !good) return tl::unexpected(good.error());
+    if (auto good = lose_hosts(); !good) return std::unexpected(good.error());
     if (simulation_.no_node_left) return not_fenced_;
-    if (auto good = silence_devices(); !good) return tl::unexpected(good.error());
+    if (auto good = silence_devices(); !good) return std::unexpected(good.error());
     for (const auto& [option, value] : call_.options) {
       Outcome<void> good;
       if (option == "fail") good = fail_one(value);
       if (option == "down" || option == "host-down" || option == "standby") good = take_node(option, value);
-      if (!good) return tl::unexpected(good.error());
+      if (!good) return std::unexpected(good.error());
     }
     if (call_.has("down-link")) {
-      if (auto good = cut_links(); !good) return tl::unexpected(good.error());
+      if (auto good = cut_links(); !good) return std::unexpected(good.error());
     }
     return std::move(not_fenced_);
   }
@@ -81,7 +81,7 @@ class Supposition {
     for (const auto& [option, value] : call_.options) {
       if (option != "host-down") continue;
       const auto node = find_node(config_, value);
-      if (!node) return tl::unexpected(node.error());
+      if (!node) return std::unexpected(node.error());
       const doctor::HostDevices lost = doctor::devices_of_host(config_, agents, *config_.node(*node));
       if (!lost_with_host_.try_emplace(*node, lost.all).second) continue;
       for (const ObjectId& id : lost.all) {
@@ -130,7 +130,7 @@ class Supposition {
     const std::string id = what.substr(0, at);
     if (auto found = need(config_, id, Wanted::primitive); !found) return found;
     auto node = find_node(config_, what.substr(at + 1));
-    if (!node) return tl::unexpected(node.error());
+    if (!node) return std::unexpected(node.error());
     const ResourceOnNode* place = view_.state.find(id, *node);
     if (place == nullptr || place->activity != Activity::running) {
       return failure({.what = fmt::format("{} is not running on {}", id, config_.node_name(*node)),
@@ -142,7 +142,7 @@ class Supposition {
 
   Outcome<void> take_node(std::string_view option, const std::string& name) {
     auto node = find_node(config_, name);
-    if (!node) return tl::unexpected(node.error());
+    if (!node) return std::unexpected(node.error());
     for (const ObjectId& id : option == "standby" ? std::set<ObjectId>{} : failing(*node)) {
       if (lost_with_host_[*node].contains(id)) continue;
       simulation_.notes.push_back(fmt::format("{} cannot fence {}, because it fails its check", id, name));
@@ -168,7 +168,7 @@ class Supposition {
 
   Outcome<std::set<unsigned>> configured_links() {
     auto text = shell_.machine().corosync_conf();
-    if (!text) return tl::unexpected(text.error());
+    if (!text) return std::unexpected(text.error());
     auto conf = setup::read_conf(*text);
     if (!conf) return failure(to_failure(conf.error()));
     std::set<unsigned> links;
@@ -180,7 +180,7 @@ class Supposition {
 
   Outcome<void> cut_links() {
     auto links = configured_links();
-    if (!links) return tl::unexpected(links.error());
+    if (!links) return std::unexpected(links.error());
     std::set<unsigned> left = *links;
     for (const auto& fault : view_.links_down) left.erase(fault.link);
     for (const auto& [option, value] : call_.options) {
@@ -249,7 +249,7 @@ class Supposition {
 Outcome<std::set<NodeId>> suppose(Shell& shell, const Invocation& call, ClusterConfig& config, ClusterState& state,
                                   Simulation& simulation) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   return Supposition{shell, **view, call, config, state, simulation}.run();
 }
 

@@ -43,7 +43,7 @@ class Watched {
   Outcome<void> refresh(Screen::Size size) {
     shell_.forget_view();
     const auto view = shell_.view();
-    auto fetched = view ? fetch_events(**view) : Outcome<void>{tl::unexpected(view.error())};
+    auto fetched = view ? fetch_events(**view) : Outcome<void>{std::unexpected(view.error())};
     outage_ = fetched ? "" : escape_line(fetched.error().what, 200);
     if (!fetched) {
       generation_ = 0;  // a restarted duetd counts generations from the start
@@ -65,7 +65,7 @@ class Watched {
   Outcome<void> fetch_events(const ClusterView& view) {
     if (view.generation == generation_) return {};
     auto events = shell_.events(0);
-    if (!events) return tl::unexpected(events.error());
+    if (!events) return std::unexpected(events.error());
     events_ = std::move(*events);
     generation_ = view.generation;
     return {};
@@ -162,7 +162,7 @@ Outcome<Exit> watch_command(Shell& shell, const Invocation& call) {
     // Exit on errors that waiting cannot fix: missing permission, or a duetd of another version.
     if (const auto fresh = watched.refresh(screen->size()); !fresh) {
       const Exit code = fresh.error().code;
-      if (code == Exit::not_permitted || code == Exit::internal) return tl::unexpected(fresh.error());
+      if (code == Exit::not_permitted || code == Exit::internal) return std::unexpected(fresh.error());
     }
     const Instant next = shell.machine().now() + watch_interval;
     for (Instant now = shell.machine().now(); now < next; now = shell.machine().now()) {

@@ -83,20 +83,20 @@ enum class Observer : std::uint8_t { this_node, other_machine };
 Outcome<Observer> find_observer(Shell& shell, const DrillWish& wish) {
   const auto here = shell.view();
   if (here) return Observer::this_node;
-  if (here.error().code != Exit::not_running) return tl::unexpected(here.error());
+  if (here.error().code != Exit::not_running) return std::unexpected(here.error());
   if (wish.rounds > 1) {
     return usage_failure("--repeat moves the service back each time, which only a node of the cluster can do");
   }
   shell.look_from(wish.target);
   const auto there = shell.view();
-  if (!there) return tl::unexpected(there.error());
+  if (!there) return std::unexpected(there.error());
   const auto& nodes = (*there)->effective.nodes;
   const auto other =
       std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.name != wish.target; });
   if (other == nodes.end()) return failure({.code = Exit::dangerous, .what = "there is no other node to take over"});
   shell.look_from(std::string{other->name});
   const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   return Observer::other_machine;
 }
 
@@ -118,7 +118,7 @@ Outcome<void> ask_doctor(Shell& shell) {
 /// lost with the node: then it is the time of the order, and what is seen afterwards tells whether it was done.
 Outcome<std::int64_t> cause_fault(Shell& shell, const DrillWish& wish, const ClusterView& view, bool only_check) {
   const auto target = find_node(view.effective, wish.target);
-  if (!target) return tl::unexpected(target.error());
+  if (!target) return std::unexpected(target.error());
   const BootId boot = view.state.nodes.at(*target).incarnation.boot;
   const std::int64_t ordered_ms = shell.machine().unix_ms();
   const auto result =
@@ -196,20 +196,20 @@ void add_off_time(Shell& shell, const DrillWish& wish, DrillReport& report) {
 
 Outcome<DrillReport> carry_out(Shell& shell, const DrillWish& wish) {
   auto probe = begin_probe(shell, wish.url);
-  if (!probe) return tl::unexpected(probe.error());
+  if (!probe) return std::unexpected(probe.error());
   auto view = shell.refresh(Duration{0});
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   // Somebody may have thought about it for long, or it is not the first round.
   const auto target = find_node((*view)->effective, wish.target);
-  if (!target) return tl::unexpected(target.error());
-  if (auto good = check_pair(**view, *target); !good) return tl::unexpected(good.error());
+  if (!target) return std::unexpected(target.error());
+  if (auto good = check_pair(**view, *target); !good) return std::unexpected(good.error());
   const std::int64_t clocks_apart = (*view)->now_unix_ms - shell.machine().unix_ms();
   const auto known = shell.events(0);
-  if (!known) return tl::unexpected(known.error());
+  if (!known) return std::unexpected(known.error());
   std::uint64_t last = known->empty() ? 0 : known->back().number;
   DrillWatch watch{*wish.method, **view, *target, wish.resource};
   const auto agreed_ms = cause_fault(shell, wish, **view, false);
-  if (!agreed_ms) return tl::unexpected(agreed_ms.error());
+  if (!agreed_ms) return std::unexpected(agreed_ms.error());
   const std::int64_t began_ms = *agreed_ms + clocks_apart + fault_pause / 1ms;
   watch.begins(began_ms);
   if (shell.format == Format::text) shell.say(fmt::format("{:>11}  {}: {}\n", "0.000 s", wish.target, effect_of(wish)));
@@ -255,7 +255,7 @@ Outcome<Exit> repeat(Shell& shell, const DrillWish& wish) {
     if (wish.rounds > 1 && shell.format == Format::text) shell.say(fmt::format("{} of {}\n", round, wish.rounds));
     auto report = carry_out(shell, wish);
     if (!report) {
-      good = tl::unexpected(report.error());
+      good = std::unexpected(report.error());
       break;
     }
     if (shell.format == Format::text) shell.say(drill_picture(*report) + verdict_text(*report));
@@ -263,11 +263,11 @@ Outcome<Exit> repeat(Shell& shell, const DrillWish& wish) {
     reports.push_back(std::move(*report));
     if (!passed) break;  // it is to be looked at first
   }
-  if (reports.empty()) return tl::unexpected(good.error());
+  if (reports.empty()) return std::unexpected(good.error());
   const auto view = shell.view();
   const std::string json = drills_json(reports, view ? (*view)->effective : ClusterConfig{});
   keep(shell, reports.front(), json);
-  if (!good) return tl::unexpected(good.error());
+  if (!good) return std::unexpected(good.error());
   if (shell.format == Format::json) shell.out(json);
   return reports.back().complaints.empty() ? Exit::ok : Exit::failed;
 }
@@ -275,12 +275,12 @@ Outcome<Exit> repeat(Shell& shell, const DrillWish& wish) {
 /// Everything that speaks against it, cheap questions first.
 Outcome<void> may_begin(Shell& shell, const DrillWish& wish, const ClusterView& view, Observer observer) {
   const auto target = find_node(view.effective, wish.target);
-  if (!target) return tl::unexpected(target.error());
+  if (!target) return std::unexpected(target.error());
   if (!wish.resource.empty()) {
     if (auto known = need(view.effective, wish.resource, Wanted::primitive); !known) return known;
   }
   if (auto good = check_pair(view, *target); !good) return good;
-  if (auto good = cause_fault(shell, wish, view, true); !good) return tl::unexpected(good.error());
+  if (auto good = cause_fault(shell, wish, view, true); !good) return std::unexpected(good.error());
   return observer == Observer::this_node ? ask_doctor(shell) : Outcome<void>{};
 }
 
@@ -294,7 +294,7 @@ Outcome<Exit> list(Shell& shell, const Invocation& call) {
                     .why = drills.error().what + ": " + drills.error().why,
                     .fix = "sudo duet " + call.typed});
   }
-  if (!drills) return tl::unexpected(drills.error());
+  if (!drills) return std::unexpected(drills.error());
   if (shell.format == Format::json) shell.out(drills_json(*drills));
   return Exit::ok;
 }
@@ -304,14 +304,14 @@ Outcome<Exit> list(Shell& shell, const Invocation& call) {
 Outcome<Exit> crash_test(Shell& shell, const Invocation& call) {
   if (call.has("list")) return list(shell, call);
   const auto wish = drill_wish(call);
-  if (!wish) return tl::unexpected(wish.error());
+  if (!wish) return std::unexpected(wish.error());
   const auto observer = find_observer(shell, *wish);
-  if (auto idle = refuse_beside_job(shell); !idle) return tl::unexpected(idle.error());
-  if (!observer) return tl::unexpected(observer.error());
+  if (auto idle = refuse_beside_job(shell); !idle) return std::unexpected(idle.error());
+  if (!observer) return std::unexpected(observer.error());
   const ClusterView view = **shell.view();
-  if (auto good = may_begin(shell, *wish, view, *observer); !good) return tl::unexpected(good.error());
+  if (auto good = may_begin(shell, *wish, view, *observer); !good) return std::unexpected(good.error());
   const std::string what = announcement(view, *wish);
-  if (auto sure = confirm(shell, call, what, wish->target); !sure) return tl::unexpected(sure.error());
+  if (auto sure = confirm(shell, call, what, wish->target); !sure) return std::unexpected(sure.error());
   if (call.has("dry-run")) return would(shell, what);
   if (shell.yes) shell.note(what + "\n");
   const PlannedJob job{PlannedJob::Kind::crash_test,

@@ -108,7 +108,7 @@ Outcome<Exit> change_sbd(Shell& shell, const Invocation& call, const std::map<st
     if (auto done = ask_sbd(shell, node, control); !done) {
       done.error().detail.emplace_back(
           "The nodes may differ now: repeat this command before the cluster is restarted.");
-      return tl::unexpected(done.error());
+      return std::unexpected(done.error());
     }
     shell.note(fmt::format("{}: sbd {}d\n", node, verb));
   }
@@ -122,7 +122,7 @@ Outcome<Exit> change_sbd(Shell& shell, const Invocation& call, const std::map<st
 Outcome<std::vector<SbdNode>> sbd_nodes(Shell& shell, bool all) {
   const DescribeNodes question{{}, ExamineMachine{{sbd_unit}, {}}};
   const auto result = all ? order(shell, question) : order_anyway(shell, question);
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   if (result->error && result->nodes.empty()) return failure(to_failure(*result->error));
   std::vector<SbdNode> nodes;
   for (const NodeOutcome& node : result->nodes) {
@@ -137,7 +137,7 @@ Outcome<std::string> ask_sbd(Shell& shell, const std::string& node, ControlSbd c
   if (result) return result->text;
   result.error().what = fmt::format("{}: {}", node, result.error().what);
   result.error().subject = node;
-  return tl::unexpected(result.error());
+  return std::unexpected(result.error());
 }
 
 Outcome<std::string> run_sbd(Shell& shell, std::vector<std::string> arguments, Duration limit) {
@@ -145,7 +145,7 @@ Outcome<std::string> run_sbd(Shell& shell, std::vector<std::string> arguments, D
   auto said = shell.machine().run({.command = arguments, .timeout = limit, .with_errors = true});
   if (!said) {
     said.error().fix = "run this as root, with the package sbd installed";
-    return tl::unexpected(said.error());
+    return std::unexpected(said.error());
   }
   if (said->exit_code == 0) return said->text;
   Failure failed{.what = fmt::format("'{}' has failed", escape_line(join(arguments, " "), 400)),
@@ -156,17 +156,17 @@ Outcome<std::string> run_sbd(Shell& shell, std::vector<std::string> arguments, D
 
 Outcome<Exit> sbd_enable(Shell& shell, const Invocation& call) {
   const auto nodes = sbd_nodes(shell, true);
-  if (!nodes) return tl::unexpected(nodes.error());
+  if (!nodes) return std::unexpected(nodes.error());
   const auto wish = read_sbd_wish(call, *nodes);
-  if (!wish) return tl::unexpected(wish.error());
+  if (!wish) return std::unexpected(wish.error());
   std::map<std::string, ControlSbd> orders;
   std::optional<std::string> disks_of_first;
   for (const SbdNode& node : *nodes) {
     const auto variables = sbd_variables_for(*wish, node.name, sbd_slot_of(shell, node.name));
-    if (!variables) return tl::unexpected(variables.error());
+    if (!variables) return std::unexpected(variables.error());
     const bool check_watchdog = !call.has("no-watchdog-validation");
     const auto disks = ask_sbd(shell, node.name, {SbdVerb::check, *variables, check_watchdog});
-    if (!disks) return tl::unexpected(disks.error());
+    if (!disks) return std::unexpected(disks.error());
     if (disks_of_first.value_or(*disks) != *disks) {
       return failure({.what = "the nodes do not see the same disks",
                       .why = "a message that one writes would not reach the other",
@@ -178,7 +178,7 @@ Outcome<Exit> sbd_enable(Shell& shell, const Invocation& call) {
   Objections found;
   for (const auto& [node, control] : orders)
     found.add(as_flaw(Check::sbd, check_sbd_keeps_disks(shell, node, control.variables.at("SBD_DEVICE"))));
-  if (auto good = judge(shell, call, found); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, found); !good) return std::unexpected(good.error());
   return change_sbd(shell, call, orders, "enable");
 }
 
@@ -190,10 +190,10 @@ Outcome<Exit> sbd_disable(Shell& shell, const Invocation& call) {
                          .fix = fmt::format("first: duet stonith delete {}; to go on anyway: --force", id),
                          .subject = id};
     if (auto good = judge(shell, call, {{Check::sbd, Weight::flaw, needed}}); !good)
-      return tl::unexpected(good.error());
+      return std::unexpected(good.error());
   }
   const auto nodes = sbd_nodes(shell, true);
-  if (!nodes) return tl::unexpected(nodes.error());
+  if (!nodes) return std::unexpected(nodes.error());
   std::map<std::string, ControlSbd> orders;
   for (const SbdNode& node : *nodes) {
     if (node.unit && node.unit->installed) orders[node.name] = {SbdVerb::disable};

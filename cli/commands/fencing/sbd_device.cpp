@@ -73,7 +73,7 @@ Outcome<SbdLayout> read_sbd_layout(Shell& shell, const Invocation& call) {
     }
     layout.seconds[pair->first] = static_cast<std::uint32_t>(number);
   }
-  if (auto same = inherit_sbd_timeouts(shell, layout); !same) return tl::unexpected(same.error());
+  if (auto same = inherit_sbd_timeouts(shell, layout); !same) return std::unexpected(same.error());
   std::uint32_t& watchdog = layout.seconds["watchdog-timeout"];
   if (watchdog == 0) watchdog = default_sbd_watchdog;
   const std::uint32_t loop = layout.seconds["loop-timeout"];
@@ -88,7 +88,7 @@ Outcome<SbdLayout> read_sbd_layout(Shell& shell, const Invocation& call) {
 /// If a node runs sbd but its duetd has sent no report, any disk may be in use there.
 Outcome<void> check_sbd_disk_is_idle(Shell& shell, const std::string& path, const std::string& uuid) {
   const auto nodes = sbd_nodes(shell, false);
-  if (!nodes) return tl::unexpected(nodes.error());
+  if (!nodes) return std::unexpected(nodes.error());
   const auto view = shell.view();
   for (const SbdNode& node : *nodes) {
     const Node* known = view ? (*view)->effective.node(node.name) : nullptr;
@@ -115,7 +115,7 @@ Outcome<bool> check_disk_for_sbd(Shell& shell, const std::string& path) {
   if (ends->size < smallest_sbd_disk) return failure({.what = path + " is too small: sbd needs 2 MiB"});
   if (sbd::has_header(ends->front)) {
     const auto content = sbd::parse_disk(ends->front);
-    return check_sbd_disk_is_idle(shell, path, content ? content->uuid : "").map([] { return true; });
+    return check_sbd_disk_is_idle(shell, path, content ? content->uuid : "").transform([] { return true; });
   }
   if ((ends->front + ends->back).find_first_not_of('\0') == std::string::npos) return false;
   return failure(
@@ -128,12 +128,12 @@ Outcome<bool> check_disk_for_sbd(Shell& shell, const std::string& path) {
 
 Outcome<Exit> sbd_device_setup(Shell& shell, const Invocation& call) {
   auto layout = read_sbd_layout(shell, call);
-  if (!layout) return tl::unexpected(layout.error());
+  if (!layout) return std::unexpected(layout.error());
   std::vector<std::string> arguments;
   std::vector<std::string> initialised;
   for (const std::string& path : layout->disks) {
     const auto has_sbd = check_disk_for_sbd(shell, path);
-    if (!has_sbd) return tl::unexpected(has_sbd.error());
+    if (!has_sbd) return std::unexpected(has_sbd.error());
     if (*has_sbd) initialised.push_back(path);
     arguments.insert(arguments.end(), {"-d", path});
   }
@@ -144,12 +144,12 @@ Outcome<Exit> sbd_device_setup(Shell& shell, const Invocation& call) {
   if (!initialised.empty()) {
     const std::string risk =
         join(initialised, ", ") + ": initialised for sbd already; another cluster that uses it would reset";
-    if (auto sure = confirm(shell, call, risk, "sbd"); !sure) return tl::unexpected(sure.error());
+    if (auto sure = confirm(shell, call, risk, "sbd"); !sure) return std::unexpected(sure.error());
   }
   if (call.has("dry-run")) return only_shown(shell, "Initialise " + what);
   arguments.insert(arguments.end(), {"-1", seconds("watchdog-timeout"), "-2", seconds("allocate-timeout"), "-3",
                                      seconds("loop-timeout"), "-4", seconds("msgwait-timeout"), "create"});
-  if (auto done = run_sbd(shell, arguments, 2min); !done) return tl::unexpected(done.error());
+  if (auto done = run_sbd(shell, arguments, 2min); !done) return std::unexpected(done.error());
   shell.note("Initialised " + what + "\n");
   return ordered(shell, {});
 }
@@ -175,7 +175,7 @@ Outcome<Exit> sbd_device_message(Shell& shell, const Invocation& call) {
   }
   if (call.has("dry-run")) return only_shown(shell, fmt::format("Write '{}' for {} to {}", type, cited(node), path));
   if (auto sent = run_sbd(shell, {"-d", path, "--", "message", node, type}, content->msgwait_s * 1s + 30s); !sent) {
-    return tl::unexpected(sent.error());
+    return std::unexpected(sent.error());
   }
   return ordered(shell, {});
 }

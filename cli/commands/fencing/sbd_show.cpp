@@ -57,7 +57,7 @@ std::string sbd_report_lines(const std::string& node, const Fitness& fitness) {
 Outcome<void> show_own_sbd_disks(Shell& shell) {
   const auto view = shell.view();
   const auto file = ask_sbd(shell, view ? (*view)->node_name : shell.machine().host_name, {SbdVerb::read});
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   for (const std::string& path : sbd::daemon_settings(*file).disks) {
     for (const auto& [title, command] : {std::pair{"Messages list", "list"}, std::pair{"SBD header", "dump"}}) {
       const auto said = run_sbd(shell, {"-d", path, command}, 10s);
@@ -76,7 +76,7 @@ Outcome<Exit> sbd_status(Shell& shell, const Invocation& call) {
     return usage_failure("--full has no JSON output", "the disks are in: duet status --output-format=json");
   }
   const auto nodes = sbd_nodes(shell, false);
-  if (!nodes) return tl::unexpected(nodes.error());
+  if (!nodes) return std::unexpected(nodes.error());
   if (shell.format == Format::json) {
     shell.out(sbd_units_json(*nodes));
     return Exit::ok;
@@ -91,13 +91,13 @@ Outcome<Exit> sbd_status(Shell& shell, const Invocation& call) {
   } else {
     shell.note("The cluster is not running on this node, so watchdogs and disks are not shown.\n");
   }
-  if (call.has("full")) return show_own_sbd_disks(shell).map([] { return Exit::ok; });
+  if (call.has("full")) return show_own_sbd_disks(shell).transform([] { return Exit::ok; });
   return Exit::ok;
 }
 
 Outcome<Exit> sbd_config(Shell& shell, const Invocation& /*call*/) {
   const auto nodes = sbd_nodes(shell, false);
-  if (!nodes) return tl::unexpected(nodes.error());
+  if (!nodes) return std::unexpected(nodes.error());
   std::map<std::string, std::set<std::string>> options;  // each option, and the nodes that set it
   std::string watchdogs;
   std::string disks;

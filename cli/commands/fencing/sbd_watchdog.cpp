@@ -76,16 +76,16 @@ Outcome<Exit> sbd_watchdog_list(Shell& shell, const Invocation& /*call*/) {
 }
 
 Outcome<Exit> sbd_watchdog_test(Shell& shell, const Invocation& call) {
-  if (auto idle = check_node_may_reset(shell.machine()); !idle) return tl::unexpected(idle.error());
+  if (auto idle = check_node_may_reset(shell.machine()); !idle) return std::unexpected(idle.error());
   const auto path = watchdog_to_test(call);
-  if (!path) return tl::unexpected(path.error());
+  if (!path) return std::unexpected(path.error());
   if (auto own = check_own_kernel(read_kernel_signs()); !own) {
     return failure(
         {.what = own.error().what, .why = own.error().why, .fix = "use sbd only on physical or virtual machines"});
   }
   const std::string& node = shell.machine().host_name;
   if (auto sure = confirm(shell, call, fmt::format("this resets {} without a shutdown", node), node); !sure) {
-    return tl::unexpected(sure.error());
+    return std::unexpected(sure.error());
   }
   if (call.has("dry-run")) return only_shown(shell, fmt::format("Reset {} through {}", node, *path));
   sync();

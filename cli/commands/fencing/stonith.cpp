@@ -44,7 +44,7 @@ Outcome<std::vector<Operation>> device_operations(const std::vector<OperationWor
 
 Outcome<FenceDevice> build_device(Shell& shell, const Invocation& call, const ClusterView& view) {
   auto words = parse_resource_words(call.args_from(2));
-  if (!words) return tl::unexpected(words.error());
+  if (!words) return std::unexpected(words.error());
   if (words->group || call.has("group")) {
     return usage_failure("a fence device cannot be in a group", "leave out the group");
   }
@@ -52,12 +52,12 @@ Outcome<FenceDevice> build_device(Shell& shell, const Invocation& call, const Cl
     return usage_failure("a fence device cannot be cloned", "leave that out: both nodes can use every device");
   }
   auto operations = device_operations(words->operations);
-  if (!operations) return tl::unexpected(operations.error());
+  if (!operations) return std::unexpected(operations.error());
   auto agent = resolve_fence_agent(shell.agents(), call.args[1], view.node_name);
   if (!agent && shell.draft != nullptr)
     agent = AgentRef{"stonith", "", call.args[1]};  // `apply` refuses it if it is new
-  if (!agent) return tl::unexpected(agent.error());
-  if (auto secrets = read_secrets(shell, words->parameters); !secrets) return tl::unexpected(secrets.error());
+  if (!agent) return std::unexpected(agent.error());
+  if (auto secrets = read_secrets(shell, words->parameters); !secrets) return std::unexpected(secrets.error());
   drop_empty(words->parameters);
   if (shell.draft == nullptr) normalize_device_parameters(words->parameters);  // `apply` keeps a stored spelling
   drop_empty(words->meta);
@@ -127,11 +127,11 @@ Outcome<Exit> submit_device(Shell& shell, const Invocation& call, ConfigEdit edi
 }  // namespace
 
 Outcome<Exit> stonith_create(Shell& shell, const Invocation& call) {
-  if (auto good = check_id(call.args[0], "fence device"); !good) return tl::unexpected(good.error());
+  if (auto good = check_id(call.args[0], "fence device"); !good) return std::unexpected(good.error());
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   auto device = build_device(shell, call, **view);
-  if (!device) return tl::unexpected(device.error());
+  if (!device) return std::unexpected(device.error());
   const ClusterConfig& config = (*view)->effective;
   const std::string id = device->id;
   if (config.device(id) != nullptr || config.primitive(id) != nullptr || config.group(id) != nullptr) {
@@ -142,10 +142,10 @@ Outcome<Exit> stonith_create(Shell& shell, const Invocation& call) {
   // Before the trial, in which fence_sbd would only complain that it has no disks. submit() checks this again.
   if (would_refuse(shell, call, Check::sbd, Weight::flaw)) {
     if (auto good = judge(shell, call, check_sbd_change(shell, call, **view, after)); !good)
-      return tl::unexpected(good.error());
+      return std::unexpected(good.error());
   }
   if (auto good = review_device(shell, call, **view, *device, Origin::create); !good)
-    return tl::unexpected(good.error());
+    return std::unexpected(good.error());
   for (const Node& node : config.nodes) {
     if (!device_covers(*device, node) || !levels_leave_out(config, *device, node)) continue;
     shell.warn(fmt::format("{} is not used for {} until it is in one of that node's fencing levels", id, node.name),
@@ -157,17 +157,17 @@ Outcome<Exit> stonith_create(Shell& shell, const Invocation& call) {
 Outcome<Exit> stonith_update(Shell& shell, const Invocation& call) {
   const std::string& id = call.args[0];
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
-  if (auto found = need(config, id, Wanted::device); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, id, Wanted::device); !found) return std::unexpected(found.error());
   auto update = parse_update_words(shell, call.args_from(1), "stonith update");
-  if (!update) return tl::unexpected(update.error());
+  if (!update) return std::unexpected(update.error());
   normalize_device_parameters(update->words.parameters);
   const ResourceWords& words = update->words;
   FenceDevice changed = *config.device(id);
   for (const auto& [name, value] : words.parameters) changed.parameters[name] = value;
   if (auto good = review_device(shell, call, **view, changed, Origin::update); !good)
-    return tl::unexpected(good.error());
+    return std::unexpected(good.error());
   drop_empty(changed.parameters);
   return submit_device(shell, call, UpdateResource{id, words.parameters, words.meta, std::move(update->operations)},
                        needs_trial(config, changed));
@@ -175,11 +175,11 @@ Outcome<Exit> stonith_update(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> stonith_meta(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const std::string& id = call.args[0];
-  if (auto found = need((*view)->effective, id, Wanted::device); !found) return tl::unexpected(found.error());
+  if (auto found = need((*view)->effective, id, Wanted::device); !found) return std::unexpected(found.error());
   auto meta = parse_attributes(call.args_from(1));
-  if (!meta) return tl::unexpected(meta.error());
+  if (!meta) return std::unexpected(meta.error());
   std::vector<ConfigEdit> edits{UpdateResource{id, {}, std::move(*meta), {}}};
   return submit(shell, call, {.body = std::move(edits)});
 }
@@ -192,10 +192,10 @@ namespace {
 
 Outcome<Exit> set_role(Shell& shell, const Invocation& call, const std::string& role) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   std::vector<ConfigEdit> edits;
   for (const auto& id : call.args) {
-    if (auto found = need((*view)->effective, id, Wanted::device); !found) return tl::unexpected(found.error());
+    if (auto found = need((*view)->effective, id, Wanted::device); !found) return std::unexpected(found.error());
     edits.emplace_back(UpdateResource{id, {}, {{"target-role", role}}, {}});
   }
   return submit(shell, call, {.body = std::move(edits), .asks = Asks::for_device});
@@ -218,12 +218,12 @@ Outcome<Exit> stonith_refresh(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> stonith_status(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const bool old_show = call.words == "stonith show" && (!call.args.empty() || call.has("full"));
   if (old_show) return show_config(shell, call, call.args, true);
   StatusModel model = status_model(**view, plan_of(**view));
   for (const auto& id : call.args) {
-    if (auto found = need((*view)->effective, id, Wanted::device); !found) return tl::unexpected(found.error());
+    if (auto found = need((*view)->effective, id, Wanted::device); !found) return std::unexpected(found.error());
   }
   keep_only(model, call.args, "");
   if (shell.format == Format::json) {
@@ -256,7 +256,7 @@ Outcome<Exit> stonith_list(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> stonith_describe(Shell& shell, const Invocation& call) {
   auto agent = resolve_fence_agent(shell.agents(), call.args[0], "this node");
-  if (!agent) return tl::unexpected(agent.error());
+  if (!agent) return std::unexpected(agent.error());
   return describe_agent(shell, call, *agent);
 }
 

@@ -75,7 +75,7 @@ Outcome<Exit> outcome_of(Shell& shell, NodeId target, const std::string& name, c
                          Instant start, Duration limit) {
   for (Waiting wait{shell, start + limit - shell.machine().now()}; wait.again();) {
     auto view = shell.refresh(1s);
-    if (!view) return tl::unexpected(view.error());
+    if (!view) return std::unexpected(view.error());
     for (const auto& event : (*view)->state.fencing) {
       if (event.target != target || event.outcome == FenceOutcome::pending) continue;
       if (before.contains(outcome_key(event))) continue;
@@ -117,11 +117,11 @@ void stop_waiting_for(Shell& shell, const std::string& name) {
 
 Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
   if (auto good = approve_exit(shell, call, {ClusterVerb::kill, {call.args[0]}, false}); !good)
-    return tl::unexpected(good.error());
+    return std::unexpected(good.error());
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   auto target = find_node((*view)->effective, call.args[0]);
-  if (!target) return tl::unexpected(target.error());
+  if (!target) return std::unexpected(target.error());
   const std::string name = call.args[0];
   const Node* node = (*view)->effective.node(*target);
   const auto& devices = (*view)->effective.devices;
@@ -149,7 +149,7 @@ Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
   waiting.timeout = limit;
   waiting.progress = [&](const ClusterView& now) { notes(now); };
   auto reply = send_change(shell, call, request, false, waiting);
-  if (!reply) return tl::unexpected(reply.error());
+  if (!reply) return std::unexpected(reply.error());
   auto fenced = outcome_of(shell, *target, name, before, start, limit);
   if (fenced && waits_for_all) stop_waiting_for(shell, name);
   return fenced;
@@ -157,9 +157,9 @@ Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> stonith_confirm(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   auto target = find_node((*view)->effective, call.args[0]);
-  if (!target) return tl::unexpected(target.error());
+  if (!target) return std::unexpected(target.error());
   const std::string& name = call.args[0];
   if (*target == (*view)->self) {
     return failure({.code = Exit::failed,
@@ -170,19 +170,19 @@ Outcome<Exit> stonith_confirm(Shell& shell, const Invocation& call) {
   if (const Finding* own = cut_off(**view)) shell.warn(fmt::format("{} may be running, because {}", name, own->text));
   const ClusterAction request = ConfirmFenced{*target};
   if (auto off = judge(shell, call, check_power_state(shell, call, *target, name)); !off)
-    return tl::unexpected(off.error());
+    return std::unexpected(off.error());
   auto sure = confirm(shell, call,
                       fmt::format("If node '{}' is not powered off or it does have access to shared resources, data "
                                   "corruption and/or cluster failure may occur",
                                   name),
                       name);
-  if (!sure) return tl::unexpected(sure.error());
+  if (!sure) return std::unexpected(sure.error());
   if (call.has("dry-run")) return submit(shell, call, {.body = request});
   shell.yes = true;
   const Change change{.body = request, .stdout_text = fmt::format("Node: {} confirmed fenced\n", name)};
   if (!(*view)->waiting_for_all) return submit(shell, call, change);
   const auto limit = wait_limit(call);
-  if (!limit) return tl::unexpected(limit.error());
+  if (!limit) return std::unexpected(limit.error());
   Invocation at_once = call;  // without quorum there is nothing to wait for
   std::erase_if(at_once.options, [](const auto& option) { return option.first == "wait"; });
   if (auto confirmed = submit(shell, at_once, change); !confirmed) return confirmed;
@@ -192,10 +192,10 @@ Outcome<Exit> stonith_confirm(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> stonith_cancel(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const std::string& name = call.args[0];
   auto target = find_node((*view)->effective, name);
-  if (!target) return tl::unexpected(target.error());
+  if (!target) return std::unexpected(target.error());
   const ClusterAction request = StopFencing{*target, {}};
   return submit(shell, call, {.body = request, .stdout_text = fmt::format("Node: {} fencing cancelled\n", name)});
 }
@@ -205,10 +205,10 @@ Outcome<Exit> stonith_history(Shell& shell, const Invocation& call) {
   if (!words.empty() && words[0] == "show") words.erase(words.begin());
   if (!words.empty() && words[0] == "update") words.erase(words.begin());  // both nodes always hold the same history
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   if (words.size() > 1) return usage_failure("at most one node can be given");
   if (!words.empty()) {
-    if (auto found = find_node((*view)->effective, words[0]); !found) return tl::unexpected(found.error());
+    if (auto found = find_node((*view)->effective, words[0]); !found) return std::unexpected(found.error());
   }
   StatusModel model = status_model(**view, plan_of(**view));
   std::erase_if(model.fencing_history, [&](const auto& line) { return !words.empty() && line.target != words[0]; });
@@ -218,11 +218,11 @@ Outcome<Exit> stonith_history(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> stonith_history_cleanup(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   ClearFenceHistory action;
   if (!call.args.empty()) {
     auto target = find_node((*view)->effective, call.args[0]);
-    if (!target) return tl::unexpected(target.error());
+    if (!target) return std::unexpected(target.error());
     action.target = *target;
   }
   const std::string text =
@@ -244,7 +244,7 @@ Outcome<std::vector<ObjectId>> device_ids(const ClusterConfig& config, const std
   std::vector<ObjectId> ids;
   for (std::size_t i = from; i < words.size(); ++i) {
     for (const auto part : split(words[i], ',')) {
-      if (auto found = need(config, part, Wanted::device); !found) return tl::unexpected(found.error());
+      if (auto found = need(config, part, Wanted::device); !found) return std::unexpected(found.error());
       ids.emplace_back(part);
     }
   }
@@ -260,11 +260,11 @@ Outcome<DeleteLevels> chosen_levels(const ClusterConfig& config, const std::vect
   std::size_t from = is_keyword(0, "target") ? 1 : 0;
   if (from == 1 || (!words.empty() && (config.node(words[0]) != nullptr || words[0].find('%') != std::string::npos))) {
     const auto nodes = nodes_named(config, words[from++]);
-    if (!nodes) return tl::unexpected(nodes.error());
+    if (!nodes) return std::unexpected(nodes.error());
     if (nodes->size() == 1) edit.target = nodes->front();
   }
   auto devices = device_ids(config, words, is_keyword(from, "stonith") ? from + 1 : from);
-  if (!devices) return tl::unexpected(devices.error());
+  if (!devices) return std::unexpected(devices.error());
   edit.devices = std::move(*devices);
   return edit;
 }
@@ -273,7 +273,7 @@ Outcome<DeleteLevels> chosen_levels(const ClusterConfig& config, const std::vect
 
 Outcome<Exit> level_show(Shell& shell, const Invocation& /*call*/) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   if (shell.format == Format::cmd) {
     ClusterConfig shown = without_content(config);
@@ -288,14 +288,14 @@ Outcome<Exit> level_show(Shell& shell, const Invocation& /*call*/) {
 
 Outcome<Exit> level_add(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   auto level = level_number(call.args[0]);
-  if (!level) return tl::unexpected(level.error());
+  if (!level) return std::unexpected(level.error());
   const auto targets = nodes_named(config, call.args[1]);
-  if (!targets) return tl::unexpected(targets.error());
+  if (!targets) return std::unexpected(targets.error());
   const auto devices = device_ids(config, call.args, 2);
-  if (!devices) return tl::unexpected(devices.error());
+  if (!devices) return std::unexpected(devices.error());
   std::vector<ConfigEdit> edits;
   Objections found;
   for (const NodeId target : *targets) {
@@ -312,34 +312,34 @@ Outcome<Exit> level_add(Shell& shell, const Invocation& call) {
     const FenceLevel wanted{target, *level, *devices};
     if (std::ranges::count(config.levels, wanted) == 0) edits.emplace_back(AddLevel{wanted});
   }
-  if (auto good = judge(shell, call, found); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, found); !good) return std::unexpected(good.error());
   if (edits.empty()) return unchanged_config(shell, call);
   return submit(shell, call, {.body = std::move(edits)});
 }
 
 Outcome<Exit> level_delete(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   auto level = level_number(call.args[0]);
-  if (!level) return tl::unexpected(level.error());
+  if (!level) return std::unexpected(level.error());
   auto edit = chosen_levels((*view)->effective, call.args_from(1));
-  if (!edit) return tl::unexpected(edit.error());
+  if (!edit) return std::unexpected(edit.error());
   edit->level = *level;
   return submit(shell, call, {.body = std::vector<ConfigEdit>{std::move(*edit)}});
 }
 
 Outcome<Exit> level_clear(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   auto edit = chosen_levels((*view)->effective, call.args);
-  if (!edit) return tl::unexpected(edit.error());
+  if (!edit) return std::unexpected(edit.error());
   if ((*view)->effective.levels.empty()) return unchanged_config(shell, call);
   return submit(shell, call, {.body = std::vector<ConfigEdit>{std::move(*edit)}});
 }
 
 Outcome<Exit> level_verify(Shell& shell, const Invocation& /*call*/) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   std::vector<Finding> findings;
   for (const auto& level : config.levels) {

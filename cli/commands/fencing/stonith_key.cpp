@@ -46,9 +46,9 @@ void show(Shell& shell, const std::string& path, const KeyFacts& facts) {
 
 Outcome<Exit> stonith_key_generate(Shell& shell, const Invocation& call) {
   auto path = key_path(call);
-  if (!path) return tl::unexpected(path.error());
+  if (!path) return std::unexpected(path.error());
   if (call.has("dry-run")) {
-    if (auto good = check_key_path(*path, shell.force); !good) return tl::unexpected(good.error());
+    if (auto good = check_key_path(*path, shell.force); !good) return std::unexpected(good.error());
     AdminReply shown;
     shown.preview = fmt::format("Write {} random bytes to {}, mode 0600{}\n", new_key_bytes, escape_line(*path, 200),
                                 shell.force ? ", replacing any existing file" : "");
@@ -57,7 +57,7 @@ Outcome<Exit> stonith_key_generate(Shell& shell, const Invocation& call) {
     return Exit::ok;
   }
   auto facts = make_key_file(*path, shell.force);
-  if (!facts) return tl::unexpected(facts.error());
+  if (!facts) return std::unexpected(facts.error());
   show(shell, *path, *facts);
   shell.note(
       fmt::format("The other node and the fence host need the same key:\n"
@@ -70,9 +70,9 @@ Outcome<Exit> stonith_key_generate(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> stonith_key_digest(Shell& shell, const Invocation& call) {
   auto path = key_path(call);
-  if (!path) return tl::unexpected(path.error());
+  if (!path) return std::unexpected(path.error());
   auto facts = read_key_facts(*path);
-  if (!facts) return tl::unexpected(facts.error());
+  if (!facts) return std::unexpected(facts.error());
   show(shell, *path, *facts);
   return Exit::ok;
 }
@@ -148,12 +148,12 @@ std::string after_offer(bool renew, bool several) {
 /// hosts comes back to learn that it can forget the old key.
 Outcome<Exit> offer_key(Shell& shell, const Invocation& call, bool renew) {
   const auto domains = domains_to_offer(shell, call);
-  if (!domains) return tl::unexpected(domains.error());
+  if (!domains) return std::unexpected(domains.error());
   std::vector<std::string> hosts = call.args;
   const bool several = hosts.size() > 1;
   if (several && renew) hosts.push_back(hosts.front());
   auto offered = order(shell, DistributeFenceKey{join(hosts, " "), renew, *domains});
-  if (!offered) return tl::unexpected(offered.error());
+  if (!offered) return std::unexpected(offered.error());
   const auto codes = split(offered->text, ' ');
   if (several && codes.size() != hosts.size()) {
     return failure({.what = "the running duet-admind serves only one host", .fix = "systemctl restart duet-admind"});
@@ -187,7 +187,7 @@ Outcome<Exit> offer_key(Shell& shell, const Invocation& call, bool renew) {
 }  // namespace
 
 Outcome<Exit> stonith_key_distribute(Shell& shell, const Invocation& call) {
-  if (auto good = check_host_names(call.args); !good) return tl::unexpected(good.error());
+  if (auto good = check_host_names(call.args); !good) return std::unexpected(good.error());
   if (call.args.empty() && call.has("fence-map")) {
     return usage_failure("'--fence-map' is for a fence host", "duet stonith key distribute HOST --fence-map=MAP");
   }
@@ -200,9 +200,9 @@ Outcome<Exit> stonith_key_distribute(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> stonith_key_rotate(Shell& shell, const Invocation& call) {
-  if (auto good = check_host_names(call.args); !good) return tl::unexpected(good.error());
+  if (auto good = check_host_names(call.args); !good) return std::unexpected(good.error());
   if (auto good = call.args.size() == 1 ? check_one_host(shell, call) : Outcome<void>{}; !good) {
-    return tl::unexpected(good.error());
+    return std::unexpected(good.error());
   }
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Replace {} on {} and both nodes\n", xvm::default_key_file,

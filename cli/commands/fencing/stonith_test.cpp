@@ -92,7 +92,7 @@ Outcome<std::vector<const FenceDevice*>> devices_to_try(const ClusterConfig& con
   const Node* node = nullptr;
   if (!call.args.empty()) {
     auto found = find_node(config, call.args[0]);
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     node = config.node(*found);
   }
   std::vector<const FenceDevice*> devices;
@@ -109,14 +109,14 @@ Outcome<std::vector<const FenceDevice*>> devices_to_try(const ClusterConfig& con
 
 Outcome<Exit> stonith_test(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   auto devices = devices_to_try(config, call);
-  if (!devices) return tl::unexpected(devices.error());
+  if (!devices) return std::unexpected(devices.error());
   std::vector<Tried> all;
   for (const FenceDevice* device : *devices) {
     auto findings = ask_nodes(shell, call, *device);
-    if (!findings) return tl::unexpected(findings.error());
+    if (!findings) return std::unexpected(findings.error());
     auto failed = worst_of(*findings, config, *device, false);
     if (failed) failed = with_host_command(shell, config, *device, std::move(*failed));
     all.push_back({*device, std::move(*findings), std::move(failed)});

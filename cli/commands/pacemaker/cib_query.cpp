@@ -19,7 +19,7 @@ Outcome<Exit> cluster_cib_query(Shell& shell, const Invocation& call) {
   std::string path = call.args.empty() ? "/cib" : call.args[0];
   if (path == "status" || std::ranges::count(cib_scopes, path) > 0) path = fmt::format("/cib/{0} | /cib/*/{0}", path);
   const auto view = view_with_known_config(shell);
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const bool is_typed = !call.args.empty() && path == call.args[0];
   const auto found = (is_typed ? bounded_xml_matches : xml_matches)(live_cib_xml(**view), path);
   if (!found) return failure(to_failure(found.error()));

@@ -33,7 +33,7 @@ std::vector<std::string> enabled_at_boot(const std::vector<Managers>& managers,
 Outcome<void> suspend_duetd(Shell& shell, const Invocation& call, const std::vector<Managers>& managers,
                             std::optional<Handover>& handover) {
   auto view = shell.refresh(Duration{0});
-  if (!view && has_duet_state(shell)) return tl::unexpected(view.error());
+  if (!view && has_duet_state(shell)) return std::unexpected(view.error());
   if (!view || (*view)->effective.primitives.empty()) return {};
   // The attributes of a node end when it leaves, so this view must not replace what an earlier attempt has recorded.
   const auto leaves = [](const auto& node) { return node.second.leaving; };
@@ -41,10 +41,10 @@ Outcome<void> suspend_duetd(Shell& shell, const Invocation& call, const std::vec
   // Only a commit keeps the duetd of the other node from stopping its resources.
   if (auto held = set_maintenance(shell, call, true); !held) return held;
   view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   Pacemaker pacemaker{shell};
   const auto cib = pacemaker.last_cib();
-  if (!cib) return tl::unexpected(cib.error());
+  if (!cib) return std::unexpected(cib.error());
   handover = Handover{enabled_at_boot(managers, recorded_handover(*cib)), agent_values(**view)};
   return store_handover(pacemaker, *cib, *handover, (*view)->committed.position.index);
 }
@@ -85,10 +85,10 @@ Outcome<void> give_values(Pacemaker& pacemaker, const XmlElement& cib, const std
 Outcome<void> set_maintenance(Shell& shell, const Invocation& call, bool wanted) {
   const SetAttributes edit{AttributeScope::properties, {{"maintenance-mode", wanted ? "true" : ""}}};
   if (auto sent = send_change(shell, call, std::vector<ConfigEdit>{edit}, false); !sent) {
-    return tl::unexpected(sent.error());
+    return std::unexpected(sent.error());
   }
   const auto view = shell.refresh(Duration{0});
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   if (cluster_options((*view)->committed.config).maintenance_mode == wanted) return {};
   return failure({.what = "maintenance-mode could not be changed on both nodes", .fix = "duet status"});
 }
@@ -98,7 +98,7 @@ Outcome<void> control_managers(Shell& shell, ClusterVerb verb, const std::vector
   Outcome<SetupResult> result;
   for (Waiting wait{shell, earlier_order_patience, 2s}; wait.again();) {
     result = order_anyway(shell, ControlNodes{verb, nodes, nodes.empty()});
-    if (!result) return tl::unexpected(result.error());
+    if (!result) return std::unexpected(result.error());
     if (!is_busy(*result) && std::ranges::none_of(result->nodes, is_busy)) break;
   }
   if (auto wrong = failure_of(*result)) return failure(std::move(*wrong));
@@ -112,7 +112,7 @@ bool has_duet_state(Shell& shell) {
 
 Outcome<void> return_to_pacemaker(Shell& shell, const Invocation& call) {
   const auto managers = find_managers(shell);
-  if (!managers) return tl::unexpected(managers.error());
+  if (!managers) return std::unexpected(managers.error());
   std::optional<Handover> handover;
   auto done = retire_duetd(shell, call, *managers, handover);
   if (done) done = control_managers(shell, ClusterVerb::start_pacemaker);
@@ -121,7 +121,7 @@ Outcome<void> return_to_pacemaker(Shell& shell, const Invocation& call) {
   shell.note("Waiting for Pacemaker to probe the resources...\n");
   if (auto idle = pacemaker.wait_until_idle(); !idle) return idle;
   const auto cib = pacemaker.cib();
-  if (!cib) return tl::unexpected(cib.error());
+  if (!cib) return std::unexpected(cib.error());
   if (!handover) handover = recorded_handover(*cib);
   if (const auto nodes = enabled_at_boot(*managers, handover); !nodes.empty()) {
     done = control_managers(shell, ClusterVerb::enable_pacemaker, nodes);
@@ -138,7 +138,7 @@ Outcome<void> return_to_pacemaker(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> cluster_hand_back(Shell& shell, const Invocation& call) {
   const auto managers = find_managers(shell);
-  if (!managers) return tl::unexpected(managers.error());
+  if (!managers) return std::unexpected(managers.error());
   const auto cib = Pacemaker{shell}.last_cib();
   if (!cib || !cib_property(*cib, takeover_property)) {
     if (cib && std::ranges::all_of(*managers, &Managers::has_only_pacemaker)) {
@@ -165,7 +165,7 @@ Outcome<Exit> cluster_hand_back(Shell& shell, const Invocation& call) {
                       "pacemaker");
   if (done && call.has("dry-run")) return only_shown(shell, "Stop duetd and start Pacemaker on all nodes\n");
   if (done) done = return_to_pacemaker(shell, call);
-  if (!done) return tl::unexpected(done.error());
+  if (!done) return std::unexpected(done.error());
   shell.note("Pacemaker is in charge again\n");
   return ordered(shell, {});
 }

@@ -54,9 +54,9 @@ void note_refused_objects(Shell& shell, Cib& cib) {
 
 Outcome<Exit> import_cib(Shell& shell, const Invocation& call) {
   const auto root = read_xml_file(call.args[0]);
-  if (!root) return tl::unexpected(root.error());
+  if (!root) return std::unexpected(root.error());
   auto cib = read_cib(*root, {.unix_ms = shell.machine().unix_ms()});
-  if (!cib) return tl::unexpected(cib.error());
+  if (!cib) return std::unexpected(cib.error());
   review_cib(*cib);
   note_refused_objects(shell, *cib);
   if (call.args.size() > 1) {

@@ -97,14 +97,14 @@ Outcome<void> check_at_rest(const ClusterView& view, const ClusterConfig& config
 
 Outcome<Inheritance> read_inheritance(Shell& shell, const Invocation& call) {
   auto root = Pacemaker{shell}.cib();
-  if (!root) return tl::unexpected(root.error());
+  if (!root) return std::unexpected(root.error());
   if (online_in_cib(*root) != 2) {
     return failure({.what = "Pacemaker does not have both nodes online", .fix = "crm_mon -1"});
   }
   Inheritance found{.view = {}, .values = take_state_from_properties(*root), .without_effect = {}};
   const std::int64_t now = shell.machine().unix_ms();
   auto cib = read_cib(*root, {.unix_ms = now});
-  if (!cib) return tl::unexpected(cib.error());
+  if (!cib) return std::unexpected(cib.error());
   review_cib(*cib);
   if (auto lost = cib->texts(Fate::unsupported); !lost.empty()) {
     return failure({.code = Exit::data,
@@ -115,7 +115,7 @@ Outcome<Inheritance> read_inheritance(Shell& shell, const Invocation& call) {
   auto usable = check_encrypted(shell, cib->config);
   if (usable) usable = check_inherited_sbd(shell, cib->config);
   if (usable) usable = judge(shell, call, check_alert_files(cib->config));
-  if (!usable) return tl::unexpected(usable.error());
+  if (!usable) return std::unexpected(usable.error());
   found.without_effect = cib->texts(Fate::no_effect);
   Simulation due;
   found.view = cib_view(*root, *cib, now, due);
@@ -123,7 +123,7 @@ Outcome<Inheritance> read_inheritance(Shell& shell, const Invocation& call) {
   take_state_from_nodes(found.view);
   for (AgentValue& value : agent_values(found.view)) found.values.push_back(std::move(value));
   if (auto calm = check_at_rest(found.view, found.view.effective, std::move(due)); !calm) {
-    return tl::unexpected(calm.error());
+    return std::unexpected(calm.error());
   }
   return found;
 }

@@ -108,7 +108,7 @@ class Translation {
     while (next_ < arguments_.size()) {
       const std::string& word = arguments_[next_++];
       if (auto good = word.starts_with("--") ? long_option(word) : letters(word); !good) {
-        return tl::unexpected(good.error());
+        return std::unexpected(good.error());
       }
     }
     if (command_.empty()) append_words(command_, program_.command, "");
@@ -118,7 +118,7 @@ class Translation {
   }
 
  private:
-  [[nodiscard]] tl::unexpected<Failure> unsupported(std::string_view word) const {
+  [[nodiscard]] std::unexpected<Failure> unsupported(std::string_view word) const {
     std::vector<std::string> names;
     for (const ForeignOption& option : program_.options) names.push_back(fmt::format("--{}", option.name));
     return usage_failure(word.empty() ? fmt::format("{} needs an option", program_.name)

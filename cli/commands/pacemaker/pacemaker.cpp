@@ -30,7 +30,7 @@ UnitFact fact_of_unit(const NodeFacts& facts, const std::string& name) {
 }
 
 Outcome<XmlElement> parsed_output(const Outcome<std::string>& text) {
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return std::unexpected(text.error());
   return parse_xml(*text);
 }
 
@@ -94,7 +94,7 @@ Outcome<std::string> Pacemaker::run(ProgramCall call) {
   call.output_limit = largest_cib;
   call.with_errors = program != "cibadmin" && program != "crm_simulate";  // their output is parsed
   auto output = shell_.machine().run(call);
-  if (!output) return tl::unexpected(output.error());
+  if (!output) return std::unexpected(output.error());
   if (output->exit_code == 0) return std::move(output->text);
   return failure({.what = fmt::format("Pacemaker's {} failed with exit code {}", program, output->exit_code),
                   .why = call.with_errors ? escape_line(output->text, 400) : "",
@@ -106,7 +106,7 @@ Outcome<XmlElement> Pacemaker::cib() {
 }
 
 Outcome<void> Pacemaker::run_for_effect(ProgramCall call) {
-  return run(std::move(call)).map([](const std::string&) {});
+  return run(std::move(call)).transform([](const std::string&) {});
 }
 
 Outcome<XmlElement> Pacemaker::last_cib() {
@@ -164,7 +164,7 @@ Outcome<void> Pacemaker::probe_again() {
 
 Outcome<void> Pacemaker::suspend() {
   const auto root = cib();
-  if (!root) return tl::unexpected(root.error());
+  if (!root) return std::unexpected(root.error());
   // An interrupted takeover has already recorded the original maintenance-mode.
   const std::string before =
       cib_property(*root, takeover_property).value_or(cib_property(*root, "maintenance-mode").value_or("false"));
@@ -180,7 +180,7 @@ Outcome<std::vector<std::string>> Pacemaker::interruptions(const std::string& ci
   }
   const auto plan =
       parsed_output(run({.command = {"crm_simulate", "--xml-pipe", "--run", "--output-as=xml"}, .input = managed}));
-  if (!plan) return tl::unexpected(plan.error());
+  if (!plan) return std::unexpected(plan.error());
   std::vector<std::string> found;
   for (const XmlElement& step : plan->child("actions").children) {
     if (step.name == "fence_action") found.push_back("fence " + escape_line(step["target"], 200));
@@ -193,12 +193,12 @@ Outcome<std::vector<std::string>> Pacemaker::interruptions(const std::string& ci
 Outcome<void> Pacemaker::resume() {
   const auto text = run({.command = {"cibadmin", "--query"}});
   const auto root = parsed_output(text);
-  if (!root) return tl::unexpected(root.error());
+  if (!root) return std::unexpected(root.error());
   const auto before = cib_property(*root, takeover_property);
   if (!before) return {};
   if (!parse_bool(*before).value_or(false)) {
     auto steps = interruptions(*text);
-    if (!steps) return tl::unexpected(steps.error());
+    if (!steps) return std::unexpected(steps.error());
     if (!steps->empty()) {
       return failure({.what = "Pacemaker runs, but stays in maintenance: otherwise it would interrupt resources",
                       .detail = std::move(*steps),

@@ -30,7 +30,7 @@ enum class TakeoverStage : std::uint8_t { not_begun, interrupted, finished };
 /// Fails if neither manager is in charge and going back to Pacemaker could discard a configuration of Duet.
 Outcome<TakeoverStage> takeover_stage(Shell& shell) {
   const auto managers = find_managers(shell);
-  if (!managers) return tl::unexpected(managers.error());
+  if (!managers) return std::unexpected(managers.error());
   const auto cib = Pacemaker{shell}.last_cib();
   if (!cib || !cib_property(*cib, takeover_property)) return TakeoverStage::not_begun;
   if (!has_duet_state(shell) || std::ranges::all_of(*managers, &Managers::has_only_pacemaker)) {
@@ -58,7 +58,7 @@ class Takeover {
   /// Checks the preconditions of the takeover without changing the cluster.
   Outcome<void> check() {
     auto found = find_managers(shell_);
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     managers_ = std::move(*found);
     for (const Managers& one : managers_) {
       if (one.has_only_pacemaker()) continue;
@@ -109,7 +109,7 @@ class Takeover {
   [[nodiscard]] const ClusterConfig& config() const { return inherited_.view.effective; }
 
   Outcome<void> read_pacemaker() {
-    return read_inheritance(shell_, call_).map([this](Inheritance found) { inherited_ = std::move(found); });
+    return read_inheritance(shell_, call_).transform([this](Inheritance found) { inherited_ = std::move(found); });
   }
 
   [[nodiscard]] std::vector<std::string> nodes_at_boot() const {
@@ -136,27 +136,27 @@ class Takeover {
     const auto view = await([](const ClusterView& seen) {
       return seen.state.joined().size() == 2 || !seen.unsafe.empty() ? "" : "the nodes have not joined each other";
     });
-    return view.map([](const ClusterView*) {});
+    return view.transform([](const ClusterView*) {});
   }
 
   /// Loads the agents' values before the configuration: the agents read them in their probes and may write newer ones.
   Outcome<void> load() {
     const auto view = shell_.view();
-    if (!view) return tl::unexpected(view.error());
+    if (!view) return std::unexpected(view.error());
     const ClusterView now = **view;
     auto asked = completed_config(now.effective, config());
-    if (!asked) return tl::unexpected(asked.error());
+    if (!asked) return std::unexpected(asked.error());
     asked->properties["maintenance-mode"] = "true";
     if (auto good = check_changed_objects(shell_, call_, now, *asked); !good) return good;
     for (const AgentValue& value : inherited_.values) {
       const NodeId node = value.node.empty() ? NodeId{} : asked->node(value.node)->id;
       const WriteAttribute write{{value.kind, node, value.name}, value.value};
       if (auto sent = send_change(shell_, call_, ClusterAction{write}, false); !sent)
-        return tl::unexpected(sent.error());
+        return std::unexpected(sent.error());
     }
     auto edits = edits_between(now.effective, *asked);
     if (!edits) return failure(to_failure(edits.error()));
-    return send_change(shell_, call_, std::move(*edits), false).map([](const AdminReply&) {});
+    return send_change(shell_, call_, std::move(*edits), false).transform([](const AdminReply&) {});
   }
 
   Outcome<void> compare() {
@@ -169,7 +169,7 @@ class Takeover {
       return fencing_missing(seen.effective, seen.state) ? fencing_findings(seen.effective, seen.state).front().text
                                                          : "";
     });
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     const ClusterView& view = **found;
     if (!view.unsafe.empty()) return failure({.what = view.unsafe.front().text, .fix = view.unsafe.front().fix});
     for (const Primitive& primitive : config().primitives) {
@@ -201,7 +201,7 @@ class Takeover {
 
 Outcome<Exit> cluster_take_over(Shell& shell, const Invocation& call) {
   const auto stage = takeover_stage(shell);
-  if (!stage) return tl::unexpected(stage.error());
+  if (!stage) return std::unexpected(stage.error());
   if (*stage == TakeoverStage::finished) {
     shell.note("duet is in charge already\n");
     return unchanged(shell);
@@ -218,7 +218,7 @@ Outcome<Exit> cluster_take_over(Shell& shell, const Invocation& call) {
     ready = return_to_pacemaker(shell, call);
     if (ready) ready = takeover.check();
   }
-  if (!ready) return tl::unexpected(ready.error());
+  if (!ready) return std::unexpected(ready.error());
   auto done = takeover.run();
   if (done) {
     shell.note("duet is in charge; no resource was restarted. To go back: duet cluster hand-back\n");

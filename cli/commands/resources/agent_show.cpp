@@ -88,7 +88,7 @@ Outcome<Exit> list_agents(Shell& shell, const Invocation& call, bool fence, cons
 
 Outcome<Exit> describe_agent(Shell& shell, const Invocation& call, const AgentRef& agent) {
   auto metadata = shell.agents().metadata(agent);
-  if (!metadata) return tl::unexpected(metadata.error());
+  if (!metadata) return std::unexpected(metadata.error());
   const std::string name = agent.standard == "stonith" ? agent.type : agent.text();
   if (shell.format == Format::json) {
     shell.out(agent_json(name, *metadata));

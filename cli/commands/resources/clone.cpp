@@ -30,17 +30,17 @@ Goal goal_of_clone(const ClusterConfig& config, const ObjectId& child, const Obj
 Outcome<Exit> clone_existing(Shell& shell, const Invocation& call, const std::string& child,
                              std::vector<std::string> words) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
-  if (auto found = need(config, child, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, child, Wanted::resource); !found) return std::unexpected(found.error());
   std::erase(words, "meta");
   auto parsed = parse_resource_words(words);
-  if (!parsed) return tl::unexpected(parsed.error());
+  if (!parsed) return std::unexpected(parsed.error());
   if (!parsed->operations.empty() || !parsed->parameters.empty() || parsed->group) {
     return usage_failure("a clone has meta attributes only", fmt::format("duet resource update {} ...", child));
   }
   auto clone = clone_from(*parsed->clone, child, parsed->meta);
-  if (!clone) return tl::unexpected(clone.error());
+  if (!clone) return std::unexpected(clone.error());
   if (const Clone* same = config.clone(clone->id)) keep_notes(same->meta, clone->meta);
   std::vector<ConfigEdit> edits;
   Objections found;
@@ -52,7 +52,7 @@ Outcome<Exit> clone_existing(Shell& shell, const Invocation& call, const std::st
     if (call.has("no-default-ops")) continue;
     edits.emplace_back(UpdateResource{id, {}, {}, clone_operations(primitive, *metadata, *clone, false)});
   }
-  if (auto good = judge(shell, call, found); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, found); !good) return std::unexpected(good.error());
   Goal goal = goal_of_clone(config, child, clone->id);
   edits.emplace_back(CreateClone{std::move(*clone)});
   return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
@@ -68,7 +68,7 @@ Outcome<Exit> clone_by_keyword(Shell& shell, const Invocation& call, const char*
 
 Outcome<Clone> clone_from(const CloneWords& words, const ObjectId& child, Attributes& meta) {
   Clone clone{words.id.value_or(child + words.suffix), child, words.meta};
-  if (auto good = check_id(clone.id, "clone"); !good) return tl::unexpected(good.error());
+  if (auto good = check_id(clone.id, "clone"); !good) return std::unexpected(good.error());
   for (const AttributeInfo& option : known_clone_attributes()) {
     if (auto typed = meta.extract(std::string{option.name})) clone.meta.insert(std::move(typed));
   }
@@ -153,10 +153,10 @@ Outcome<Exit> resource_master(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> resource_unclone(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig config = (*view)->effective;
   const std::string& id = call.args[0];
-  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
   const Clone* clone = config.clone_around(id);
   if (clone == nullptr) return failure({.what = fmt::format("{} is not cloned", id), .subject = id});
   const std::vector<ConfigEdit> removal{RemoveClone{clone->id}};
@@ -170,11 +170,11 @@ Outcome<Exit> resource_unclone(Shell& shell, const Invocation& call) {
   if (!rest) return failure(to_failure(rest.error()));
   Change first{.body = fewer, .goal = goal, .based_on = (*view)->committed.position, .then = std::move(*rest)};
   if (auto good = check_that_they_stop(**view, first, Staying::one_instance); !good)
-    return tl::unexpected(good.error());
+    return std::unexpected(good.error());
   const auto approval = approve(shell, call, first);
-  if (!approval) return tl::unexpected(approval.error());
+  if (!approval) return std::unexpected(approval.error());
   if (call.has("dry-run")) return show_preview(shell, call, *approval);
-  if (auto sent = send_change(shell, call, std::move(fewer), false); !sent) return tl::unexpected(sent.error());
+  if (auto sent = send_change(shell, call, std::move(fewer), false); !sent) return std::unexpected(sent.error());
   if (auto done = wait_for(shell, {.ids = goal.ids, .named = clone->id}, approval->wait_limit); !done) {
     // wait_for() also fails if the clone's remaining instance has failed, but the clone can still be removed then.
     if (view = shell.view(); !view || active_nodes(**view, goal.ids).size() > 1) {

@@ -142,17 +142,17 @@ Outcome<Exit> by_hand(Shell& shell, const Invocation& call, const std::string& a
     return usage_failure("a manual operation cannot be rolled back, so --confirm-within does not apply");
   }
   auto found = shell.view();
-  if (!found) return tl::unexpected(found.error());
+  if (!found) return std::unexpected(found.error());
   const ClusterView view = **found;
   const std::string& id = call.args[0];
-  if (auto known = need(view.effective, id, Wanted::primitive); !known) return tl::unexpected(known.error());
+  if (auto known = need(view.effective, id, Wanted::primitive); !known) return std::unexpected(known.error());
   const Primitive& primitive = *view.effective.primitive(id);
   const bool changes = action != "monitor";
   if (changes) {
-    if (auto free = needs_free_hand(view, primitive, action == "start"); !free) return tl::unexpected(free.error());
+    if (auto free = needs_free_hand(view, primitive, action == "start"); !free) return std::unexpected(free.error());
   }
   if (action == "start") {
-    if (auto safe = may_start_here(view, primitive); !safe) return tl::unexpected(safe.error());
+    if (auto safe = may_start_here(view, primitive); !safe) return std::unexpected(safe.error());
   }
   if (call.has("dry-run")) {
     return would(shell, fmt::format("The {} of {} would run on {}.", action, id, view.node_name));
@@ -165,7 +165,7 @@ Outcome<Exit> by_hand(Shell& shell, const Invocation& call, const std::string& a
     show_environment(shell, ocf);
   auto output = shell.agents().act(primitive.agent, ocf);
   if (changes) let_cluster_look(shell, call, id, view.self);
-  if (!output) return tl::unexpected(output.error());
+  if (!output) return std::unexpected(output.error());
   OperationResult result{id,
                          primitive.agent.text(),
                          action,

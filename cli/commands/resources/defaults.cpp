@@ -36,7 +36,7 @@ Outcome<Exit> show_defaults(Shell& shell, const ClusterConfig& config, Attribute
 
 Outcome<Exit> set_defaults(Shell& shell, const Invocation& call, AttributeScope scope) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   if (call.args.empty()) return show_defaults(shell, (*view)->effective, scope);
   std::vector<std::string> words = call.args;
   if (call.words.ends_with(" set") && words.front() == "create") {
@@ -50,7 +50,7 @@ Outcome<Exit> set_defaults(Shell& shell, const Invocation& call, AttributeScope 
     words.erase(words.begin(), meta + 1);
   }
   auto values = parse_attributes(words);
-  if (!values) return tl::unexpected(values.error());
+  if (!values) return std::unexpected(values.error());
   std::vector<ConfigEdit> edits{SetAttributes{scope, std::move(*values)}};
   return submit(shell, call, {.body = std::move(edits)});
 }

@@ -58,9 +58,9 @@ bool contains_in_order(const Group& group, const std::vector<std::string>& membe
 
 Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
   const std::string& id = call.args[0];
-  if (auto good = check_id(id, "group"); !good) return tl::unexpected(good.error());
+  if (auto good = check_id(id, "group"); !good) return std::unexpected(good.error());
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   if (config.primitive(id) != nullptr || config.device(id) != nullptr) {
     return failure(
@@ -71,7 +71,7 @@ Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
   }
   GroupAdd edit{{id, call.value("before"), call.value("after")}, {call.args.begin() + 1, call.args.end()}};
   if (edit.place.before && edit.place.after) return usage_failure("--before and --after cannot be used together");
-  if (auto good = check_members(config, id, edit.members); !good) return tl::unexpected(good.error());
+  if (auto good = check_members(config, id, edit.members); !good) return std::unexpected(good.error());
   const Group* group = config.group(id);
   const bool placed = edit.place.before || edit.place.after;
   for (const auto& neighbour : {edit.place.before, edit.place.after}) {
@@ -104,9 +104,9 @@ Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
 Outcome<Exit> group_delete(Shell& shell, const Invocation& call) {
   const std::string& id = call.args[0];
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
-  if (auto found = need(config, id, Wanted::group); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, id, Wanted::group); !found) return std::unexpected(found.error());
   const Group* group = config.group(id);
   GroupRemove edit{id, {call.args.begin() + 1, call.args.end()}};
   for (const auto& member : edit.members) {
@@ -122,7 +122,7 @@ Outcome<Exit> group_delete(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> group_list(Shell& shell, const Invocation& /*call*/) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   if (shell.format == Format::json) {
     shell.out(config_part_json("duet.groups/1", (*view)->effective, {"groups"}));
     return Exit::ok;

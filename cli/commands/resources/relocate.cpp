@@ -51,7 +51,7 @@ std::vector<ObjectId> units_of(const ClusterConfig& config, const std::vector<st
 /// The moves that bring the named resources, or all, to their best places.
 Outcome<std::vector<MoveResource>> moves_to_best(const ClusterView& view, const std::vector<std::string>& named) {
   for (const auto& id : named) {
-    if (auto found = need(view.effective, id, Wanted::resource); !found) return tl::unexpected(found.error());
+    if (auto found = need(view.effective, id, Wanted::resource); !found) return std::unexpected(found.error());
   }
   const Plan plan = free_plan(view);
   std::vector<MoveResource> moves;
@@ -71,7 +71,7 @@ Outcome<void> send_all(Shell& shell, const Invocation& call, const std::vector<M
   for (const auto& move : moves) {
     const ClusterAction action = move;
     auto reply = send_change(shell, call, action, false);
-    if (!reply) return tl::unexpected(reply.error());
+    if (!reply) return std::unexpected(reply.error());
     last = std::move(*reply);
     shell.note(fmt::format("{}: to {}\n", move.id, config.node_name(move.target)));
   }
@@ -89,30 +89,30 @@ void show(Shell& shell, const ClusterView& view, const Outlook& outlook) {
 
 Outcome<Exit> relocate_show(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   auto moves = moves_to_best(**view, call.args);
-  if (!moves) return tl::unexpected(moves.error());
+  if (!moves) return std::unexpected(moves.error());
   show(shell, **view, foresee(**view, {.moves = *moves}));
   return Exit::ok;
 }
 
 Outcome<Exit> relocate_run(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   auto moves = moves_to_best(**view, call.args);
-  if (!moves) return tl::unexpected(moves.error());
+  if (!moves) return std::unexpected(moves.error());
   Proposal proposal{.moves = *moves};
   for (const MoveResource& move : *moves)
     std::ranges::copy(primitives_of((*view)->effective, move.id), std::back_inserter(proposal.goal.ids));
   const auto approval = approve(shell, call, proposal);
-  if (!approval) return tl::unexpected(approval.error());
+  if (!approval) return std::unexpected(approval.error());
   if (call.has("dry-run")) {
     show(shell, approval->before, approval->outlook);
     return Exit::ok;
   }
   if (moves->empty()) return unchanged(shell);
   const ClusterConfig& config = approval->before.effective;
-  if (auto sent = send_all(shell, call, *moves, config); !sent) return tl::unexpected(sent.error());
+  if (auto sent = send_all(shell, call, *moves, config); !sent) return std::unexpected(sent.error());
   if (!call.has("wait")) return Exit::ok;
   for (const auto& move : *moves) {
     const Goal goal{.ids = primitives_of(config, move.id), .say_where = true, .named = move.id, .target = move.target};
@@ -120,14 +120,14 @@ Outcome<Exit> relocate_run(Shell& shell, const Invocation& call) {
     if (!done || *done != Exit::ok) return done;
   }
   if (auto served = await_services(shell, call, approval->before, approval->outlook, approval->wait_limit); !served)
-    return tl::unexpected(served.error());
+    return std::unexpected(served.error());
   return Exit::ok;
 }
 
 /// pcs removes here what an interrupted run has left. Ours are moves that could not be done yet.
 Outcome<Exit> relocate_clear(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   std::vector<MoveResource> waiting;
   for (const auto& unit : units_of((*view)->effective, {})) {
     const auto members = primitives_of((*view)->effective, unit);
@@ -145,7 +145,7 @@ Outcome<Exit> relocate_clear(Shell& shell, const Invocation& call) {
     return Exit::ok;
   }
   const ClusterConfig config = (*view)->effective;
-  if (auto sent = send_all(shell, call, waiting, config); !sent) return tl::unexpected(sent.error());
+  if (auto sent = send_all(shell, call, waiting, config); !sent) return std::unexpected(sent.error());
   return Exit::ok;
 }
 

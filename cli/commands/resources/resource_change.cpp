@@ -79,9 +79,9 @@ void warn_if_overridden(Shell& shell, const Invocation& call, const ClusterConfi
 /// One meta attribute of several resources, in one commit. An empty value removes it.
 Outcome<Exit> set_meta(Shell& shell, const Invocation& call, const std::string& name, const std::string& value) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
-  if (auto found = need_all(config, call.args, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need_all(config, call.args, Wanted::resource); !found) return std::unexpected(found.error());
   std::vector<ConfigEdit> edits;
   for (const auto& id : call.args) {
     edits.emplace_back(UpdateResource{id, {}, {{name, value}}, {}});
@@ -111,7 +111,7 @@ Outcome<ResourceRole> role_asked(const ClusterConfig& config, const Invocation& 
 
 /// What a move moves: the promoted role, or the only instance.
 Outcome<bool> moves_role(const ClusterConfig& config, const Invocation& call, const std::string& id) {
-  if (auto role = role_asked(config, call, id); !role) return tl::unexpected(role.error());
+  if (auto role = role_asked(config, call, id); !role) return std::unexpected(role.error());
   const CloneOptions clone = clone_options(config, id).value_or(CloneOptions{.max = 1});
   if (clone.max < 2 || (clone.promotable && clone.promoted_max < 2)) return clone.promotable;
   return failure({.code = Exit::failed,
@@ -180,11 +180,11 @@ Outcome<Exit> submit_location(Shell& shell, const Invocation& call, const Cluste
   }
   const LocationConstraint* same = find_location(config, constraint.id);
   if (same != nullptr && *same == constraint && constraint.lifetime > Duration{0} && !shell.is_file()) {
-    if (const auto limit = wait_limit(call); !limit) return tl::unexpected(limit.error());
+    if (const auto limit = wait_limit(call); !limit) return std::unexpected(limit.error());
     if (call.has("dry-run")) return would(shell, fmt::format("The lifetime of {} would begin again", constraint.id));
     constraint.lifetime += 1s;
     const auto sent = send_change(shell, call, put_in_place(config, std::move(constraint)), false);
-    if (!sent) return tl::unexpected(sent.error());
+    if (!sent) return std::unexpected(sent.error());
   }
   return submit(shell, call, change);
 }
@@ -200,7 +200,7 @@ Outcome<NodeId> other_node(const ClusterView& view, NodeId node) {
 
 Outcome<Exit> resource_enable(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   for (const auto& id : call.args) {
     const Group* group = (*view)->effective.group_of(id);
     if (group == nullptr) continue;
@@ -229,13 +229,13 @@ Outcome<Exit> resource_delete(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   auto filters = take_filters(call.args, {"lifetime"});
-  if (!filters) return tl::unexpected(filters.error());
+  if (!filters) return std::unexpected(filters.error());
   if (filters->rest.empty() || filters->rest.size() > 2) return usage_failure("'resource move' needs ID [NODE]");
   const std::string& typed = filters->rest[0];
-  if (auto found = need(config, typed, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, typed, Wanted::resource); !found) return std::unexpected(found.error());
   if (call.has("lifetime") || filters->values.contains("lifetime")) {
     shell.note("Note: lifetime has no effect: a move leaves no constraint\n");
   }
@@ -243,17 +243,17 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
   if (config.group(id) != nullptr && id != typed)
     shell.note(fmt::format("Note: {} moves with its group {}\n", typed, id));
   const auto promoted = moves_role(config, call, id);
-  if (!promoted) return tl::unexpected(promoted.error());
+  if (!promoted) return std::unexpected(promoted.error());
   const auto running = places_of(**view, id, *promoted);
   Outcome<NodeId> target = NodeId{};
   if (filters->rest.size() == 2) {
     target = find_node(config, filters->rest[1]);
   } else {
     auto from = where_it_runs(**view, id, *promoted);
-    if (!from) return tl::unexpected(from.error());
+    if (!from) return std::unexpected(from.error());
     target = other_node(**view, *from);
   }
-  if (!target) return tl::unexpected(target.error());
+  if (!target) return std::unexpected(target.error());
   Goal goal = goal_of_all(config, {id});
   goal.named = typed;
   goal.target = *target;
@@ -289,21 +289,21 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> resource_move_with_constraint(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   auto filters = take_filters(call.args, {"lifetime"});
-  if (!filters) return tl::unexpected(filters.error());
+  if (!filters) return std::unexpected(filters.error());
   if (filters->rest.empty() || filters->rest.size() > 2) return usage_failure("give ID [NODE]");
   auto lifetime = lifetime_of(call, *filters);
-  if (!lifetime) return tl::unexpected(lifetime.error());
+  if (!lifetime) return std::unexpected(lifetime.error());
   if (filters->rest.size() == 1) return resource_ban(shell, call);  // as pcs: away from where it runs
   const std::string& id = filters->rest[0];
-  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
   auto node = find_node(config, filters->rest[1]);
-  if (!node) return tl::unexpected(node.error());
+  if (!node) return std::unexpected(node.error());
   Goal goal = goal_of_all(config, {id});
   const auto promoted = moves_role(config, call, id);
-  if (!promoted) return tl::unexpected(promoted.error());
+  if (!promoted) return std::unexpected(promoted.error());
   goal.target = *node;
   goal.promoted = *promoted;
   LocationConstraint constraint{fmt::format("cli-prefer-{}", id),
@@ -318,20 +318,20 @@ Outcome<Exit> resource_move_with_constraint(Shell& shell, const Invocation& call
 
 Outcome<Exit> resource_ban(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   auto filters = take_filters(call.args, {"lifetime"});
-  if (!filters) return tl::unexpected(filters.error());
+  if (!filters) return std::unexpected(filters.error());
   if (filters->rest.empty() || filters->rest.size() > 2) return usage_failure("'resource ban' needs ID [NODE]");
   auto lifetime = lifetime_of(call, *filters);
-  if (!lifetime) return tl::unexpected(lifetime.error());
+  if (!lifetime) return std::unexpected(lifetime.error());
   const std::string& id = filters->rest[0];
-  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
   const auto role = role_asked(config, call, id);
-  if (!role) return tl::unexpected(role.error());
+  if (!role) return std::unexpected(role.error());
   const bool promoted = *role == ResourceRole::promoted;
   auto node = filters->rest.size() == 2 ? find_node(config, filters->rest[1]) : where_it_runs(**view, id, promoted);
-  if (!node) return tl::unexpected(node.error());
+  if (!node) return std::unexpected(node.error());
   const std::string name = config.node_name(*node);
   LocationConstraint ban{ban_id(id, name), id, *node, Score::minus_infinity(), *lifetime, *role};
   if (is_there_for_good(config, call, ban)) return unchanged_config(shell, call);
@@ -343,18 +343,18 @@ Outcome<Exit> resource_ban(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> resource_clear(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   const std::string& id = call.args[0];
-  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
   ClearResource edit{id, std::nullopt};
   if (call.args.size() == 2) {
     auto node = find_node(config, call.args[1]);
-    if (!node) return tl::unexpected(node.error());
+    if (!node) return std::unexpected(node.error());
     edit.node = *node;
   }
   const auto role = role_asked(config, call, id);
-  if (!role) return tl::unexpected(role.error());
+  if (!role) return std::unexpected(role.error());
   DeleteConstraints of_role;
   std::string text;
   for (const auto& location : config.locations) {
@@ -373,9 +373,9 @@ namespace {
 
 Outcome<Exit> set_managed(Shell& shell, const Invocation& call, bool managed) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
-  if (auto found = need_all(config, call.args, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need_all(config, call.args, Wanted::resource); !found) return std::unexpected(found.error());
   std::vector<ConfigEdit> edits;
   for (const auto& id : call.args) {
     edits.emplace_back(UpdateResource{id, {}, {{"is-managed", managed ? "" : "false"}}, {}});
@@ -427,10 +427,10 @@ std::vector<AttributeKey> refused_calls(const ClusterView& view, const CleanupRe
 
 Outcome<Exit> clean(Shell& shell, const Invocation& call, bool refresh) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   auto filters = take_filters(call.args, {"node", "operation", "interval"});
-  if (!filters) return tl::unexpected(filters.error());
+  if (!filters) return std::unexpected(filters.error());
   if (filters->rest.size() > 1) return usage_failure("at most one id can be given");
   if (filters->values.contains("operation") || filters->values.contains("interval")) {
     shell.note("Note: all failures of the resource are cleaned up together\n");
@@ -442,12 +442,13 @@ Outcome<Exit> clean(Shell& shell, const Invocation& call, bool refresh) {
   if (filters->values.contains("node")) node = filters->values["node"];
   if (!node.empty()) {
     auto found = find_node(config, node);
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     action.node = *found;
   }
   if (!filters->rest.empty()) {
     action.id = filters->rest[0];
-    if (auto found = need(config, *action.id, Wanted::resource_or_device); !found) return tl::unexpected(found.error());
+    if (auto found = need(config, *action.id, Wanted::resource_or_device); !found)
+      return std::unexpected(found.error());
     if (config.device(*action.id) != nullptr) {  // the daemon keeps no failures of devices, and knows them not here
       shell.note(fmt::format("Note: {} has no failure history to clean up: only its latest monitor result counts\n",
                              *action.id));
@@ -459,7 +460,7 @@ Outcome<Exit> clean(Shell& shell, const Invocation& call, bool refresh) {
   if (action.id) goal = goal_of_all(config, {*action.id});
   for (const AttributeKey& key : call.has("dry-run") ? std::vector<AttributeKey>{} : refused_calls(**view, action)) {
     const auto sent = send_change(shell, call, ClusterAction{WriteAttribute{key, std::nullopt}}, false);
-    if (!sent) return tl::unexpected(sent.error());
+    if (!sent) return std::unexpected(sent.error());
   }
   const ClusterAction request = std::move(action);
   return submit(shell, call, {.body = request, .goal = std::move(goal), .stdout_text = text});

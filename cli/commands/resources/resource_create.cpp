@@ -42,7 +42,7 @@ Outcome<std::optional<GroupPlace>> group_place(const Invocation& call, const Res
     return std::optional<GroupPlace>{};
   }
   if (before && after) return usage_failure("--before and --after cannot be used together");
-  if (auto good = check_id(*group, "group"); !good) return tl::unexpected(good.error());
+  if (auto good = check_id(*group, "group"); !good) return std::unexpected(good.error());
   return std::optional{GroupPlace{*group, before, after}};
 }
 
@@ -116,14 +116,14 @@ Outcome<ResolvedAgent> agent_to_create(Shell& shell, const Invocation& call, con
 Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const ClusterView& view, ResourceWords& words,
                                    const std::optional<Clone>& clone) {
   auto resolved = agent_to_create(shell, call, view);
-  if (!resolved) return tl::unexpected(resolved.error());
+  if (!resolved) return std::unexpected(resolved.error());
   Primitive primitive;
   primitive.id = call.args[0];
   primitive.agent = resolved->agent;
   if (resolved->assumed) {
     shell.note(fmt::format("Assumed agent name '{}' (deduced from '{}')\n", primitive.agent.text(), call.args[1]));
   }
-  if (auto secrets = read_secrets(shell, words.parameters); !secrets) return tl::unexpected(secrets.error());
+  if (auto secrets = read_secrets(shell, words.parameters); !secrets) return std::unexpected(secrets.error());
   // The default operations need the metadata, even if the parameters are not to be checked.
   auto described = shell.agents().metadata(primitive.agent);
   Objections found =
@@ -131,13 +131,13 @@ Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const C
                 : as_flaw(Check::agent, described);
   AgentMetadata metadata = std::move(described).value_or(AgentMetadata{});
   if (clone) found.add(check_promotable(primitive, metadata, *clone));
-  if (auto good = judge(shell, call, found); !good) return tl::unexpected(good.error());
+  if (auto good = judge(shell, call, found); !good) return std::unexpected(good.error());
   drop_empty(words.parameters);
   for (AgentAction& action : metadata.actions) {
     if (clone && parse_role(action.role) == ResourceRole::unpromoted) action.role.clear();
   }
   auto operations = with_default_operations(words.operations, metadata, call.has("no-default-ops"));
-  if (!operations) return tl::unexpected(operations.error());
+  if (!operations) return std::unexpected(operations.error());
   primitive.operations = std::move(*operations);
   if (clone && primitive.agent.standard == "ocf") {
     for (Operation& operation : clone_operations(primitive, metadata, *clone, call.has("no-default-ops"))) {
@@ -181,7 +181,7 @@ Outcome<std::optional<Clone>> wanted_clone(const Invocation& call, ResourceWords
   if (!words.clone && call.has("clone")) words.clone.emplace();
   if (!words.clone) return std::optional<Clone>{};
   auto clone = clone_from(*words.clone, call.args[0], words.meta);
-  if (!clone) return tl::unexpected(clone.error());
+  if (!clone) return std::unexpected(clone.error());
   if (call.has("disabled")) clone->meta["target-role"] = "Stopped";
   return std::optional{std::move(*clone)};
 }
@@ -203,18 +203,18 @@ struct Creation {
 };
 
 Outcome<Creation> read_creation(Shell& shell, const Invocation& call) {
-  if (auto good = check_id(call.args[0], "resource"); !good) return tl::unexpected(good.error());
+  if (auto good = check_id(call.args[0], "resource"); !good) return std::unexpected(good.error());
   auto words = parse_resource_words(call.args_from(2));
-  if (!words) return tl::unexpected(words.error());
-  if (auto good = typed_operations(words->operations); !good) return tl::unexpected(good.error());
+  if (!words) return std::unexpected(words.error());
+  if (auto good = typed_operations(words->operations); !good) return std::unexpected(good.error());
   auto place = group_place(call, *words);
-  if (!place) return tl::unexpected(place.error());
+  if (!place) return std::unexpected(place.error());
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   auto clone = wanted_clone(call, *words);
-  if (!clone) return tl::unexpected(clone.error());
+  if (!clone) return std::unexpected(clone.error());
   auto primitive = build_primitive(shell, call, **view, *words, *clone);
-  if (!primitive) return tl::unexpected(primitive.error());
+  if (!primitive) return std::unexpected(primitive.error());
   return Creation{**view, std::move(*primitive), std::move(*place), std::move(*clone)};
 }
 
@@ -224,7 +224,7 @@ Outcome<std::vector<ConfigEdit>> checked_creation(Shell& shell, const Invocation
   const ClusterConfig config = earlier.empty() ? now : apply_edits(now, earlier, true).value_or(now);
   const Novelty novelty = novelty_of(asked.primitive, nullptr, call.has("disabled"));
   auto good = review_on_machines(shell, call, asked.view, config, asked.primitive, novelty);
-  if (!good) return tl::unexpected(good.error());
+  if (!good) return std::unexpected(good.error());
   if (!asked.place && !asked.clone && shell.draft == nullptr)
     warn_if_alone(shell, asked.view.effective, asked.primitive);
   std::vector<ConfigEdit> edits{CreateResource{asked.primitive, asked.place}};
@@ -237,13 +237,13 @@ Outcome<std::vector<ConfigEdit>> checked_creation(Shell& shell, const Invocation
 Outcome<std::vector<ConfigEdit>> creation_edits(Shell& shell, const Invocation& call,
                                                 const std::vector<ConfigEdit>& earlier) {
   const auto asked = read_creation(shell, call);
-  if (!asked) return tl::unexpected(asked.error());
+  if (!asked) return std::unexpected(asked.error());
   return checked_creation(shell, call, *asked, earlier);
 }
 
 Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
   auto asked = read_creation(shell, call);
-  if (!asked) return tl::unexpected(asked.error());
+  if (!asked) return std::unexpected(asked.error());
   auto& [view, primitive, place, clone] = *asked;
   const ClusterConfig& config = view.effective;
   const Primitive* now = config.primitive(primitive.id);
@@ -255,7 +255,7 @@ Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
   }
   if (known) return exists_already(shell, call, config, primitive, place);
   auto edits = checked_creation(shell, call, *asked);
-  if (!edits) return tl::unexpected(edits.error());
+  if (!edits) return std::unexpected(edits.error());
   Goal goal = goal_of(config, primitive.id);
   goal.stopped = call.has("disabled");
   return submit(shell, call, {.body = std::move(*edits), .goal = std::move(goal)});
@@ -263,11 +263,11 @@ Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
 
 Outcome<UpdateWords> parse_update_words(Shell& shell, const std::vector<std::string>& typed, std::string_view command) {
   auto words = parse_resource_words(typed);
-  if (!words) return tl::unexpected(words.error());
+  if (!words) return std::unexpected(words.error());
   if (words->clone) return usage_failure(fmt::format("'{}' does not clone", command), "duet resource clone ID");
   auto operations = typed_operations(words->operations);
-  if (!operations) return tl::unexpected(operations.error());
-  if (auto secrets = read_secrets(shell, words->parameters); !secrets) return tl::unexpected(secrets.error());
+  if (!operations) return std::unexpected(operations.error());
+  if (auto secrets = read_secrets(shell, words->parameters); !secrets) return std::unexpected(secrets.error());
   if (words->parameters.empty() && words->meta.empty() && operations->empty()) {
     return usage_failure("no changes were specified", fmt::format("duet {} --help", command));
   }
@@ -277,11 +277,11 @@ Outcome<UpdateWords> parse_update_words(Shell& shell, const std::vector<std::str
 Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
   const std::string& id = call.args[0];
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
-  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
   auto update = parse_update_words(shell, call.args_from(1), "resource update");
-  if (!update) return tl::unexpected(update.error());
+  if (!update) return std::unexpected(update.error());
   ResourceWords& words = update->words;
   if (config.clone(id) != nullptr) words.meta.merge(words.parameters);  // as pcs: a clone has nothing else
   if (words.group)
@@ -298,7 +298,7 @@ Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
     auto good =
         judge(shell, call, check_with_agent(shell, call, changed.agent, id, changed.parameters, Origin::update));
     if (good) good = review_on_machines(shell, call, **view, config, changed, novelty_of(changed, primitive));
-    if (!good) return tl::unexpected(good.error());
+    if (!good) return std::unexpected(good.error());
   }
   std::vector<ConfigEdit> edits;
   if (primitive != nullptr) edits = replace_first(*primitive, words.operations, update->operations);
@@ -310,11 +310,11 @@ Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> resource_meta(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const std::string& id = call.args[0];
-  if (auto found = need((*view)->effective, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need((*view)->effective, id, Wanted::resource); !found) return std::unexpected(found.error());
   auto meta = parse_attributes(call.args_from(1));
-  if (!meta) return tl::unexpected(meta.error());
+  if (!meta) return std::unexpected(meta.error());
   if ((*view)->effective.group(id) != nullptr) meta = with_member_order(*meta);
   std::vector<ConfigEdit> edits{UpdateResource{id, {}, with_stateless_mark((*view)->effective, std::move(*meta)), {}}};
   return submit(shell, call, {.body = std::move(edits), .goal = goal_of((*view)->effective, id)});
@@ -330,15 +330,15 @@ struct OperationChange {
 
 Outcome<OperationChange> operation_change(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const std::string& id = call.args[0];
   const ClusterConfig& config = (*view)->effective;
   const FenceDevice* device = config.device(id);
   if (device == nullptr) {
-    if (auto found = need(config, id, Wanted::primitive); !found) return tl::unexpected(found.error());
+    if (auto found = need(config, id, Wanted::primitive); !found) return std::unexpected(found.error());
   }
   auto options = parse_attributes(call.args_from(2), true);
-  if (!options) return tl::unexpected(options.error());
+  if (!options) return std::unexpected(options.error());
   return OperationChange{device != nullptr ? device->operations : config.primitive(id)->operations,
                          std::move(*options)};
 }
@@ -360,10 +360,10 @@ bool matches_options(const Operation& known, const Operation& wanted, const Attr
 
 Outcome<Exit> resource_op_add(Shell& shell, const Invocation& call) {
   auto change = operation_change(shell, call);
-  if (!change) return tl::unexpected(change.error());
+  if (!change) return std::unexpected(change.error());
   const std::string& id = call.args[0];
   auto operation = to_operation({call.args[1], std::move(change->options)});
-  if (!operation) return tl::unexpected(operation.error());
+  if (!operation) return std::unexpected(operation.error());
   const auto& existing = change->existing;
   const auto same = std::find_if(existing.begin(), existing.end(), [&](const Operation& known) {
     return known.action == operation->action && known.interval == operation->interval;
@@ -382,7 +382,7 @@ Outcome<Exit> resource_op_add(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> resource_op_delete(Shell& shell, const Invocation& call) {
   auto change = operation_change(shell, call);
-  if (!change) return tl::unexpected(change.error());
+  if (!change) return std::unexpected(change.error());
   if (change->options.contains("id")) {
     return usage_failure("operations have no ids", "select the operation by its interval");
   }
@@ -392,7 +392,7 @@ Outcome<Exit> resource_op_delete(Shell& shell, const Invocation& call) {
     return submit(shell, call, {.body = std::vector<ConfigEdit>{RemoveOperation{id, action, std::nullopt}}});
   }
   const auto wanted = to_operation({action, change->options});
-  if (!wanted) return tl::unexpected(wanted.error());
+  if (!wanted) return std::unexpected(wanted.error());
   std::vector<ConfigEdit> edits;
   for (const Operation& known : change->existing) {
     if (!matches_options(known, *wanted, change->options)) continue;

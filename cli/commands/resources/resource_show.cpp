@@ -42,14 +42,14 @@ void print_names(Shell& shell, std::string_view key, const std::vector<std::stri
 
 Outcome<Exit> resource_status(Shell& shell, const Invocation& call) {
   auto filters = take_filters(call.args, {"node"});
-  if (!filters) return tl::unexpected(filters.error());
+  if (!filters) return std::unexpected(filters.error());
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const bool old_show = call.words == "resource show" && (!filters->rest.empty() || call.has("full"));
   if (old_show) return show_config(shell, call, filters->rest, false);
   filters->rest = with_tags_expanded((*view)->effective, filters->rest);
   for (const auto& id : filters->rest) {
-    if (auto found = need((*view)->effective, id, Wanted::resource); !found) return tl::unexpected(found.error());
+    if (auto found = need((*view)->effective, id, Wanted::resource); !found) return std::unexpected(found.error());
   }
   StatusModel model = status_model(**view, plan_of(**view));
   keep_only(model, filters->rest, filters->values["node"]);
@@ -71,7 +71,7 @@ Outcome<Exit> resource_config(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> resource_failcount(Shell& shell, const Invocation& call) {
   auto filters = take_filters(call.args, {"node", "operation", "interval"});
-  if (!filters) return tl::unexpected(filters.error());
+  if (!filters) return std::unexpected(filters.error());
   if (!filters->rest.empty() && filters->rest[0] == "reset") {
     Invocation clean = call;
     clean.args.erase(clean.args.begin());
@@ -79,7 +79,7 @@ Outcome<Exit> resource_failcount(Shell& shell, const Invocation& call) {
   }
   if (!filters->rest.empty() && filters->rest[0] == "show") filters->rest.erase(filters->rest.begin());
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   std::string node = call.value("node").value_or(filters->values["node"]);
   if (filters->rest.size() > 1) {
@@ -87,10 +87,10 @@ Outcome<Exit> resource_failcount(Shell& shell, const Invocation& call) {
     filters->rest.resize(1);
   }
   if (!node.empty()) {
-    if (auto found = find_node(config, node); !found) return tl::unexpected(found.error());
+    if (auto found = find_node(config, node); !found) return std::unexpected(found.error());
   }
   for (const auto& id : filters->rest) {
-    if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+    if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
   }
   std::string text;
   std::map<std::string, std::map<std::string, std::int32_t>> counts;
@@ -160,16 +160,16 @@ Outcome<Exit> resource_agents(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> resource_describe(Shell& shell, const Invocation& call) {
   auto resolved = resolve_agent(shell.agents(), call.args[0], "this node");
-  if (!resolved) return tl::unexpected(resolved.error());
+  if (!resolved) return std::unexpected(resolved.error());
   return describe_agent(shell, call, resolved->agent);
 }
 
 Outcome<Exit> resource_relations(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   const std::string& id = call.args[0];
-  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
   if (shell.format == Format::json) {
     shell.out(relations_json(config, id));
     return Exit::ok;

@@ -22,7 +22,7 @@ namespace {
 Outcome<std::optional<NodeId>> instance_to_restart(const ClusterView& view, const std::vector<std::string>& args) {
   if (args.size() < 2) return std::optional<NodeId>{};
   auto node = find_node(view.effective, args[1]);
-  if (!node) return tl::unexpected(node.error());
+  if (!node) return std::unexpected(node.error());
   const auto nodes = active_nodes(view, primitives_of(view.effective, args[0]));
   if (std::find(nodes.begin(), nodes.end(), *node) != nodes.end()) {
     const bool has_other_instance = nodes.size() > 1 && view.effective.clone_around(args[0]) != nullptr;
@@ -63,19 +63,19 @@ void warn_of_new_failures(Shell& shell, const ClusterState& before, const std::v
 
 Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   const std::string& id = call.args[0];
-  if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
   const auto only_on = instance_to_restart(**view, call.args);
-  if (!only_on) return tl::unexpected(only_on.error());
-  if (auto good = check_enabled(config, id, "is disabled"); !good) return tl::unexpected(good.error());
+  if (!only_on) return std::unexpected(only_on.error());
+  if (auto good = check_enabled(config, id, "is disabled"); !good) return std::unexpected(good.error());
   Change stopping = disabling(shell, **view, {id}, *only_on);
   stopping.then = config;
   if (auto good = *only_on ? Outcome<void>{} : check_that_they_stop(**view, stopping, Staying::none); !good)
-    return tl::unexpected(good.error());
+    return std::unexpected(good.error());
   const auto approval = approve(shell, call, stopping);
-  if (!approval) return tl::unexpected(approval.error());
+  if (!approval) return std::unexpected(approval.error());
   if (call.has("dry-run")) return show_preview(shell, call, *approval);
   const ClusterView& before = approval->before;
   const Duration limit = approval->wait_limit;
@@ -83,18 +83,18 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   if (const auto stopped = pause->stop(stopping.based_on); !stopped) return pause->give_up(stopped.error());
   const auto started = pause->resume();
   pause.reset();
-  if (!started) return tl::unexpected(started.error());
+  if (!started) return std::unexpected(started.error());
   shell.forget_view();
   view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   if (auto good = check_enabled((*view)->effective, id, "was disabled during the restart and stays stopped"); !good) {
-    return tl::unexpected(good.error());
+    return std::unexpected(good.error());
   }
   auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id, .target = *only_on}, limit);
   if (up && *up == Exit::ok) {
     const auto served =
         call.has("wait") ? await_services(shell, call, before, approval->outlook, limit) : Outcome<void>{};
-    if (!served) return tl::unexpected(served.error());
+    if (!served) return std::unexpected(served.error());
     warn_of_new_failures(shell, before.state, stopping.goal.ids);
     shell.out(shell.format == Format::json ? result_json({.changed = true, .dry_run = false, .reply = *started})
                                            : fmt::format("{} successfully restarted\n", id));

@@ -19,7 +19,7 @@ namespace {
 /// Returns the tags in `names`, or all tags if `names` is empty.
 Outcome<Tags> named_tags(Shell& shell, const std::vector<std::string>& names) {
   const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   Tags tags = tags_of((*view)->effective);
   for (const std::string& name : names) {
     if (tags.contains(name)) continue;
@@ -31,7 +31,7 @@ Outcome<Tags> named_tags(Shell& shell, const std::vector<std::string>& names) {
 
 Outcome<Exit> store_tags(Shell& shell, const Invocation& call, const Tags& wanted) {
   const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   Tags known = tags_of(config);
   std::map<ObjectId, Attributes> changes;
@@ -40,7 +40,7 @@ Outcome<Exit> store_tags(Shell& shell, const Invocation& call, const Tags& wante
     const std::string name = std::string{tag_prefix} + tag;
     for (const ObjectId& id : known[tag]) changes[id][name] = "";
     for (std::size_t position = 0; const ObjectId& id : members) {
-      if (auto found = need(config, id, Wanted::resource); !found) return tl::unexpected(found.error());
+      if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
       if (std::ranges::count(members, id) > 1) return usage_failure(id + " is named twice", "name it once");
       changes[id][name] = std::to_string(++position);
     }
@@ -52,7 +52,7 @@ Outcome<Exit> store_tags(Shell& shell, const Invocation& call, const Tags& wante
   return submit(shell, call, {.body = std::move(edits)});
 }
 
-tl::unexpected<Failure> not_in_tag(const std::string& id, const std::string& tag) {
+std::unexpected<Failure> not_in_tag(const std::string& id, const std::string& tag) {
   return failure({.code = Exit::not_found,
                   .what = fmt::format("{} is not in the tag {}", cited(id), tag),
                   .fix = "duet tag config " + tag});
@@ -62,7 +62,7 @@ tl::unexpected<Failure> not_in_tag(const std::string& id, const std::string& tag
 
 Outcome<Exit> tag_config(Shell& shell, const Invocation& call) {
   const auto tags = named_tags(shell, call.args);
-  if (!tags) return tl::unexpected(tags.error());
+  if (!tags) return std::unexpected(tags.error());
   if (shell.format == Format::json) {
     shell.out(lists_json("duet.tags/1", "tags", *tags));
     return Exit::ok;
@@ -74,9 +74,9 @@ Outcome<Exit> tag_config(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> tag_create(Shell& shell, const Invocation& call) {
   const auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const std::string& tag = call.args[0];
-  if (auto good = check_id(tag, "tag"); !good) return tl::unexpected(good.error());
+  if (auto good = check_id(tag, "tag"); !good) return std::unexpected(good.error());
   if (need((*view)->effective, tag, Wanted::resource_or_device)) {
     return failure(
         {.code = Exit::exists, .what = tag + " is already the id of a resource", .fix = "choose another id"});
@@ -92,7 +92,7 @@ Outcome<Exit> tag_create(Shell& shell, const Invocation& call) {
 Outcome<Exit> tag_update(Shell& shell, const Invocation& call) {
   const std::string& tag = call.args[0];
   auto tags = named_tags(shell, {tag});
-  if (!tags) return tl::unexpected(tags.error());
+  if (!tags) return std::unexpected(tags.error());
   if (call.has("before") && call.has("after")) return usage_failure("--before and --after exclude each other");
   const auto neighbour = call.value(call.has("before") ? "before" : "after");
   std::vector<ObjectId>& members = tags->at(tag);
@@ -119,7 +119,7 @@ Outcome<Exit> tag_update(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> tag_delete(Shell& shell, const Invocation& call) {
   auto tags = named_tags(shell, call.args);
-  if (!tags) return tl::unexpected(tags.error());
+  if (!tags) return std::unexpected(tags.error());
   for (auto& [tag, members] : *tags) members.clear();
   return store_tags(shell, call, *tags);
 }

@@ -51,7 +51,7 @@ Outcome<Exit> show(Shell& shell, std::string_view kind, const std::map<std::stri
 /// Whole numbers, as pcs wants them; an empty value removes one.
 Outcome<Attributes> parse_amounts(const std::vector<std::string>& words) {
   auto typed = parse_attributes(words);
-  if (!typed) return tl::unexpected(typed.error());
+  if (!typed) return std::unexpected(typed.error());
   Attributes amounts;
   for (const auto& [name, value] : *typed) {
     std::string_view digits = value;
@@ -85,15 +85,15 @@ Outcome<Exit> store(Shell& shell, const Invocation& call, const Attributes& amou
 
 Outcome<Exit> resource_utilization(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   const std::string id = call.args.empty() ? "" : call.args[0];
   if (!id.empty()) {
-    if (auto found = need(config, id, Wanted::primitive); !found) return tl::unexpected(found.error());
+    if (auto found = need(config, id, Wanted::primitive); !found) return std::unexpected(found.error());
   }
   if (call.args.size() > 1) {
     auto amounts = parse_amounts(call.args_from(1));
-    if (!amounts) return tl::unexpected(amounts.error());
+    if (!amounts) return std::unexpected(amounts.error());
     return store(shell, call, *amounts, UpdateResource{id, {}, *amounts, {}});
   }
   std::map<std::string, Attributes> owners;
@@ -106,17 +106,17 @@ Outcome<Exit> resource_utilization(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> node_utilization(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return tl::unexpected(view.error());
+  if (!view) return std::unexpected(view.error());
   const ClusterConfig& config = (*view)->effective;
   std::vector<NodeId> nodes;
   if (!call.args.empty()) {
     auto node = find_node(config, call.args[0]);
-    if (!node) return tl::unexpected(node.error());
+    if (!node) return std::unexpected(node.error());
     nodes = {*node};
   }
   if (call.args.size() > 1) {
     auto amounts = parse_amounts(call.args_from(1));
-    if (!amounts) return tl::unexpected(amounts.error());
+    if (!amounts) return std::unexpected(amounts.error());
     return store(shell, call, *amounts, SetNodeAttributes{nodes, *amounts});
   }
   std::map<std::string, Attributes> owners;

@@ -64,7 +64,7 @@ std::vector<NodeId> ConfigReplicator::required_nodes() const {
 }
 
 Result<ClusterConfig> ConfigReplicator::edited_by(const AdminRequest& request) const {
-  if (auto obstacle = config_.commit_obstacle()) return tl::unexpected{std::move(*obstacle)};
+  if (auto obstacle = config_.commit_obstacle()) return std::unexpected{std::move(*obstacle)};
   const ConfigEntry& base = config_.entry();
   if (request.based_on && *request.based_on != base.position) {
     return fail(Errc::refused, "the configuration was changed in the meantime", {},
@@ -75,7 +75,7 @@ Result<ClusterConfig> ConfigReplicator::edited_by(const AdminRequest& request) c
     if (const auto fallback = fallback_after(request); fallback && *fallback != base.unconfirmed->before)
       return base.config;
   }
-  if (auto obstacle = edited ? running_obstacle(*edited) : std::nullopt) return tl::unexpected{std::move(*obstacle)};
+  if (auto obstacle = edited ? running_obstacle(*edited) : std::nullopt) return std::unexpected{std::move(*obstacle)};
   return edited;
 }
 

@@ -22,7 +22,7 @@ Result<void> refuse(const char* what, std::string why) {
 /// corosync's own default is to encrypt nothing: a file that leaves it to that is a mistake, not a choice (V22).
 Result<void> check_corosync_conf(std::string_view text) {
   const auto conf = setup::read_conf(text);
-  if (!conf) return tl::unexpected{conf.error()};
+  if (!conf) return std::unexpected{conf.error()};
   if (auto good = setup::check_installable(*conf); !good) return good;
   const std::string* const transport = setup::find_option(*conf, "totem.transport");
   if (transport != nullptr && *transport != "knet") return {};  // the others cannot encrypt

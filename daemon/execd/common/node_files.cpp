@@ -86,7 +86,7 @@ Result<void> for_each_place(const std::string& etc, Act act) {
   for (const KeptFile& place : kept_places) {
     const auto directory = DurableDirectory::open(etc, place.directory);
     if (!directory && is_missing(directory.error())) continue;
-    if (!directory) return tl::unexpected{directory.error()};
+    if (!directory) return std::unexpected{directory.error()};
     if (Result<void> done = act(*directory, place); !done) return done;
   }
   return {};
@@ -101,7 +101,7 @@ Result<DurableDirectory> NodeFiles::own() const {
 Result<void> NodeFiles::finish() const {
   const auto own_files = DurableDirectory::open(lib_, own_directory);
   if (!own_files && is_missing(own_files.error())) return {};
-  if (!own_files) return tl::unexpected{own_files.error()};
+  if (!own_files) return std::unexpected{own_files.error()};
   if (own_files->has("switching")) {
     if (auto done = finish_switch(*own_files); !done) return done;
   }
@@ -124,7 +124,7 @@ Result<void> NodeFiles::stage(const StageFiles& order) const {
   }
   if (auto finished = finish(); !finished) return finished;
   const auto own_files = own();
-  if (!own_files) return tl::unexpected{own_files.error()};
+  if (!own_files) return std::unexpected{own_files.error()};
   // First the record goes, and it comes back last: while there is one, its files are complete.
   if (auto gone = own_files->remove("staged"); !gone) return gone;
   // Whoever stages a change once more wants its new files, and not to hear that it is in force.
@@ -137,7 +137,7 @@ Result<void> NodeFiles::stage(const StageFiles& order) const {
     const KeptFile& place = place_of(file.kind);
     const auto directory = DurableDirectory::make(etc_, place.directory, 0755);
     done = directory ? directory->write(staged_name(place), file.content.view(), place.mode)
-                     : Result<void>{tl::unexpected{directory.error()}};
+                     : Result<void>{std::unexpected{directory.error()}};
   }
   if (done) done = own_files->write("staged", order.change, 0600);
   if (!done) static_cast<void>(remove_staged());
@@ -147,7 +147,7 @@ Result<void> NodeFiles::stage(const StageFiles& order) const {
 Result<void> NodeFiles::switch_over(const std::string& change) const {
   if (auto finished = finish(); !finished) return finished;
   const auto own_files = own();
-  if (!own_files) return tl::unexpected{own_files.error()};
+  if (!own_files) return std::unexpected{own_files.error()};
   if (own_files->read("switched", change_size).value_or("") == change) return {};
   if (own_files->read("staged", change_size).value_or("") != change) {
     return fail(Errc::not_found, "the change cannot take effect", "its files are not staged on this machine",
@@ -180,7 +180,7 @@ Result<void> NodeFiles::finish_switch(const DurableDirectory& own_files) const {
 Result<void> NodeFiles::drop(const std::string& change) const {
   if (auto finished = finish(); !finished) return finished;
   const auto own_files = own();
-  if (!own_files) return tl::unexpected{own_files.error()};
+  if (!own_files) return std::unexpected{own_files.error()};
   if (own_files->read("switched", change_size).value_or("") == change) {
     return fail(Errc::refused, "the change cannot be dropped", "it is already in effect");
   }
@@ -193,9 +193,9 @@ Result<FileState> NodeFiles::read(FileKind kind, bool with_key) const {
   const KeptFile& place = place_of(kind);
   const auto directory = DurableDirectory::open(etc_, place.directory);
   auto content = directory ? directory->read(place.name, file_size_max(kind))
-                           : Result<std::string>{tl::unexpected{directory.error()}};
+                           : Result<std::string>{std::unexpected{directory.error()}};
   if (!content && is_missing(content.error())) return FileState{};
-  if (!content) return tl::unexpected{content.error()};
+  if (!content) return std::unexpected{content.error()};
   FileState state{true, {}, to_hex(sha256(as_bytes(*content)))};
   if (with_key || kind == FileKind::corosync_conf) {
     state.content = std::move(*content);
@@ -207,17 +207,17 @@ Result<FileState> NodeFiles::read(FileKind kind, bool with_key) const {
 
 Result<void> NodeFiles::add_secrets(const AddSecrets& order, const AskSecretUse& ask_use) const {
   const auto kept = read(FileKind::agent_secrets, true);
-  if (!kept) return tl::unexpected{kept.error()};
+  if (!kept) return std::unexpected{kept.error()};
   const OfferedSecrets offer{order.lines.view(), order.spare.view(), references_in(order.held)};
   const auto added = duet::add_secrets(kept->content.view(), offer, file_size_max(FileKind::agent_secrets), ask_use);
-  if (!added) return tl::unexpected{added.error()};
+  if (!added) return std::unexpected{added.error()};
   if (added->file != kept->content) {
     const KeptFile& place = place_of(FileKind::agent_secrets);
     const auto directory = DurableDirectory::make(etc_, place.directory, 0755);
-    if (!directory) return tl::unexpected{directory.error()};
+    if (!directory) return std::unexpected{directory.error()};
     if (auto written = directory->write(place.name, added->file.view(), place.mode); !written) return written;
   }
-  if (added->lack) return tl::unexpected{*added->lack};
+  if (added->lack) return std::unexpected{*added->lack};
   return {};
 }
 
@@ -232,10 +232,10 @@ Result<void> NodeFiles::drop_kept_state(const DurableDirectory& own_files) const
 
 Result<void> NodeFiles::keep_state(const DurableDirectory& own_files) const {
   const auto state = DurableDirectory::open(lib_, state_directory);
-  if (!state && !is_missing(state.error())) return tl::unexpected{state.error()};
+  if (!state && !is_missing(state.error())) return std::unexpected{state.error()};
   if (state) {
     const auto kept = DurableDirectory::make(own_files.path(), state_kept, 0700);
-    if (!kept) return tl::unexpected{kept.error()};
+    if (!kept) return std::unexpected{kept.error()};
     if (auto moved = state->move_all(*kept); !moved) return moved;
   }
   return {};
@@ -243,7 +243,7 @@ Result<void> NodeFiles::keep_state(const DurableDirectory& own_files) const {
 
 Result<void> NodeFiles::retire_state() const {
   const auto own_files = own();
-  if (!own_files) return tl::unexpected{own_files.error()};
+  if (!own_files) return std::unexpected{own_files.error()};
   if (auto cleared = drop_kept_state(*own_files); !cleared) return cleared;
   return keep_state(*own_files);
 }
@@ -251,7 +251,7 @@ Result<void> NodeFiles::retire_state() const {
 Result<void> NodeFiles::destroy() const {
   if (auto finished = finish(); !finished) return finished;
   const auto own_files = own();
-  if (!own_files) return tl::unexpected{own_files.error()};
+  if (!own_files) return std::unexpected{own_files.error()};
   if (auto cleared = drop_kept_state(*own_files); !cleared) return cleared;
   if (auto begun = own_files->write("destroying", "", 0600); !begun) return begun;
   return finish_destroy(*own_files);
@@ -263,7 +263,7 @@ Result<void> NodeFiles::finish_destroy(const DurableDirectory& own_files) const 
     const KeptFile& place = place_of(kind);
     const auto directory = DurableDirectory::open(etc_, place.directory);
     if (!directory && is_missing(directory.error())) continue;
-    if (!directory) return tl::unexpected{directory.error()};
+    if (!directory) return std::unexpected{directory.error()};
     if (!directory->has(place.name)) continue;
     if (auto moved = directory->rename(place.name, previous_name(place)); !moved) return moved;
   }

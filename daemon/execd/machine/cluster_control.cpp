@@ -114,7 +114,7 @@ ClusterControl::Step ClusterControl::start(const char* service) {
         Error full = error;
         if (!words.empty()) full.why += "; it logged: " + words;
         full.fix = "see journalctl for the full log, fix the cause and start it again";
-        done(tl::unexpected{std::move(full)});
+        done(std::unexpected{std::move(full)});
       });
     });
   };

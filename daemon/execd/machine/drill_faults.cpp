@@ -61,7 +61,7 @@ Result<AgentFile> find_nft(const std::string& directory) {
 void run_nft(const std::string& directory, const std::string& rules) {
   const auto program = find_nft(directory);
   const auto ran =
-      program ? run_to_end({.command = {program->path, "-f", "-"}, .input = rules}) : tl::unexpected{program.error()};
+      program ? run_to_end({.command = {program->path, "-f", "-"}, .input = rules}) : std::unexpected{program.error()};
   if (!ran) return log::write(log::Level::error, "drill: " + ran.error().what);
   if (!ran->end.succeeded()) log::write(log::Level::error, "crash test: nft " + ending_text(ran->end));
 }
@@ -161,7 +161,7 @@ Result<void> DrillFaults::check(const CauseFault& order) const {
   }
   if (order.fault != DrillFault::network) return {};
   const auto program = find_nft(settings_.fence_directory);
-  return program ? Result<void>{} : Result<void>{tl::unexpected{program.error()}};
+  return program ? Result<void>{} : Result<void>{std::unexpected{program.error()}};
 }
 
 void DrillFaults::answer(const CauseFault& order, const Result<void>& result, const Done& done) {

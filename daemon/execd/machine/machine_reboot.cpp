@@ -32,7 +32,7 @@ Result<void> check_reboot(const RebootMachine& order, const Settings& settings) 
 void ask_logind(Loop& loop, units::UnitManager& units, Result<void> (*with_logind)(),
                 const std::function<void()>& without, const ClusterControl::Done& done) {
   units.query("systemd-logind.service", [&loop, with_logind, without, done](const Result<units::UnitState>& logind) {
-    if (!logind && logind.error().code != Errc::not_found) return done(tl::unexpected{logind.error()});
+    if (!logind && logind.error().code != Errc::not_found) return done(std::unexpected{logind.error()});
     if (!logind || logind->active_state == "inactive" || logind->active_state == "failed") return without();
     const bool taken =
         start_detached([&loop, with_logind, done] { loop.post([done, answer = with_logind()] { done(answer); }); });
@@ -42,12 +42,12 @@ void ask_logind(Loop& loop, units::UnitManager& units, Result<void> (*with_login
 
 void reboot_without_duetd(Loop& loop, units::UnitManager& units, const ClusterControl::Done& done) {
   units.query(duetd_unit, [&loop, &units, done](const Result<units::UnitState>& duetd) {
-    if (!duetd) return done(tl::unexpected{duetd.error()});
+    if (!duetd) return done(std::unexpected{duetd.error()});
     if (duetd->has_job || (duetd->active_state != "inactive" && duetd->active_state != "failed"))
       return done(fail(Errc::refused, "the cluster has been started again on this node"));
     const auto through_systemd = [&units, done] {
       units.begin_job(units::JobKind::start_for_good, "reboot.target",
-                      [done](const Result<std::string>& job) { done(job.map([](const std::string&) {})); });
+                      [done](const Result<std::string>& job) { done(job.transform([](const std::string&) {})); });
     };
     ask_logind(loop, units, units::reboot_through_logind, through_systemd, done);
   });

@@ -13,19 +13,19 @@ Result<FileState> read_own_report(const ReadReport& order, const Settings& setti
   constexpr const char* name = "report.tar.gz";
   constexpr std::size_t report_max = 32UL * 1024 * 1024;
   const auto directory = DurableDirectory::make(settings.lib_directory, "duet-execd", 0700);
-  if (!directory) return tl::unexpected{directory.error()};
+  if (!directory) return std::unexpected{directory.error()};
   if (order.offset == 0) {
     ServiceTest call{.command = {"/usr/bin/duet", "report", "--this-node", "--overwrite",
                                  directory->path() + '/' + name, fmt::format("--from=@{}", order.from_ms / 1000)},
                      .limit = 2min};
     if (order.to_ms != 0) call.command.push_back(fmt::format("--to=@{}", order.to_ms / 1000 + 1));
     if (const auto made = run_service_test(call, [](std::string_view) { return false; }); !made)
-      return tl::unexpected{made.error()};
+      return std::unexpected{made.error()};
   }
   const auto whole = directory->read(name, report_max);
   const std::string part = whole && order.offset < whole->size() ? whole->substr(order.offset, transfer_size_max) : "";
   if (part.size() < transfer_size_max) static_cast<void>(directory->remove(name));
-  if (!whole) return tl::unexpected{whole.error()};
+  if (!whole) return std::unexpected{whole.error()};
   return FileState{true, part, {}};
 }
 

@@ -51,7 +51,7 @@ const char* reason_of(const ProcessEnd& end) {
 }
 
 /// The reason is for our log: duet-admind tells strangers none.
-tl::unexpected<Error> cannot_check(const Error& error) {
+std::unexpected<Error> cannot_check(const Error& error) {
   log::write(log::Level::error, "cannot check passwords: " + error.what);
   return fail(Errc::not_permitted, "the password cannot be checked", error.what);
 }
@@ -64,7 +64,7 @@ void PasswordCheck::ask(const CheckPassword& question, Done done) {
   const auto password = pipe_with(question.password.view());
   SpawnRequest request{program_, {program_, question.user}, {"PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C"}, {}};
   if (password) request.descriptors = {{0, password->get()}};
-  auto child = password ? spawn(request) : Result<Child>{tl::unexpected{password.error()}};
+  auto child = password ? spawn(request) : Result<Child>{std::unexpected{password.error()}};
   if (!child) return done(cannot_check(child.error()));
   const auto asked = std::make_shared<Question>(Question{std::move(*child), {}, nullptr});
   asked->limit = std::make_unique<Timer>(

@@ -40,7 +40,7 @@ using PathSet = std::set<fs::path>;
 /// Each entry of a copied directory costs a mount.
 constexpr std::size_t copied_entries_max = 2000;
 
-tl::unexpected<Error> unconfined(std::string_view step) {
+std::unexpected<Error> unconfined(std::string_view step) {
   const std::string reason = std::generic_category().message(errno);
   return fail(Errc::refused, fmt::format("the test cannot {}: {}", step, reason));
 }
@@ -215,7 +215,7 @@ Result<ProgramEnd> run_confined_once(const ServiceTest& test, const PathSet& wri
   Result<ProgramEnd> end = fail(Errc::busy, "the machine has no thread left for the test");
   std::thread thread = start_thread([&] {
     const auto entered = ConfinedThread{test}.enter(written);
-    end = entered ? run_test_program(test) : tl::unexpected{entered.error()};
+    end = entered ? run_test_program(test) : std::unexpected{entered.error()};
   });
   if (thread.joinable()) thread.join();
   return end;

@@ -24,7 +24,7 @@ Result<bool> is_dlm_stalled(unsigned port, const ReadinessMachine& machine) {
     if (other.established && (other.local_port == port || other.port == port))
       most_retransmissions = std::max<unsigned>(most_retransmissions.value_or(0), other.retransmissions);
   });
-  if (!listed) return tl::unexpected{listed.error()};
+  if (!listed) return std::unexpected{listed.error()};
   return !most_retransmissions || *most_retransmissions >= retransmissions_of_a_stall;
 }
 

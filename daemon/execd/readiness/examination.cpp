@@ -351,13 +351,13 @@ class Examiner {
   }
 
   Result<std::vector<std::string>> listed_test(const std::string& name) {
-    if (!list()) return tl::unexpected{list().error()};
+    if (!list()) return std::unexpected{list().error()};
     if (list()->tests.contains(name)) return list()->tests.at(name);
     return fail(Errc::not_found, fmt::format("{} has no line 'test {} PROGRAM'", readiness_list_path, name));
   }
 
   Result<std::string> listed_file(const ReadinessSubject& subject, const std::string& name) {
-    if (!list()) return tl::unexpected{list().error()};
+    if (!list()) return std::unexpected{list().error()};
     if (list()->files.contains(name)) return list()->files.at(name);
     if (std::string path = path_of_ready_file(list()->places, subject.agent, name); !path.empty()) return path;
     return fail(Errc::not_found, fmt::format("{} has no line 'file {} PATH'", readiness_list_path, name));

@@ -139,7 +139,7 @@ Result<ProgramEnd> run_test_program(const ServiceTest& test) {
   };
   if (undead->has(test.command)) return timed_out();
   const auto program = open_agent(path.parent_path(), path.filename());
-  if (!program) return tl::unexpected{program.error()};
+  if (!program) return std::unexpected{program.error()};
   std::vector<std::string> environment{"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C"};
   for (const auto& [name, value] : test.variables) environment.push_back(fmt::format("{}={}", name, value));
   auto ran = run_to_end({.program = program->path,
@@ -149,7 +149,7 @@ Result<ProgramEnd> run_test_program(const ServiceTest& test) {
                          .errors = StandardError::with_output,
                          .output_max = output_max,
                          .account = test.account});
-  if (!ran) return tl::unexpected{ran.error()};
+  if (!ran) return std::unexpected{ran.error()};
   if (ran->undead) undead->add(test.command, std::move(ran->undead));
   if (ran->end.how == Ending::timed_out) return timed_out();
   if (ran->end.how != Ending::exited) return fail(Errc::backend, path.string() + ' ' + ending_text(ran->end));
@@ -158,7 +158,7 @@ Result<ProgramEnd> run_test_program(const ServiceTest& test) {
 
 Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse) {
   const auto end = test.software == Software::other ? run_test_program(test) : run_confined(test);
-  if (!end) return tl::unexpected{end.error()};
+  if (!end) return std::unexpected{end.error()};
   const auto complaint = end->exit_code == 0 ? std::nullopt : first_complaint(test.software, end->output, excuse);
   if (!complaint) return {};
   return fail(Errc::invalid_config,

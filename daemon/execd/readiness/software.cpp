@@ -58,7 +58,7 @@ bool only_has_servers_name(const std::filesystem::path& program) {
   return magic != "\177ELF" || !real.filename().string().starts_with(program.filename().string());
 }
 
-tl::unexpected<Error> no_test(std::string why) {
+std::unexpected<Error> no_test(std::string why) {
   return fail(Errc::not_found, std::move(why));
 }
 

@@ -173,7 +173,9 @@ class VolumeGroup {
 
   [[nodiscard]] Result<std::string> lvm(std::vector<std::string> words) const {
     words.insert(words.begin(), machine_.program_directory + "/lvm");
-    return machine_.run({Software::other, std::move(words)}).map([](const ProgramEnd& end) { return end.output; });
+    return machine_.run({Software::other, std::move(words)}).transform([](const ProgramEnd& end) {
+      return end.output;
+    });
   }
 
   const ReadinessSubject& subject_;

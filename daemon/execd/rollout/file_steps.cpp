@@ -33,20 +33,21 @@ Result<std::optional<SecretText>> present_content(const std::string& path) {
   auto read = read_without_links(path);
   if (read) return std::optional{SecretText{std::move(*read)}};
   if (read.error().code == Errc::not_found) return std::nullopt;
-  return tl::unexpected{read.error()};
+  return std::unexpected{read.error()};
 }
 
 /// Empty if there is no such file.
 Result<std::string> digest_of_file(const std::string& path) {
-  return present_content(path).map([](const auto& content) { return content ? content_digest(content->view()) : ""; });
+  return present_content(path).transform(
+      [](const auto& content) { return content ? content_digest(content->view()) : ""; });
 }
 
 /// Returns what it has done, for people.
 Result<std::string> write_target(const std::string& path, const std::optional<SecretText>& old,
                                  const SecretText& content) {
-  if (!old) return add_file(path, content.view()).map([&] { return "added " + path; });
+  if (!old) return add_file(path, content.view()).transform([&] { return "added " + path; });
   if (*old == content) return "already has " + path;
-  return swap_file(path, content.view()).map([&] { return "replaced " + path; });
+  return swap_file(path, content.view()).transform([&] { return "replaced " + path; });
 }
 
 std::string record_name(const char* stage, std::size_t index) {
@@ -55,7 +56,7 @@ std::string record_name(const char* stage, std::size_t index) {
 
 Result<void> remove_records(const std::string& lib_directory, const char* stage) {
   const auto directory = DurableDirectory::open(lib_directory, record_directory);
-  auto removed = directory ? directory->remove(stage) : tl::unexpected{directory.error()};
+  auto removed = directory ? directory->remove(stage) : std::unexpected{directory.error()};
   for (std::size_t index = 1; removed && index < ListedContent::files_max; ++index)
     static_cast<void>(directory->remove(record_name(stage, index)));  // without the first, it is ignored
   return removed;
@@ -83,18 +84,18 @@ Result<FileState> FileSteps::take(const ChangeFile& order) {
   if (order.step == FileStep::keep || order.step == FileStep::restore) {
     const Records records = records_of(stage_tried);
     if (records.empty() || records.front().change != order.change) return FileState{};
-    return (order.step == FileStep::keep ? keep(stage_tried) : undo(stage_tried)).map([] { return FileState{}; });
+    return (order.step == FileStep::keep ? keep(stage_tried) : undo(stage_tried)).transform([] { return FileState{}; });
   }
   if (order.step == FileStep::drop && tested_ && tested_->change == order.change) tested_.reset();
   const std::vector<std::string> names = names_of_files(listed_contents(order));
   const auto list = list_allowing(list_path_, names);
-  const auto report = list ? step(order, *list) : tl::unexpected{list.error()};
-  if (!report) return tl::unexpected{report.error()};
+  const auto report = list ? step(order, *list) : std::unexpected{list.error()};
+  if (!report) return std::unexpected{report.error()};
   FileState state{true, report->words, {}, {}, report->doubts};
   state.doubts.resize(std::min(state.doubts.size(), RolloutDoubt::doubts_max));
   for (const std::string& name : names) {
     const auto digest = digest_of_file(list->files.at(name));
-    if (!digest) return tl::unexpected{digest.error()};
+    if (!digest) return std::unexpected{digest.error()};
     state.digests.push_back(*digest);
   }
   state.sha256 = state.digests.front();
@@ -102,7 +103,7 @@ Result<FileState> FileSteps::take(const ChangeFile& order) {
 }
 
 Result<StepReport> FileSteps::step(const ChangeFile& order, const ReadinessList& list) {
-  if (order.step == FileStep::drop) return restore_untried().map([] { return StepReport{}; });
+  if (order.step == FileStep::drop) return restore_untried().transform([] { return StepReport{}; });
   if (!unfinished().empty()) {
     return fail(Errc::busy, "an earlier roll-out has not ended on this node",
                 "it ends by itself once both nodes answer", "duet status");
@@ -112,7 +113,7 @@ Result<StepReport> FileSteps::step(const ChangeFile& order, const ReadinessList&
   const std::vector<ListedContent> files = listed_contents(order);
   for (const ListedContent& file : files) {
     const std::filesystem::path directory = std::filesystem::path{list.files.at(file.name)}.parent_path();
-    if (auto good = check_target(list, file); !good) return tl::unexpected{good.error()};
+    if (auto good = check_target(list, file); !good) return std::unexpected{good.error()};
     if (!open_without_links(directory)) {
       return fail(Errc::not_found, fmt::format("the directory {} does not exist", directory.string()),
                   "a roll-out adds only files", "create it on both nodes");
@@ -129,12 +130,12 @@ Result<StepReport> FileSteps::install(const ChangeFile& order, const ReadinessLi
     return fail(Errc::busy, "the roll-out was interrupted, or another one has begun", "", "try again");
   const std::vector<ListedContent> files = listed_contents(*std::exchange(tested_, std::nullopt));
   const auto directory = DurableDirectory::make(lib_directory_, record_directory, 0700);
-  if (!directory) return tl::unexpected{directory.error()};
+  if (!directory) return std::unexpected{directory.error()};
   std::vector<std::optional<SecretText>> olds;
   for (const ListedContent& file : files) {
-    if (auto good = check_target(list, file); !good) return tl::unexpected{good.error()};
+    if (auto good = check_target(list, file); !good) return std::unexpected{good.error()};
     auto old = present_content(list.files.at(file.name));
-    if (!old) return tl::unexpected{old.error()};
+    if (!old) return std::unexpected{old.error()};
     olds.push_back(std::move(*old));
   }
   Result<void> done;
@@ -149,14 +150,14 @@ Result<StepReport> FileSteps::install(const ChangeFile& order, const ReadinessLi
   std::vector<std::string> words;
   for (std::size_t index = 0; done && index < files.size(); ++index) {
     const auto written = write_target(list.files.at(files[index].name), olds[index], files[index].content);
-    done = written.map([&](const std::string& said) { words.push_back(said); });
+    done = written.transform([&](const std::string& said) { words.push_back(said); });
   }
-  auto report = done ? users_.reload(list, names_of_files(files), true) : tl::unexpected{done.error()};
+  auto report = done ? users_.reload(list, names_of_files(files), true) : std::unexpected{done.error()};
   if (report) report = unless_doubted(std::move(*report), order.guarded);
   if (report) {
     done = order.step == FileStep::install_first ? directory->rename(stage_trying, stage_tried) : keep(stage_trying);
     if (done) return StepReport{fmt::format("{}{}", fmt::join(words, ", "), report->words), report->doubts};
-    report = tl::unexpected{done.error()};
+    report = std::unexpected{done.error()};
   }
   if (const auto undone = undo(stage_trying); !undone) {
     report.error().what += "; then " + undone.error().what;
@@ -167,11 +168,11 @@ Result<StepReport> FileSteps::install(const ChangeFile& order, const ReadinessLi
 
 Result<FileState> FileSteps::supply(const ListedContent& file) {
   const auto list = list_allowing(list_path_, {file.name}, true);
-  if (!list) return tl::unexpected{list.error()};
+  if (!list) return std::unexpected{list.error()};
   const std::filesystem::path path = list->files.at(file.name);
-  if (auto good = check_target(*list, file); !good) return tl::unexpected{good.error()};
+  if (auto good = check_target(*list, file); !good) return std::unexpected{good.error()};
   const auto old = present_content(path);
-  if (!old) return tl::unexpected{old.error()};
+  if (!old) return std::unexpected{old.error()};
   const std::string digest = content_digest(file.content.view());
   Result<void> ready;
   if (!*old) {
@@ -179,10 +180,10 @@ Result<FileState> FileSteps::supply(const ListedContent& file) {
   } else if (**old != file.content) {
     const auto directory = DurableDirectory::make(lib_directory_, record_directory, 0700);
     ready = directory ? keep_replaced_files(directory->path(), {{file.name, digest, (*old)->view()}})
-                      : tl::unexpected{directory.error()};
+                      : std::unexpected{directory.error()};
   }
-  if (!ready) return tl::unexpected{ready.error()};
-  return write_target(path, *old, file.content).map([&](const std::string& said) {
+  if (!ready) return std::unexpected{ready.error()};
+  return write_target(path, *old, file.content).transform([&](const std::string& said) {
     return FileState{true, said, digest, {digest}};
   });
 }
@@ -202,7 +203,7 @@ Result<void> FileSteps::keep(const char* stage) {
 Result<void> FileSteps::put_back(const Records& records) {
   for (const Record& record : records) {
     const auto digest = digest_of_file(record.path);
-    if (!digest && digest.error().code == Errc::backend) return tl::unexpected{digest.error()};
+    if (!digest && digest.error().code == Errc::backend) return std::unexpected{digest.error()};
     if (digest != record.sha256 || (!record.is_added && digest == content_digest(record.old.view()))) continue;
     if (auto back = record.is_added ? remove_file(record.path) : swap_file(record.path, record.old.view()); !back)
       return back;
@@ -221,7 +222,7 @@ Result<void> FileSteps::undo(const char* stage) {
   if (reloaded || reloaded.error().code != Errc::busy) {
     if (auto removed = remove_records(lib_directory_, stage); !removed) return removed;
   }
-  return reloaded.map([](const StepReport& /*report*/) {});
+  return reloaded.transform([](const StepReport& /*report*/) {});
 }
 
 Result<void> FileSteps::restore_untried() {

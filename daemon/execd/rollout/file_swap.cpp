@@ -26,7 +26,7 @@ namespace {
 
 constexpr const char* swap_name = ".duet-rollout";
 
-tl::unexpected<Error> swap_error(const char* verb, const std::string& path) {
+std::unexpected<Error> swap_error(const char* verb, const std::string& path) {
   const std::string reason = std::generic_category().message(errno);
   return fail(Errc::storage, fmt::format("cannot {} {}: {}", verb, path, reason));
 }
@@ -73,7 +73,7 @@ Result<void> mount_over(const std::string& path, std::string_view content, const
       return swap_error("make room for the test of", path);
     return add_file(path, content);
   }
-  if (!target) return tl::unexpected{target.error()};
+  if (!target) return std::unexpected{target.error()};
   // In a file system of its own, a rejected key reaches no disk.
   const std::string draft = scratch + '/' + swap_name;
   if (mount("tmpfs", scratch.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, "mode=0700") != 0 ||
@@ -90,7 +90,7 @@ Result<void> swap_file(const std::string& path, std::string_view content) {
   const std::filesystem::path parts{path};
   const auto old = open_without_links(parts);
   const auto parent = open_without_links(parts.parent_path());
-  if (!old || !parent) return tl::unexpected{old ? parent.error() : old.error()};
+  if (!old || !parent) return std::unexpected{old ? parent.error() : old.error()};
   // Include patterns skip a draft whose name begins with a dot.
   const FileWrite how{.draft = swap_name, .finish = [&](int draft) { return copy_attributes(*old, draft); }};
   if (!write_like(*old, parent->get(), parts.filename(), content, how)) return swap_error("replace", path);
@@ -99,7 +99,7 @@ Result<void> swap_file(const std::string& path, std::string_view content) {
 
 Result<void> add_file(const std::filesystem::path& path, std::string_view content) {
   const auto parent = open_without_links(path.parent_path());
-  if (!parent) return tl::unexpected{parent.error()};
+  if (!parent) return std::unexpected{parent.error()};
   const FileWrite how{
       .owner = std::pair<uid_t, gid_t>{0, 0}, .overwrite = false, .draft = swap_name, .finish = [](int draft) {
         fremovexattr(draft, "system.posix_acl_access");  // inherited from the directory
@@ -112,7 +112,7 @@ Result<void> add_file(const std::filesystem::path& path, std::string_view conten
 
 Result<void> remove_file(const std::filesystem::path& path) {
   const auto parent = open_without_links(path.parent_path());
-  if (!parent) return tl::unexpected{parent.error()};
+  if (!parent) return std::unexpected{parent.error()};
   const UniqueFd directory{openat(parent->get(), ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
   if (!directory || unlinkat(directory.get(), path.filename().c_str(), 0) != 0 || fsync(directory.get()) != 0)
     return swap_error("remove", path);
@@ -122,10 +122,10 @@ Result<void> remove_file(const std::filesystem::path& path) {
 Result<void> make_directories(const std::filesystem::path& path) {
   const auto present = open_without_links(path);
   if (present) return {};
-  if (present.error().code != Errc::not_found) return tl::unexpected{present.error()};
+  if (present.error().code != Errc::not_found) return std::unexpected{present.error()};
   if (auto above = make_directories(path.parent_path()); !above) return above;
   const auto parent = open_without_links(path.parent_path());
-  if (!parent) return tl::unexpected{parent.error()};
+  if (!parent) return std::unexpected{parent.error()};
   if (mkdirat(parent->get(), path.filename().c_str(), 0700) != 0) return swap_error("create", path);
   const UniqueFd made{openat(parent->get(), path.filename().c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)};
   if (!made || fchmod(made.get(), 0755) != 0) return swap_error("create", path);

@@ -77,7 +77,7 @@ Result<ReadinessList> list_allowing(const std::string& list_path, const std::vec
     }
     add_target(*list, name, path);
     if (auto allowed = check_permission(*list, list_path, name, with_keys); !allowed)
-      return tl::unexpected{allowed.error()};
+      return std::unexpected{allowed.error()};
     if (!paths.insert(path).second)
       return fail(Errc::refused, "the roll-out has two contents for " + path, "", "name each file once");
   }
@@ -89,7 +89,7 @@ Result<void> check_target(const ReadinessList& list, const ListedContent& file) 
   const bool has_line = list.replaceable.contains(file.name);
   const FilePlace* consent = consent_for(list.places, normal_path(path));
   const bool is_key = !has_line && consent != nullptr && consent->kind == PlaceKind::keys;
-  auto present = (has_line ? read_without_links(path) : read_plain_file(path)).map([](std::string content) {
+  auto present = (has_line ? read_without_links(path) : read_plain_file(path)).transform([](std::string content) {
     return SecretText{std::move(content)};
   });
   const bool is_new = !present && present.error().code == Errc::not_found && consent != nullptr;
@@ -97,7 +97,7 @@ Result<void> check_target(const ReadinessList& list, const ListedContent& file) 
     present.error().why = has_line ? "a line allows a roll-out to replace only a file that exists, and follows no link"
                                    : "a roll-out writes only plain files: no link, no program, and through no link";
     present.error().fix = "on both nodes, give the service a plain file, and roll that out by its real path";
-    return tl::unexpected{present.error()};
+    return std::unexpected{present.error()};
   }
   // duet-execd takes other files beside the fence key for steps of its own changes.
   if (is_key && (present || file.name.find("duet-") != std::string::npos))

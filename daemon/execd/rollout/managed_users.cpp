@@ -105,7 +105,7 @@ Result<void> run_reloads(const ReadinessList& list, const FileUser& user) {
   std::set<std::vector<std::string>> done;
   for (const std::string& name : user.names) {
     const auto reload = reload_command(list, name, user);
-    if (!reload) return tl::unexpected{reload.error()};
+    if (!reload) return std::unexpected{reload.error()};
     if (!done.insert(reload->command).second) continue;
     if (auto ran = run_service_test(*reload, [](std::string_view) { return false; }); !ran) return ran;
   }
@@ -243,7 +243,7 @@ Result<void> check_recovery(const FileUser& user) {
 /// Refuses a service whose trial could not succeed.
 Result<void> check_triable(const ReadinessList& list, const FileUser& user) {
   for (const std::string& name : user.names) {
-    if (const auto command = reload_command(list, name, user); !command) return tl::unexpected{command.error()};
+    if (const auto command = reload_command(list, name, user); !command) return std::unexpected{command.error()};
     // A reload line may restart the container, which renews its mounts. The trial shows that.
     if (!user.active || list.reloads.contains(name)) continue;
     if (auto reached = refuse_mount_of(list.files.at(name), false); !reached) return reached;
@@ -296,7 +296,7 @@ Result<std::vector<TestVerdict>> verdicts_on(const std::map<std::string, std::st
     for (const std::string& name : names)
       std::ranges::move(test_users_of_file(services.subjects, name, machine), std::back_inserter(verdicts));
   });
-  if (!swapped) return tl::unexpected{swapped.error()};
+  if (!swapped) return std::unexpected{swapped.error()};
   const auto haproxy = std::ranges::find(verdicts, Software::haproxy, &TestVerdict::software);
   if (haproxy == verdicts.end()) return verdicts;
   const auto network = net::read_network();
@@ -377,16 +377,16 @@ Result<StepReport> ManagedUsers::test(const ReadinessList& list, const std::vect
   }
   ManagedServices services = current_();
   const auto users = users_of(services, list, names);
-  if (!users) return tl::unexpected{users.error()};
+  if (!users) return std::unexpected{users.error()};
   ran_at_test_.clear();
   for (const FileUser& user : *users) {
-    if (const auto triable = check_triable(list, user); !triable) return tl::unexpected{triable.error()};
+    if (const auto triable = check_triable(list, user); !triable) return std::unexpected{triable.error()};
     if (user.active) ran_at_test_.insert(user.resource);
   }
   if (const auto paired = check_key_pairs(list, files, settings_.etc_directory); !paired)
-    return tl::unexpected{paired.error()};
+    return std::unexpected{paired.error()};
   const auto verdicts = verdicts_on(drafts, *users, services, settings_);
-  if (!verdicts) return tl::unexpected{verdicts.error()};
+  if (!verdicts) return std::unexpected{verdicts.error()};
   if (const auto bad = std::ranges::find(*verdicts, TestOutcome::failed, &TestVerdict::verdict);
       bad != verdicts->end()) {
     if (fails_without(drafts, bad->resource, *users, services, settings_)) {
@@ -411,7 +411,7 @@ Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::ve
   const Instant began = boot_now();
   ManagedServices services = current_();
   const auto users = users_of(services, list, names);
-  if (!users) return tl::unexpected{users.error()};
+  if (!users) return std::unexpected{users.error()};
   StepReport report;
   for (const FileUser& user : *users) {
     // A reload line may restart a unit that the trial has ended.
@@ -427,19 +427,19 @@ Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::ve
                       "the trial says nothing about the file", "roll it out again once the service runs: duet status");
         }
         failed_trial_ = user.resource;
-        return tl::unexpected{tried.error()};
+        return std::unexpected{tried.error()};
       }
     } else if (const auto reloaded = run_reloads(list, user); !reloaded && unit_failure(user).empty()) {
       // If the bad file has ended the service instead, the cluster starts it with the old one.
       const auto recovered = user.resource == failed ? check_recovery(user) : Result<void>{};
-      if (!recovered) return tl::unexpected{recovered.error()};
+      if (!recovered) return std::unexpected{recovered.error()};
       return fail(Errc::backend, fmt::format("the reload of {} with the old file has failed", user.resource),
                   reloaded.error().what);
     }
   }
   for (const FileUser& user : *users) {
     if (user.resource != failed) continue;
-    if (const auto recovered = check_recovery(user); !recovered) return tl::unexpected{recovered.error()};
+    if (const auto recovered = check_recovery(user); !recovered) return std::unexpected{recovered.error()};
   }
   return report;
 }

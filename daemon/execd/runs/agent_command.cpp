@@ -37,7 +37,7 @@ Error bad_name(const AgentRef& agent) {
 }
 
 Result<AgentFile> open_ocf_agent(const AgentRef& agent, const Settings& settings) {
-  if (!is_agent_name(agent.provider) || !is_agent_name(agent.type)) return tl::unexpected{bad_name(agent)};
+  if (!is_agent_name(agent.provider) || !is_agent_name(agent.type)) return std::unexpected{bad_name(agent)};
   return open_agent(settings.ocf_directory, ocf_agent_file(settings.ocf_directory, agent.provider, agent.type));
 }
 
@@ -141,13 +141,13 @@ Result<Carrier> carrier_of(const AgentRef& agent, const Settings& settings) {
         is_agent_name(agent.type) && access((settings.init_directory + '/' + agent.type).c_str(), X_OK) == 0;
     return script ? Carrier::init_script : Carrier::unit;
   }
-  return tl::unexpected{bad_name(agent)};
+  return std::unexpected{bad_name(agent)};
 }
 
 Result<Attributes> with_secrets(Attributes parameters, const Settings& settings) {
   if (!refers_to_secret(parameters)) return parameters;
   const auto kept = NodeFiles{settings.etc_directory, settings.lib_directory}.read(FileKind::agent_secrets, true);
-  auto known = kept ? reveal_secrets(parameters, kept->content.view()) : Result<void>{tl::unexpected{kept.error()}};
+  auto known = kept ? reveal_secrets(parameters, kept->content.view()) : Result<void>{std::unexpected{kept.error()}};
   if (known) return parameters;
   const Error& error = known.error();
   // In one text: the reason of a failed operation has no other place.
@@ -187,19 +187,19 @@ Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const
   AgentCommand command;
   const std::string action{spelling.empty() ? agent_action(order.action) : spelling};
   if (carrier == Carrier::init_script) {
-    if (!is_agent_name(order.agent.type)) return tl::unexpected{bad_name(order.agent)};
+    if (!is_agent_name(order.agent.type)) return std::unexpected{bad_name(order.agent)};
     auto file = open_agent(settings.init_directory, order.agent.type);
-    if (!file) return tl::unexpected{file.error()};
+    if (!file) return std::unexpected{file.error()};
     command.file = std::move(*file);
     command.arguments = {action == "monitor" ? "status" : action};
     command.environment = plain_environment();
   } else {
     auto file = open_ocf_agent(order.agent, settings);
-    if (!file) return tl::unexpected{file.error()};
+    if (!file) return std::unexpected{file.error()};
     auto parameters = with_secrets(order.parameters, settings);
     if (!parameters) return fail(Errc::invalid_argument, parameters.error().what);
     auto environment = ocf_environment(ocf_call(order, action, std::move(*parameters), settings));
-    if (!environment) return tl::unexpected{environment.error()};
+    if (!environment) return std::unexpected{environment.error()};
     // The shell library falls back to standard error; the Python library logs nowhere unless it is told a file.
     if (file->interpreter.starts_with("python")) environment->emplace_back("HA_LOGFILE=/dev/stderr");
     command.file = std::move(*file);
@@ -264,11 +264,11 @@ Result<AgentCommand> fence_command(const RunFenceAgent& order, const Settings& s
     return fail(Errc::invalid_argument, "'" + escape_line(order.agent, 64) + "' is not a valid fence agent name");
   }
   auto file = open_fence_agent(order.agent, settings);
-  if (!file) return tl::unexpected{file.error()};
+  if (!file) return std::unexpected{file.error()};
   const auto parameters = with_secrets(order.parameters, settings);
-  if (!parameters) return tl::unexpected{parameters.error()};
+  if (!parameters) return std::unexpected{parameters.error()};
   auto input = stonith_input(order.action, *parameters);
-  if (!input) return tl::unexpected{input.error()};
+  if (!input) return std::unexpected{input.error()};
   const bool large = order.action == "list" || order.action == "list-status" || order.action == "metadata";
   const bool looks = large || order.action == "monitor" || order.action == "status";
   // The agents drop their own short timeouts when they see this, and leave the limit to the cluster manager.
@@ -303,9 +303,9 @@ Result<AgentCommand> metadata_command(const AgentRef& agent, const Settings& set
   if (agent.standard == "stonith") {
     return fence_command({0, agent.type, "metadata", {}, metadata_timeout}, settings);
   }
-  if (agent.standard != "ocf") return tl::unexpected{bad_name(agent)};
+  if (agent.standard != "ocf") return std::unexpected{bad_name(agent)};
   auto file = open_ocf_agent(agent, settings);
-  if (!file) return tl::unexpected{file.error()};
+  if (!file) return std::unexpected{file.error()};
   OcfCall call;
   call.resource = agent.type;
   call.provider = agent.provider;
@@ -313,7 +313,7 @@ Result<AgentCommand> metadata_command(const AgentRef& agent, const Settings& set
   call.action = "meta-data";
   call.timeout = metadata_timeout;
   auto environment = ocf_environment(call);
-  if (!environment) return tl::unexpected{environment.error()};
+  if (!environment) return std::unexpected{environment.error()};
   AgentCommand command;
   command.file = std::move(*file);
   command.arguments = {"meta-data"};

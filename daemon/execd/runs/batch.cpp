@@ -47,7 +47,7 @@ Result<void> Batch::start(const std::string& supervisor, AgentCommand command, s
   command.input = std::move(calls);
   auto process = Supervised::start(loop_, supervisor, place_.directory, place_.cgroup, command,
                                    [this](const std::optional<RunResult>& result) { finish(result); });
-  if (!process) return tl::unexpected{process.error()};
+  if (!process) return std::unexpected{process.error()};
   process_ = std::move(*process);
   next_look_.arm_in(results_pause);
   return {};

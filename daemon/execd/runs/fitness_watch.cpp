@@ -42,9 +42,9 @@ void FitnessWatch::test_execution() {
 Result<void> FitnessWatch::launch_test() {
   auto program = open_agent("/bin", "true");
   if (!program && program.error().code != Errc::backend) return {};  // this says nothing about other programs
-  if (!program) return tl::unexpected{program.error()};
+  if (!program) return std::unexpected{program.error()};
   const auto place = places_.make('t', 0);
-  if (!place) return tl::unexpected{place.error()};
+  if (!place) return std::unexpected{place.error()};
   AgentCommand command;
   command.file = std::move(*program);
   command.timeout = execution_test_timeout;
@@ -56,7 +56,7 @@ Result<void> FitnessWatch::launch_test() {
                                    });
   if (!process) {
     places_.discard(*place);
-    return tl::unexpected{process.error()};
+    return std::unexpected{process.error()};
   }
   test_ = std::move(*process);
   return {};

@@ -382,7 +382,7 @@ Result<Place> Operations::make_place(const Operation& operation) {
   auto written = replace_file(AT_FDCWD, place->directory + order_file, text_of(encode(ExecRequest{order})));
   if (written) return place;
   places_.discard(*place);
-  return tl::unexpected{written.error()};
+  return std::unexpected{written.error()};
 }
 
 std::string Operations::doubt(const Operation& operation, const OpOutcome& outcome) const {

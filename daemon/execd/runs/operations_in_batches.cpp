@@ -72,7 +72,7 @@ void Operations::launch(const std::vector<std::uint64_t>& runs) {
   auto place = places_.make(Batch::place_kind, members.front().run);
   const auto batch = place ? make_batch(*place) : nullptr;
   const auto started = batch ? batch->start(settings_.supervisor, std::move(*shared), members, std::move(calls))
-                             : Result<void>{tl::unexpected{place.error()}};
+                             : Result<void>{std::unexpected{place.error()}};
   if (!started) log::write(log::Level::warning, "addresses run one by one: " + started.error().what);
   if (!started && batch) discard_batch(*place);
   for (const Batch::Member& member : members) {

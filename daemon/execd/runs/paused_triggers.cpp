@@ -38,7 +38,7 @@ void PausedTriggers::resume(units::UnitManager& units, const std::string& unit,
     if (read_file(file->path().string()) != unit) continue;
     const std::string trigger = file->path().filename().string();
     const auto take_job = [self = *this, &units, unit, trigger, done](const Result<std::string>& job) {
-      if (!job && job.error().code == Errc::try_again) return done(tl::unexpected{job.error()});
+      if (!job && job.error().code == Errc::try_again) return done(std::unexpected{job.error()});
       if (!job) log::write(log::Level::warning, fmt::format("cannot start {} again: {}", trigger, job.error().what));
       self.remove(trigger);
       // A record that cannot be removed would be found again without end.

@@ -126,7 +126,7 @@ Result<std::unique_ptr<Supervised>> Supervised::start(Loop& loop, const std::str
   const UniqueFd place{open(directory.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC)};
   if (!place) return fail(Errc::backend, directory + ": " + std::strerror(errno));
   auto lock = open_lock(directory, O_CREAT);
-  if (!lock) return tl::unexpected{lock.error()};
+  if (!lock) return std::unexpected{lock.error()};
   // The lock belongs to the open file, which duet-run inherits: it ends when the last of us has gone.
   if (flock(lock->get(), LOCK_EX | LOCK_NB) != 0) return fail(Errc::busy, directory + " is in use");
   SpawnRequest request{
@@ -138,12 +138,12 @@ Result<std::unique_ptr<Supervised>> Supervised::start(Loop& loop, const std::str
   UniqueFd input;
   if (command.input) {
     auto file = memory_file(*command.input);
-    if (!file) return tl::unexpected{file.error()};
+    if (!file) return std::unexpected{file.error()};
     input = std::move(*file);
     request.descriptors.emplace_back(0, input.get());
   }
   auto child = spawn(request);
-  if (!child) return tl::unexpected{child.error()};
+  if (!child) return std::unexpected{child.error()};
   if (made->watch(std::move(child->pidfd))) return made;
   // Nobody would ever see its end, and what it is told to do would be done although we say that it was not.
   static_cast<void>(send_signal(made->pidfd_, SIGKILL));

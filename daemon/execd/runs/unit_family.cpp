@@ -35,7 +35,7 @@ class FamilyReader : public std::enable_shared_from_this<FamilyReader> {
       return units_.query(next.second, [self = shared_from_this(), next](const Result<units::UnitState>& state) {
         if (state) return self->take({state->name.empty() ? next.second : state->name, next.first, *state});
         if (state.error().code == Errc::not_found) return self->read_next();
-        self->done_(tl::unexpected{state.error()});
+        self->done_(std::unexpected{state.error()});
       });
     }
     done_(family_);
@@ -57,7 +57,7 @@ class FamilyReader : public std::enable_shared_from_this<FamilyReader> {
     // systemd marks a unit failed if it cannot kill its processes, so only failed relatives are checked for remains.
     if (is_self ? !state.is_down() : state.phase() != units::Phase::failed) return read_next();
     units_.has_remains(member.name, state.path, [self = shared_from_this()](const Result<bool>& remains) {
-      if (!remains && remains.error().code == Errc::try_again) return self->done_(tl::unexpected{remains.error()});
+      if (!remains && remains.error().code == Errc::try_again) return self->done_(std::unexpected{remains.error()});
       self->family_.back().has_remains = remains.value_or(false);
       self->read_next();
     });

@@ -77,7 +77,7 @@ Result<DropIn> write_drop_in(const Settings& settings, const std::string& unit) 
     }
     if (chmod(part.c_str(), 0755) != 0) return fail(Errc::storage, "cannot set the mode of " + part);
   }
-  if (auto written = replace_file(AT_FDCWD, path, text); !written) return tl::unexpected{written.error()};
+  if (auto written = replace_file(AT_FDCWD, path, text); !written) return std::unexpected{written.error()};
   if (chmod(path.c_str(), 0644) != 0) return fail(Errc::storage, "cannot set the mode of " + path);
   return DropIn::written;
 }

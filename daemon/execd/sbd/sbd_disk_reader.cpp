@@ -27,16 +27,16 @@ const SbdDiskReader::Reading* SbdDiskReader::reading(Instant since) const {
 
 Result<void> SbdDiskReader::begin() {
   const auto program = open_agent("/bin", "dd");
-  if (!program) return tl::unexpected{program.error()};
+  if (!program) return std::unexpected{program.error()};
   auto output = memory_file("");
-  if (!output) return tl::unexpected{output.error()};
+  if (!output) return std::unexpected{output.error()};
   auto child = spawn({program->path,
                       {"dd", "if=" + path_, "iflag=direct", fmt::format("bs={}", sbd::disk_front), "count=1"},
                       {"LC_ALL=C"},
                       {{1, output->get()}}});
-  if (!child) return tl::unexpected{child.error()};
+  if (!child) return std::unexpected{child.error()};
   auto watch = loop_.watch(child->pidfd.get(), POLLIN, [this](short /*events*/) { finish(); });
-  if (!watch) return tl::unexpected{watch.error()};
+  if (!watch) return std::unexpected{watch.error()};
   watch_ = std::move(*watch);
   child_ = std::move(*child);
   output_ = std::move(*output);

@@ -27,7 +27,7 @@ constexpr std::size_t sbd_file_max = 32UL * 1024;
 
 Result<sbd::DiskContent> usable_sbd_disk(const std::string& path) {
   const auto ends = read_disk_ends(path, sbd::disk_front);
-  if (!ends) return tl::unexpected{ends.error()};
+  if (!ends) return std::unexpected{ends.error()};
   auto content = sbd::parse_disk(ends->front);
   if (!content)
     return fail(Errc::refused, path + " " + content.error().what, "", "duet stonith sbd device setup device=" + path);
@@ -55,7 +55,7 @@ Result<void> check_sbd_start(const Settings& settings, Attributes variables) {
 
 /// Returns the UUIDs of the disks if the setup is valid.
 Result<std::string> check_sbd_setup(const Settings& settings, ControlSbd order) {
-  if (auto good = sbd::check_variables(order.variables); !good) return tl::unexpected{good.error()};
+  if (auto good = sbd::check_variables(order.variables); !good) return std::unexpected{good.error()};
   if (!open_agent(settings.fence_directory, "sbd"))
     return fail(Errc::not_found, "sbd is not installed", "", "install the package sbd");
   std::error_code error;
@@ -64,12 +64,12 @@ Result<std::string> check_sbd_setup(const Settings& settings, ControlSbd order) 
     return fail(Errc::not_found, "there is no watchdog " + watchdog, "without one, a node that hangs would not reset",
                 "load its driver, also at boot; then: duet stonith sbd watchdog list");
   }
-  if (auto starts = check_sbd_start(settings, order.variables); !starts) return tl::unexpected{starts.error()};
+  if (auto starts = check_sbd_start(settings, order.variables); !starts) return std::unexpected{starts.error()};
   std::set<std::string> uuids;
   std::string& timeout = order.variables["SBD_WATCHDOG_TIMEOUT"];
   for (const std::string& path : sbd::split_disks(order.variables["SBD_DEVICE"], ';')) {
     const auto content = usable_sbd_disk(path);
-    if (!content) return tl::unexpected{content.error()};
+    if (!content) return std::unexpected{content.error()};
     if (!uuids.insert(content->uuid).second)
       return fail(Errc::refused, path + " is the same disk as another, or a copy of it");
     if (timeout.empty()) timeout = std::to_string(content->watchdog_s);
@@ -88,20 +88,20 @@ Result<FileState> set_up_sbd(const Settings& settings, const ControlSbd& order) 
   if (order.verb == SbdVerb::disable) return FileState{};
   if (order.verb != SbdVerb::read) {
     const auto uuids = check_sbd_setup(settings, order);
-    if (!uuids) return tl::unexpected{uuids.error()};
+    if (!uuids) return std::unexpected{uuids.error()};
     if (order.verb == SbdVerb::check) return FileState{true, *uuids, {}};
   }
   const auto directory = DurableDirectory::open(settings.etc_directory, sbd_settings_directory(settings));
-  if (!directory) return tl::unexpected{directory.error()};
+  if (!directory) return std::unexpected{directory.error()};
   const auto before = directory->read("sbd", sbd_file_max);
-  if (!before && before.error().code != Errc::not_found) return tl::unexpected{before.error()};
+  if (!before && before.error().code != Errc::not_found) return std::unexpected{before.error()};
   const std::string text = before.value_or("");
   if (order.verb == SbdVerb::read) return FileState{before.has_value(), text, {}};
   const std::string wanted = sbd::with_variables(text, order.variables);
   if (wanted == text) return FileState{};
   auto written = directory->keep("sbd", "sbd.previous");
   if (written) written = directory->write("sbd", wanted, 0644);
-  if (!written) return tl::unexpected{written.error()};
+  if (!written) return std::unexpected{written.error()};
   return FileState{};
 }
 

@@ -30,7 +30,7 @@ WorkerPool& link_worker() {
 Result<void> remove_link(const std::filesystem::path& link) {
   const std::filesystem::path list = link.parent_path();
   const auto directory = DurableDirectory::open(list.parent_path(), list.filename());
-  return directory ? directory->remove(link.filename()) : tl::unexpected{directory.error()};
+  return directory ? directory->remove(link.filename()) : std::unexpected{directory.error()};
 }
 
 }  // namespace

@@ -26,11 +26,11 @@ constexpr Duration checker_slack = 3s;  ///< for loading libcurl on a busy machi
 
 Result<std::vector<std::string>> check_command(const std::string& program, const Attributes& settings) {
   const auto check = parse_check(settings);
-  if (!check) return tl::unexpected{check.error()};
+  if (!check) return std::unexpected{check.error()};
   std::vector<std::string> command{program};
   if (!check->is_script()) return command;
   const auto list = read_readiness_list(readiness_list_path);
-  if (!list && list.error().code != Errc::not_found) return tl::unexpected{list.error()};
+  if (!list && list.error().code != Errc::not_found) return std::unexpected{list.error()};
   if (!list || !list->tests.contains(check->script))
     return fail(Errc::not_found, fmt::format("{} has no line 'test {} PROGRAM'", readiness_list_path, check->script));
   const std::vector<std::string>& script = list->tests.at(check->script);

@@ -27,15 +27,15 @@ bool is_populated(int fd) {
 
 Result<std::unique_ptr<ProcessWatch>> ProcessWatch::of_process(Loop& loop, pid_t pid, Gone gone) {
   const auto start = start_time_of(pid);
-  if (!start) return tl::unexpected{start.error()};
+  if (!start) return std::unexpected{start.error()};
   auto process = open_process(pid, *start);
-  if (!process) return tl::unexpected{process.error()};
+  if (!process) return std::unexpected{process.error()};
   std::unique_ptr<ProcessWatch> made{new ProcessWatch{std::move(*process)}};
   auto watch = loop.watch(made->fd_.get(), POLLIN, [raw = made.get(), gone = std::move(gone)](short) {
     raw->watch_.reset();
     gone();
   });
-  if (!watch) return tl::unexpected{watch.error()};
+  if (!watch) return std::unexpected{watch.error()};
   made->watch_ = std::move(*watch);
   return made;
 }
@@ -49,7 +49,7 @@ Result<std::unique_ptr<ProcessWatch>> ProcessWatch::of_cgroup(Loop& loop, const 
     raw->watch_.reset();
     gone();
   });
-  if (!watch) return tl::unexpected{watch.error()};
+  if (!watch) return std::unexpected{watch.error()};
   made->watch_ = std::move(*watch);
   if (!is_populated(made->fd_.get())) return fail(Errc::not_found, cgroup + " is empty");
   return made;

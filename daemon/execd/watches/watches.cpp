@@ -344,7 +344,7 @@ void Watches::take_unit_change(const units::UnitChange& change) {
 void Watches::open_address_watch() {
   auto opened = net::AddressWatch::open();
   auto ready = opened ? loop_.watch((*opened)->fd(), POLLIN, [this](short) { read_address_events(); })
-                      : Result<FdWatch>{tl::unexpected{opened.error()}};
+                      : Result<FdWatch>{std::unexpected{opened.error()}};
   if (!ready) {
     // The interval monitors are still there.
     log::write(log::Level::warning, "cannot watch addresses: " + ready.error().what);

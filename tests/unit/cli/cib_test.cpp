@@ -29,7 +29,7 @@ std::string with_constraints(const std::string& constraints) {
 
 std::string refusal_of(const std::string& text) {
   const auto root = parse_xml(text);
-  const auto cib = root ? read_cib(*root, {}) : tl::unexpected(root.error());
+  const auto cib = root ? read_cib(*root, {}) : std::unexpected(root.error());
   REQUIRE_FALSE(cib);
   CHECK(cib.error().code == Exit::data);
   return cib.error().what + ": " + cib.error().why;

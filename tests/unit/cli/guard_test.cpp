@@ -26,7 +26,7 @@ Printed judged(const Objections& objections, const std::string& options, const s
   auto verdict = cli::judge(shell, call, objections);
   if (shell.held_refusal) {
     printed.out = "preview";
-    verdict = tl::unexpected(*shell.held_refusal);
+    verdict = std::unexpected(*shell.held_refusal);
   }
   if (verdict) return printed;
   shell.fail(verdict.error());

@@ -11,7 +11,7 @@ namespace {
 
 Outcome<SetUpCluster> parse_setup_line(const std::string& line) {
   const auto call = parse(command_table(), words_of(line));
-  if (!call) return tl::unexpected(call.error());
+  if (!call) return std::unexpected(call.error());
   REQUIRE(call->command->words == "cluster setup");
   return parse_setup(*call);
 }

@@ -90,7 +90,7 @@ TEST_CASE("machines: of a lost node that does not answer, nothing else is claime
 TEST_CASE("machines: corosync's membership says nothing about a node that is known to be lost", "[doctor]") {
   Facts facts = healthy_pair();
   facts.machines[1].facts =
-      tl::unexpected{Error{Errc::timeout, "no answer", "off or cut off", "", MessageId::connection_timed_out}};
+      std::unexpected{Error{Errc::timeout, "no answer", "off or cut off", "", MessageId::connection_timed_out}};
   NodeState& node = facts.view->state.nodes[NodeId{2}];
   node.in_corosync = true;
   CHECK_THAT(findings(facts, check_machines).at(0), Catch::Contains("corosync reaches it"));

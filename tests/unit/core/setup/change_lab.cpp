@@ -15,7 +15,7 @@ struct Match : Handlers... {
 template <class... Handlers>
 Match(Handlers...) -> Match<Handlers...>;
 
-tl::unexpected<Error> broken() {
+std::unexpected<Error> broken() {
   return fail(Errc::storage, "it broke here");
 }
 

@@ -38,11 +38,11 @@ class Stranger final : public admind::Introducer {
       const KnownNode self = introduce(s_.answering_);
       if (const auto* code = std::get_if<PairByCode>(&request)) {
         auto paired = s_.desk.pair(*code, seen, self, "192.0.2.1");
-        if (!paired) return tl::unexpected{paired.error()};
+        if (!paired) return std::unexpected{paired.error()};
         return std::move(*paired);
       }
       auto paired = s_.desk.pair(std::get<PairByPassword>(request), seen, self, "192.0.2.1");
-      if (!paired) return tl::unexpected{paired.error()};
+      if (!paired) return std::unexpected{paired.error()};
       return std::move(*paired);
     }
 

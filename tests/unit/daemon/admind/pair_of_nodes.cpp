@@ -37,7 +37,7 @@ KnownNode known(const TestNode& node) {
 Result<FileState> FakeMachine::order(const MachineOrderBody& order, Duration) {
   const std::lock_guard lock{mutex_};
   if (refuse) {
-    if (auto error = refuse(order)) return tl::unexpected{*error};
+    if (auto error = refuse(order)) return std::unexpected{*error};
   }
   if (const auto* stage = std::get_if<StageFiles>(&order)) {
     staged_ = *stage;
@@ -59,7 +59,7 @@ Result<FileState> FakeMachine::order(const MachineOrderBody& order, Duration) {
     }
     const auto added = add_secrets(file, offer, secrets_size_max, [this] { return secret_use; }).value();
     file = added.file.view();
-    if (added.lack) return tl::unexpected{*added.lack};
+    if (added.lack) return std::unexpected{*added.lack};
   } else if (const auto* control = std::get_if<ControlCluster>(&order)) {
     verbs.push_back(control->verb);
     if (control->verb == ClusterVerb::destroy) {
@@ -110,7 +110,7 @@ class PairOfNodes::View final : public admind::Nodes {
     TestNode& to = node == "server4" ? pair_.server4 : pair_.server1;
     if (node != to.name) return fail(Errc::not_found, node, "is not paired with this node");
     if (pair_.cut) {
-      if (auto error = pair_.cut(node, request)) return tl::unexpected{*error};
+      if (auto error = pair_.cut(node, request)) return std::unexpected{*error};
     }
     if (&to != &from_ && (!to.reachable || !from_.reachable)) return fail(Errc::timeout, node, "does not answer");
     if (to.answer_time > limit) return fail(Errc::timeout, node, "does not answer in time");

@@ -82,7 +82,7 @@ struct Hosts : admind::Nodes {
       auto answer = hosts[node].steps.take(std::get<ChangeFile>(request));
       if (answer && hosts[node].omits_digests) answer->digests.clear();
       if (messages_left-- <= 0) return fail(Errc::unknown_result, "the reply is lost");
-      return answer.map([](const FileState& file) { return NodeReplyBody{file}; });
+      return answer.transform([](const FileState& file) { return NodeReplyBody{file}; });
     } catch (const PowerCut&) {
       messages_left = 0;
       return fail(Errc::unknown_result, "the node is off");

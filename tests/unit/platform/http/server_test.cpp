@@ -47,7 +47,7 @@ class Serving {
       requests.push_back(request);
       return plain_response(200, "the answer\n");
     });
-    if (!made) return tl::unexpected{made.error()};
+    if (!made) return std::unexpected{made.error()};
     server = std::move(*made);
     return {};
   }
