@@ -20,8 +20,8 @@ std::size_t quoted_length(std::string_view line, std::string_view quote) {
 }
 
 bool lists_failed_action(std::string_view output, const FailedAction& failure) {
-  return output.find(failed_action_text(failure)) != std::string_view::npos ||
-         output.find("exitreason='" + shown_reason(failure.outcome) + "'") != std::string_view::npos;
+  return output.contains(failed_action_text(failure)) ||
+         output.contains("exitreason='" + shown_reason(failure.outcome) + "'");
 }
 
 }  // namespace

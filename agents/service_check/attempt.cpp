@@ -90,7 +90,7 @@ std::size_t Attempt::take_header(char* data, std::size_t size, std::size_t count
   const std::string_view line{data, size * count};
   if (line == "\r\n" || line == "\n") self.has_header_ = self.status() >= 200;
   const std::string lower = ascii_lower(line);
-  if (lower.starts_with("transfer-encoding:")) self.is_chunked_ = lower.find("chunked") != std::string::npos;
+  if (lower.starts_with("transfer-encoding:")) self.is_chunked_ = lower.contains("chunked");
   return size * count;
 }
 

@@ -33,7 +33,7 @@ class Attempt {
   static std::size_t take_body(char* data, std::size_t size, std::size_t count, void* attempt);
   static std::size_t take_header(char* data, std::size_t size, std::size_t count, void* attempt);
   static int note_socket(void* attempt, curl_socket_t socket, curlsocktype purpose);
-  [[nodiscard]] bool has_text() const { return received_.find(check_.text) != std::string::npos; }
+  [[nodiscard]] bool has_text() const { return received_.contains(check_.text); }
   [[nodiscard]] bool wants_more() const;
   [[nodiscard]] long status() const;
   [[nodiscard]] bool lacks_body() const;

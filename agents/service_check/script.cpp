@@ -23,7 +23,7 @@ namespace {
 std::string failure_of_script(const ServiceCheck& check, const FinishedRun& run) {
   if (run.end.how == Ending::timed_out) return "the script did not end within " + format_duration(check.timeout);
   if (!run.end.succeeded()) return "the script " + ending_text(run.end);
-  return run.output.find(check.text) == std::string::npos ? "the script's output lacks the check-text" : "";
+  return run.output.contains(check.text) ? "" : "the script's output lacks the check-text";
 }
 
 bool attempt_script(const ServiceCheck& check, const std::vector<std::string>& command,

@@ -34,7 +34,7 @@ bool is_in_a_lockspace(Cluster& cluster, NodeId node) {
   for (std::string line; std::getline(lines, line);) {
     if (line.starts_with("name") && is_member) break;
     if (line.starts_with("members") || line.starts_with("new members"))
-      is_member = (line + " ").find(fmt::format(" {} ", node.get())) != std::string::npos;
+      is_member = (line + " ").contains(fmt::format(" {} ", node.get()));
   }
   return is_member;
 }
@@ -129,9 +129,7 @@ class DlmAgent {
     const auto view = cluster_.view();
     if (!view) return failed(view.error()).error;
     const std::string status = "\n" + run({"dlm_tool", "status"}).out;
-    const auto is_member = [&](NodeId id) {
-      return status.find(fmt::format("\nnode {} M ", id.get())) != std::string::npos;
-    };
+    const auto is_member = [&](NodeId id) { return status.contains(fmt::format("\nnode {} M ", id.get())); };
     if (!is_member(view->self)) return "dlm_controld has not started; see journalctl -t dlm_controld";
     for (const Node& node : view->effective.nodes) {
       if (!is_member(node.id) && boot_with_dlm(view->effective, view->state, node.id))
@@ -172,7 +170,7 @@ Reply dlm_stonith(const Call& call, Cluster& cluster) {
   const std::string input = "\n" + call.input;
   const std::string rest = input.substr(std::min(input.find("\nnode="), input.size()));
   const auto id = rest.empty() ? std::nullopt : parse_ocf_number(rest.substr(6, rest.find('\n', 1) - 6), any_number);
-  if (!call.arguments.empty() || id.value_or(0) == 0 || input.find("\naction=") != std::string::npos)
+  if (!call.arguments.empty() || id.value_or(0) == 0 || input.contains("\naction="))
     return {exit_usage, {}, "only dlm_controld calls this program, with node=ID on standard input"};
   for (;; cluster.pause()) {
     const auto fenced = cluster.fence_for_dlm(NodeId{*id});

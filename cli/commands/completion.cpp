@@ -25,10 +25,10 @@ namespace duet::cli {
 namespace {
 
 bool takes_ids(const Command& command) {
-  return command.synopsis.find("ID") != std::string_view::npos;
+  return command.synopsis.contains("ID");
 }
 bool takes_nodes(const Command& command) {
-  return command.synopsis.find("NODE") != std::string_view::npos;
+  return command.synopsis.contains("NODE");
 }
 
 /// Nodes of a cluster that does not run here, as `cluster start` needs them.
@@ -181,7 +181,7 @@ class Completer {
   void offer_properties() {
     for (const PropertyInfo& property : known_properties()) {
       std::string_view values = property.type == "boolean" ? "true|false" : "";
-      if (property.type.find('|') != std::string_view::npos) values = property.type;
+      if (property.type.contains('|')) values = property.type;
       for (const std::string_view name : {property.name, property.alias}) {
         if (name.empty()) continue;
         if (line_.command->words == "property set") {

@@ -17,7 +17,7 @@ namespace duet::cli {
 namespace {
 
 bool concerns(const Goal& goal, std::string_view id) {
-  return goal.ids.empty() || std::find(goal.ids.begin(), goal.ids.end(), id) != goal.ids.end();
+  return goal.ids.empty() || std::ranges::contains(goal.ids, id);
 }
 
 /// Stopped, and known to be: after a failed stop, or with a lost result, it may still run.
@@ -29,7 +29,7 @@ bool is_stopped_on(const ClusterView& view, std::string_view id, NodeId node) {
 
 bool wanted(const ClusterView& view, const Goal& goal, const Primitive& primitive) {
   const auto running = goal.promoted ? promoted_nodes(view, primitive.id) : serving_nodes(view, primitive.id);
-  const auto on = [&](NodeId node) { return std::find(running.begin(), running.end(), node) != running.end(); };
+  const auto on = [&](NodeId node) { return std::ranges::contains(running, node); };
   const auto is_off = [&](NodeId node) { return is_stopped_on(view, primitive.id, node); };
   if (!goal.leave.empty())
     return goal.promoted ? std::ranges::none_of(goal.leave, on) : std::ranges::all_of(goal.leave, is_off);

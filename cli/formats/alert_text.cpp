@@ -28,7 +28,7 @@ std::string alert_pairs_line(const std::string& start, const Attributes& values)
   if (values.empty()) return {};
   std::string text = start;
   for (const auto& [name, value] : values) {
-    text += fmt::format(" {0}={1}{2}{1}", name, value.find(' ') == std::string::npos ? "" : "\"", escape_line(value));
+    text += fmt::format(" {0}={1}{2}{1}", name, value.contains(' ') ? "\"" : "", escape_line(value));
   }
   return text + "\n";
 }

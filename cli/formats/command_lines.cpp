@@ -73,7 +73,7 @@ class WordSplitter {
  public:
   /// Error: without the number of the line.
   Outcome<void> take(std::string_view line) {
-    if (line.find('\0') != std::string_view::npos) {
+    if (line.contains('\0')) {
       return failure({.what = "it is binary data, or UTF-16 without a byte order mark", .fix = save_as_utf8});
     }
     goes_on_ = false;
@@ -162,7 +162,7 @@ class WordSplitter {
                       .fix = "type a plain blank, quote or hyphen instead, or put the value in single quotes"});
     }
     const char character = next();
-    if (line_blanks.find(character) != std::string_view::npos) {
+    if (line_blanks.contains(character)) {
       end_word();
     } else if ((character == '#' && !word_) || (character == ';' && is_rest_blank())) {  // pcs exports with ';'
       rest_ = {};
@@ -171,8 +171,7 @@ class WordSplitter {
       if (!word_) word_.emplace();
     } else if (character == '\\') {
       return after_backslash();
-    } else if (std::string_view{"|&;<>(){}$`"}.find(character) != std::string_view::npos ||
-               (character == '~' && !word_)) {
+    } else if (std::string_view{"|&;<>(){}$`"}.contains(character) || (character == '~' && !word_)) {
       return shell_syntax(character);
     } else if (static_cast<unsigned char>(character) < ' ') {
       return failure({.what = "it has the control character " + escape_line({&character, 1}), .fix = "remove it"});
@@ -203,7 +202,7 @@ class WordSplitter {
 Outcome<void> drop_program_name(std::vector<std::string>& words) {
   const std::string& first = words.front();
   const std::string_view program = std::string_view{first}.substr(first.rfind('/') + 1);
-  if (first.find('=') != std::string::npos || (program != "duet" && program != "pcs")) {
+  if (first.contains('=') || (program != "duet" && program != "pcs")) {
     return failure(
         {.what = fmt::format("it begins with {}, not with 'duet' or 'pcs'", cited(first.substr(0, first.find('=')))),
          .why = "the file is read without a shell, and runs no other program",
@@ -243,7 +242,7 @@ Outcome<std::vector<CommandLine>> read_command_lines(std::string_view text) {
     if (splitter.quote() != 0 && begins_command(line)) return open_quote();
     if (!splitter.goes_on()) first = number;
     if (!splitter.goes_on() && is_frame_line(line)) {
-      has_frame = has_frame || line.find(frame_begin) != std::string_view::npos;
+      has_frame = has_frame || line.contains(frame_begin);
       continue;
     }
     if (auto good = splitter.take(line); !good)

@@ -101,7 +101,7 @@ class JsonTreeBuilder final : public nlohmann::json_sax<nlohmann::json> {
 
 Outcome<nlohmann::json> parse_json_input(std::string_view text) {
   if (auto other = other_format(text)) return failure(std::move(*other));
-  if (text.substr(0, 4).find('\0') != std::string_view::npos) {
+  if (text.substr(0, 4).contains('\0')) {
     return failure({.code = Exit::data, .what = "it is UTF-16 text or binary data", .fix = "save it as UTF-8"});
   }
   if (auto fits = check_json_size(text); !fits) return std::unexpected(fits.error());

@@ -57,7 +57,7 @@ struct XvmDiagnosis {
 /// from fence-virt or from Duet 0.5.0 on the other node, so agents/fence_xvm/diagnosis.cpp must keep these phrases.
 XvmDiagnosis parse_xvm_output(std::string_view output) {
   using Kind = XvmDiagnosis::Kind;
-  const auto says = [&](std::string_view phrase) { return output.find(phrase) != std::string_view::npos; };
+  const auto says = [&](std::string_view phrase) { return output.contains(phrase); };
   XvmDiagnosis diagnosis;
   if (says("drops that connection")) {
     diagnosis.kind = Kind::callback_dropped;

@@ -38,7 +38,7 @@ DlmSettings read_dlm_settings(std::string_view conf, std::string_view args) {
     const std::string name = line.substr(0, line.find_first_of(" \t="));
     const std::vector<std::string> words = split_at_blanks(line);
     const std::string program = name == "fence_all" && words.size() == 2 ? words[1] : "";
-    if (name == "protocol") settings.names_protocol = line.find("detect") == std::string::npos;
+    if (name == "protocol") settings.names_protocol = !line.contains("detect");
     const bool fences = name.starts_with("fence_all") || name.starts_with("device") || name.starts_with("unfence_all");
     // Only the first two words of a device are quoted, because its arguments may have a password.
     if (fences && program != own_program && program != dlm_fence_program)
@@ -58,8 +58,8 @@ DlmSettings read_dlm_settings(std::string_view conf, std::string_view args) {
     object("the parameter args", *word, dlm_switch_fault(name, value));
     // Letters after a flag, as in -Ks, are switches that are turned on.
     const std::string flags = name == "D" || name == "K" || name == "L" || name == "P" ? *word : "";
-    if (flags.find('s') != std::string::npos) object("the parameter args", *word, dlm_switch_fault("s", "1"));
-    if (flags.find('D') != std::string::npos || name == "daemon_debug" || name == "foreground")
+    if (flags.contains('s')) object("the parameter args", *word, dlm_switch_fault("s", "1"));
+    if (flags.contains('D') || name == "daemon_debug" || name == "foreground")
       object("the parameter args", *word, "would keep the start from ending");
   }
   return settings;

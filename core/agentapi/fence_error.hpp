@@ -18,7 +18,7 @@ namespace duet {
     std::string_view line = output.substr(0, output.find('\n'));
     output.remove_prefix(std::min(line.size() + 1, output.size()));
     line = line.substr(0, line.find_last_not_of(" \t\r") + 1);
-    const auto has = [&](std::string_view part) { return line.find(part) != std::string_view::npos; };
+    const auto has = [&](std::string_view part) { return line.contains(part); };
     if (line.empty() || has("Please use '-h' for usage") || has("WARNING: ") || has("Warning: ") || has("INFO: ") ||
         has("DEBUG: "))
       continue;

@@ -16,8 +16,7 @@ namespace {
 enum class LineRank : std::uint8_t { blank, aside, ordinary, error, fatal };
 
 bool has_any_phrase(std::string_view line, std::initializer_list<std::string_view> phrases) {
-  return std::ranges::any_of(phrases,
-                             [line](std::string_view one) { return line.find(one) != std::string_view::npos; });
+  return std::ranges::any_of(phrases, [line](std::string_view one) { return line.contains(one); });
 }
 
 /// Warnings, hints and stack frames surround an error without naming it.

@@ -36,10 +36,9 @@ IpAddress::IpAddress(Family family, ByteView bytes) : family_{family} {
 }
 
 std::optional<IpAddress> parse_address(std::string_view text) {
-  const Family family = text.find(':') == std::string_view::npos ? Family::ipv4 : Family::ipv6;
+  const Family family = text.contains(':') ? Family::ipv6 : Family::ipv4;
   std::array<std::uint8_t, 16> bytes{};
-  if (text.find('\0') != std::string_view::npos ||
-      inet_pton(static_cast<int>(family), std::string{text}.c_str(), bytes.data()) != 1) {
+  if (text.contains('\0') || inet_pton(static_cast<int>(family), std::string{text}.c_str(), bytes.data()) != 1) {
     return std::nullopt;
   }
   return IpAddress{family, bytes};
@@ -99,7 +98,7 @@ IpAddress IpAddress::with_host_bits(unsigned prefix, bool ones) const {
 }
 
 Result<unsigned> parse_netmask(std::string_view text, Family family) {
-  if (family == Family::ipv4 && text.find('.') != std::string_view::npos) {
+  if (family == Family::ipv4 && text.contains('.')) {
     const auto mask = IpAddress::parse(text);
     if (!mask || mask->family() != Family::ipv4) return std::unexpected{bad_netmask(text, family)};
     const auto length = prefix_of_mask(mask->bytes());

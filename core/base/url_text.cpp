@@ -21,7 +21,7 @@ std::string hide_url_paths(std::string text) {
 }
 
 std::string hide_webhook_paths(std::string command) {
-  if (command.find("alert ") == std::string::npos) return command;
+  if (!command.contains("alert ")) return command;
   return hide_url_paths(std::move(command));
 }
 

@@ -23,7 +23,7 @@ inline constexpr const char* fabric_off_text = "verified off at the fabric; the 
 /// What a file system lacks, from the `why` of an Impairment. The sentences are those of DiskWatch and of the store.
 [[nodiscard]] inline Shortage shortage_in(std::string_view why) {
   if (why.ends_with(" free inodes")) return Shortage::inodes;
-  const bool is_full = why.ends_with(" is almost full") || why.find(" is full") != std::string_view::npos;
+  const bool is_full = why.ends_with(" is almost full") || why.contains(" is full");
   return is_full ? Shortage::space : Shortage::none;
 }
 

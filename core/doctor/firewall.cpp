@@ -81,7 +81,7 @@ std::set<std::string> zones_of(const std::set<std::string>& interfaces, const Fi
   std::set<std::string> names;
   for (const std::string& interface : interfaces) {
     const auto zone = std::find_if(firewall.zones.begin(), firewall.zones.end(), [&](const FirewallZone& one) {
-      return std::find(one.interfaces.begin(), one.interfaces.end(), interface) != one.interfaces.end();
+      return std::ranges::contains(one.interfaces, interface);
     });
     names.insert(zone == firewall.zones.end() ? firewall.default_zone : zone->name);
   }

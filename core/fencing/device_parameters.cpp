@@ -65,7 +65,7 @@ void normalize_device_parameters(Attributes& parameters) {
     } else if (name == "pcmk_host_check" || name == "pcmk_host_argument" || name == "provides" ||
                (name.starts_with("pcmk_") && name.ends_with("_action"))) {
       const std::string word = ascii_lower(value);
-      if (std::find(keywords.begin(), keywords.end(), word) != keywords.end()) value = word;
+      if (std::ranges::contains(keywords, word)) value = word;
     }
   }
 }

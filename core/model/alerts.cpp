@@ -211,7 +211,7 @@ class AlertCheck {
     const bool plain = std::ranges::all_of(value, [](char c) { return c > ' ' && c < 0x7F; });
     if (host.empty() || host.starts_with(':') || !plain) {
       refuse("the webhook's URL is not valid", "https://HOST[:PORT]/PATH, in ASCII and without blanks");
-    } else if (host.find('@') != std::string_view::npos) {
+    } else if (host.contains('@')) {
       refuse("the webhook's URL contains a user name or password",
              "use token=@FILE or secret=@FILE, which stay hidden");
     }

@@ -80,7 +80,7 @@ template <class Resource>
     const FilePlace* home = home_of(places, resource.agent);
     if (home != nullptr && lies_in(path, home->path)) at_home.push_back(resource.*id);
   }
-  return naming.empty() && name.find('/') != std::string_view::npos ? at_home : naming;
+  return naming.empty() && name.contains('/') ? at_home : naming;
 }
 
 }  // namespace duet

@@ -28,7 +28,7 @@ namespace {
 
 template <class List>
 bool is_listed(const List& names, std::string_view name) {
-  return std::ranges::find(names, name) != names.end();
+  return std::ranges::contains(names, name);
 }
 
 const AttributeInfo* option_named(std::span<const AttributeInfo> options, std::string_view name) {

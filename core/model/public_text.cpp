@@ -48,7 +48,7 @@ bool is_one_of(std::string_view word, std::string_view words) {
 std::string_view leading_word(std::string_view text, std::string_view more = "_.@#-") {
   const auto fits = [more](char c) {
     const char lower = ascii_lower(c);
-    return (lower >= 'a' && lower <= 'z') || (c >= '0' && c <= '9') || more.find(c) != std::string_view::npos;
+    return (lower >= 'a' && lower <= 'z') || (c >= '0' && c <= '9') || more.contains(c);
   };
   return {text.begin(), std::ranges::find_if_not(text, fits)};
 }
@@ -81,7 +81,7 @@ std::string_view leading_address(std::string_view text) {
   const std::string_view four = leading_run(text, "0123456789./");
   if (std::ranges::count(four, '.') == 3) return four;
   const std::string_view six = leading_run(text, "0123456789abcdefABCDEF:/");
-  return six.find("::") != std::string_view::npos || std::ranges::count(six, ':') == 7 ? six : std::string_view{};
+  return six.contains("::") || std::ranges::count(six, ':') == 7 ? six : std::string_view{};
 }
 
 std::string_view leading_url(std::string_view text) {
@@ -147,7 +147,7 @@ bool is_public_setting(std::string_view name, std::string_view value) {
   if (name.empty() || is_one_of(name, "check-text check-url description")) return false;
   if (is_one_of(name, "ip ipaddr ipv6addr vip")) return leading_address(value) == value;
   const auto begins_name = [name](std::string_view prefix) { return name.starts_with(prefix); };
-  if (is_own_option(name)) return value.find('=') == std::string_view::npos;  // a comma in place of a space
+  if (is_own_option(name)) return !value.contains('=');  // a comma in place of a space
   if (name.starts_with("pcmk_") || name == "plug") return true;
   // An agent may mean something else by these names, such as a URL.
   return (is_one_of(name, public_setting_names) || std::ranges::any_of(public_setting_prefixes, begins_name)) &&
@@ -159,8 +159,7 @@ std::string public_url(std::string_view url) {
   const std::size_t host = url.find("://") + 3;
   const std::size_t path = host + leading_word(url.substr(host), "_.:[]-").size();
   // A password before an '@' may contain a slash, so no part of such a URL is known to be the host.
-  if (url.find('@') != std::string_view::npos || path == host)
-    return std::string{url.substr(0, host)}.append(hidden_text);
+  if (url.contains('@') || path == host) return std::string{url.substr(0, host)}.append(hidden_text);
   const std::string_view rest = url.substr(path);
   if (rest.empty() || rest == "/") return std::string{url};
   return std::string{url.substr(0, path)}.append("/").append(hidden_text);
@@ -239,7 +238,7 @@ std::optional<PublicText::Match> PublicText::match_phrase(std::string_view phras
     if (!rest || (best && best->length >= literal.size() + length + rest->length)) return;
     best = {literal.size() + length + rest->length, std::string{literal}.append(shown).append(rest->shown)};
   };
-  if (braces.find('|') == std::string_view::npos) {
+  if (!braces.contains('|')) {
     if (const auto hole = match_hole(braces, text)) go_on(hole->length, hole->shown);
     return best;
   }

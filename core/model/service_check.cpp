@@ -243,7 +243,7 @@ std::string check_report_line(const CheckReport& report) {
 }
 
 std::optional<CheckReport> take_check_report(std::string& output) {
-  if (output.find('\n') == std::string::npos && output.size() < check_line_max) return std::nullopt;
+  if (!output.contains('\n') && output.size() < check_line_max) return std::nullopt;
   std::string_view rest = output;
   std::string_view line = cut_at(rest, '\n');
   CheckReport report{CheckVerdict::impossible, {}, {}, escape_line(line, check_reason_max)};

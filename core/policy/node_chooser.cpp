@@ -22,7 +22,7 @@ namespace {
 enum class ColocationScores : std::uint8_t { count, ignore };
 
 bool has_node(const Nodes& set) {
-  return std::find(set.begin(), set.end(), true) != set.end();
+  return std::ranges::contains(set, true);
 }
 
 // ---- scores

@@ -34,8 +34,7 @@ bool has_only_digits(std::string_view text) {
 
 bool is_plain_word(std::string_view text, std::string_view also) {
   return !text.empty() && std::ranges::all_of(text, [&](char c) {
-    return (ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z') || (c >= '0' && c <= '9') ||
-           also.find(c) != std::string_view::npos;
+    return (ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z') || (c >= '0' && c <= '9') || also.contains(c);
   });
 }
 

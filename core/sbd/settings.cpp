@@ -47,7 +47,7 @@ void take_options(std::string_view options, DaemonSettings& settings) {
   for (std::size_t i = 0; i < words.size(); ++i) {
     const std::string_view word = words[i];
     for (std::size_t at = 1; word.starts_with('-') && at < word.size(); ++at) {
-      const bool has_value = options_with_value.find(word[at]) != std::string_view::npos;
+      const bool has_value = options_with_value.contains(word[at]);
       std::string_view value = word.substr(at + 1);
       if (has_value && value.empty() && i + 1 < words.size()) value = words[++i];
       take_option(word[at], value, settings);

@@ -15,7 +15,7 @@ inline constexpr const char* name_host_variable = "DUET_NAME_HOST";
 inline constexpr const char* host_line_text = "Host: duet-virtd\n";
 
 [[nodiscard]] inline bool names_duet_virtd(std::string_view agent_output) {
-  return agent_output.find(host_line_text) != std::string_view::npos;
+  return agent_output.contains(host_line_text);
 }
 
 }  // namespace duet::xvm

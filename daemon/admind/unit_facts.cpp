@@ -14,7 +14,7 @@ namespace {
 constexpr std::size_t units_read_max = 256;  ///< in one walk along dependencies
 
 bool names_unit(const std::vector<std::string>& names, const std::string& name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
+  return std::ranges::contains(names, name);
 }
 
 bool is_running(const units::UnitDescription& unit) {

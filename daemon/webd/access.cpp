@@ -23,7 +23,7 @@ bool Access::allows_host(const std::string& header) const {
   // A numeric address cannot be rebound. Any port is accepted, because a tunnel may use a different one.
   if (http::ListenAddress::parse(header, 1)) return true;
   const std::string name = ascii_lower(header.substr(0, header.find(':')));
-  return name == "localhost" || std::find(allowed_hosts_.begin(), allowed_hosts_.end(), name) != allowed_hosts_.end();
+  return name == "localhost" || std::ranges::contains(allowed_hosts_, name);
 }
 
 std::optional<http::Response> Access::refusal(const http::Request& request) const {

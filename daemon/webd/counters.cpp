@@ -15,7 +15,7 @@ bool is_counted_failover(const cli::Incident& incident) {
 }
 
 bool Counters::is_new(std::string key) {
-  if (std::find(counted_.begin(), counted_.end(), key) != counted_.end()) return false;
+  if (std::ranges::contains(counted_, key)) return false;
   counted_.push_back(std::move(key));
   if (counted_.size() > 2 * limits::events) counted_.pop_front();  // more than duetd's histories can repeat
   return true;

@@ -63,8 +63,7 @@ Html resources_on(const Snapshot& snapshot, const std::string& node) {
   for (const GroupStatus& group : snapshot.model.resources) {
     Html rows;
     for (const ItemStatus& item : group.items) {
-      const bool there =
-          node.empty() ? item.nodes.empty() : std::find(item.nodes.begin(), item.nodes.end(), node) != item.nodes.end();
+      const bool there = node.empty() ? item.nodes.empty() : std::ranges::contains(item.nodes, node);
       if (there && !cli::is_device(item)) rows += resource_row(snapshot, group, item, node);
     }
     if (rows.empty()) continue;

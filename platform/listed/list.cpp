@@ -183,7 +183,7 @@ Result<ReadinessList> parse_readiness_list(std::string_view text) {
     text.remove_prefix(text.starts_with("\r\n") ? 2 : std::min<std::size_t>(text.size(), 1));
     const auto entry = words_of_entry(line);
     std::string_view fault = !entry ? "a quote is not closed" : "";
-    if (line.find('\0') != std::string_view::npos) fault = "it has a zero byte; save the file as UTF-8";
+    if (line.contains('\0')) fault = "it has a zero byte; save the file as UTF-8";
     if (fault.empty() && !entry->words.empty()) fault = add_entry(*entry, list);
     if (!fault.empty()) return fail(Errc::invalid_config, fmt::format("line {}: {}", number, fault));
   }

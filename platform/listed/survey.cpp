@@ -23,7 +23,7 @@ constexpr std::size_t surveyed_bytes_max = 64UL * 1024 * 1024;
 /// What editors leave, and the files that duet-execd keeps beside the fence key.
 bool is_left_out(const std::string& entry) {
   return entry.ends_with('~') || entry.ends_with(".swp") || entry.starts_with("duet-secrets") ||
-         entry.find(".duet-") != std::string::npos;
+         entry.contains(".duet-");
 }
 
 class Surveyor {

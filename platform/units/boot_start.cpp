@@ -18,7 +18,7 @@ bool is_boot_target(std::string_view unit) {
   constexpr std::array<std::string_view, 11> targets{
       "default.target",   "graphical.target", "multi-user.target", "basic.target",  "sysinit.target", "local-fs.target",
       "remote-fs.target", "swap.target",      "sockets.target",    "timers.target", "paths.target"};
-  return std::find(targets.begin(), targets.end(), unit) != targets.end();
+  return std::ranges::contains(targets, unit);
 }
 
 bool is_reached_at_boot(const std::string& name, const UnitLookup& lookup, std::set<std::string>& seen) {

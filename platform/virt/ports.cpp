@@ -13,11 +13,11 @@
 namespace duet::virt {
 
 bool all_ports_down(std::string_view xml, const std::function<bool(const std::string&)>& is_down) {
-  if (xml.find("<hostdev ") != std::string_view::npos) return false;
+  if (xml.contains("<hostdev ")) return false;
   for (bool any = false;; any = true) {
     std::string_view port = take_between(xml, "<interface ", "</interface>");
     if (port.empty()) return any;
-    if (port.find("<link state='down'") != std::string_view::npos) continue;
+    if (port.contains("<link state='down'")) continue;
     if (!is_down(std::string{take_between(port, "<target dev='", "'")})) return false;
   }
 }

@@ -86,7 +86,7 @@ Objections check_dlm_stops(Shell& shell, const ControlNodes& which) {
     if (!boot_with_dlm(config, view.state, node)) continue;
     const ObjectId& dlm = dlm_resource(config)->id;
     const std::vector<ObjectId> left = left_running({config, view.state, true, {}}, node);
-    if (std::ranges::find(left, dlm) == left.end()) continue;
+    if (!std::ranges::contains(left, dlm)) continue;
     found.push_back(
         endangers_dlm(fmt::format("{} would be left running on {}", dlm, config.node_name(node)),
                       "dlm_controld ends with corosync, and then no node gets a lock until that node has rebooted",

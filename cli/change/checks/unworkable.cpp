@@ -67,7 +67,7 @@ std::vector<Flaw> added_flaws(Shell& shell, const ClusterConfig& before, const C
   const auto label_of = [](const Primitive& one) { return address_settings(one).value_or(AddressSettings{}).label; };
   const std::string label = label_of(primitive);
   // Not every agent refuses such a label.
-  if (label.find(':') != std::string::npos && (was == nullptr || label_of(*was) != label) &&
+  if (label.contains(':') && (was == nullptr || label_of(*was) != label) &&
       !agent_complaint(shell, after, primitive).empty()) {
     flaws.push_back({fmt::format("iflabel {} must not include the interface", cited(label)),
                      shell_word("iflabel=" + label.substr(label.rfind(':') + 1))});

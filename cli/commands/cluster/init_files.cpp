@@ -18,7 +18,7 @@ namespace {
 
 /// What administrators and package managers leave beside a file, often on one node only.
 bool is_backup(std::string_view name) {
-  const auto has = [&](std::string_view mark) { return name.find(mark) != std::string_view::npos; };
+  const auto has = [&](std::string_view mark) { return name.contains(mark); };
   return std::ranges::any_of(std::array{".bak", ".orig", ".old", ".save", ".dpkg-", ".ucf-", ".rpmnew", ".rpmsave"},
                              has);
 }
@@ -31,7 +31,7 @@ std::vector<std::string> names_at_home(const std::array<NodeSurvey, 2>& nodes, c
     for (const CoveredFile& file : node.files) {
       if (home == nullptr || !file.name.starts_with(home->name + '/') || file.digest.empty()) continue;
       const std::string name = file.name.substr(home->name.size() + 1);
-      if (name.find('/') == std::string::npos && !is_backup(name)) names.insert(name);
+      if (!name.contains('/') && !is_backup(name)) names.insert(name);
     }
   }
   std::vector<std::string> sorted{names.begin(), names.end()};

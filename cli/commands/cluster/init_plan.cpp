@@ -224,7 +224,7 @@ class InitPlanner {
     }
     const auto is_host = [&](const std::string& ip) {
       return std::ranges::any_of(std::array{"://" + ip + ":", "://" + ip + "/", "://[" + ip + "]"},
-                                 [&](const std::string& host) { return (url + "/").find(host) != std::string::npos; });
+                                 [&](const std::string& host) { return (url + "/").contains(host); });
     };
     if (std::ranges::none_of(addresses, is_host)) return {};
     const std::string what =

@@ -126,7 +126,7 @@ class NodeRename {
     if (!sbd::is_configured(view_.effective)) return {};
     const auto file = ask_sbd(shell_, call_.args[new_conf_.empty() ? 1 : 0], {SbdVerb::read});
     if (!file) return std::unexpected(file.error());
-    if ((' ' + sbd::parse_variables(*file)["SBD_OPTS"]).find(" -n") != std::string::npos) return {};
+    if ((' ' + sbd::parse_variables(*file)["SBD_OPTS"]).contains(" -n")) return {};
     return failure({.what = fmt::format("sbd on {} takes the name of its slot from the host name", call_.args[0]),
                     .why = "under another host name it would no longer read the slot that fences it",
                     .fix = "fix the slot's name first: duet stonith sbd enable device=DISK..."});

@@ -99,8 +99,7 @@ Outcome<std::vector<RolloutTarget>> find_targets(Shell& shell, const ClusterView
     if (!target) return std::unexpected(target.error());
     targets.push_back(std::move(*target));
   }
-  if (std::ranges::none_of(targets, [](const auto& one) { return one.name.find('/') != std::string::npos; }))
-    return targets;
+  if (std::ranges::none_of(targets, [](const auto& one) { return one.name.contains('/'); })) return targets;
   for (const Node& node : view.effective.nodes) {
     if (node.id == view.self) continue;
     if (const auto theirs = survey_of(shell, node.name); !theirs) return std::unexpected(theirs.error());

@@ -67,7 +67,7 @@ Outcome<RolloutTarget> target_at(const NodeSurvey& own, const std::string& path)
 }
 
 Outcome<RolloutTarget> locate(const Outcome<NodeSurvey>& own, const std::string& word) {
-  const bool has_slash = word.find('/') != std::string::npos;
+  const bool has_slash = word.contains('/');
   if (!own && has_slash) return std::unexpected(own.error());
   if (!own) return RolloutTarget{word, "", {}};
   const std::string named = path_of_name(own->places, word);

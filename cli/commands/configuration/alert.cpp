@@ -68,7 +68,7 @@ Outcome<void> take_alert_words(Shell& shell, AlertWords words, Object& object) {
   if (auto read = read_secrets(shell, words.options); !read) return read;
   // duetd sees only the reference, and so cannot apply its rule for the options of alerts.
   for (const auto& [name, value] : words.options) {
-    if (is_utf8(value) && value.find('\r') == std::string::npos) continue;
+    if (is_utf8(value) && !value.contains('\r')) continue;
     return usage_failure(fmt::format("the value of {} must be one line of UTF-8 text", cited(name)));
   }
   object.description = words.value("description", object.description);

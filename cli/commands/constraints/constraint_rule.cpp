@@ -155,7 +155,7 @@ Outcome<Exit> location_rule(Shell& shell, const Invocation& call) {
   for (const ObjectId& id : *ids) {
     LocationRule rule{"", id, *expression, Score::infinity()};
     if (auto good = set_rule_options(rule, *options); !good) return std::unexpected(good.error());
-    if (is_pattern && (rule.expression + rule.score_attribute).find('%') != std::string::npos) {
+    if (is_pattern && (rule.expression + rule.score_attribute).contains('%')) {
       return usage_failure("duet cannot put a part of the resource's id into a rule", "add a rule for each resource");
     }
     if (is_pattern && !rule.id.empty()) rule.id += "-" + id;

@@ -80,7 +80,7 @@ class FirewalldReader {
   }
 
   static void add_rule(const std::string& rule, Ports& open, Words& services) {
-    if (rule.find(" accept") == std::string::npos || rule.find(" icmp-") != std::string::npos) return;
+    if (!rule.contains(" accept") || rule.contains(" icmp-")) return;
     if (std::string service = rule_value(rule, "service name"); !service.empty()) {
       services.push_back(std::move(service));
     } else if (const std::string ports = rule_value(rule, "port port"); !ports.empty()) {

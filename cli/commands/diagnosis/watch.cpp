@@ -168,7 +168,7 @@ Outcome<Exit> watch_command(Shell& shell, const Invocation& call) {
     for (Instant now = shell.machine().now(); now < next; now = shell.machine().now()) {
       screen->show(viewport.frame(watched, screen->size(), shell.color()));
       const std::vector<ScreenKey> keys = screen->keys(next - now + 1ms);
-      if (std::find(keys.begin(), keys.end(), ScreenKey::quit) != keys.end()) return Exit::ok;
+      if (std::ranges::contains(keys, ScreenKey::quit)) return Exit::ok;
       if (keys.empty()) break;
       for (const ScreenKey key : keys) viewport.press(key);
     }

@@ -89,7 +89,7 @@ constexpr auto foreign_programs = std::to_array<ForeignProgram>({{"crm_mon", "st
                                                                  {"stonith_admin", "", stonith_admin_options}});
 
 bool takes_value(const ForeignOption& option) {
-  return option.command.find('%') != std::string_view::npos || option.adds.find('%') != std::string_view::npos;
+  return option.command.contains('%') || option.adds.contains('%');
 }
 
 void append_words(std::vector<std::string>& words, std::string_view pattern, const std::string& value) {

@@ -120,7 +120,7 @@ std::string Pacemaker::version_at_rest() {
   for (const XmlElement& node : root->child("status").children) {
     if (node["id"] != (*root)["dc-uuid"]) continue;
     const auto state = run({.command = {"crmadmin", "--status=" + node["uname"]}});
-    if (state && state->find("S_IDLE") != std::string::npos) return (*root)["epoch"] + "." + (*root)["num_updates"];
+    if (state && state->contains("S_IDLE")) return (*root)["epoch"] + "." + (*root)["num_updates"];
   }
   return {};
 }
@@ -176,7 +176,7 @@ Outcome<void> Pacemaker::suspend() {
 Outcome<std::vector<std::string>> Pacemaker::interruptions(const std::string& cib_text) {
   std::string managed;
   for (const std::string_view line : split(cib_text, '\n')) {  // cibadmin prints one element per line
-    if (line.find("name=\"maintenance-mode\"") == std::string_view::npos) managed.append(line).push_back('\n');
+    if (!line.contains("name=\"maintenance-mode\"")) managed.append(line).push_back('\n');
   }
   const auto plan =
       parsed_output(run({.command = {"crm_simulate", "--xml-pipe", "--run", "--output-as=xml"}, .input = managed}));

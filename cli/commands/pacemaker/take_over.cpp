@@ -45,7 +45,7 @@ Outcome<TakeoverStage> takeover_stage(Shell& shell) {
   const bool is_held = cluster_options(last.config).maintenance_mode;
   const bool was_held = parse_bool(*cib_property(*cib, takeover_property)).value_or(false);
   const bool is_switched = std::ranges::none_of(*managers, [](const Managers& one) { return one.pacemaker.enabled; });
-  const bool is_own = last.command.find("take-over") != std::string::npos;
+  const bool is_own = last.command.contains("take-over");
   if (last.position.index <= 1 || (is_own && is_held && !(was_held && is_switched))) return TakeoverStage::interrupted;
   if (is_held) shell.warn("duet is in maintenance, so nothing fails over", "duet property set maintenance-mode=false");
   return TakeoverStage::finished;

@@ -24,7 +24,7 @@ Outcome<std::optional<NodeId>> instance_to_restart(const ClusterView& view, cons
   auto node = find_node(view.effective, args[1]);
   if (!node) return std::unexpected(node.error());
   const auto nodes = active_nodes(view, primitives_of(view.effective, args[0]));
-  if (std::find(nodes.begin(), nodes.end(), *node) != nodes.end()) {
+  if (std::ranges::contains(nodes, *node)) {
     const bool has_other_instance = nodes.size() > 1 && view.effective.clone_around(args[0]) != nullptr;
     return has_other_instance ? std::optional{*node} : std::nullopt;
   }

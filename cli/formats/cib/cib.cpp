@@ -168,7 +168,7 @@ Attributes with_plain_score_names(Attributes attributes) {
   Attributes renamed;
   std::erase_if(attributes, [&](const auto& attribute) {
     const auto& [name, value] = attribute;
-    if (!name.starts_with("master-") || name.find(':') == std::string::npos) return false;
+    if (!name.starts_with("master-") || !name.contains(':')) return false;
     renamed.emplace(name.substr(0, name.find(':')), value);
     return true;
   });

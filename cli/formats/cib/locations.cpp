@@ -145,7 +145,7 @@ std::vector<ObjectId> matching_resources(CibReading& reading, const XmlElement& 
 }
 
 bool uses_submatch(const XmlElement& element) {
-  return (element["attribute"] + element["score-attribute"]).find('%') != std::string::npos ||
+  return (element["attribute"] + element["score-attribute"]).contains('%') ||
          std::ranges::any_of(element.children, uses_submatch);
 }
 

@@ -139,8 +139,7 @@ void AttributeStore::record_as_cause(const AttributeWrite& write) {
   if (key.kind == AttributeKind::hidden || key.kind == AttributeKind::cluster) return;
   std::vector<ObjectId> readers;
   for (const LocationRule& rule : config.rules) {
-    if (rule.score_attribute == key.name || rule.expression.find(key.name) != std::string::npos)
-      readers.push_back(rule.resource);
+    if (rule.score_attribute == key.name || rule.expression.contains(key.name)) readers.push_back(rule.resource);
   }
   for (const auto& [id, resource] : state_.resources) {
     if (!resource.cloned || key.name != promotion_score_name(id) || state_.joined().size() < 2) continue;

@@ -229,7 +229,7 @@ bool add_refused_writes(const std::string& output, PathSet& written) {
     if (!tells_of_refused_write(line)) continue;
     // A place in the configuration stands in brackets before the path, or comes after it.
     for (const std::string& path : paths_named_in(line)) {
-      if (line.find('[' + path + ':') != std::string::npos) continue;
+      if (line.contains('[' + path + ':')) continue;
       if (access(changed_directory(path).c_str(), W_OK) == 0) written.insert(without_links(path));
       break;
     }
@@ -263,7 +263,7 @@ bool cover_with_copy(const std::string& directory) {
 }
 
 bool tells_of_refused_write(std::string_view line) {
-  const auto has = [line](std::string_view words) { return line.find(words) != std::string_view::npos; };
+  const auto has = [line](std::string_view words) { return line.contains(words); };
   return has("Read-only file system") || (has("Failed to open") && has("log file"));  // ModSecurity gives no reason
 }
 

@@ -30,7 +30,7 @@ Result<bool> is_dlm_stalled(unsigned port, const ReadinessMachine& machine) {
 
 std::string lockspace_fault(const ReadinessMachine& machine) {
   const auto listed = machine.run({Software::other, {machine.program_directory + "/dlm_tool", "ls"}});
-  const auto says = [&](const char* words) { return listed && listed->output.find(words) != std::string::npos; };
+  const auto says = [&](const char* words) { return listed && listed->output.contains(words); };
   if (says("wait fencing")) return "a lockspace of DLM waits until the other node is fenced; see dlm_tool ls";
   const bool has_two_members = says(" member 2 joined ");
   const auto port = has_two_members ? dlm_tcp_port(machine.root_directory) : std::nullopt;

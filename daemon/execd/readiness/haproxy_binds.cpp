@@ -34,7 +34,7 @@ void add_binds(const std::string& list, const std::string& hosts, std::set<Bind>
   std::istringstream endpoints{list};
   for (std::string endpoint; std::getline(endpoints, endpoint, ',');) {
     std::erase_if(endpoint, [](char c) { return c == '[' || c == ']' || c == '*'; });
-    const char* const any = endpoint.find("6@") == std::string::npos ? "0.0.0.0" : "::";
+    const char* const any = endpoint.contains("6@") ? "::" : "0.0.0.0";
     for (const std::string_view prefix : {"ipv4@", "ipv6@", "tcp@", "tcp4@", "tcp6@"}) {
       if (endpoint.starts_with(prefix)) endpoint.erase(0, prefix.size());
     }

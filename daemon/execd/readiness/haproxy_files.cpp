@@ -44,8 +44,8 @@ bool may_name_file(const std::string& configuration, const std::filesystem::path
     std::erase_if(line, [](char c) { return c == '"' || c == '\''; });
     bool takes_directory = false;
     for (const std::string& word : split_at_blanks(line.substr(0, line.find('#')))) {
-      if (word.find(file.filename().native()) != std::string::npos) return true;
-      if (std::error_code error; takes_directory && (!word.starts_with('/') || word.find('$') != std::string::npos ||
+      if (word.contains(file.filename().native())) return true;
+      if (std::error_code error; takes_directory && (!word.starts_with('/') || word.contains('$') ||
                                                      std::filesystem::equivalent(word, file.parent_path(), error)))
         return true;
       takes_directory = word == "crt" || word == "ca-file" || word == "ca-verify-file" || word == "issuers-chain-path";

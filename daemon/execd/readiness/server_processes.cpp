@@ -103,8 +103,7 @@ bool attends_to_connections(pid_t worker) {
   const std::string program = program_of_process(process_directory(worker));
   const bool may_block = program == "apache2" || program == "httpd";
   return std::ranges::any_of(threads_of_process(worker), [&](const std::filesystem::path& thread) {
-    return may_block ? std::string_view{"RSD"}.find(status_of_task(thread).state) != std::string_view::npos
-                     : waits_for_events(thread);
+    return may_block ? std::string_view{"RSD"}.contains(status_of_task(thread).state) : waits_for_events(thread);
   });
 }
 
@@ -155,7 +154,7 @@ bool has_started_up(pid_t process) {
 
 bool is_at_limit(const std::string& cgroup, const std::set<std::uint32_t>& listeners, std::size_t open) {
   // The threads of a frozen cgroup look as if they were asleep.
-  if (read_file(cgroup + "/cgroup.events").value_or("").find("frozen 1") != std::string::npos) return false;
+  if (read_file(cgroup + "/cgroup.events").value_or("").contains("frozen 1")) return false;
   const std::vector<pid_t> workers = accepting_workers(cgroup, listeners);
   if (open < workers.size()) return false;  // a worker without a connection is at no limit
   constexpr int glances = 20;               // a busy worker is seldom caught waiting

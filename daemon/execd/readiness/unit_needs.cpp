@@ -70,7 +70,7 @@ bool is_unmet(const units::UnitCondition& condition, const UnitSurroundings& aro
 
 std::string unmet_need_of_files(const units::UnitDescription& unit, const UnitSurroundings& around) {
   for (const std::string& file : unit.environment_files) {
-    if (file.starts_with("/etc/") && file.find('*') == std::string::npos && lacks_path(around, file))
+    if (file.starts_with("/etc/") && !file.contains('*') && lacks_path(around, file))
       return fmt::format("its EnvironmentFile {} does not exist", file);
   }
   for (const units::UnitCondition& condition : unit.conditions) {

@@ -74,7 +74,7 @@ void add_words_of_value(std::string_view text, std::vector<std::string>& words) 
   constexpr std::string_view blanks = " \t\r\n";
   for (skip_characters(text, blanks); !text.empty(); skip_characters(text, blanks)) {
     std::string& word = words.emplace_back();
-    while (!text.empty() && blanks.find(text.front()) == std::string_view::npos) {
+    while (!text.empty() && !blanks.contains(text.front())) {
       if (begins_with_quote(text)) {
         word += take_quoted(text);
       } else {

@@ -15,8 +15,7 @@ namespace {
 constexpr std::string_view may_be_provided = "it needs a file that its unit may provide at the start";
 
 bool mentions(std::string_view text, std::initializer_list<std::string_view> phrases) {
-  return std::ranges::any_of(phrases,
-                             [text](std::string_view one) { return text.find(one) != std::string_view::npos; });
+  return std::ranges::any_of(phrases, [text](std::string_view one) { return text.contains(one); });
 }
 
 /// Whether the server could not get at a file, as opposed to a syntax error that repeats a path. Only nginx always

@@ -137,7 +137,7 @@ class VolumeGroup {
     if (!settings) return {};
     const auto lists_group = [&](std::string_view setting) {
       const auto list = lvm_value(*settings, setting);
-      const auto has = [&](const std::string& text) { return list->find('"' + text) != std::string::npos; };
+      const auto has = [&](const std::string& text) { return list->contains('"' + text); };
       if (!list || *list == name_ || has(name_ + '"') || has(name_ + '/')) return true;
       std::istringstream tags{field("TAGS").value_or("")};
       for (std::string tag; std::getline(tags, tag, ',');) {
@@ -152,7 +152,7 @@ class VolumeGroup {
     if (field("AUTOACTIVATION") == "0" || !lists_group("auto_activation_volume_list=")) return {};
     const std::string volumes = vgs("lv_autoactivation").value_or("");
     const auto has_volume_with = [&](char flag) {
-      return volumes.find(fmt::format("LV_AUTOACTIVATION='{}'", flag)) != std::string::npos;
+      return volumes.contains(fmt::format("LV_AUTOACTIVATION='{}'", flag));
     };
     if (has_volume_with('0') && !has_volume_with('1')) return {};
     return fmt::format(

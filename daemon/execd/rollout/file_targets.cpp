@@ -70,7 +70,7 @@ Result<ReadinessList> list_allowing(const std::string& list_path, const std::vec
   std::set<std::string> paths;
   for (const std::string& name : names) {
     std::string path = path_of_name(list->places, name);
-    if (path.empty() && name.find('/') == std::string::npos) path = path_of_base_name(list->places, name);
+    if (path.empty() && !name.contains('/')) path = path_of_base_name(list->places, name);
     if (path.empty()) {
       return fail(Errc::refused, fmt::format("neither a consent nor {} covers the file {}", list_path, name), "",
                   "install the service on that node, or as root there: duet consent give PATH");
@@ -100,7 +100,7 @@ Result<void> check_target(const ReadinessList& list, const ListedContent& file) 
     return std::unexpected{present.error()};
   }
   // duet-execd takes other files beside the fence key for steps of its own changes.
-  if (is_key && (present || file.name.find("duet-") != std::string::npos))
+  if (is_key && (present || file.name.contains("duet-")))
     return fail(Errc::refused, path + " is never replaced in this way", "", "copy it yourself");
   if (!is_key && (!has_line || is_new) && is_program(file.content.view())) {
     return fail(Errc::refused, "the new " + path + " is a program", "a consent covers no programs",

@@ -39,7 +39,7 @@ bool is_same_key(const PemKey& one, const PemKey& other) {
 
 PemKeys keys_in(std::string_view text) {
   PemKeys keys;
-  if (text.find("-----BEGIN ") == std::string_view::npos) return keys;
+  if (!text.contains("-----BEGIN ")) return keys;
   const auto input = [&] {
     return std::shared_ptr<BIO>{BIO_new_mem_buf(text.data(), static_cast<int>(text.size())), BIO_free};
   };
@@ -62,7 +62,7 @@ bool is_cut_off(std::string_view text) {
     if (at > 0 && text[at - 1] != '\n') continue;
     const std::string_view block = text.substr(0, next).substr(at + begin.size());
     const std::string end = fmt::format("-----END {}-----", block.substr(0, block.find('-')));
-    if (block.find(end) == std::string_view::npos) return true;
+    if (!block.contains(end)) return true;
   }
   return false;
 }

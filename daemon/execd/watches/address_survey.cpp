@@ -92,8 +92,7 @@ void AddressSurvey::ask() {
 void AddressSurvey::note_conflicts() {
   std::map<std::string, int> contested;
   for (const auto& [resource, address] : running_) {
-    const int left = rivals_.find('\n' + address + ' ') != std::string::npos ? announcements_after_conflict
-                                                                             : contested_[address] - 1;
+    const int left = rivals_.contains('\n' + address + ' ') ? announcements_after_conflict : contested_[address] - 1;
     if (left > 0) contested.emplace(address, left);
   }
   contested_ = std::move(contested);

@@ -61,9 +61,8 @@ std::vector<std::string> advised_words(std::string text) {
   text.resize(std::min(text.find_first_of("'`()[<>|&\n"), text.size()));
   std::vector<std::string> words;
   for (std::string_view word : split(text, ' ')) {
-    const bool has_field = word.size() > 1 && word.ends_with('%') && word.find('=') == std::string_view::npos;
-    while (word.size() > 1 && std::string_view{"%.,;:"}.find(word.back()) != std::string_view::npos)
-      word.remove_suffix(1);
+    const bool has_field = word.size() > 1 && word.ends_with('%') && !word.contains('=');
+    while (word.size() > 1 && std::string_view{"%.,;:"}.contains(word.back())) word.remove_suffix(1);
     if (std::ranges::count(prose, word) > 0) break;
     words.emplace_back(word);
     if (has_field) words.emplace_back("%");

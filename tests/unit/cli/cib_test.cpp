@@ -47,7 +47,7 @@ TEST_CASE("cib: the note on an unknown property says why it is left out", "[cli]
   const Cib cib = imported("<crm_config>" + pair_xml("cluster_property_set", "colour", "red") + "</crm_config>");
   std::string notes;
   for (const CibNote& note : cib.notes) notes += note.text;
-  CHECK(notes.find("'colour' is left out: duet knows no cluster property of that name") != std::string::npos);
+  CHECK(notes.contains("'colour' is left out: duet knows no cluster property of that name"));
 }
 
 TEST_CASE("cib: the spellings of Pacemaker 1.1", "[cli][cib]") {

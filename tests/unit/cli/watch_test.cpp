@@ -124,7 +124,7 @@ TEST_CASE("watch: every state fits 80x24 with its last events", "[cli][watch][go
     daemon.view = state();
     daemon.events.items = past_events(daemon.view.now_unix_ms);
     std::string screen = watched_frames(daemon, {24, 80}, {}).front() + "\n";
-    while (screen.find(" \n") != std::string::npos) screen.erase(screen.find(" \n"), 1);
+    while (screen.contains(" \n")) screen.erase(screen.find(" \n"), 1);
     CAPTURE(name);
     CHECK_THAT(screen, Catch::EndsWith("\nq: quit\n"));
     const std::string path = std::string{DUET_GOLDEN_CLI} + "/screens/" + name + ".txt";

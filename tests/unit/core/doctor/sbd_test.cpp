@@ -18,8 +18,7 @@ TEST_CASE("sbd: a device demands the daemon, and the daemon a device", "[doctor]
   set_units(true, true);
   CHECK_THAT(findings(facts, check_sbd).at(0), Catch::StartsWith("fence both WARNING sbd can reset"));
   const Lines of_services = findings(facts, check_services);
-  CHECK(
-      std::ranges::none_of(of_services, [](const std::string& line) { return line.find("sbd") != std::string::npos; }));
+  CHECK(std::ranges::none_of(of_services, [](const std::string& line) { return line.contains("sbd"); }));
   facts.view->effective.devices.push_back({"disk", "fence_sbd", {}, {}, {}});
   CHECK(findings(facts, check_sbd).empty());
   set_units(true, false);

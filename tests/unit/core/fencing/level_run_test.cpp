@@ -26,7 +26,7 @@ struct KindBench : FencerBench {
     }
     for (const FencerNote& note : fencer.take_notes()) {
       if (note.kind != FencerNote::Kind::done) continue;
-      CHECK(note.verified == (note.text.find("verified") != std::string::npos));
+      CHECK(note.verified == (note.text.contains("verified")));
       told += note.verified ? "verified" : "believed";
     }
     return told;

@@ -21,7 +21,7 @@ struct StatelessConfig {
   void add(const char* agent) { config.primitives.push_back({"x", *AgentRef::parse(agent), {}, {}, {}}); }
   [[nodiscard]] bool refuses(const std::string& text) const {
     return stateless_services(config).empty() && std::ranges::any_of(validate(config), [&](const Finding& one) {
-             return one.is_error() && one.text.find(text) != std::string::npos;
+             return one.is_error() && one.text.contains(text);
            });
   }
   [[nodiscard]] bool accepts() const {

@@ -13,8 +13,7 @@ namespace {
 std::size_t retried_failures(const std::string& id, const std::string& more) {
   std::string text = "primitive VIP agent=ocf:duet:IPaddr2\nprimitive P agent=systemd:haproxy\n" + more;
   text += "\non " + id + " server1 stopped fail=start:0:INFINITY:1\n";
-  if (more.find("on " + id + " server4") == std::string::npos)
-    text += "on " + id + " server4 stopped fail=start:0:INFINITY:1";
+  if (!more.contains("on " + id + " server4")) text += "on " + id + " server4 stopped fail=start:0:INFINITY:1";
   const PolicyCase input = Scene::parse(text);
   return start_retry({input.config, input.state, true, {}}, id, NodeId{1}).size();
 }

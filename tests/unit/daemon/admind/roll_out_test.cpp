@@ -270,7 +270,7 @@ TEST_CASE("roll-out: a doubt about new content for a service that serves ends it
   const bool is_of_content = counts && !is_copy && doubt != "differs";
   const bool ends = options == "safe" ? counts : options.empty() && is_of_content;
   const std::string said = pair.lines.text + result.error.value_or(Error{}).why;
-  CHECK((said.find(is_told ? doubt : "untested") != std::string::npos) == is_told);
+  CHECK((said.contains(is_told ? doubt : "untested")) == is_told);
   CHECK((result.error && result.error->code == Errc::dangerous) == ends);
   CHECK(result.doubt == (is_of_content ? doubt : ""));
   CHECK(read_file(first.path) == (ends ? "old" : "new"));
@@ -291,7 +291,7 @@ TEST_CASE("roll-out: a reply without digests ends it before any change", "[admin
   Hosts pair;
   pair.hosts["b"].omits_digests = true;
   const SetupResult result = admind::roll_out(pair, pair.lines, {"app", "new", "a", "b", false, {{"key", "new key"}}});
-  CHECK(result.error.value().what.find("a digest for each file") != std::string::npos);
+  CHECK(result.error.value().what.contains("a digest for each file"));
   for (const auto& [name, host] : pair.hosts) CHECK(read_file(host.path) == "old");
 }
 

@@ -62,7 +62,7 @@ TEST_CASE("notification: an agent's message stays text in the JSON and in the li
   CHECK(body.at("event").at("detail").get<std::string>() == hostile);
   CHECK(body.at("schema").get<std::string>() == "duet.alert/1");
   CHECK(body.at("id").get<std::string>() == made.id);
-  CHECK(made.text.find('\n') == std::string::npos);
+  CHECK(!made.text.contains('\n'));
 }
 
 TEST_CASE("notification: a summary counts what it cannot name, and respects the chosen kinds", "[alertd]") {

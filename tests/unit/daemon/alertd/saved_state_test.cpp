@@ -52,7 +52,7 @@ TEST_CASE("saved state: the setup has the secrets of alerts and no others", "[al
   view.effective.devices = {{"bmc", "fence_ipmilan", {{"passwd", reference('1')}}, {}, {}}};
   view.effective.alerts = {{"a", "", "", {{"secret", reference('3')}, {"token", reference('2')}}}};
   const std::string text = to_text(alert_setup(view, reference('1') + " canary\n" + reference('2') + " hook\n"));
-  CHECK(text.find("canary") == std::string::npos);
+  CHECK(!text.contains("canary"));
   CHECK(parse_setup(text)->alerts.at(0).options == Attributes{{"secret", reference('3')}, {"token", "hook"}});
 }
 

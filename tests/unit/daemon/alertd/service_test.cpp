@@ -34,7 +34,7 @@ TEST_CASE("service: what is queued or happens while it is stopped is delivered l
         *Service::create(*rig.loop, std::move(*ipc::listen_on_path(rig.directory + "/alertd", 0600)), rig.settings));
   };
   const auto stored = [&](const char* text) {
-    return rig.run_until([&] { return rig.file("state.json").find(text) != std::string::npos; });
+    return rig.run_until([&] { return rig.file("state.json").contains(text); });
   };
   Told told;
 

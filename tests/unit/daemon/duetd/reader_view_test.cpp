@@ -31,7 +31,7 @@ ClusterView view_with_secrets() {
 }
 
 bool holds_canary(const Bytes& bytes) {
-  return std::string{bytes.begin(), bytes.end()}.find("canary") != std::string::npos;
+  return std::string{bytes.begin(), bytes.end()}.contains("canary");
 }
 
 TEST_CASE("reader view: has no secret and no digest of one, and still says which device fences", "[duetd][V1]") {

@@ -207,7 +207,7 @@ TEST_CASE_METHOD(Locking, "DLM: the health warns of a missing order", "[node]") 
   REQUIRE_FALSE(edit(n1, {CreateResource{mount, std::nullopt}}).error);
   const std::string expected = "duet constraint order locking-clone then mount";
   CHECK(std::ranges::any_of(warning_texts(node(n1).core->view(now, {})),
-                            [&](const std::string& text) { return text.find(expected) != std::string::npos; }));
+                            [&](const std::string& text) { return text.contains(expected); }));
 }
 
 TEST_CASE_METHOD(Locking, "DLM: the maintenance of one node protects both", "[node][S4]") {

@@ -20,7 +20,7 @@ TEST_CASE("move reason: a recent commit explains a constraint, but no failure or
   const ClusterEvent commit{.facts = EventFacts{.action = EventAction::commit, .detail = "typed"}};
   const MoveReason found = node::reason_to_leave(config, {}, plan, "db", n1, &commit);
   CHECK(found.cause == cause);
-  CHECK((found.text.find("typed") != std::string::npos) == (cause == MoveCause::command));
+  CHECK((found.text.contains("typed")) == (cause == MoveCause::command));
 }
 
 }  // namespace duet::test

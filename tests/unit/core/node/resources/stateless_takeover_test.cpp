@@ -62,8 +62,8 @@ struct StatelessPair : Pair {
     return status_model(view, plan_of(view)).reasons;
   }
   bool says(Code code, const std::string& text) {
-    return std::ranges::any_of(
-        health(), [&](const Finding& one) { return one.code == code && one.text.find(text) != std::string::npos; });
+    return std::ranges::any_of(health(),
+                               [&](const Finding& one) { return one.code == code && one.text.contains(text); });
   }
 
   using Calls = std::vector<std::string>;

@@ -28,7 +28,7 @@ struct MixedPair : Serving {
   }
   bool warns(NodeId id, const std::string& text) {
     return std::ranges::any_of(warning_texts(node(id).core->view(now, {})),
-                               [&](const std::string& one) { return one.find(text) != std::string::npos; });
+                               [&](const std::string& one) { return one.contains(text); });
   }
   bool are_joined() { return state(n1).joined().size() == 2 && state(n4).joined().size() == 2; }
   std::size_t changes() {
