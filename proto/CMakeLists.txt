@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # proto: message schemas, compiled once. Only core/codec may link this; the generated headers are SYSTEM, so that our
-# warnings do not apply to them. An own command rather than protobuf_generate(): that one of CMake 3.25 drops the folder
-# from the output path, and "proto/config.pb.h" is what the files include of each other.
+# warnings do not apply to them. The output keeps its folder, because "proto/config.pb.h" is what the files include
+# of each other.
 set(schemas config state admin replica ledger exec ipc planned_work machine node setup alert)
 list(TRANSFORM schemas APPEND .proto OUTPUT_VARIABLE sources)
 set(generated)

@@ -23,13 +23,11 @@ Summary:        High-availability manager for exactly two nodes
 License:        Apache-2.0
 Source0:        duet-%{version}.tar.gz
 
-BuildRequires:  cmake >= 3.25
+# The build also needs GCC 16 and CMake 4.4 on the PATH, of which RHEL 9 has no packages. CMake checks both.
 BuildRequires:  corosynclib-devel >= 3.1
 BuildRequires:  fmt-devel >= 8.1
-BuildRequires:  gcc-c++ >= 11
 BuildRequires:  glibc-static
 BuildRequires:  json-devel
-BuildRequires:  libstdc++-static
 BuildRequires:  make
 BuildRequires:  pam-devel
 BuildRequires:  pkgconfig(libcurl) >= 7.76

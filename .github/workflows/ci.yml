@@ -34,6 +34,8 @@ jobs:
       - name: Install what a bare container lacks
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git python3
       - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+      - run: tools/toolchain "$RUNNER_TEMP/toolchain" >>"$GITHUB_PATH"
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run ${{ matrix.mode }}
 
@@ -53,6 +55,8 @@ jobs:
       - name: Install what a bare container lacks
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git python3
       - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+      - run: tools/toolchain "$RUNNER_TEMP/toolchain" >>"$GITHUB_PATH"
       - run: tools/package
       - uses: actions/upload-artifact@v4
         with:
@@ -71,6 +75,8 @@ jobs:
           dnf install -y git python3 rpm-build dnf-plugins-core epel-release
           dnf config-manager --set-enabled crb highavailability
       - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+      - run: tools/toolchain "$RUNNER_TEMP/toolchain" >>"$GITHUB_PATH"
       - run: dnf builddep -y rpm/duet.spec
       - run: tools/package
       - uses: actions/upload-artifact@v4

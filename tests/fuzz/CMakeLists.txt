@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# tests/fuzz: fuzz targets for what crosses a border. With the preset `fuzz` (clang 14) they are libFuzzer programs:
+# tests/fuzz: fuzz targets for what crosses a border. With the preset `fuzz` they are libFuzzer programs:
 #   cmake --preset fuzz && cmake --build build/fuzz --target duet_fuzzers
 #   build/fuzz/tests/fuzz/stream_fuzz -max_total_time=600 build/fuzz/corpus-stream tests/fuzz/corpus/stream
 # In every other build they replay the corpus of the tree as a unit test. What fuzzing finds goes into that corpus.

@@ -2,6 +2,7 @@
 """The demo and the gate share the quick build, and nobody is handed its packages."""
 
 import glob
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -31,9 +32,20 @@ class QuickBuild(unittest.TestCase):
             modes.MODES["gate"].stages(None)[0].parts[0].run()
         self.assertEqual(demo.call_args_list[0].args[0], gate.call_args_list[0].args[1])
 
-    def test_only_the_cache_of_a_slow_gate_is_discarded(self):
-        for preset, quick, fresh in (("gate", "OFF", True), ("gate", "ON", False), ("release", "OFF", False)):
-            self.assertEqual("--fresh" in build.commands(preset, self.folder(quick), [], [])[0], fresh)
+    def test_only_the_cache_of_an_older_compiler_is_discarded(self):
+        folder = self.folder("ON")
+        self.assertIn("--fresh", build.commands("gate", folder, [], [])[0])
+        Path(folder, "CMakeCache.txt").write_text("DUET_HAS_GCC_16:INTERNAL=1\n")
+        self.assertNotIn("--fresh", build.commands("gate", folder, [], [])[0])
+
+    def test_the_compiler_of_debian_12_is_refused(self):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        if not shutil.which("g++-12"):
+            self.skipTest("needs g++-12")
+        refused = subprocess.run(["cmake", "-S", build.ROOT, "-B", folder, "-DCMAKE_CXX_COMPILER=g++-12"],
+                                 capture_output=True, text=True, check=False, timeout=300)
+        self.assertIn("Duet needs GCC 16 or later", refused.stderr)
+        self.assertIn("--fresh", build.commands("release", folder, [], [])[0])
 
     def test_a_pattern_finds_only_hardened_packages(self):
         for quick, found in (("ON", []), ("OFF", ["packages/duet.deb"])):

@@ -101,7 +101,9 @@ class Demo(PlayedMachine):
     def test_the_versions_of_ubuntu_22_04(self):
         self.program("cmake", "echo cmake version 3.22.1")
         self.program("protoc", "echo libprotoc 3.12.4")
-        self.assertRegex(self.refusal(), "cmake is 3.22, but 3.25 .* protoc is 3.12, but 3.14")
+        self.program("g++", "echo 'g++ (Ubuntu 11.4.0-1ubuntu1~22.04) 11.4.0'")
+        self.assertRegex(self.refusal(), r"cmake is 3.22, but 4.4 .* g\+\+ is 11.4, but 16.1 .* tools/toolchain "
+                                         r".* protoc is 3.12, but 3.14")
         with mock.patch("sys.version_info", (3, 10, 12)):
             self.assertIn("Python is 3.10, but 3.11", self.refusal())
 

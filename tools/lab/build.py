@@ -38,8 +38,9 @@ def package_folder(folder: str, name: str) -> str:
 
 def commands(preset: str, folder: str, targets: Sequence[str], options: Sequence[str]) -> tuple[list[str], list[str]]:
     """The commands that configure and build a preset. The demo and the tests must agree, or each would compile anew."""
-    # An older checkout's build/gate has GCC in its cache, and CMake keeps a compiler until the cache is discarded.
-    outdated = preset == "gate" and Path(folder, "CMakeCache.txt").exists() and not is_quick(folder)
+    # CMake keeps a compiler until the cache is discarded, also one that was refused as too old.
+    cache = Path(folder, "CMakeCache.txt")
+    outdated = cache.exists() and "DUET_HAS_GCC_16:INTERNAL=1" not in cache.read_text(encoding="utf-8")
     return (["cmake", "--preset", preset, "-B", folder, *(["--fresh"] if outdated else []), *options],
             ["cmake", "--build", folder, "-j", str(os.cpu_count() or 2), *(["--target", *targets] if targets else [])])
 

@@ -6,7 +6,7 @@ import os
 import shlex
 from pathlib import Path
 
-from . import debs, rootfs
+from . import debs, procs, rootfs
 from .build import ROOT
 from .settings import LabError, as_root
 
@@ -18,6 +18,7 @@ def command(script: str) -> list[str]:
     The script has a network, processes and mounts of its own, which end with it."""
     root = rootfs.ensure("debian13-build")[0]
     BUILD.mkdir(parents=True, exist_ok=True)
+    toolchain = Path(procs.run([f"{ROOT}/tools/toolchain", str(BUILD / "toolchain")], timeout=900).stdout.strip())
     top = "/mnt/root"
     steps = ["set -e", "mount -t tmpfs tmpfs /mnt", f"mkdir /mnt/upper /mnt/work {top}",
              f"mount -t overlay -o {shlex.quote(f'lowerdir={root},upperdir=/mnt/upper,workdir=/mnt/work')} none {top}",
@@ -28,7 +29,8 @@ def command(script: str) -> list[str]:
              shlex.join(["setsid", "--fork", "--wait", "chroot", top, "sh", "-ec", f"cd /duet; {script}"]),
              # The shell must stay process 1 and reap orphans: setsid in its place would end with the first of them.
              "exit"]
-    return ["env", "-i", "-C", ROOT, "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C.UTF-8", "HOME=/root",
+    return ["env", "-i", "-C", ROOT, "LC_ALL=C.UTF-8", "HOME=/root",
+            f"PATH=/duet/build/{toolchain.relative_to(BUILD.resolve())}:/usr/sbin:/usr/bin:/sbin:/bin",
             f"CMAKE_BUILD_PARALLEL_LEVEL={os.cpu_count() or 2}",
             *rootfs.CONTAINED, "--net", "sh", "-c", "\n".join(steps)]
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The compiler, libraries and Python of RHEL 9 on a Debian 12 machine: GCC 11 from Debian, the rest from conda-forge.
-Neither has libmicrohttpd 0.9.72. A second build has fmt 11, which the distributions after RHEL 9 ship."""
+"""The libraries and Python of RHEL 9 on a Debian 12 machine, from conda-forge.
+That has no libmicrohttpd 0.9.72. A second build has fmt 11, which the distributions after RHEL 9 ship."""
 
 import shutil
 from pathlib import Path
@@ -24,7 +24,7 @@ _GLIBC_LINK = [f"-B{SYSROOT}/usr/lib64", f"-L{SYSROOT}/usr/lib64", "-L/usr/lib/x
 
 
 class Toolset(NamedTuple):
-    """One build folder, and the options of CMake that choose its compiler and libraries."""
+    """One build folder, and the options of CMake that choose its libraries."""
     build: Path
     options: list[str]
 
@@ -35,7 +35,7 @@ class Toolset(NamedTuple):
 
 
 RHEL_9 = Toolset(Path(ROOT, "build/portability"), [
-    "-DCMAKE_CXX_COMPILER=g++-11", f"-DCMAKE_CXX_FLAGS={' '.join(['-O0', *_GLIBC_COMPILE])}",
+    f"-DCMAKE_CXX_FLAGS={' '.join(['-O0', *_GLIBC_COMPILE])}",
     f"-DCMAKE_EXE_LINKER_FLAGS={' '.join(_GLIBC_LINK)}", f"-DCMAKE_PREFIX_PATH={PREFIXES / 'libraries'}",
     "-DCMAKE_LIBRARY_ARCHITECTURE=x86_64-linux-gnu", "-DDUET_CRYPTO_ARCHIVE="])  # RHEL has no static libcrypto
 FMT_11 = Toolset(Path(ROOT, "build/portability-fmt"), [

@@ -9,7 +9,7 @@ from . import distribution, procs
 from .settings import LabError
 
 LIST = os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "packages.txt")
-# The packages of the host and of the nodes that Ubuntu 24.04 has under other names than Debian 12.
+# The packages of the host and of the nodes that Ubuntu 24.04 has under other names than Debian 12, or lacks.
 _IN_UBUNTU = {
     "resource-agents": ["resource-agents-base", "resource-agents-extra"],
     "fence-agents": ["fence-agents-base", "fence-agents-extra"],
@@ -18,6 +18,9 @@ _IN_UBUNTU = {
     "libssl3": ["libssl3t64"],
     "linux-image-amd64": ["linux-image-generic"],
     "linux-image-cloud-amd64": ["linux-image-virtual"],
+    "clang-22": [],
+    "lld-22": [],
+    "libclang-rt-22-dev": [],
     "chromium": ["chromium-browser"],
     "chromium-driver": ["chromium-chromedriver"],
 }

@@ -24,8 +24,10 @@ BUILD_PACKAGES = ("build", "presets")  # sections of tools/packages.txt
 # The space that is needed, in MB: about twice the measured sizes, for downloads and temporary files.
 PROGRAMS_MB, TESTS_MB = 1200, 3000
 _NODE_ROOT_MB, _LAB_MB = 600, 200
-# CMake's is that of CMakeLists.txt. The others are the oldest with which tools/test builds.
-_OLDEST = {"cmake": (3, 25), "ninja": (1, 10), "protoc": (3, 14), "clang++": (14, 0), "c++": (11, 0)}
+# Those of CMake and GCC are the build's own demands. The others are the oldest with which tools/test builds.
+_OLDEST = {"cmake": (4, 4), "g++": (16, 1), "ninja": (1, 10), "protoc": (3, 14)}
+_TOOLCHAIN = ("cmake", "g++")  # the supported distributions have no packages of these versions
+_GET_TOOLCHAIN = "put GCC 16 and CMake 4.4 first on the PATH; tools/toolchain installs both"
 _FILES_THAT_FIND = ("cmake/DuetDependencies.cmake", "tests/bench/CMakeLists.txt", "docs/man/CMakeLists.txt")
 _MOUNTS = Path("/proc/self/mounts")
 _PRIVILEGED = "use a virtual machine, or a container that was started with --privileged"
@@ -214,22 +216,18 @@ def _dotted(version: Sequence[int]) -> str:
     return ".".join(map(str, version))
 
 
-def _tools() -> list[str]:
-    return ["cmake", "ninja", "protoc", "clang++" if shutil.which("clang++") else "c++"]
-
-
 def _absent_tools() -> list[Lack]:
-    absent = [tool for tool in (*_tools(), "pkg-config") if not shutil.which(tool)]
+    absent = [tool for tool in (*_OLDEST, "pkg-config") if not shutil.which(tool)]
     return [Lack(f"not installed: {', '.join(absent)}", _how_to_install(BUILD_PACKAGES))] if absent else []
 
 
 def _old_tools() -> list[Lack]:
-    lacks = []
-    for tool in filter(shutil.which, _tools()):
+    lacks = [Lack(f"{tool} is not installed", _GET_TOOLCHAIN) for tool in _TOOLCHAIN if not shutil.which(tool)]
+    for tool in filter(shutil.which, _OLDEST):
         match = re.search(r"(\d+)\.(\d+)", procs.run([tool, "--version"], check=False).stdout)
         if match and (found := (int(match[1]), int(match[2]))) < _OLDEST[tool]:
             lacks.append(Lack(f"{tool} is {_dotted(found)}, but {_dotted(_OLDEST[tool])} or later is needed",
-                              f"install a newer version, or use {_SUPPORTED}"))
+                              _GET_TOOLCHAIN if tool in _TOOLCHAIN else f"install a newer one, or use {_SUPPORTED}"))
     return lacks
 
 

@@ -15,6 +15,8 @@ from .settings import CACHE, LabError
 _BUILD_SECONDS = 5400  # generous: only meant to end a hung build
 # A release can need libraries that this checkout no longer uses.
 _INSTALL_ITS_DEPENDENCIES = "from tools.lab import packages; packages.install('build')"
+# These releases were built with the distribution's compiler, and load its C++ library on the nodes.
+_DISTRIBUTION_PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 
 
 class Release(NamedTuple):
@@ -60,5 +62,5 @@ def _build(release: Release, source: Path) -> Path:
                  ["cmake", "--preset", "release", "-DBUILD_TESTING=OFF"],
                  ["cmake", "--build", "build/release", "-j", str(os.cpu_count() or 2)],
                  ["tools/package", "--build", "build/release"]):
-        procs.run(step, timeout=_BUILD_SECONDS, cwd=source)
+        procs.run(step, timeout=_BUILD_SECONDS, cwd=source, env=dict(os.environ, PATH=_DISTRIBUTION_PATH))
     return source / "build/release/packages"

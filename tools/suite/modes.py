@@ -164,7 +164,7 @@ _RELEASES = [Part(f"packages of {release.version}", (), partial(parts.release_pa
 
 def _in_debian13(name: str, needs: Sequence[str], reads: Sequence[str], *commands: str) -> Part:
     return Part(name, needs, partial(parts.in_debian13, name, "; ".join(commands)),
-                (*reads, "tools/lab/debian13.py"), "build/debian13/packages")
+                (*reads, "tools/lab/debian13.py", "tools/toolchain"), "build/debian13/packages")
 
 
 def _old_tools_build(name: str, toolset: old_tools.Toolset) -> Part:
@@ -179,7 +179,7 @@ _DEBIAN_13_BUILD = _in_debian13(
     "cmake -B build -D BUILD_TESTING=ON", "cmake --build build --target duet_unit_tests")
 _DEBIAN_13_UNIT = _in_debian13("unit on Debian 13", (DEBIAN_13_BUILD,), _unit_reads("debian13"),
                                "DUET_TEST_STRICT=1 ctest --test-dir build -j 2 -L unit --output-on-failure")
-_RHEL_9_BUILD = _old_tools_build("build with the tools of RHEL 9", old_tools.RHEL_9)
+_RHEL_9_BUILD = _old_tools_build("build with the libraries of RHEL 9", old_tools.RHEL_9)
 _OLD_TOOLS = [_RHEL_9_BUILD,
               Part("RPMs of that build", (_RHEL_9_BUILD.name,), parts.old_tools_rpms,
                    (*_PACKAGED, "tools/lab/old_tools.py")),
@@ -290,9 +290,9 @@ MODES = {
     "gate": Mode(_gate, _EVERYTHING),
     "full": Mode(_full, (*_EVERYTHING, "monitoring", "rpm"), continues=True),
     "vm": Mode(_vm, (*_COMPILE, "test", "package", "lab", "vm"), NODES, continues=True),
-    "release": Mode(_release, (*_EVERYTHING, "monitoring", "rpm", "portability"), NODES, continues=True),
+    "release": Mode(_release, (*_EVERYTHING, "monitoring", "rpm"), NODES, continues=True),
     "debian13": Mode(_debian13, _EVERYTHING, NODES),
-    "portability": Mode(_portability, (*_COMPILE, "test", "package", "lab", "rpm", "portability"), NODES),
+    "portability": Mode(_portability, (*_COMPILE, "test", "package", "lab", "rpm"), NODES),
     "quick": Mode(_quick, _EVERYTHING),
     "unit": Mode(lambda _: [Stage([_ALL, _UNIT, _SIMULATOR])], _COMPILE),
     "changed": Mode(_changed, _COMPILE),

@@ -108,7 +108,7 @@ class Purity:
         with tempfile.TemporaryDirectory() as out:
             def compiled(path):
                 target = pathlib.Path(out) / (path.replace("/", "_") + ".o")
-                subprocess.run([compiler, "-std=c++20", "-ffunction-sections", "-c", str(tree.source / path),
+                subprocess.run([compiler, "-std=c++23", "-ffunction-sections", "-c", str(tree.source / path),
                                 "-o", str(target)], check=True)
                 return target
 
