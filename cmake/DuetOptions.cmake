@@ -53,6 +53,8 @@ target_compile_options(duet_warnings INTERFACE -D_GLIBCXX_ASSERTIONS)
 if(DUET_WARNINGS_AS_ERRORS)  # other builds are spared the time that these analyses take
   target_compile_options(duet_warnings INTERFACE
     -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wold-style-cast -Wnon-virtual-dtor -Wswitch-enum)
+  # The macros of Catch2 and Google Benchmark use __COUNTER__.
+  target_compile_options(duet_warnings INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-c2y-extensions>)
   # In a large batch, -Wshadow also reports the names of other files. Only GCC can leave those out.
   if(NOT CMAKE_UNITY_BUILD)
     target_compile_options(duet_warnings INTERFACE -Wshadow)

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <sstream>
 
@@ -146,8 +147,8 @@ OverviewCell member_state(const StatusModel& model, const GroupStatus& service, 
 
 /// The state of the first of the members that are worst off.
 OverviewCell state_cell(const GroupStatus& service, const StatusModel& model) {
-  std::vector<OverviewCell> states;
-  for (const ItemStatus& item : service.items) states.push_back(member_state(model, service, item));
+  const auto state_of = [&](const ItemStatus& item) { return member_state(model, service, item); };
+  const std::vector states(std::from_range, service.items | std::views::transform(state_of));
   const auto first_with = [&](Tone tone) { return std::ranges::find(states, tone, &OverviewCell::tone); };
   // A member that is starting explains why those after it are not running.
   const auto changing = std::ranges::find_if(service.items, [](const ItemStatus& item) {

@@ -19,7 +19,8 @@ inline void skip_unless(bool available, std::string_view what) {
   if (available) return;
   const char* const strict = std::getenv("DUET_TEST_STRICT");
   if (strict != nullptr && *strict != '\0') FAIL("needs " << what);
-  std::cout << "\nSKIPPED " << Catch::getResultCapture().getCurrentTestName() << ": needs " << what << std::endl;
+  std::cout << "\nSKIPPED " << Catch::getResultCapture().getCurrentTestName() << ": needs " << what << '\n'
+            << std::flush;
   throw Catch::TestFailureException{};  // Catch2 only ends the case; a failure is counted by its assertion
 }
 

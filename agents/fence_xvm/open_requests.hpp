@@ -32,7 +32,7 @@ class OpenRequests {
   std::uint8_t unanswered_ = 0;
   std::uint8_t doubts_hosts_ = 0;  ///< if set, every host but the first `count_` of `caught_up_` must catch up
   std::uint8_t count_ = 0;
-  std::array<net::IpAddress, 12> caught_up_ = {};
+  std::array<net::IpAddress, 12> caught_up_;
 };
 
 }  // namespace duet::xvm

@@ -65,7 +65,8 @@ struct Objections : std::vector<Objection> {
 /// The error of `result`, if it has one.
 template <class T>
 [[nodiscard]] Objections as_flaw(Check check, const Outcome<T>& result) {
-  return result ? Objections{} : Objections{{check, Weight::flaw, result.error()}};
+  if (result) return {};
+  return Objections{{check, Weight::flaw, result.error()}};
 }
 
 }  // namespace duet::cli

@@ -73,7 +73,7 @@ Result<Attributes> renamed_parameters(FenceDevice before, const std::vector<Node
     entry.node = now.name;
     store_host_map(after, *map);
   }
-  const auto former = [&](const Node& node) -> const Node& { return node.id == was.id ? was : node; };
+  const auto former = [&](const Node& node) { return node.id == was.id ? was : node; };
   const auto acts_alike = [&](const Node& node) {
     if (device_covers(before, former(node)) != device_covers(after, node)) return false;
     return !device_covers(after, node) || !keeps_plugs(before) ||
@@ -114,7 +114,7 @@ Result<ClusterConfig> with_node_name(ClusterConfig config, NodeId node, const st
     if (other.id == node || !same_word(other.name, name)) continue;
     return fail(Errc::exists, "the other node is called " + other.name, "", "choose another name");
   }
-  const Node was = *now;
+  const Node was = *now;  // NOLINT(performance-unnecessary-copy-initialization): the next line changes it
   now->name = name;
   for (LocationConstraint& location : config.locations) {
     if (location.node == node) rename_in_id(config, location, was, *now);

@@ -191,12 +191,12 @@ enum class Verdict : std::uint8_t { none, keep, take_back };
 
 /// A change, with who asked for it and the words that he typed (secrets removed by the command line).
 struct AdminRequest {
-  std::string author;  ///< user@node; set by duetd from the peer credentials
-  std::string command;
+  std::string author = {};  ///< user@node; set by duetd from the peer credentials
+  std::string command = {};
   std::int64_t unix_ms = 0;
   bool dry_run = false;
-  bool confirmed = false;                  ///< --yes
-  std::optional<ConfigPosition> based_on;  ///< refuse if the configuration has changed since
+  bool confirmed = false;                       ///< --yes
+  std::optional<ConfigPosition> based_on = {};  ///< refuse if the configuration has changed since
   /// Of edits: taken back after this time, unless a `verdict` comes first.
   std::optional<Duration> confirm_within = {};
   Verdict verdict = Verdict::none;

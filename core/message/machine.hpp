@@ -158,8 +158,8 @@ struct MachineOrder {
 
 struct FileState {
   bool exists = false;
-  SecretText content;  ///< of corosync_conf, and what ReadKey, ControlSbd, ChangeFile and ReadReport ask for
-  std::string sha256;  ///< 64 hexadecimal digits; empty if there is no file
+  SecretText content = {};  ///< of corosync_conf, and what ReadKey, ControlSbd, ChangeFile and ReadReport ask for
+  std::string sha256 = {};  ///< 64 hexadecimal digits; empty if there is no file
   std::vector<std::string> digests = {};  ///< of ChangeFile: one for each file
   std::vector<RolloutDoubt> doubts = {};  ///< of ChangeFile
   std::string in_use = {};  ///< of ReadKey for agent_secrets: the references that duetd uses, one per line

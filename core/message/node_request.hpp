@@ -116,16 +116,16 @@ struct NameFact {
   std::string source;                  ///< "/etc/hosts line 2", "DNS"; empty if unknown
 };
 struct NodeFacts {
-  std::string name;  ///< as hostname says
-  std::string version;
+  std::string name = {};  ///< as hostname says
+  std::string version = {};
   std::int64_t unix_ms = 0;
-  std::vector<AddressFact> addresses;
-  std::vector<NameFact> names;
-  std::string cluster;  ///< name in its corosync.conf; empty: in no cluster
-  std::string corosync_conf_sha256;
+  std::vector<AddressFact> addresses = {};
+  std::vector<NameFact> names = {};
+  std::string cluster = {};  ///< name in its corosync.conf; empty: in no cluster
+  std::string corosync_conf_sha256 = {};
   bool cluster_runs = false;     ///< corosync or duetd
   std::uint64_t free_bytes = 0;  ///< where configuration and state are stored, the smaller of the two
-  std::optional<Examination> examined;
+  std::optional<Examination> examined = {};
 };
 
 enum class ChangeFate : std::uint8_t {

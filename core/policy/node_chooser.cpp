@@ -397,7 +397,7 @@ std::optional<Choice> choose_node(const Board& board, const Chain& chain, const 
     const Copy& target = board.facts.at(i, choice.node);
     const bool has_begun = (target.is_active() && !target.is_suspected) || target.in_progress == Action::start;
     if (!board.facts.at(i, *current).occupies() || has_begun) continue;
-    auto obstacles = start_obstacles(board.facts, i, choice.node, *current);
+    auto obstacles = start_obstacles(board.facts, i, choice.node, current);
     for (const std::size_t instance : board.resource(i).instances) {
       if (board.resource(instance).home != choice.node || board.facts.at(instance, choice.node).serves) continue;
       obstacles.push_back({Reason::instance, "its instance there is not running yet"});

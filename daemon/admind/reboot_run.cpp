@@ -173,7 +173,7 @@ Result<void> RebootRun::renew_reports() {
     for (const auto& [id, node] : view.state.nodes) {
       const auto& old = before->state.node(id).fitness.readiness;
       if (!old || (node.fitness.readiness && node.fitness.readiness->round != old->round)) continue;
-      const std::string lack = view.effective.node_name(id) + " has not finished examining its readiness";
+      std::string lack = view.effective.node_name(id) + " has not finished examining its readiness";
       if (hooks_.now() - began > fresh_report_limit) return fail(Errc::refused, lack);
       return lack;
     }

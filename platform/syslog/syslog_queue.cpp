@@ -78,7 +78,7 @@ void SyslogQueue::add(int priority, std::string line) {
     std::thread{[shared = shared_] { shared->write_all(); }}.detach();
     shared_->has_thread = true;
   } catch (const std::system_error&) {
-    // The machine is out of threads. The next line tries again.
+    shared_->has_thread = false;  // The machine is out of threads. The next line tries again.
   }
   pthread_sigmask(SIG_SETMASK, &before, nullptr);
 }

@@ -42,6 +42,12 @@ void look(int /*timer*/, void* opaque) {
   following->lost = following->lost || virConnectIsAlive(following->connection) != 1;
 }
 
+/// libvirt casts a callback back to the type of its event. Its own macro for this draws a warning.
+template <class Callback>
+virConnectDomainEventGenericCallback as_generic(Callback* callback) {
+  return reinterpret_cast<virConnectDomainEventGenericCallback>(reinterpret_cast<void (*)()>(callback));
+}
+
 }  // namespace
 
 std::optional<End> end_of(int event, int detail) {
@@ -81,11 +87,11 @@ void follow_domains(const std::string& uri, const DomainListener& listener) {
   // A driver without a wire has no keep-alive, and needs none.
   static_cast<void>(virConnectSetKeepAlive(connection.get(), keep_alive_seconds, keep_alive_count));
   const int registered = virConnectDomainEventRegisterAny(connection.get(), nullptr, VIR_DOMAIN_EVENT_ID_LIFECYCLE,
-                                                          VIR_DOMAIN_EVENT_CALLBACK(lifecycle), &following, nullptr);
+                                                          as_generic(lifecycle), &following, nullptr);
   if (registered < 0 || virEventAddTimeout(look_milliseconds, look, &following, nullptr) < 0) return;
   // Only this event shows the migration of a domain that was paused before.
   if (virConnectDomainEventRegisterAny(connection.get(), nullptr, VIR_DOMAIN_EVENT_ID_MIGRATION_ITERATION,
-                                       VIR_DOMAIN_EVENT_CALLBACK(migration_pass), &following, nullptr) < 0) {
+                                       as_generic(migration_pass), &following, nullptr) < 0) {
     return;
   }
   listener.connected();

@@ -31,7 +31,7 @@ class Linters(unittest.TestCase):
 
     def verdicts(self, files, check=lint.check):
         self.write(files)
-        found = check(self.root, ["-std=c++20", f"-I{self.root}"], self.root / ".cache")
+        found = check(self.root, ["-std=c++23", f"-I{self.root}"], self.root / ".cache")
         return {(verdict.linter, verdict.path): verdict.findings for verdict in found}
 
     def count(self, mode, name):

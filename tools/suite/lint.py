@@ -28,7 +28,7 @@ _WITHOUT_ANALYZER = "-clang-analyzer-*"
 _ANALYZER = "-bugprone-*,-cert-*,-misc-*,-modernize-*,-performance-*"
 _PLUGIN_SOURCE = HERE / "own_code_only.cpp"
 _PLUGIN = CONFIGURATION / "build/lint/own_code_only.so"
-_CLANG_HEADERS = ["-isystem", "/usr/lib/llvm-14/include"]  # for the plugin, which is linted too
+_CLANG_HEADERS = ["-isystem", "/usr/lib/llvm-22/include"]  # for the plugin, which is linted too
 
 
 class Verdict(NamedTuple):
@@ -77,9 +77,9 @@ def compiler_options(build: Path) -> list[str]:
         for word, following in zip(words, words[1:]):
             if word == "-isystem":
                 options[following] = [word, following]
-            elif word.startswith(("-I", "-D")) and not word.startswith("-D_FORTIFY_SOURCE"):
+            elif word.startswith(("-I", "-D", "--gcc-install-dir")) and not word.startswith("-D_FORTIFY_SOURCE"):
                 options.setdefault(word.partition("=")[0], [word])
-    return ["-std=c++20", *_CLANG_HEADERS, *(word for key in sorted(options) for word in options[key])]
+    return ["-std=c++23", *_CLANG_HEADERS, *(word for key in sorted(options) for word in options[key])]
 
 
 def _findings(root: Path, argv: list[str]) -> str:
@@ -95,7 +95,7 @@ def _build_plugin() -> str:
     if _PLUGIN.exists() and _PLUGIN.stat().st_mtime > _PLUGIN_SOURCE.stat().st_mtime:
         return ""
     _PLUGIN.parent.mkdir(parents=True, exist_ok=True)
-    return _findings(HERE, ["clang++-14", "-shared", "-fPIC", *_CLANG_HEADERS, str(_PLUGIN_SOURCE), "-o", str(_PLUGIN)])
+    return _findings(HERE, ["clang++-22", "-shared", "-fPIC", *_CLANG_HEADERS, str(_PLUGIN_SOURCE), "-o", str(_PLUGIN)])
 
 
 def _clang_tidy(root: Path, paths: list[str], options: list[str], cache: Path, checks: str) -> list[Verdict]:
@@ -106,7 +106,7 @@ def _clang_tidy(root: Path, paths: list[str], options: list[str], cache: Path, c
         # The static analyzer examines included sources only in a file of this name.
         unit = Path(folder, "UnifiedSource.cpp")
         unit.write_text("".join(f'#include "{root / path}"  // NOLINT\n' for path in paths), encoding="utf-8")
-        status, text = command.capture(["clang++-14", "-E", "-P", "-frewrite-includes", *options, str(unit)],
+        status, text = command.capture(["clang++-22", "-E", "-P", "-frewrite-includes", *options, str(unit)],
                                        str(root), _SECONDS)
         read = (text + shlex.join([checks, *options])).encode() + rules.read_bytes() + _PLUGIN_SOURCE.read_bytes()
         passed = cache / hashlib.sha256(read.replace(bytes(root), b"")).hexdigest()
@@ -114,7 +114,7 @@ def _clang_tidy(root: Path, paths: list[str], options: list[str], cache: Path, c
             return [Verdict("clang-tidy", path, "") for path in paths]
         names = "|".join(re.escape(path) for path in paths)
         plugin = [] if checks == _ANALYZER else [f"--load={_PLUGIN}"]  # the analyzer follows calls into the libraries
-        output = _findings(root, ["clang-tidy-14", "--quiet", *plugin, f"--config-file={rules}", f"--checks={checks}",
+        output = _findings(root, ["clang-tidy-22", "--quiet", *plugin, f"--config-file={rules}", f"--checks={checks}",
                                   f"--header-filter=/({names})$", str(unit), "--", *options])
     if paths[1:] and (error := re.search(r"^.*\[clang-diagnostic-error\]", output, re.MULTILINE)):
         # Files that are fine on their own may define the same names.

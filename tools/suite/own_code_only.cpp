@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A plugin for clang-tidy 14, which lint.py builds. Without it, the checks spend most of their time in the libraries'
+// A plugin for clang-tidy 22, which lint.py builds. Without it, the checks spend most of their time in the libraries'
 // headers and template instances, where clang-tidy then discards their findings.
 #include <clang/AST/ASTConsumer.h>
 #include <clang/AST/ASTContext.h>

@@ -181,7 +181,8 @@ Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& p
   }
   Objections found;
   const auto look_again = [&] {
-    if ((view = shell.view())) outlook = foresee(**view, proposal);
+    view = shell.view();
+    if (view) outlook = foresee(**view, proposal);
   };
   const bool is_refused = std::ranges::count(outlook.objections, Weight::outage, &Objection::weight) > 0;
   if (is_refused && (*view)->state.joined().size() < 2) {

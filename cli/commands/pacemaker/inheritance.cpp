@@ -85,6 +85,7 @@ Objections check_alert_files(const ClusterConfig& config) {
 Outcome<void> check_at_rest(const ClusterView& view, const ClusterConfig& config, Simulation simulation) {
   add_outlook(view, foresee(view, {.then = config, .supposed = view.state}), simulation);
   std::vector<std::string> steps;
+  steps.reserve(simulation.steps.size() + simulation.waits.size());
   for (const Simulation::Step& step : simulation.steps) {
     steps.push_back(escape_line(fmt::format("{} {} on {}: {}", step.action, step.resource, step.node, step.why), 400));
   }

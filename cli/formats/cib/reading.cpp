@@ -65,8 +65,7 @@ const XmlElement* CibReading::with_id(const std::string& id) const {
 
 const XmlElement& CibReading::resolved(const XmlElement& element) {
   static const XmlElement nothing;
-  if (!element.attributes.contains("id-ref")) return element;
-  const XmlElement* target = with_id(element["id-ref"]);
+  const XmlElement* target = element.attributes.contains("id-ref") ? with_id(element["id-ref"]) : &element;
   if (target != nullptr) return *target;
   note(Fate::unsupported, element, fmt::format("id-ref {} names nothing", cited(element["id-ref"])));
   return nothing;

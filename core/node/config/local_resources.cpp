@@ -28,6 +28,7 @@ std::string LocalResources::orphan_text() const {
 
 std::vector<Finding> LocalResources::warnings() const {
   std::vector<Finding> all;
+  all.reserve(orphans_.size());
   for (const ObjectId& id : orphans_) {
     all.push_back({Code::resource_orphaned, Severity::warning, id, "",
                    fmt::format("{} {}, then: duet resource refresh", id, orphan_text())});

@@ -179,8 +179,8 @@ Result<FileState> FileSteps::supply(const ListedContent& file) {
     ready = make_directories(path.parent_path());
   } else if (**old != file.content) {
     const auto directory = DurableDirectory::make(lib_directory_, record_directory, 0700);
-    ready = directory ? keep_replaced_files(directory->path(), {{file.name, digest, (*old)->view()}})
-                      : std::unexpected{directory.error()};
+    if (!directory) return std::unexpected{directory.error()};
+    ready = keep_replaced_files(directory->path(), {{file.name, digest, (*old)->view()}});
   }
   if (!ready) return std::unexpected{ready.error()};
   return write_target(path, *old, file.content).transform([&](const std::string& said) {

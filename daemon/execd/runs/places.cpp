@@ -75,10 +75,9 @@ std::uint64_t made_at(const std::string& name) {
 }  // namespace
 
 Places::Places(Loop& loop, std::string directory)
-    : loop_{loop},
-      directory_{std::move(directory)},
-      kill_timer_{loop, [this] { continue_kills(); }},
-      sweep_timer_{loop, [this] { sweep(); }} {}
+    : directory_{std::move(directory)}, kill_timer_{loop, [this] { continue_kills(); }}, sweep_timer_{loop, [this] {
+                                                                                                        sweep();
+                                                                                                      }} {}
 
 Result<std::unique_ptr<Places>> Places::open(Loop& loop, const Settings& settings) {
   for (const std::string& directory : {settings.run_directory, settings.operations(), settings.services()}) {

@@ -58,7 +58,6 @@ class Places {
   void sweep();
   void claim_space();
 
-  Loop& loop_;
   std::string directory_;
   std::optional<CgroupTree> cgroups_;
   std::vector<std::string> without_space_;  ///< directories that are still to get a tmpfs

@@ -22,7 +22,7 @@ struct DoubtingPair : FakeDaemon {
       if (const auto* wanted = std::get_if<RollOutFile>(&request)) {
         order = *wanted;
         result.doubt = "nothing tests it";
-        if (order.needs_evidence) result.error = stopped_at(result.doubt).value();
+        if (order.needs_evidence) result.error = stopped_at(result.doubt).error();
         return result;
       }
       NodeFacts facts;
