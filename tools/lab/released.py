@@ -5,6 +5,7 @@ import fcntl
 import os
 import shutil
 import sys
+import sysconfig
 from pathlib import Path
 from typing import NamedTuple
 
@@ -16,7 +17,8 @@ _BUILD_SECONDS = 5400  # generous: only meant to end a hung build
 # A release can need libraries that this checkout no longer uses.
 _INSTALL_ITS_DEPENDENCIES = "from tools.lab import packages; packages.install('build')"
 # These releases were built with the distribution's compiler, and load its C++ library on the nodes.
-_DISTRIBUTION_PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
+_DISTRIBUTION = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin",
+                 "LD_LIBRARY_PATH": f"/lib/{sysconfig.get_config_var('MULTIARCH')}"}
 
 
 class Release(NamedTuple):
@@ -62,5 +64,5 @@ def _build(release: Release, source: Path) -> Path:
                  ["cmake", "--preset", "release", "-DBUILD_TESTING=OFF"],
                  ["cmake", "--build", "build/release", "-j", str(os.cpu_count() or 2)],
                  ["tools/package", "--build", "build/release"]):
-        procs.run(step, timeout=_BUILD_SECONDS, cwd=source, env=dict(os.environ, PATH=_DISTRIBUTION_PATH))
+        procs.run(step, timeout=_BUILD_SECONDS, cwd=source, env=dict(os.environ, **_DISTRIBUTION))
     return source / "build/release/packages"
