@@ -18,7 +18,9 @@ target_include_directories(duet-run PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(duet-run PRIVATE duet_warnings)
 target_compile_options(duet-run PRIVATE -fno-exceptions -fno-rtti)
 if(NOT DUET_SANITIZE)
-  target_link_options(duet-run PRIVATE -static-pie)
+  get_property(options TARGET duet-run PROPERTY LINK_OPTIONS)
+  list(REMOVE_ITEM options -static-libstdc++)  # after that library, Clang would go back to the shared ones
+  set_property(TARGET duet-run PROPERTY LINK_OPTIONS ${options} -static-pie)
 endif()
 duet_install_program(duet-run libexec/duet)
 
