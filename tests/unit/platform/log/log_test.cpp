@@ -2,6 +2,7 @@
 // The log: one event is one line, floods are cut, and a broken invariant leaves the recent lines.
 #include "platform/log/log.hpp"
 
+#include <dlfcn.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -42,6 +43,11 @@ std::string stderr_of(Body body) {
   ::close(ends[0]);
   waitpid(child, nullptr, 0);
   return output;
+}
+
+TEST_CASE("log: shared libraries allocate with the program's new, which has the log's handler", "[log]") {
+  void* (*const own)(std::size_t) = &::operator new;
+  CHECK(dlsym(RTLD_DEFAULT, "_Znwm") == reinterpret_cast<void*>(own));
 }
 
 TEST_CASE("log: one event is one line, whatever is in it", "[log][V14]") {
