@@ -146,6 +146,7 @@ TEST_CASE("sets: in a colocation set each member follows the one before it", "[c
   for (const char* id : {"a", "b", "c"}) commit(daemon, std::string{"resource create "} + id + " Dummy");
   commit(daemon, "constraint colocation set a b set c");
   std::vector<std::string> pairs;
+  pairs.reserve(daemon.view.effective.colocations.size());
   for (const auto& item : daemon.view.effective.colocations) pairs.push_back(item.resource + " with " + item.with);
   CHECK(pairs == std::vector<std::string>{"b with a", "a with c"});
 }

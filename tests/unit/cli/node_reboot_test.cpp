@@ -12,6 +12,7 @@ using Catch::Contains;
 /// server1 reboots server4, which has the services. `after` lets a test spoil the outcome of a step.
 struct Stage : admind::Nodes {
   Stage() { serve_on(server4); }
+  Stage(Stage&&) = delete;  // `renewed` points to it
   void serve_on(NodeId node) {
     for (const char* id : {"VIP", "haproxy"}) run_on(view, id, node);
   }
