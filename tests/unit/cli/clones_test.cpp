@@ -157,6 +157,7 @@ TEST_CASE("sets: an order set is stored as its pairs", "[cli]") {
   for (const char* id : {"a", "b", "c"}) commit(daemon, std::string{"resource create "} + id + " Dummy");
   commit(daemon, "constraint order set a b sequential=false set c hagroup");
   std::vector<std::string> pairs;
+  pairs.reserve(daemon.view.effective.orders.size());
   for (const OrderConstraint& order : daemon.view.effective.orders) pairs.push_back(order.first + ">" + order.then);
   CHECK(pairs == std::vector<std::string>{"a>c", "b>c", "c>hagroup"});
 }
