@@ -13,6 +13,7 @@
 #include "cli/commands/topics.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
+#include "cli/words/arguments.hpp"
 #include "cli/words/words.hpp"
 #include "core/model/meta_options.hpp"
 #include "core/model/option_tables.hpp"
