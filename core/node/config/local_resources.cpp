@@ -38,7 +38,7 @@ std::vector<Finding> LocalResources::warnings() const {
 
 void LocalResources::on_config_changed() {
   std::erase_if(agents_, [this](const auto& item) {
-    if (config_.effective().primitive(item.first) != nullptr) return false;
+    if (config_.primitive(item.first) != nullptr) return false;
     step_.execute(ForgetResource{item.first, item.second});
     events_.resource_deleted(item.first);
     return true;

@@ -60,6 +60,7 @@ void DlmRequests::poll() {
   const auto peer = config_.peer();
   if (!peer) return;
   watch_evidence(*peer);
+  if (!config_.has_dlm()) return;
   const auto boot = boot_with_dlm(config_.effective(), state_, *peer);
   if (!boot || boot == ran_dlm_) return;
   ran_dlm_ = boot;

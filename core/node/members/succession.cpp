@@ -95,8 +95,8 @@ std::optional<Handover> Succession::handover() {
   next.had_common_join = peer_.had_common_join();
   if (next.machine_lost && !sbd_.saw_daemon_leave()) next.peer_sbd = peer.fitness.sbd;
   for (const auto& [id, resource] : state_.resources) {
-    const ResourceOnNode* here = state_.find(id, self());
-    if (here != nullptr && here->took_over) next.took_over.push_back(id);
+    const auto here = resource.on.find(self());
+    if (here != resource.on.end() && here->second.took_over) next.took_over.push_back(id);
   }
   if (step_.is_shutting_down()) {
     keep_only_loss(next);

@@ -29,7 +29,7 @@ void CarrierLoss::enter(Stage stage) {
 }
 
 void CarrierLoss::hinted(const ObjectId& resource) {
-  const Primitive* primitive = config_.effective().primitive(resource);
+  const Primitive* primitive = config_.primitive(resource);
   if (stage_ == Stage::idle && primitive != nullptr && is_own_address(primitive->agent)) enter(Stage::first_tick);
 }
 

@@ -23,7 +23,7 @@ void FailureExpiry::poll() {
   std::set<std::pair<ObjectId, NodeId>> expiring;
   for (const auto& [id, resource] : state_.resources) {
     const bool fine = std::ranges::all_of(resource.on, [](const auto& item) { return item.second.failures.empty(); });
-    const Primitive* primitive = fine ? nullptr : config_.effective().primitive(id);
+    const Primitive* primitive = fine ? nullptr : config_.primitive(id);
     if (primitive == nullptr) continue;
     for (const auto& [node, on] : resource.on) {
       const auto timeout = failure_expiry(config_.effective(), *primitive, on);

@@ -104,7 +104,7 @@ void IncidentLog::poll() {
   }
   if (heartbeat_.is_stalled()) stall_began_ = heartbeat_.last_delivery();
   read_events();
-  for (const auto& [service, members] : *services_) follow_service(service, members, tracks_[service]);
+  follow_services();
   while (!awaited_.empty() && (now() >= awaited_.front().until || !has_peer())) {
     record(std::move(awaited_.front().record));
     awaited_.erase(awaited_.begin());
@@ -276,6 +276,18 @@ bool IncidentLog::is_down_on(const std::vector<ServiceMember>& members, NodeId n
 
 bool IncidentLog::is_down_everywhere(const std::vector<ServiceMember>& members) const {
   return std::ranges::all_of(config_.effective().nodes, [&](const Node& node) { return is_down_on(members, node.id); });
+}
+
+/// A walk through 1,000 services costs too much for each order and result. It waits for the next plan, as they do.
+void IncidentLog::follow_services() {
+  const std::set<ObjectId> touched = std::exchange(touched_, {});
+  if (!plan_status_.is_postponed()) {
+    for (const auto& [service, members] : *services_) follow_service(service, members, tracks_[service]);
+    return;
+  }
+  for (const ObjectId& service : touched) {
+    if (services_->contains(service)) follow_service(service, services_->at(service), tracks_[service]);
+  }
 }
 
 void IncidentLog::follow_service(const ObjectId& service, const std::vector<ServiceMember>& members, Track& track) {
@@ -452,8 +464,10 @@ void IncidentLog::ended(NodeId node, const OpResult& result) {
   const OpStatus status = result.outcome.status;
   const bool has_failed = status != OpStatus::voided && status != OpStatus::cancelled &&
                           (status != OpStatus::done || result.outcome.exit_code != 0);
+  const ObjectId service = outermost(config_.committed(), result.resource);
+  touched_.insert(service);
   if (!activates(result.action)) return;
-  const auto found = tracks_.find(outermost(config_.committed(), result.resource));
+  const auto found = tracks_.find(service);
   if (found == tracks_.end() || !found->second.open) return;
   Track& track = found->second;
   track.open->worked_until = node == self() ? std::optional{instant_of(result.outcome.unix_ms)} : std::nullopt;

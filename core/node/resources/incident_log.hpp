@@ -88,6 +88,7 @@ class IncidentLog : public Component {
   void follow_loss(NodeId peer);
   void add_lost_services(NodeId peer, bool is_down);
   void end_loss();
+  void follow_services();
   void follow_service(const ObjectId& service, const std::vector<ServiceMember>& members, Track& track);
   void follow_left_running(const ObjectId& service, const std::vector<ServiceMember>& members, Track& track);
   void follow_unfinished(const ObjectId& service, const std::vector<ServiceMember>& members, Track& track);
@@ -103,6 +104,7 @@ class IncidentLog : public Component {
   std::map<ObjectId, Track> tracks_;
   std::map<ObjectId, OutageRecord> unfinished_;  ///< interim records of outages that this process has not seen begin
   std::map<ObjectId, NodeId> left_running_;      ///< where the events of an earlier duetd leave each resource running
+  std::set<ObjectId> touched_;                   ///< the services that have had a result since the last poll
   std::vector<Awaited> awaited_;
   std::optional<PeerLoss> loss_;
   std::optional<Origin> loss_origin_;  ///< set once the loss interrupts services

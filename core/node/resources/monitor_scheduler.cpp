@@ -37,7 +37,7 @@ void MonitorScheduler::poll() {
   if (outside) return;
   std::vector<WantedMonitor> wanted;
   for (const MonitorDue& monitor : monitors) {
-    const Primitive& primitive = *config_.effective().primitive(monitor.resource);
+    const Primitive& primitive = *config_.primitive(monitor.resource);
     RunAgent job = job_for(config_.effective(), primitive, step_.identity(), Action::monitor, monitor.interval);
     const auto role = monitor.extra.find("role");
     if (role != monitor.extra.end() && state_.resources.at(primitive.id).cloned) job.meta["role"] = role->second;
@@ -84,7 +84,7 @@ Attributes MonitorScheduler::check_of(const Primitive& primitive, const Resource
 MonitorScheduler::Watches MonitorScheduler::watches_of_active(const std::vector<MonitorDue>& monitors) const {
   Watches watches;
   for (const MonitorDue& monitor : monitors) {
-    const Primitive& primitive = *config_.effective().primitive(monitor.resource);
+    const Primitive& primitive = *config_.primitive(monitor.resource);
     const ResourceOnNode& on = *state_.find(primitive.id, self());
     Attributes check = check_of(primitive, on);
     // A failed resource is monitored only if it is unmanaged. Without its check it would seem to have recovered.

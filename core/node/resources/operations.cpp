@@ -64,7 +64,7 @@ RunAgent job_for(const ClusterConfig& config, const Primitive& primitive, const 
 }
 
 void OperationRunner::run(const Order& order) {
-  const Primitive* primitive = config_.effective().primitive(order.resource);
+  const Primitive* primitive = config_.primitive(order.resource);
   if (primitive == nullptr) return;
   if (order.action == Action::stop) {
     const Duration timeout = operation_timeout(config_.effective(), primitive->operations, "stop", Duration{0});

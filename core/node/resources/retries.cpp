@@ -46,7 +46,7 @@ bool RetryTimers::has_never_answered(const ObjectId& resource) const {
 
 /// One attempt of a check can take longer than a resource needs to count as stable.
 bool RetryTimers::awaits_first_verdict(const ObjectId& resource) const {
-  const Primitive* primitive = config_.effective().primitive(resource);
+  const Primitive* primitive = config_.primitive(resource);
   const ResourceOnNode* on = state_.find(resource, self());
   return on != nullptr && on->unanswered_starts > 0 && unanswered_.contains(resource) && primitive != nullptr &&
          !check_settings(primitive->meta).empty();
@@ -80,7 +80,7 @@ void RetryTimers::follow_state() {
     if (on == resource.on.end() || on->second.quick_failures + on->second.unanswered_starts + on->second.retries == 0)
       continue;
     if (on->second.activity != Activity::running || on->second.pending) continue;
-    const Primitive* primitive = config_.effective().primitive(id);
+    const Primitive* primitive = config_.primitive(id);
     if (primitive != nullptr && has_failed_in_role(*primitive, on->second) && is_promotable(config_.effective(), id))
       continue;
     const auto known = stable_at_.find(id);
@@ -100,7 +100,7 @@ void RetryTimers::poll() {
   }
   std::erase_if(network_back_, [this](const auto& hint) {
     const ResourceOnNode* on = state_.find(hint.first, self());
-    const Primitive* primitive = config_.effective().primitive(hint.first);
+    const Primitive* primitive = config_.primitive(hint.first);
     if (on == nullptr || primitive == nullptr || now() > hint.second) return true;
     // Any other on-fail asks for an administrator.
     const auto on_fail = worst_on_fail(config_.effective(), *primitive, *on);

@@ -49,7 +49,7 @@ bool SoftwareProbes::take(const OpResult& result) {
   if (result.id.valid() || result.action != Action::probe) return false;
   executor_.delivered(result);
   executor_.tell_again(result.resource);  // so the next probe repeats a message that was lost
-  const Primitive* primitive = config_.effective().primitive(result.resource);
+  const Primitive* primitive = config_.primitive(result.resource);
   if (primitive == nullptr || !is_awaited(*primitive)) return true;
   const FailureEffect found = classify(config_.effective(), *primitive, Action::probe, Duration{0}, result.outcome);
   const bool is_stopped = is_idle(*state_.find(result.resource, self()));

@@ -139,7 +139,7 @@ Hearing StatelessTakeover::hearing_of(const ObjectId& address, NodeId peer) {
 }
 
 FloatingAddress StatelessTakeover::address_of(const ObjectId& id) const {
-  const Primitive& primitive = *config_.effective().primitive(id);
+  const Primitive& primitive = *config_.primitive(id);
   const auto nic = primitive.parameters.find("nic");
   return {id, floating_address_of(primitive), nic == primitive.parameters.end() ? "" : nic->second};
 }

@@ -8,6 +8,7 @@
 
 #include "core/admin/admin.hpp"
 #include "core/base/mutant.hpp"
+#include "core/model/dlm.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -66,8 +67,16 @@ void LocalConfig::refresh() {
     if (auto edited = apply_edits(effective_, *edits, true); edited) effective_ = std::move(*edited);
   }
   options_ = cluster_options(effective_);
+  primitives_.clear();
+  for (const Primitive& one : effective_.primitives) primitives_.emplace(one.id, &one);
+  has_dlm_ = dlm_resource(effective_) != nullptr;
   plan_.invalidate();
   step_.status_changed();
+}
+
+const Primitive* LocalConfig::primitive(std::string_view id) const {
+  const auto found = primitives_.find(id);
+  return found == primitives_.end() ? nullptr : found->second;
 }
 
 std::optional<Error> LocalConfig::commit_obstacle() const {

@@ -2,8 +2,10 @@
 // LocalConfig: the configuration as this node has it: the committed chain, and its own emergency overrides (S3b).
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/node/services/writes.hpp"
@@ -24,6 +26,9 @@ class LocalConfig : public Observer {
   /// The committed configuration with the overrides of this node.
   [[nodiscard]] const ClusterConfig& effective() const { return effective_; }
   [[nodiscard]] const ClusterOptions& options() const { return options_; }
+  /// Looks in the effective configuration, without a walk through all of its resources.
+  [[nodiscard]] const Primitive* primitive(std::string_view id) const;
+  [[nodiscard]] bool has_dlm() const { return has_dlm_; }
   [[nodiscard]] std::optional<NodeId> peer() const;
   void refresh();
   /// Why no commit is possible now. It depends on the shared state, so both nodes agree.
@@ -59,7 +64,10 @@ class LocalConfig : public Observer {
   std::string damage_;                   ///< why the chain is unusable: a corrupt store, or a discarded branch
   std::vector<AdminRequest> overrides_;  ///< oldest first; each is durable. Also marks such as StopFencing
   ClusterConfig effective_;              ///< as of the last refresh()
-  ClusterOptions options_;               ///< of `effective_`
+  // Derived from `effective_`.
+  ClusterOptions options_;
+  std::map<std::string_view, const Primitive*> primitives_;
+  bool has_dlm_ = false;
 };
 
 }  // namespace duet::node

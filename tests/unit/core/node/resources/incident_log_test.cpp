@@ -197,6 +197,26 @@ TEST_CASE_METHOD(Moving, "moves: a group without order has arrived when its slow
   CHECK(records(other).size() == 1);
 }
 
+TEST_CASE_METHOD(Moving, "incidents: one ends with its start, also while many operations share a plan", "[node]") {
+  std::vector<ConfigEdit> edits;
+  for (int number = 10; number < 70; ++number) {
+    const ObjectId id = "r" + std::to_string(number);
+    edits.emplace_back(CreateResource{primitive(id), std::nullopt});
+  }
+  change({SetNodeAttributes{{other}, {{"standby", "on"}}}});
+  change(edits);
+  for (int number = 10; number < 70; ++number) {
+    if (number != 30) node(other).hanging.insert("r" + std::to_string(number) + " start");
+  }
+  change({SetNodeAttributes{{other}, {{"standby", "off"}}}});
+  REQUIRE(runs_on("r30") == active);
+  REQUIRE_FALSE(edit(other, {SetNodeAttributes{{active}, {{"standby", "on"}}}}).error);
+  for (int ms = 0; ms < 2000 && runs_on("r30") != other; ++ms) advance(1ms);
+  REQUIRE(runs_on("r30") == other);
+  CHECK(outages(*this, other, "r30").size() == 1);
+  CHECK(std::ranges::count(open_outages(*this, other), "r29", &OutageRecord::service) == 1);
+}
+
 TEST_CASE_METHOD(Moving, "incidents: a restart in place is one, on both nodes", "[node]") {
   change({UpdateResource{"hagroup", {}, {{"migration-threshold", "5"}}, {}}});
   node(active).hanging = {"haproxy start"};
