@@ -193,6 +193,7 @@ Duration pause_before(const FenceRace& race, const PowerOff& order) {
       return back_off({race, order}, order.attempts);
     case PowerOff::After::silence:
       // If a fence device answers again, a network outage may have ended, so the peer gets time to rejoin.
+      if (mutant::active("TM13")) return race.delay + Slots{race, order}.round();
       return Slots{race, order}.exist() && !mutant::active("TM11") ? race.delay : Duration{0};
     case PowerOff::After::pause:
     case PowerOff::After::resume:

@@ -144,8 +144,13 @@ void Scenario::stop_fails_without_fencing() {
 void Scenario::device_returns_late() {
   announce("L5: the fence devices fail for a while");
   const int victim = busy_node();
+  Duration retry = 60s;
   for (const char* device : {"d1", "d2"}) {
-    world_.fence.set_fault(device, rng_.chance(1, 2) ? DeviceFault::fails : DeviceFault::host_down);
+    const bool is_silent = !rng_.chance(1, 2);
+    world_.fence.set_fault(device, is_silent ? DeviceFault::host_down : DeviceFault::fails);
+    // One delay for the peer to rejoin, and a round of two slots.
+    if (auto* survivor = world_.node(1 - victim).duetd(); is_silent && survivor != nullptr)
+      retry = std::max(retry, 3 * survivor->core().fencing_delay());
   }
   const Duration since = world_.scheduler.now();
   world_.keep_dead(victim);
@@ -160,7 +165,7 @@ void Scenario::device_returns_late() {
   world_.fence.repair();
   wait_for_fence_agents(1 - victim);
   if (world_.plan.option("sbd") != 0) run_for(SimSbd::fencing_time);  // F of the second level
-  run_for(60s + bounds_.fence + bounds_.start + bounds_.own);
+  run_for(retry + bounds_.fence + bounds_.start + bounds_.own);
   expect_resources("L5", {world_.node(1 - victim).id()});
 }
 
