@@ -221,13 +221,17 @@ class Bench:
         """systemctl start on both nodes, to the first page."""
         self.settled()
         self.pair.stop_all()
+        is_cold = self.active() is None
         with Watch(self.lab) as watch:
             began = time.time()
             for start in self.pair.start_all():
                 start.wait(90)
             procs.wait_until(self.active, 90, "served", 0.1)
             seen = watch.stop(2)
-        self.note("cold start to served", seen.first_served_after(began) - began)
+        if is_cold:
+            self.note("cold start to served", seen.first_served_after(began) - began)
+        else:
+            self.remark("cold start to served", "not measured: the stop left the service running")
 
     def wait_moved(self, watch, began, other, timeout):
         """Until `other` serves. The node is asked only when the client has its page again: asking all the while would
