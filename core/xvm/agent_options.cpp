@@ -261,7 +261,7 @@ const AgentParameter* by_letter(Agent agent, char letter) {
 
 std::optional<std::string_view> by_key(Agent agent, std::string_view key) {
   if (same_word(key, "option")) return "action";
-  if (same_word(key, avoid_parameter)) return avoid_parameter;
+  if (key.starts_with(avoid_parameter)) return avoid_parameter;
   for (const AgentParameter& parameter : agent_parameters(agent)) {
     if (same_word(key, parameter.name)) return parameter.name;
   }

@@ -76,6 +76,7 @@ struct AgentCall {
 [[nodiscard]] AgentCall read_arguments(std::span<const std::string_view> arguments, Agent agent = Agent::fence_xvm);
 
 /// Key on stdin for `avoided`, separated by commas. Only a device test sets it, so the metadata does not list it.
+/// A long list continues in keys with any suffix, because duetd limits the size of each value.
 inline constexpr const char* avoid_parameter = "avoid_addresses";
 
 inline constexpr std::size_t stdin_max = 64 * 1024;  ///< a longer input is refused; usual is 200 bytes

@@ -81,7 +81,7 @@ Each option is followed by its key for standard input, and by its default in par
 
 avoid_addresses
 	Only on standard input: send no request from these addresses, which are separated by commas. *duet cluster link
-	update* sets this for its test.
+	update* sets this for its test. A key that begins with this name continues the list.
 
 *-d*, debug
 	Print debug output on standard error.

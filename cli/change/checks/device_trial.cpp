@@ -38,6 +38,15 @@ Outcome<AdminReply> ask_devices(Shell& shell, const Invocation& call, ClusterAct
   return reply;
 }
 
+void avoid_sources(FenceDevice& device, const std::vector<std::string>& addresses) {
+  std::string key = xvm::avoid_parameter;
+  for (const std::string& address : addresses) {
+    if (device.parameters[key].size() + address.size() >= limits::parameter_value_length) key += '_';
+    std::string& list = device.parameters[key];
+    list += (list.empty() ? "" : ",") + address;
+  }
+}
+
 }  // namespace
 
 std::optional<FenceAgent> installed_fence_agent(Shell& shell, const FenceDevice& device) {
@@ -122,7 +131,7 @@ void warn_unless_fencing_works(Shell& shell, const Invocation& call, const std::
   }
   for (FenceDevice device : view->effective.devices) {
     if (!device_enabled(device)) continue;
-    if (!former.empty() && may_reach_duet_virtd(device)) device.parameters[xvm::avoid_parameter] = join(avoided, ",");
+    if (!former.empty() && may_reach_duet_virtd(device)) avoid_sources(device, avoided);
     const auto tried = trial_result(shell, ask_nodes(shell, call, device), view->effective, device);
     if (!tried) shell.warn(fmt::format("fencing fails{}: {}", without, tried.error().what), tried.error().fix);
   }

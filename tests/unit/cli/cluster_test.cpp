@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Starting and stopping the cluster, its corosync.conf, quorum.
+#include "core/agentapi/ocf_call.hpp"
+#include "core/base/limits.hpp"
+#include "core/xvm/agent_options.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
@@ -446,6 +449,25 @@ TEST_CASE("cluster link update: fencing is tested without the former address", "
   CHECK_THAT(unknown.err, Catch::Contains("fencing fails without 192.168.122.14") &&
                               Catch::Contains("duet-virtd setup --domains=192.168.122.11:Node1,192.168.122.14:Node4,"
                                               "192.168.122.15:Node4\n"));
+}
+
+TEST_CASE("cluster link update: the test of fencing avoids any number of floating addresses", "[cli][corosync]") {
+  Cluster cluster;
+  cluster.describe_addresses();
+  std::vector<Primitive>& primitives = cluster.daemon.view.effective.primitives;
+  std::vector<std::string> addresses{"192.168.122.14"};
+  while (primitives.size() < limits::resources) {
+    const std::string number = std::to_string(1000 + primitives.size());
+    addresses.push_back("2001:db8:aaaa:bbbb:cccc:dddd:eeee:" + number);
+    primitives.push_back({"ip" + number, {"ocf", "duet", "IPaddr2"}, {{"ip", addresses.back()}}, {}, {}});
+  }
+  CHECK(cluster.run("cluster link update 0 server4=192.168.122.15").code == 0);
+  REQUIRE(cluster.daemon.tried.size() == 1);
+  const auto& parameters = cluster.daemon.tried[0].parameters;
+  for (const auto& [name, value] : parameters) CHECK(value.size() <= limits::parameter_value_length);
+  const xvm::AgentCall call = xvm::read_stdin(stonith_input("monitor", parameters).value());
+  CHECK(call.errors.empty());
+  CHECK(std::ranges::all_of(addresses, [&](const auto& one) { return call.options.avoids(*net::parse_address(one)); }));
 }
 
 TEST_CASE("cluster node: a machine is replaced in its place", "[cli][cluster]") {
