@@ -48,6 +48,7 @@ bool ends_within(const UniqueFd& process, Duration limit) {
 /// duetd needs duet-execd to stop its resources. But systemd holds back every start of that unit until `unit` has
 /// stopped, and refuses it during a shutdown, unless the start ignores dependencies. `has_left` waits for a moment.
 void keep_executor(const char* unit, const std::function<bool()>& has_left) {
+  bool has_started = false;
   bool stop_again = false;
   while (!has_left()) {
     const units::DirectManager systemd;
@@ -57,11 +58,16 @@ void keep_executor(const char* unit, const std::function<bool()>& has_left) {
     const bool listens = systemd.active_state(executor_socket) == "active";
     stop_again = stop_again || socket_job == "stop" || (!listens && socket_job.empty());
     systemd.queue("StartUnit", listens ? executor_unit : executor_socket, "ignore-dependencies");
+    has_started = true;
   }
-  if (!stop_again) return;
-  // The loop has undone a requested stop of duet-execd. That stop is repeated, unless duetd is only restarting.
+  if (!has_started) return;
   const units::DirectManager systemd;
-  if (systemd.job_type(unit) == "stop") systemd.queue("StopUnit", executor_socket, "replace");
+  if (stop_again && systemd.job_type(unit) == "stop") {
+    systemd.queue("StopUnit", executor_socket, "replace");  // the loop has undone a requested stop
+  } else if (stop_again || systemd.job_type(executor_socket) == "restart") {
+    // systemd refuses to start a socket whose service runs, so duet-execd goes down and up with it.
+    systemd.queue("RestartUnit", executor_unit, "replace");
+  }
 }
 
 void stop_duetd() {

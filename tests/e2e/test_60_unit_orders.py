@@ -158,6 +158,24 @@ def test_executor_crashes_during_the_leave(c):
     c.wait(lambda: not c.server1.is_on(), 30, "server1 has shut down")
 
 
+def test_executor_crashes_during_a_restart(c):
+    """duet-execd is killed while duetd leaves for a restart. Its socket, restarted or stopped too, listens again."""
+    def add_agent():
+        c.duet("server1", "resource create slow ocf:labtest:Puppet --group hagroup")
+        c.wait_started("slow", "server1")
+        for name in c.nodes:
+            c.sh(name, "mkdir -p /run/puppet/slow; echo 2 >/run/puppet/slow/stop.delay")
+
+    kill = f"until grep -q 'stop begin' /var/log/puppet.log; do sleep 0.1; done; {KILL_EXECUTOR}"
+    _play(c, [f": >/var/log/puppet.log; ({kill}) & {command}; systemctl start duetd duet-execd.socket"
+              for command in ("systemctl restart 'duet*'", "systemctl restart duetd duet-execd.socket",
+                              "systemctl --no-block restart duetd; systemctl stop duet-execd.socket || true")],
+          add_agent)
+    for name in c.nodes:
+        c.sh(name, "rm /run/puppet/slow/stop.delay")
+    c.duet("server1", "resource delete slow")
+
+
 def test_orders_with_the_pacemaker_unit(c):
     """The unit of the package duet-pcs changes none of this, also around a crash of duetd."""
     for node in c.nodes:
