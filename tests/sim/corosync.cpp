@@ -142,16 +142,24 @@ bool SimCorosync::is_too_large(int node, const Item& item) const {
          counted_size(*item.message) > largest_;
 }
 
-/// corosync counts rotations of the token, whose speed depends on the traffic. The other node notices when the rings
-/// merge, or when its own timeouts end.
-void SimCorosync::plan_receive_failure(int node) {
-  scheduler_.after(rng_.between(3s, 30s), [this, node, ring = member(node).ring] {
-    const Member& m = member(node);
-    if (m.ring != ring || !in_order(node) || m.missing.empty() || !is_too_large(node, m.missing.front())) return;
-    split(node, LeaveReason::node_down);
-    const Duration apart = rng_.between(0s, plan_.ms("token_ms") + plan_.ms("consensus_ms") + 2s);
-    interrupt(std::min(apart, large_lost_until_ - scheduler_.now()));
+bool SimCorosync::cannot_receive(int node) const {
+  const Member& m = member(node);
+  return !m.missing.empty() && is_too_large(node, m.missing.front());
+}
+
+/// corosync counts rotations of the token, whose speed depends on the traffic. A lost token only postpones the failure.
+void SimCorosync::plan_receive_failure(int node, Duration wait) {
+  scheduler_.after(wait, [this, node, ring = member(node).ring] {
+    if (member(node).ring != ring || !cannot_receive(node)) return;
+    in_order(node) ? fail_to_receive(node) : plan_receive_failure(node, 1s);
   });
+}
+
+/// The other node notices when the rings merge, or when its own timeouts end.
+void SimCorosync::fail_to_receive(int node) {
+  split(node, LeaveReason::node_down);
+  const Duration apart = rng_.between(0s, plan_.ms("token_ms") + plan_.ms("consensus_ms") + 2s);
+  interrupt(std::min(apart, large_lost_until_ - scheduler_.now()));
 }
 
 void SimCorosync::mend() {
@@ -194,7 +202,7 @@ void SimCorosync::topology_changed() {
     } else if (in_order(node)) {
       token_was_lost |= m.loss_watch != 0 && scheduler_.now() - m.token_missed >= plan_.ms("token_ms");
       m.loss_watch = 0;
-      if (m.missing.empty() || !is_too_large(node, m.missing.front())) {
+      if (!cannot_receive(node)) {
         for (Item& item : std::exchange(m.missing, {})) deliver(node, item);  // retransmitted
       }
       plan_visit(node);
@@ -205,12 +213,15 @@ void SimCorosync::topology_changed() {
   if (token_was_lost && rings_) plan_new_ring();
 }
 
-/// The same two in a new ring: both get all that was ordered in the old one first.
+/// The same two in a new ring: both get all that was ordered in the old one first. If one cannot, the ring splits.
 void SimCorosync::plan_new_ring() {
   const Duration formed = std::max({scheduler_.now(), member(0).arrival, member(1).arrival}) + rng_.between(1ms, 100ms);
   for (Member& m : members_) m.sync_until = std::max(m.sync_until, formed + 1ms);
   scheduler_.at(formed, [this, old = member(0).ring] {
     if (member(0).ring != old || !same_ring() || !reachable()) return;
+    for (int node = 0; node < 2; ++node) {
+      if (cannot_receive(node)) return fail_to_receive(node);
+    }
     const std::uint64_t ring = ++ring_counter_;
     for (int node = 0; node < 2; ++node) {
       member(node).ring = ring;
@@ -382,7 +393,7 @@ void SimCorosync::arrive(int node, std::uint64_t instance, std::uint64_t ring, c
     return;
   }
   const bool too_large = is_too_large(node, item);
-  if (too_large && m.missing.empty()) plan_receive_failure(node);
+  if (too_large && m.missing.empty()) plan_receive_failure(node, rng_.between(3s, 30s));
   const bool cut = too_large || (item.from != node && !hears(node));
   if (cut || !m.missing.empty()) {
     m.missing.push_back(item);

@@ -130,7 +130,9 @@ class SimCorosync {
   void watch_loss(int node);
   void plan_new_ring();
   [[nodiscard]] bool is_too_large(int node, const Item& item) const;
-  void plan_receive_failure(int node);
+  [[nodiscard]] bool cannot_receive(int node) const;
+  void plan_receive_failure(int node, Duration wait);
+  void fail_to_receive(int node);
   void plan_merge();
   void carry_over(int node, const Item& item);
   void drop_missing(int node);
