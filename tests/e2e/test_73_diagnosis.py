@@ -88,6 +88,9 @@ def test_an_unplugged_node_says_so(c):
     c.wait_online(120)
 
 
+test_an_unplugged_node_says_so.fresh = True  # the health reports the stall of the test before for ten minutes
+
+
 def test_doctor_names_a_corosync_that_cannot_start(c):
     """The peer's duetd runs without corosync. Doctor sends the administrator to its journal, not to the firewall."""
     c.ready("server1")
