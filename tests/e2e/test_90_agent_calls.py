@@ -145,6 +145,5 @@ def test_refusals_are_visible(c):
     c.sh("server1", "/usr/sbin/attrd_updater -n '#health-disks' -U red -d 5s")
     c.wait_served("server4")
     # The status shows three reasons, and those of the move come first while it lasts.
-    c.wait(lambda: "#health-disks is red" in c.text_status("server4"), 20, "the health names the attribute", 0.3)
-    shown = c.text_status("server4")
-    expect("#health-disks is red on server1" in shown and "allow-unhealthy-nodes=true" in shown, shown)
+    advice = re.compile("#health-disks is red on server1.*allow-unhealthy-nodes=true", re.DOTALL)
+    c.wait(lambda: advice.search(c.text_status("server4")), 20, "the health names the attribute and a way out", 0.3)
