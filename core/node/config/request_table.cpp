@@ -96,7 +96,10 @@ void RequestTable::defer(std::uint64_t number) {
 }
 
 void RequestTable::accept(std::uint64_t number) {
-  if (Waiting* waiting = find(number)) waiting->accepted = true;
+  if (Waiting* waiting = find(number)) {
+    waiting->accepted = true;
+    waiting->request.based_on.reset();  // it has held, and would keep a standby from becoming provisional
+  }
 }
 
 void RequestTable::await_fencing(std::uint64_t number, NodeId target, Instant until) {

@@ -32,4 +32,19 @@ TEST_CASE("provisional standby: it works at once, and the last one is committed 
   }
 }
 
+TEST_CASE("provisional standby: a condition that held does not prevent it, and one that fails does", "[node][S21]") {
+  Serving pair;
+  const NodeId asked = GENERATE(n1, n4);
+  const bool holds = GENERATE(true, false);
+  PairNode& sick = pair.node(pair.active);
+  (GENERATE(true, false) ? sick.disk_slow : sick.disk_fails) = true;
+  AdminRequest request;
+  request.body = std::vector<ConfigEdit>{SetNodeAttributes{{pair.active}, {{"standby", "on"}}}};
+  request.based_on = holds ? pair.node(asked).core->committed().position : ConfigPosition{};
+  const auto client = pair.ask(asked, request);
+  pair.advance(12s);
+  CHECK(pair.node(asked).answers.at(client).error.has_value() == !holds);
+  CHECK(pair.runs_on("haproxy") == (holds ? pair.other : pair.active));
+}
+
 }  // namespace duet::test
