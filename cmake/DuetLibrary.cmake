@@ -83,15 +83,16 @@ function(duet_test name)
   duet_use_precompiled_header(${name} tests)
   # A case with the tag [not-sanitized] judges speed or memory, which would be the sanitizer's.
   set(selection "")
+  set(seconds 1500)  # the limit only ends a hang: what a test judges, it measures itself
   if(DUET_SANITIZE)
     set(selection "~[not-sanitized]")
+    set(seconds 3600)  # node_test takes about 800 s with sanitizers, and some machines are three times slower
   endif()
   if(Catch2_VERSION VERSION_LESS 3)  # from then on, a program that runs no test fails by default
     list(APPEND selection --warn NoTests)
   endif()
   add_test(NAME ${name} COMMAND ${name} --min-duration 1 ${selection})
-  # The limit only ends a hang: what a test judges, it measures itself.
-  set_tests_properties(${name} PROPERTIES LABELS ${ARG_LABEL} TIMEOUT 1500)
+  set_tests_properties(${name} PROPERTIES LABELS ${ARG_LABEL} TIMEOUT ${seconds})
   if(NOT TARGET duet_${ARG_LABEL}_tests)  # builds all tests of one label: duet_unit_tests, ...
     add_custom_target(duet_${ARG_LABEL}_tests)
   endif()
