@@ -17,6 +17,12 @@ namespace duet::test {
 
 namespace {
 
+#ifdef __SANITIZE_ADDRESS__  // the sanitizer's shadow memory counts against a monitor's limit
+constexpr const char* before_agent = "ulimit -S -d $(ulimit -H -d); ";
+#else
+constexpr const char* before_agent = "";
+#endif
+
 /// Run number N is an operation of the resource "aN", whose address ends in 100 + N % 100.
 struct BatchLab {
   BatchLab() {
@@ -28,8 +34,8 @@ struct BatchLab {
   }
   void install_agent(const std::string& first) const {
     executor.install("ocf/duet", "IPaddr2",
-                     fmt::format("echo $PPID > {}; echo $1 >> {}\n{}\nexec {} \"$@\"", executor.scratch("supervisor"),
-                                 executor.scratch("calls"), first, DUET_IPADDR2));
+                     fmt::format("echo $PPID > {}; echo $1 >> {}\n{}\n{}exec {} \"$@\"", executor.scratch("supervisor"),
+                                 executor.scratch("calls"), first, before_agent, DUET_IPADDR2));
   }
   [[nodiscard]] std::string address(std::uint64_t run) const { return prefix + std::to_string(100 + run % 100); }
   [[nodiscard]] RunAgent job(std::uint64_t run, Action action) const {
