@@ -107,7 +107,8 @@ TEST_CASE_METHOD(IdleNode, "readiness: a unit that starts with the service may p
   if (is_environment) unit.environment_files = {"/etc/made"};
   if (!is_environment) complaint = "failed to open pattern file </etc/made.lst>";
   REQUIRE_FALSE(fault_of({proxy}).empty());
-  (GENERATE(false, true) ? unit.wants : unit.required) = {GENERATE("init.service", "keys.target")};
+  const std::string provider = GENERATE("init.service", "keys.target");
+  (GENERATE(false, true) ? unit.wants : unit.required) = {provider};
   CHECK(fault_of({proxy}).empty());
   SECTION("but not once it has run for good") {
     units["init.service"].active_state = "active";
