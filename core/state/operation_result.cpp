@@ -33,7 +33,7 @@ struct Applied {
   const OpOutcome& outcome;
   ResourceState& resource;
   ResourceOnNode& on;
-  ResultEffects effects;
+  ResultEffects& effects;
 
   [[nodiscard]] bool found(Activity activity) const { return effects.meaning.activity == activity; }
   [[nodiscard]] bool was_ordered() const { return result.id.valid(); }
@@ -271,15 +271,16 @@ std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConf
   if (result.id.valid()) settle_role_change(found->second, node, result);
   settle_live_change(state, found->second, node, result.action, meaning);
   if (!meaning.applies) return std::nullopt;
-  Applied at{state, config, node, result, outcome, found->second, on, {meaning, false, std::nullopt}};
+  ResultEffects effects{meaning, false, std::nullopt};
+  Applied at{state, config, node, result, outcome, found->second, on, effects};
   count_inconclusive_probe(at, circumstances);
   blame_missing_network_on_node(at);
   if (should_probe_again(at)) {
     leave_unknown(at);
     after_probe(at);
-    return at.effects;
+    return effects;
   }
-  apply_effect(found->second, node, result.action, result.interval, outcome, at.effects.meaning);
+  apply_effect(found->second, node, result.action, result.interval, outcome, effects.meaning);
   count_quick_failure(at);
   switch (result.action) {
     case Action::start:
@@ -302,7 +303,7 @@ std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConf
   }
   after_any_action(at);
   found->second.settle_takeover();
-  return at.effects;
+  return effects;
 }
 
 }  // namespace duet

@@ -32,12 +32,13 @@ struct Rollout {
     const ChangeFile order{what,   change, sent.front().name, sent.front().content, {sent.begin() + 1, sent.end()},
                            guarded};
     auto state = part_of<FileState>(nodes.ask(node, order, file_step_limit), node);
+    if (!state) return std::unexpected{on_node(node, state.error())};
     const bool has_digests = what != FileStep::keep && what != FileStep::restore;
-    if (state && has_digests && state->digests.size() != files.size()) {
-      state = fail(Errc::malformed, "its reply does not have a digest for each file", "",
-                   "compare the versions: duet doctor");
+    if (has_digests && state->digests.size() != files.size()) {
+      return std::unexpected{on_node(node, {Errc::malformed, "its reply does not have a digest for each file", "",
+                                            "compare the versions: duet doctor"})};
     }
-    return state.transform_error([&](const Error& error) { return on_node(node, error); });
+    return state;
   }
 
   /// Returns whether the last node has the new file. After `drop`, no installation can follow there.

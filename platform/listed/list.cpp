@@ -219,17 +219,18 @@ Result<ReadinessList> read_list_and_places(const std::string& path) {
 }
 
 Result<UniqueFd> open_without_links(const std::filesystem::path& path) {
+  const auto failure = [&](int number) {
+    return fail(number == ENOENT ? Errc::not_found : Errc::backend,
+                fmt::format("{}: {}", path.string(), std::generic_category().message(number)));
+  };
   UniqueFd at{open("/", O_PATH | O_CLOEXEC)};
+  if (!at) return failure(errno);
   std::filesystem::path walked = "/";
   for (const std::filesystem::path& part : path.relative_path()) {
     walked /= part;
     UniqueFd next{openat(at.get(), part.c_str(), O_PATH | O_NOFOLLOW | O_CLOEXEC)};
     struct stat found {};
-    if (!next || fstat(next.get(), &found) != 0) {
-      const int number = errno;
-      return fail(number == ENOENT ? Errc::not_found : Errc::backend,
-                  fmt::format("{}: {}", path.string(), std::generic_category().message(number)));
-    }
+    if (!next || fstat(next.get(), &found) != 0) return failure(errno);
     if (S_ISLNK(found.st_mode)) {
       return fail(Errc::not_permitted, walked.string() + " is a symbolic link, and links are not followed", "",
                   "list the path that this prints: realpath " + path.string());

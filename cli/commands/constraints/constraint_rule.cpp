@@ -160,7 +160,7 @@ Outcome<Exit> location_rule(Shell& shell, const Invocation& call) {
     }
     if (is_pattern && !rule.id.empty()) rule.id += "-" + id;
     if (rule.id.empty()) rule.id = free_constraint_id(config, "location-" + id);
-    edits.emplace_back(AddLocationRule{std::move(rule)});
+    edits.emplace_back(AddLocationRule{rule});
   }
   return submit(shell, call, {.body = std::move(edits)});
 }
