@@ -20,6 +20,8 @@ TEST_CASE("hosts: only a device that does not need the host covers its loss", "[
   Report alone;
   check(facts, alone);
   CHECK(alone.has({.code = Code::host_loss_uncovered, .subject = "server1"}));
+  CHECK_THAT(alone.checks({}).at(0).fix,
+             Catch::Contains("at the risk of two copies in a split: duet resource meta ID requires=nothing"));
 
   config.devices.push_back({"pdu", "fence_apc", map, {}, {}});
   Report with_switch;
