@@ -17,7 +17,7 @@
 %global list_units find /usr/lib/systemd/system -maxdepth 1 -name 'duet-*' ! -name '*@.*' ! -name 'duet-virtd*' ! -type d -printf '%%%%f\\n'
 
 Name:           duet
-Version:        0.6.0
+Version:        0.7.0
 Release:        1%{?dist}
 Summary:        High-availability manager for exactly two nodes
 License:        Apache-2.0
@@ -201,7 +201,10 @@ fi
 %license LICENSE
 
 %changelog
-* Tue Jan 05 2027 Duet maintainers <maintainers@users.noreply.duet.example> - 0.6.0-1
+* Fri Jan 08 2027 Duet maintainers <maintainers@users.noreply.duet.example> - 0.7.0-1
+- CHANGELOG.md in the sources lists the changes of each version.
+
+* Fri Jan 08 2027 Duet maintainers <maintainers@users.noreply.duet.example> - 0.6.0-1
 - CHANGELOG.md in the sources lists the changes of each version.
 
 * Sat Jan 02 2027 Duet maintainers <maintainers@users.noreply.duet.example> - 0.5.0-1

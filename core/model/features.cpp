@@ -23,7 +23,7 @@ const FeatureInfo* unknown_feature(std::span<const FeatureInfo> features, const 
 }
 
 std::string_view release_of_minor(std::uint16_t minor) {
-  constexpr auto releases = std::to_array<std::string_view>({"", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"});
+  constexpr auto releases = std::to_array<std::string_view>({"", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"});
   return minor < releases.size() ? releases.at(minor) : "";
 }
 

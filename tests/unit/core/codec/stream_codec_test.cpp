@@ -93,9 +93,9 @@ TEST_CASE("stream codec: the bytes are those of the vectors", "[codec]") {
     check_vector("stream.hex", name, round_trip(message, decode_stream));
 }
 
-TEST_CASE("stream codec: the messages of 0.5.0 are understood, and have the same bodies", "[codec][S17]") {
+TEST_CASE("stream codec: the messages of 0.6.0 are understood, and have the same bodies", "[codec][S17]") {
   constexpr std::size_t header_digits = 160;
-  const auto messages = released_messages("/stream-minor-5.hex");
+  const auto messages = released_messages("/stream-minor-6.hex");
   CHECK(messages.size() == 24);
   for (const Bytes& bytes : messages) {
     const auto message = decode_stream(bytes);
@@ -106,13 +106,13 @@ TEST_CASE("stream codec: the messages of 0.5.0 are understood, and have the same
 
 TEST_CASE("stream codec: the hello of a release below the floor is understood, so that it can be refused",
           "[codec][S17]") {
-  const std::uint16_t minor = GENERATE(as<std::uint16_t>{}, 1, 2, 3, 4);
+  const std::uint16_t minor = GENERATE(as<std::uint16_t>{}, 1, 2, 3, 4, 5);
   const auto message = decode_stream(released_messages("/hellos-below-the-floor.hex").at(minor - 1U));
   REQUIRE(message);
   CHECK(std::holds_alternative<Hello>(message->body));
 }
 
-TEST_CASE("stream codec: the digest that 0.5.0 compares is unchanged", "[codec][S17]") {
+TEST_CASE("stream codec: the digest that 0.6.0 compares is unchanged", "[codec][S17]") {
   CHECK(sample_state().digest() == 0xdcdec4487de77fe7U);
 }
 
