@@ -10,7 +10,7 @@ import tempfile
 from . import bootable, distribution, packages, procs, stock
 from .settings import CACHE, LabError
 
-FORMAT = "5"  # raise it when CUSTOMIZE changes what a root looks like
+FORMAT = "6"  # raise it when CUSTOMIZE changes what a root looks like
 _FAILED = "mmdebstrap cannot make the nodes' file system:"
 
 BASE = """systemd systemd-sysv dbus udev kmod iproute2 iputils-ping procps psmisc python3-minimal

@@ -4,8 +4,10 @@ the host name is fully qualified and resolves to a loopback address.
 
 rootfs.py tidies all that away in the common root. keep() saves it before, and restore() gives it back to one node."""
 
+import os
 import re
 import shutil
+import stat
 import tempfile
 from collections.abc import Mapping
 from pathlib import Path
@@ -17,22 +19,31 @@ from .settings import HOST_IP, NODES, LabError, NodeSpec
 
 DOMAIN = "lab.example"
 _KEPT = "usr/local/share/lab-stock"
-_WANTS = "etc/systemd/system/multi-user.target.wants"
-_NEVER = ("e2scrub_reap.service",)  # it looks for volumes of the machine that runs the containers
+# These would trim or check the volumes of the machine that runs the containers, or look for a mirror.
+_NEVER = ("e2scrub", "fstrim", "apt-daily")
+
+
+def _links(root: Path) -> list[Path]:
+    """The links of systemd and of the init scripts, relative to `root`."""
+    paths = (*root.glob("etc/systemd/system/**/*"), *root.glob("etc/rc?.d/*"))
+    return [path.relative_to(root) for path in paths if path.is_symlink() and not path.name.startswith(_NEVER)]
 
 
 def keep(root: str) -> None:
-    """Copies corosync's packaged configuration and the links of the enabled services aside."""
-    for path in (Path(root, "etc/corosync/corosync.conf"), *Path(root, _WANTS).glob("*.service")):
-        if (path.is_symlink() or path.exists()) and path.name not in _NEVER:
-            copy = Path(root, _KEPT, path.relative_to(root))
-            copy.parent.mkdir(parents=True, exist_ok=True)
-            shutil.copy2(path, copy, follow_symlinks=False)
+    """Copies corosync's packaged configuration and the packages' links aside."""
+    for path in (Path("etc/corosync/corosync.conf"), *_links(Path(root))):
+        if os.path.lexists(Path(root, path)):
+            Path(root, _KEPT, path).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy2(Path(root, path), Path(root, _KEPT, path), follow_symlinks=False)
 
 
 def restore(root: str, upper: str, spec: NodeSpec) -> None:
     """Restores the stock files into `upper`, the node's overlay over `root`, after nodefiles.write_identity()."""
     shutil.copytree(Path(root, _KEPT), upper, symlinks=True, dirs_exist_ok=True)
+    # `systemctl disable` has renamed S01haproxy to K01haproxy. The device 0:0 hides a file of the layer below.
+    for link in Path(root).glob("etc/rc?.d/K*"):
+        if not Path(root, _KEPT, link.relative_to(root)).is_symlink():
+            os.mknod(Path(upper, link.relative_to(root)), stat.S_IFCHR, 0)
     nodefiles.write(f"{upper}/etc/hostname", f"{spec.name}.{DOMAIN}\n")
     # The installer writes the line of the machine itself. The other machine's line stands for the name service.
     hosts = ["127.0.0.1 localhost", f"{HOST_IP} host",
