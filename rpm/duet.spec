@@ -152,6 +152,11 @@ if [ "$1" -eq 0 ]; then
 fi
 
 %postun
+# The gate ends with its generator, at a removal or a downgrade.
+if [ ! -e /usr/lib/systemd/system-generators/duet-gate ]; then
+    rm -f /etc/duet/gate
+    [ ! -d /run/systemd/system ] || systemctl daemon-reload || :
+fi
 # The managed units get their own settings back, such as Restart=. None is started or enabled: the peer may run it.
 if [ "$1" -eq 0 ] && [ -d /run/systemd/system ]; then
     for drop_in in /run/systemd/system/*.d/50-duet.conf; do

@@ -7,6 +7,7 @@ install(FILES duetd.service duetd.socket duet-execd.service duet-execd.socket du
 install(FILES duet-alertd.service duet-alertd.socket duet-alert-runner.service duet-alert-runner.socket
   duet-alert-config@.service duet-alert-config.socket
   DESTINATION lib/systemd/system)
+install(PROGRAMS duet-gate DESTINATION lib/systemd/system-generators)
 install(FILES duet.preset DESTINATION lib/systemd/system-preset RENAME 60-duet.preset)
 # Before the other: the first line that fits counts.
 install(FILES duet-virtd.preset DESTINATION lib/systemd/system-preset RENAME 59-duet-virtd.preset)

@@ -6,7 +6,9 @@
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/ocf_agent.hpp"
+#include "core/message/gated_units.hpp"
 #include "platform/process/agent_file.hpp"
+#include "platform/process/gate_marks.hpp"
 
 namespace duet::cli {
 
@@ -66,6 +68,11 @@ Outcome<AgentOutput> run_ocf(const AgentPaths& paths, const AgentRunner& runner,
 
 Outcome<AgentOutput> run_by_hand(const AgentPaths& paths, const AgentRunner& runner, const AgentRef& agent,
                                  const OcfCall& call) {
+  // duet-execd opens the gate of an unmanaged resource too, but may be late or down. It shuts it for a managed one.
+  if (call.action == "start") {
+    const auto opened = GateMarks{paths.records, GateReason::free}.open(own_units(agent, call.parameters));
+    if (!opened) return failure(to_failure(opened.error()));
+  }
   const bool has_script = is_agent_name(agent.type) && ::access((paths.init_d + "/" + agent.type).c_str(), X_OK) == 0;
   if (agent.standard == "ocf") return run_ocf(paths, runner, agent, call);
   if (agent.standard == "lsb" || (agent.standard == "service" && has_script)) {

@@ -70,6 +70,7 @@ struct AgentPaths {
                                            "/run/systemd/generator.late"};
   std::string init_d = "/etc/init.d";
   std::string secrets = "/etc/cluster/duet-secrets";  ///< see core/agentapi/kept_secrets.hpp
+  std::string records = "/run/duet/services";         ///< duet-execd's, with the marks of the gate
 };
 struct AgentCall {
   std::vector<std::string> command;

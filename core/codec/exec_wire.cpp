@@ -123,10 +123,12 @@ DUET_MESSAGE(ExamineReadiness) {
 DUET_MESSAGE(ManagedUnit) {
   DUET_FIELD(resource, as::id);
   DUET_FIELD(agent);
+  DUET_FIELD(parameters);
 }
 
-DUET_MESSAGE(DisableAtBoot) {
+DUET_MESSAGE(GateUnits) {
   DUET_FIELD(units, as::List{limits::resources});
+  DUET_FIELD(left_alone, as::List{limits::resources});
 }
 
 DUET_MESSAGE(FloatingAddress) {
@@ -151,7 +153,7 @@ DUET_MESSAGE(ExecRequest) {
                DUET_CASE(unwatch_resource, UnwatchResource), DUET_CASE(forget_resource, ForgetResource),
                DUET_CASE(reboot_now, RebootNow), DUET_CASE(query_metadata, QueryMetadata),
                DUET_CASE(derive_notice_key, DeriveNoticeKey), DUET_CASE(rely_on_sbd, RelyOnSbd),
-               DUET_CASE(examine_readiness, ExamineReadiness), DUET_CASE(disable_at_boot, DisableAtBoot),
+               DUET_CASE(examine_readiness, ExamineReadiness), DUET_CASE(gate_units, GateUnits),
                DUET_CASE(ask_for_addresses, AskForAddresses), DUET_CASE(announce_addresses, AnnounceAddresses));
 }
 

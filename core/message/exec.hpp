@@ -102,11 +102,15 @@ struct ExamineReadiness {
 struct ManagedUnit {
   ObjectId resource;
   AgentRef agent;
+  Attributes parameters = {};  ///< as in a ReadinessSubject
   friend bool operator==(const ManagedUnit&, const ManagedUnit&) = default;
 };
-/// Keep these units from starting at boot, until the next such order or the end of the connection.
-struct DisableAtBoot {
+/// Keep systemd from starting the units of these resources, except while they run here. It holds until the next such
+/// order, also across boots.
+struct GateUnits {
   std::vector<ManagedUnit> units;
+  std::vector<ManagedUnit> left_alone = {};  ///< their gate is open for the rest of this boot
+  friend bool operator==(const GateUnits&, const GateUnits&) = default;
 };
 struct FloatingAddress {
   ObjectId resource;
@@ -125,7 +129,7 @@ struct AnnounceAddresses {
 
 using ExecRequest = std::variant<ExecHello, RunAgent, CancelRun, AckResult, RunFenceAgent, WatchResource,
                                  UnwatchResource, ForgetResource, RebootNow, QueryMetadata, DeriveNoticeKey, RelyOnSbd,
-                                 ExamineReadiness, DisableAtBoot, AskForAddresses, AnnounceAddresses>;
+                                 ExamineReadiness, GateUnits, AskForAddresses, AnnounceAddresses>;
 
 // ---- execd -> duetd -------------------------------------------------------------------------------------------------
 
@@ -163,7 +167,7 @@ struct ResourceHint {
   /// network is back.
   bool network_back = false;
 };
-/// The result of DisableAtBoot, for the event log.
+/// The result of GateUnits, for the event log.
 struct BootLinkRemoved {
   ObjectId resource;
   std::string link;  ///< its path

@@ -54,7 +54,7 @@ constexpr auto known_agents = std::to_array<AgentTraits>({
     {"pgsql pgsqlms", AgentKind::server, "postgresql", "pgdata", "/var/lib/pgsql/data"},
     {"named", AgentKind::server, "named", "named_config", "/etc/bind/named.conf /etc/named.conf"},
     {"postfix", AgentKind::server, "postfix", "config_dir", "/etc/postfix"},
-    {"nfsserver", AgentKind::server, "nfs-server"},
+    {.types = "nfsserver", .kind = AgentKind::server, .units = "nfs-server", .starts_units = true},
     {"exportfs", AgentKind::server},
     {"", AgentKind::server, "smb smbd"},
     {"dhcpd", AgentKind::server, "isc-dhcp-server dhcpd", "config", "/etc/dhcp/dhcpd.conf"},

@@ -42,6 +42,7 @@ struct AgentTraits {
   bool shares_pid_file = false;
   bool overlooks_carrier = false;  ///< its monitor passes on an interface without a carrier
   bool elects_late = false;        ///< it gives no promotion score until the primary is gone
+  bool starts_units = false;       ///< it starts the packaged units, instead of running the daemon itself
 
   [[nodiscard]] bool is_ipaddr2() const { return types == "IPaddr2"; }
   bool handles_disks = false;  ///< it assembles, attaches, reserves or exports block devices

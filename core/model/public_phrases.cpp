@@ -87,6 +87,7 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "it has readiness=false",
     "its TCP port {n} is taken; ss -ltnp sport = :{n} shows by whom",
     "{name} starts at boot, outside the cluster",
+    "{name} can start outside the cluster; rm /run/duet/gate-open",
     "no interface that is up has the network of {address}",
     "the test {name} {fails|runs only on the idle node}",
     "the roll-out of {name} is unfinished; it ends by itself once both nodes answer",

@@ -236,7 +236,7 @@ void NodeCore::Impl::executor_replied(const ExecReply& reply) {
     resources.carrier.hinted(hint->resource);
     return resources.operations.hinted(*hint);
   }
-  if (const auto* link = std::get_if<BootLinkRemoved>(&reply)) return resources.boot_starts.link_removed(*link);
+  if (const auto* link = std::get_if<BootLinkRemoved>(&reply)) return resources.unit_gates.link_removed(*link);
   if (const auto* heard = std::get_if<AddressesHeard>(&reply)) return resources.stateless.heard(*heard);
   if (const auto* fitness = std::get_if<Fitness>(&reply)) {
     resources.retries.checks_reported(*fitness);
@@ -308,7 +308,7 @@ void NodeCore::Impl::poll() {
   resources.orders.poll();
   resources.carrier.poll();
   resources.monitors.poll();
-  resources.boot_starts.poll();
+  resources.unit_gates.poll();
   members.readiness.poll();
   services.plan_status.end_round();
   resources.operations.poll();

@@ -16,7 +16,6 @@
 #include "core/node/members/own_fitness.hpp"
 #include "core/node/members/succession.hpp"
 #include "core/node/requests.hpp"
-#include "core/node/resources/boot_starts.hpp"
 #include "core/node/resources/failback_timers.hpp"
 #include "core/node/resources/failure_expiry.hpp"
 #include "core/node/resources/monitor_scheduler.hpp"
@@ -25,6 +24,7 @@
 #include "core/node/resources/role_flaps.hpp"
 #include "core/node/resources/start_retries.hpp"
 #include "core/node/resources/stateless_takeover.hpp"
+#include "core/node/resources/unit_gates.hpp"
 #include "core/node/stream.hpp"
 
 namespace duet::node {
@@ -104,7 +104,7 @@ struct ResourceParts {
                              retries,  software};
   CarrierLoss carrier{services, base.heartbeat};
   MonitorScheduler monitors{services, config.resources, base.planner, software, carrier};
-  BootStarts boot_starts{services};
+  UnitGates unit_gates{services};
   StatelessTakeover stateless{services, writer};
 };
 

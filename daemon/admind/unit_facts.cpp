@@ -102,6 +102,7 @@ void add_activation(const units::UnitDescription& unit, const UnitLookup& lookup
     if (const auto other = lookup(service))
       fact.stop_timeout_ms = std::max(fact.stop_timeout_ms, stop_timeout_of(*other));
   }
+  if (is_gated(unit)) return;
   for (const std::string& trigger : unit.triggered_by) {
     const auto other = lookup(trigger);
     if (!other) continue;

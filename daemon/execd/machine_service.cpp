@@ -136,7 +136,11 @@ MachineService::MachineService(Loop& loop, const Settings& settings, Service& ex
                     [this](ClusterControl::Done done) {
                       on_disk<void>([](const NodeFiles& files) { return files.retire_state(); }, std::move(done));
                     },
-                .check_conf = [this](ClusterControl::Done done) { on_disk<void>(check_own_conf, std::move(done)); }}},
+                .check_conf = [this](ClusterControl::Done done) { on_disk<void>(check_own_conf, std::move(done)); },
+                .lift_gate =
+                    [&settings, &executor](const ClusterControl::Done& done) {
+                      settings.is_service ? executor.gate().lift(done) : done({});
+                    }}},
       drills_{loop, settings, units_, executor.watches(), control_},
       passwords_{loop, settings.password_checker} {
   if (settings.is_service) corosync_.emplace(loop, units_, [this] { return drills_.under_way(); });

@@ -76,7 +76,7 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
       [this](bool is_rejected) { fitness_->set_corosync_rejected(is_rejected); });
   watches_->on_lost_link([this] { readiness_->link_lost(); });
   hangs_ = std::make_unique<HangWatch>(loop_, *readiness_, [this](const auto& hung) { fitness_->set_hung(hung); });
-  boot_links_ = std::make_unique<BootLinks>(loop_, *units_, settings_, send);
+  gate_ = std::make_unique<UnitGate>(loop_, *units_, settings_, UnitGate::Hooks{send, [this] { readiness_->renew(); }});
   operations_ = std::make_unique<Operations>(
       loop_, settings_, *places_, last_starts_, units_.get(), *fitness_,
       OperationHooks{.reply = send,
@@ -199,7 +199,7 @@ void Service::disconnected(const std::string& why) {
   if (survey_) survey_->clear();
   readiness_->clear();
   hangs_->renew();
-  boot_links_->clear();
+  gate_->clear();
   sbd_calls_->end_all();
   transient_->end_all();
   reloads_->end_all();
@@ -305,9 +305,9 @@ void Service::take(const ExamineReadiness& order) {
   tickler_.configure(order.subjects);
 }
 
-void Service::take(const DisableAtBoot& order) {
+void Service::take(const GateUnits& order) {
   // Only the machine's own executor changes how the machine boots.
-  if (settings_.is_service) boot_links_->set(order.units);
+  if (settings_.is_service) gate_->set(order);
 }
 
 void Service::take(const AskForAddresses& order) {

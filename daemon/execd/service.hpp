@@ -21,9 +21,9 @@
 #include "daemon/execd/sbd/sbd_calls.hpp"
 #include "daemon/execd/sbd/sbd_reliance.hpp"
 #include "daemon/execd/watches/address_survey.hpp"
-#include "daemon/execd/watches/boot_links.hpp"
 #include "daemon/execd/watches/hang_watch.hpp"
 #include "daemon/execd/watches/tickler.hpp"
+#include "daemon/execd/watches/unit_gate.hpp"
 #include "daemon/execd/watches/watches.hpp"
 #include "platform/ipc/server.hpp"
 #include "platform/loop/loop.hpp"
@@ -43,6 +43,7 @@ class Service {
   [[nodiscard]] const Watches& watches() const { return *watches_; }
   [[nodiscard]] const SbdWatch& sbd() const { return *sbd_; }
   [[nodiscard]] ReadinessWatch& readiness() { return *readiness_; }
+  [[nodiscard]] UnitGate& gate() { return *gate_; }
   [[nodiscard]] Tickler& tickler() { return tickler_; }
 
  private:
@@ -67,7 +68,7 @@ class Service {
   void take(const RebootNow& order);
   void take(const RelyOnSbd& order);
   void take(const ExamineReadiness& order);
-  void take(const DisableAtBoot& order);
+  void take(const GateUnits& order);
   void take(const AskForAddresses& order);
   void take(const AnnounceAddresses& order);
   void take(const QueryMetadata& order);
@@ -89,7 +90,7 @@ class Service {
   std::unique_ptr<AddressSurvey> survey_;  ///< null unless this process is the service
   std::unique_ptr<ReadinessWatch> readiness_;
   std::unique_ptr<HangWatch> hangs_;
-  std::unique_ptr<BootLinks> boot_links_;
+  std::unique_ptr<UnitGate> gate_;
   std::unique_ptr<Operations> operations_;
   std::unique_ptr<SbdWatch> sbd_;
   std::unique_ptr<SbdCalls> sbd_calls_;

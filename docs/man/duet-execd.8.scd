@@ -34,9 +34,12 @@ Restarting duet-execd stops nothing: agents keep running under their supervisors
 results.
 
 For a systemd unit that is a resource, a runtime drop-in (_50-duet.conf_) prevents systemd from restarting it
-automatically. While the cluster manages the unit, duet-execd removes the links in _/etc/systemd/system_ that would start
-it at boot. Unless the resource names a stop timeout, a stop lasts as long as systemd works on it; with
+automatically. Unless the resource names a stop timeout, a stop lasts as long as systemd works on it; with
 *TimeoutStopSec=infinity*, at most 15 minutes.
+
+A second drop-in (_50-duet-gate.conf_) is the gate: systemd skips a start of the unit unless Duet runs it on this node,
+or the resource is unmanaged or in maintenance. duet-execd also removes the links that would start the unit at boot. On a
+node whose Duet is broken, *touch /run/duet/gate-open* opens the gate of all units, until the node boots or joins again.
 
 For each running resource with a *check-url* (*duet-options*(7)), one *duet-service-check* asks the service as the user
 duet-check. For a *check-script*, it runs the listed program as root instead. When a check keeps failing, the resource's
@@ -166,6 +169,9 @@ _/usr/lib/ocf/resource.d/_
 
 _/usr/libexec/duet/fence\_\*_, _/usr/sbin/fence\_\*_
 	Fence agents. Duet's own agent takes precedence over one of the same name from another package.
+
+_/etc/duet/gate_
+	The units behind the gate. duet-execd writes it, and the generator _duet-gate_ reads it.
 
 _/etc/init.d_
 	Init scripts.

@@ -191,7 +191,7 @@ An _AGENT_ is one of these:
 	An OCF agent, such as *ocf:heartbeat:Filesystem* of the package resource-agents, or Duet's own *ocf:duet:IPaddr2*.
 
 *systemd:*_UNIT_
-	A systemd unit. Duet starts it, keeps systemd from starting it at boot, and detects immediately when it fails.
+	A systemd unit. Duet starts it, keeps systemd from starting it elsewhere, and detects immediately when it fails.
 
 *lsb:*_NAME_
 	The script _/etc/init.d/NAME_, called with *start*, *stop* and *status*.

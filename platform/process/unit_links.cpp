@@ -25,6 +25,8 @@ std::optional<std::string> alias_target(const std::vector<std::string>& director
   return std::nullopt;
 }
 
+}  // namespace
+
 std::vector<std::filesystem::path> paths_in(const std::filesystem::path& directory) {
   std::vector<std::filesystem::path> paths;
   std::error_code error;
@@ -33,8 +35,6 @@ std::vector<std::filesystem::path> paths_in(const std::filesystem::path& directo
   std::ranges::sort(paths);
   return paths;
 }
-
-}  // namespace
 
 std::string own_unit_name(const std::vector<std::string>& directories, std::string unit) {
   for (int step = 0; step < alias_chain_max; ++step) {
@@ -54,11 +54,21 @@ std::string own_unit_name(const std::vector<std::string>& directories, std::stri
 std::vector<std::filesystem::path> starting_links(const std::string& directory) {
   std::vector<std::filesystem::path> links;
   for (const std::filesystem::path& list : paths_in(directory)) {
-    if (list.extension() != ".wants" && list.extension() != ".requires") continue;
+    if (list.extension() != ".wants" && list.extension() != ".requires" && list.extension() != ".upholds") continue;
     for (const std::filesystem::path& link : paths_in(list)) {
       std::error_code error;
       // A link to /dev/null cancels the link of a package.
       if (std::filesystem::read_symlink(link, error) != "/dev/null" && !error) links.push_back(link);
+    }
+  }
+  return links;
+}
+
+std::vector<std::filesystem::path> starting_script_links(const std::string& etc_directory) {
+  std::vector<std::filesystem::path> links;
+  for (const char level : {'2', '3', '4', '5', 'S'}) {
+    for (const std::filesystem::path& link : paths_in(etc_directory + "/rc" + level + ".d")) {
+      if (const std::string name = link.filename(); name.size() > 3 && name.front() == 'S') links.push_back(link);
     }
   }
   return links;

@@ -31,6 +31,16 @@ bool is_reached_at_boot(const std::string& name, const UnitLookup& lookup, std::
 
 }  // namespace
 
+bool starts_at_boot(const std::string& unit, const UnitLookup& lookup) {
+  std::set<std::string> seen;
+  return unit.ends_with(".device") || is_reached_at_boot(unit, lookup, seen);
+}
+
+bool is_gated(const UnitDescription& unit) {
+  return std::ranges::any_of(unit.conditions,
+                             [](const UnitCondition& one) { return one.value.starts_with("/run/duet/{gate-open,"); });
+}
+
 std::string starter_at_boot(const UnitDescription& unit, const UnitLookup& lookup) {
   std::set<std::string> seen;
   for (const std::string& other : unit.wanted_by) {
@@ -40,6 +50,8 @@ std::string starter_at_boot(const UnitDescription& unit, const UnitLookup& looku
 }
 
 std::optional<std::string> boot_cause(const UnitDescription& unit, const UnitLookup& lookup) {
+  // `mount -a` and the initial RAM disk go by fstab without asking systemd.
+  if (is_gated(unit) && unit.source_path != "/etc/fstab") return std::nullopt;
   const bool is_enabled = unit.file_state == "enabled";
   // systemd also calls a unit enabled of which only an alias is installed, and that starts nothing.
   if (is_enabled && unit.names.size() <= 1) return "";

@@ -29,6 +29,9 @@ SLEEPER = "[Service]\nExecStart=/bin/sleep infinity\nTimeoutStopSec=5\n"
 AT_BOOT = "[Install]\nWantedBy=multi-user.target\n"
 APP = "duet resource create app systemd:app --disabled"
 NO_UNITS = f"both# rm -f {UNITS}/app* {UNITS}/*.wants/app*; systemctl daemon-reload"
+GENERATORS = "/etc/systemd/system-generators"
+NO_GATE = f"both# mkdir -p {GENERATORS}; ln -s /dev/null {GENERATORS}/duet-gate; systemctl daemon-reload"
+GATE = f"both# rm {GENERATORS}/duet-gate; systemctl daemon-reload"
 STOP_4, START_4 = "server4# duet cluster stop", "server4# duet cluster start"
 STOP_ALL, START_ALL = "duet cluster stop --all", "duet cluster start --all --wait"
 # The finding of a service that is down quotes its cause, which then has no finding of its own.
@@ -169,16 +172,17 @@ MACHINES = [
     Case("unit_missing", [unit("app.service", SLEEPER), APP, NO_UNITS], "service",
          by_hand=unit("app.service", SLEEPER), undo=NO_UNITS),
     Case("unit_masked", "server4# systemctl mask haproxy", "service"),
-    Case("unit_enabled", ["duet resource unmanage haproxy", "both# systemctl enable haproxy"], "service"),
+    Case("unit_enabled", [NO_GATE, "duet resource unmanage haproxy", "both# systemctl enable haproxy"], "service",
+         undo=GATE),
     Case("unit_started_at_boot", [unit("app.service", f"[Unit]\nWants=haproxy.service\n{SLEEPER}{AT_BOOT}"),
-                                  "server4# systemctl enable app"], "service", by_hand=NO_UNITS),
+                                  "server4# systemctl enable app", NO_GATE], "service", by_hand=NO_UNITS, undo=GATE),
     Case("unit_wrapper", [unit("app.service", "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true"),
                           APP], "service", by_hand=unit("app.service", SLEEPER), undo=NO_UNITS),
     Case("unit_leaves_service", [unit("app.service", SLEEPER), unit("app.target", "[Unit]\nWants=app.service"),
                                  "duet resource create app systemd:app.target --disabled --force"], "service",
          by_hand=unit("app.service", "[Unit]\nPartOf=app.target\n" + SLEEPER), undo=NO_UNITS),
     Case("unit_activated", [unit("app.timer", "[Timer]\nOnActiveSec=1d\nUnit=haproxy.service\n" + AT_BOOT),
-                            "both# systemctl enable --now app.timer"], "service", undo=NO_UNITS),
+                            "both# systemctl enable --now app.timer", NO_GATE], "service", undo=[NO_UNITS, GATE]),
     Case("unit_stop_timeout", "duet resource update haproxy op stop timeout=20s", "service"),
     Case("service_config_invalid", edit("server4", HAPROXY, "$a blance"), "config",
          by_hand=restore("server4", HAPROXY)),

@@ -58,12 +58,13 @@ def test_doctor_finds_an_address_that_is_taken(c):
 
 
 def test_doctor_mends_what_loses_nothing(c):
-    """`--fix` keeps systemd from starting an unmanaged haproxy by itself; the haproxy that runs goes on."""
+    """`--fix` keeps systemd from starting an unmanaged haproxy that has no gate; the one that runs goes on."""
     ready(c)
     node = c.where("haproxy")
     runs = c.sh(node, "systemctl show -p MainPID --value haproxy")
     c.duet(node, "resource unmanage haproxy")
-    c.sh(node, "systemctl enable haproxy")
+    mask = "/run/systemd/system-generators/duet-gate"
+    c.sh(node, f"mkdir -p $(dirname {mask}); ln -s /dev/null {mask}; systemctl enable haproxy")
     done = c.duet(node, "doctor service --fix", check=False)
     expect(done.returncode == 107, f"exit {done.returncode} without a question")
     expect(c.sh(node, "systemctl is-enabled haproxy") == "enabled", "mended without a question")
@@ -71,4 +72,5 @@ def test_doctor_mends_what_loses_nothing(c):
     expect("done: systemctl disable haproxy.service" in done.stdout, done.stdout + done.stderr)
     expect(c.sh(node, "systemctl is-enabled haproxy", check=False) == "disabled", "it is enabled still")
     expect(c.sh(node, "systemctl show -p MainPID --value haproxy") == runs, "haproxy was restarted")
+    c.sh(node, f"rm {mask}; systemctl daemon-reload")
     c.duet(node, "resource manage haproxy")

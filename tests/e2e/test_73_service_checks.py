@@ -209,10 +209,10 @@ def test_check_of_the_promoted_role(c):
 
 
 def test_second_copy(c):
-    """haproxy is started by hand on the other node, twice; each time one copy remains."""
+    """haproxy is started on the other node through the opened gate, twice; each time one copy remains."""
     c.ready("server1")
     for _ in range(2):
-        c.sh("server4", "systemctl start haproxy")
+        c.sh("server4", "touch /run/duet/gate-open; systemctl start haproxy; rm /run/duet/gate-open")
         c.wait(lambda: c.sh("server4", "systemctl show -P ActiveState haproxy") == "inactive", 10, "it is stopped", 0.2)
         c.wait_settled()
         c.wait_served("server1")

@@ -157,16 +157,13 @@ def test_a_failed_unit_is_explained_by_its_journal(c):
 
 
 def test_doctor_warns_of_units_that_mislead(c):
-    """A wrapper, a socket that activates a managed service, and a stop timeout below that of a (socket's) service."""
+    """A wrapper, and a stop timeout below that of a (socket's) service."""
     c.ready("server1")
     c.pair()
     _units(c, {"wrap.service": "[Service]\nType=oneshot\nExecStart=/bin/true\nRemainAfterExit=yes\n",
-               "knock.socket": "[Socket]\nListenStream=/run/knock.sock\n", "knock.service": SLEEPER,
                "slow.socket": "[Socket]\nListenStream=/run/slow.sock\n",
                "slow.service": SLEEPER + "TimeoutStopSec=300\n"})
-    c.sh("server4", "systemctl start knock.socket")
     for unit, finding in (("wrap", "wrap.service is only a wrapper"),
-                          ("knock", "knock.socket can start knock.service outside the cluster"),
                           ("slow.socket", "duet resource update odd op stop timeout=310s"),
                           ("slow", "duet resource update odd op stop timeout=310s")):
         created = c.duet("server1", f"resource create odd systemd:{unit} op stop timeout=60s --disabled")
@@ -174,7 +171,6 @@ def test_doctor_warns_of_units_that_mislead(c):
         expect(done.returncode == 1 and finding in done.stdout, done.stdout)
         expect(finding in created.stderr, created.stderr)
         c.duet("server1", "resource delete odd")
-    c.sh("server4", "systemctl stop knock.socket")
 
 
 def test_doctor_finds_what_the_standby_node_lacks(c):

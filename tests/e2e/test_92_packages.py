@@ -167,6 +167,7 @@ def test_remove_moves_the_group_first(c):
     left = c.sh("server1", "pgrep -a duet; ls /usr/sbin/duet* /usr/bin/duet 2>/dev/null", check=False)
     expect(not left, f"still there: {left}")
     c.sh("server1", "test -e /etc/corosync/uidgid.d/duet && test -e /var/lib/duet/store.db")
+    expect("duet" not in c.sh("server1", "systemctl show -P DropInPaths haproxy"), "the gate has outlasted the package")
     c.install("server1", debs.make(c.build_dir).files["duet"])
     c.sh("server1", "systemctl start duetd")
     c.wait_online(30)
@@ -198,19 +199,11 @@ def test_purge_and_first_installation(c):
     expect(c.where("haproxy", "server1") == "server4", "it did not take the configuration over")
 
 
-def _download(c, name):
-    """A package of Debian, from where apt finds it."""
-    folder = os.path.join(c.build_dir, "packages", "debian")
-    os.makedirs(folder, exist_ok=True)
-    procs.run(["apt-get", "download", name], cwd=folder, timeout=120)
-    return os.path.join(folder, sorted(found for found in os.listdir(folder) if found.startswith(name + "_"))[-1])
-
-
 def test_upgrade_of_corosync(c):
     """corosync's package restarts it: the node leaves in order and comes back; nobody is fenced, never both serve."""
     c.ready("server1")
     boots, fencings = c.boots(), c.fencings()
-    package = _download(c, "corosync")
+    package = debs.download(c.build_dir, "corosync")
     for node, serves in (("server4", "server1"), ("server1", "server4")):
         pid = c.sh(node, "pidof corosync")
         with Watch(c) as watch:
@@ -227,7 +220,7 @@ def test_upgrade_of_corosync(c):
 def test_beside_fence_virt(c):
     """Whichever is installed first: fence_xvm is Duet's while Duet is there, fence-virt's before and after."""
     c.ready("server1")
-    ours, theirs = debs.make(c.build_dir).files["duet"], _download(c, "fence-virt")
+    ours, theirs = debs.make(c.build_dir).files["duet"], debs.download(c.build_dir, "fence-virt")
 
     def which(path=OURS):
         text = c.sh("server4", f"{path} --version 2>&1; {path} -V 2>&1", check=False)

@@ -97,3 +97,11 @@ def _build(build_dir, source, log_path, tell):
         status, tail = procs.follow(command, log, 600, tell, r"^ +(dh_\w+.*)", env=env, cwd=source)
     if status != 0:
         raise LabError(f"{command[0]} failed; all of it in {log_path}:\n{tail}")
+
+
+def download(build_dir: str, name: str) -> str:
+    """A package of Debian, from where apt finds it."""
+    folder = os.path.join(build_dir, "packages", "debian")
+    os.makedirs(folder, exist_ok=True)
+    procs.run(["apt-get", "download", name], cwd=folder, timeout=120)
+    return os.path.join(folder, sorted(found for found in os.listdir(folder) if found.startswith(name + "_"))[-1])

@@ -35,6 +35,7 @@ RECIPES["iscsi-target"] = ["tgt"]
 RECIPES["keepalived"] = BASE + ["keepalived"]
 RECIPES["servers"] = BASE + ["redis-server", "mariadb-server", "rabbitmq-server", "libxml2-utils", "python3-pika"]
 RECIPES["web"] = BASE + ["nginx", "apache2", "openssl"]
+RECIPES["packaged"] = BASE + ["nginx", "apache2", "redis-server"]
 RECIPES["automation"] = BASE + ["ansible-core", "python3-apt", "xz-utils", "openssh-server", "sudo",
                                 "prometheus-hacluster-exporter"]
 RECIPES["firewalld"] = BASE + ["firewalld", "netbase", "openssl", "rpm"]

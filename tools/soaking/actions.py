@@ -109,7 +109,8 @@ def _second_copy(target: Target) -> None:
         if not holds(target.node, VIP):
             target.node.sh("systemctl stop haproxy")
     target.undo_in_this_boot(remove)
-    target.shell("systemctl restart --no-block haproxy")  # Duet may cancel the job
+    # Duet may cancel the job.
+    target.shell("touch /run/duet/gate-open; systemctl restart haproxy; rm -f /run/duet/gate-open")
 
 
 def _drift(script: str, repair: str, target: Target) -> None:

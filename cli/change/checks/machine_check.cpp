@@ -12,6 +12,7 @@
 #include "cli/words/words.hpp"
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/escape.hpp"
+#include "core/model/finding_codes.hpp"
 #include "core/model/known_agents.hpp"
 
 namespace duet::cli {
@@ -77,9 +78,10 @@ Objections check_agent_on(const std::vector<doctor::Machine>& machines, const Cl
            .subject = wanted.id});
     }
   }
-  // What doctor would say about the unit afterwards. Duet itself disables it at boot, and a bad configuration is E23.
+  // What doctor would say about the unit afterwards. The gate will hold other starts, and a bad configuration is E23.
   for (const doctor::Check& check : report.checks(names)) {
     if (check.has_passed() || check.safe || check.area != doctor::Area::services) continue;
+    if (check.code == Code::unit_started_at_boot || check.code == Code::unit_activated) continue;
     found.warn(Check::agent,
                fmt::format("on {}: {}", check.node == "both" ? "both nodes" : check.node, escape_line(check.text, 400)),
                escape_line(check.fix, 400));

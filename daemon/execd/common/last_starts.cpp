@@ -10,6 +10,7 @@
 #include <system_error>
 
 #include "core/codec/exec_codec.hpp"
+#include "core/message/gated_units.hpp"
 #include "platform/log/log.hpp"
 #include "platform/process/cgroup.hpp"
 #include "platform/process/read_file.hpp"
@@ -19,6 +20,10 @@ namespace duet::execd {
 namespace {
 
 constexpr char undead_mark = '!';
+
+std::vector<std::string> units_started_by(const RunAgent& order) {
+  return own_units(order.agent, order.parameters);
+}
 
 }  // namespace
 
@@ -39,6 +44,11 @@ LastStarts::LastStarts(std::string directory) : directory_{std::move(directory)}
     const std::size_t begin = undead ? 1 : 0;
     starts_.insert_or_assign(resource, Start{std::move(*order), text->substr(begin, line_end - begin), undead});
   }
+  // duet-execd 0.6.0 keeps the records, but no marks.
+  std::vector<std::string> running;
+  for (const auto& [resource, start] : starts_) running.append_range(units_started_by(start.order));
+  gate_.shut_all_but(running);
+  if (const auto opened = gate_.open(running); !opened) log::write(log::Level::warning, opened.error().what);
 }
 
 Result<void> LastStarts::remember(const RunAgent& start, const std::string& cgroup) {
@@ -46,12 +56,14 @@ Result<void> LastStarts::remember(const RunAgent& start, const std::string& cgro
   fresh.order.action = local_effect(start.action);
   if (auto kept = write(fresh); !kept) return kept;
   starts_.insert_or_assign(start.resource, fresh);
-  return {};
+  return gate_.open(units_started_by(start));
 }
 
 void LastStarts::adopt(const RunAgent& look) {
-  if (find(look.resource) != nullptr) return;
-  if (const auto kept = remember(look, {}); !kept) log::write(log::Level::warning, kept.error().what);
+  // A stop that has failed has left the gate shut.
+  const Start* const known = find(look.resource);
+  const auto kept = known != nullptr ? gate_.open(units_started_by(known->order)) : remember(look, {});
+  if (!kept) log::write(log::Level::warning, kept.error().what);
 }
 
 void LastStarts::note_reload(const RunAgent& reload) {
@@ -90,7 +102,12 @@ bool LastStarts::has_undead(const ObjectId& resource) const {
   return start != nullptr && start->undead && (start->cgroup.empty() || !CgroupTree::is_empty(start->cgroup));
 }
 
+void LastStarts::shut_gate(const ObjectId& resource) const {
+  if (const Start* const start = find(resource)) gate_.shut(units_started_by(start->order));
+}
+
 void LastStarts::forget(const ObjectId& resource) {
+  shut_gate(resource);
   if (starts_.erase(resource) != 0) unlink(file(resource).c_str());
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // LastStarts: with what each resource was started here last. Until the next start that is what it is stopped and looked
 // at with, whatever the configuration says by then: a changed address must be taken down under its old name, and a
-// probe for the new one would find nothing while the old one is up.
+// probe for the new one would find nothing while the old one is up. The gate of a resource's units is open while it has
+// such a record, until its stop begins.
 #pragma once
 
 #include <map>
@@ -9,6 +10,7 @@
 
 #include "core/base/result.hpp"
 #include "core/message/exec.hpp"
+#include "platform/process/gate_marks.hpp"
 
 namespace duet::execd {
 
@@ -35,6 +37,8 @@ class LastStarts {
   void note_undead(const ObjectId& resource, const std::string& cgroup);
   /// Some of that is still there: it may finish what it was to do.
   [[nodiscard]] bool has_undead(const ObjectId& resource) const;
+  /// Its stop begins: whatever asks systemd to start it again must find the gate shut.
+  void shut_gate(const ObjectId& resource) const;
   /// It is stopped, or not ours any more.
   void forget(const ObjectId& resource);
   /// Null: none since it was stopped.
@@ -52,6 +56,7 @@ class LastStarts {
   [[nodiscard]] std::string file(const ObjectId& resource) const { return directory_ + '/' + resource; }
 
   std::string directory_;
+  GateMarks gate_{directory_, GateReason::runs};
   std::map<ObjectId, Start> starts_;
 };
 

@@ -59,6 +59,7 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
   const std::vector<std::string> both{corosync_unit, duetd_unit};
   const Step disable = [this, both](Sequence&, Done done) { units_.disable(both, std::move(done)); };
   const Step check_conf = [this](Sequence&, Done done) { hooks_.check_conf(std::move(done)); };
+  const Step lift_gate = [this](Sequence&, Done done) { hooks_.lift_gate(std::move(done)); };
   // After a crash of duetd, this unit still uses the store when duetd has stopped. A stop of corosync waits for it too.
   const Step finish_stop = job(JobKind::stop, "duetd-leave.service");
   switch (verb) {
@@ -76,7 +77,7 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
     case ClusterVerb::disable:
       return {disable};
     case ClusterVerb::destroy:
-      return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync_unit), disable,
+      return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync_unit), disable, lift_gate,
               // In its next cluster, it would read the slot of its replacement. sbd may not be installed.
               [this](Sequence&, Done done) { units_.disable({sbd_unit}, unless_passing(std::move(done))); },
               [this](Sequence&, Done done) { hooks_.remove_files(std::move(done)); }};
@@ -92,7 +93,7 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
       return {[this](Sequence&, Done done) { units_.disable({pacemaker_unit}, std::move(done)); }};
     case ClusterVerb::stop_duetd:
       return {job(JobKind::stop, duetd_unit), finish_stop,
-              [this](Sequence&, Done done) { units_.disable({duetd_unit}, std::move(done)); }};
+              [this](Sequence&, Done done) { units_.disable({duetd_unit}, std::move(done)); }, lift_gate};
   }
   return {};
 }

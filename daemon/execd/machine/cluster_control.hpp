@@ -26,6 +26,7 @@ class ClusterControl {
     std::function<void(Done)> retire_state = {};  ///< see NodeFiles::retire_state()
     /// The first step of `start`: corosync would run Debian's sample, and does not name an empty file.
     std::function<void(Done)> check_conf = [](const Done& done) { done({}); };
+    std::function<void(Done)> lift_gate = [](const Done& done) { done({}); };  ///< see UnitGate::lift()
   };
   ClusterControl(Loop& loop, units::UnitManager& units, Hooks hooks);
   ClusterControl(const ClusterControl&) = delete;

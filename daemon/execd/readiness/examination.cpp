@@ -23,6 +23,7 @@
 #include "daemon/execd/readiness/unit_needs.hpp"
 #include "daemon/execd/readiness/volume_group.hpp"
 #include "platform/listed/list.hpp"
+#include "platform/process/gate_marks.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -236,6 +237,9 @@ class Examiner {
         return doubt(subject, fmt::format("a restart of {} would break the cluster's {}; systemctl mask {}", name,
                                           subject.agent.type, traits.units));
       }
+      const std::string by_hand = std::string{"/run/duet/"} + open_gate_file;
+      if (units::is_gated(*unit) && !is_missing(by_hand, {}, machine_.root_directory))
+        return doubt(subject, fmt::format("{} can start outside the cluster; rm {}", name, by_hand));
       const auto cause = units::boot_cause(*unit, [this](const std::string& other) { return describe(other); });
       if (!cause) continue;
       return doubt(subject, cause->empty()

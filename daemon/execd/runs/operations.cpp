@@ -157,6 +157,7 @@ void Operations::run(const RunAgent& order, const std::string& spelling) {
       return hooks_.reply(RunEnded{order.run, refusal(kept.error()), {}});
     }
   }
+  if (order.action == Action::stop) starts_.shut_gate(order.resource);
   fresh.carrier = *carrier;
   fresh.place = *place;
   Operation& operation = operations_.emplace(order.run, std::move(fresh)).first->second;

@@ -12,11 +12,6 @@ namespace duet::execd {
 
 namespace {
 
-/// A device has no stop, and the cluster's daemons end only after the resources.
-bool can_stop_with_resource(const std::string& name) {
-  return !name.ends_with(".device") && name != duetd_unit && name != corosync_unit && name != "duet-execd.service";
-}
-
 class FamilyReader : public std::enable_shared_from_this<FamilyReader> {
  public:
   FamilyReader(units::UnitManager& units, std::function<void(const Result<UnitFamily>&)> done)
@@ -71,6 +66,10 @@ class FamilyReader : public std::enable_shared_from_this<FamilyReader> {
 };
 
 }  // namespace
+
+bool can_stop_with_resource(const std::string& name) {
+  return !name.ends_with(".device") && name != duetd_unit && name != corosync_unit && name != "duet-execd.service";
+}
 
 void read_family(units::UnitManager& units, const std::string& unit, const UnitFamily& earlier,
                  std::function<void(const Result<UnitFamily>&)> done) {

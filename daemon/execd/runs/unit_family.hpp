@@ -29,6 +29,9 @@ struct FamilyMember {
 };
 using UnitFamily = std::vector<FamilyMember>;
 
+/// A device has no stop, and the cluster's daemons end only after the resources.
+[[nodiscard]] bool can_stop_with_resource(const std::string& name);
+
 /// Reads the present state of the family of `unit`, which is the first member if it exists. The members of `earlier`
 /// stay members even if the unit that led to them has gone. `done` is called from the loop.
 void read_family(units::UnitManager& units, const std::string& unit, const UnitFamily& earlier,

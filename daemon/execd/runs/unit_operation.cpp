@@ -36,8 +36,9 @@ constexpr Duration retry_pause{100ms};
 constexpr Duration journal_wait{300ms};  ///< a slow disk must not hold up the recovery
 /// `systemctl stop X; systemctl start X` is a restart too. The recovery from a mere stop is later by this time.
 constexpr Duration manual_start_wait{250ms};
-constexpr Duration restart_loop_wait{5s};  ///< of a probe, for a start that Restart= has caused
-constexpr Duration long_stop{1s};          ///< a quicker stop is not worth a report to the other node
+constexpr Duration restart_loop_wait{5s};        ///< of a probe, for a start that Restart= has caused
+constexpr Duration long_stop{1s};                ///< a quicker stop is not worth a report to the other node
+constexpr std::int64_t trigger_limit_ms = 2000;  ///< systemd's TriggerLimitIntervalSec=
 
 std::string drop_in_directory(const Settings& settings, const std::string& unit) {
   return settings.drop_in_directory + '/' + unit + ".d";
@@ -299,6 +300,7 @@ void UnitOperation::take_state_for_start(const units::UnitState& state) {
   if (started_) return take_state_after_start(state);
   // It is there, and without its file systemd would not start it.
   if (!state.has_file()) return take_state_after_start(state);
+  triggers_ = state.triggered_by;
   const auto drop_in = write_drop_in(settings_, unit_);
   // Safe without it: systemd restarts the unit only here, and not after a stop.
   if (!drop_in) log::write(log::Level::warning, unit_ + " starts without its drop-in: " + drop_in.error().what);
@@ -326,11 +328,27 @@ void UnitOperation::take_state_after_start(const units::UnitState& state) {
 
 /// The triggers come first, because systemd refuses to start the socket of a service that runs.
 void UnitOperation::begin_start() {
+  if (!triggers_.empty()) return revive_trigger();
   paused_.resume(units_, unit_, guarded([this](const Result<void>& resumed) {
                    if (!resumed) return take_error(resumed.error());
                    units_.begin_job(units::JobKind::start, unit_,
                                     guarded([this](const Result<std::string>& job) { take_job(job); }));
                  }));
+}
+
+/// A socket or path unit that fires at the shut gate fires again at once, and so fails at systemd's limit for that.
+void UnitOperation::revive_trigger() {
+  const std::string name = triggers_.back();
+  triggers_.pop_back();
+  units_.query(name, guarded([this, name](const Result<units::UnitState>& trigger) {
+                 if (!trigger || trigger->triggers.empty() || trigger->phase() != units::Phase::failed)
+                   return begin_start();
+                 // Until the limit's interval is over, it would fail again.
+                 const std::int64_t age_ms = wall_now().unix_ms - static_cast<std::int64_t>(trigger->changed_us / 1000);
+                 if (age_ms >= 0 && age_ms < trigger_limit_ms) return again_.arm_in(retry_pause);
+                 paused_.add(name, unit_);
+                 begin_start();
+               }));
 }
 
 void UnitOperation::take_job(const Result<std::string>& job) {

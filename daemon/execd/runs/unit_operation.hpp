@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "core/message/exec.hpp"
 #include "daemon/execd/common/settings.hpp"
@@ -50,6 +51,7 @@ class UnitOperation {
   void take_state_after_start(const units::UnitState& state);
   void look_again_later(const units::UnitState& state);
   void begin_start();
+  void revive_trigger();
   void take_job(const Result<std::string>& job);
   void take_end_of_job(const std::string& result);
   void take_error(const Error& error);
@@ -74,9 +76,10 @@ class UnitOperation {
   Raised raised_;
   std::function<void()> finish_unexplained_;  ///< set while the journal is read
   std::string unit_;
-  std::string job_;           ///< path of the job that is waited for
-  std::string pending_path_;  ///< path of the unit whose next change is waited for
-  std::string obstacle_;      ///< why a probe waits although the unit is down
+  std::string job_;                    ///< path of the job that is waited for
+  std::string pending_path_;           ///< path of the unit whose next change is waited for
+  std::string obstacle_;               ///< why a probe waits although the unit is down
+  std::vector<std::string> triggers_;  ///< that a start has yet to look at
   std::unique_ptr<UnitStop> stop_;
   std::map<std::string, Duration> own_timeouts_;  ///< of the units that were seen stopping
   Duration timeout_;                              ///< the order's, until follow_stop() raises it

@@ -2,13 +2,12 @@
 // See boot_links.hpp.
 #include "daemon/execd/watches/boot_links.hpp"
 
-#include <map>
-#include <utility>
+#include <fmt/core.h>
 
-#include "core/agentapi/agent_name.hpp"
+#include <optional>
+
 #include "core/base/escape.hpp"
-#include "platform/log/log.hpp"
-#include "platform/loop/worker_pool.hpp"
+#include "core/message/gated_units.hpp"
 #include "platform/process/durable_directory.hpp"
 #include "platform/process/unit_files.hpp"
 #include "platform/process/unit_links.hpp"
@@ -17,90 +16,51 @@ namespace duet::execd {
 
 namespace {
 
-/// Package scripts make the links without systemd, so no signal announces them.
-constexpr Duration link_look_interval = 2s;
-
-/// The pool is never destroyed, because a hung disk can block its thread forever.
-WorkerPool& link_worker() {
-  static auto* const worker = new WorkerPool{1, 4};
-  return *worker;
+Result<void> remove_link(const std::filesystem::path& link) {
+  const auto directory = DurableDirectory::open(link.parent_path(), ".");
+  return directory ? directory->remove(link.filename()) : std::unexpected{directory.error()};
 }
 
-/// The removal is synced, because the next boot may follow a fencing.
-Result<void> remove_link(const std::filesystem::path& link) {
-  const std::filesystem::path list = link.parent_path();
-  const auto directory = DurableDirectory::open(list.parent_path(), list.filename());
-  return directory ? directory->remove(link.filename()) : std::unexpected{directory.error()};
+/// S01nginx becomes K01nginx, as with `update-rc.d disable`. Without a link, `systemctl enable` would fail later.
+Result<void> disable_script_link(const std::filesystem::path& link) {
+  const auto directory = DurableDirectory::open(link.parent_path(), ".");
+  const std::string name = link.filename();
+  return directory ? directory->rename(name, 'K' + name.substr(1)) : std::unexpected{directory.error()};
 }
 
 }  // namespace
 
-/// One look at the administrator's unit directory. The links in /run end with the boot, and those in /usr belong to
-/// packages.
-struct BootLinks::Sweep {
-  Sweep(const std::string& directory, const std::vector<ManagedUnit>& managed) {
-    std::vector<std::string> directories = unit_directories();
-    directories.front() = directory;
-    std::map<std::string, ObjectId> resources;
-    for (const ManagedUnit& one : managed) {
-      if (const auto unit = unit_name(one.agent.type))
-        resources.emplace(own_unit_name(directories, *unit), one.resource);
-    }
-    for (const std::filesystem::path& link : starting_links(directory)) {
-      const auto found = resources.find(own_unit_name(directories, link.filename()));
-      if (found == resources.end()) continue;
-      const std::string path = escape_line(link.string(), 1000);
-      if (const auto done = remove_link(link); done) {
-        removed.push_back({found->second, path});
-      } else {
-        failure = "cannot remove " + path + ": " + done.error().what + ": " + done.error().why;
-      }
-    }
+RemovedLinks remove_boot_links(const std::string& etc_directory, const UnitOwners& managed,
+                               const units::UnitLookup& lookup) {
+  RemovedLinks links;
+  if (managed.empty()) return links;
+  std::vector<std::string> directories = unit_directories();
+  directories.front() = etc_directory + "/systemd/system";
+  UnitOwners owners;
+  for (const auto& [unit, resource] : managed) owners.emplace(own_unit_name(directories, unit), resource);
+  const auto owner_of = [&](const std::string& unit) -> std::optional<ObjectId> {
+    const auto found = owners.find(own_unit_name(directories, unit));
+    return found == owners.end() ? std::nullopt : std::optional{found->second};
+  };
+  const auto note = [&](const ObjectId& resource, const std::filesystem::path& link, const Result<void>& done) {
+    const std::string path = escape_line(link.string(), 1000);
+    if (done) return links.removed.push_back({resource, path});
+    links.failure = fmt::format("cannot remove {}: {}: {}", path, done.error().what, done.error().why);
+  };
+  // A managed unit loses its own links, so no boot goes through it.
+  const units::UnitLookup unmanaged = [&](const std::string& unit) {
+    return owner_of(unit) ? std::nullopt : lookup(unit);
+  };
+  for (const std::filesystem::path& link : starting_links(directories.front())) {
+    const auto resource = owner_of(link.filename());
+    if (resource && units::starts_at_boot(link.parent_path().stem(), unmanaged))
+      note(*resource, link, remove_link(link));
   }
-
-  std::vector<BootLinkRemoved> removed;
-  std::string failure;
-};
-
-BootLinks::BootLinks(Loop& loop, units::UnitManager& units, const Settings& settings, Removed removed)
-    : loop_{loop}, units_{units}, settings_{settings}, removed_{std::move(removed)}, next_{loop, [this] { look(); }} {}
-
-void BootLinks::set(std::vector<ManagedUnit> managed) {
-  managed_ = std::make_shared<const std::vector<ManagedUnit>>(std::move(managed));
-  look();
-}
-
-void BootLinks::clear() {
-  if (next_.armed()) look();
-  next_.cancel();
-}
-
-void BootLinks::look() {
-  if (managed_->empty()) return next_.cancel();
-  next_.arm_in(link_look_interval);
-  // A look that finds no thread is made up for by the next one.
-  static_cast<void>(link_worker().run([this, &loop = loop_, directory = settings_.etc_directory + "/systemd/system",
-                                       wanted = std::weak_ptr{managed_}, life = std::weak_ptr{life_}] {
-    const auto managed = wanted.lock();
-    if (!managed) return;
-    const Sweep sweep{directory, *managed};
-    if (life.expired()) return;
-    loop.post([this, life, sweep] {
-      if (!life.expired()) take(sweep);
-    });
-  }));
-}
-
-void BootLinks::take(const Sweep& sweep) {
-  // The readiness goes on warning of such a unit.
-  if (std::exchange(failure_, sweep.failure) != sweep.failure && !failure_.empty())
-    log::write(log::Level::warning, failure_);
-  for (const BootLinkRemoved& one : sweep.removed) {
-    log::write(log::Level::notice, one.resource + ": start at boot disabled: removed " + one.link);
-    removed_(one);
+  for (const std::filesystem::path& link : starting_script_links(etc_directory)) {
+    const std::string script = link.filename().string().substr(3);  // after "S01"
+    if (const auto resource = owner_of(script_unit_name(script))) note(*resource, link, disable_script_link(link));
   }
-  // Until it reloads, systemd starts the unit with the target that wanted it.
-  if (!sweep.removed.empty()) units_.reload([](const Result<void>&) {});
+  return links;
 }
 
 }  // namespace duet::execd

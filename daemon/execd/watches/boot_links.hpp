@@ -1,43 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
-// BootLinks: removes the links by which systemd would start the cluster's units at boot, also when they come back.
-// `systemctl disable` would do too much: it also removes aliases, the units of Also=, and a linked unit file.
+// Removes the links by which a boot would start the cluster's units. The gate holds such a start back, but not that of
+// the units which it pulls in. `systemctl disable` would do too much: it also removes aliases, the units of Also=, a
+// linked unit file, and the links of `systemctl add-requires`.
 #pragma once
 
-#include <functional>
-#include <memory>
+#include <string>
 #include <vector>
 
 #include "core/message/exec.hpp"
-#include "daemon/execd/common/settings.hpp"
-#include "platform/loop/loop.hpp"
-#include "platform/units/unit_manager.hpp"
+#include "daemon/execd/watches/gate_list.hpp"
 
 namespace duet::execd {
 
-class BootLinks {
- public:
-  using Removed = std::function<void(const BootLinkRemoved&)>;
-  /// The references must outlive the object.
-  BootLinks(Loop& loop, units::UnitManager& units, const Settings& settings, Removed removed);
-
-  void set(std::vector<ManagedUnit> managed);
-  /// Call when duetd has disconnected. Looks a last time, because a package upgrade is often followed by a reboot.
-  void clear();
-
- private:
-  struct Sweep;
-  void look();
-  void take(const Sweep& sweep);
-
-  Loop& loop_;
-  units::UnitManager& units_;
-  const Settings& settings_;
-  Removed removed_;
-  /// A look that still waits for its thread is dropped when this list is replaced.
-  std::shared_ptr<const std::vector<ManagedUnit>> managed_;
-  std::string failure_;  ///< of the last look, so that it is logged once
-  std::shared_ptr<int> life_ = std::make_shared<int>(0);
-  Timer next_;
+struct RemovedLinks {
+  std::vector<BootLinkRemoved> removed;
+  std::string failure;  ///< about a link that stays
 };
+
+/// Looks only below /etc: the links in /run end with the boot, and those in /usr belong to packages. Each removal is
+/// synced, because the next boot may follow a fencing.
+[[nodiscard]] RemovedLinks remove_boot_links(const std::string& etc_directory, const UnitOwners& managed,
+                                             const units::UnitLookup& lookup);
 
 }  // namespace duet::execd

@@ -2,6 +2,7 @@
 // Actions by hand: what is run, what is told, and above all what is refused.
 #include "cli/agents/by_hand.hpp"
 #include "tests/catch.hpp"
+#include "tests/temporary_directory.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {
@@ -136,6 +137,8 @@ TEST_CASE("by hand: units through systemctl, with OCF's exit codes, no agent tha
   };
   AgentPaths paths;
   paths.ocf = "/tmp";  // everybody may write there
+  const duet::test::TemporaryDirectory records;
+  paths.records = records.path();
   OcfCall call;
   call.action = "monitor";
   const auto down = run_by_hand(paths, runner, {"systemd", "", "haproxy"}, call);
@@ -145,6 +148,7 @@ TEST_CASE("by hand: units through systemctl, with OCF's exit codes, no agent tha
   call.action = "start";
   CHECK(run_by_hand(paths, runner, {"systemd", "", "haproxy"}, call)->exit_code == 1);
   CHECK(command.at(1) == "start");
+  CHECK(std::filesystem::exists(paths.records + "/.gate-free/haproxy.service"));
   command.clear();
   CHECK_FALSE(run_by_hand(paths, runner, {"ocf", "..", "passwd"}, call));
   CHECK_FALSE(run_by_hand(paths, runner, {"ocf", "heartbeat", "nosuch"}, call));

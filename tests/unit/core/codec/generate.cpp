@@ -684,7 +684,13 @@ ExecRequest Generator::exec_request(std::size_t index) {
                                     flip()};
                               })};
     case 13:
-      return DisableAtBoot{list<ManagedUnit>(3, [this] { return ManagedUnit{id(), agent()}; })};
+      return GateUnits{list<ManagedUnit>(3,
+                                         [this] {
+                                           return ManagedUnit{id(), agent(), attributes()};
+                                         }),
+                       list<ManagedUnit>(3, [this] {
+                         return ManagedUnit{id(), agent(), attributes()};
+                       })};
     case 14:
       return AskForAddresses{u64(), list<FloatingAddress>(3, [this] { return FloatingAddress{id(), text(), text()}; })};
     case 15:

@@ -18,7 +18,7 @@ duet_test(node_test LABEL unit
           members/fencing_test.cpp members/join_report_test.cpp members/join_test.cpp members/leave_test.cpp
           members/lone_start_test.cpp members/members_test.cpp members/own_fitness_test.cpp
           members/own_readiness_test.cpp members/snapshots_test.cpp members/succession_test.cpp
-          resources/boot_starts_test.cpp resources/carrier_loss_test.cpp
+          resources/unit_gates_test.cpp resources/carrier_loss_test.cpp
           resources/failback_timers_test.cpp resources/failure_expiry_test.cpp resources/monitor_scheduler_test.cpp
           resources/incident_log_test.cpp resources/move_reason_test.cpp
           resources/peer_loss_test.cpp resources/service_table_test.cpp

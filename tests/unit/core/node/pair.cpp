@@ -223,7 +223,7 @@ void Pair::execute(NodeId id, const ExecRequest& request) {
   if (std::holds_alternative<RebootNow>(request)) node.rebooted = true;
   if (const auto* sbd = std::get_if<RelyOnSbd>(&request)) node.sbd_relied_on = sbd->relied_on;
   if (const auto* wish = std::get_if<ExamineReadiness>(&request)) node.examinations.push_back(*wish);
-  if (const auto* boot = std::get_if<DisableAtBoot>(&request)) node.not_at_boot = boot->units;
+  if (const auto* gate = std::get_if<GateUnits>(&request)) node.gate = *gate;
   if (const auto* ask = std::get_if<AskForAddresses>(&request)) {
     ++node.questions;
     AddressesHeard heard{ask->question, {}};

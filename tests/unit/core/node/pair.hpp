@@ -50,7 +50,7 @@ struct PairNode {
   std::set<std::uint32_t> processes;           ///< of commands, alive
   std::vector<ExamineReadiness> examinations;  ///< asked of its duet-execd
   std::map<ObjectId, std::uint32_t> slowed;    ///< `unanswered_starts` of the last watch
-  std::vector<ManagedUnit> not_at_boot;        ///< as its duet-execd was last told
+  std::optional<GateUnits> gate;               ///< as its duet-execd was last told
   Hearing hears = Hearing::silent;             ///< when it asks for an address
   int questions = 0;
   std::vector<std::string> announced;

@@ -66,6 +66,15 @@ bool is_success(const OpOutcome& outcome) {
 
 }  // namespace
 
+TEST_CASE("unit operation: a start brings back the triggers that have failed at the gate", "[execd]") {
+  UnitBench bench;
+  bench.unit().lists["TriggeredBy"] = {"web.socket", "web.timer"};
+  bench.systemd.units["web.socket"] = {.active_state = "failed", .lists = {{"Triggers", {"web.service"}}}};
+  bench.systemd.units["web.timer"].lists["Triggers"] = {"web.service"};
+  CHECK(is_success(bench.run(Action::start)));
+  CHECK(bench.systemd.jobs == std::vector<std::string>{"StartUnit web.socket", "StartUnit web.service"});
+}
+
 TEST_CASE("unit operation: start, monitor and stop of an ordinary unit", "[execd]") {
   UnitBench bench;
   bench.unit();

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// BootStarts: tells duet-execd which units must not start at boot, and records the links that it removes for that.
+// UnitGates: tells duet-execd which resources systemd must not start by itself, and records the links that it removes.
 #pragma once
 
-#include <vector>
+#include <optional>
 
 #include "core/node/services/component.hpp"
 
 namespace duet::node {
 
-class BootStarts : public Component {
+class UnitGates : public Component {
  public:
-  explicit BootStarts(Services& services) : Component{services} {}
+  explicit UnitGates(Services& services) : Component{services} {}
 
   void poll();
   void link_removed(const BootLinkRemoved& removed);
@@ -22,7 +22,7 @@ class BootStarts : public Component {
  private:
   bool has_executor_ = false;  ///< one that looks at its machine's units
   bool is_outdated_ = true;
-  std::vector<ManagedUnit> sent_;  ///< to the current duet-execd
+  std::optional<GateUnits> sent_;  ///< to the current duet-execd, which may have a gate left from an earlier boot
 };
 
 }  // namespace duet::node
