@@ -5,7 +5,11 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
+#include <ranges>
 
+#include "core/base/ascii.hpp"
+#include "core/base/concat.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/look_alikes.hpp"
 #include "core/base/same_word.hpp"
@@ -188,6 +192,24 @@ void read_groups(const ConfNode& root, HostConfig& config) {
   config.warnings.insert(config.warnings.end(), shared.begin(), shared.end());
 }
 
+/// The last of several entries with one name hides the others, as with the original, which may share the file.
+void warn_of_repeats(const ConfNode& from, const std::string& path, std::vector<std::string>& warnings) {
+  const auto find_hidden = [&](const auto& entries, auto name_of, std::string_view kind, auto are_repeated) {
+    std::map<std::string, std::size_t> last_lines;
+    for (const auto& entry : entries | std::views::reverse) {
+      const std::string& name = entry.*name_of;
+      const auto [last, is_last] = last_lines.emplace(ascii_lower(name), entry.line);
+      if (is_last || are_repeated(name)) continue;
+      warnings.push_back(concat(path, shown_setting(name), ": the ", kind, " in line ", entry.line,
+                                " has no effect, because the one in line ", last->second, " hides it; merge the two"));
+    }
+  };
+  find_hidden(from.nodes, &ConfNode::name, "section", [](const std::string& name) { return same_word(name, "group"); });
+  find_hidden(from.values, &ConfValue::key, "setting",
+              [](const std::string& name) { return same_word(name, "ip") || same_word(name, "uuid"); });
+  for (const ConfNode& node : from.nodes) warn_of_repeats(node, path + shown_setting(node.name) + '/', warnings);
+}
+
 /// `supported`: the usual one first.
 Result<void> choose(const ConfNode& daemon, const char* key, std::initializer_list<const char*> supported,
                     std::string_view others) {
@@ -238,6 +260,7 @@ Result<HostConfig> read_host_config(const ConfNode& root) {
   }
   if (auto chosen = choose(*daemon, "backend", {"libvirt"}, "|cpg|"); !chosen) return std::unexpected{chosen.error()};
   HostConfig config;
+  warn_of_repeats(root, "", config.warnings);
   config.foreground = leading_number(daemon->find_value("foreground")) != 0;
   const std::string* wait = daemon->find_value("wait_for_init");
   config.wait_for_init = leading_number(wait != nullptr ? wait : daemon->find_value("wait_for_backend")) != 0;

@@ -47,7 +47,7 @@ string must not be empty, has no escape sequences, and may span several lines. W
 order mark are accepted.
 
 If a setting or section is repeated, the last one applies, except for *group*, *ip* and *uuid*. Unknown names are
-ignored. *duet-virtd --check* shows how the file is interpreted.
+ignored. *duet-virtd --check* shows how the file is interpreted. It and the log warn of each entry that a later one hides.
 
 # SECTION fence_virtd
 

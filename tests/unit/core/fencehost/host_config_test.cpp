@@ -70,6 +70,16 @@ TEST_CASE("host_config: defaults are those of the original", "[fencehost]") {
   CHECK(read(file(R"(family = "IPv6";)"))->group.to_string() == "ff05::3:1");
 }
 
+TEST_CASE("host_config: what a later entry hides is named", "[fencehost]") {
+  const std::string groups = R"(groups { group { ip = "10.0.0.1"; ip = "10.0.0.2"; uuid = "a"; uuid = "b"; }
+                                         group { ip = "10.0.0.3"; uuid = "c"; } })";
+  CHECK_FALSE(warns(*read(file("") + groups), "hides"));
+  CHECK(warns(*read(file("") + groups + "\nGroups { }"),
+              "groups: the section in line 1 has no effect, because the one in line 3 hides it"));
+  CHECK(warns(*read(file("} multicast {")), "listeners/multicast: the section in line 1"));
+  CHECK(warns(*read(file("port = \"1\";\nport = \"2\";")), "listeners/multicast/port: the setting in line 1"));
+}
+
 TEST_CASE("host_config: all keys", "[fencehost]") {
   const auto config = read(file(
       R"(key_file="/k"; hash="sha512"; auth="sha1"; family="ipv6"; address="ff02::1:7"; port="4000"; interface="br0";)",
