@@ -2,8 +2,6 @@
 // Words: splitting, joining, nearness.
 #include "cli/words/words.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/ascii.hpp"
@@ -58,22 +56,6 @@ std::optional<std::pair<std::string, std::string>> name_value(std::string_view t
   const auto at = text.find('=');
   if (at == std::string_view::npos || at == 0) return std::nullopt;
   return std::pair{std::string{text.substr(0, at)}, std::string{text.substr(at + 1)}};
-}
-
-std::string shell_word(std::string_view word) {
-  const auto plain = [](char c) {
-    return is_letter(c) || is_digit(c) || std::string_view{"-_.,:=/@+%"}.find(c) != std::string_view::npos;
-  };
-  if (!word.empty() && std::all_of(word.begin(), word.end(), plain)) return std::string{word};
-  std::string text = "'";
-  while (true) {
-    const std::size_t length = printable_length(word, "\n");
-    for (const char c : word.substr(0, length)) text += c == '\'' ? std::string{"'\\''"} : std::string{c};
-    if (length == word.size()) return text + "'";
-    // The terminal must not get this byte, and dash does not know $'...'.
-    text += fmt::format(R"sh('"$(printf '\{:03o}')"')sh", static_cast<unsigned char>(word[length]));
-    word.remove_prefix(length + 1);
-  }
 }
 
 std::string on_one_line(std::string_view command) {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/join.hpp"
+#include "core/base/shell_word.hpp"
 
 namespace duet::cli {
 
@@ -25,9 +26,7 @@ namespace duet::cli {
 /// "name=value" at the first '='; nullopt if there is no '=' or no name.
 [[nodiscard]] std::optional<std::pair<std::string, std::string>> name_value(std::string_view text);
 
-/// One word as a shell would need it to be typed again.
-[[nodiscard]] std::string shell_word(std::string_view word);
-/// A command of such words, whose only control characters are quoted newlines, in the form of bash.
+/// A command of shell_word()s, whose only control characters are quoted newlines, in the form of bash.
 [[nodiscard]] std::string on_one_line(std::string_view command);
 
 /// [A-Za-z_][A-Za-z0-9_.-]{0,63}

@@ -7,6 +7,7 @@
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/options.hpp"
@@ -40,7 +41,7 @@ void check_boot(const Machine& machine, const UnitFact& unit, Report& report) {
   report.mendable(Area::services,
                   {Code::unit_enabled, Severity::warning, unit.name, machine.name,
                    fmt::format("{} is enabled at boot: systemd will start it outside the cluster", unit.name),
-                   fmt::format("systemctl disable {}", unit.name)});
+                   fmt::format("systemctl disable {}", shell_word(unit.name))});
 }
 
 void check_wrapper(const Machine& machine, const UnitFact& unit, Report& report) {
@@ -72,8 +73,8 @@ void check_related(const ClusterConfig& config, const Machine& machine, const Un
     report.warning(
         {Code::unit_activated, unit.name}, Area::services, machine.name,
         fmt::format("{} can start {} outside the cluster", activator, unit.name),
-        fmt::format("systemctl disable --now {0}; if the service needs it, make {0} a resource in the same group",
-                    activator));
+        fmt::format("systemctl disable --now {0}; if the service needs it, make {1} a resource in the same group",
+                    shell_word(activator), activator));
   }
 }
 
@@ -137,7 +138,8 @@ void check_unit(const ClusterConfig& config, const Primitive& primitive, const M
   }
   if (unit.masked) {
     return report.error({Code::unit_masked, unit.name}, Area::services, machine.name,
-                        fmt::format("{} is masked: it cannot start here", unit.name), "systemctl unmask " + unit.name);
+                        fmt::format("{} is masked: it cannot start here", unit.name),
+                        "systemctl unmask " + shell_word(unit.name));
   }
   check_wrapper(machine, unit, report);
   check_related(config, machine, unit, report);

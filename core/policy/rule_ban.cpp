@@ -9,6 +9,7 @@
 
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/rule.hpp"
@@ -40,7 +41,7 @@ std::string advice_on_attribute(const ClusterConfig& config, const Node& node, c
                        hosts == ping->parameters.end() ? "the pinged hosts" : hosts->second, ping->id);
   }
   if (node.attributes.contains(name))
-    return fmt::format("if the value is wrong: duet node attribute {} {}=VALUE", node.name, name);
+    return fmt::format("if the value is wrong: duet node attribute {} {}=VALUE", node.name, shell_word(name));
   return fmt::format("check what sets {} on {}; the ban ends when the rule no longer applies", name, node.name);
 }
 

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "core/base/shell_word.hpp"
 #include "daemon/admind/new_id.hpp"
 #include "daemon/admind/time_limits.hpp"
 #include "platform/tls/validity.hpp"
@@ -102,7 +103,7 @@ class RolloutRun {
 
   [[nodiscard]] std::string summary() const {
     return fmt::format("both nodes have the new content{}; to go back: duet rollout {} --back",
-                       has_warned_ ? ", in spite of a warning" : "", rollout_.files.front().name);
+                       has_warned_ ? ", in spite of a warning" : "", shell_word(rollout_.files.front().name));
   }
 
   [[nodiscard]] const std::string& doubt_of_content() const { return doubt_of_content_; }

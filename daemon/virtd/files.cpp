@@ -10,6 +10,7 @@
 #include <cerrno>
 #include <cstring>
 
+#include "core/base/shell_word.hpp"
 #include "platform/keyfile/key_file.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/write_file.hpp"
@@ -44,16 +45,17 @@ Result<xvm::Secret> read_key_file(const std::string& path, std::vector<std::stri
   auto key = duet::read_key_file(path);
   if (!key) {
     Error error = key.error();
-    error.fix = "make one with: dd if=/dev/urandom of=" + path + " bs=4096 count=1; chmod 0600 " + path;
+    error.fix =
+        "make one with: dd if=/dev/urandom of=" + shell_word(path) + " bs=4096 count=1; chmod 0600 " + shell_word(path);
     return std::unexpected{std::move(error)};
   }
   if (key->owner != geteuid() && key->owner != 0) {
     return fail(Errc::not_permitted, "key file " + path, "it belongs to user " + std::to_string(key->owner),
-                "chown root:root " + path);
+                "chown root:root " + shell_word(path));
   }
   if ((key->mode & 077) != 0) {
     return fail(Errc::not_permitted, "key file " + path, "users other than the owner can read or write it",
-                "chmod 0600 " + path + "; if other users have accounts on this host, generate a new key");
+                "chmod 0600 " + shell_word(path) + "; if other users have accounts on this host, generate a new key");
   }
   if (key->secret.size() < xvm::key_bytes_good) {
     warnings.push_back("key file " + path + " has only " + std::to_string(key->secret.size()) +

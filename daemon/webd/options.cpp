@@ -12,6 +12,7 @@
 
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/shell_word.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::web {
@@ -73,7 +74,7 @@ Result<void> check_protection(const Options& options) {
 Result<std::string> read_credential(const std::string& path, bool secret) {
   if (path.empty()) return std::string{};
   constexpr std::size_t longest = std::size_t{64} * 1024;
-  const std::string protect = fmt::format("chown root:duet-web {0}; chmod 640 {0}", path);
+  const std::string protect = fmt::format("chown root:duet-web {0}; chmod 640 {0}", shell_word(path));
   auto content = read_file(path, longest);
   if (!content) {
     return fail(Errc::invalid_config, "cannot read " + path, content.error().what,
@@ -143,7 +144,7 @@ Result<Credentials> read_credentials(const Options& options) {
   if (!options.token_file.empty() && (token->size() < shortest_token || !printable || token->front() == ' ')) {
     return fail(Errc::invalid_config, "cannot use " + options.token_file,
                 fmt::format("a token is one line of at least {} ASCII characters", shortest_token),
-                "openssl rand -hex 24 >" + options.token_file);
+                "openssl rand -hex 24 >" + shell_word(options.token_file));
   }
   return Credentials{std::move(*certificate), std::move(*key), std::move(*token)};
 }

@@ -13,6 +13,7 @@
 #include <system_error>
 
 #include "core/base/digest.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/model/readiness.hpp"
 #include "platform/listed/consent.hpp"
 #include "platform/loop/unique_fd.hpp"
@@ -233,7 +234,7 @@ Result<UniqueFd> open_without_links(const std::filesystem::path& path) {
     if (!next || fstat(next.get(), &found) != 0) return failure(errno);
     if (S_ISLNK(found.st_mode)) {
       return fail(Errc::not_permitted, walked.string() + " is a symbolic link, and links are not followed", "",
-                  "list the path that this prints: realpath " + path.string());
+                  "list the path that this prints: realpath " + shell_word(path.string()));
     }
     at = std::move(next);
   }

@@ -12,6 +12,7 @@
 #include <cstring>
 #include <memory>
 
+#include "core/base/shell_word.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/write_file.hpp"
 
@@ -43,7 +44,8 @@ Result<DurableDirectory> DurableDirectory::open(const std::string& base, const s
   struct stat found {};
   if (!fd || fstat(fd.get(), &found) != 0) return refused(errno, path);
   if ((found.st_mode & (S_IWGRP | S_IWOTH)) != 0) {
-    return fail(Errc::not_permitted, path, "users other than the owner can write to it", "chmod go-w " + path);
+    return fail(Errc::not_permitted, path, "users other than the owner can write to it",
+                "chmod go-w " + shell_word(path));
   }
   return DurableDirectory{std::move(fd), path};
 }

@@ -71,7 +71,7 @@ Outcome<void> check_released(Shell& shell, const std::string& name, const NodeFa
                              const ResourceUnits& units) {
   for (const UnitFact& unit : facts.examined->units) {
     if (!units.all.contains(unit.name) || (!unit.active && !unit.enabled)) continue;
-    const std::string fix = fmt::format("on {}: systemctl disable --now {}", name, unit.name);
+    const std::string fix = fmt::format("on {}: systemctl disable --now {}", name, shell_word(unit.name));
     if (!units.managed.contains(unit.name)) {
       shell.warn(fmt::format("{} is left {} on {}: its resource is unmanaged or in maintenance", unit.name,
                              unit.active ? "running" : "enabled", name),

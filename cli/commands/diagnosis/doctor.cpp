@@ -15,6 +15,7 @@
 #include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/commands/diagnosis/panic_device.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/formats/command_lines.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/render/doctor_text.hpp"
 #include "cli/words/words.hpp"
@@ -176,9 +177,9 @@ std::vector<doctor::Check> examine(Shell& shell, const Invocation& call, const W
 /// Runs "systemctl enable|disable ... UNIT" and looks whether the unit is what it should be then.
 bool carried_out(Shell& shell, const std::string& command) {
   constexpr const char* systemctl = "/usr/bin/systemctl";
-  std::vector<std::string> words;
-  for (const auto word : split(command, ' ')) words.emplace_back(word);
-  words.erase(words.begin());
+  const auto lines = read_command_lines("duet" + command.substr(command.find(' ')));  // takes the quotes off the unit
+  if (!lines) return false;
+  const std::vector<std::string>& words = lines->front().words;
   static_cast<void>(shell.machine().ask(systemctl, words));
   const auto state = shell.machine().ask(systemctl, {"is-enabled", words.back()});
   return state && state->starts_with(words.front() + "d");

@@ -94,10 +94,10 @@ Outcome<void> check_sbd_disk_is_idle(Shell& shell, const std::string& path, cons
     const Node* known = view ? (*view)->effective.node(node.name) : nullptr;
     const auto report = known == nullptr ? std::nullopt : (*view)->state.node(known->id).fitness.sbd;
     if (!report && !node.unit) {
-      return failure(
-          {.what = fmt::format("{} does not answer, and its sbd may be using {}", node.name, path),
-           .why = "a node resets when the headers of its disks change",
-           .fix = fmt::format("duet pcsd status; if that node is off: blkdiscard --force --zeroout {}", path)});
+      return failure({.what = fmt::format("{} does not answer, and its sbd may be using {}", node.name, path),
+                      .why = "a node resets when the headers of its disks change",
+                      .fix = fmt::format("duet pcsd status; if that node is off: blkdiscard --force --zeroout {}",
+                                         shell_word(path))});
     }
     const bool uses = report ? std::ranges::count(report->disks, uuid, &SbdDisk::uuid) > 0 : node.unit->active;
     if (!uses) continue;

@@ -64,7 +64,7 @@ Outcome<Exit> stonith_key_generate(Shell& shell, const Invocation& call) {
                   "  duet stonith key distribute FENCE-HOST\n"
                   "or copy it manually to the key_file named in the host's fence_virt.conf:\n"
                   "  scp -p {0} root@FENCE-HOST:{0}\n",
-                  escape_line(*path, 200)));
+                  shell_word(*path)));
   return Exit::ok;
 }
 
@@ -164,7 +164,7 @@ Outcome<Exit> offer_key(Shell& shell, const Invocation& call, bool renew) {
   nlohmann::ordered_json offers = nlohmann::ordered_json::array();
   std::string text;
   for (std::size_t i = 0; i < hosts.size(); ++i) {
-    const std::string command = fmt::format("duet-virtd setup --from={} --token={}", from,
+    const std::string command = fmt::format("duet-virtd setup --from={} --token={}", shell_word(from),
                                             several ? codes[i] : std::string_view{offered->text});
     offers.push_back({{"host", hosts[i]}, {"command", command}});
     text += several ? fmt::format("{}  # on {}\n", command, escape_line(hosts[i], 64)) : command + "\n";

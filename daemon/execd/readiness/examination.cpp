@@ -11,6 +11,7 @@
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/service_check.hpp"
@@ -197,7 +198,8 @@ class Examiner {
     if (unit != nullptr && unit->load_state != "loaded" && unit->load_state != "not-found" &&
         subject.agent.may_be_unit()) {
       return fault(subject, unit->load_state == "masked"
-                                ? fmt::format("{0} is masked; systemctl unmask {0}", unit_name_of(subject))
+                                ? fmt::format("{} is masked; systemctl unmask {}", unit_name_of(subject),
+                                              shell_word(unit_name_of(subject)))
                                 : fmt::format("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state));
     }
     if (!subject.may_start_at_boot()) examine_boot(subject);
@@ -243,7 +245,8 @@ class Examiner {
       const auto cause = units::boot_cause(*unit, [this](const std::string& other) { return describe(other); });
       if (!cause) continue;
       return doubt(subject, cause->empty()
-                                ? fmt::format("{0} starts at boot, outside the cluster; systemctl disable {0}", name)
+                                ? fmt::format("{} starts at boot, outside the cluster; systemctl disable {}", name,
+                                              shell_word(name))
                                 : fmt::format("{} is started at boot by {}, outside the cluster", name, *cause));
     }
   }

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/base/shell_word.hpp"
 #include "platform/listed/consent.hpp"
 #include "platform/listed/survey.hpp"
 
@@ -47,9 +48,10 @@ Result<void> check_permission(const ReadinessList& list, const std::string& list
   const auto is_packaged = [&](const FilePlace& one) {
     return one.kind == PlaceKind::packaged && lies_in(path, one.path);
   };
-  return fail(
-      Errc::refused, "root has not consented to roll-outs of " + path, "they let the other node run code as root",
-      "as root on that node: duet consent give" + (std::ranges::any_of(list.places, is_packaged) ? "" : ' ' + path));
+  return fail(Errc::refused, "root has not consented to roll-outs of " + path,
+              "they let the other node run code as root",
+              "as root on that node: duet consent give" +
+                  (std::ranges::any_of(list.places, is_packaged) ? "" : ' ' + shell_word(path)));
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include <thread>
 
 #include "core/agentapi/agent_name.hpp"
+#include "core/base/shell_word.hpp"
 #include "daemon/execd/readiness/examination.hpp"
 #include "daemon/execd/readiness/haproxy_binds.hpp"
 #include "daemon/execd/readiness/haproxy_files.hpp"
@@ -234,7 +235,7 @@ Result<void> check_recovery(const FileUser& user) {
   std::this_thread::sleep_for(trial_time);  // for the reload, or for the unit's own Restart=
   if (const auto unit = unit_of_user(user); unit && unit->load_state == "loaded") {
     if (!is_unit_down(*unit) && unit->active_state != "deactivating") return {};
-    return stays("has stayed down", "systemctl start " + full_unit_name(user.agent.type));
+    return stays("has stayed down", "systemctl start " + shell_word(full_unit_name(user.agent.type)));
   }
   if (!has_check(user.settings) || trial_by_check(check_settings(user.settings), 0s).empty()) return {};
   return stays("has kept failing its check", "duet resource debug-start " + user.resource);

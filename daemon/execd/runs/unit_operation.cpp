@@ -21,6 +21,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/model/stop_time.hpp"
 #include "daemon/execd/runs/agent_command.hpp"
 #include "platform/clock/clock.hpp"
@@ -87,7 +88,8 @@ Result<DropIn> write_drop_in(const Settings& settings, const std::string& unit) 
 std::string why_down_after_start(const std::string& unit, const units::UnitState& state) {
   if (!state.has_file()) return fmt::format("{} has no usable unit file and is {}", unit, state.active_state);
   if (state.active_state != "inactive" || !unit.ends_with(".service")) {
-    return fmt::format("{0} is {1} right after starting; see journalctl -u {0}", unit, state.active_state);
+    return fmt::format("{} is {} right after starting; see journalctl -u {}", unit, state.active_state,
+                       shell_word(unit));
   }
   return fmt::format(
       "{} is inactive right after starting: it exited (a oneshot unit needs RemainAfterExit=yes), or a condition of "
@@ -253,7 +255,7 @@ void UnitOperation::take_state_for_probe(const units::UnitState& state) {
   units_.service_end(state.path, guarded([this](const Result<units::ServiceEnd>& end) {
                        if (!end || end->restarts == 0) return;
                        finish(OpStatus::done, code(OcfExit::generic),
-                              unit_ + " is in a restart loop; see journalctl -u " + unit_);
+                              unit_ + " is in a restart loop; see journalctl -u " + shell_word(unit_));
                      }));
 }
 
@@ -321,7 +323,7 @@ void UnitOperation::take_state_after_start(const units::UnitState& state) {
   if (state.phase() == units::Phase::changing) return look_again_later(state);
   if (state.phase() != units::Phase::stopped) {
     return finish_with_journal(code(OcfExit::generic), began_wall_, unit_ + " is failed right after starting",
-                               "; see journalctl -u " + unit_);
+                               "; see journalctl -u " + shell_word(unit_));
   }
   finish(OpStatus::done, code(OcfExit::generic), why_down_after_start(unit_, state));
 }
@@ -367,7 +369,7 @@ void UnitOperation::take_end_of_job(const std::string& result) {
   }
   if (result == "timeout") return finish(OpStatus::timed_out, code(OcfExit::generic), "systemd: job timed out");
   finish_with_journal(code(OcfExit::generic), began_wall_, unit_ + " failed to start",
-                      fmt::format(" (systemd: {}); see journalctl -u {}", result, unit_));
+                      fmt::format(" (systemd: {}); see journalctl -u {}", result, shell_word(unit_)));
 }
 
 /// The result is settled; only its reason is open. `advice` takes the place of what the journal does not say in time.

@@ -10,6 +10,7 @@
 #include <set>
 
 #include "core/base/limits.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/model/sbd_report.hpp"
 #include "core/sbd/preparation.hpp"
 #include "daemon/execd/sbd/sbd_process.hpp"
@@ -30,7 +31,8 @@ Result<sbd::DiskContent> usable_sbd_disk(const std::string& path) {
   if (!ends) return std::unexpected{ends.error()};
   auto content = sbd::parse_disk(ends->front);
   if (!content)
-    return fail(Errc::refused, path + " " + content.error().what, "", "duet stonith sbd device setup device=" + path);
+    return fail(Errc::refused, path + " " + content.error().what, "",
+                "duet stonith sbd device setup device=" + shell_word(path));
   if (const auto good = sbd::check_timeouts(content->watchdog_s, content->loop_s, content->msgwait_s); !good) {
     return fail(Errc::refused, path + ": " + good.error().what, good.error().why, good.error().fix);
   }

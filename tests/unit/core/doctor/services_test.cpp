@@ -52,6 +52,14 @@ TEST_CASE("services: masked, and started at boot without being enabled", "[docto
             "the cluster / keep web.service from starting it"});
 }
 
+TEST_CASE("services: the advice quotes a unit that a shell would misread", "[doctor]") {
+  Facts facts = healthy_pair();
+  facts.view->effective.primitives.back().agent.type = "app@shop\\x2deu";
+  for (const std::size_t machine : {0U, 1U}) unit(facts, machine, "haproxy.service").name = "app@shop\\x2deu.service";
+  unit(facts, 0, "app@shop\\x2deu.service").masked = true;
+  CHECK(findings(facts, check_services).at(0).ends_with("systemctl unmask 'app@shop\\x2deu.service'"));
+}
+
 TEST_CASE("services: a clone that runs on both nodes may start at boot", "[doctor]") {
   Facts facts = healthy_pair();
   unit(facts, 0, "haproxy.service").enabled = true;
