@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 #include "cli/change/guard/examination.hpp"
@@ -87,10 +88,10 @@ Outcome<std::vector<std::string>> arguments_to_go_back(Shell& shell, const Outco
   return failure(
       {.what = fmt::format("this node no longer has what the last roll-out of {} installed here", cited(name)),
        .why = "going back would also undo a later change",
-       .fix = fmt::format("try the other node, or to go back anyway: duet rollout {}", fmt::join(arguments, " "))});
+       .fix = fmt::format("try the other node, or to go back anyway: duet rollout {}",
+                          fmt::join(arguments | std::views::transform(shell_word), " "))});
 }
 
-/// A name that leads through a directory needs a node that has places.
 Outcome<std::vector<RolloutTarget>> find_targets(Shell& shell, const ClusterView& view, const Outcome<NodeSurvey>& own,
                                                  const std::vector<std::string>& arguments) {
   std::vector<RolloutTarget> targets;
@@ -99,10 +100,15 @@ Outcome<std::vector<RolloutTarget>> find_targets(Shell& shell, const ClusterView
     if (!target) return std::unexpected(target.error());
     targets.push_back(std::move(*target));
   }
-  if (std::ranges::none_of(targets, [](const auto& one) { return one.name.contains('/'); })) return targets;
+  if (std::ranges::none_of(targets, [](const auto& one) { return !one.path.empty(); })) return targets;
   for (const Node& node : view.effective.nodes) {
     if (node.id == view.self) continue;
-    if (const auto theirs = survey_of(shell, node.name); !theirs) return std::unexpected(theirs.error());
+    const auto theirs = survey_of(shell, node.name);
+    if (!theirs) return std::unexpected(theirs.error());
+    for (std::size_t index = 0; index < targets.size(); ++index) {
+      if (auto same = check_same_file(*own, *theirs, node.name, targets[index], arguments[2 * index]); !same)
+        return std::unexpected(same.error());
+    }
   }
   return targets;
 }

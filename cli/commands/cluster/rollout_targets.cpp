@@ -11,6 +11,7 @@
 
 #include "cli/commands/tables/table.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/escape.hpp"
 #include "core/model/readiness.hpp"
 #include "platform/listed/consent.hpp"
 
@@ -79,6 +80,23 @@ Outcome<RolloutTarget> locate(const Outcome<NodeSurvey>& own, const std::string&
   return path->empty() ? RolloutTarget{word, "", {}} : target_at(*own, *path);
 }
 
+bool has_line_named(const NodeSurvey& survey, const std::string& name) {
+  return std::ranges::any_of(
+      survey.places, [&](const FilePlace& place) { return place.kind == PlaceKind::line && place.name == name; });
+}
+
+/// Where the node may write. duet-execd looks for a bare name without a place in all of its directories.
+std::set<std::string> paths_meant(const NodeSurvey& survey, const std::string& name) {
+  if (std::string path = path_of_name(survey.places, name); !path.empty()) return {std::move(path)};
+  std::set<std::string> paths;
+  for (const FilePlace& place : survey.places) {
+    if (name.contains('/') || place.kind == PlaceKind::line || place.kind == PlaceKind::keys) continue;
+    const std::string path = place.path + '/' + name;
+    if (survey.is_cut || survey.find(path) != nullptr) paths.insert(path);
+  }
+  return paths;
+}
+
 std::string advice_without_reader(const ClusterConfig& config, const RolloutTarget& target) {
   if (target.path.empty()) return "name a new file by its path";
   std::vector<std::string> services;
@@ -119,6 +137,20 @@ Outcome<RolloutTarget> find_target(const Outcome<NodeSurvey>& own, const Cluster
   }
   if (target->readers.empty()) return failure(unread(config, *target));
   return target;
+}
+
+Outcome<void> check_same_file(const NodeSurvey& own, const NodeSurvey& theirs, const std::string& node,
+                              const RolloutTarget& target, const std::string& word) {
+  const bool has_lines = has_line_named(own, target.name) && has_line_named(theirs, target.name);
+  if (target.path.empty() || (has_lines && word == target.name)) return {};
+  std::set<std::string> others = paths_meant(theirs, target.name);
+  others.erase(target.path);
+  if (others.empty()) return {};
+  return failure({.what = fmt::format("on {}, this would write {} instead of {}", node,
+                                      escape_line(*others.begin(), 200), escape_line(target.path, 200)),
+                  .why = fmt::format("that is what the name {} stands for there", cited(target.name)),
+                  .fix = has_lines ? "if that is intended, name the line of readiness.conf: " + target.name
+                                   : "give the same path in 'duet consent', or in readiness.conf, on both nodes"});
 }
 
 void compare_added_files(Shell& shell, const NodeSurvey& before, const std::vector<RolloutTarget>& targets) {

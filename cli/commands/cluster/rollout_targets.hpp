@@ -25,4 +25,9 @@ struct RolloutTarget {
 /// `before` is the survey from before the roll-out.
 void compare_added_files(Shell& shell, const NodeSurvey& before, const std::vector<RolloutTarget>& targets);
 
+/// Only the name travels, and each node finds the path in its own places. Refuses a target whose name leads to another
+/// path on `node`, unless `word` names a line that readiness.conf has on both nodes.
+[[nodiscard]] Outcome<void> check_same_file(const NodeSurvey& own, const NodeSurvey& theirs, const std::string& node,
+                                            const RolloutTarget& target, const std::string& word);
+
 }  // namespace duet::cli

@@ -61,10 +61,6 @@ TEST_CASE_METHOD(SurveyedPair, "covered files: a peer with 0.5.0 gets no name th
   CHECK_THAT(run("init TestCluster server4").err, Catch::Contains("server4 knows only the files in its"));
   CHECK(compared().empty());
   CHECK_THAT(roll_out("haproxy.cfg").err, Catch::Contains("upgrade that node"));
-  surveys.at("server1").value().places.push_back({"main", "/etc/haproxy/haproxy.cfg", PlaceKind::line, true});
-  REQUIRE(run("resource meta haproxy ready-files=main").code == 0);
-  CHECK(roll_out("/etc/haproxy/haproxy.cfg").code == 0);
-  CHECK(order.name == "main");
 }
 
 TEST_CASE_METHOD(SurveyedPair, "covered files: rollout sends a name, and compares a new file", "[cli][rollout]") {
@@ -89,6 +85,25 @@ TEST_CASE_METHOD(SurveyedPair, "covered files: a server that is not installed, o
              Catch::Contains("no directory /etc/apache2") && !Catch::Contains("consent"));
   CHECK_THAT(roll_out("/etc/nginx/site.pem").err,
              Catch::Contains("edit the file on both nodes") && Catch::Contains("if haproxy reads it, add nginx to"));
+}
+
+TEST_CASE_METHOD(SurveyedPair, "covered files: a roll-out writes only the path that was named", "[cli][rollout]") {
+  FileSurvey& own = surveys.at("server1").value();
+  FileSurvey& theirs = surveys.at("server4").value();
+  own.places.append_range(FilePlaces{{"conf", "/srv/one/conf", PlaceKind::typed, true},
+                                     {"site.pem", "/srv/site.pem", PlaceKind::typed, true},
+                                     {"main", "/srv/main", PlaceKind::line, true}});
+  theirs.places.append_range(
+      FilePlaces{{"conf", "/srv/two/conf", PlaceKind::typed, true}, {"main", "/opt/main", PlaceKind::line, true}});
+  REQUIRE(run("resource meta haproxy ready-files=conf,site.pem,main").code == 0);
+  for (const auto& [word, other] : {std::pair{"/srv/one/conf/a", "/srv/two/conf/a"},
+                                    {"conf/a", "/srv/two/conf/a"},
+                                    {"/srv/site.pem", "/etc/haproxy/site.pem"},
+                                    {"/srv/main", "/opt/main"}}) {
+    CHECK_THAT(roll_out(std::string{"--force "} + word).err, Catch::Contains(std::string{"would write "} + other));
+    CHECK(order.name.empty());
+  }
+  CHECK(roll_out("main").code == 0);
 }
 
 }  // namespace duet::cli::test
