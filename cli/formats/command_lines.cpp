@@ -57,11 +57,43 @@ std::vector<std::string_view> physical_lines(std::string_view text) {
   return lines;
 }
 
-bool is_frame_line(std::string_view line) {
+/// Without the blanks around it, and without a comment that follows something.
+std::string_view bare_line(std::string_view line) {
   line.remove_prefix(std::min(line.find_first_not_of(line_blanks), line.size()));
-  line = line.substr(0, line.substr(0, line.find(" #")).find_last_not_of(line_blanks) + 1);
-  return line == frame_begin || line == frame_end || line == "set -e";
+  return line.substr(0, line.substr(0, line.find(" #")).find_last_not_of(line_blanks) + 1);
 }
+
+/// Two lines of an export that come as a pair.
+class Bracket {
+ public:
+  Bracket(std::string_view begin, std::string_view end) : begin_{begin}, end_{end} {}
+
+  /// Whether the line is one of the two.
+  bool take(std::string_view line, std::size_t number) {
+    if (line != begin_ && line != end_) return false;
+    const bool begins = line == begin_;
+    if (!fault_ && begins == (open_since_ != 0))
+      fault_ = begins ? lacks_end() : cut_off(number, "ends here, but lacks its beginning");
+    open_since_ = begins ? number : 0;
+    return true;
+  }
+  [[nodiscard]] std::optional<Failure> fault() const { return fault_ || open_since_ == 0 ? fault_ : lacks_end(); }
+
+ private:
+  [[nodiscard]] Failure lacks_end() const {
+    return cut_off(open_since_, fmt::format("begins here, but lacks the line '{}'", end_));
+  }
+  static Failure cut_off(std::size_t number, std::string_view how) {
+    return at_line(number, {.what = fmt::format("the export is cut off: it {}", how),
+                            .why = "commands may be missing or incomplete",
+                            .fix = "export or copy it again; if it is complete, remove this line"});
+  }
+
+  std::string_view begin_;
+  std::string_view end_;
+  std::size_t open_since_ = 0;
+  std::optional<Failure> fault_;
+};
 
 bool begins_command(std::string_view line) {
   line.remove_prefix(std::min(line.find_first_not_of(line_blanks), line.size()));
@@ -220,12 +252,20 @@ Failure at_line(std::size_t number, Failure what) {
   return what;
 }
 
-Outcome<std::vector<CommandLine>> read_command_lines(std::string_view text) {
+Outcome<std::vector<CommandLine>> read_command_lines(std::string_view text, Ends ends) {
   const auto plain = without_byte_order_mark(text);
   if (!plain) return std::unexpected(plain.error());
   std::vector<CommandLine> commands;
   WordSplitter splitter;
   bool has_frame = false;
+  Bracket frame{frame_begin, frame_end};
+  Bracket comments{export_begin, export_end};
+  // A cut also spoils the last line, but the error must name the cause.
+  const auto cut_or = [&](auto otherwise) -> Outcome<std::vector<CommandLine>> {
+    const auto cut = frame.fault() ? frame.fault() : comments.fault();
+    if (cut && ends == Ends::both) return failure(*cut);
+    return otherwise;
+  };
   std::size_t number = 0;
   std::size_t first = 0;
   std::size_t quote_line = 0;  // where the open quote began
@@ -241,26 +281,31 @@ Outcome<std::vector<CommandLine>> read_command_lines(std::string_view text) {
     if (splitter.quote() == 0) quote_line = number;
     if (splitter.quote() != 0 && begins_command(line)) return open_quote();
     if (!splitter.goes_on()) first = number;
-    if (!splitter.goes_on() && is_frame_line(line)) {
-      has_frame = has_frame || line.contains(frame_begin);
+    const std::string_view bare = bare_line(line);
+    if (!splitter.goes_on() && (frame.take(bare, number) || comments.take(bare, number) || bare == "set -e")) {
+      has_frame = has_frame || bare == frame_begin || bare == export_end;
       continue;
     }
+    const auto refuse = [&](std::unexpected<Failure> why) -> Outcome<std::vector<CommandLine>> {
+      return number == lines.size() ? cut_or(std::move(why)) : std::move(why);
+    };
     if (auto good = splitter.take(line); !good)
-      return quote_line < number && splitter.quote() != 0 ? open_quote() : failure(at_line(number, good.error()));
+      return refuse(quote_line < number && splitter.quote() != 0 ? open_quote()
+                                                                 : failure(at_line(number, good.error())));
     if (splitter.goes_on()) continue;
     std::vector<std::string> words = splitter.words();
     if (words.empty()) continue;
-    if (auto good = drop_program_name(words); !good) return failure(at_line(first, good.error()));
+    if (auto good = drop_program_name(words); !good) return refuse(failure(at_line(first, good.error())));
     commands.push_back({first, std::move(words)});
   }
-  if (splitter.quote() != 0) return open_quote();
-  if (splitter.goes_on()) {
-    return failure(at_line(number, {.what = "it is continued with a backslash, but the file ends there"}));
-  }
-  if (!commands.empty() || has_frame) return commands;  // the frame alone is the export of an empty cluster
-  return failure({.code = Exit::data,
-                  .what = "it is empty, or has only comments",
-                  .fix = "to begin with the cluster's configuration: duet export cmd >FILE"});
+  // An open quote may have swallowed the end of the frame.
+  if (splitter.quote() != 0) return quote_line == number ? cut_or(open_quote()) : open_quote();
+  if (splitter.goes_on())
+    return cut_or(failure(at_line(number, {.what = "it is continued with a backslash, but the file ends there"})));
+  if (!commands.empty() || has_frame) return cut_or(std::move(commands));  // an empty cluster exports only the frame
+  return cut_or(failure({.code = Exit::data,
+                         .what = "it is empty, or has only comments",
+                         .fix = "to begin with the cluster's configuration: duet export cmd >FILE"}));
 }
 
 }  // namespace duet::cli

@@ -5,9 +5,31 @@
 #include <fmt/core.h>
 
 #include "cli/shell/files.hpp"
+#include "cli/shell/secret_parameters.hpp"
 #include "core/agentapi/secrets.hpp"
+#include "core/base/escape.hpp"
 
 namespace duet::cli {
+
+namespace {
+
+/// An empty line is what a failed command leaves behind, and an empty value would remove the stored secret.
+Outcome<std::string> secret_in(Shell& shell, std::string_view name, std::string_view text, const std::string& source) {
+  if (constexpr std::string_view mark = "\uFEFF"; text.starts_with(mark)) text.remove_prefix(mark.size());
+  text = text.substr(0, text.find_first_of("\r\n"));
+  if (auto good = check_storable(name, text); !good) return std::unexpected(good.error());
+  if (text.find_first_not_of(" \t") != std::string_view::npos) return std::string{text};
+  const std::string what = fmt::format("no {} was given: {} is empty", name, source);
+  if (!shell.force) {
+    return failure({.code = Exit::data,
+                    .what = what,
+                    .fix = "check what was to write it; to remove a stored secret, put nothing after the ="});
+  }
+  shell.warn("--force overrides: " + what);
+  return std::string{text};
+}
+
+}  // namespace
 
 std::string literal_secret(Shell& shell, const std::string& typed, std::string_view forms) {
   shell.warn("other users of this machine can see a secret that is given as an argument", forms);
@@ -20,15 +42,15 @@ Outcome<std::string> read_secret(Shell& shell, std::string_view prompt, const st
   if (typed == "-") {
     const bool asks = shell.machine().input_is_terminal;
     if (asks) shell.note(fmt::format("{}: ", prompt));
-    auto line = shell.machine().read_line(true);
+    const auto line = shell.machine().read_line(true);
     if (asks) shell.note("\n");
     if (!line) return failure({.code = Exit::failed, .what = fmt::format("no {} on standard input", prompt)});
-    return std::move(*line);
+    return secret_in(shell, prompt, *line, "the line on standard input");
   }
   if (typed.starts_with('@')) {
-    auto text = read_small_file(typed.substr(1));
+    const auto text = read_small_file(typed.substr(1));
     if (!text) return std::unexpected(text.error());
-    return text->substr(0, text->find_first_of("\r\n"));
+    return secret_in(shell, prompt, *text, fmt::format("the first line of '{}'", escape_line(typed.substr(1), 200)));
   }
   if (shell.machine().as_pcs) return literal_secret(shell, typed, forms);
   return failure({.code = Exit::failed,
@@ -43,6 +65,7 @@ Outcome<void> read_secrets(Shell& shell, Attributes& parameters) {
     if (!is_secret(name) || value.empty()) continue;
     auto secret = read_secret(shell, name, value, fmt::format("{0}=@/root/fence.pw  or  {0}=-", name));
     if (!secret) return std::unexpected(secret.error());
+    if (auto good = check_storable(name, *secret); !good) return good;  // a literal one, also in a dry run
     value = std::move(*secret);
   }
   return {};

@@ -16,4 +16,7 @@ namespace duet::cli {
 [[nodiscard]] Outcome<void> replace_secrets(AdminRequest& request, const SecretReferences& in_use,
                                             const std::function<Outcome<std::string>(KeepSecret)>& keep);
 
+/// Error 65 if the nodes could not keep this secret. The error names `what`, and nothing of the value.
+[[nodiscard]] Outcome<void> check_storable(std::string_view what, std::string_view secret);
+
 }  // namespace duet::cli

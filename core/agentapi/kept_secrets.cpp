@@ -12,7 +12,6 @@ namespace {
 
 constexpr std::string_view prefix = "secret:";
 constexpr std::size_t reference_size = prefix.size() + 32;
-constexpr std::size_t value_max = 512;  // as for the passwords of users
 
 struct Line {
   std::string_view reference;
@@ -22,7 +21,7 @@ struct Line {
 std::optional<Line> read_line(std::string_view text) {
   if (text.size() <= reference_size + 1 || text[reference_size] != ' ') return std::nullopt;
   const Line line{text.substr(0, reference_size), text.substr(reference_size + 1)};
-  if (!is_secret_reference(line.reference) || line.value.size() > value_max) return std::nullopt;
+  if (!is_secret_reference(line.reference) || line.value.size() > secret_size_max) return std::nullopt;
   return line;
 }
 
@@ -107,7 +106,7 @@ std::string secret_reference(const std::string& digits) {
 
 Result<SecretText> secret_line(std::string_view reference, std::string_view value) {
   constexpr std::string_view forbidden{"\n\0", 2};
-  if (value.empty() || value.size() > value_max || value.find_first_of(forbidden) != std::string_view::npos) {
+  if (value.empty() || value.size() > secret_size_max || value.find_first_of(forbidden) != std::string_view::npos) {
     return fail(Errc::invalid_argument, "the secret cannot be stored", "it has to be one line of 1 to 512 bytes");
   }
   std::string line;

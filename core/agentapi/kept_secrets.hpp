@@ -17,6 +17,8 @@
 
 namespace duet {
 
+inline constexpr std::size_t secret_size_max = 512;  ///< bytes, as for the passwords of users
+
 /// "secret:" and 32 lower-case hexadecimal digits. The digits are a random number: they tell nothing about the secret,
 /// not even to one who tries all that it might be.
 [[nodiscard]] bool is_secret_reference(std::string_view value);

@@ -41,6 +41,7 @@ examples, add *--help* to a command.
 	Print the whole configuration: as JSON or as commands, for *duet apply*. Secrets are printed as <hidden> or -, and
 	the path of each URL of an alert is masked. *duet alert config* and *duet config backup* have the whole URL.
 	The commands stand in a frame of two lines: if *sh* runs the file, it hands them to *duet apply*.
+	An export that is cut off is refused.
 
 *duet apply* -f _FILE_|- [--prune]
 	Apply a configuration file in one commit; a running resource that it deletes is disabled by a commit before that.

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "cli/change/declared/others_work.hpp"
+#include "cli/change/declared/rivals.hpp"
 #include "cli/formats/config_text.hpp"
 #include "cli/shell/config_file.hpp"
 #include "cli/words/arguments.hpp"
@@ -95,26 +96,6 @@ void rename_aliases(Attributes& properties) {
   }
 }
 
-/// Whether a configuration cannot have both, whatever their ids. The ids that commands make up contain the score or
-/// the kind, so a file that changes these names the constraint differently.
-bool rivals(const LocationConstraint& a, const LocationConstraint& b) {
-  return a.resource == b.resource && a.node == b.node && a.role == b.role && !is_ban_or_move(a.id) &&
-         !is_ban_or_move(b.id);
-}
-bool rivals(const ColocationConstraint& a, const ColocationConstraint& b) {
-  return a.resource == b.resource && a.with == b.with && a.role == b.role && a.with_role == b.with_role;
-}
-bool rivals(const OrderConstraint& a, const OrderConstraint& b) {
-  return a.first == b.first && a.then == b.then && a.first_action == b.first_action && a.then_action == b.then_action;
-}
-bool rivals(const LocationRule& a, const LocationRule& b) {
-  return a.resource == b.resource && a.expression == b.expression && a.score == b.score &&
-         a.score_attribute == b.score_attribute && a.role == b.role;
-}
-bool rivals(const Clone& a, const Clone& b) {
-  return a.child == b.child;
-}
-
 template <class Item>
 void keep_missing(std::vector<Item>& file, const std::vector<Item>& now) {
   std::vector<Item> kept;
@@ -188,7 +169,9 @@ void refer_to_kept_secrets(Shell& shell, const ClusterConfig& now, ClusterConfig
 bool lacks_something(const ClusterConfig& asked, const ClusterConfig& now) {
   ClusterConfig whole = asked;
   keep_rest(whole, now);
-  return whole != asked;
+  const auto is_gone = [&](const AlertRecipient& one) { return alert_of_recipient(asked, one.id) == nullptr; };
+  const auto loses_recipient = [&](const Alert& alert) { return std::ranges::any_of(alert.recipients, is_gone); };
+  return whole != asked || std::ranges::any_of(now.alerts, loses_recipient);
 }
 
 ConfigContext config_context(Shell& shell, std::vector<Node> nodes) {

@@ -15,6 +15,7 @@
 #include "cli/render/setup_json.hpp"
 #include "cli/render/simple_json.hpp"
 #include "cli/shell/secret_input.hpp"
+#include "cli/shell/secret_parameters.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
@@ -152,6 +153,7 @@ Outcome<void> ask_for_password(Shell& shell, const Invocation& call, PairHosts& 
   auto password = typed == "-" || typed.starts_with('@') ? read_secret(shell, "Password", typed, forms)
                                                          : literal_secret(shell, typed, forms);
   if (!password) return std::unexpected(password.error());
+  if (auto good = check_storable("Password", *password); !good) return good;
   request.password = std::move(*password);
   return {};
 }

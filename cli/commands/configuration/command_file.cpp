@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <set>
 
+#include "cli/change/declared/generated_ids.hpp"
 #include "cli/change/declared/others_work.hpp"
 #include "cli/commands/configuration/show.hpp"
 #include "cli/commands/tables/table.hpp"
@@ -18,6 +19,7 @@
 #include "core/admin/steps.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/codec/config_codec.hpp"
+#include "core/model/alerts.hpp"
 #include "core/model/options.hpp"
 #include "core/model/readiness.hpp"
 #include "core/model/rule.hpp"
@@ -41,6 +43,14 @@ struct Statement {
   Invocation call;
   [[nodiscard]] bool is(std::string_view words) const { return call.command->words == words; }
   [[nodiscard]] bool creates() const { return is("resource create") || is("stonith create"); }
+  /// Whether the line gives this id, or the beginning from which the ids of a set or pattern are made.
+  [[nodiscard]] bool names(const ObjectId& id) const {
+    return is("constraint location add") || std::ranges::any_of(call.args, [&](const std::string& word) {
+             const auto pair = name_value(word);
+             return pair && (pair->first == "id" || pair->first == "constraint-id") &&
+                    (id + '-').starts_with(pair->second + '-');
+           });
+  }
 };
 
 std::unexpected<Failure> no_configuration(const Invocation& call) {
@@ -194,6 +204,7 @@ class Drafter {
     if (statement.creates() && std::ranges::count(call.args, fmt::format("{}=", ready_files_name)) > 0)
       end_in_cluster(UpdateResource{call.args[0], {}, {{ready_files_name, ""}}, {}});
     for (const ConfigEdit& edit : *draft_.edits) {
+      if (auto good = note_generated_id(statement, edit); !good) return good;
       const auto error = std::visit([&](const auto& one) { return admin::apply(draft_.view.effective, one); }, edit);
       if (error && error->code != Errc::unchanged) return failure(to_failure(*error));
       end_in_cluster(edit);
@@ -210,6 +221,8 @@ class Drafter {
     ClusterConfig& file = draft_.view.effective;
     for (const Group& foreign : foreign_groups_) keep_members(foreign);
     finish_values(file);
+    settle_ids(prune);
+    if (!prune) keep_recipients(rest_, file);
     keep_spelling_of_rules(rest_, file);
     if (auto fits = check_config_size(file, encode(file).size()); !fits) return std::unexpected(fits.error());
     auto declared = declared_config(shell_, rest_, file, prune, ask);
@@ -267,6 +280,50 @@ class Drafter {
         edit);
   }
 
+  Outcome<void> note_generated_id(const Statement& statement, const ConfigEdit& edit) {
+    const std::vector<std::string>& args = statement.call.args;
+    ObjectId id;
+    if (const auto* create = std::get_if<CreateClone>(&edit)) return check_id_of_clone(create->clone, args);
+    if (const auto* set = std::get_if<SetAlert>(&edit)) {
+      if (statement.is("alert create")) id = set->alert.id;
+      if (statement.is("alert recipient add")) id = set->alert.recipients.back().id;
+      if (alert_of_recipient(draft_.view.effective, id) != nullptr) return {};
+    } else if (statement.call.command->words.starts_with("constraint ")) {
+      // The id of a preference for a pattern has the pattern's checksum, and so belongs to no other rule.
+      const bool is_of_pattern = std::holds_alternative<AddLocationRule>(edit) && args[1] != "rule";
+      if (!is_of_pattern && !std::holds_alternative<UpdateResource>(edit)) id = subject_of(edit);
+    }
+    if (!id.empty() && !statement.names(id)) generated_.insert(id);
+    return {};
+  }
+
+  /// A clone cannot get another id in silence, because constraints and scripts name it.
+  [[nodiscard]] Outcome<void> check_id_of_clone(const Clone& clone, const std::vector<std::string>& args) const {
+    const Clone* other = rest_.clone(clone.id);
+    if (other == nullptr || other->child == clone.child || std::ranges::contains(args, clone.id)) return {};
+    return failure({.what = fmt::format("the cluster's {} is a clone of {}", clone.id, other->child),
+                    .fix = fmt::format("give the clone of {} an id of its own", clone.child)});
+  }
+
+  void settle_ids(bool prune) {
+    if (generated_.empty()) return;
+    const SettledIds settled =
+        settle_generated_ids(rest_, generated_, shell_.machine().agent_secrets(), draft_.view.effective);
+    const auto lines = lines_;
+    const auto forced = shell_.forced;
+    for (const auto& [from, to] : settled.renamed) {
+      lines_.erase(from);
+      shell_.forced.erase(from);
+    }
+    for (const auto& [from, to] : settled.renamed) {
+      if (lines.contains(from)) lines_[to] = lines.at(from);
+      if (forced.contains(from)) shell_.forced.insert(to);
+      if (prune || !settled.taken.contains(from) || !lines.contains(from)) continue;
+      shell_.remark(fmt::format("line {0} has no id and differs from {1}, so it adds {2}; to replace {1}, add id={1}",
+                                lines.at(from), from, to));
+    }
+  }
+
   /// A CIB or JSON can store values that `property set` refuses. True if no other word is left.
   bool take_stored_properties(std::vector<std::string>& words) {
     std::erase_if(words, [&](const std::string& word) {
@@ -322,7 +379,8 @@ class Drafter {
   Draft draft_;
   ClusterConfig rest_;  ///< the cluster's configuration, without the settings that the file removes
   std::vector<Group> foreign_groups_;
-  std::set<ObjectId> arranged_;  ///< the groups in which the file places a member
+  std::set<ObjectId> arranged_;   ///< the groups in which the file places a member
+  std::set<ObjectId> generated_;  ///< the ids of constraints, alerts and recipients that no line gives
   std::map<ObjectId, std::size_t> lines_;
 };
 
@@ -330,7 +388,12 @@ class Drafter {
 
 Outcome<Declared> declared_by_commands(Shell& shell, const ClusterConfig& now, std::string_view text, bool prune,
                                        const SecretSource& ask) {
-  const auto lines = read_command_lines(text);
+  auto lines = read_command_lines(text);
+  if (!lines && shell.force) {
+    auto present = read_command_lines(text, Ends::any);
+    if (present) shell.warn("--force overrides: " + lines.error().what);
+    lines = std::move(present);
+  }
   if (!lines) return std::unexpected(lines.error());
   std::vector<Statement> statements;
   for (const CommandLine& line : *lines) {

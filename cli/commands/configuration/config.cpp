@@ -80,9 +80,9 @@ Outcome<Exit> export_config(Shell& shell, const Invocation& call) {
   if (shell.format != Format::cmd) return config_show(shell, call);
   const auto view = view_with_known_config(shell);
   if (!view) return std::unexpected(view.error());
-  shell.out(fmt::format("{}\n", frame_begin));
+  shell.out(fmt::format("{}\n{}\n", frame_begin, export_begin));
   print_commands(shell, for_export(without_leftovers((*view)->effective)));
-  shell.out(fmt::format("{}\n", frame_end));
+  shell.out(fmt::format("{}\n{}\n", export_end, frame_end));
   for (const KeptState& state : operating_state_of((*view)->effective))
     shell.remark(escape_line(fmt::format("the export holds {}, so each apply of it sets that again", state.what)));
   return Exit::ok;

@@ -161,8 +161,13 @@ Outcome<Exit> apply_file(Shell& shell, const Invocation& call) {
   const bool prune = call.has("prune");
   // Only a person, or whoever runs an export with sh, expects that standard input is read for a secret.
   SecretSource ask;
-  if (*path == frame_path || (*path != "-" && shell.machine().input_is_terminal))
-    ask = [&](const std::string& what) { return read_secret(shell, what, "-", {}).value_or(""); };
+  if (*path == frame_path || (*path != "-" && shell.machine().input_is_terminal)) {
+    ask = [&](const std::string& what) {
+      const auto secret = read_secret(shell, what, "-", {});
+      if (!secret && !secret.error().why.empty()) shell.warn(secret.error().what + ": " + secret.error().why);
+      return secret.value_or("");
+    };
+  }
   auto wanted = declared_file(shell, (*view)->effective, *path, prune, ask);
   if (!wanted) return std::unexpected(wanted.error());
   tell_of_others_work(shell, (*view)->effective, wanted->config);

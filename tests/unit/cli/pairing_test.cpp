@@ -112,7 +112,7 @@ TEST_CASE("cluster auth: a code needs no question", "[cli][auth]") {
   CHECK(pairing.run("cluster auth server4 --token=").code == 64);
   CHECK(pairing.run("cluster auth server4 --token=-", {.input = {"FR0M-1N"}}).code == 0);
   CHECK(pairing.last().code == "FR0M-1N");
-  CHECK(pairing.run("cluster auth server4 --token=-", {.input = {""}}).code == 1);
+  CHECK(pairing.run("cluster auth server4 --token=-", {.input = {""}}).code == 65);
 }
 
 TEST_CASE("cluster auth: who is known needs nothing, who is silent is told first", "[cli][auth]") {
