@@ -9,6 +9,7 @@
 
 #include "cli/change/change.hpp"
 #include "cli/change/declared/declared.hpp"
+#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/tables/table.hpp"
 #include "cli/commands/topics.hpp"
@@ -175,6 +176,7 @@ Outcome<void> apply_options(Shell& shell, const Invocation& call) {
   if (call.command != nullptr && call.command->kind != Kind::later && !call.has("help")) {
     if (auto good = check_format(shell, call); !good) return good;
   }
+  if (auto limit = wait_limit(call); !limit) return std::unexpected(limit.error());
   if (auto known = need_known_checks(call); !known) return known;
   if (call.has("corosync_conf") && !works_on_corosync_conf(call)) {
     return usage_failure(fmt::format("'{}' does not work on a corosync.conf", call.words),

@@ -33,12 +33,20 @@ struct Command {
   std::string_view exits = {};     ///< meaning of exit codes beyond 0
   std::string_view see = {};
   Kind kind = Kind::read;
+  /// Common options whose promise it cannot keep, and which it therefore refuses; separated by blanks.
+  std::string_view lacks = {};
   bool json = false;  ///< shows something, also as --output-format=json
   bool cmd = false;   ///< and as --output-format=cmd: commands that make it
   std::uint8_t min_args = 0;
   std::uint8_t max_args = 255;  ///< 255: any number
   Handler run = nullptr;
 };
+
+/// For Command::lacks. Only a commit can be rolled back, and only a forecast knows which resources are affected.
+inline constexpr std::string_view without_commit = "confirm-within";
+inline constexpr std::string_view without_forecast = "confirm-within brief";
+/// The same for a command that may stop or move resources all the same.
+inline constexpr std::string_view without_guard = "confirm-within brief safe no-strict";
 
 using CommandTable = std::span<const std::span<const Command>>;
 

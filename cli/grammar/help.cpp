@@ -19,7 +19,8 @@ namespace {
 std::string usage_line(const Command& command) {
   std::string line = fmt::format("duet {}", command.words);
   if (!command.synopsis.empty()) line += fmt::format(" {}", command.synopsis);
-  if (command.kind == Kind::change) line += " [--wait[=N]] [--dry-run]";
+  if (accepts(command, *find_option("wait"))) line += " [--wait[=N]]";
+  if (command.kind == Kind::change) line += " [--dry-run]";
   return line;
 }
 

@@ -21,7 +21,7 @@ constexpr std::array known_options{
     OptionInfo{"output-format", "", 0, Arity::required, everywhere, "text|json|cmd", "output format"},
     OptionInfo{"color", "", 0, Arity::required, everywhere, "auto|always|never",
                "use colour; auto: only on a terminal"},
-    OptionInfo{"quiet", "", 'q', Arity::none, everywhere, "", "print only errors; the exit code gives the result"},
+    OptionInfo{"quiet", "", 'q', Arity::none, everywhere, "", "print no progress, notes or warnings"},
     OptionInfo{"verbose", "", 'v', Arity::none, everywhere, "", "print more detail, including message ids"},
     OptionInfo{"debug", "", 0, Arity::none, everywhere, "", "show the requests sent to duetd and how long they take"},
     OptionInfo{"file", "", 'f', Arity::required, everywhere, "FILE",
@@ -183,6 +183,7 @@ const OptionInfo* find_option(char letter) {
 }
 
 bool accepts(const Command& command, const OptionInfo& option) {
+  if (std::ranges::contains(split(command.lacks, ' '), option.name)) return false;
   if (option.where == everywhere) return true;
   if (option.where == for_changes && command.kind == Kind::change) return true;
   for (const auto name : split(command.options, ' ')) {

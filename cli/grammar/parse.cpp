@@ -178,8 +178,8 @@ Outcome<void> check(CommandTable table, const Invocation& call, const std::vecto
   for (const auto& [name, value] : call.options) {
     const auto* option = find_option(name);
     if (!accepts(command, *option)) {
-      const std::string hint =
-          command.json || command.kind == Kind::change ? option_hint(fmt::format("--{}", name)) : "";
+      std::string hint = command.json || command.kind == Kind::change ? option_hint(fmt::format("--{}", name)) : "";
+      if (name == "confirm-within") hint = "omit it: only a change of the configuration can be rolled back";
       return usage_failure(fmt::format("'{}' has no option --{}", call.words, name),
                            hint.empty() ? fmt::format("duet {} --help", command.words) : hint);
     }

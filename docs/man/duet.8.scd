@@ -64,6 +64,8 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 
 # OPTIONS
 
+A command refuses an option that it cannot honour; its *--help* lists those that it takes. All take *--yes* and *--force*.
+
 *--wait*[=_N_]
 	Wait until the change has taken effect, at most _N_ (30, 30s, 2min; default 60 minutes), and show each step. If the
 	requested state cannot be reached, or a service that should run ends up down, exit with 1 and print the reason.
@@ -111,7 +113,7 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 	Whether to colour state words. _auto_: on a terminal, unless *NO_COLOR* is set or *TERM* is _dumb_.
 
 *-q*, *--quiet*; *-v*, *--verbose*
-	Print only errors; print more detail, including message ids.
+	Print no progress, notes or warnings; print more detail, including message ids.
 
 *-f*, *--file*=_FILE_
 	Use a configuration file instead of the cluster's configuration, with any command that reads or changes the

@@ -8,7 +8,6 @@
 #include "cli/change/change.hpp"
 #include "cli/change/checks/device_trial.hpp"
 #include "cli/change/checks/dlm_check.hpp"
-#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/cluster.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
@@ -112,7 +111,7 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
     return usage_failure(fmt::format("{} is not addr=ADDRESS", cited(call.args[1])),
                          "name one node: the new machine takes its name");
   }
-  if (auto limit = wait_limit(call); !limit) return std::unexpected(limit.error());
+  if (call.has("wait") && !call.has("start")) return usage_failure("'--wait' needs '--start' here");
   const auto conf = need_place(shell, call);
   if (!conf) return std::unexpected(conf.error());
   // The vacancy is checked before the pairing, which forgets the old machine's key.

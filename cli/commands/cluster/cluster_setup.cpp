@@ -3,7 +3,6 @@
 #include <fmt/core.h>
 
 #include "cli/change/change.hpp"
-#include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/cluster.hpp"
 #include "cli/commands/cluster/setup_words.hpp"
@@ -51,7 +50,6 @@ Outcome<Exit> cluster_setup(Shell& shell, const Invocation& call) {
   if (!request) return std::unexpected(request.error());
   request->keep_names = shell.machine().as_pcs;
   if (call.has("wait") && !call.has("start")) return usage_failure("'--wait' needs '--start' here");
-  if (auto limit = wait_limit(call); !limit) return std::unexpected(limit.error());
   if (call.value("encryption") == "0") shell.warn("corosync's messages are always encrypted");
   if (call.has("dry-run")) {
     request->dry_run = true;

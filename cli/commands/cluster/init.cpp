@@ -51,6 +51,7 @@ Outcome<void> check_init_options(Shell& shell, const Invocation& call) {
   if ((has_resource || call.has("fence-map")) && call.has("no-start")) {
     return usage_failure("fencing and resources need a running cluster", "leave out --no-start");
   }
+  if (call.has("wait") && call.has("no-start")) return usage_failure("'--wait' cannot be combined with '--no-start'");
   if (call.has("stateless") && !has_resource) return usage_failure("'--stateless' needs '--vip' or '--service'");
   for (const auto& [option, needed] :
        {std::pair{"nic", "vip"}, {"check-url", "service"}, {"on-both", "service"}, {"fence-host", "fence-map"}}) {
@@ -90,7 +91,7 @@ Outcome<ClusterView> formed_cluster(Shell& shell, const Invocation& call) {
   const Failure member{
       .code = Exit::dangerous,
       .what = fmt::format("this node is in cluster {} with {}", config.name, peer->name),
-      .fix = fmt::format("to extend it, begin the command with: duet init {} {}", config.name, peer->name)};
+      .fix = fmt::format("to extend it, begin the command with: duet init {} {}", shell_word(config.name), peer->name)};
   if (auto good = judge(shell, call, {{Check::member, Weight::flaw, member}}); !good)
     return std::unexpected(good.error());
   return ClusterView{};  // `cluster setup` then replaces the cluster

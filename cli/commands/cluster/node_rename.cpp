@@ -116,7 +116,7 @@ class NodeRename {
   }
 
   Outcome<void> check_nodes() {
-    if (view_.committed.unconfirmed || shell_.confirm_within) return failure(to_failure(rename_on_trial()));
+    if (view_.committed.unconfirmed) return failure(to_failure(rename_on_trial()));
     for (const Node& node : view_.effective.nodes) {
       if (view_.state.node(node.id).membership == Membership::joined) continue;
       return failure({.what = node.name + " is not online",
@@ -138,8 +138,9 @@ class NodeRename {
     for (const Primitive& resource : after_.primitives) {
       for (const auto& [parameter, value] : resource.parameters) {
         if (!mentions_node(value, name)) continue;
-        shell_.warn(fmt::format("the parameter {} of {} still names {}", parameter, resource.id, name),
-                    fmt::format("if it means the node: duet resource update {} {}=...", resource.id, parameter));
+        shell_.warn(
+            fmt::format("the parameter {} of {} still names {}", parameter, resource.id, name),
+            fmt::format("if it means the node: duet resource update {} {}=...", resource.id, shell_word(parameter)));
       }
     }
     for (const auto& [key, attribute] : view_.state.attributes) {

@@ -39,9 +39,7 @@ Outcome<CorosyncAccess> parse_access(const std::vector<std::string>& words) {
   return access;
 }
 
-/// What is done here and now, not by a commit.
-Outcome<void> check_call(Shell& shell, const Invocation& call) {
-  if (call.has("confirm-within")) return usage_failure("only configuration changes can be rolled back");
+Outcome<void> need_root_for_access(Shell& shell, const Invocation& call) {
   if (shell.machine().root) return {};
   return failure({.code = Exit::not_permitted,
                   .what = fmt::format("only root can write to {}", access_directory),
@@ -79,7 +77,7 @@ Outcome<Exit> uidgid_add(Shell& shell, const Invocation& call) {
   if (std::any_of(files.begin(), files.end(), [&](const AccessFile& file) { return file.access == *access; })) {
     return unchanged(shell);
   }
-  if (auto root = check_call(shell, call); !root) return std::unexpected(root.error());
+  if (auto root = need_root_for_access(shell, call); !root) return std::unexpected(root.error());
   if (call.has("dry-run")) {
     if (const auto text = access_text(*access); !text) return std::unexpected(text.error());
     return would(shell, fmt::format("A file in {} would be written.", access_directory));
@@ -103,7 +101,7 @@ Outcome<Exit> uidgid_delete(Shell& shell, const Invocation& call) {
   if (access->uid == "duet") {
     return failure({.code = Exit::dangerous, .what = "duetd needs this entry to connect to corosync"});
   }
-  if (auto root = check_call(shell, call); !root) return std::unexpected(root.error());
+  if (auto root = need_root_for_access(shell, call); !root) return std::unexpected(root.error());
   if (call.has("dry-run")) {
     return would(shell, fmt::format("{} would be deleted.", found->path));
   }

@@ -232,6 +232,7 @@ Outcome<Exit> stonith_status(Shell& shell, const Invocation& call) {
   }
   StatusOptions options;
   options.color = shell.color();
+  options.hide_inactive = call.has("hide-inactive");
   const std::string text = item_list_text(model, options, true);
   shell.out(text.empty() ? "NO stonith devices configured\n" : text);
   for (const auto& group : model.resources) {

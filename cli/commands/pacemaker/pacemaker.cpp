@@ -41,8 +41,6 @@ std::vector<std::string> attribute_command(const AgentValue& value, const std::s
 }
 
 Outcome<std::vector<Managers>> managers_now(Shell& shell) {
-  // Reject the option now. Otherwise the requests to the nodes would fail later, with Pacemaker already in maintenance.
-  if (shell.confirm_within) return usage_failure("--confirm-within does not apply to a change of the cluster manager");
   const auto result = order(shell, DescribeNodes{{}, ExamineMachine{{"pacemaker.service", "duetd.service"}, {}}});
   if (!result) {
     Failure failed = result.error();

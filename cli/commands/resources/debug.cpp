@@ -138,9 +138,6 @@ void let_cluster_look(Shell& shell, const Invocation& call, const ObjectId& id, 
 }
 
 Outcome<Exit> by_hand(Shell& shell, const Invocation& call, const std::string& action) {
-  if (call.has("confirm-within")) {
-    return usage_failure("a manual operation cannot be rolled back, so --confirm-within does not apply");
-  }
   auto found = shell.view();
   if (!found) return std::unexpected(found.error());
   const ClusterView view = **found;

@@ -187,6 +187,7 @@ constexpr std::array status_table{
             .examples = "verify | errors only\nverify -v | with warnings and hints\nverify plan.json | needs no daemon",
             .exits = "0 valid   78 not valid",
             .see = "duet config, duet why health",
+            .lacks = "skip-check",
             .json = true,
             .max_args = 1,
             .run = verify},
@@ -202,6 +203,7 @@ constexpr std::array status_table{
                         "config system foreign",
             .exits = "0 nothing found   1 warnings   2 errors",
             .see = "duet verify, duet why health",
+            .lacks = "skip-check",
             .json = true,
             .run = doctor_command},
 };

@@ -6,7 +6,7 @@ duet_test(cli_test LABEL unit
           golden_test.cpp http_probe_test.cpp key_test.cpp last_move_test.cpp machine_check_test.cpp manual_test.cpp
           message_ids_test.cpp messages_test.cpp moves_test.cpp outage_test.cpp pairing_test.cpp parse_test.cpp
           parts_test.cpp placement_test.cpp report_test.cpp safe_test.cpp schema.cpp schema_test.cpp setup_test.cpp
-          nothing_lost_test.cpp
+          option_effects_test.cpp nothing_lost_test.cpp
           stream_test.cpp synopsis_test.cpp views.cpp wait_test.cpp whole_config_test.cpp why_test.cpp
           clones_test.cpp cib_test.cpp cib_commands_test.cpp versions_test.cpp advice_test.cpp pcs_words_test.cpp
           reasons_test.cpp advised_commands_test.cpp

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The command line of pcs 0.9 to 0.12 with `duet` in its place: each spelling is understood, and a change that is only
 // shown changes nothing.
+#include "tests/unit/cli/synopsis.hpp"
+
 #include <set>
 
 #include "cli/commands/tables/table.hpp"
@@ -340,7 +342,9 @@ help exit-codes
 version --full
 )";
 
-std::vector<std::string> all_lines(const PlanFile& file, const PlanFile& output) {
+}  // namespace
+
+std::vector<std::string> all_synopsis_lines(const PlanFile& file, const PlanFile& output) {
   std::vector<std::string> found;
   std::string line;
   for (const char c : std::string_view{synopsis_lines}) {
@@ -356,21 +360,18 @@ std::vector<std::string> all_lines(const PlanFile& file, const PlanFile& output)
   return found;
 }
 
-/// Asks duet-admind for something without changing it.
 bool only_asks(const SetupRequestBody& request) {
   if (const auto* setup = std::get_if<SetUpCluster>(&request)) return setup->dry_run;
   if (const auto* sbd = std::get_if<ControlSbdOn>(&request)) return sbd->request.verb == SbdVerb::check;
   return std::holds_alternative<DescribeNodes>(request);
 }
 
-}  // namespace
-
 TEST_CASE("synopsis: each spelling is understood, and --dry-run changes nothing", "[cli][synopsis]") {
   FakeDaemon exporter = furnished();
   const PlanFile file{duet(exporter, "export").out};
   const PlanFile output{""};
   std::set<std::string_view> covered;
-  for (const auto& line : all_lines(file, output)) {
+  for (const auto& line : all_synopsis_lines(file, output)) {
     FakeDaemon daemon = furnished();
     const ClusterConfig before = daemon.view.effective;
     const auto call = parse(command_table(), words_of(line));
@@ -399,7 +400,7 @@ TEST_CASE("synopsis: with JSON there is one object on standard output and nothin
   FakeDaemon exporter = furnished();
   const PlanFile file{duet(exporter, "export").out};
   const PlanFile output{""};
-  for (const auto& line : all_lines(file, output)) {
+  for (const auto& line : all_synopsis_lines(file, output)) {
     const auto call = parse(command_table(), words_of(line));
     REQUIRE(call);
     if (call->command->kind != Kind::change) continue;  // schema_test.cpp

@@ -88,6 +88,16 @@ TEST_CASE("watch: scrolls within the text, and survives a tiny terminal", "[cli]
   CHECK(watched_frames(daemon, {1, 1}, {pressing(ScreenKey::end)}).back() == "L");
 }
 
+TEST_CASE("watch: leaves out a stopped service on request", "[cli][watch]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  for (const char* id : {"VIP", "haproxy"}) stop_everywhere(daemon.view, id);
+  const auto frame = [&](const char* line) {
+    return watched_frames(daemon, {24, 100}, {pressing(ScreenKey::home)}, line).front();
+  };
+  CHECK(frame("watch --hide-inactive") != frame("watch"));
+}
+
 /// The group came to server1 an hour ago. There are more events than a screen has lines.
 std::vector<ClusterEvent> past_events(std::int64_t now_ms) {
   std::vector<ClusterEvent> events;
