@@ -88,6 +88,7 @@ DUET_MESSAGE(OpOutcome) {
   DUET_FIELD(unix_ms, as::WallTime{});
   DUET_FIELD(took_ms, as::Milliseconds{});
   DUET_FIELD(other_parameters);
+  DUET_FIELD(of_hang);
 }
 
 DUET_MESSAGE(FailureRecord) {
@@ -263,6 +264,7 @@ DUET_MESSAGE(ResourceOnNode) {
   DUET_FIELD(hearing, as::Choice{Hearing::answered});
   DUET_FIELD(waived);
   DUET_FIELD(took_over);
+  DUET_FIELD(recovers_from_hang);
 }
 
 DUET_MESSAGE(ResourceState) {

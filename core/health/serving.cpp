@@ -22,6 +22,7 @@
 #include "core/model/ties.hpp"
 #include "core/policy/check_state.hpp"
 #include "core/policy/forecast.hpp"
+#include "core/policy/hang_recovery.hpp"
 #include "core/policy/monitors.hpp"
 #include "core/policy/plan.hpp"
 #include "core/policy/start_retry.hpp"
@@ -229,7 +230,7 @@ std::vector<Finding> hung_servers(const ClusterView& view) {
       const std::string name = config.node_name(node);
       std::string fix = "duet resource restart " + id;
       if (config.clone_around(id) != nullptr) fix += ' ' + name;
-      if (!has_check(primitive->meta))
+      if (!has_check(primitive->meta) && !restarts_if_hung(config, view.state, *primitive, node))
         fix += fmt::format("; to have that done at the next hang: duet resource meta {} check-url=URL", id);
       reasons.push_back({Code::resource_not_answering, is_down ? Severity::error : Severity::warning, id, name,
                          fmt::format("{} does not answer on {}: clients wait, and it accepts none", id, name), fix});

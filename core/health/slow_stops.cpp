@@ -8,6 +8,7 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/policy/failure.hpp"
+#include "core/policy/hang_recovery.hpp"
 #include "core/policy/plan.hpp"
 
 namespace duet {
@@ -28,6 +29,7 @@ std::vector<FenceDemand> fencings_after_timeout(const ClusterView& view, const s
     if (primitive == nullptr) continue;
     ResourceState& resource = state.resources[stop.resource];
     resource.on[stop.node].pending.reset();
+    outcome.of_hang = is_in_hang_recovery(view.effective, state, stop.resource, stop.node);
     apply_effect(resource, stop.node, Action::stop, Duration{0}, outcome,
                  classify(view.effective, *primitive, Action::stop, Duration{0}, outcome));
   }

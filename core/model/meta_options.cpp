@@ -73,6 +73,9 @@ constexpr auto meta_rows = std::to_array<MetaOption>({
     {MetaScope::inherited,
      {"resource-stickiness", ValueKind::number, "0", "How strongly the resource prefers to stay on its current node"}},
     {MetaScope::inherited,
+     {restart_if_hung_name, ValueKind::boolean, "true",
+      "false: a haproxy, nginx or Apache that accepts none of its waiting clients is only reported"}},
+    {MetaScope::inherited,
      {retry_name, ValueKind::boolean, "",
       "true: a failed start is tried again while the service runs nowhere. That is the default for addresses, routes, "
       "haproxy, nginx and Apache"}},

@@ -170,6 +170,7 @@ ResourceOptions resource_options(const ClusterConfig& config, const ClusterOptio
   options.allows_unhealthy_nodes = read_bool(meta("allow-unhealthy-nodes"), false);
   if (const std::string* retries = meta(retry_name)) options.retries_starts = parse_bool(*retries);
   options.failback_delay = read_duration(meta(failback_delay_name), options.failback_delay);
+  options.restarts_if_hung = read_bool(meta(restart_if_hung_name), options.restarts_if_hung);
   if (primitive.agent.standard == "ocf") {
     options.migrates = clone == nullptr && read_bool(meta("allow-migrate"), false);
     options.reloads = find_operation(primitive.operations, "reload", Duration{0}) != nullptr;

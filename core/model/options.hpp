@@ -21,6 +21,7 @@ enum class Requires : std::uint8_t { nothing, quorum, fencing };
 
 inline constexpr const char* retry_name = "retry-failed-starts";  ///< a property and a meta attribute
 inline constexpr const char* failback_delay_name = "failback-delay";
+inline constexpr const char* restart_if_hung_name = "restart-if-hung";
 
 struct ClusterOptions {
   bool stonith_enabled = true;
@@ -58,6 +59,7 @@ struct ResourceOptions {
   bool reloads = false;                     ///< an OCF agent with the operation reload or reload-agent
   std::optional<bool> retries_starts = {};  ///< absent: the kind of its agent decides
   Duration failback_delay{0};
+  bool restarts_if_hung = true;
 };
 [[nodiscard]] ResourceOptions resource_options(const ClusterConfig& config, const Primitive& primitive);
 /// The same for callers that ask for many: cluster_options(config) and the group of the primitive (nullptr: none) are

@@ -52,6 +52,8 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "{main|last} process exited",
     "unit {name} {is failed|is inactive|is activating|is deactivating|was restarted outside the cluster}",
     "its unit is still being restarted",
+    "clients wait, and it accepts none",
+    "no node is fenced for the recovery of a hung server",
     "address {address} is missing",
     "address {address} was removed from {word}",
     "{link|the interface} {word} {is down|has no carrier|does not exist}",

@@ -71,6 +71,9 @@ struct OpOutcome {
   /// Probe, monitor: what was looked at is what the last start on that node made, with an agent or parameters that are
   /// not the order's.
   bool other_parameters = false;
+  /// Of a monitor: duet-execd has failed it, because the server hangs. Of another operation: it has failed during the
+  /// recovery from that. No node is fenced for either (hang_recovery.hpp).
+  bool of_hang = false;
   friend bool operator==(const OpOutcome&, const OpOutcome&) = default;
 };
 
@@ -171,6 +174,8 @@ struct ResourceOnNode {
   bool waived = false;  ///< `may_run` keeps the resource from no other node
   /// This copy was started although the other node may run one. It lasts until either is known to be stopped.
   bool took_over = false;
+  /// It has hung here, and has not run since. Not in the digest, because a node of 0.6.0 that joins drops it.
+  bool recovers_from_hang = false;
   friend bool operator==(const ResourceOnNode&, const ResourceOnNode&) = default;
   [[nodiscard]] std::int32_t fail_count() const;  ///< sum, capped at Score::infinite
   void forget_failed_starts() { quick_failures = unanswered_starts = retries = 0; }

@@ -7,7 +7,7 @@ duet_library(policy LAYER 4
           instances.cpp links.cpp phases.cpp promotion.cpp role_results.cpp migrations.cpp score_feedback.cpp
           deadlock.cpp address_runs.cpp takeover.cpp
           unfit_nodes.cpp check_state.cpp failback.cpp followed_instances.cpp start_retry.cpp
-          score_cause.cpp rule_ban.cpp dlm_demand.cpp instance_restart.cpp missing_software.cpp
+          score_cause.cpp rule_ban.cpp dlm_demand.cpp instance_restart.cpp missing_software.cpp hang_recovery.cpp
   DEPENDS agentapi model base)
 
 # A release is optimised for size. A decision has a budget (1 ms for 100 resources), and would take more than twice as

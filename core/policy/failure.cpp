@@ -206,6 +206,8 @@ FailureEffect classify_code(const ClusterConfig& config, const Primitive& primit
   if (!effect.failure) return effect;
 
   effect.on_fail = on_fail(config, primitive, agent_action(action), interval);
+  if (effect.on_fail == OnFail::fence && outcome.of_hang)
+    effect.on_fail = action == Action::stop ? OnFail::block : OnFail::restart;
   // "ignore" means: go on as if it had succeeded. Not for an agent that is missing, not for a stop (S2), and not for a
   // probe, whose failure says that nobody knows what runs there.
   const bool missing = outcome.status == OpStatus::not_installed;

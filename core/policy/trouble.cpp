@@ -52,6 +52,11 @@ void judge_node(const NodeInfo& node, NodeStatus& status) {
 std::string why_fencing_is_useless(const Resource& resource, const NodeInfo& node, const ResourceOnNode& place) {
   if (place.caused_fencing) return fmt::format("{} has already been fenced once because of it", node.name);
   if (is_misconfigured(*resource.state, place)) return "no node is fenced for a resource that has never run";
+  // After a cleanup, only the probe has a record.
+  const auto is_of_hang = [](const FailureRecord& failure) {
+    return failure.last.of_hang && (failure.action == Action::stop || failure.action == Action::probe);
+  };
+  if (std::ranges::any_of(place.failures, is_of_hang)) return "no node is fenced for the recovery of a hung server";
   return {};
 }
 

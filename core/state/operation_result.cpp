@@ -14,6 +14,7 @@
 #include "core/model/migration.hpp"
 #include "core/model/move.hpp"
 #include "core/model/node_attributes.hpp"
+#include "core/policy/hang_recovery.hpp"
 #include "core/policy/monitors.hpp"
 #include "core/replica/membership.hpp"
 
@@ -247,7 +248,10 @@ void after_any_action(Applied& at) {
   const bool leaves =
       at.result.action == Action::demote || (at.effects.meaning.failure && at.effects.meaning.promoted_expected);
   if (leaves && at.resource.preferred == at.node) at.resource.preferred.reset();
+  if (at.result.action == Action::monitor && at.outcome.of_hang) at.on.recovers_from_hang = true;
+  if (at.effects.meaning.settled) at.on.recovers_from_hang = false;
   if (!at.found(Activity::running)) return;
+  end_hang_recovery(at.resource, at.node);
   if (at.outcome.other_parameters) at.on.needs_stop = true;
   if (at.resource.preferred == at.node && has_arrived(at)) at.resource.preferred.reset();
 }
@@ -264,9 +268,14 @@ std::optional<ResultEffects> apply_result(ClusterState& state, const ClusterConf
   on.highest_op = std::max(on.highest_op, result.highest);
   if (result.id.valid()) on.pending.reset();
   if (is_premature(on, result)) return std::nullopt;
-  const OpOutcome outcome = mutant::active("M03") && result.action == Action::stop ? OpOutcome{} : result.outcome;
+  OpOutcome outcome = mutant::active("M03") && result.action == Action::stop ? OpOutcome{} : result.outcome;
   const Circumstances circumstances = circumstances_of(config, found->second, node);
-  const FailureEffect meaning = classify(config, *primitive, result.action, result.interval, outcome, circumstances);
+  FailureEffect meaning = classify(config, *primitive, result.action, result.interval, outcome, circumstances);
+  if (meaning.failure && result.action != Action::monitor &&
+      is_in_hang_recovery(config, state, result.resource, node)) {
+    outcome.of_hang = true;
+    meaning = classify(config, *primitive, result.action, result.interval, outcome, circumstances);
+  }
   if (result.action == Action::start) settle_unfinished_start(on, result);
   if (result.id.valid()) settle_role_change(found->second, node, result);
   settle_live_change(state, found->second, node, result.action, meaning);

@@ -24,6 +24,7 @@ namespace {
 bool clean_up_place(ResourceOnNode& on, bool refresh, bool node_is_absent) {
   const bool was_banned = std::exchange(on.caused_fencing, false);
   on.forget_failed_starts();
+  if (!on.may_run) on.recovers_from_hang = false;
   const bool failed = !on.failures.empty() || on.hard_ban || on.stop_failed || on.unavailable;
   if (!failed && !refresh) return was_banned;
   on.failures.clear();

@@ -75,7 +75,8 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
       loop_, settings_, last_starts_, [this](const auto& found) { fitness_->set_readiness(found); },
       [this](bool is_rejected) { fitness_->set_corosync_rejected(is_rejected); });
   watches_->on_lost_link([this] { readiness_->link_lost(); });
-  hangs_ = std::make_unique<HangWatch>(loop_, *readiness_, [this](const auto& hung) { fitness_->set_hung(hung); });
+  hangs_ = std::make_unique<HangWatch>(loop_, *readiness_,
+                                       HangWatch::Hooks{[this](const auto& hung) { fitness_->set_hung(hung); }, send});
   gate_ = std::make_unique<UnitGate>(loop_, *units_, settings_, UnitGate::Hooks{send, [this] { readiness_->renew(); }});
   operations_ = std::make_unique<Operations>(
       loop_, settings_, *places_, last_starts_, units_.get(), *fitness_,
@@ -86,17 +87,21 @@ Service::Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> p
                            // A stopped worker would hold up the stop until its timeout.
                            if (order.action == Action::stop && hangs_->hangs(order.resource))
                              watches_->signal_service(order, SIGCONT);
+                           hangs_->operation_began(order);
                            readiness_->operation_began(order);
                            tickler_.operation_began(order);
                          },
                      .ended =
                          [this](const RunAgent& order, const OpOutcome& outcome) {
                            watches_->operation_ended(order, outcome);
+                           hangs_->operation_ended(order, outcome);
                            readiness_->operation_ended(order, outcome);
                            tickler_.operation_ended(order, outcome);
                          },
-                     .overrule = [this](const RunAgent& order,
-                                        OpOutcome& outcome) { return watches_->overrule(order, outcome); }});
+                     .overrule =
+                         [this](const RunAgent& order, OpOutcome& outcome) {
+                           return watches_->overrule(order, outcome) || hangs_->overrule(order, outcome);
+                         }});
   sbd_ = std::make_unique<SbdWatch>(loop_, settings_, [this](const auto& report) { fitness_->set_sbd(report); });
   if (settings.is_service) {
     survey_ = std::make_unique<AddressSurvey>(loop_, [this](const auto& report) { fitness_->set_addresses(report); });
@@ -198,7 +203,7 @@ void Service::disconnected(const std::string& why) {
   watches_->clear();
   if (survey_) survey_->clear();
   readiness_->clear();
-  hangs_->renew();
+  hangs_->clear();
   gate_->clear();
   sbd_calls_->end_all();
   transient_->end_all();
@@ -268,16 +273,19 @@ void Service::take(const RunFenceAgent& order) {
 
 void Service::take(const WatchResource& order) {
   watches_->watch(order);
+  hangs_->watch(order);
   if (survey_) survey_->watch(order);
 }
 
 void Service::take(const UnwatchResource& order) {
   watches_->unwatch(order.resource);
+  hangs_->unwatch(order.resource);
   if (survey_) survey_->unwatch(order.resource);
 }
 
 void Service::take(const ForgetResource& order) {
   watches_->unwatch(order.resource);
+  hangs_->unwatch(order.resource);
   if (survey_) survey_->unwatch(order.resource);
   last_starts_.forget(order.resource);
   const auto carrier = carrier_of(order.agent, settings_);

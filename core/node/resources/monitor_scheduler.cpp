@@ -11,6 +11,7 @@
 #include "core/model/network_need.hpp"
 #include "core/model/service_check.hpp"
 #include "core/node/resources/operations.hpp"
+#include "core/policy/hang_recovery.hpp"
 
 namespace duet::node {
 
@@ -77,6 +78,8 @@ Attributes MonitorScheduler::check_of(const Primitive& primitive, const Resource
   Attributes settings = check_settings_in_role(config_.effective(), primitive, on.promotion != Promotion::none);
   if (hears_peer_ && checks_carrier(primitive))
     settings.emplace(check_carrier_name, carrier_.moves_at_once(primitive) ? carrier_at_once : "true");
+  if (on.activity == Activity::running && restarts_if_hung(config_.effective(), state_, primitive, self()))
+    settings.emplace(restart_if_hung_name, "true");
   return settings;
 }
 

@@ -10,8 +10,11 @@
 
 #include <algorithm>
 #include <array>
+#include <ctime>
+#include <fstream>
 #include <sstream>
 #include <thread>
+#include <utility>
 #include <vector>
 
 #include "core/base/time.hpp"
@@ -89,8 +92,7 @@ bool holds_one_of(pid_t pid, const std::set<std::uint32_t>& sockets) {
 }
 
 /// Leaves out the master, old workers that only finish their connections, and helpers such as a cache manager.
-std::vector<pid_t> accepting_workers(const std::string& cgroup, const std::set<std::uint32_t>& listeners) {
-  const std::set<pid_t> all = server_processes(cgroup, true);
+std::vector<pid_t> accepting_workers(const std::set<pid_t>& all, const std::set<std::uint32_t>& listeners) {
   std::set<pid_t> parents;
   for (const pid_t pid : all) parents.insert(status_of_task(process_directory(pid)).parent);
   std::vector<pid_t> workers{all.begin(), all.end()};
@@ -105,6 +107,63 @@ bool attends_to_connections(pid_t worker) {
   return std::ranges::any_of(threads_of_process(worker), [&](const std::filesystem::path& thread) {
     return may_block ? std::string_view{"RSD"}.contains(status_of_task(thread).state) : waits_for_events(thread);
   });
+}
+
+void drop_attending(std::vector<pid_t>& workers) {
+  constexpr int glances = 20;  // a busy worker is seldom caught waiting
+  std::erase_if(workers, attends_to_connections);
+  for (int glance = 1; glance < glances && !workers.empty(); ++glance) {
+    std::this_thread::sleep_for(10ms);
+    std::erase_if(workers, attends_to_connections);
+  }
+}
+
+/// The inodes of all that the process has in its epoll sets. This costs time for each of its connections.
+std::set<std::uint64_t> polled_inodes(pid_t pid) {
+  std::set<std::uint64_t> inodes;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry{process_directory(pid) / "fd", error}, end; !error && entry != end;
+       entry.increment(error)) {
+    std::error_code closed;
+    if (std::filesystem::read_symlink(entry->path(), closed) != "anon_inode:[eventpoll]") continue;
+    std::ifstream info{process_directory(pid) / "fdinfo" / entry->path().filename()};
+    for (std::string line; std::getline(info, line);) {
+      constexpr std::string_view label = " ino:";
+      const std::size_t at = line.find(label);
+      if (!line.starts_with("tfd:") || at == std::string::npos) continue;
+      if (std::uint64_t inode = 0; std::istringstream{line.substr(at + label.size())} >> std::hex >> inode)
+        inodes.insert(inode);
+    }
+  }
+  return inodes;
+}
+
+/// Whether only `stuck` workers poll one of the listeners. With nginx's `reuseport`, each worker holds all listeners
+/// but polls its own, and the kernel goes on giving clients to each.
+bool has_deserted_listener(const std::vector<pid_t>& workers, const std::vector<pid_t>& stuck,
+                           const std::set<std::uint32_t>& listeners) {
+  std::set<std::uint64_t> deserted;
+  for (const pid_t worker : stuck) deserted.merge(polled_inodes(worker));
+  std::erase_if(deserted, [&](std::uint64_t inode) { return !std::ranges::contains(listeners, inode); });
+  for (const pid_t worker : workers) {
+    if (deserted.empty() || std::ranges::contains(stuck, worker)) continue;
+    for (const std::uint64_t inode : polled_inodes(worker)) deserted.erase(inode);
+  }
+  return !deserted.empty();
+}
+
+bool has_thread_in_state(pid_t pid, char state) {
+  return std::ranges::any_of(threads_of_process(pid), [&](const std::filesystem::path& thread) {
+    return status_of_task(thread).state == state;
+  });
+}
+
+/// Of all threads. /proc counts only in ticks, in which a worker can accept many clients. 0 if the process has ended.
+std::chrono::nanoseconds processor_time(pid_t pid) {
+  clockid_t clock{};
+  timespec used{};
+  if (clock_getcpuclockid(pid, &clock) != 0 || clock_gettime(clock, &used) != 0) return {};
+  return std::chrono::seconds{used.tv_sec} + std::chrono::nanoseconds{used.tv_nsec};
 }
 
 }  // namespace
@@ -152,16 +211,29 @@ bool has_started_up(pid_t process) {
   return threads.size() > 1 || std::ranges::any_of(threads, waits_for_events);
 }
 
-bool is_at_limit(const std::string& cgroup, const std::set<std::uint32_t>& listeners, std::size_t open) {
+Stall WorkerWatch::look(const std::string& cgroup, const ServerSockets& sockets) {
+  const std::set<pid_t> all = server_processes(cgroup, true);
+  const std::vector<pid_t> workers = accepting_workers(all, sockets.queued);
+  const auto before = std::exchange(used_, {});
+  for (const pid_t worker : workers) used_.emplace(worker, processor_time(worker));
+  const auto has_run = [&](pid_t worker) { return !before.contains(worker) || before.at(worker) != used_.at(worker); };
+
+  std::vector<pid_t> stuck = workers;
+  if (sockets.has_accepted) std::erase_if(stuck, has_run);
   // The threads of a frozen cgroup look as if they were asleep.
-  if (read_file(cgroup + "/cgroup.events").value_or("").contains("frozen 1")) return false;
-  const std::vector<pid_t> workers = accepting_workers(cgroup, listeners);
-  if (open < workers.size()) return false;  // a worker without a connection is at no limit
-  constexpr int glances = 20;               // a busy worker is seldom caught waiting
-  for (int glance = 0; glance < glances; ++glance, std::this_thread::sleep_for(10ms)) {
-    if (std::ranges::any_of(workers, attends_to_connections)) return true;
+  if (!read_file(cgroup + "/cgroup.events").value_or("").contains("frozen 1")) drop_attending(stuck);
+  if (!has_deserted_listener(workers, stuck, sockets.queued)) {
+    // A worker without a connection is at no limit.
+    const bool is_at_limit = stuck.size() < workers.size() && sockets.open >= workers.size();
+    if (sockets.has_accepted || is_at_limit) return Stall::none;
+    stuck = workers;
   }
-  return false;
+  const auto is_runnable = [](pid_t worker) { return has_thread_in_state(worker, 'R'); };
+  const auto awaits_disk = [](pid_t process) { return has_thread_in_state(process, 'D'); };
+  // Without a worker, the listener is another program's, of which nothing is known.
+  const bool is_busy = stuck.empty() || std::ranges::any_of(stuck, has_run) ||
+                       std::ranges::any_of(stuck, is_runnable) || std::ranges::any_of(all, awaits_disk);
+  return is_busy ? Stall::busy : Stall::still;
 }
 
 }  // namespace duet::execd

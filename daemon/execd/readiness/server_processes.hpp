@@ -5,8 +5,10 @@
 
 #include <sys/types.h>
 
+#include <chrono>
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <set>
 #include <string>
 
@@ -27,9 +29,28 @@ namespace duet::execd {
 /// 3.1 on, haproxy starts the worker first, and that reads the files and opens the sockets.
 [[nodiscard]] bool has_started_up(pid_t process);
 
-/// Whether a server that accepts no client is at its connection limit, rather than hung. A limit can come from many
-/// settings, from the runtime API or from the number of descriptors, so this goes by behaviour: the server has `open`
-/// connections, and a worker that holds one of the `listeners` (inodes) attends to its own. Takes up to 0.2 s.
-[[nodiscard]] bool is_at_limit(const std::string& cgroup, const std::set<std::uint32_t>& listeners, std::size_t open);
+/// What the workers of a server do about its waiting clients.
+enum class Stall : std::uint8_t {
+  none,   ///< they accept them, or are at their connection limit
+  busy,   ///< they accept none, but use processor time or wait for a disk
+  still,  ///< they accept none, and have done nothing since the last look
+};
+
+struct ServerSockets {
+  std::set<std::uint32_t> queued;  ///< the inodes of the listeners at which clients wait
+  std::size_t open = 0;            ///< the connections that it has accepted
+  bool has_accepted = false;       ///< a client may have left one of the queues since the last look
+};
+
+/// Successive looks at the workers of one server.
+class WorkerWatch {
+ public:
+  /// A limit can come from many settings, from the runtime API or from the number of descriptors, so this goes by
+  /// behaviour: the server has open connections, and a worker attends to its own. Takes up to 0.2 s.
+  [[nodiscard]] Stall look(const std::string& cgroup, const ServerSockets& sockets);
+
+ private:
+  std::map<pid_t, std::chrono::nanoseconds> used_;  ///< processor time, at the last look
+};
 
 }  // namespace duet::execd

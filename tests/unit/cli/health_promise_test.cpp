@@ -238,7 +238,15 @@ TEST_CASE_METHOD(ExaminedCluster, "health: a hung server is down, and may be mov
   CHECK(health() == 2);
   for (const char* command : {"status", "why haproxy"})
     CHECK_THAT(run(command).out, Catch::Contains("haproxy does not answer on server1: clients wait"));
-  CHECK_THAT(run("why haproxy").out, Catch::Contains("check-url=URL"));
+  SECTION("a check is advised only if Duet does not restart it anyway") {
+    CHECK_THAT(run("why haproxy").out, !Catch::Contains("check-url=URL"));
+    if (GENERATE(false, true)) {
+      meta()[restart_if_hung_name] = "false";
+    } else {
+      view.state.level = hang_recovery_minor - 1;
+    }
+    CHECK_THAT(run("why haproxy").out, Catch::Contains("check-url=URL"));
+  }
   SECTION("no planned step is refused") {
     const std::string step = GENERATE("node standby server1", "resource move hagroup", "resource ban hagroup");
     CHECK(run(step + " --safe --no-strict").code == 0);

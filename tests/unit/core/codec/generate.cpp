@@ -166,6 +166,7 @@ OpOutcome Generator::outcome() {
   out.unix_ms = wall_time();
   out.took_ms = milliseconds();
   out.other_parameters = flip();
+  out.of_hang = flip();
   return out;
 }
 
@@ -197,6 +198,7 @@ ResourceOnNode Generator::on_node() {
   out.hearing = static_cast<Hearing>(below(5));
   out.waived = flip();
   out.took_over = flip();
+  out.recovers_from_hang = flip();
   return out;
 }
 

@@ -28,5 +28,5 @@ duet_test(node_test LABEL unit
           services/corosync_view_test.cpp services/group_channel_test.cpp services/local_config_test.cpp
           services/older_peer_test.cpp services/step_context_test.cpp services/story_test.cpp services/timeline_test.cpp
           services/writes_test.cpp
-          fencing/power_inquiry_test.cpp resources/software_probes_test.cpp
+          fencing/power_inquiry_test.cpp resources/software_probes_test.cpp hang_recovery_test.cpp
   DEPENDS node)

@@ -10,7 +10,8 @@ namespace {
 
 bool hangs_after(const std::vector<AcceptQueue>& looks, bool is_at_limit = false) {
   HangTally tally;
-  for (const AcceptQueue& look : looks) tally.take(look, [=] { return is_at_limit; });
+  for (const AcceptQueue& look : looks)
+    tally.take(look, [=](bool has_accepted) { return has_accepted || is_at_limit ? Stall::none : Stall::still; });
   return tally.hangs();
 }
 
@@ -32,6 +33,21 @@ TEST_CASE("hang: clients that reset their connections, or arrive during a look",
 TEST_CASE("hang: the queue of a busy server may stay full, or grow", "[execd]") {
   CHECK_FALSE(hangs_after({{2, 2, {1, 2}}, {2, 2, {2, 3}}, {2, 2, {3, 4}}, {2, 2, {5, 6}}}));
   CHECK_FALSE(hangs_after({{1, 1, {1}}, {2, 2, {2, 3}}, {3, 3, {3, 4, 5}}, {4, 4, {4, 5, 6, 7}}}));
+}
+
+TEST_CASE("hang: a restart is due 10 s after the report, and after the last sign of work", "[execd]") {
+  HangTally tally;
+  const auto look = [&](Stall stall) { tally.take({1, 1, {7}}, [=](bool) { return stall; }); };
+  const auto looks_until_overdue = [&] {
+    int looks = 0;
+    for (; !tally.is_overdue() && looks < 100; ++looks) look(Stall::still);
+    return looks;
+  };
+  while (!tally.hangs()) look(Stall::still);
+  CHECK(looks_until_overdue() == 5);
+  for (int i = 0; i < 100; ++i) look(Stall::busy);
+  CHECK(tally.hangs());
+  CHECK(looks_until_overdue() == 6);
 }
 
 }  // namespace duet::execd
