@@ -14,6 +14,7 @@
 #include "cli/change/waiting/wait.hpp"
 #include "cli/render/preview.hpp"
 #include "cli/render/result_json.hpp"
+#include "cli/shell/waiting.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
@@ -165,6 +166,26 @@ std::optional<ConfigPosition> basis_of(const Change& change, const ClusterView& 
   return view.committed.position;
 }
 
+std::vector<NodeId> staying_nodes(const ClusterView& view) {
+  std::vector<NodeId> nodes = view.state.joined();
+  std::erase_if(nodes, [&](NodeId node) { return view.state.node(node).leaving; });
+  return nodes;
+}
+
+/// Only a rival's claim holds the command up. A node must be able to stop although its duetd takes no request.
+Outcome<void> await_claim(Shell& shell, const Invocation& call, NodeId node) {
+  AdminRequest request;
+  request.command = call.typed;
+  request.body = ClusterAction{ClaimLeave{node}};
+  Error rival;
+  for (Waiting wait{shell, 2 * ClaimLeave::lease, 250ms}; wait.again();) {
+    const auto reply = shell.change(request, {.timeout = 5s, .progress = {}});
+    if (!reply || !reply->error || reply->error->code != Errc::busy) return {};
+    rival = *reply->error;
+  }
+  return judge(shell, call, {{Check::outage, Weight::outage, {.id = "E20", .what = rival.what}}});
+}
+
 }  // namespace
 
 Outcome<AdminReply> send_change(Shell& shell, const Invocation& call,
@@ -296,6 +317,24 @@ Outcome<std::optional<Approval>> approve_exit(Shell& shell, const Invocation& ca
   if (nodes->empty()) return std::nullopt;
   (is_forced ? proposal.lost : proposal.leaving) = std::move(*nodes);
   return approve(shell, call, proposal).transform([](Approval approval) { return std::optional{std::move(approval)}; });
+}
+
+Outcome<void> claim_exit(Shell& shell, const Invocation& call, const ControlNodes& which,
+                         std::optional<Approval>& approval) {
+  for (int attempt = 1; approval && attempt <= attempts_max; ++attempt) {
+    const ClusterView& before = approval->before;
+    const auto nodes = find_nodes(before, which.names, which.all);
+    if (!nodes || nodes->size() != 1 || staying_nodes(before).size() < 2 || before.state.level < leave_claim_minor)
+      break;
+    if (auto claimed = await_claim(shell, call, nodes->front()); !claimed) return claimed;
+    shell.forget_view();
+    const auto view = shell.view();
+    if (!view || (staying_nodes(**view).size() == 2 && (*view)->effective == before.effective)) break;
+    auto renewed = approve_exit(shell, call, which);
+    if (!renewed) return std::unexpected(renewed.error());
+    approval = std::move(*renewed);
+  }
+  return {};
 }
 
 Goal goal_of_node(const ClusterView& view, const std::vector<NodeId>& nodes) {

@@ -47,6 +47,10 @@ struct Approval {
 /// approve() for nodes that stop, are destroyed, or are killed or fenced. Absent if there is nothing to examine.
 [[nodiscard]] Outcome<std::optional<Approval>> approve_exit(Shell& shell, const Invocation& call,
                                                             const ControlNodes& which);
+/// The last step before one node is stopped or destroyed: waits for a command that is about to stop the other node,
+/// and renews `approval` if a node or the configuration has changed since it was given.
+[[nodiscard]] Outcome<void> claim_exit(Shell& shell, const Invocation& call, const ControlNodes& which,
+                                       std::optional<Approval>& approval);
 
 /// The goal of a standby or leave. For one node it names all resources, because all may move.
 [[nodiscard]] Goal goal_of_node(const ClusterView& view, const std::vector<NodeId>& nodes);

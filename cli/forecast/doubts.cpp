@@ -116,7 +116,8 @@ class Doubts {
       if (!file.name.empty() && serves_through(after_, step.resource, file.resource))
         add(fmt::format("the file {} of {} differs between the nodes", file.name, file.resource));
     }
-    // The new node meets the machine that has taken the address too, and its agent may refuse to start beside that.
+    if (step.fails) return;
+    // The new node meets the machine that has taken the address too, even if the agent is not known to mind that.
     for (const NodeId node : nodes) {
       for (const ServiceNote& conflict : now_.state.node(node).fitness.addresses.conflicts) {
         if (conflict.resource == step.resource)

@@ -6,12 +6,14 @@
 #include <algorithm>
 
 #include "cli/forecast/parts.hpp"
+#include "core/admin/admin.hpp"
 #include "core/base/escape.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/maintenance.hpp"
 #include "core/model/members.hpp"
 #include "core/model/operating_state.hpp"
 #include "core/model/ties.hpp"
@@ -96,6 +98,26 @@ std::vector<Loss> bound_to_taken_node(const ClusterView& now, const ClusterView&
         });
   });
   return losses;
+}
+
+/// If the change ends a maintenance that has held a standby back: what that standby has asked to stop.
+std::vector<Loss> bound_to_held_standby(const ClusterView& now, const ClusterView& end, std::vector<Loss> losses) {
+  for (const Node& node : now.effective.nodes) {
+    const auto is_held = [&](const Loss& loss) {
+      return is_left_alone(now.effective, cluster_options(now.effective), loss.id, node.id) &&
+             std::ranges::contains(serving_nodes(now, loss.id), node.id);
+    };
+    if (!node_options(node).standby || std::ranges::none_of(losses, is_held)) continue;
+    if (end.effective.locations != now.effective.locations || end.effective.rules != now.effective.rules) break;
+    ClusterView released = end;  // as if the maintenance had ended before the standby
+    released.state = state_after_commit(now.effective, end.effective, now.state);
+    for (Node& one : released.effective.nodes) {
+      if (one.id == node.id) one.attributes.erase("standby");
+    }
+    std::erase_if(losses, [&](const Loss& loss) { return end.effective.primitive(loss.id) == nullptr; });
+    return bound_to_taken_node(released, end, std::move(losses));
+  }
+  return {};
 }
 
 /// The cluster if the command only stopped these, and turned fencing off if it does that.
@@ -233,6 +255,7 @@ void add_outages(const ClusterView& now, const Proposal& proposal, const Obstacl
   if (!others.empty()) {
     const bool asks_all = proposal.asks == Asks::everything;
     std::ranges::copy(bound_to_taken_node(now, outlook.end, others), std::back_inserter(asked));
+    const std::vector<Loss> held = bound_to_held_standby(now, outlook.end, others);
     const Outlook meant =
         asks_all ? play(now, proposal, {}) : play(now, only_stopping(before, after, asked), obstacles);
     const bool has_node =
@@ -241,7 +264,7 @@ void add_outages(const ClusterView& now, const Proposal& proposal, const Obstacl
     const Plan present = plan_of(now);
     std::set<std::pair<ObjectId, bool>> told;
     for (const Loss& loss : others) {
-      const bool is_meant = is_down(now, meant, loss);
+      const bool is_meant = is_down(now, meant, loss) || std::ranges::contains(held, loss.id, &Loss::id);
       if (is_meant) excused.insert(loss.id);
       if ((is_meant && asks_all) || !told.emplace(outermost(before, loss.id), is_meant).second) continue;
       const bool is_open =

@@ -9,11 +9,14 @@
 
 #include "cli/forecast/parts.hpp"
 #include "core/admin/admin.hpp"
+#include "core/agentapi/ocf_agent.hpp"
+#include "core/base/ip_address.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/shared_ports.hpp"
 #include "core/health/status_model.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/move.hpp"
+#include "core/model/own_address.hpp"
 #include "core/model/readiness.hpp"
 #include "core/model/ties.hpp"
 
@@ -78,6 +81,42 @@ void add_reported(const ClusterView& now, const Proposal& proposal, Obstacles& o
   }
 }
 
+std::optional<net::IpAddress> floating_address(const Primitive& primitive) {
+  const char* const name = primitive.agent.address_parameter();
+  if (name == nullptr || !primitive.parameters.contains(name)) return std::nullopt;
+  const auto address = net::IpAddress::parse(primitive.parameters.at(name));
+  return address ? std::optional{*address} : std::nullopt;
+}
+
+/// Duet's agent asks the network first. With the others only the kernel does, and only for IPv6.
+bool starts_only_if_unused(const Primitive& address, const net::IpAddress& ip) {
+  const auto is_on = [&](const char* name, bool otherwise) {
+    const auto given = address.parameters.find(name);
+    return given == address.parameters.end() ? otherwise : parse_ocf_boolean(given->second).value_or(otherwise);
+  };
+  if (is_own_address(address.agent) && is_on("duplicate_check", true)) return true;
+  return ip.family() == net::Family::ipv6 && !is_on("nodad", false);
+}
+
+/// An address that another machine has taken goes on running, but once it is stopped it starts on neither node.
+void add_conflicts(const ClusterView& now, const Proposal& proposal, Obstacles& obstacles) {
+  for (const NodeId holder : now.state.joined()) {
+    for (const ServiceNote& conflict : now.state.node(holder).fitness.addresses.conflicts) {
+      const Primitive* contested = now.effective.primitive(conflict.resource);
+      const auto address = contested == nullptr ? std::nullopt : floating_address(*contested);
+      if (!address) continue;
+      const ClusterConfig after = proposal.then.value_or(edited(now.effective, proposal));
+      for (const Primitive& one : after.primitives) {
+        if (floating_address(one) != address || !starts_only_if_unused(one, *address)) continue;
+        for (const Node& node : after.nodes) {
+          const std::string text = fmt::format("{} would not start on {}: {}", one.id, node.name, conflict.text);
+          obstacles.try_emplace({one.id, node.id}, Obstacle{Check::readiness, text});
+        }
+      }
+    }
+  }
+}
+
 /// Adds the starts that would find their port taken by another resource. False if there is none.
 bool add_taken_ports(const ClusterView& now, const Outlook& outlook, Obstacles& obstacles) {
   const SharedPorts ports{
@@ -115,6 +154,7 @@ Outlook play(const ClusterView& now, const Proposal& proposal, const Obstacles& 
 
 Outlook foresee(const ClusterView& now, const Proposal& proposal, Obstacles obstacles, Objections found) {
   if (now.state.joined().size() == 2) add_reported(now, proposal, obstacles);  // a node alone renews no report
+  add_conflicts(now, proposal, obstacles);
   Outlook outlook = play(now, proposal, obstacles);
   if (add_taken_ports(now, outlook, obstacles)) outlook = play(now, proposal, obstacles);
   add_outages(now, proposal, obstacles, outlook);

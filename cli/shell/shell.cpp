@@ -216,7 +216,7 @@ Outcome<AdminReply> Shell::change(AdminRequest request, const CallOptions& optio
   if (action == nullptr) {
     request.confirm_within = confirm_within;
   } else if (confirm_within && !std::holds_alternative<TryDevice>(*action) &&
-             !std::holds_alternative<AskPowerState>(*action) &&
+             !std::holds_alternative<AskPowerState>(*action) && !std::holds_alternative<ClaimLeave>(*action) &&
              !std::holds_alternative<RenewReadiness>(*action)) {  // these change nothing
     return cannot_be_taken_back();
   }

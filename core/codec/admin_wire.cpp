@@ -70,6 +70,10 @@ DUET_MESSAGE(AskPowerState) {
   DUET_FIELD(target);
 }
 
+DUET_MESSAGE(ClaimLeave) {
+  DUET_FIELD(node);
+}
+
 DUET_MESSAGE(ClusterAction) {
   one_of<pass>(check, wire, value, "", "an action that is known here", DUET_CASE(move_resource, MoveResource),
                DUET_CASE(cleanup_resource, CleanupResource), DUET_CASE(fence_node, FenceNode),
@@ -77,7 +81,7 @@ DUET_MESSAGE(ClusterAction) {
                DUET_CASE(try_device, TryDevice), DUET_CASE(stop_fencing, StopFencing),
                DUET_CASE(give_up_branch, GiveUpBranch), DUET_CASE(write_attribute, WriteAttribute),
                DUET_CASE(renew_readiness, RenewReadiness), DUET_CASE(fence_for_dlm, FenceForDlm),
-               DUET_CASE(ask_power_state, AskPowerState));
+               DUET_CASE(ask_power_state, AskPowerState), DUET_CASE(claim_leave, ClaimLeave));
 }
 
 DUET_MESSAGE_AS(ConfigEdits, std::vector<duet::ConfigEdit>) {

@@ -180,10 +180,16 @@ struct AskPowerState {
   static constexpr Duration limit = 15s;  ///< for all devices together
   NodeId target;
 };
+/// A command is about to stop the cluster on `node`. Of two claims for different nodes, the one that the stream
+/// delivers later gets Errc::busy, until the first node is leaving or the lease has passed.
+struct ClaimLeave {
+  static constexpr Duration lease = 15s;  ///< far more than the order needs on its way through systemd
+  NodeId node;
+};
 
 using ClusterAction =
     std::variant<MoveResource, CleanupResource, FenceNode, ConfirmFenced, ClearFenceHistory, TryDevice, StopFencing,
-                 GiveUpBranch, WriteAttribute, RenewReadiness, FenceForDlm, AskPowerState>;
+                 GiveUpBranch, WriteAttribute, RenewReadiness, FenceForDlm, AskPowerState, ClaimLeave>;
 
 /// On a configuration that waits to be confirmed. It is a commit: with `keep` of the edits of its request, which may be
 /// none; with `take_back` of what was there before.

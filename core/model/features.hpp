@@ -20,6 +20,8 @@ inline constexpr std::string_view oldest_release = "0.5.0";
 
 /// From this minor on, a coordinator fences no node for the recovery of a hung server.
 inline constexpr std::uint16_t hang_recovery_minor = 7;
+/// From this minor on, a node knows ClaimLeave.
+inline constexpr std::uint16_t leave_claim_minor = 7;
 
 /// A setting that is newer than the floor. It is refused until both nodes know it, and then bars an older node's join.
 struct FeatureInfo {

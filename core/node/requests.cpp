@@ -114,12 +114,15 @@ std::optional<Error> RequestHandler::action_refusal(const ClusterAction& action)
                                           : cover_fix(config, target->id)};
     }
   }
+  if (std::holds_alternative<ClaimLeave>(action) && state_.level < leave_claim_minor)
+    return Error{Errc::refused, "the other node runs an older version"};
   return channel_.can_send() ? std::nullopt : std::optional{no_corosync()};
 }
 
 void RequestHandler::apply(StateWriter& writer, NodeId origin, const Propose& proposal, const ClusterAction& action) {
-  // A renewal changes nothing, and the request that follows it has the same words.
-  if (!std::holds_alternative<RenewReadiness>(action)) events_.request(config_.committed(), origin, proposal.body);
+  // These change nothing, and what follows them has an event of its own.
+  if (!std::holds_alternative<RenewReadiness>(action) && !std::holds_alternative<ClaimLeave>(action))
+    events_.request(config_.committed(), origin, proposal.body);
   if (const auto* fence = std::get_if<FenceNode>(&action)) return order_fencing(origin, proposal.request, *fence);
   AdminReply reply = new_reply();
   if (const auto* wanted = std::get_if<MoveResource>(&action)) {
@@ -128,6 +131,8 @@ void RequestHandler::apply(StateWriter& writer, NodeId origin, const Propose& pr
     reply.error = clean_up(writer, *cleanup);
   } else if (const auto* clear = std::get_if<ClearFenceHistory>(&action)) {
     history_.clear(clear->target);
+  } else if (const auto* claim = std::get_if<ClaimLeave>(&action)) {
+    reply.error = claim_leave(claim->node);
   }
   if (origin == self()) requests_.finish(proposal.request, std::move(reply));
 }
@@ -154,6 +159,16 @@ std::optional<Error> RequestHandler::clean_up(StateWriter& writer, const Cleanup
   if (request.id && primitives_of(config, *request.id).empty()) return does_not_exist(*request.id);
   if (!request.id && request.refresh && request.node.value_or(self()) == self()) resources_.forget_orphans();
   writer.clean_up(config, request);
+  return std::nullopt;
+}
+
+std::optional<Error> RequestHandler::claim_leave(NodeId node) {
+  if (leave_claim_ && leave_claim_->node != node && now() < leave_claim_->until) {
+    const NodeState& first = state_.node(leave_claim_->node);
+    if (first.membership == Membership::joined && !first.leaving && first.incarnation == leave_claim_->incarnation)
+      return Error{Errc::busy, fmt::format("another command is about to stop {}", name_of(leave_claim_->node))};
+  }
+  leave_claim_ = LeaveClaim{node, state_.node(node).incarnation, now() + ClaimLeave::lease};
   return std::nullopt;
 }
 

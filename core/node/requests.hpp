@@ -39,6 +39,7 @@ class RequestHandler : public Component {
   void order_fencing(NodeId origin, std::uint64_t number, const FenceNode& fence);
   [[nodiscard]] std::optional<Error> move(StateWriter& writer, const MoveResource& request);
   [[nodiscard]] std::optional<Error> clean_up(StateWriter& writer, const CleanupResource& request);
+  [[nodiscard]] std::optional<Error> claim_leave(NodeId node);
 
   Fencer& fencer_;
   RequestTable& requests_;
@@ -49,6 +50,13 @@ class RequestHandler : public Component {
   DeviceTester& trials_;
   FenceHistory& history_;
   EmergencyCommands& emergency_;
+  struct LeaveClaim {
+    NodeId node;
+    Incarnation incarnation;
+    Instant until;
+  };
+  /// Not in the shared state, because it expires by this node's clock and decides nothing about resources.
+  std::optional<LeaveClaim> leave_claim_;
 };
 
 }  // namespace duet::node

@@ -151,8 +151,9 @@ void IpcService::serve(Caller caller, AdminRequest request) {
     const std::string who = fmt::format("{} (uid {}): ", request.author, peer->uid);
     log::audit_quoting({who + driver_.public_text().command(request.command), who + request.command});
   }
-  // The question before a confirmation has the words of that command, and must not be logged as its success.
-  const bool dry_run = request.dry_run || std::get_if<AskPowerState>(action) != nullptr;
+  // What precedes a confirmation or a stop has the words of that command, and must not be logged as its success.
+  const bool dry_run =
+      request.dry_run || std::get_if<AskPowerState>(action) != nullptr || std::get_if<ClaimLeave>(action) != nullptr;
   asked_.emplace(client, Asked{caller, request.author, request.command, audited, dry_run});
   if (driver_.ask(client, std::move(request))) return;
   asked_.erase(client);

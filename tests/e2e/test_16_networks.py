@@ -31,7 +31,7 @@ def _third_machine(c, *addresses):
 
 
 def test_third_machine_is_a_warning(c):
-    """The other node's health names a machine that takes a running address, and nothing stops.
+    """The other node's health names a machine that takes a running address, and no command may restart it.
 
     When that machine is gone, the warning ends, and the neighbours learn the right holder again.
     """
@@ -44,6 +44,9 @@ def test_third_machine_is_a_warning(c):
             text = f"{address} is also in use by {THIRD}"
             c.wait(lambda: text in str(c.status("server4")["health"]), 45, text, 1)
         expect(c.status()["health"]["state"] == "warning", c.text_status("server1"))
+        for words in ("node standby server1", "cluster stop", "resource move hagroup server4", "resource restart six",
+                      "resource update six arp_count=2"):
+            c.guarded(words, "would not start on server")
         for address in (VIP, "fd77::100"):
             c.lab.host(["ip", "neighbour", "replace", address, "lladdr", THIRD, "dev", BRIDGE, "nud", "stale"])
     c.wait_settled(45)

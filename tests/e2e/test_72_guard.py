@@ -118,6 +118,32 @@ def test_two_standbys_at_once(c):
         _wait_page(c)
 
 
+def test_two_stops_at_once(c):
+    """Each node stops its cluster services at the same moment. One command is refused, and the service goes on."""
+    c.ready("server1")
+    c.pair()
+    for _ in range(3):
+        c.ready("server1")
+        with ThreadPoolExecutor() as pool:
+            done = list(pool.map(lambda name: c.duet(name, "cluster stop", check=False), c.nodes))
+        expect(sorted(one.returncode for one in done) == [0, 107], str(done))
+        _wait_page(c)
+        c.duet("server1", "cluster start --all --wait=60")
+
+
+def test_standby_of_all_in_maintenance(c):
+    """The end of the maintenance stops the service, as --all has asked. Two single standbys have not asked for it."""
+    c.ready("server1")
+    for words in ("property set maintenance-mode=true", "node standby server1", "node standby server4"):
+        c.duet("server1", words)
+    with _unharmed(c):
+        c.guarded("property unset maintenance-mode", "would stop")
+    for words in ("node unstandby server4", "node standby --all", "property unset maintenance-mode --wait=30"):
+        c.duet("server1", words)
+    expect(not c.runs_haproxy("server1"), "haproxy still runs")
+    c.duet("server1", "node unstandby --all --wait=30")
+
+
 def test_standby_wait_tells_of_a_failed_stop(c):
     """A resource stays active on the node, so --wait fails, also when the standby is repeated."""
     c.ready("server1")

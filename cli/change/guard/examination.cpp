@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 
 #include "cli/change/checks/check_trial.hpp"
 #include "cli/change/checks/start_obstacles.hpp"
@@ -15,6 +16,7 @@
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/split.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/ties.hpp"
 
@@ -145,6 +147,24 @@ void examine_settings(Shell& shell, const Invocation& call, const ClusterView& n
   }
 }
 
+bool has_only_standby_nodes(const ClusterConfig& config) {
+  return std::ranges::all_of(config.nodes, [](const Node& node) { return node_options(node).standby; });
+}
+
+/// Whether one command has put all nodes in standby, and none has left it since. Two standbys of one node each give
+/// the same configuration but do not ask to stop anything, so only the history tells.
+bool has_asked_for_standby_of_all(Shell& shell) {
+  constexpr std::uint32_t commits_of_a_maintenance = 100;
+  const HistoryReply history = shell.history(commits_of_a_maintenance).value_or(HistoryReply{});
+  for (const HistoryItem& commit : history.items | std::views::reverse) {
+    if (!has_only_standby_nodes(commit.config)) return false;
+    const std::vector<std::string> words = split_at_blanks(commit.command);
+    const auto says = [&](const std::string& word) { return std::ranges::contains(words, word); };
+    if (says("standby") && (says("--all") || std::ranges::all_of(commit.config.nodes, says, &Node::name))) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 bool renew_readiness(Shell& shell, const Invocation& call, Duration limit) {
@@ -185,6 +205,13 @@ Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& p
     if (view) outlook = foresee(**view, proposal);
   };
   const bool is_refused = std::ranges::count(outlook.objections, Weight::outage, &Objection::weight) > 0;
+  // A maintenance has held that standby back, and the command that ends it only carries it out.
+  if (is_refused && proposal.asks != Asks::everything && has_only_standby_nodes((*view)->effective) &&
+      has_only_standby_nodes(outlook.end.effective) && has_asked_for_standby_of_all(shell)) {
+    Proposal asked = proposal;
+    asked.asks = Asks::everything;
+    return examine(shell, call, asked);
+  }
   if (is_refused && (*view)->state.joined().size() < 2) {
     await_peer(shell);
     look_again();

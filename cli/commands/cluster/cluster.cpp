@@ -170,7 +170,7 @@ Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
   auto which = which_nodes(shell, call, ClusterVerb::stop);
   if (!which) return std::unexpected(which.error());
   if (auto good = judge(shell, call, check_dlm_stops(shell, *which)); !good) return std::unexpected(good.error());
-  const auto approval = approve_exit(shell, call, *which);
+  auto approval = approve_exit(shell, call, *which);
   if (!approval) return std::unexpected(approval.error());
   const auto preview = [&](std::string_view would) {
     return *approval ? preview_text((*approval)->before, (*approval)->outlook, would) : "";
@@ -178,6 +178,7 @@ Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
   if (call.has("dry-run"))
     return only_shown(shell,
                       fmt::format("{}Stop duetd and corosync on {}\n", preview("would"), names_text(shell, *which)));
+  if (auto good = claim_exit(shell, call, *which, *approval); !good) return std::unexpected(good.error());
   shell.note(preview("will"));
   StepNotes steps{shell};
   auto result = order(shell, *which, [&] { steps.look(); });
@@ -209,7 +210,8 @@ Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
   auto which = which_nodes(shell, call, ClusterVerb::destroy);
   if (!which) return std::unexpected(which.error());
   if (auto good = judge(shell, call, check_dlm_stops(shell, *which)); !good) return std::unexpected(good.error());
-  if (auto good = approve_exit(shell, call, *which); !good) return std::unexpected(good.error());
+  auto approval = approve_exit(shell, call, *which);
+  if (!approval) return std::unexpected(approval.error());
   const std::string names = names_text(shell, *which);
   const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", names);
   if (which->all || !has_nothing_to_lose(shell)) {
@@ -218,6 +220,7 @@ Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
   if (call.has("dry-run")) {
     return only_shown(shell, fmt::format("Stop the cluster and remove its configuration on {}\n", names));
   }
+  if (auto good = claim_exit(shell, call, *which, *approval); !good) return std::unexpected(good.error());
   return carry_out(shell, std::move(*which));
 }
 

@@ -73,13 +73,15 @@ Outcome<Exit> node_remove(Shell& shell, const Invocation& call) {
   }
   const ControlNodes removal{ClusterVerb::destroy, {name}, false};
   if (auto good = judge(shell, call, check_dlm_stops(shell, removal)); !good) return std::unexpected(good.error());
-  if (auto good = approve_exit(shell, call, removal); !good) return std::unexpected(good.error());
+  auto approval = approve_exit(shell, call, removal);
+  if (!approval) return std::unexpected(approval.error());
   const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", name);
   if (auto sure = confirm(shell, call, what, name); !sure) return std::unexpected(sure.error());
   if (call.has("dry-run")) {
     return only_shown(shell,
                       fmt::format("Stop the cluster on {0}, remove its configuration there, forget {0}\n", name));
   }
+  if (auto good = claim_exit(shell, call, removal, *approval); !good) return std::unexpected(good.error());
   auto gone = order(shell, removal);
   if (!gone) {
     Failure why = gone.error();

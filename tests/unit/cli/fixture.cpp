@@ -54,6 +54,7 @@ class FakeConnection final : public Connection {
         return reply;
       }
       if (std::holds_alternative<AskPowerState>(*action)) return daemon_.power_state;
+      if (std::holds_alternative<ClaimLeave>(*action)) return daemon_.claim_leave(daemon_.view);
     }
     if (request.stops_first) return AdminReply{daemon_.refuse_in_advance, {}, {}, {}};
     daemon_.requests.push_back(request);

@@ -34,6 +34,8 @@ struct FakeDaemon {
   ClusterView view;
   HistoryReply history;
   EventsReply events;
+  /// Answers ClaimLeave, which is not in `requests`.
+  std::function<AdminReply(ClusterView&)> claim_leave = [](ClusterView&) { return AdminReply{}; };
   std::vector<AdminRequest> requests;
   std::optional<Error> refuse;             ///< answer of every change
   std::optional<Error> refuse_in_advance;  ///< answer of the check before a stop, which is not in `requests`

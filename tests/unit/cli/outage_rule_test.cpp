@@ -170,6 +170,71 @@ TEST_CASE_METHOD(RuledPair, "rule: the end of maintenance is examined", "[cli][r
   check_refused("property set maintenance-mode=false", "hagroup would be left down");
 }
 
+TEST_CASE_METHOD(RuledPair, "rule: the end of maintenance carries out what a standby has asked for", "[cli][rule]") {
+  const auto record = [this](const std::string& line) {
+    commit(line);
+    history.items.push_back({view.committed.position, "", "", view.committed.command, 0, view.effective});
+  };
+  const auto [begin, end] = GENERATE(
+      table<std::string, std::string>({{"property set maintenance-mode=true", "property unset maintenance-mode"},
+                                       {"node maintenance server1", "node unmaintenance server1"},
+                                       {"resource unmanage hagroup", "resource manage hagroup"}}));
+  record(begin);
+  SECTION("all nodes") {
+    record(GENERATE("node standby --all", "node standby server4 server1"));
+    record("resource meta haproxy priority=1");
+    commit(end);
+  }
+  SECTION("the only node that the service's own constraint allows") {
+    record("constraint location hagroup avoids server4");
+    record("node standby server1");
+    commit(end);
+  }
+  SECTION("one node after the other asks for nothing") {
+    for (const std::string words : {"standby --all", "unstandby --all", "standby server1", "standby server4"})
+      record("node " + words);
+    check_refused(end, "VIP would stop");
+  }
+}
+
+TEST_CASE_METHOD(RuledPair, "rule: an address that another machine has taken would not start again", "[cli][rule]") {
+  Primitive& address = view.effective.primitives.front();
+  address.agent.provider = "duet";
+  view.state.nodes[server1].fitness.addresses.conflicts = {{"VIP", "it is also in use"}};
+  SECTION("whatever stops it is refused") {
+    for (const std::string line : {"node standby server1", "cluster stop server1", "resource move hagroup server4",
+                                   "resource ban hagroup", "resource restart VIP", "resource update VIP arp_count=2"})
+      check_refused(line, "hagroup would be left down: VIP would not start on server");
+  }
+  SECTION("the rest passes") {
+    for (const std::string line :
+         {"node standby server4", "resource restart haproxy", "resource disable hagroup",
+          "resource update VIP ip=192.168.122.77", "resource update VIP duplicate_check=false"})
+      CHECK_THAT(run(line + " --dry-run").err, !Contains("left down"));
+  }
+  SECTION("another agent minds it only with IPv6") {
+    address.agent.provider = "heartbeat";
+    commit("node standby server1 --dry-run");
+    address.parameters["ip"] = "fd00::1";
+    check_refused("node standby server1", "VIP would not start on server4");
+  }
+}
+
+TEST_CASE_METHOD(RuledPair, "rule: a stop that the other node's has overtaken is examined again", "[cli][rule]") {
+  int claims = 0;
+  claim_leave = [&](ClusterView& now) {
+    AdminReply reply;
+    if (++claims < 3) reply.error = Error{Errc::busy, "another command is about to stop server4"};
+    now.state.nodes[server4].leaving = !reply.error;
+    return reply;
+  };
+  const Printed refused = run(GENERATE("cluster stop server1", "cluster destroy --yes"));
+  CHECK(refused.code == 107);
+  CHECK_THAT(refused.err, Contains("VIP would stop"));
+  CHECK(
+      std::ranges::none_of(admind.requests, [](const auto& one) { return std::holds_alternative<ControlNodes>(one); }));
+}
+
 TEST_CASE_METHOD(RuledPair, "rule: maintenance may hold back a service that has not started yet", "[cli][rule]") {
   for (const char* id : {"VIP", "haproxy"}) stop_everywhere(view, id);
   commit(GENERATE("property set maintenance-mode=true", "resource unmanage hagroup"));

@@ -24,6 +24,7 @@ TEST_CASE("admin wire: a fixed action of each kind comes back as it was", "[code
       RenewReadiness{},
       FenceForDlm{NodeId{2}},
       AskPowerState{NodeId{2}},
+      ClaimLeave{NodeId{2}},
       TryDevice{{"vmfence", "fence_xvm", {{"port", "x"}}, {}, {}}},
   };
   for (const ClusterAction& action : actions) {

@@ -111,6 +111,7 @@ DUET_FIELDS(FenceNode, 2);
 DUET_FIELDS(ConfirmFenced, 1);
 DUET_FIELDS(FenceForDlm, 1);
 DUET_FIELDS(AskPowerState, 1);
+DUET_FIELDS(ClaimLeave, 1);
 DUET_FIELDS(ClearFenceHistory, 1);
 DUET_FIELDS(StopFencing, 2);
 DUET_FIELDS(AdminRequest, 10);

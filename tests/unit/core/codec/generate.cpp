@@ -431,6 +431,8 @@ ClusterAction Generator::action(std::size_t index) {
       return FenceForDlm{node()};
     case 11:
       return AskPowerState{node()};
+    case 12:
+      return ClaimLeave{node()};
     default:
       return TryDevice{listed<FenceDevice>()};
   }

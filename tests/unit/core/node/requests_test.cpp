@@ -265,3 +265,19 @@ TEST_CASE("requests: a change that an earlier boot asked for answers nobody of t
   REQUIRE_FALSE(pair.state(n1).prepared);  // committed, while n4 still lives
   CHECK_FALSE(pair.node(n1).answers.contains(client));
 }
+
+TEST_CASE("requests: the claim of a leave holds up the other node's, until it expires or its node leaves", "[node]") {
+  Serving pair;
+  REQUIRE_FALSE(pair.act(n1, ClaimLeave{n1}).error);
+  for (const NodeId asker : {n1, n4}) {
+    CHECK(pair.act(asker, ClaimLeave{n4}).error.value_or(Error{}).code == Errc::busy);
+    CHECK_FALSE(pair.act(asker, ClaimLeave{n1}).error);
+  }
+  if (GENERATE(false, true)) {
+    pair.advance(ClaimLeave::lease);
+  } else {
+    pair.step(n1, StopWanted{});
+    pair.advance(1s);
+  }
+  CHECK_FALSE(pair.act(n4, ClaimLeave{n4}).error);
+}
