@@ -8,6 +8,7 @@
 #include <functional>
 
 #include "cli/change/declared/rivals.hpp"
+#include "cli/formats/config_text.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/limits.hpp"
