@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// See power_state.hpp. The lists are those of fence-agents 4.12.
+// See power_state.hpp. The lists are those of fence-agents 4.12, and of its main branch of December 2026.
 #include "core/model/power_state.hpp"
 
 #include <algorithm>
@@ -15,15 +15,16 @@ namespace {
 
 /// These agents never report an error or unknown state as "off". The names after fence_ipmilan are its aliases.
 constexpr auto exact_off_agents = std::to_array<std::string_view>(
-    {"fence_aws", "fence_gce", "fence_openstack", "fence_pve", "fence_redfish", "fence_ipmilan", "fence_ipmilanplus",
-     "fence_idrac", "fence_ilo3", "fence_ilo4", "fence_ilo5", "fence_imm"});
+    {"fence_gce", "fence_openstack", "fence_pve", "fence_redfish", "fence_ipmilan", "fence_ipmilanplus", "fence_idrac",
+     "fence_ilo3", "fence_ilo4", "fence_ilo5", "fence_imm"});
 
+/// After 4.17, fence_aws says "off" for an instance that is still stopping, and for one that it does not find.
 constexpr auto false_off_agents = std::to_array<std::string_view>(
-    {"fence_amt",           "fence_apc_snmp", "fence_cisco_ucs",    "fence_crosslink",   "fence_emerson",
-     "fence_ibmblade",      "fence_ibmz",     "fence_ilo3_ssh",     "fence_ilo4_ssh",    "fence_ilo5_ssh",
-     "fence_ilo_mp",        "fence_ilo_ssh",  "fence_intelmodular", "fence_ipdu",        "fence_lpar",
-     "fence_rhevm",         "fence_skalar",   "fence_virsh",        "fence_vmware_rest", "fence_vmware_soap",
-     "fence_vmware_vcloud", "fence_zvmip"});
+    {"fence_amt",         "fence_apc_snmp",      "fence_aws",     "fence_cisco_ucs",    "fence_crosslink",
+     "fence_emerson",     "fence_ibmblade",      "fence_ibmz",    "fence_ilo3_ssh",     "fence_ilo4_ssh",
+     "fence_ilo5_ssh",    "fence_ilo_mp",        "fence_ilo_ssh", "fence_intelmodular", "fence_ipdu",
+     "fence_lpar",        "fence_rhevm",         "fence_skalar",  "fence_virsh",        "fence_vmware_rest",
+     "fence_vmware_soap", "fence_vmware_vcloud", "fence_zvmip"});
 
 }  // namespace
 

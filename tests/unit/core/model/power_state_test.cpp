@@ -7,11 +7,17 @@
 namespace duet {
 
 TEST_CASE("power state: a parameter can make an exact agent inexact", "[model]") {
-  FenceDevice device{"cloud", "fence_aws", {{"missing_as_off", "0"}}, {}, {}};
+  FenceDevice device{"cloud", "fence_gce", {{"missing_as_off", "0"}}, {}, {}};
   CHECK(known_off_trust(device) == OffTrust::full);
   device.parameters["missing_as_off"] = GENERATE("1", "yes", "perhaps");
   CHECK(known_off_trust(device) == OffTrust::none);
   CHECK(source_of_false_off(device) == "missing_as_off");
+}
+
+TEST_CASE("power state: fence_aws is not exact, because an instance that is stopping still runs", "[model]") {
+  const FenceDevice device{"cloud", "fence_aws", {}, {}, {}};
+  CHECK(known_off_trust(device) == OffTrust::none);
+  CHECK(source_of_false_off(device) == "fence_aws");
 }
 
 TEST_CASE("power state: fence_virt is exact only when duet-virtd has seen the machine end", "[model]") {
