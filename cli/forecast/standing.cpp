@@ -88,6 +88,13 @@ bool awaits_first_check(const ClusterView& view, const Plan& plan, const Goal& g
          !forecast({view.effective, view.state, view.quorate, {}}, 1).settled;
 }
 
+/// A move outlasts a restart of duetd on its target.
+bool awaits_target(const ClusterView& view, const Goal& goal, const ObjectId& id) {
+  const auto resource = view.state.resources.find(id);
+  return goal.target && resource != view.state.resources.end() && resource->second.preferred == goal.target &&
+         view.state.node(*goal.target).membership != Membership::joined;
+}
+
 }  // namespace
 
 bool awaits_steps_of(const Goal& goal, const ObjectId& id) {
@@ -107,7 +114,7 @@ Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
   }
   if (busy(view, plan, goal) || awaits_first_check(view, plan, goal)) return {Progress::working, ""};
   if (not_yet.empty()) return {Progress::reached, ""};
-  if (clones_are_changing(view, plan)) return {Progress::working, ""};
+  if (clones_are_changing(view, plan) || awaits_target(view, goal, not_yet)) return {Progress::working, ""};
   std::string why = stopped_reason(view, plan, not_yet);
   // That it is disabled is why it should stop, not why it did not.
   if (const std::string lost = lost_node_clause(view);

@@ -77,7 +77,8 @@ void look_where_idle(const ClusterState& state, ResourceState& resource) {
   }
 }
 
-/// A move to a node that has gone is over: it would take place when the node is back, unexpectedly.
+/// A move to a node that has gone is over: it would take place when the node is back, unexpectedly. A node whose
+/// duetd is only being replaced has not gone.
 void give_up_moves(ClusterState& state, NodeId target) {
   for (auto& [id, resource] : state.resources) {
     if (resource.preferred == target) resource.preferred.reset();
@@ -200,7 +201,7 @@ void mark_lost(ClusterState& state, NodeId node, bool node_down, std::string why
   lost.joined_at = 0;
   lost.in_corosync = !node_down;  // of a machine whose process was in the group, even if it never said hello to us
   lost.why = std::move(why);
-  give_up_moves(state, node);
+  if (node_down) give_up_moves(state, node);
   if (lost.evidence && lost.evidence->boot == lost.incarnation.boot) return;
   if (mutant::active("M04") && !node_down) {
     apply_evidence(state, {EvidenceKind::clean_leave, node, lost.incarnation.boot, "", "", {}});
@@ -227,6 +228,7 @@ void mark_lost(ClusterState& state, NodeId node, bool node_down, std::string why
 void mark_node_down(ClusterState& state, NodeId node) {
   NodeState& lost = state.nodes[node];
   lost.in_corosync = false;
+  if (lost.membership == Membership::absent) give_up_moves(state, node);
   if (lost.membership != Membership::absent || lost.evidence || !has_had_a_boot(lost)) return;
   lost.unclean = true;
   lost.why = "corosync lost it after its duetd had gone";
@@ -270,6 +272,7 @@ std::optional<BootId> begin_incarnation(ClusterState& state, NodeId id, const In
     const bool settled = node.evidence && node.evidence->left_running.empty();
     if (!node.incarnation.boot.get().empty() && !settled) ended = node.incarnation.boot;
     forget_boot(state, id);
+    give_up_moves(state, id);
     std::erase_if(state.attributes,
                   [&](const auto& item) { return item.first.node == id && ends_with_boot(item.first.kind); });
     node.evidence.reset();

@@ -52,6 +52,15 @@ TEST_CASE("wait: a migration whose target is still unfencing itself is under way
   CHECK(ahead.end.find("guest", server4)->activity == Activity::running);
 }
 
+TEST_CASE("wait: a move is under way while the duetd of its target is replaced", "[cli][wait]") {
+  ClusterView view = tutorial_view();
+  view.state.nodes[server4].membership = Membership::absent;
+  const Goal goal{.ids = {"VIP", "haproxy"}, .named = "hagroup", .target = server4};
+  CHECK(judge(view, goal).progress == Progress::unreachable);
+  for (const ObjectId& id : goal.ids) view.state.resources[id].preferred = server4;
+  CHECK(judge(view, goal).progress == Progress::working);
+}
+
 TEST_CASE("wait: disabled resources have arrived when they are stopped", "[cli][wait]") {
   CHECK(judge(states().at("disabled")(), {.ids = {"VIP"}, .stopped = true}).progress == Progress::reached);
   CHECK(judge(states().at("disabled")(), {.ids = {"VIP"}}).progress == Progress::reached);

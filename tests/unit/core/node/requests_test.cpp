@@ -82,6 +82,26 @@ TEST_CASE("requests: nothing is moved to where it cannot run: it would go there 
   CHECK(reply.error->fix == fix);
 }
 
+TEST_CASE("requests: a move outlasts a restart of duetd on its target, but not a reboot", "[node]") {
+  Serving pair;
+  REQUIRE_FALSE(
+      pair.edit(n1, {SetAttributes{AttributeScope::resource_defaults, {{"resource-stickiness", "100"}}}}).error);
+  const bool reboots = GENERATE(false, true);
+  pair.node(pair.active).hanging.insert("haproxy stop");
+  REQUIRE_FALSE(pair.act(n1, MoveResource{"hagroup", pair.other}).error);
+  pair.advance(1s);
+  pair.lose(pair.other, LeaveReason::process_down);
+  reboots ? pair.boot(pair.other, "back") : pair.restart(pair.other);
+  pair.meet();
+  pair.node(pair.active).hanging.clear();
+  pair.let_go(pair.active);
+  pair.advance(10s);
+  for (const char* id : {"VIP", "haproxy"}) {
+    CHECK(pair.runs_on(id) == (reboots ? pair.active : pair.other));
+    CHECK_FALSE(pair.state(n1).resources.at(id).preferred);
+  }
+}
+
 TEST_CASE("requests: a move whose target is lost on the way is over", "[node]") {
   Serving pair;
   pair.node(pair.other).hanging.insert("VIP start");
