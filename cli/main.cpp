@@ -153,13 +153,16 @@ Machine make_machine(const AgentPaths& paths, std::string_view program_name) {
 }
 
 /// Its view lacks the parameters of resources, so other commands would print an incomplete configuration.
-const char* reader_socket_for(const std::vector<std::string>& arguments) {
+ConnectionOptions sockets_for(const std::vector<std::string>& arguments, Duration timeout) {
+  ConnectionOptions options{.timeout = timeout};
   const auto call = parse(command_table(), arguments);
-  if (!call || call->command == nullptr) return "";
+  if (!call || call->command == nullptr) return options;
   const std::string_view words = call->command->words;
   const bool is_for_readers =
       words == "why" || words == "why-not" || ((words == "status" || words == "events") && call->args.empty());
-  return is_for_readers ? "/run/duet/duetd-read.sock" : "";
+  if (is_for_readers) options.reader_path = "/run/duet/duetd-read.sock";
+  if (is_for_readers || words.starts_with("status") || words == "report") options.leaver_path = "/run/duetd/leave.sock";
+  return options;
 }
 
 Outcome<AgentOutput> run_agent(const AgentCall& call) {
@@ -212,7 +215,7 @@ int main(int count, char** values) {
          columns(STDOUT_FILENO), [&] { out.flush(); }, [&] { return out.broken(); }},
         {write_err, err_terminal, false, columns(STDERR_FILENO)},
         make_machine(paths, program),
-        socket_connection({.timeout = timeout, .reader_path = own ? reader_socket_for(*own) : ""}),
+        socket_connection(own ? sockets_for(*own, timeout) : ConnectionOptions{}),
         setup_connection({.path = "/run/duet/admind.sock", .timeout = timeout}),
         directory_catalog(paths, run_agent)};
     if (!own) shell.fail(own.error());

@@ -153,6 +153,10 @@ class SocketConnection final : public Connection {
 Result<ipc::Client> connect_to_daemon(const ConnectionOptions& options) {
   std::vector<uid_t> owners{0};
   if (const auto user = ipc::user_id(options.service_user)) owners.push_back(*user);
+  // That one comes first, because systemd may meanwhile accept connections on the usual socket that nobody answers.
+  if (!options.leaver_path.empty()) {
+    if (auto leaver = ipc::Client::connect(options.leaver_path, owners)) return leaver;
+  }
   auto client = ipc::Client::connect(options.path, owners);
   if (client || client.error().code != Errc::not_permitted || options.reader_path.empty()) return client;
   auto reader = ipc::Client::connect(options.reader_path, owners);

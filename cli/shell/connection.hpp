@@ -15,6 +15,7 @@ struct ConnectionOptions {
   Duration timeout{60s};  ///< for one answer
   std::string service_user = "duet";
   std::string reader_path = {};  ///< the read-only socket, for a user who may not open `path`; empty: not to be used
+  std::string leaver_path = {};  ///< of the duetd that finishes an interrupted leave; empty: not to be used
 };
 
 /// Connects to a daemon of ours: its socket must belong to root or to the service user. Errors: as ipc::Client.

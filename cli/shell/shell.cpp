@@ -36,6 +36,11 @@ std::string request_text(const IpcRequestBody& body) {
 /// On a machine without a cluster there is nothing to start, so the advice becomes to form one.
 Failure with_forming_advice(const Machine& machine, Failure down) {
   const auto lack = why_no_cluster(machine);
+  if (!lack && machine.unit_active("duetd-leave.service")) {  // it has a process only while it leaves
+    down.what = "this node is leaving the cluster";
+    down.why = "duetd was interrupted, and duetd-leave.service is moving or stopping the resources";
+    down.fix = "wait for it; root can follow it with: duet status";
+  }
   if (!lack) return down;
   down.why = fmt::format("{}: {}", lack->what, lack->why);
   down.fix = lack->fix;

@@ -58,7 +58,8 @@ _/etc/sysconfig/duetd_.
 
 *--finish-stop*
 	If the last duetd has ended without handling a stop, join the cluster, leave it cleanly and exit. Otherwise do nothing.
-	Meanwhile, only the programs that agents call are answered, on _/run/duetd/leave.sock_.
+	Meanwhile, it answers on _/run/duetd/leave.sock_: the programs that agents call, and root's *duet status*, *events*, *why*
+	and *report*.
 	_duetd-leave.service_ runs this after each stop of _duetd.service_; do not put it into *DUETD_OPTIONS*.
 
 *-h*, *--help*; *--version*

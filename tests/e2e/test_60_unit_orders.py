@@ -94,6 +94,26 @@ def test_agents_are_answered_in_an_interrupted_leave(c):
     c.duet("server1", "resource delete slow")
 
 
+def test_status_in_an_interrupted_leave(c):
+    """Root sees the cluster while duetd-leave.service works, and other commands say what goes on."""
+    c.ready("server1")
+    c.duet("server1", "resource create slow ocf:labtest:Puppet --group hagroup")
+    c.wait_started("slow", "server1")
+    c.sh("server1", "mkdir -p /run/puppet/slow; : >/var/log/puppet.log; touch /run/puppet/slow/hold;"
+                    "echo 'while [ -e /run/puppet/slow/hold ]; do sleep 0.1; done' >/run/puppet/slow/stop.sh;"
+                    "systemctl --no-block stop duetd;"
+                    "until grep -q 'stop begin' /var/log/puppet.log; do sleep 0.05; done;"
+                    "kill -9 $(systemctl show -p MainPID --value duetd)")
+    c.wait(lambda: "hagroup" in c.sh("server1", "duet status", check=False), 10, "the status is shown")
+    c.refused("resource disable slow", "this node is leaving the cluster", "server1")
+    c.sh("server1", "rm /run/puppet/slow/hold /run/puppet/slow/stop.sh")
+    c.wait_served("server4", 20)
+    c.wait(lambda: "duetd is not running" in c.sh("server1", "duet status 2>&1", check=False), 20, "it has left")
+    c.sh("server1", "systemctl start duetd")
+    c.wait_online(20)
+    c.duet("server4", "resource delete slow")
+
+
 def test_sockets_and_patterns(c):
     """The sockets alone and before their daemons, and all units at once; a stop of all leaves no daemon running."""
     # systemd reports a stop as cancelled if duetd has asked for its executor again meanwhile.

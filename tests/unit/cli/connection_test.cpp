@@ -112,6 +112,17 @@ TEST_CASE("connection: nobody listens: E18, with the way to start it", "[cli][me
   CHECK(none.fix == "duet cluster start");
 }
 
+TEST_CASE("connection: the duetd that finishes an interrupted leave is asked", "[cli][messages]") {
+  const OneAnswer leaver{AdminReply{}};
+  const passwd* self = ::getpwuid(::geteuid());
+  REQUIRE(self != nullptr);
+  CHECK(socket_connection({.path = leaver.path() + ".gone",
+                           .timeout = duet::test::patience,
+                           .service_user = self->pw_name,
+                           .leaver_path = leaver.path()})
+            ->call(GetCluster{}, {}));
+}
+
 TEST_CASE("connection: a reader's change is refused: E19", "[cli][messages]") {
   AdminReply refused;
   refused.error = Error{Errc::not_permitted, "only administrators may change the cluster"};

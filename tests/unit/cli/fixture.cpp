@@ -229,6 +229,7 @@ Machine fake_machine(FakeDaemon& daemon, const Call& call, Instant& now) {
     return std::find(call.enabled_units.begin(), call.enabled_units.end(), unit) != call.enabled_units.end();
   };
   machine.unit_active = [&call](std::string_view unit) {
+    if (unit == "duetd-leave.service") return call.is_leaving;
     return std::find(call.stopped_units.begin(), call.stopped_units.end(), unit) == call.stopped_units.end();
   };
   auto lines = std::make_shared<std::vector<std::string>>(call.input);

@@ -87,6 +87,7 @@ struct Call {
   std::string host_name = "server1";
   std::string rejected = {};  ///< a parameter or meta attribute with which validate-all fails
   std::optional<std::string> file_root = {};
+  bool is_leaving = false;  ///< duetd-leave.service has a process
 };
 
 /// Runs `duet ARGUMENTS` against the fake daemon.
