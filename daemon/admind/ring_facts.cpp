@@ -10,6 +10,7 @@
 
 #include "core/base/limits.hpp"
 #include "daemon/admind/patience.hpp"
+#include "platform/corosync/cluster_info.hpp"
 #include "platform/corosync/cmap.hpp"
 
 namespace duet::admind {
@@ -32,11 +33,11 @@ std::optional<RingFact> read_running_ring() {
   const corosync::Cmap& map = **connected;
   RingFact ring;
   ring.cluster = map.text("totem.cluster_name").value_or("");
-  const bool secauth = map.text("totem.secauth") == "on";
+  const CorosyncCrypto crypto = corosync::crypto_in_use(map);
   std::set<std::string> settings{
       "cluster_name: " + ring.cluster, "transport: " + map.text("totem.transport").value_or("knet"),
-      "crypto_cipher: " + map.text("totem.crypto_cipher").value_or(secauth ? "aes256" : "none"),
-      "crypto_hash: " + map.text("totem.crypto_hash").value_or(secauth ? "sha256" : "none"),
+      "crypto_cipher: " + crypto.cipher,
+      "crypto_hash: " + crypto.hash,
       "keyfile: " + map.text("totem.keyfile").value_or("/etc/corosync/authkey")};
   for (unsigned position = 0; position < limits::nodes; ++position) {
     const auto id = map.number(fmt::format("nodelist.node.{}.nodeid", position));

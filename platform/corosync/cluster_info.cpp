@@ -54,6 +54,15 @@ bool is_own_address(const std::string& text) {
 
 }  // namespace
 
+CorosyncCrypto crypto_in_use(const Cmap& map) {
+  const auto is_enforced = [] {
+    std::ostringstream content;
+    content << std::ifstream{corosync_program, std::ios::binary}.rdbuf();  // duetd starts no program
+    return has_enforced_encryption(content.view());
+  };
+  return corosync_crypto([&map](const char* key) { return map.text(key); }, is_enforced);
+}
+
 bool has_quorum_device(const Cmap& map) {
   return !map.text("quorum.device.model").value_or("").empty();
 }
@@ -93,10 +102,9 @@ Result<ClusterInfo> read_cluster_info(const Cmap& map, NodeId self) {
   info.self = self;
   info.name = map.text("totem.cluster_name").value_or("");
   info.former_names = map.text("duet.former_names").value_or("");
-  // As corosync.conf(5) says: secauth chooses the defaults, and the crypto_* options override them.
-  const bool secauth = map.text("totem.secauth") == "on";
-  info.cipher = map.text("totem.crypto_cipher").value_or(secauth ? "aes256" : "none");
-  info.hash = map.text("totem.crypto_hash").value_or(secauth ? "sha256" : "none");
+  const CorosyncCrypto crypto = crypto_in_use(map);
+  info.cipher = crypto.cipher;
+  info.hash = crypto.hash;
   info.quorum_device = has_quorum_device(map);
   if (info.quorum_device)
     info.vote_wait = map.number("quorum.device.sync_timeout").value_or(default_sync_timeout) * 1ms;

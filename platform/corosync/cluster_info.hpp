@@ -9,6 +9,7 @@
 
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
+#include "core/model/corosync_crypto.hpp"
 #include "core/model/ids.hpp"
 
 namespace duet::corosync {
@@ -40,6 +41,7 @@ struct ClusterInfo {
 /// Error: Errc::invalid_config if a node has no id, two have the same, or this node is not in the list (A10).
 [[nodiscard]] Result<ClusterInfo> read_cluster_info(const Cmap& map, NodeId self);
 
+[[nodiscard]] CorosyncCrypto crypto_in_use(const Cmap& map);
 [[nodiscard]] bool has_quorum_device(const Cmap& map);
 
 /// Name of a node of the nodelist: its own, else its first address if that is a host name, else empty.

@@ -12,6 +12,7 @@
 #include "cli/formats/cib/status.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/node_attributes.hpp"
+#include "core/model/corosync_crypto.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {
@@ -50,14 +51,22 @@ void take_state_from_nodes(ClusterView& view) {
 
 Outcome<void> check_encrypted(Shell& shell, const ClusterConfig& config) {
   if (!cluster_options(config).require_encryption) return {};
-  for (const char* key : {"totem.crypto_cipher", "totem.crypto_hash"}) {
-    const auto said = shell.machine().run({.command = {"/usr/sbin/corosync-cmapctl", key}});
-    if (!said || said->exit_code != 0 || !(said->text.empty() || said->text.ends_with("= none\n"))) continue;
-    return failure({.what = "corosync's messages are not encrypted, and duet would start no resource",
-                    .fix = "set crypto_cipher and crypto_hash in corosync.conf, or accept the risk: "
-                           "crm_attribute --name require-encryption --update false"});
-  }
-  return {};
+  const auto totem = shell.machine().run({.command = {"/usr/sbin/corosync-cmapctl", "totem."}});
+  if (!totem || totem->exit_code != 0) return {};
+  const auto value_of = [&](const char* key) -> std::optional<std::string> {
+    const std::string lead = fmt::format("{} (str) = ", key);
+    for (const std::string_view line : split(totem->text, '\n')) {
+      if (line.starts_with(lead)) return std::string{line.substr(lead.size())};
+    }
+    return std::nullopt;
+  };
+  const auto is_enforced = [&] {
+    return has_enforced_encryption(shell.machine().ask(corosync_program, {"-v"}).value_or(""));
+  };
+  if (corosync_crypto(value_of, is_enforced).encrypted()) return {};
+  return failure({.what = "corosync's messages are not encrypted, and duet would start no resource",
+                  .fix = "set crypto_cipher and crypto_hash in corosync.conf, or accept the risk: "
+                         "crm_attribute --name require-encryption --update false"});
 }
 
 /// Checks that duet-alert can write the alerts' log files. Pacemaker's manuals make hacluster their owner.

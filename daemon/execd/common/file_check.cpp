@@ -4,9 +4,11 @@
 
 #include <algorithm>
 
+#include "core/model/corosync_crypto.hpp"
 #include "core/setup/corosync_guard.hpp"
 #include "core/setup/corosync_tree.hpp"
 #include "core/xvm/secret.hpp"
+#include "platform/process/read_file.hpp"
 
 namespace duet::execd {
 
@@ -19,13 +21,22 @@ Result<void> refuse(const char* what, std::string why) {
   return fail(Errc::invalid_config, std::string{what} + " was not installed", std::move(why));
 }
 
-/// corosync's own default is to encrypt nothing: a file that leaves it to that is a mistake, not a choice (V22).
+/// Where corosync's default is to encrypt nothing, a file that leaves it to that is a mistake, not a choice (V22).
 Result<void> check_corosync_conf(std::string_view text) {
   const auto conf = setup::read_conf(text);
   if (!conf) return std::unexpected{conf.error()};
   if (auto good = setup::check_installable(*conf); !good) return good;
   const std::string* const transport = setup::find_option(*conf, "totem.transport");
   if (transport != nullptr && *transport != "knet") return {};  // the others cannot encrypt
+  const auto value_of = [&](const char* option) {
+    const std::string* const value = setup::find_option(*conf, option);
+    return value == nullptr ? std::nullopt : std::optional{*value};
+  };
+  const auto is_enforced = [] {
+    constexpr std::size_t program_max = 16UL * 1024 * 1024;
+    return has_enforced_encryption(read_file(corosync_program, program_max).value_or(""));
+  };
+  if (corosync_crypto(value_of, is_enforced).encrypted()) return {};
   for (const char* option : {"totem.crypto_cipher", "totem.crypto_hash"}) {
     if (setup::find_option(*conf, option) == nullptr) {
       return refuse("corosync.conf", std::string{option} + " is missing; to disable it, set it to 'none' explicitly");

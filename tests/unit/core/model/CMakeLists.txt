@@ -9,7 +9,7 @@ duet_test(model_test LABEL unit
           option_review_test.cpp
           alerts_test.cpp reason_test.cpp clone_test.cpp without_effect_test.cpp
           node_attributes_test.cpp rule_test.cpp validate_clones_test.cpp migration_test.cpp
-          power_state_test.cpp service_check_test.cpp
+          power_state_test.cpp corosync_crypto_test.cpp service_check_test.cpp
           ties_test.cpp stateless_test.cpp
           move_test.cpp node_health_test.cpp readiness_test.cpp temporary_stop_test.cpp known_agents_test.cpp
           dlm_test.cpp meta_options_test.cpp network_need_test.cpp retry_options_test.cpp group_order_test.cpp

@@ -26,7 +26,8 @@ TEST_CASE("file check: corosync.conf has two nodes, says whether it encrypts, an
   CHECK(why(FileKind::corosync_conf, conf(crypto)).empty());
   CHECK(why(FileKind::corosync_conf, conf(" crypto_cipher: none\n crypto_hash: none\n")).empty());
   CHECK(why(FileKind::corosync_conf, conf(" transport: udpu\n")).empty());
-  CHECK(why(FileKind::corosync_conf, conf(" crypto_cipher: aes256\n")) ==
+  CHECK(why(FileKind::corosync_conf, conf(" secauth: on\n")).empty());
+  CHECK(why(FileKind::corosync_conf, conf(" secauth: off\n crypto_cipher: aes256\n")) ==
         "corosync.conf was not installed: totem.crypto_hash is missing; to disable it, set it to 'none' explicitly");
   CHECK_FALSE(why(FileKind::corosync_conf, "totem {").empty());
   CHECK_FALSE(why(FileKind::corosync_conf, conf(crypto, "  nodeid: 2\n")).empty());
