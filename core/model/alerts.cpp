@@ -11,6 +11,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/url_text.hpp"
 #include "core/model/public_text.hpp"
 #include "core/model/validate_parts.hpp"
 
@@ -86,6 +87,11 @@ std::vector<AlertDestination> destinations_of(const Alert& alert) {
   return all;
 }
 
+bool exposes_token(const AlertDestination& to) {
+  return to.is_webhook() && to.enabled && to.recipient.starts_with("http://") &&
+         exposes_credential(to.recipient, to.options.contains("token"));
+}
+
 const Alert* alert_of_recipient(const ClusterConfig& config, std::string_view recipient) {
   const auto found = std::ranges::find_if(config.alerts, [&](const Alert& alert) {
     return std::ranges::count(alert.recipients, recipient, &AlertRecipient::id) > 0;
@@ -130,6 +136,14 @@ class AlertCheck {
     if (alert.path.empty() && destinations_of(alert).empty()) {
       warning(out_, alert.id, fmt::format("alert {}: the webhook has no URL, so it sends nothing", subject_),
               fmt::format("duet alert update {} url=URL", subject_));
+    }
+    for (const AlertDestination& to : destinations_of(alert)) {
+      if (!exposes_token(to)) continue;
+      // No error, because 0.6.0 has stored such webhooks, and their configuration must stay valid.
+      warning(
+          out_, alert.id,
+          fmt::format("webhook {} sends nothing, because its token would travel without TLS", escape_line(to.id, 80)),
+          "give it an https:// URL");
     }
     for (const AlertRecipient& recipient : alert.recipients) {
       common(alert, recipient);

@@ -39,6 +39,9 @@ struct AlertDestination {
 /// Disabled destinations are included.
 [[nodiscard]] std::vector<AlertDestination> destinations_of(const Alert& alert);
 
+/// Whether it is an enabled webhook whose credential would cross the network unencrypted.
+[[nodiscard]] bool exposes_token(const AlertDestination& to);
+
 /// The alert that has this recipient, or nullptr.
 [[nodiscard]] const Alert* alert_of_recipient(const ClusterConfig& config, std::string_view recipient);
 /// Hides the path of a URL, which for Slack, Teams and similar receivers is the only credential.

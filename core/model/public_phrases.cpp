@@ -177,6 +177,7 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "to try again there: duet alert test {name}",
     "timed out after {n}",
     "the receiver answered with HTTP status {n}",
+    "its token is not sent without TLS; give it an https URL",
     "its queue is full, so older notifications are dropped",
     "its secret is not on this node; run 'duet cluster sync' on the node where it was set",
     "duet-alert-runner {is not reachable|does not answer}",

@@ -34,11 +34,10 @@ std::optional<RingFact> read_running_ring() {
   RingFact ring;
   ring.cluster = map.text("totem.cluster_name").value_or("");
   const CorosyncCrypto crypto = corosync::crypto_in_use(map);
-  std::set<std::string> settings{
-      "cluster_name: " + ring.cluster, "transport: " + map.text("totem.transport").value_or("knet"),
-      "crypto_cipher: " + crypto.cipher,
-      "crypto_hash: " + crypto.hash,
-      "keyfile: " + map.text("totem.keyfile").value_or("/etc/corosync/authkey")};
+  std::set<std::string> settings{"cluster_name: " + ring.cluster,
+                                 "transport: " + map.text("totem.transport").value_or("knet"),
+                                 "crypto_cipher: " + crypto.cipher, "crypto_hash: " + crypto.hash,
+                                 "keyfile: " + map.text("totem.keyfile").value_or("/etc/corosync/authkey")};
   for (unsigned position = 0; position < limits::nodes; ++position) {
     const auto id = map.number(fmt::format("nodelist.node.{}.nodeid", position));
     for (unsigned link = 0; link < limits::links; ++link) {

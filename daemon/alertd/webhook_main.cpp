@@ -16,6 +16,7 @@
 
 #include "core/agentapi/secrets.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/url_text.hpp"
 #include "daemon/alertd/webhook_call.hpp"
 
 namespace {
@@ -119,6 +120,7 @@ int post(const std::vector<std::string>& headers, const std::string& body) {
 #else
   set(CURLOPT_PROTOCOLS, long{CURLPROTO_HTTP | CURLPROTO_HTTPS});
 #endif
+  if (is_loopback_url(setting(webhook_url))) set(CURLOPT_NOPROXY, "*");  // a proxy would take it off this machine
   set(CURLOPT_SSL_VERIFYPEER, 1L);
   set(CURLOPT_SSL_VERIFYHOST, 2L);
   set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
@@ -144,6 +146,9 @@ int post(const std::vector<std::string>& headers, const std::string& body) {
 int main(int argc, char** /*argv*/) {
   if (argc > 1 || setting(webhook_url).empty()) return failed("duet-webhook is started by duet-alertd(8)", EX_USAGE);
   const std::string body{std::istreambuf_iterator<char>{std::cin}, {}};
+  // The command line refuses such a webhook, but an earlier release may have stored it.
+  if (exposes_credential(setting(webhook_url), !setting(webhook_token).empty()))
+    return failed("its token is not sent without TLS; give it an https URL");
   std::vector<std::string> headers{"Content-Type: application/json",
                                    "Expect:", "X-Duet-Delivery: " + setting(webhook_id)};
   if (const std::string token = setting(webhook_token); !token.empty())

@@ -52,7 +52,8 @@ _/usr/share/doc/duet/alerts.md_ has the variables, the JSON, and which node send
 	Sign the body with HMAC-SHA256, in the header X-Duet-Signature.
 
 *token*=@_FILE_
-	Send it as a bearer token, in the header Authorization.
+	Send it as a bearer token, in the header Authorization. It needs https, unless the host is _localhost_ or a loopback
+	address. So does a URL with a parameter such as _token_, _key_ or _sig_.
 
 *format*=duet|slack|teams|alertmanager
 	The payload that the receiver expects. The default is duet.

@@ -12,6 +12,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/url_text.hpp"
 #include "core/model/alerts.hpp"
 #include "platform/process/agent_file.hpp"
 
@@ -52,6 +53,21 @@ Objections check_alert_agent(Shell& shell, const ClusterView& view, const Alert&
 
 }  // namespace
 
+Outcome<void> check_webhook_tokens(const ClusterConfig& before, const ClusterConfig& after) {
+  for (const Alert& alert : after.alerts) {
+    const Alert* stored = before.alert(alert.id);
+    const auto known = stored == nullptr ? std::vector<AlertDestination>{} : destinations_of(*stored);
+    for (const AlertDestination& to : destinations_of(alert)) {
+      if (!exposes_token(to) || std::ranges::contains(known, to)) continue;
+      return failure({.what = fmt::format("webhook {} would send its token without TLS", to.id),
+                      .why = "anyone on the network could read it",
+                      .fix = "use an https:// URL, or a receiver on 127.0.0.1; or sign with secret=@FILE instead",
+                      .subject = to.id});
+    }
+  }
+  return {};
+}
+
 Objections check_alert(Shell& shell, const Invocation& call, const ClusterView& view, const Alert& wanted) {
   if (shell.is_file() || is_skipped(call, Check::agent)) return {};
   const Alert* before = view.effective.alert(wanted.id);
@@ -61,10 +77,10 @@ Objections check_alert(Shell& shell, const Invocation& call, const ClusterView& 
   Objections found;
   for (const AlertDestination& to : destinations_of(wanted)) {
     if (std::ranges::count(known, to) > 0) continue;
-    if (to.recipient.starts_with("http://")) {
+    if (to.recipient.starts_with("http://") && !is_loopback_url(to.recipient) && !exposes_token(to)) {
       found.warn(
           Check::agent,
-          fmt::format("webhook {} does not use TLS: notifications and any token can be read on the network", to.id),
+          fmt::format("webhook {} does not use TLS: its URL and the notifications can be read on the network", to.id),
           "use an https:// URL");
     }
     const auto ca_file = to.options.find("ca-file");

@@ -11,4 +11,7 @@ namespace duet::cli {
 [[nodiscard]] Objections check_alert(Shell& shell, const Invocation& call, const ClusterView& view,
                                      const Alert& wanted);
 
+/// Refuses a new or changed webhook that would send a credential over plain HTTP to another machine. Nothing skips it.
+[[nodiscard]] Outcome<void> check_webhook_tokens(const ClusterConfig& before, const ClusterConfig& after);
+
 }  // namespace duet::cli

@@ -9,6 +9,7 @@
 #include <functional>
 #include <set>
 
+#include "cli/change/checks/alert_check.hpp"
 #include "cli/change/checks/dlm_check.hpp"
 #include "cli/change/checks/duplicates.hpp"
 #include "cli/change/checks/foundations.hpp"
@@ -64,6 +65,7 @@ Objections check_stateless_units(const ClusterConfig& before, const ClusterConfi
 
 Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterConfig& before,
                             const ClusterConfig& after) {
+  if (auto good = check_webhook_tokens(before, after); !good) return good;
   std::vector<Finding> warnings = added_findings(validate(before), validate(after));
   std::erase_if(warnings, std::mem_fn(&Finding::is_error));  // duetd refuses those
   Objections flaws;

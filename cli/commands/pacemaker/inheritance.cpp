@@ -11,8 +11,8 @@
 #include "cli/commands/pacemaker/inherited_sbd.hpp"
 #include "cli/formats/cib/status.hpp"
 #include "core/base/escape.hpp"
-#include "core/model/node_attributes.hpp"
 #include "core/model/corosync_crypto.hpp"
+#include "core/model/node_attributes.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {

@@ -87,6 +87,34 @@ TEST_CASE("alert: bad input is refused with its reason, and changes nothing", "[
   CHECK(daemon.view.effective == before);
 }
 
+TEST_CASE("alert: no change makes a token cross the network without TLS", "[cli][alert][SEC-SECRET]") {
+  FakeDaemon daemon = with_alerts();
+  const Call typed{.input = {"canary"}};
+  REQUIRE(duet(daemon, "alert create id=near type=webhook url=http://127.0.0.1:9/ token=-", typed).code == 0);
+  REQUIRE(duet(daemon, "alert create id=far type=webhook url=http://ops.example/ secret=-", typed).code == 0);
+  const ClusterConfig before = daemon.view.effective;
+  for (const std::string line :
+       {"alert create type=webhook url=http://ops.example/ token=-", "alert update far options token=-",
+        "alert update near url=http://ops.example/", "alert recipient add near value=http://ops.example/",
+        "alert create type=webhook url=http://ops.example/?token=canary"}) {
+    INFO(line);
+    const Printed done = duet(daemon, line + " --force --skip-check=agent", typed);
+    CHECK(done.code == 1);
+    CHECK_THAT(done.err, Catch::Contains("would send its token without TLS") && !Catch::Contains("canary"));
+  }
+  CHECK(daemon.view.effective == before);
+}
+
+TEST_CASE("alert: a stored token without TLS is a warning, and blocks no other change", "[cli][alert]") {
+  FakeDaemon daemon = with_alerts();
+  daemon.view.effective.alerts.at(1).options["url"] = "http://ops.example/?token=canary";
+  daemon.view.committed.config = daemon.view.effective;
+  const Printed verified = duet(daemon, "verify -v");
+  CHECK_THAT(verified.out + verified.err, Catch::Contains("webhook hook sends nothing"));
+  CHECK(duet(daemon, "resource meta VIP priority=1").code == 0);
+  CHECK(duet(daemon, "alert update hook meta enabled=false").code == 0);
+}
+
 TEST_CASE("alert: an agent that the other node cannot run is refused, unless the check is skipped", "[cli][alert]") {
   FakeDaemon daemon = with_alerts();
   daemon.admind.answer = [](const SetupRequestBody& request, const auto&) {
