@@ -4,11 +4,14 @@
 
 #include <unistd.h>
 
+#include <algorithm>
+
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/message/gated_units.hpp"
 #include "platform/process/agent_file.hpp"
 #include "platform/process/gate_marks.hpp"
+#include "platform/process/trace_privacy.hpp"
 
 namespace duet::cli {
 
@@ -49,6 +52,13 @@ Outcome<AgentOutput> run_script(const AgentPaths& paths, const AgentRunner& runn
   return output;
 }
 
+std::vector<std::string> with_private_traces(std::vector<std::string> environment) {
+  std::vector<char*> entries(environment.size() + 1, nullptr);
+  std::ranges::transform(environment, entries.begin(), [](std::string& entry) { return entry.data(); });
+  keep_traces_private(entries.data());
+  return {entries.begin(), std::ranges::find(entries, nullptr)};
+}
+
 Outcome<AgentOutput> run_ocf(const AgentPaths& paths, const AgentRunner& runner, const AgentRef& agent,
                              const OcfCall& call) {
   const auto path = trusted(paths.ocf, ocf_agent_file(paths.ocf, agent.provider, agent.type));
@@ -56,7 +66,7 @@ Outcome<AgentOutput> run_ocf(const AgentPaths& paths, const AgentRunner& runner,
   auto environment = ocf_environment(call);
   if (!environment) return failure(to_failure(environment.error()));
   auto output = runner({.command = {*path, call.action},
-                        .environment = std::move(*environment),
+                        .environment = with_private_traces(std::move(*environment)),
                         .input = {},
                         .with_errors = true,
                         .timeout = call.timeout});

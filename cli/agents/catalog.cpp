@@ -221,6 +221,7 @@ class DirectoryCatalog final : public AgentCatalog {
     ocf.action = "validate-all";
     ocf.timeout = 20s;
     ocf.parameters = parameters;
+    ocf.parameters.erase("trace_ra");  // the caller need not be root, and a trace would have the secrets
     auto environment = ocf_environment(ocf);
     if (!environment) return std::unexpected(environment.error());
     return AgentCall{{ocf_path(agent), "validate-all"}, std::move(*environment), {}, true};

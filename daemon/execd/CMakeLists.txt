@@ -12,8 +12,8 @@ duet_library(execd LAYER 10
 
 duet_program(duet-execd DESTINATION sbin SOURCES main.cpp DEPENDS execd log loop service)
 
-# One duet-run exists for each running agent: no library is loaded, nothing is shared with the rest of the tree.
-add_executable(duet-run duet_run.cpp)
+# One duet-run exists for each running agent: no library is loaded, and it shares one source with the rest of the tree.
+add_executable(duet-run duet_run.cpp "${PROJECT_SOURCE_DIR}/platform/process/trace_privacy.cpp")
 target_include_directories(duet-run PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(duet-run PRIVATE duet_warnings)
 target_compile_options(duet-run PRIVATE -fno-exceptions -fno-rtti)

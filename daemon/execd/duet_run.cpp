@@ -28,6 +28,7 @@
 #include <ctime>
 
 #include "daemon/execd/runs/run_protocol.hpp"
+#include "platform/process/trace_privacy.hpp"
 
 namespace {
 
@@ -335,6 +336,11 @@ int become_agent(const Options& options, bool joined, int out, int err, char** e
   if (chdir("/") != 0 || dup2(out, STDOUT_FILENO) < 0 || dup2(err, STDERR_FILENO) < 0) return errno;
   if (syscall(SYS_close_range, 3U, ~0U, CLOSE_RANGE_CLOEXEC) != 0) return errno;
   reset_signals();
+  // Here, so that a disk that hangs holds up only this agent, until its timeout.
+  if (!duet::keep_traces_private(environment)) {
+    dprintf(STDERR_FILENO, "WARNING: other users could read the trace there, so it goes to %s\n",
+            duet::default_trace_directory);
+  }
   if (options.by_descriptor) {
     syscall(SYS_execveat, run::agent_fd, "", options.agent, environment, AT_EMPTY_PATH);
   } else {

@@ -20,6 +20,7 @@
 #include "platform/log/log.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/process/child.hpp"
+#include "platform/process/trace_privacy.hpp"
 #include "platform/service/notifier.hpp"
 
 namespace {
@@ -106,6 +107,7 @@ int serve(const Settings& settings) {
     // duetd is served all the same.
     duet::log::write(duet::log::Level::warning, "cannot accept administration requests: " + machine.error().what);
   }
+  if (settings.is_service) chmod(duet::default_trace_directory, 0700);  // 0.6.0 has left it open
   duet::Notifier notifier{**loop};
   if (settings.is_service) late_exit.emplace(**loop, (*service)->units(), notifier);
   notifier.ready();

@@ -200,7 +200,7 @@ An _AGENT_ is one of these:
 	That init script if it exists, otherwise the systemd unit.
 
 OCF agents that use ocf-shellfuncs also take *trace_ra=1*, which records their commands in *trace_dir* (default:
-_/var/lib/heartbeat/trace\_ra_) or in *trace_file*. Traces contain secret parameters.
+_/var/lib/heartbeat/trace\_ra_) or in *trace_file*. Traces contain secret parameters, so only root can read them.
 
 *duet resource list* [_FILTER_] [--nodesc]
 	List the resource agents installed on this node.

@@ -98,6 +98,10 @@ def test_newer_words(c):
         c.sh("server1", f"pcs resource update one {words}")
         c.wait(lambda trace=trace: any(c.sh(name, f"grep -l dummy_ {trace}", check=False) for name in c.nodes), 30,
                f"the agent has written {trace}")
+        for name in c.nodes:
+            read = c.sh(name, f"setpriv --reuid=nobody --regid=nogroup --clear-groups cat {trace} 2>/dev/null",
+                        check=False)
+            expect(not read, f"any user of {name} reads {trace}")
 
 
 def test_completion_as_pcs(c):

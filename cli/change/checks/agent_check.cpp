@@ -83,8 +83,9 @@ Outcome<void> check_trace_parameter(const ParameterCheck& check, const std::stri
   }
   if (traced) {
     found.warn(Check::parameters,
-               fmt::format("{} is traced if its agent uses ocf-shellfuncs. Traces contain secret parameters "
-                           "and are never deleted; their default directory is /var/lib/heartbeat/trace_ra",
+               fmt::format("{} is traced if its agent uses ocf-shellfuncs. Traces contain secret parameters, "
+                           "so only root can read them. They are never deleted; "
+                           "their default directory is /var/lib/heartbeat/trace_ra",
                            check.id));
   }
   return {};
