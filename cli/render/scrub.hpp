@@ -2,18 +2,18 @@
 // Takes secrets out of text that leaves the machine.
 #pragma once
 
-#include <set>
 #include <string>
+#include <string_view>
 
-#include "core/model/config.hpp"
+#include "cli/render/private_values.hpp"
 
 namespace duet::cli {
 
-/// Values of all secret parameters of resources and fence devices.
-[[nodiscard]] std::set<std::string> secrets_of(const ClusterConfig& config);
+/// Puts "<hidden>" in place of the private values, and of every value behind the name of a secret (passwd=..., key:
+/// ...): programs may have logged what no configuration has.
+[[nodiscard]] std::string scrub(std::string_view text, const ValueMask& mask);
 
-/// Puts "<hidden>" in place of the known secrets, and of every value behind the name of a secret (passwd=..., key:
-/// ...): programs may have logged what no configuration has any more.
-[[nodiscard]] std::string scrub(std::string text, const std::set<std::string>& secrets);
+/// Scrubs only the strings of a JSON document, so that it stays one. Any other text is scrubbed as a whole.
+[[nodiscard]] std::string scrub_json(std::string_view text, const ValueMask& mask);
 
 }  // namespace duet::cli

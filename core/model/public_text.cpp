@@ -104,20 +104,6 @@ std::size_t joint_length(std::string_view text) {
   return 0;
 }
 
-/// The end of the shell word that begins at `at`, as shell_word() of the command line has quoted it.
-std::size_t end_of_argument(std::string_view typed, std::size_t at) {
-  for (char quote = 0; at < typed.size() && (quote != 0 || typed[at] != ' '); ++at) {
-    if (quote == 0 && typed[at] == '\\') {
-      ++at;
-    } else if (typed[at] == quote) {
-      quote = 0;
-    } else if (quote == 0 && (typed[at] == '\'' || typed[at] == '"')) {
-      quote = typed[at];
-    }
-  }
-  return std::min(at, typed.size());
-}
-
 bool is_option_name(std::string_view word) {
   if (word.starts_with("--")) return leading_run(word, "abcdefghijklmnopqrstuvwxyz-") == word;
   return word.size() == 2 && word.starts_with('-');
@@ -152,6 +138,19 @@ bool is_public_setting(std::string_view name, std::string_view value) {
   // An agent may mean something else by these names, such as a URL.
   return (is_one_of(name, public_setting_names) || std::ranges::any_of(public_setting_prefixes, begins_name)) &&
          leading_word(value, "_.:,+- ") == value;
+}
+
+std::size_t end_of_argument(std::string_view typed, std::size_t at) {
+  for (char quote = 0; at < typed.size() && (quote != 0 || typed[at] != ' '); ++at) {
+    if (quote == 0 && typed[at] == '\\') {
+      ++at;
+    } else if (typed[at] == quote) {
+      quote = 0;
+    } else if (quote == 0 && (typed[at] == '\'' || typed[at] == '"')) {
+      quote = typed[at];
+    }
+  }
+  return std::min(at, typed.size());
 }
 
 std::string public_url(std::string_view url) {

@@ -34,6 +34,9 @@ class PublicText {
   [[nodiscard]] std::string command(std::string_view typed) const;
   /// The value of a node attribute, or hidden_text.
   [[nodiscard]] std::string attribute(std::string_view name, std::string_view value) const;
+  /// A name, a truth value or a small number.
+  [[nodiscard]] bool is_trivial(std::string_view value) const;
+  [[nodiscard]] const std::set<std::string, std::less<>>& names() const { return names_; }
 
  private:
   struct Match {
@@ -44,8 +47,6 @@ class PublicText {
   [[nodiscard]] std::optional<Match> match_hole(std::string_view hole, std::string_view text) const;
   [[nodiscard]] std::string argument(std::string_view typed, bool is_id) const;
   [[nodiscard]] bool is_name(std::string_view word) const;
-  /// A name, a truth value or a small number.
-  [[nodiscard]] bool is_trivial(std::string_view value) const;
 
   std::set<std::string, std::less<>> names_;
   std::set<std::string, std::less<>> rule_attributes_;  ///< readers need their values to explain a placement
@@ -53,6 +54,8 @@ class PublicText {
 
 /// Whether this is a value of one of Duet's own options, or of a listed parameter such as `ip`.
 [[nodiscard]] bool is_public_setting(std::string_view name, std::string_view value);
+/// The end of the shell word that begins at `at`, as shell_word() of the command line has quoted it.
+[[nodiscard]] std::size_t end_of_argument(std::string_view typed, std::size_t at);
 /// Keeps the scheme, the host and the port. Applying it twice changes nothing more.
 [[nodiscard]] std::string public_url(std::string_view url);
 

@@ -127,7 +127,8 @@ examples, add *--help* to a command.
 	Collect the data needed for remote troubleshooting in one tar.gz file: status, events, configuration, history, the
 	findings of *duet doctor*, corosync.conf, versions, the private logs with the output of agents, and the journal of
 	corosync, Duet and the services (the newest 5,000 lines of each) between *--from* and *--to*
-	(default: the last day). The passwords and keys that Duet recognises are hidden; names and addresses are not.
+	(default: the last day). Secrets and all configured values that are not known to be public are hidden, also earlier
+	ones and parts of them; names and addresses are not. A node whose duetd does not answer leaves its private logs out.
 	*duet cluster report* is an alias. Each node has a directory. If the other node cannot be reached, the report is made without it, with a warning.
 
 # SEE ALSO

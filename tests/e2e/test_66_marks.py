@@ -111,6 +111,7 @@ def test_no_mark_is_public(c):
            "the alert of the failed start", 1)
     for node in c.nodes:
         _expect_no_mark(c, node)
+    _check_report(c)
 
     # The failed stop becomes the reason of a fencing and of the moves. The first device fails, too.
     c.duet("server4", "property set stonith-action=off")
@@ -131,6 +132,15 @@ def test_no_mark_is_public(c):
                           ("duetd", f"options={MARK}-device")):
         expect(words in c.sh("server4", f"cat /var/log/{daemon}/private.log"), f"{daemon} has not kept '{words}'")
     _check_exports(c)
+
+
+def _check_report(c):
+    """A report has no mark of the configuration."""
+    text = c.sh("server1", "duet report /root/marks.tar.gz >/dev/null; tar -xOf /root/marks.tar.gz", timeout=180)
+    leaks = re.findall(f".{{0,120}}{MARK}.{{0,20}}", text)[:5]
+    expect(not leaks, f"the report has: {leaks}")
+    for words in ("resource create echo ocf:labtest:Echo", "echo start: tried ", "start failed"):
+        expect(words in text, f"the report lacks '{words}'")
 
 
 def _check_exports(c):

@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 
 #include "cli/commands/cluster/administer.hpp"
@@ -33,6 +34,9 @@ constexpr std::int64_t day_ms = 24LL * 3600 * 1000;
 constexpr const char* journal_lines = "--lines=100000";
 constexpr const char* service_lines = "--lines=5000";
 constexpr std::size_t journal_limit = 64UL * 1024 * 1024;
+constexpr const char* no_services = "The services are not known, because duetd does not answer.\n";
+/// The other node looks for these words in README.txt.
+constexpr const char* values_promise = "Secrets and all configured values that are not known to be public are hidden.";
 
 struct Part {
   const char* file;
@@ -129,7 +133,7 @@ std::string private_logs(Shell& shell) {
 /// started has no unit, and usually logs under the agent's name.
 std::string service_journals(Shell& shell, const Span& span) {
   const auto view = shell.view();
-  if (!view) return "The services are not known, because duetd does not answer.\n";
+  if (!view) return no_services;
   std::set<std::string> sources;
   for (const Primitive& primitive : (*view)->effective.primitives) {
     const AgentRef& agent = primitive.agent;
@@ -151,25 +155,38 @@ std::string system_text(Shell& shell) {
   return text;
 }
 
-/// Old secrets, too: the journal is older than the last change.
-std::set<std::string> known_secrets(Shell& shell) {
-  std::set<std::string> secrets;
-  for (std::string& secret : kept_values(shell.machine().agent_secrets())) {
-    if (secret.size() >= 4) secrets.insert(std::move(secret));  // shorter ones would be found everywhere
+/// Earlier values too, because the logs are older than the last change. False if duetd does not tell them.
+bool learn_values(Shell& shell, PrivateValues& values) {
+  const auto view = shell.view();
+  if (!view) return false;
+  values.add((*view)->effective);
+  values.add((*view)->committed.config);
+  values.add((*view)->state.attributes, (*view)->effective);
+  const auto history = shell.history(all_commits);
+  if (!history) return false;
+  for (const HistoryItem& item : history->items) values.add(item.config);
+  for (const HistoryItem& item : history->items) values.add_command(item.command);
+  for (const ClusterEvent& event : shell.events(0).value_or(std::vector<ClusterEvent>{})) {
+    if (event.facts && (event.facts->action == EventAction::commit || event.facts->action == EventAction::request))
+      values.add_command(event.facts->detail);
   }
-  if (const auto view = shell.view()) secrets.merge(secrets_of((*view)->effective));
-  if (const auto history = shell.history(all_commits)) {
-    for (const HistoryItem& item : history->items) secrets.merge(secrets_of(item.config));
+  return true;
+}
+
+/// duetd logs each command after "AUTHOR (uid N): ", also one that it refuses.
+void learn_logged_commands(std::string_view log, PrivateValues& values) {
+  for (const std::string_view line : split(log, '\n')) {
+    const std::size_t end = line.find("): ", line.find(" (uid "));
+    if (end != std::string_view::npos) values.add_command(line.substr(end + 3));
   }
-  return secrets;
 }
 
 std::string read_me(const Span& span, const std::string& host) {
   return fmt::format(
       "Duet report, created on {}.\n"
       "Journal from {} to {}. Times are those of this node.\n"
-      "Secrets are hidden; names, addresses and what services have logged about themselves are not.\n",
-      host, iso_time(span.from_ms), iso_time(span.to_ms));
+      "{}\nNames, addresses and what services have logged about themselves are not.\n",
+      host, iso_time(span.from_ms), iso_time(span.to_ms), values_promise);
 }
 
 /// This node's name, and then the other node's. Without duetd they come from corosync.conf.
@@ -212,10 +229,42 @@ Outcome<std::vector<ArchiveFile>> report_of(Shell& shell, const std::string& nod
   return through_gzip(shell, "--decompress", std::move(packed)).transform(plain_files_in);
 }
 
-void add_folder(std::vector<ArchiveFile>& archive, const std::string& node, std::vector<ArchiveFile> files,
-                const std::set<std::string>& secrets) {
+void add_folder(std::vector<ArchiveFile>& archive, const std::string& node, std::vector<ArchiveFile> files) {
   for (ArchiveFile& file : files)
-    archive.push_back({fmt::format("duet-report/{:.64}/{}", node, file.name), scrub(std::move(file.content), secrets)});
+    archive.push_back({fmt::format("duet-report/{:.64}/{}", node, file.name), std::move(file.content)});
+}
+
+/// The journal has the public part of the private logs' lines. A command that has failed has printed only its error.
+bool may_quote_values(const ArchiveFile& file) {
+  constexpr auto never = std::to_array<std::string_view>({"README.txt", "MISSING.txt", "version.txt", "system.txt",
+                                                          "corosync.conf", "journal.txt", "quorum.txt", "doctor.txt"});
+  const bool has_failed = file.content.starts_with("Error: ") || file.content == no_services;
+  return !has_failed && !std::ranges::contains(never, file.name);
+}
+
+/// For a folder whose values this node does not know.
+void leave_out_quotations(std::vector<ArchiveFile>& files) {
+  for (ArchiveFile& file : files) {
+    if (may_quote_values(file)) file.content = "Left out: only a running duetd tells which values must be hidden.\n";
+  }
+}
+
+/// 0.6.0 has hidden only some.
+bool has_hidden_values(const std::vector<ArchiveFile>& files) {
+  const auto read_me = std::ranges::find(files, "README.txt", &ArchiveFile::name);
+  return read_me != files.end() && read_me->content.contains(values_promise);
+}
+
+void hide_values(PrivateValues values, std::vector<ArchiveFile>& archive) {
+  for (const ArchiveFile& file : archive) {
+    if (file.name.ends_with("/private-logs.txt") || file.name.ends_with("/journal.txt"))
+      learn_logged_commands(file.content, values);
+  }
+  const ValueMask mask{std::move(values)};
+  for (ArchiveFile& file : archive) {
+    if (file.name.ends_with("/README.txt")) continue;
+    file.content = file.name.ends_with(".json") ? scrub_json(file.content, mask) : scrub(file.content, mask);
+  }
 }
 
 std::string file_name(const Invocation& call, const std::string& host, std::int64_t now_ms) {
@@ -249,6 +298,9 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
                     .what = fmt::format("{} already exists", cited(path)),
                     .fix = "choose another name, or add --overwrite"});
   }
+  // Before and after the parts are made, because the configuration may change meanwhile, or duetd may end.
+  PrivateValues values;
+  const bool are_known = learn_values(shell, values);
   std::vector<ArchiveFile> files{{"README.txt", read_me(*span, host)}};
   for (const Part& part : own_parts()) {
     shell.live(fmt::format("duet {}", join(part.words, " ")));
@@ -261,10 +313,10 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
   files.push_back({"journal.txt", own_journal(shell, *span)});
   files.push_back({"private-logs.txt", private_logs(shell)});
   files.push_back({"services.txt", service_journals(shell, *span)});
-  const auto secrets = known_secrets(shell);
   const std::vector<std::string> nodes = reporting_nodes(shell);
   std::vector<ArchiveFile> archive;
-  add_folder(archive, nodes.front(), std::move(files), secrets);
+  if (!are_known) leave_out_quotations(files);
+  add_folder(archive, nodes.front(), std::move(files));
   for (std::size_t i = 1; i < nodes.size() && !call.has("this-node"); ++i) {
     shell.live(nodes[i]);
     auto theirs = report_of(shell, nodes[i], {span->from_ms, call.has("to") ? span->to_ms : 0});
@@ -274,8 +326,13 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
       shell.warn(why, fmt::format("run 'duet report' on {}, too", nodes[i]));
       theirs = std::vector<ArchiveFile>{{"MISSING.txt", why + "\n"}};
     }
-    add_folder(archive, nodes[i], std::move(*theirs), secrets);
+    if (!are_known && !has_hidden_values(*theirs)) leave_out_quotations(*theirs);
+    add_folder(archive, nodes[i], std::move(*theirs));
   }
+  shell.forget_view();
+  learn_values(shell, values);
+  for (std::string& secret : kept_values(shell.machine().agent_secrets())) values.add_secret(std::move(secret));
+  hide_values(std::move(values), archive);
   shell.end_live();
   if (auto written = write_packed(shell, path, tar_archive(archive, now_ms)); !written)
     return std::unexpected(written.error());
