@@ -11,7 +11,7 @@ duet_library(cli_change LAYER 10
           checks/agent_check.cpp checks/alert_check.cpp checks/change_review.cpp checks/check_trial.cpp
           checks/device_trial.cpp checks/dlm_check.cpp checks/duplicates.cpp checks/foundations.cpp
           checks/host_groups.cpp checks/machine_check.cpp checks/object_checks.cpp checks/sbd_check.cpp
-          checks/start_obstacles.cpp checks/unworkable.cpp
+          checks/start_obstacles.cpp checks/unheld_starts.cpp checks/unworkable.cpp
           guard/examination.cpp guard/guard.cpp
           commit/deleting.cpp commit/removal.cpp commit/set_gaps.cpp commit/temporary_stop.cpp
           commit/undone_failures.cpp

@@ -9,6 +9,7 @@
 
 #include "cli/change/checks/change_review.hpp"
 #include "cli/change/checks/sbd_check.hpp"
+#include "cli/change/checks/unheld_starts.hpp"
 #include "cli/change/guard/examination.hpp"
 #include "cli/change/waiting/services.hpp"
 #include "cli/change/waiting/wait.hpp"
@@ -259,6 +260,7 @@ Outcome<Exit> unchanged_config(Shell& shell, const Invocation& call) {
 
 Outcome<void> review_result(Shell& shell, const Invocation& call, const ClusterView& view, const ClusterConfig& after) {
   if (auto good = judge(shell, call, check_sbd_change(shell, call, view, after)); !good) return good;
+  if (auto good = judge(shell, call, check_unheld_starts(shell, call, view, after)); !good) return good;
   return review_change(shell, call, view.effective, after);
 }
 

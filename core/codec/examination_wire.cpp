@@ -4,6 +4,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/codec/config_wire.hpp"
+#include "core/codec/exec_wire.hpp"
 #include "core/codec/machine_wire.hpp"
 
 namespace duet::v1 {
@@ -66,6 +67,7 @@ DUET_MESSAGE(ExamineMachine) {
   DUET_LONG_LIST(agents, former_agents, subjects_max, as::ExactText{agent_text_length});
   DUET_FIELD(checks, as::List{limits::resources});
   DUET_FIELD(files);
+  if (pass != Pass::put || !value.resources.wanted.empty()) DUET_FIELD(resources);
 }
 
 DUET_MESSAGE(Examination) {
@@ -79,6 +81,7 @@ DUET_MESSAGE(Examination) {
   DUET_FIELD(checks, as::List{limits::resources});
   DUET_FIELD(files);
   DUET_FIELD(files_fault, as::Text{});
+  DUET_FIELD(faults, as::List{duet::SurveyResources::faults_max});
 }
 
 }  // namespace duet::v1

@@ -131,6 +131,18 @@ DUET_MESSAGE(GateUnits) {
   DUET_FIELD(left_alone, as::List{limits::resources});
 }
 
+DUET_MESSAGE(SurveyResources) {
+  DUET_FIELD(subjects, as::List{limits::resources});
+  DUET_FIELD(wanted, as::List{limits::resources}, as::id);
+}
+
+DUET_MESSAGE(ResourceFault) {
+  DUET_FIELD(resource, as::id);
+  DUET_FIELD(kind, as::Choice{duet::ResourceFault::Kind::tie});
+  DUET_FIELD(text, as::Text{duet::ServiceNote::text_length});
+  DUET_FIELD(other, as::or_empty(as::id));
+}
+
 DUET_MESSAGE(FloatingAddress) {
   DUET_FIELD(resource, as::id);
   DUET_FIELD(address, as::Text{});
@@ -140,6 +152,7 @@ DUET_MESSAGE(FloatingAddress) {
 DUET_MESSAGE(AskForAddresses) {
   DUET_FIELD(question);
   DUET_FIELD(addresses, as::List{limits::resources});
+  if (pass != Pass::put || !value.units.wanted.empty()) DUET_FIELD(units);
 }
 
 DUET_MESSAGE(AnnounceAddresses) {
@@ -205,6 +218,7 @@ DUET_MESSAGE(AddressHeard) {
 DUET_MESSAGE(AddressesHeard) {
   DUET_FIELD(question);
   DUET_FIELD(addresses, as::List{limits::resources});
+  DUET_FIELD(ties, as::List{limits::resources});
 }
 
 DUET_MESSAGE(ExecReply) {

@@ -8,6 +8,8 @@
 
 namespace duet::v1 {
 
+DUET_DECLARE_MESSAGE(SurveyResources);
+DUET_DECLARE_MESSAGE(ResourceFault);
 DUET_DECLARE_MESSAGE(ExecRequest);
 DUET_DECLARE_MESSAGE(ExecReply);
 

@@ -7,6 +7,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/codec/config_wire.hpp"
+#include "core/codec/exec_wire.hpp"
 #include "core/model/service_check.hpp"
 
 namespace duet::v1 {
@@ -154,6 +155,7 @@ DUET_SECRET_MESSAGE(FileState) {
   DUET_FIELD(digests, as::List{duet::ListedContent::files_max}, as::or_empty(as::digest));
   DUET_FIELD(in_use, secret_lines);
   DUET_FIELD(survey);
+  DUET_FIELD(faults, as::List{duet::SurveyResources::faults_max});
 }
 
 DUET_SECRET_MESSAGE(MachineOrder) {
@@ -165,7 +167,8 @@ DUET_SECRET_MESSAGE(MachineOrder) {
                DUET_CASE(cause_fault, CauseFault), DUET_CASE(control_sbd, ControlSbd),
                DUET_CASE(client_list, ClientList), DUET_CASE(reboot_machine, RebootMachine),
                DUET_CASE(change_file, ChangeFile), DUET_CASE(read_report, ReadReport), DUET_CASE(try_check, TryCheck),
-               DUET_CASE(survey_files, SurveyFiles), DUET_CASE(accept_consent, AcceptConsent));
+               DUET_CASE(survey_files, SurveyFiles), DUET_CASE(accept_consent, AcceptConsent),
+               DUET_CASE(survey_resources, SurveyResources));
 }
 
 DUET_SECRET_MESSAGE(MachineReply) {

@@ -17,6 +17,7 @@ struct ExamineMachine {
   std::vector<std::string> agents = {};  ///< as AgentRef::text()
   std::vector<TryCheck> checks = {};
   bool files = false;
+  SurveyResources resources = {};
 };
 
 /// Of an agent that is a file. There is none for a unit, for a file that duet-admind may not look at, and from a node
@@ -75,9 +76,10 @@ struct Examination {
   std::optional<RingFact> ring = {};  ///< absent: corosync does not answer
   /// The names of all network interfaces. Empty: not known, as with more than `interfaces_max`.
   std::vector<std::string> interfaces = {};
-  std::vector<CheckFact> checks = {};    ///< one for each that was asked; 0.5.0 sends none
-  std::optional<FileSurvey> files = {};  ///< if asked for; 0.5.0 sends none
-  std::string files_fault = {};          ///< why there is none
+  std::vector<CheckFact> checks = {};      ///< one for each that was asked; 0.5.0 sends none
+  std::optional<FileSurvey> files = {};    ///< if asked for; 0.5.0 sends none
+  std::string files_fault = {};            ///< why there is none
+  std::vector<ResourceFault> faults = {};  ///< of `resources`; 0.6.0 sends none
   static constexpr std::size_t interfaces_max = 1024;
 };
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "core/message/resource_survey.hpp"
 #include "core/model/config.hpp"
 #include "core/model/readiness.hpp"
 #include "core/model/state.hpp"
@@ -121,6 +122,7 @@ struct FloatingAddress {
 struct AskForAddresses {
   std::uint64_t question = 0;
   std::vector<FloatingAddress> addresses;
+  SurveyResources units = {};  ///< the stateless units, whose ties are looked for at the same time
 };
 /// Tell the neighbours again that these addresses are on this node.
 struct AnnounceAddresses {
@@ -180,6 +182,7 @@ struct AddressHeard {
 struct AddressesHeard {
   std::uint64_t question = 0;
   std::vector<AddressHeard> addresses;
+  std::vector<ResourceFault> ties = {};
 };
 
 /// A Fitness replaces the one before. It is sent when it changes, and every 2 s as a sign of life.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Orders from duet-admind to duet-execd about the machine itself, and what comes back (protocol.md 9). Typed: no path,
-// no command, and no unit to start.
+// Orders from duet-admind to duet-execd about the machine itself, and what comes back (protocol.md 9). Typed: no path
+// to open, no command, and no unit to start.
 #pragma once
 
 #include <cstddef>
@@ -15,6 +15,7 @@
 #include "core/base/secret_text.hpp"
 #include "core/base/time.hpp"
 #include "core/message/planned_work.hpp"
+#include "core/message/resource_survey.hpp"
 #include "core/model/covered_files.hpp"
 #include "core/model/ids.hpp"
 
@@ -147,9 +148,10 @@ struct ControlSbd {
   bool check_watchdog = true;
 };
 
-using MachineOrderBody = std::variant<StageFiles, SwitchFiles, DropFiles, ReadFile, ControlCluster, CheckPassword,
-                                      ReadKey, TestHaproxy, AddSecrets, CauseFault, ControlSbd, ClientList,
-                                      RebootMachine, ChangeFile, ReadReport, TryCheck, SurveyFiles, AcceptConsent>;
+using MachineOrderBody =
+    std::variant<StageFiles, SwitchFiles, DropFiles, ReadFile, ControlCluster, CheckPassword, ReadKey, TestHaproxy,
+                 AddSecrets, CauseFault, ControlSbd, ClientList, RebootMachine, ChangeFile, ReadReport, TryCheck,
+                 SurveyFiles, AcceptConsent, SurveyResources>;
 
 struct MachineOrder {
   std::uint64_t number = 0;  ///< chosen by duet-admind, repeated in the reply; replies may come in any order
@@ -163,13 +165,14 @@ struct FileState {
   std::vector<std::string> digests = {};  ///< of ChangeFile: one for each file
   std::vector<RolloutDoubt> doubts = {};  ///< of ChangeFile
   std::string in_use = {};  ///< of ReadKey for agent_secrets: the references that duetd uses, one per line
-  std::optional<FileSurvey> survey = {};  ///< of SurveyFiles
+  std::optional<FileSurvey> survey = {};   ///< of SurveyFiles
+  std::vector<ResourceFault> faults = {};  ///< of SurveyResources
 };
 
 struct MachineReply {
   std::uint64_t number = 0;
   std::optional<Error> error;     ///< absent: done
-  std::optional<FileState> file;  ///< of ReadFile, ReadKey, ControlSbd, ChangeFile, ReadReport and SurveyFiles
+  std::optional<FileState> file;  ///< of ReadFile, ReadKey, ControlSbd, ChangeFile, ReadReport and the surveys
 };
 
 }  // namespace duet

@@ -180,6 +180,9 @@ RequestTraits traits(const TryCheck& /*request*/) {
 RequestTraits traits(const SurveyFiles& /*request*/) {
   return {"survey the covered files", Logged::never, question_limit};
 }
+RequestTraits traits(const SurveyResources& /*request*/) {
+  return {"survey resources", Logged::never, question_limit / 2};
+}
 /// duet-execd logs a line of its own, if there is a consent.
 RequestTraits traits(const AcceptConsent& /*request*/) {
   return {"accept a consent to roll-outs", Logged::never, question_limit / 2};

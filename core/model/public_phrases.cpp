@@ -87,6 +87,7 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "the file {name} differs from that on {name}",
     "it cannot bind an address of its configuration",
     "it has readiness=false",
+    "its takeover waits for the fencing",
     "its TCP port {n} is taken; ss -ltnp sport = :{n} shows by whom",
     "{name} starts at boot, outside the cluster",
     "{name} can start outside the cluster; rm /run/duet/gate-open",

@@ -14,6 +14,7 @@
 #include "core/model/known_agents.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/model/service_check.hpp"
+#include "core/model/stateless.hpp"
 #include "core/model/tickle.hpp"
 #include "core/model/ties.hpp"
 
@@ -23,10 +24,10 @@ namespace {
 
 /// Other parameters can hold secrets, or be too long for one request.
 constexpr auto examined_parameters = std::to_array<std::string_view>(
-    {"binary",     "binpath", "conffile",  "config",         "config_dir", "config_file",
-     "configfile", "device",  "directory", "envfiles",       "extraconf",  "fstype",
-     "httpd",      "ip",      "ipv6addr",  "link",           "lvname",     "named_config",
-     "nic",        "options", "pgdata",    "vg_access_mode", "vgname"});
+    {"binary",       "binfile",    "binpath", "conffile",  "config",         "config_dir",
+     "config_file",  "configfile", "device",  "directory", "envfiles",       "extraconf",
+     "fstype",       "httpd",      "ip",      "ipv6addr",  "link",           "lvname",
+     "named_config", "nic",        "options", "pgdata",    "vg_access_mode", "vgname"});
 constexpr std::size_t examined_value_length = 255;
 
 /// Whether the resource may provide a device or a network interface. Addresses, file systems and the common servers do
@@ -54,6 +55,26 @@ ObjectId provider_in_group(const ClusterConfig& config, const ObjectId& id) {
     if (earlier != nullptr && may_provide(*earlier)) return earlier->id;
   }
   return {};
+}
+
+void mark_stateless_units(const ClusterConfig& config, std::vector<ReadinessSubject>& subjects) {
+  for (const StatelessService& service : stateless_services(config)) {
+    for (ReadinessSubject& subject : subjects) {
+      if (std::ranges::binary_search(service.members, subject.resource))
+        subject.settings[stateless_service_setting] = service.members.front();
+    }
+  }
+}
+
+/// The value of later_storage_setting. What does not fit is left out.
+std::string later_storage(const ClusterConfig& config, const ObjectId& id) {
+  std::string names;
+  for (const ObjectId& later : stopping_before(config, id)) {
+    const Primitive* primitive = config.primitive(later);
+    if (primitive == nullptr || later == id || !handles_storage(primitive->agent)) continue;
+    if (names.size() + later.size() < examined_value_length) names += later + ',';
+  }
+  return names;
 }
 
 bool host_covers(std::string_view wide, std::string_view host) {
@@ -106,6 +127,22 @@ bool is_list_name(std::string_view name) {
          name.find_first_not_of(allowed) == std::string_view::npos;
 }
 
+std::vector<ReadinessSubject> survey_subjects(const ClusterConfig& config, std::span<const ObjectId> wanted) {
+  const bool has_storage = std::ranges::any_of(config.primitives, handles_storage, &Primitive::agent);
+  std::vector<ReadinessSubject> subjects;
+  for (const Primitive& primitive : config.primitives) {
+    const bool is_wanted = std::ranges::contains(wanted, primitive.id);
+    if (!is_wanted && primitive.agent.standard == "ocf" && !is_storage(agent_kind(primitive.agent)) &&
+        packaged_units(primitive.agent, primitive.parameters).empty())
+      continue;
+    ReadinessSubject& subject = subjects.emplace_back(configured_subject(config, primitive));
+    if (std::string later = is_wanted && has_storage ? later_storage(config, primitive.id) : ""; !later.empty())
+      subject.settings[later_storage_setting] = std::move(later);
+  }
+  mark_stateless_units(config, subjects);
+  return subjects;
+}
+
 std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, const ClusterState& state, NodeId node) {
   const std::set<ObjectId> followers = followers_of_providers(config);
   const ClusterOptions cluster = cluster_options(config);
@@ -133,6 +170,7 @@ std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, co
       }
     }
   }
+  mark_stateless_units(config, subjects);
   return subjects;
 }
 
@@ -158,6 +196,10 @@ std::vector<FileDigest> differing_files(const Readiness& one, const Readiness& o
 std::string verdict_text(const ServiceNote& test) {
   return fmt::format("the configuration of {} {}", test.resource,
                      test.text.empty() ? "has passed its test" : "is not tested, because " + test.text);
+}
+
+std::string tie_text(std::string_view tie) {
+  return fmt::format("its takeover waits for the fencing: {}", tie);
 }
 
 std::string unready_text(std::string_view node, const ServiceNote& fault) {

@@ -19,6 +19,11 @@ inline constexpr const char* ready_files_name = "ready-files";
 /// This file on each node defines the names used in ready-test and ready-files. Only root writes it.
 inline constexpr const char* readiness_list_path = "/etc/duet/readiness.conf";
 
+/// Settings of a subject that are no meta attributes. The first has the first member of its stateless service; the
+/// second lists the file systems and volume groups that are stopped before it, and so absent when it starts.
+inline constexpr const char* stateless_service_setting = "stateless-service";
+inline constexpr const char* later_storage_setting = "later-storage";
+
 /// The names in a value of ready-test or ready-files.
 [[nodiscard]] std::vector<std::string> listed_names(std::string_view value);
 /// Whether these meta attributes have the name in their ready-files.
@@ -48,6 +53,9 @@ struct ReadinessSubject {
 
 /// The part of a subject that follows from the configuration of the resource alone.
 [[nodiscard]] ReadinessSubject configured_subject(const ClusterConfig& config, const Primitive& primitive);
+/// The resources that systemd could start, as a unit or as a mount, and `wanted`. Disabled ones are included.
+[[nodiscard]] std::vector<ReadinessSubject> survey_subjects(const ClusterConfig& config,
+                                                            std::span<const ObjectId> wanted);
 /// The enabled resources, in the order of the configuration.
 [[nodiscard]] std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, const ClusterState& state,
                                                                NodeId node);
@@ -60,6 +68,8 @@ struct ReadinessSubject {
 
 /// Of an entry of Readiness::tests: "the configuration of web is not tested, because ..."
 [[nodiscard]] std::string verdict_text(const ServiceNote& test);
+/// Of a stateless unit: "its takeover waits for the fencing: systemd would also start ..."
+[[nodiscard]] std::string tie_text(std::string_view tie);
 /// "server4 is not ready for haproxy: haproxy.service is masked"
 [[nodiscard]] std::string unready_text(std::string_view node, const ServiceNote& fault);
 

@@ -59,6 +59,9 @@ Examination examine(const ExamineMachine& wanted, Machine& machine, const UnitLo
   // Each once, however often another node names it: to test a configuration is work for root.
   std::set<std::string> seen;
   const Instant last_test = boot_now() + examination_limit / 3;  // doctor has the verdicts of readiness for the rest
+  if (!wanted.resources.wanted.empty()) {
+    if (auto state = machine.order(wanted.resources, test_limit)) found.faults = std::move(state->faults);
+  }
   for (const std::string& unit : wanted.units) {
     if (!seen.insert(unit).second) continue;
     auto known = unit_fact(unit, lookup);

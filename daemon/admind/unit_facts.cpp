@@ -3,15 +3,13 @@
 #include "daemon/admind/unit_facts.hpp"
 
 #include <algorithm>
-#include <set>
 
 #include "core/base/limits.hpp"
+#include "platform/units/started_units.hpp"
 
 namespace duet::admind {
 
 namespace {
-
-constexpr std::size_t units_read_max = 256;  ///< in one walk along dependencies
 
 bool names_unit(const std::vector<std::string>& names, const std::string& name) {
   return std::ranges::contains(names, name);
@@ -33,11 +31,8 @@ std::int64_t stop_timeout_of(const units::UnitDescription& unit) {
 bool is_wrapper(const std::string& name, const units::UnitDescription& unit) {
   if (name.ends_with(".target")) return true;
   if (!unit.remains_after_exit) return false;
-  const auto delegates = [](const std::string& program) {
-    return program.ends_with("/true") || program.ends_with("/systemctl");
-  };
   const auto is_part = [&](const std::string& other) { return names_unit(unit.parts, other); };
-  return is_init_script(unit) || std::all_of(unit.programs.begin(), unit.programs.end(), delegates) ||
+  return is_init_script(unit) || std::all_of(unit.programs.begin(), unit.programs.end(), units::only_delegates) ||
          std::any_of(unit.wants.begin(), unit.wants.end(), is_part);
 }
 
@@ -46,53 +41,6 @@ void add_members(const units::UnitDescription& unit, const UnitLookup& lookup, U
   for (const std::string& member : fact.members) {
     if (const auto other = lookup(member))
       fact.stop_timeout_ms = std::max(fact.stop_timeout_ms, stop_timeout_of(*other));
-  }
-}
-
-/// The unit and those that duet-execd stops with it (daemon/execd/runs/unit_family.hpp).
-std::set<std::string> stopped_with(const std::string& name, const UnitLookup& lookup) {
-  std::set<std::string> family{name};
-  for (std::vector<std::string> ahead{name}; !ahead.empty() && family.size() < units_read_max;) {
-    const auto unit = lookup(ahead.back());
-    ahead.pop_back();
-    if (!unit) continue;
-    family.insert(unit->triggered_by.begin(), unit->triggered_by.end());
-    for (const auto* const others : {&unit->parts, &unit->required_by, &unit->requisite_of, &unit->triggers}) {
-      for (const std::string& other : *others) {
-        if (family.insert(other).second) ahead.push_back(other);
-      }
-    }
-  }
-  return family;
-}
-
-bool keeps_running(const std::string& name, const units::UnitDescription& unit) {
-  if (name.ends_with(".service")) return unit.type != "oneshot" || unit.remains_after_exit;
-  return !name.ends_with(".slice") && !name.ends_with(".device") && name != "-.mount";
-}
-
-/// The units that a wrapper starts, also through other targets, and that outlast its stop.
-void add_strays(const units::UnitDescription& wrapper, const UnitLookup& lookup, UnitFact& fact) {
-  // Duet disables the wrapper, so a boot starts nothing through it.
-  const UnitLookup without_wrapper = [&](const std::string& other) {
-    return other == fact.name || names_unit(wrapper.names, other) ? std::nullopt : lookup(other);
-  };
-  const std::set<std::string> family = stopped_with(fact.name, lookup);
-  std::set<std::string> seen{fact.name, "network-online.target"};  // corosync needs that one on both nodes
-  for (std::vector<units::UnitDescription> ahead{wrapper}; !ahead.empty() && seen.size() < units_read_max;) {
-    std::vector<std::string> started = ahead.back().wants;
-    started.insert(started.end(), ahead.back().holds.begin(), ahead.back().holds.end());
-    ahead.pop_back();
-    for (const std::string& name : started) {
-      const auto unit = seen.insert(name).second ? lookup(name) : std::nullopt;
-      // A unit that starts at boot is meant to run on both nodes.
-      if (!unit || unit->load_state != "loaded" || !starter_at_boot(*unit, without_wrapper).empty()) continue;
-      if (name.ends_with(".target")) {
-        ahead.push_back(*unit);
-      } else if (!family.contains(name) && keeps_running(name, *unit)) {
-        add_related(fact.strays, name);
-      }
-    }
   }
 }
 
@@ -132,7 +80,7 @@ std::optional<UnitFact> unit_fact(const std::string& name, const UnitLookup& loo
   fact.wrapper = is_wrapper(name, *unit);
   if (fact.wrapper) {
     add_members(*unit, lookup, fact);
-    add_strays(*unit, lookup, fact);
+    for (const std::string& stray : units::strays_of(name, *unit, lookup)) add_related(fact.strays, stray);
   }
   add_activation(*unit, lookup, fact);
   return fact;

@@ -17,6 +17,7 @@
 #include "daemon/execd/machine/own_report.hpp"
 #include "daemon/execd/machine/secrets_in_use.hpp"
 #include "daemon/execd/readiness/examination.hpp"
+#include "daemon/execd/readiness/resource_survey.hpp"
 #include "daemon/execd/readiness/service_test.hpp"
 #include "daemon/execd/sbd/sbd_setup.hpp"
 #include "daemon/execd/watches/check_attempts.hpp"
@@ -56,6 +57,12 @@ WorkerPool& test_worker() {
 
 /// A check that hangs must not hold up the tests of configurations.
 WorkerPool& check_worker() {
+  static WorkerPool* const worker = new WorkerPool{2, 4};
+  return *worker;
+}
+
+/// A survey takes milliseconds, and must not wait for a test that takes seconds.
+WorkerPool& survey_worker() {
   static WorkerPool* const worker = new WorkerPool{2, 4};
   return *worker;
 }
@@ -295,6 +302,17 @@ void MachineService::take(const Order& order, SurveyFiles& /*body*/) {
     loop_.post([this, order, state = std::move(state)] { answer_with(order, state); });
   });
   if (!taken) answer(order, fail(Errc::busy, "other tests are still running", "", "try again"));
+}
+
+void MachineService::take(const Order& order, SurveyResources& body) {
+  const bool taken = survey_worker().run([this, order, body] {
+    units::UnitInspector systemd;
+    const ReadinessMachine machine{.unit = [&](const std::string& name) { return systemd.describe(name); },
+                                   .etc_directory = settings_.etc_directory};
+    loop_.post(
+        [this, order, faults = survey_resources(body, machine)] { answer(order, {}, FileState{.faults = faults}); });
+  });
+  if (!taken) answer(order, fail(Errc::busy, "other surveys are still running", "", "try again"));
 }
 
 void MachineService::take(const Order& order, AcceptConsent& body) {

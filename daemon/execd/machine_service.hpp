@@ -63,6 +63,7 @@ class MachineService {
   void take(const Order& order, RebootMachine& body);
   void take(const Order& order, ChangeFile& body);
   void take(const Order& order, SurveyFiles& body);
+  void take(const Order& order, SurveyResources& body);
   void take(const Order& order, AcceptConsent& body);
   void take(const Order& order, ReadReport& body);
   void switch_sbd(const Order& order, SbdVerb verb);

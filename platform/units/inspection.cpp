@@ -58,7 +58,8 @@ int read_directories(sd_bus_message* message, const std::string& parent, std::ve
   return rc;
 }
 
-int read_programs(sd_bus_message* message, std::vector<std::string>& out, std::vector<std::string>& arguments) {
+int read_programs(sd_bus_message* message, std::vector<std::string>& out, std::vector<std::string>& arguments,
+                  std::vector<std::string>& optional) {
   int rc = sd_bus_message_enter_container(message, 'v', "a(sasbttttuii)");
   if (rc >= 0) rc = sd_bus_message_enter_container(message, 'a', "(sasbttttuii)");
   while (rc >= 0 && (rc = sd_bus_message_enter_container(message, 'r', "sasbttttuii")) > 0) {
@@ -66,7 +67,10 @@ int read_programs(sd_bus_message* message, std::vector<std::string>& out, std::v
     rc = sd_bus_message_read(message, "s", &program);
     if (rc > 0) out.emplace_back(program);
     if (rc >= 0) rc = out.size() == 1 ? read_arguments(message, arguments) : sd_bus_message_skip(message, "as");
-    if (rc >= 0) rc = sd_bus_message_skip(message, "bttttuii");
+    int may_fail = 0;
+    if (rc >= 0) rc = sd_bus_message_read(message, "b", &may_fail);
+    if (may_fail != 0) optional.push_back(out.back());
+    if (rc >= 0) rc = sd_bus_message_skip(message, "ttttuii");
     if (rc >= 0) rc = sd_bus_message_exit_container(message);
   }
   if (rc >= 0) rc = sd_bus_message_exit_container(message);
@@ -107,7 +111,7 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   if (names_parts(name)) return read_names(message, into.parts);
   if (name == "Triggers") return read_names(message, into.triggers);
   if (name == "TriggeredBy") return read_names(message, into.triggered_by);
-  if (name == "ExecStart") return read_programs(message, into.programs, into.arguments);
+  if (name == "ExecStart") return read_programs(message, into.programs, into.arguments, into.optional_programs);
   if (name == "Environment") return read_names(message, into.environment);
   if (name == "EnvironmentFiles") return read_environment_files(message, into.environment_files);
   if (name == "Requires") return read_names(message, into.required);
@@ -117,7 +121,12 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   if (name == "LogsDirectory") return read_directories(message, "/var/log/", into.own_directories);
   if (name == "StateDirectory") return read_directories(message, "/var/lib/", into.own_directories);
   if (name == "RuntimeDirectory") return read_directories(message, "/run/", into.own_directories);
-  if (std::vector<std::string> unused; name == "ExecStartPre") return read_programs(message, into.preparations, unused);
+  if (std::vector<std::string> unused; name == "ExecStartPre")
+    return read_programs(message, into.preparations, unused, into.optional_programs);
+  if (std::vector<std::string> unused; name == "ExecStop" || name == "ExecStopPost")
+    return read_programs(message, into.stop_programs, unused, unused);
+  if (name == "ExecSearchPath") return read_names(message, into.search_path);
+  if (name == "OnFailure" || name == "OnSuccess") return read_names(message, into.successors);
   if (name == "BindPaths" || name == "BindReadOnlyPaths") return read_binds(message, into.binds);
   if (name == "LoadCredential" || name == "LoadCredentialEncrypted")
     return read_credentials(message, into.has_credentials);
@@ -131,6 +140,7 @@ int read_description(sd_bus_message* message, std::string_view name, UnitDescrip
   if (name == "RootImage") return read_text(message, into.root_image);
   if (name == "ControlGroup") return read_text(message, into.cgroup);
   if (name == "Where") return read_text(message, into.mount_point);
+  if (name == "Options") return read_text(message, into.mount_options);
   if (name == "What") return read_text(message, into.mounted_device);
   if (name == "TimeoutStartUSec") return sd_bus_message_read(message, "v", "t", &into.start_timeout_us);
   if (names_stop_timeout(name)) return sd_bus_message_read(message, "v", "t", &into.stop_timeout_us);

@@ -59,7 +59,12 @@ struct UnitDescription {
   std::string type = {};                ///< Type=
   std::vector<std::string> required_by = {};
   std::vector<std::string> requisite_of = {};
-  std::vector<std::string> holds = {};  ///< Upholds= and BindsTo=, which start units as Wants= does
+  std::vector<std::string> holds = {};              ///< Upholds= and BindsTo=, which start units as Wants= does
+  std::vector<std::string> successors = {};         ///< OnFailure= and OnSuccess=
+  std::vector<std::string> stop_programs = {};      ///< the executables in ExecStop= and ExecStopPost=
+  std::vector<std::string> optional_programs = {};  ///< the executables whose failure is ignored (prefix "-")
+  std::vector<std::string> search_path = {};        ///< ExecSearchPath=
+  std::string mount_options = {};
 };
 
 class UnitInspector {

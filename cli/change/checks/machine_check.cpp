@@ -58,24 +58,7 @@ Objections check_agent_on(const std::vector<doctor::Machine>& machines, const Cl
       }
     }
     for (const UnitFact& unit : machine.facts->examined->units) {
-      if (unit.name != doctor::unit_of(wanted)) continue;
-      // Duet stops no unit that is merely wanted, because other services may need it.
-      std::vector<std::string> left = unit.strays;
-      std::erase_if(left, [&](const std::string& other) { return doctor::is_resource(config, other); });
-      if (left.empty() || !unit.name.ends_with(".target")) {
-        doctor::check_unit(config, wanted, machine, unit, report);
-        continue;
-      }
-      found.flaw(
-          Check::agent,
-          {.what = fmt::format("a stop of {} would leave {} running on {}", unit.name,
-                               escape_line(join(left, ", "), 400), machine.name),
-           .why =
-               "systemd does not stop what a target only wants or requires, so after a move it would run on both nodes",
-           .fix = fmt::format("on both nodes, add PartOf={} to each such unit, then: systemctl daemon-reload; or make "
-                              "those units resources instead",
-                              unit.name),
-           .subject = wanted.id});
+      if (unit.name == doctor::unit_of(wanted)) doctor::check_unit(config, wanted, machine, unit, report);
     }
   }
   // What doctor would say about the unit afterwards. The gate will hold other starts, and a bad configuration is E23.

@@ -27,8 +27,7 @@ struct Novelty {
 /// Of a new resource that is disabled, only the agent counts, which is needed for the probe.
 [[nodiscard]] Novelty novelty_of(const Primitive& wanted, const Primitive* before, bool is_disabled = false);
 
-/// Judges E21, E22, E23, an agent that a node would refuse to run or lacks, and a target that would leave units running
-/// that are no resources in `config`. Nothing is asked with -f.
+/// Judges E21, E22, E23, and an agent that a node would refuse to run or lacks. Nothing is asked with -f.
 [[nodiscard]] Outcome<void> review_on_machines(Shell& shell, const Invocation& call, const ClusterView& view,
                                                const ClusterConfig& config, const Primitive& wanted, Novelty novelty);
 

@@ -12,6 +12,7 @@
 #include "cli/change/checks/device_trial.hpp"
 #include "cli/change/checks/machine_check.hpp"
 #include "cli/change/checks/sbd_check.hpp"
+#include "cli/change/checks/unheld_starts.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/words.hpp"
 #include "core/model/fence_cover.hpp"
@@ -112,6 +113,7 @@ Outcome<void> check_changed_objects(Shell& shell, const Invocation& call, const 
   if (auto good = review_addresses(shell, call, view, std::move(review.addresses)); !good)
     return failure(naming_object(good.error().subject, good.error()));
   if (auto good = judge(shell, call, check_sbd_change(shell, call, view, asked)); !good) return good;
+  if (auto good = judge(shell, call, check_unheld_starts(shell, call, view, asked)); !good) return good;
   for (const FenceDevice& wanted : asked.devices) {
     if (is_stored(view.effective, wanted) && !needs_trial(view.effective, wanted)) continue;
     if (auto good = review_device(shell, call, view, wanted, Origin::file); !good)

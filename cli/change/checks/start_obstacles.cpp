@@ -60,7 +60,11 @@ std::string obstacle_on(const NodeFacts& facts, const Primitive& primitive) {
   for (const UnitFact& unit : facts.examined->units) {
     if (unit.name != doctor::unit_of(primitive)) continue;
     if (unit.masked) return unit.name + " is masked";
-    return unit.installed ? unit.complaint : unit.name + " is not installed";
+    if (!unit.installed) return unit.name + " is not installed";
+    if (!unit.complaint.empty()) return unit.complaint;
+  }
+  for (const ResourceFault& fault : facts.examined->faults) {
+    if (fault.resource == primitive.id && fault.kind == ResourceFault::Kind::missing) return fault.text;
   }
   return {};
 }
@@ -70,13 +74,55 @@ Check check_of(const Primitive& primitive) {
   return doctor::unit_of(primitive).empty() ? Check::agent : Check::service;
 }
 
+bool may_provide_needs(const Primitive& primitive) {
+  return primitive.agent.address_parameter() == nullptr && !is_server(agent_kind(primitive.agent));
+}
+
+/// What the nodes have now says nothing about the needs of these.
+std::set<ObjectId> behind_changed_providers(const ClusterConfig& before, const ClusterConfig& after) {
+  std::vector<ObjectId> providers;
+  for (const Primitive& primitive : after.primitives) {
+    if (may_provide_needs(primitive) && !is_same_resource(before, after, primitive.id))
+      providers.push_back(primitive.id);
+  }
+  return starting_after(after, std::move(providers));
+}
+
+/// A node that has answered.
+struct Surveyed {
+  const Node* node;
+  const NodeFacts* facts;
+  std::set<ObjectId> awaiting;  ///< awaiting_providers()
+};
+
+/// What the providers have not brought where they run, they will not bring on the other node either. The nodes in
+/// `silent` are taken to lack the same, because the service would be down if they do.
+void add_obstacles(const Primitive& primitive, const std::vector<Surveyed>& nodes,
+                   const std::vector<const Node*>& silent, Obstacles& found) {
+  const auto is_certain = [&](const Surveyed& one) {
+    return !one.awaiting.contains(primitive.id) && !obstacle_on(*one.facts, primitive).empty();
+  };
+  if (std::ranges::none_of(nodes, is_certain)) return;
+  for (const Surveyed& one : nodes) {
+    const std::string why = obstacle_on(*one.facts, primitive);
+    if (why.empty()) continue;
+    found[{primitive.id, one.node->id}] = {
+        check_of(primitive),
+        fmt::format("{} could not start on {}: {}", primitive.id, one.node->name, escape_line(why, 300))};
+    for (const Node* other : silent) {
+      found[{primitive.id, other->id}] = {
+          check_of(primitive), fmt::format("{} was not examined on {}, and could not start on {}: {}", primitive.id,
+                                           other->name, one.node->name, escape_line(why, 300))};
+    }
+  }
+}
+
 }  // namespace
 
 std::set<ObjectId> awaiting_providers(const ClusterView& view, const ClusterConfig& after, NodeId node) {
   std::vector<ObjectId> providers;
   for (const Primitive& primitive : after.primitives) {
-    const bool may_provide = primitive.agent.address_parameter() == nullptr && !is_server(agent_kind(primitive.agent));
-    if (may_provide && std::ranges::count(serving_nodes(view, primitive.id), node) == 0)
+    if (may_provide_needs(primitive) && std::ranges::count(serving_nodes(view, primitive.id), node) == 0)
       providers.push_back(primitive.id);
   }
   return starting_after(after, std::move(providers));
@@ -86,37 +132,43 @@ StartObstacles start_obstacles(Shell& shell, const Invocation& call, const Clust
                                const ClusterConfig& after, const std::set<ObjectId>& ids) {
   std::vector<const Primitive*> subjects;
   ExamineMachine wanted;
+  const std::set<ObjectId> unknown = behind_changed_providers(view.effective, after);
   for (const ObjectId& id : ids) {
     const Primitive* primitive = after.primitive(id);
     if (primitive == nullptr) continue;
     const std::string unit = doctor::unit_of(*primitive);
     if (is_skipped(call, check_of(*primitive))) continue;
     if (check_of(*primitive) == Check::agent) {
-      if (view.effective.primitive(id) != nullptr) continue;  // its probes have shown where its agent is missing
-      if (std::ranges::count(wanted.agents, primitive->agent.text()) == 0)
+      if (is_same_resource(view.effective, after, id) && !serving_nodes(view, id).empty() &&
+          !handles_storage(primitive->agent))
+        continue;
+      // The probes of a stored resource have shown where its agent is missing.
+      if (view.effective.primitive(id) == nullptr && !std::ranges::contains(wanted.agents, primitive->agent.text()))
         wanted.agents.push_back(primitive->agent.text());
     }
+    if (check_of(*primitive) != Check::address && !unknown.contains(id)) wanted.resources.wanted.push_back(id);
     if (!unit.empty() && unit_name(unit)) wanted.units.push_back(unit);
     subjects.push_back(primitive);
   }
   if (subjects.empty()) return {};
+  if (!wanted.resources.wanted.empty()) wanted.resources.subjects = survey_subjects(after, wanted.resources.wanted);
   const auto machines = examine_nodes(shell, view, std::move(wanted), examination_patience).machines;
   StartObstacles obstacles;
+  std::vector<Surveyed> nodes;
+  std::vector<const Node*> silent;
   for (const NodeId id : view.state.joined()) {
     const Node* node = view.effective.node(id);
     const auto answer = std::ranges::find(machines, node->name, &doctor::Machine::name);
     if (answer == machines.end()) {
       obstacles.unexamined.push_back(node->name);
+      silent.push_back(node);
       continue;
     }
-    const std::set<ObjectId> unknown = awaiting_providers(view, after, node->id);
-    for (const Primitive* primitive : subjects) {
-      const std::string why = unknown.contains(primitive->id) ? "" : obstacle_on(*answer->facts, *primitive);
-      if (why.empty()) continue;
-      obstacles.found[{primitive->id, node->id}] = {
-          check_of(*primitive),
-          fmt::format("{} could not start on {}: {}", primitive->id, node->name, escape_line(why, 300))};
-    }
+    nodes.push_back({node, &*answer->facts, awaiting_providers(view, after, id)});
+  }
+  for (const Primitive* primitive : subjects) {
+    const bool is_known = is_same_resource(view.effective, after, primitive->id);  // its readiness has been reported
+    add_obstacles(*primitive, nodes, is_known ? std::vector<const Node*>{} : silent, obstacles.found);
   }
   return obstacles;
 }

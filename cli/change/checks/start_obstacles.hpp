@@ -15,8 +15,8 @@ struct StartObstacles {
 /// The primitives that start after one that does not run on the node yet, and that may provide what they need.
 [[nodiscard]] std::set<ObjectId> awaiting_providers(const ClusterView& view, const ClusterConfig& after, NodeId node);
 
-/// Examines the interfaces and units of those primitives of `after`, on all members. Those that await a provider are
-/// left out.
+/// Examines the interfaces, units, programs and devices of those primitives of `after`, on all members. What a
+/// provider may still bring is left out.
 [[nodiscard]] StartObstacles start_obstacles(Shell& shell, const Invocation& call, const ClusterView& view,
                                              const ClusterConfig& after, const std::set<ObjectId>& ids);
 

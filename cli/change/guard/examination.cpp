@@ -109,7 +109,7 @@ std::string rejection(Shell& shell, const ClusterView& now, const ClusterConfig&
 /// Whether a running resource is stopped so that the new one can start before it, with nothing else to prepare its way.
 bool goes_first(const ClusterView& now, const Outlook& outlook, const ObjectId& id) {
   const ClusterConfig& after = outlook.end.effective;
-  const auto starts_it = [&](const Step& step) { return step.resource == id && step.node == now.self; };
+  const auto starts_it = [&](const Step& step) { return step.resource == id && step.starts(); };
   if (std::ranges::none_of(outlook.steps, &Step::interrupts) || std::ranges::none_of(outlook.steps, starts_it))
     return false;
   const auto runs = [&](const ObjectId& other) { return other != id && !serving_nodes(now, other).empty(); };

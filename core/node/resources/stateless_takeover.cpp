@@ -6,6 +6,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <iterator>
 
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
@@ -26,19 +27,37 @@ const char* hearing_word(Hearing hearing) {
   return hearing == Hearing::silent ? "silent" : hearing == Hearing::answered ? "answered" : "unsent";
 }
 
+SurveyResources units_of_services(const ClusterConfig& config, const std::vector<StatelessService>& services) {
+  SurveyResources units;
+  for (const StatelessService& service : services) {
+    std::ranges::copy_if(service.members, std::back_inserter(units.wanted),
+                         [&](const ObjectId& id) { return config.primitive(id)->agent.may_be_unit(); });
+  }
+  if (!units.wanted.empty()) units.subjects = survey_subjects(config, {});
+  return units;
+}
+
 }  // namespace
 
 void StatelessTakeover::poll() {
-  if (!services_) services_ = stateless_services(config_.effective());
+  if (!services_) {
+    services_ = stateless_services(config_.effective());
+    units_ = units_of_services(config_.effective(), *services_);
+  }
   const auto peer = config_.peer();
   if (!peer || services_->empty() || channel_.receives_snapshot()) return;
   const NodeState& other = state_.node(*peer);
   const bool is_absent = other.membership == Membership::absent && other.in_ledger && !other.evidence;
   const bool is_late = !is_absent && is_overdue(*peer);
-  if (!is_absent && !is_late) heard_.clear();
+  if (!is_absent && !is_late) {
+    heard_.clear();
+    ties_.reset();
+  }
   std::vector<FloatingAddress> wanted;
+  bool watches_units = false;  // also while they run, because a restart follows a failure at once
   for (const StatelessService& service : *services_) {
     const bool asks = is_absent ? follow_absence(service, *peer) : is_late;
+    watches_units = watches_units || (is_absent && other.unclean && has_claimed_unit(service, *peer));
     for (const ObjectId& id : service.addresses) {
       if (is_absent || state_.resources.at(id).is_taken_over()) unannounced_.insert(id);
       if (runs_here(id)) {
@@ -49,7 +68,7 @@ void StatelessTakeover::poll() {
     }
   }
   if (!executor_.is_connected()) return;
-  if (!wanted.empty()) ask(std::move(wanted));
+  if (!wanted.empty() || watches_units) ask(std::move(wanted));
   if (!is_absent) announce(*peer);
 }
 
@@ -75,6 +94,8 @@ bool StatelessTakeover::follow_absence(const StatelessService& service, NodeId p
   for (const ObjectId& id : service.addresses) {
     if (!runs_here(id)) hearing = std::max(hearing, hearing_of(id, peer));
   }
+  if (!ties_ && state_.node(peer).unclean && has_claimed_unit(service, peer))
+    hearing = std::max(hearing, Hearing::asking);
   if (mutant::active("ST1")) hearing = Hearing::silent;
   const bool waivable = may_waive(service, peer);
   // Until then the service counts as being on the lost node, so that nothing makes room for it here.
@@ -89,7 +110,7 @@ bool StatelessTakeover::follow_absence(const StatelessService& service, NodeId p
 /// Only a node that has worked with its peer, and has then seen corosync lose it, goes on without evidence (S3e, S6).
 bool StatelessTakeover::may_waive(const StatelessService& service, NodeId peer) const {
   const bool saw_loss = (peer_.saw_machine_loss() && peer_.had_common_join()) || mutant::active("ST2");
-  if (!state_.node(peer).unclean || !saw_loss || !view_.may_decide()) return false;
+  if (!state_.node(peer).unclean || !saw_loss || !view_.may_decide() || is_tied(service)) return false;
   const bool holds_back = view_.sees(peer) || config_.fencing_is_cancelled(peer) || is_in_standby();
   if (holds_back && !has_begun(service)) return false;
   // The peer may have committed what is only prepared here, and knows no emergency change of this node.
@@ -100,6 +121,18 @@ bool StatelessTakeover::may_waive(const StatelessService& service, NodeId peer) 
   if (!state_.prepared) return true;
   const ClusterConfig& next = state_.prepared->entry.config;
   return allows(next) && std::ranges::count(stateless_services(next), service.members, &StatelessService::members) > 0;
+}
+
+bool StatelessTakeover::has_claimed_unit(const StatelessService& service, NodeId peer) const {
+  return std::ranges::any_of(service.members, [&](const ObjectId& id) {
+    return state_.find(id, peer)->may_run && std::ranges::contains(units_.wanted, id);
+  });
+}
+
+bool StatelessTakeover::is_tied(const StatelessService& service) const {
+  return ties_ && std::ranges::any_of(*ties_, [&](const ResourceFault& tie) {
+           return std::ranges::contains(service.members, tie.resource);
+         });
 }
 
 bool StatelessTakeover::has_begun(const StatelessService& service) const {
@@ -145,17 +178,20 @@ FloatingAddress StatelessTakeover::address_of(const ObjectId& id) const {
 }
 
 void StatelessTakeover::ask(std::vector<FloatingAddress> addresses) {
-  const Instant due = asked_at_ ? *asked_at_ + question_expires : next_question_;
+  // A question about the units alone has its own pause, which must not delay one for an address.
+  const Instant next = addresses.empty() ? next_question_ + slow_pause : next_question_;
+  const Instant due = asked_at_ ? *asked_at_ + question_expires : next;
   if (now() < due) return step_.wake_at(due);
   asked_at_ = now();
-  step_.execute(AskForAddresses{++question_, std::move(addresses)});
+  step_.execute(AskForAddresses{++question_, std::move(addresses), units_});
   step_.wake_at(now() + question_expires);
 }
 
 void StatelessTakeover::heard(const AddressesHeard& reply) {
   if (reply.question != question_ || !asked_at_) return;
   const bool is_stale = now() > *std::exchange(asked_at_, std::nullopt) + question_expires;
-  next_question_ = now() + slow_pause;
+  next_question_ = reply.addresses.empty() ? now() : now() + slow_pause;
+  note_ties(reply.ties);
   for (const AddressHeard& one : reply.addresses) {
     if (one.hearing < Hearing::silent || (is_stale && one.hearing == Hearing::silent)) continue;
     Heard& heard = heard_[one.resource];
@@ -171,6 +207,14 @@ void StatelessTakeover::heard(const AddressesHeard& reply) {
     step_.trace(TraceKind::decision,
                 {{"rule", "address_heard"}, {"resource", one.resource}, {"what", hearing_word(one.hearing)}});
   }
+}
+
+void StatelessTakeover::note_ties(const std::vector<ResourceFault>& ties) {
+  for (const ResourceFault& tie : ties) {
+    if (!ties_ || !std::ranges::contains(*ties_, tie.resource, &ResourceFault::resource))
+      step_.log(Level::warning, fmt::format("{}: {}", tie.resource, tie_text(tie.text)));  // it names only units
+  }
+  ties_ = ties;
 }
 
 /// Once the peer is known not to have an address, whichever node took it over.
@@ -192,6 +236,7 @@ void StatelessTakeover::announce(NodeId peer) {
 void StatelessTakeover::forget_silences() {
   asked_at_.reset();
   next_question_ = {};
+  ties_.reset();
   for (auto& [id, heard] : heard_) heard.hearing = Hearing::asking;
 }
 

@@ -8,7 +8,6 @@
 #include <algorithm>
 #include <set>
 
-#include "core/agentapi/agent_name.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/shell_word.hpp"
@@ -18,6 +17,7 @@
 #include "daemon/execd/readiness/dlm.hpp"
 #include "daemon/execd/readiness/haproxy_binds.hpp"
 #include "daemon/execd/readiness/haproxy_files.hpp"
+#include "daemon/execd/readiness/resource_units.hpp"
 #include "daemon/execd/readiness/server_processes.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/readiness/storage.hpp"
@@ -71,7 +71,7 @@ enum class Occasion : std::uint8_t { routine, request, draft };
 class Examiner {
  public:
   Examiner(const std::vector<ReadinessSubject>& subjects, const ReadinessMachine& machine)
-      : subjects_{subjects}, machine_{machine} {
+      : subjects_{subjects}, machine_{machine}, units_{subjects, machine.unit} {
     later_.add("/run");
     for (const ReadinessSubject& subject : subjects_) survey(subject);
   }
@@ -108,29 +108,9 @@ class Examiner {
   }
 
  private:
-  const std::optional<units::UnitDescription>& describe(const std::string& unit) {
-    const auto known = units_.find(unit);
-    return known != units_.end() ? known->second : units_.emplace(unit, machine_.unit(unit)).first->second;
-  }
-
-  /// An init script has a unit too, which tells whether it starts at boot.
-  static std::string unit_name_of(const ReadinessSubject& subject) {
-    if (subject.agent.standard == "lsb") return subject.agent.type + ".service";
-    return subject.agent.may_be_unit() ? full_unit_name(subject.agent.type) : "";
-  }
-
-  const units::UnitDescription* unit_of(const ReadinessSubject& subject) {
-    const std::string name = unit_name_of(subject);
-    return !name.empty() && describe(name) ? &*describe(name) : nullptr;
-  }
-
-  std::optional<Mount> mount_of(const ReadinessSubject& subject) {
-    if (agent_kind(subject.agent) == AgentKind::file_system)
-      return Mount{subject.parameter("device"), subject.parameter("directory")};
-    const units::UnitDescription* unit = unit_of(subject);
-    if (unit == nullptr || unit->mount_point.empty()) return std::nullopt;
-    return Mount{unit->mounted_device, unit->mount_point};
-  }
+  const std::optional<units::UnitDescription>& describe(const std::string& unit) { return units_.describe(unit); }
+  const units::UnitDescription* unit_of(const ReadinessSubject& subject) { return units_.unit_of(subject); }
+  std::optional<Mount> mount_of(const ReadinessSubject& subject) { return units_.mount_of(subject); }
 
   /// Records how a resource affects the others: the paths that it provides and the ports that it holds.
   void survey(const ReadinessSubject& subject) {
@@ -203,6 +183,7 @@ class Examiner {
                                 : fmt::format("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state));
     }
     if (!subject.may_start_at_boot()) examine_boot(subject);
+    examine_started_units(subject);
     if (agent_kind(subject.agent) == AgentKind::volume_group)
       add(volume_group_fault(subject, managed_mounts_, machine_));
     if (is_dlm_agent(subject.agent)) doubt(subject, dlm_fault(subject, machine_));
@@ -226,10 +207,26 @@ class Examiner {
     if (unit != nullptr) fault(subject, device_fault(unit->mounted_device, later_));
   }
 
+  void examine_started_units(const ReadinessSubject& subject) {
+    if (const auto tie = units_.tie_of(subject, false)) doubt(subject, tie_text(tie->text));
+    if (subject.may_start_at_boot()) return;
+    for (const std::string& name : units_.leftovers_of(subject)) {
+      // One that does not run may be a disabled resource, which is no subject.
+      if (const auto& unit = describe(name); unit && unit->active_state == "active")
+        return doubt(subject,
+                     fmt::format("its stop leaves {0} running; add PartOf={1} to {0}", name, unit_name_of(subject)));
+    }
+  }
+
   /// Finds a start at boot. That matters on the active node too, which may next boot while its peer runs the resource.
   void examine_boot(const ReadinessSubject& subject) {
-    if (agent_kind(subject.agent) == AgentKind::file_system)
-      doubt(subject, fstab_fault(subject, machine_.etc_directory + "/fstab"));
+    const auto mount = mount_of(subject);
+    if (const std::string line = mount ? mounted_by_fstab(*mount, machine_.etc_directory + "/fstab") : "";
+        !line.empty()) {
+      return doubt(
+          subject,
+          fmt::format("/etc/fstab mounts {} outside the cluster; remove that line, or give it noauto alone", line));
+    }
     std::vector<std::string> names = packaged_units(subject.agent, subject.parameters);
     if (!unit_name_of(subject).empty()) names.push_back(unit_name_of(subject));
     for (const std::string& name : names) {
@@ -420,7 +417,7 @@ class Examiner {
 
   const std::vector<ReadinessSubject>& subjects_;
   const ReadinessMachine& machine_;
-  std::map<std::string, std::optional<units::UnitDescription>> units_;
+  ResourceUnits units_;
   LaterPaths later_;
   std::vector<std::string> floating_addresses_;
   std::vector<Mount> managed_mounts_;

@@ -3,12 +3,14 @@
 #include "daemon/execd/readiness/storage.hpp"
 
 #include <fmt/core.h>
-#include <mntent.h>
 
 #include <algorithm>
 #include <array>
-#include <memory>
+#include <charconv>
+#include <fstream>
+#include <ranges>
 #include <set>
+#include <sstream>
 
 namespace duet::execd {
 
@@ -23,7 +25,9 @@ fs::path plain_path(const fs::path& path) {
 
 /// The path in /dev for each way in which fstab and the agent name a device; the text itself for anything else.
 std::string device_path(std::string_view device) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 6> forms{{{"UUID=", "uuid"},
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 8> forms{{{"UUID=", "uuid"},
+                                                                                {"--uuid", "uuid"},
+                                                                                {"--label", "label"},
                                                                                 {"-U", "uuid"},
                                                                                 {"LABEL=", "label"},
                                                                                 {"-L", "label"},
@@ -32,8 +36,8 @@ std::string device_path(std::string_view device) {
   for (const auto& [prefix, folder] : forms) {
     if (!device.starts_with(prefix)) continue;
     std::string name{device.substr(prefix.size())};
-    std::erase(name, '"');
-    return fmt::format("/dev/disk/by-{}/{}", folder, name.erase(0, name.find_first_not_of(' ')));
+    std::erase_if(name, [](char letter) { return letter == '"' || letter == '\''; });
+    return fmt::format("/dev/disk/by-{}/{}", folder, name.erase(0, name.find_first_not_of(" =")));
   }
   return std::string{device};
 }
@@ -47,26 +51,60 @@ fs::path resolved_device(const fs::path& path) {
   return mapper_path(group.filename().string(), path.filename().string());
 }
 
-bool is_same_device(const std::string& one, const std::string& other) {
-  return one.starts_with("/dev/") && other.starts_with("/dev/") && resolved_device(one) == resolved_device(other);
+/// A block device or an image file. A network share or a directory may be mounted in several places.
+bool is_same_device(const Mount& one, const Mount& other) {
+  const std::string first = device_path(one.device);
+  const std::string second = device_path(other.device);
+  if (one.is_bind || other.is_bind || !first.starts_with('/') || first.starts_with("//")) return false;
+  if (first.starts_with("/dev/") && second.starts_with("/dev/"))
+    return resolved_device(first) == resolved_device(second);
+  return plain_path(first) == plain_path(second);
 }
 
 /// Returns whether two mounts have the same device or mount point. This function compares mount points as text, because
 /// any access to a mounted file system can hang.
 bool share_device_or_directory(const Mount& one, const Mount& other) {
   return (!one.directory.empty() && plain_path(one.directory) == plain_path(other.directory)) ||
-         is_same_device(device_path(one.device), device_path(other.device));
+         is_same_device(one, other);
 }
 
-/// Returns the entries of /etc/fstab or /proc/mounts. Skips noauto entries, unless systemd mounts them on access.
+/// A table of mounts may write any byte as a backslash and three octal digits.
+std::string without_octal_escapes(std::string_view field) {
+  std::string plain;
+  while (!field.empty()) {
+    unsigned char byte = 0;
+    const bool is_escape = field.size() >= 4 && field.front() == '\\' &&
+                           std::from_chars(field.data() + 1, field.data() + 4, byte, 8).ptr == field.data() + 4;
+    plain += is_escape ? static_cast<char>(byte) : field.front();
+    field.remove_prefix(is_escape ? 4 : 1);
+  }
+  return plain;
+}
+
+/// The last of auto and noauto counts. Some options of systemd.mount(5) override noauto; nofail does not matter.
+bool is_mounted_unasked(std::string_view options) {
+  bool is_auto = true;
+  for (const auto part : std::views::split(options, ',')) {
+    const std::string_view option{part};
+    if (option == "x-systemd.automount" || option == "comment=systemd.automount" ||
+        option.starts_with("x-systemd.wanted-by=") || option.starts_with("x-systemd.required-by="))
+      return true;
+    if (option == "auto" || option == "noauto") is_auto = option == "auto";
+  }
+  return is_auto;
+}
+
+/// Returns the entries of /etc/fstab or /proc/mounts, without those that only a command mounts.
 std::vector<Mount> read_mount_table(const std::string& path) {
-  const std::unique_ptr<FILE, int (*)(FILE*)> table{setmntent(path.c_str(), "re"), endmntent};
+  std::ifstream table{path};
   std::vector<Mount> mounts;
-  mntent entry{};
-  std::array<char, 4096> line{};
-  while (table && getmntent_r(table.get(), &entry, line.data(), line.size()) != nullptr) {
-    if (hasmntopt(&entry, "noauto") != nullptr && hasmntopt(&entry, "x-systemd.automount") == nullptr) continue;
-    mounts.push_back({entry.mnt_fsname, entry.mnt_dir});
+  for (std::string line; std::getline(table, line);) {
+    std::array<std::string, 4> fields;
+    std::istringstream words{line};
+    for (std::string& field : fields) words >> field;
+    const auto& [device, directory, type, options] = fields;
+    if (directory.empty() || device.starts_with('#') || !is_mounted_unasked(options)) continue;
+    mounts.push_back({without_octal_escapes(device), without_octal_escapes(directory), are_bind_options(options)});
   }
   return mounts;
 }
@@ -142,12 +180,15 @@ std::string renamed_device_fault(const Mount& configured, const std::string& roo
       configured.device);
 }
 
-std::string fstab_fault(const ReadinessSubject& file_system, const std::string& fstab) {
+bool are_bind_options(std::string_view options) {
+  return std::ranges::any_of(std::views::split(options, ','), [](const auto& option) {
+    return std::string_view{option} == "bind" || std::string_view{option} == "rbind";
+  });
+}
+
+std::string mounted_by_fstab(const Mount& managed, const std::string& fstab) {
   for (const Mount& mount : read_mount_table(fstab)) {
-    if (!share_device_or_directory(mount, {file_system.parameter("device"), file_system.parameter("directory")}))
-      continue;
-    return fmt::format("/etc/fstab mounts {} outside the cluster; remove that line, or give it noauto alone",
-                       mount.directory);
+    if (share_device_or_directory(mount, managed)) return mount.directory;
   }
   return {};
 }

@@ -29,6 +29,7 @@ class LaterPaths {
 struct Mount {
   std::string device;
   std::string directory;
+  bool is_bind = false;  ///< `device` is a file or directory that is only shown in another place
 };
 
 /// Returns a logical volume's path in /dev/mapper. If `volume` is empty, returns the volume group's common prefix.
@@ -38,8 +39,10 @@ struct Mount {
 /// Returns a readiness fault if a resource's file system is mounted although its configured device path no longer
 /// exists, as after an lvrename. Otherwise returns an empty string.
 [[nodiscard]] std::string renamed_device_fault(const Mount& configured, const std::string& root);
-/// The fault if fstab also mounts a Filesystem resource's device or directory; otherwise empty.
-[[nodiscard]] std::string fstab_fault(const ReadinessSubject& file_system, const std::string& fstab);
+/// Whether these options, separated by commas, make a bind mount.
+[[nodiscard]] bool are_bind_options(std::string_view options);
+/// The directory of the line by which a boot mounts the same device or directory; empty if there is none.
+[[nodiscard]] std::string mounted_by_fstab(const Mount& managed, const std::string& fstab);
 /// The fault if this node lacks the device; empty if it exists, or is no path, label or UUID.
 [[nodiscard]] std::string device_fault(const std::string& device, const LaterPaths& later);
 

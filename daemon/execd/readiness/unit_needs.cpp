@@ -49,7 +49,8 @@ std::string unmet_need_of_process(const units::UnitDescription& unit, const Unit
   }
   if (unit.programs.empty() || !unit.root_directory.empty() || !unit.root_image.empty()) return {};
   const std::string& program = unit.programs.front();
-  if (program.starts_with("/usr/") || (program.starts_with("/opt/") && !starts_helpers(unit, around.unit))) {
+  if (!std::ranges::contains(unit.optional_programs, program) &&
+      (program.starts_with("/usr/") || (program.starts_with("/opt/") && !starts_helpers(unit, around.unit)))) {
     if (lacks_path(around, program)) return program + " is not installed";
     if (!around.later.contain(program) && access((around.root_directory + program).c_str(), X_OK) != 0)
       return program + " is not executable";
@@ -99,6 +100,23 @@ bool starts_helpers(const units::UnitDescription& unit, const units::UnitLookup&
     }
   }
   return false;
+}
+
+std::vector<std::string> indispensable_programs(const units::UnitDescription& unit, const units::UnitLookup& lookup) {
+  if (!unit.root_directory.empty() || !unit.root_image.empty() || !unit.binds.empty() || !unit.search_path.empty())
+    return {};
+  std::vector<std::string> programs;
+  bool is_first = !starts_helpers(unit, lookup);
+  for (const auto* const step : {&unit.preparations, &unit.programs}) {
+    for (const std::string& program : *step) {
+      const bool is_software = !program.starts_with('/') || program.starts_with("/usr/") ||
+                               program.starts_with("/bin/") || program.starts_with("/sbin/");
+      if ((is_first || is_software) && !std::ranges::contains(unit.optional_programs, program))
+        programs.push_back(program);
+      is_first = false;
+    }
+  }
+  return programs;
 }
 
 std::string unmet_need(const std::string& name, const units::UnitDescription& unit, const UnitSurroundings& around) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "daemon/execd/readiness/storage.hpp"
 #include "platform/units/boot_start.hpp"
@@ -19,6 +20,11 @@ struct UnitSurroundings {
 
 /// Whether a start of the unit also starts a mount or a service, which may prepare its files.
 [[nodiscard]] bool starts_helpers(const units::UnitDescription& unit, const units::UnitLookup& lookup);
+
+/// The executables without which the start fails, and which nothing that runs earlier in that start would provide.
+/// Each is a path or a bare name.
+[[nodiscard]] std::vector<std::string> indispensable_programs(const units::UnitDescription& unit,
+                                                              const units::UnitLookup& lookup);
 
 /// The first need that this machine does not meet, as a clause; empty if there is none.
 [[nodiscard]] std::string unmet_need(const std::string& name, const units::UnitDescription& unit,

@@ -6,6 +6,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "daemon/execd/readiness/resource_survey.hpp"
 #include "platform/loop/worker_pool.hpp"
 #include "platform/process/run.hpp"
 
@@ -44,10 +45,20 @@ void ask_for_addresses(Loop& loop, const AskForAddresses& order,
                  .output_max = limits::resources * answer_length};
   for (const FloatingAddress& one : order.addresses) run.command.insert(run.command.end(), {one.address, one.nic});
   const bool taken = worker->run([&loop, order, run, done] {
-    const auto finished = run_to_end(run);
-    loop.post([done, heard = read_answers(order, finished ? finished->output : "")] { done(heard); });
+    units::UnitInspector systemd;
+    auto ties = survey_ties(order.units, [&](const std::string& unit) { return systemd.describe(unit); });
+    std::string output;
+    if (!order.addresses.empty()) {
+      if (const auto finished = run_to_end(run)) output = finished->output;
+    }
+    AddressesHeard heard = read_answers(order, output);
+    heard.ties = std::move(ties);
+    loop.post([done, heard = std::move(heard)] { done(heard); });
   });
-  if (!taken) done(read_answers(order, ""));
+  if (taken) return;
+  AddressesHeard heard = read_answers(order, "");
+  heard.ties = survey_ties(order.units, [](const std::string&) { return std::optional<units::UnitDescription>{}; });
+  done(heard);
 }
 
 void announce_addresses(const AnnounceAddresses& order) {

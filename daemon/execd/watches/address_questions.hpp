@@ -13,7 +13,7 @@ namespace duet::execd {
 
 inline constexpr const char* address_check_program = "/usr/libexec/duet/duet-address-check";
 
-/// Calls `done` from the loop. An address for which anything goes wrong counts as unsent.
+/// Calls `done` from the loop. An address for which anything goes wrong counts as unsent, and a unit as tied.
 void ask_for_addresses(Loop& loop, const AskForAddresses& order,
                        const std::function<void(const AddressesHeard&)>& done);
 void announce_addresses(const AnnounceAddresses& order);

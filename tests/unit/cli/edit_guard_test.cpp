@@ -13,10 +13,12 @@ using Catch::Contains;
 /// The tutorial's pair, whose machines answer. server4 lacks nginx.
 struct GuardedPair : FakeDaemon {
   std::vector<std::string> interfaces{"lo", "enp1s0", "vlan7"};
-  std::string complaint;  ///< of haproxy on both nodes
+  std::string complaint;                                     ///< of haproxy on both nodes
+  std::map<std::string, std::vector<ResourceFault>> faults;  ///< by node
 
   GuardedPair() {
     view = tutorial_view();
+    for (auto& [id, node] : view.state.nodes) node.in_corosync = true;
     admind.answer = [this](const SetupRequestBody& request, const auto&) {
       SetupResult result;
       for (const std::string& name : std::get<DescribeNodes>(request).names) {
@@ -25,6 +27,11 @@ struct GuardedPair : FakeDaemon {
         facts.examined.emplace().interfaces = interfaces;
         facts.examined->units = {{"haproxy.service", true, false, false, complaint},
                                  {"nginx.service", name == "server1", false, false, ""}};
+        const auto& question = std::get<DescribeNodes>(request).examine;
+        for (const ResourceFault& fault : faults[name]) {
+          if (question && std::ranges::contains(question->resources.wanted, fault.resource))
+            facts.examined->faults.push_back(fault);
+        }
         result.nodes.push_back({name, {}, facts, {}});
       }
       return result;
@@ -97,6 +104,43 @@ TEST_CASE_METHOD(GuardedPair, "edits: one that would end a service is refused, a
     admind.down = true;
     CHECK_THAT(run("resource update VIP nic=ens3 --safe").err, Contains("the change was not examined"));
   }
+}
+
+TEST_CASE_METHOD(GuardedPair, "edits: a first member without its program or device is refused", "[cli][edits]") {
+  faults["server1"] = faults["server4"] = {{"N", ResourceFault::Kind::missing, "/opt/n is not installed"}};
+  const std::string create = "resource create N systemd:nginx --group hagroup --before VIP";
+  check_refusal(create, "N could not start on server1: /opt/n is not installed");
+  SECTION("also behind a member that has not provided it where it runs") {
+    view.effective.primitives.push_back({"D", {"ocf", "heartbeat", "Dummy"}, {}, {}, {}});
+    view.effective.groups.front().members.insert(view.effective.groups.front().members.begin(), "D");
+    view.state.resources["D"] = view.state.resources["VIP"];
+    check_refusal(create, "/opt/n is not installed");
+    faults.erase("server1");
+    CHECK_THAT(run(create).err, !Contains("could not start"));
+  }
+}
+
+TEST_CASE_METHOD(GuardedPair, "edits: what would run outside the cluster is refused once", "[cli][edits]") {
+  const auto [kind, words] = GENERATE(
+      table<ResourceFault::Kind, std::string>({{ResourceFault::Kind::fstab, "/etc/fstab of server4 mounts X"},
+                                               {ResourceFault::Kind::leftover, "would leave X running on server4"}}));
+  faults["server4"] = {{"N", kind, "X"}};
+  const std::string create = "resource create N systemd:nginx --disabled";
+  const Printed refused = run(create);
+  CHECK(refused.code == 1);
+  CHECK_THAT(refused.err, Contains(words));
+  CHECK(run(create + " --force").code == 0);
+  CHECK(run("resource update N op monitor interval=5s").code == 0);
+}
+
+TEST_CASE_METHOD(GuardedPair, "edits: a stateless unit must start no other resource", "[cli][edits][S26]") {
+  faults["server4"] = {{"haproxy", ResourceFault::Kind::tie, "systemd would also start nginx.service", "N"}};
+  const std::string mark = "resource meta hagroup requires=nothing";
+  CHECK_THAT(run(mark).err, Contains("Error: haproxy cannot start without fencing on server4: systemd would"));
+  REQUIRE(run(mark + " --force").code == 0);
+  CHECK(run("resource create O systemd:haproxy@other --disabled --skip-check=agent").err.find("without fencing") ==
+        std::string::npos);
+  CHECK_THAT(run("resource create N systemd:nginx --disabled").err, Contains("Error: haproxy cannot start without"));
 }
 
 TEST_CASE_METHOD(GuardedPair, "edits: harmless and intended ones ask nothing", "[cli][edits]") {

@@ -696,7 +696,12 @@ ExecRequest Generator::exec_request(std::size_t index) {
                          return ManagedUnit{id(), agent(), attributes()};
                        })};
     case 14:
-      return AskForAddresses{u64(), list<FloatingAddress>(3, [this] { return FloatingAddress{id(), text(), text()}; })};
+      return AskForAddresses{u64(),
+                             list<FloatingAddress>(3,
+                                                   [this] {
+                                                     return FloatingAddress{id(), text(), text()};
+                                                   }),
+                             resource_survey()};
     case 15:
       return AnnounceAddresses{list<FloatingAddress>(3, [this] { return FloatingAddress{id(), text(), text()}; })};
     default:
@@ -733,9 +738,12 @@ ExecReply Generator::exec_reply(std::size_t index) {
     case 5:
       return BootLinkRemoved{id(), text()};
     case 6:
-      return AddressesHeard{u64(), list<AddressHeard>(3, [this] {
-                              return AddressHeard{id(), static_cast<Hearing>(below(5)), text()};
-                            })};
+      return AddressesHeard{u64(),
+                            list<AddressHeard>(3,
+                                               [this] {
+                                                 return AddressHeard{id(), static_cast<Hearing>(below(5)), text()};
+                                               }),
+                            resource_faults()};
     default:
       return fitness();
   }

@@ -129,6 +129,15 @@ class Generator {
   std::string change();
   std::vector<NodeFile> node_files();
   FileState file_state();
+  SurveyResources resource_survey() {
+    return {{ReadinessSubject{id(), agent(), attributes(), attributes(), flip(), flip(), flip(), {id()}, flip()}},
+            {id()}};
+  }
+  std::vector<ResourceFault> resource_faults() {
+    return list<ResourceFault>(3, [this] {
+      return ResourceFault{id(), static_cast<ResourceFault::Kind>(below(4)), name(), flip() ? id() : ""};
+    });
+  }
   std::vector<std::string> names() {
     return list<std::string>(3, [this] { return name(); });
   }

@@ -29,7 +29,8 @@ FileState Generator::file_state() {
                               {CoveredFile{id() + "/a/b", digest(), static_cast<EntryKind>(below(3)), flip()}},
                               flip(),
                               digest()};
-          })};
+          }),
+          resource_faults()};
 }
 
 CauseFault Generator::cause_fault() {
@@ -149,6 +150,8 @@ MachineOrder Generator::machine_order(std::size_t index) {
       return {u64(), SurveyFiles{}};
     case 17:
       return {u64(), AcceptConsent{digest()}};
+    case 18:
+      return {u64(), resource_survey()};
     default:
       return {u64(), CheckPassword{name(), "p" + text()}};
   }

@@ -37,6 +37,7 @@ NodeFacts Generator::node_facts() {
   if (out.examined) out.examined->interfaces = names();
   if (out.examined) out.examined->checks = {{flip(), text()}};
   if (out.examined) out.examined->files = file_state().survey;
+  if (out.examined) out.examined->faults = resource_faults();
   if (out.examined) out.examined->files_fault = text();
   if (out.examined && flip()) out.examined->ring = RingFact{name(), names(), names(), digest(), flip()};
   return out;
@@ -47,7 +48,8 @@ ExamineMachine Generator::examine() {
           names(),
           names(),
           {TryCheck{{{"check-script", name()}}}},
-          flip()};
+          flip(),
+          resource_survey()};
 }
 
 NodeRequest Generator::node_request(std::size_t index) {

@@ -228,6 +228,7 @@ void Pair::execute(NodeId id, const ExecRequest& request) {
     ++node.questions;
     AddressesHeard heard{ask->question, {}};
     for (const FloatingAddress& one : ask->addresses) heard.addresses.push_back({one.resource, node.hears, {}});
+    if (!ask->units.wanted.empty()) heard.ties = node.ties;
     events_.emplace_back(id, ExecReplied{heard});
   }
   if (const auto* announce = std::get_if<AnnounceAddresses>(&request)) {

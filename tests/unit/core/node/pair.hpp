@@ -51,6 +51,7 @@ struct PairNode {
   std::vector<ExamineReadiness> examinations;  ///< asked of its duet-execd
   std::map<ObjectId, std::uint32_t> slowed;    ///< `unanswered_starts` of the last watch
   std::optional<GateUnits> gate;               ///< as its duet-execd was last told
+  std::vector<ResourceFault> ties;             ///< of its stateless units
   Hearing hears = Hearing::silent;             ///< when it asks for an address
   int questions = 0;
   std::vector<std::string> announced;

@@ -5,6 +5,6 @@ duet_test(execd_unit_test LABEL unit
           file_check_test.cpp node_files_test.cpp notice_key_test.cpp outcome_test.cpp
           run_trace_test.cpp service_test_test.cpp unit_operation_test.cpp watches_test.cpp service_checks_test.cpp
           network_returns_test.cpp reloads_test.cpp sbd_test.cpp readiness_test.cpp readiness_list_test.cpp
-          hang_watch_test.cpp kernel_probe_test.cpp key_privacy_test.cpp
+          resource_survey_test.cpp hang_watch_test.cpp kernel_probe_test.cpp key_privacy_test.cpp
           unit_gate_test.cpp tickler_test.cpp planned_moves_test.cpp
   DEPENDS execd loop units message base LINKS PkgConfig::SYSTEMD)

@@ -110,6 +110,35 @@ TEST_CASE_METHOD(StatelessPair, "stateless: an answer or an unsent question mean
   CHECK(changes(other) == Calls{"start ip", "start proxy"});
 }
 
+TEST_CASE_METHOD(StatelessPair, "stateless: a unit that would start a resource waits for the fencing", "[node][S26]") {
+  node(other).ties = {{"proxy", ResourceFault::Kind::tie, "systemd would also start db.service"}};
+  lose(active);
+  advance(20s);
+  CHECK(changes(other).empty());
+  CHECK_FALSE(says(Code::resource_unknown, "starts without fencing"));
+  SECTION("or for the repair of the unit") {
+    node(other).ties.clear();
+    advance(5s);
+    CHECK(changes(other) == Calls{"start ip", "start proxy"});
+  }
+  SECTION("and starts after it") {
+    fence_works = true;
+    advance(70s);
+    CHECK(changes(other).size() == 3);
+  }
+}
+
+TEST_CASE_METHOD(StatelessPair, "stateless: a tie that comes after the takeover stops only new starts", "[node][S26]") {
+  lose(active);
+  advance(5s);
+  node(other).ties = {{"proxy", ResourceFault::Kind::tie, "systemd would also start db.service"}};
+  advance(5s);
+  CHECK(changes(other) == Calls{"start ip", "start proxy"});
+  node(other).running["proxy"] = false;
+  advance(70s);
+  CHECK(std::ranges::count(changes(other), "start proxy") == 1);
+}
+
 TEST_CASE_METHOD(StatelessPair, "stateless: a survivor in standby promises no start", "[node][S26]") {
   change({SetNodeAttributes{{other}, {{"standby", "on"}}}});
   lose(active);
