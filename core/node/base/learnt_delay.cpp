@@ -12,6 +12,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
+#include "core/fencing/outlet_times.hpp"
 #include "core/fencing/race.hpp"
 
 namespace duet::node {
@@ -25,6 +26,10 @@ std::uint64_t number_in(std::string_view text, int base) {
   std::uint64_t number = 0;
   std::from_chars(text.data(), text.data() + text.size(), number, base);
   return number;
+}
+
+Duration delay_from_times(const ClusterConfig& config, const OutletTimes& times) {
+  return delay_to_learn(slowest_level(config, times_of_outlets({&config}, times)));
 }
 
 }  // namespace
@@ -56,8 +61,8 @@ void LearntDelay::inherit(Duration agreed) {
 
 void LearntDelay::measured(std::uint64_t outlet, Duration took, Duration run) {
   const bool was_paused = paused_at_ && *paused_at_ + run >= now();
-  if (was_paused || of_present_outlets({{outlet, took}}).empty()) return;
-  note_time(outlet, took);
+  if (was_paused) return;
+  note_times({{outlet, took}});
   store();  // at once, because poll() has had its turn in this step
 }
 
@@ -69,6 +74,10 @@ void LearntDelay::note_time(std::uint64_t outlet, Duration took) {
   needs_write_ = true;
 }
 
+void LearntDelay::note_times(OutletTimes times) {
+  for (const auto& [outlet, took] : of_present_outlets(std::move(times))) note_time(outlet, took);
+}
+
 void LearntDelay::received(const DelayReport& report) {
   const bool has_news = !theirs_ || theirs_->times != report.times;
   theirs_ = report;
@@ -76,18 +85,8 @@ void LearntDelay::received(const DelayReport& report) {
 }
 
 OutletTimes LearntDelay::of_present_outlets(OutletTimes times) const {
-  OutletTimes present;
-  if (times.empty()) return present;
   // An emergency change may yet be dropped, so the committed devices count too.
-  for (const ClusterConfig* config : {&config_.committed(), &config_.effective()}) {
-    for (const FenceDevice& device : config->devices) {
-      for (const Node& node : config->nodes) {
-        for (const DeviceStep& step : device_steps(*config, device, node))
-          present.insert(times.extract(timed_outlet(step)));
-      }
-    }
-  }
-  return present;
+  return times_of_outlets({&config_.committed(), &config_.effective()}, std::move(times));
 }
 
 void LearntDelay::on_config_changed() {
@@ -97,12 +96,12 @@ void LearntDelay::on_config_changed() {
 }
 
 void LearntDelay::follow_times() {
-  wanted_ = delay_to_learn(slowest_level(config_.committed(), stored_times_));
+  wanted_ = delay_from_times(config_.committed(), stored_times_);
   if (!theirs_) return;
   OutletTimes times;
   for (const OutletTime& time : theirs_->times) times[time.outlet] = time.took_ms * 1ms;
-  peer_wants_ = delay_to_learn(slowest_level(config_.committed(), times));
-  for (const auto& [outlet, took] : of_present_outlets(std::move(times))) note_time(outlet, took);
+  peer_wants_ = delay_from_times(config_.committed(), times);
+  note_times(std::move(times));
 }
 
 /// The hello counts, because a joining node learns the level only with the snapshot.

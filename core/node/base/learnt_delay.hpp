@@ -58,6 +58,7 @@ class LearntDelay : public Component {
   /// The slowest level, if the default delay is too short for it.
   [[nodiscard]] std::optional<LevelOffTime> slow_level() const;
   void note_time(std::uint64_t outlet, Duration took);
+  void note_times(OutletTimes times);
   void follow_times();
   void use(Duration delay);
   void settle_agreement(const NodeState& peer);

@@ -2,6 +2,8 @@
 // The fencing delay grows with a slow device, and no node relies on it before the other one has it.
 #include "core/node/base/learnt_delay.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "tests/unit/core/node/pair.hpp"
@@ -46,6 +48,14 @@ struct SlowDevicePair : Serving {
     update.id = "vmfence";
     update.parameters[name] = value;
     REQUIRE_FALSE(edit(n1, {update}).error);
+  }
+  /// The keys under which 0.6.0 keeps the times of the present configuration.
+  std::set<std::uint64_t> exact_keys() {
+    std::set<std::uint64_t> keys;
+    const ClusterConfig& config = node(n1).core->committed().config;
+    for (const Node& target : config.nodes)
+      keys.insert(timed_outlet(device_steps(config, config.devices[0], target)[0]));
+    return keys;
   }
   void set_property(const std::string& value) {
     REQUIRE_FALSE(edit(n1, {SetAttributes{AttributeScope::properties, {{"priority-fencing-delay", value}}}}).error);
@@ -102,7 +112,7 @@ TEST_CASE_METHOD(SlowDevicePair, "learnt delay: the administrator's value applie
   CHECK(both_use(16s));
 }
 
-TEST_CASE_METHOD(SlowDevicePair, "learnt delay: it ends with a change of the device", "[node][S5]") {
+TEST_CASE_METHOD(SlowDevicePair, "learnt delay: it ends with another address of the device", "[node][S5]") {
   learn();
   update_device("pcmk_off_timeout", "90s");
   advance(2s);
@@ -111,6 +121,51 @@ TEST_CASE_METHOD(SlowDevicePair, "learnt delay: it ends with a change of the dev
   advance(2s);
   CHECK(both_use(5s));
   CHECK_FALSE((has_stored(n1) || has_stored(n4)));
+}
+
+TEST_CASE_METHOD(SlowDevicePair, "learnt delay: it outlasts other changes of the device", "[node][S5]") {
+  const auto [name, value] = GENERATE(table<std::string, std::string>({{"password", "example-new"},
+                                                                       {"username", "operator"},
+                                                                       {"power_timeout", "40"},
+                                                                       {"pcmk_off_action", "reboot"},
+                                                                       {"pcmk_host_map", "server1:one;server4:four"}}));
+  CAPTURE(name);
+  learn();
+  bool was_withdrawn = false;
+  std::vector<OutletTime> reported;
+  spy = [&](const StreamMessage& message) {
+    const auto* tick = std::get_if<Tick>(&message.body);
+    if (tick == nullptr) return;
+    was_withdrawn = was_withdrawn || tick->delay.offered_s != 16;
+    reported = tick->delay.times;
+  };
+  update_device(name, value);
+  advance(2s);
+  CHECK((both_use(16s) && !was_withdrawn));
+  // A peer of 0.6.0 has dropped its time, and gets it back in this way.
+  CHECK(std::ranges::any_of(
+      reported, [&](const OutletTime& time) { return exact_keys().contains(time.outlet) && time.took_ms == 8000; }));
+  separate();
+  boot(n1, "cold 1");
+  boot(n4, "cold 4");
+  meet();
+  advance(3s);
+  CHECK(both_use(16s));
+}
+
+TEST_CASE_METHOD(SlowDevicePair, "learnt delay: a time that 0.6.0 has stored counts and lasts", "[node][S5][S17]") {
+  separate();
+  for (const NodeId id : {n1, n4}) {
+    for (const std::uint64_t key : exact_keys())
+      node(id).disk.verified_devices.push_back(fmt::format("learnt-off-time-{:016x}-8000", key));
+    node(id).disk.verified_devices.emplace_back("learnt-delay-16");
+    boot(id, "upgraded " + std::to_string(id.get()));
+  }
+  meet();
+  CHECK(both_use(16s));
+  update_device("password", "example-new");
+  advance(2s);
+  CHECK(both_use(16s));
 }
 
 TEST_CASE_METHOD(SlowDevicePair, "learnt delay: it outlasts restarts, and a lost store", "[node][S5]") {
