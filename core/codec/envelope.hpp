@@ -38,6 +38,7 @@ enum class Kind : std::uint16_t {
   alert_request = 0xD011,
   alert_reply = 0xD012,
   handover = 0xD013,
+  farewell = 0xD014,
 };
 
 inline constexpr std::size_t envelope_size = 8;

@@ -47,4 +47,14 @@ std::optional<Handover> decode_handover(ByteView bytes) {
   return std::move(*handover);
 }
 
+Bytes encode_farewell(const Incarnation& leaver) {
+  return v1::seal<v1::Incarnation>(v1::Kind::farewell, leaver);
+}
+
+std::optional<Incarnation> decode_farewell(ByteView bytes) {
+  auto leaver = v1::unseal<v1::Incarnation, Incarnation>(v1::Kind::farewell, bytes, bytes.size(), "farewell");
+  if (!leaver) return std::nullopt;
+  return std::move(*leaver);
+}
+
 }  // namespace duet

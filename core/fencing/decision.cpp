@@ -120,6 +120,7 @@ bool is_excused_at_startup(const FenceTarget& target) {
 Cause startup_cause(const FenceInputs& in) {
   const bool early = !in.self.quorate_since || in.now - *in.self.quorate_since < in.options.startup_fence_wait;
   if ((early && !mutant::active("M16")) || is_excused_at_startup(in.target)) return std::nullopt;
+  if (in.target.is_being_asked) return std::nullopt;
   return request_for(in, CauseKind::startup, "peer has not been seen by the cluster", Contest::silence);
 }
 

@@ -23,6 +23,7 @@ struct FenceTarget {
   bool in_maintenance = false;  ///< its duetd may be stopped on purpose
   bool new_boot_spoke = false;  ///< a hello has arrived from a boot other than the one in `state`
   bool loss_witnessed = false;  ///< this process saw corosync lose its machine
+  bool is_being_asked = false;  ///< whether its clean leave still holds, and the answer may come in a moment
   std::optional<Instant> heard = {};
   std::optional<Instant> absent_since = {};  ///< since when the peer's absent duetd could have returned
 };

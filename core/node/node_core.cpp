@@ -118,6 +118,7 @@ void NodeCore::Impl::handle(const Event& event) {
             },
             [&](const DisksChecked& disks) { members.fitness.disks_checked(disks.fitness); },
             [&](const ProcessEnded& process) { config.abandoned.process_ended(process.pid); },
+            [&](const FarewellAnswered& answer) { members.leave_inquiry.answered(answer); },
             [&](const StopWanted&) { members.shutdown.begin(); },  //
             [&](const TimePassed&) {}},
       event);
@@ -276,6 +277,7 @@ void NodeCore::Impl::poll() {
   base.solo.poll();
   // 2. Who is a member, and which configuration applies. This changes the policy's input, so it precedes the plan.
   members.changes.poll();
+  members.leave_inquiry.poll();  // before the fencing, which waits for its first question
   fencing.evidence.poll_slow_disk();
   base.transport.poll();     // after the evidence, which lifts a finding
   base.fork.poll();          // before the join, so that no disk has a join and still a fork
@@ -356,6 +358,9 @@ void NodeCore::inherit(Handover handover) {
 std::optional<Handover> NodeCore::handover() {
   if (impl_->services.step.knows_boot()) return impl_->members.succession.handover();
   return impl_->services.step.is_shutting_down() ? std::nullopt : impl_->inherited;
+}
+std::optional<Incarnation> NodeCore::farewell() const {
+  return impl_->members.shutdown.bids_farewell() ? std::optional{impl_->services.step.incarnation()} : std::nullopt;
 }
 bool NodeCore::is_idle() {
   for (const auto& [id, resource] : state().resources) {

@@ -37,6 +37,9 @@ class NodeCore {
   /// What the next duetd may inherit. After each step the driver must replace the stored handover by this one before it
   /// performs a command: an older one could deny that a resource has moved.
   [[nodiscard]] std::optional<Handover> handover();
+  /// Set when this process has ended with a clean leave that the peer may renew after a boot. The driver stores it in
+  /// place of the handover, where each duetd erases it before its first step.
+  [[nodiscard]] std::optional<Incarnation> farewell() const;
   /// No operation is under way or ready on any node, so nothing waits for this process.
   [[nodiscard]] bool is_idle();
 

@@ -123,8 +123,9 @@ struct MemberParts {
                     fencing.manual, fencing.evidence, shutdown,   reporter,        snapshots};
   MembershipChanges changes{services,        base.filter,      base.heartbeat, base.turns,
                             config.requests, fencing.evidence, shutdown,       join};
-  FenceFacts fence_facts{services,   base.filter,    base.transport,   base.planner,  base.heartbeat,
-                         base.turns, fencing.manual, fencing.evidence, fencing.power, join};
+  LeaveInquiry leave_inquiry{services, fencing.evidence};
+  FenceFacts fence_facts{services,       base.filter,      base.transport, base.planner, base.heartbeat, base.turns,
+                         fencing.manual, fencing.evidence, fencing.power,  join,         leave_inquiry};
   FenceController fence_controller{services,    fencing.history, fencing.evidence, fencing.devices, fencing.common_host,
                                    fencing.sbd, fence_facts,     base.delay};
   Succession succession{services, base.turns, fencing.sbd, fencing.unfencing};

@@ -4,10 +4,12 @@
 
 #include <unistd.h>
 
+#include "core/codec/handover_codec.hpp"
 #include "core/codec/ipc_codec.hpp"
 #include "daemon/admind/time_limits.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/ipc/client.hpp"
+#include "platform/process/run_record.hpp"
 
 namespace duet::admind {
 
@@ -46,6 +48,16 @@ Result<DuetdAnswer> ask_duetd(const std::string& socket, const AskDuetd& ask) {
                 "run the command on that node");
   }
   return DuetdAnswer{{answer->begin(), answer->end()}};
+}
+
+bool asks_for_farewell(const AskDuetd& ask) {
+  return decode_farewell(as_bytes(ask.question)).has_value();
+}
+
+Result<DuetdAnswer> read_farewell(const std::string& file) {
+  const Bytes record = RunRecord::peek(file);
+  if (decode_farewell(record)) return DuetdAnswer{{record.begin(), record.end()}};
+  return fail(Errc::not_found, "it has booted or started duetd since, or its duetd has left no farewell");
 }
 
 }  // namespace duet::admind

@@ -11,6 +11,7 @@
 #include "daemon/admind/peer_supply.hpp"
 #include "daemon/admind/time_limits.hpp"
 #include "platform/clock/clock.hpp"
+#include "platform/process/run_record.hpp"
 
 namespace duet::admind {
 namespace {
@@ -105,9 +106,8 @@ NodeAnswer LocalNode::serve(const CauseFault& request) {
 }
 
 NodeAnswer LocalNode::serve(const AskDuetd& request) {
-  auto answer = ask_duetd(parts_.duetd_socket, request);
-  if (!answer) return std::unexpected{answer.error()};
-  return std::move(*answer);
+  if (asks_for_farewell(request)) return answer_with(read_farewell(handover_path));
+  return answer_with(ask_duetd(parts_.duetd_socket, request));
 }
 
 NodeAnswer LocalNode::serve(const ControlSbd& request) {

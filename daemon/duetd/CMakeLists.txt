@@ -4,7 +4,7 @@ configure_file(version.hpp.in "${PROJECT_BINARY_DIR}/generated/daemon/duetd/vers
 duet_library(duetd_parts LAYER 11
   SOURCES cluster_check.cpp daemon.cpp driver.cpp end_limit.cpp ipc_service.cpp notice_listener.cpp
           options.cpp reader_view.cpp stored_view.cpp tracer.cpp alert_watch.cpp disk_watch.cpp
-          crash_loop.cpp run_record.cpp own_network.cpp
+          crash_loop.cpp farewell_question.cpp own_network.cpp
   DEPENDS admin agentapi base clock codec corosync fencing ipc log loop message model net node process replica
           nodename service setup store trace units xvm
   LINKS fmt::fmt PkgConfig::SYSTEMD)

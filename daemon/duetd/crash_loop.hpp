@@ -7,7 +7,7 @@
 #include <cstdint>
 
 #include "core/base/time.hpp"
-#include "daemon/duetd/run_record.hpp"
+#include "platform/process/run_record.hpp"
 
 namespace duet {
 

@@ -88,6 +88,8 @@ Result<void> Daemon::open(const DuetdOptions& options) {
   ByteWriter pid;
   pid.put_le(static_cast<std::uint32_t>(getpid()));
   member_.store(pid.bytes());
+  // A duetd that was started by hand inherits nothing, but outdates what the last one has left.
+  if (options.run_directory.empty() && options.exec_socket == DuetdOptions{}.exec_socket) unlink(handover_path);
   auto handover = RunRecord::open(options.run_directory, "handover");
   if (!handover) return std::unexpected{handover.error()};
   auto attempts = RunRecord::open(options.run_directory, "attempts");

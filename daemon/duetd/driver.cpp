@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
+#include <filesystem>
 #include <utility>
 
 #include "core/base/duration_text.hpp"
@@ -113,6 +114,7 @@ struct Driver::Performer {
   void operator()(const LookForProcess& command) const {
     if (has_ended(static_cast<pid_t>(command.pid))) driver.feed(ProcessEnded{command.pid});
   }
+  void operator()(AskForFarewell& command) const { driver.farewell_.ask(std::move(command)); }
   void operator()(Answer& command) const {
     // The core does not know the interfaces, and would suggest confirming that a peer is off which may be healthy.
     if (std::optional<Error>& error = command.reply.error; error && error->code == Errc::no_quorum) {
@@ -173,6 +175,8 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
       alerts_{loop, alertd_socket_path,
               [this](std::vector<std::string> problems) { feed(AlertsReported{std::move(problems)}); }},
       disks_{loop, options.state_directory, [this](const Fitness& fitness) { feed(DisksChecked{fitness}); }},
+      farewell_{loop, std::filesystem::path{options.exec_socket}.replace_filename("admind.sock"),
+                [this](FarewellAnswered answer) { feed(std::move(answer)); }},
       node_name_{local_node_name()} {}
 
 void Driver::start(std::unique_ptr<Store> store, RunRecord handover, RunRecord attempts) {
@@ -183,7 +187,8 @@ void Driver::start(std::unique_ptr<Store> store, RunRecord handover, RunRecord a
   stored_events_ = Timeline{event_file_.load()};
   handover_file_ = std::move(handover);
   handover_ = decode_handover(handover_file_.load());
-  if (!handover_) handover_file_.store({});  // a handover of a later version must not outlast this process
+  // Neither a farewell nor a handover of a later version may outlast the start of this process.
+  if (!handover_) handover_file_.store({});
   crashes_ = std::make_unique<CrashLoop>(std::move(attempts));
   const Duration wait = crashes_->wait(boot_now());
   if (wait == Duration{0}) return connect();
@@ -240,6 +245,7 @@ void Driver::feed(Event event) {
 }
 
 void Driver::store_handover() {
+  if (const auto leaver = core_->farewell()) return handover_file_.store(encode_farewell(*leaver));
   std::optional<Handover> next = core_->handover();
   if (next == handover_) return;
   handover_ = std::move(next);

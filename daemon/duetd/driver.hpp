@@ -18,6 +18,7 @@
 #include "daemon/duetd/alert_watch.hpp"
 #include "daemon/duetd/crash_loop.hpp"
 #include "daemon/duetd/disk_watch.hpp"
+#include "daemon/duetd/farewell_question.hpp"
 #include "daemon/duetd/notice_listener.hpp"
 #include "daemon/duetd/options.hpp"
 #include "daemon/duetd/own_network.hpp"
@@ -125,6 +126,7 @@ class Driver {
   NoticeListener notices_;
   AlertWatch alerts_;
   DiskWatch disks_;
+  FarewellQuestion farewell_;
   OwnNetwork network_{loop_};
   std::vector<std::string> link_addresses_;  ///< this node's, as corosync has last told them
   corosync::VoteSettings votes_;

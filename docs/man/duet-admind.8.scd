@@ -93,7 +93,8 @@ _/var/lib/duet-admind_
 	to another machine: two machines with the same key refuse each other.
 
 _/run/duet/admind.sock_
-	Socket for *duet*. Owner root, group haclient, mode 0660.
+	Socket for *duet*, and for *duetd*(8) when it asks a stopped node about its leave. Owner root, group haclient, mode
+	0660.
 
 _pcsd.service_
 	A unit of the package duet-pcs that starts duet-admind. Stopping or restarting it does not affect duet-admind.

@@ -108,7 +108,8 @@ _/var/lib/duet/events_
 	The history that *duet events* shows. No decision depends on it; it may be deleted while duetd is stopped.
 
 _/run/duetd_
-	What the next duetd of this boot inherits: knowledge of the other node, and the count of crashes.
+	What the next duetd of this boot inherits: knowledge of the other node, and the count of crashes. After a clean
+	leave, the record with which *duet-admind*(8) confirms to the other node that no duetd has run here since.
 
 _/usr/libexec/duet/duet-unit-hook_
 	Run by the units at a stop or reload. It keeps *duet-execd*(8) running until duetd has left the cluster.

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // S20: nothing relies on a record that is not on the disk. S3f: a damaged store is never taken for a good one. S3e: who
-// has booted and neither met the other one nor proved that the other one is down starts nothing. S1b: never do both
-// disks let their nodes start alone.
+// has booted and neither met the other one nor proved that the other one is down starts nothing, and a clean leave
+// outlasts that boot only by a true answer. S1b: never do both disks let their nodes start alone.
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "tests/checker/checkers.hpp"
@@ -170,6 +171,82 @@ class StaleBoot final : public Checker {
   std::map<NodeNumber, std::string> entitled_;  ///< boot
 };
 
+/// E5 in another boot than the one that saw the leave needs an answer. That answer must follow a question of this
+/// duetd, at which no duetd had started there since the stored leave. No duetd of the peer has been in the view since,
+/// and the evidence names the same resources as left running.
+class RenewedLeave final : public Checker {
+ public:
+  explicit RenewedLeave(const ClusterModel& model) : Checker{"S3e"}, model_{model} {}
+
+  [[nodiscard]] bool needs_whole_runs() const override { return true; }  // and a node that leaves in them
+
+  void on(Duration now, const TraceEvent& event) override {
+    if (event.kind == TraceKind::clean_leave) {
+      Leave& leave = leaves_[event.boot];
+      leave.witnesses.insert(model_.node(3 - event.node).boot);
+      leave.stage = std::max(leave.stage, Stage::sent);
+      leave.left.reset();
+    }
+    if (event.kind == TraceKind::commit_durable && event.get("id").starts_with("E5")) {
+      const auto leave = leaves_.find(std::string{event.get("target_boot")});
+      if (leave != leaves_.end() && leave->second.stage == Stage::sent) leave->second.stage = Stage::stored;
+    }
+    if (event.kind == TraceKind::proc_start && event.get("process") == "duetd") {
+      if (const auto leave = leaves_.find(event.boot); leave != leaves_.end()) leave->second.stage = Stage::over;
+      holds_.erase(event.node);
+    }
+    if (event.kind == TraceKind::view && model_.node(event.node).view.contains(3 - event.node))
+      holds_.erase(event.node);
+    if (event.kind == TraceKind::decision && event.get("rule") == "farewell_asked") asked(event);
+    if (event.kind == TraceKind::decision && event.get("rule") == "farewell_heard") heard(now, event);
+    if (event.kind == TraceKind::evidence && event.get("evidence_kind") == "E5") relied_on(now, event);
+  }
+
+ private:
+  enum class Stage : std::uint8_t { over, sent, stored };  ///< over: another duetd has started in that boot
+  struct Leave {
+    Stage stage = Stage::over;
+    std::set<std::string> witnesses;       ///< the boots of the other node that ran at one of its leaves
+    std::set<std::string> told;            ///< those that have had a true answer
+    std::optional<std::string> left = {};  ///< as a witness has last recorded it
+  };
+
+  void asked(const TraceEvent& event) {
+    const std::string& boot = model_.node(3 - event.node).boot;
+    const auto leave = leaves_.find(boot);
+    holds_.erase(event.node);
+    if (leave != leaves_.end() && leave->second.stage == Stage::stored)
+      holds_[event.node] = {std::string{event.get("question")}, boot};
+  }
+
+  void heard(Duration now, const TraceEvent& event) {
+    evaluated();
+    const std::string boot{event.get("target_boot")};
+    if (holds_[event.node] != std::pair{std::string{event.get("question")}, boot})
+      return violated(now, fmt::format("n{} renews a leave, but another duetd or boot has followed it", event.node));
+    leaves_[boot].told.insert(event.boot);
+  }
+
+  void relied_on(Duration now, const TraceEvent& event) {
+    const auto found = leaves_.find(std::string{event.get("target_boot")});
+    if (found == leaves_.end()) return;  // S8
+    evaluated();
+    Leave& leave = found->second;
+    if (leave.witnesses.contains(event.boot)) {
+      leave.left = event.get("left");
+    } else if (!leave.told.contains(event.boot)) {
+      violated(now, fmt::format("n{} relies on a leave from before its boot without an answer", event.node));
+    } else if (leave.left && *leave.left != event.get("left")) {
+      violated(now, fmt::format("n{} renews a leave, but not that it left {} running", event.node, *leave.left));
+    }
+  }
+
+  const ClusterModel& model_;
+  std::map<std::string, Leave> leaves_;  ///< by the boot that has left
+  /// By the node that asks: its question, and the boot whose farewell would be a true answer.
+  std::map<NodeNumber, std::pair<std::string, std::string>> holds_;
+};
+
 /// A ledger whose newest boot of the other node is down by evidence of the own, running boot lets a duetd start alone.
 /// If both do, a double start needs no more than a cut and new duetds: too rare a chance to wait for.
 class OneGoesAlone final : public Checker {
@@ -214,6 +291,7 @@ void add_ledger_checkers(Checkers& all, const ClusterModel& model) {
   all.push_back(std::make_unique<MarkFirst>());
   all.push_back(std::make_unique<BrokenStore>(model));
   all.push_back(std::make_unique<StaleBoot>());
+  all.push_back(std::make_unique<RenewedLeave>(model));
   all.push_back(std::make_unique<OneGoesAlone>(model));
 }
 

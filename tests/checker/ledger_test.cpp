@@ -140,3 +140,25 @@ TEST_CASE("ledger: a damaged store excuses only the peer's lost record of a join
   CHECK(violates("S20", ledgers_up + recorded_here + recorded_there + "3.5 n1/a" + damaged));
   CHECK(violates("S20", ledgers_up + recorded_here + "3.5 n2/b" + damaged));
 }
+
+TEST_CASE("ledger: a clean leave outlasts a boot only by a true answer", "[checker][S3e]") {
+  const auto evidence = [](const std::string& when_and_who, const std::string& left) {
+    return when_and_who + " evidence id=x evidence_kind=E5 target=2 target_boot=b left=" + left + "\n";
+  };
+  const std::string rebooted =
+      ledgers_up + "5 n2/b clean_leave\n5.1 n1/a commit_durable step=evidence id=E5-1 target_boot=b\n" +
+      evidence("5.1 n1/a", "r") + "5.2 n2/b proc_exit process=duetd\n6 n1/a power_off\n7 n1/c boot\n";
+  const std::string asked = "10 n1/c decision rule=farewell_asked question=1\n";
+  const std::string heard = "12 n1/c decision rule=farewell_heard question=1 target_boot=b\n";
+  const std::string renewed = evidence("13 n1/c", "r");
+  const std::string started = " n2/b proc_start process=duetd\n";
+  CHECK_FALSE(violates("S3e", rebooted + asked + heard + renewed));
+  CHECK_FALSE(violates("S3e", rebooted + asked + "11" + started + heard + renewed));
+  CHECK(violates("S3e", rebooted + "9" + started + asked + heard));
+  CHECK(violates("S3e", rebooted + "8" + started + "9 n2/b clean_leave\n" + asked + heard));
+  CHECK(violates("S3e", rebooted + "9 n2/d boot\n" + asked + heard));
+  CHECK(violates("S3e", rebooted + asked + "11 n1/c view members=1,2\n11.5 n1/c view members=1\n" + heard));
+  CHECK(violates("S3e", rebooted + heard));
+  CHECK(violates("S3e", rebooted + asked + renewed));
+  CHECK(violates("S3e", rebooted + asked + heard + evidence("13 n1/c", "q")));
+}

@@ -75,3 +75,29 @@ def test_advice_after_a_lone_boot(c):
     c.wait_served("server1")
     c.wait_online(60)
     c.duet("server1", "property unset startup-fence-wait")
+
+
+def _reboot_beside_stopped_peer(c):
+    c.sh("server1", "systemctl --no-block poweroff", check=False)
+    c.wait(lambda: not c.server1.is_on(), 60, "server1 is off")
+    c.server1.start()
+    c.server1.wait_booted()
+    c.wait_served("server1", 60)
+
+
+def test_reboot_beside_a_stopped_duetd(c):
+    """A node whose duetd has left cleanly keeps its power when its peer boots, unless nobody there confirms that."""
+    c.ready("server1")
+    c.pair()
+    c.duet("server1", "cluster enable --all")
+    c.duet("server1", "property set startup-fence-wait=2s")
+    fencings = c.fencings()
+    c.sh("server4", "systemctl stop duetd")
+    _reboot_beside_stopped_peer(c)
+    c.duet("server1", "property set startup-fence-wait=1s")
+    expect(c.fencings() == fencings, "server4 was fenced")
+    c.sh("server4", "systemctl stop duet-admind.socket duet-admind")
+    _reboot_beside_stopped_peer(c)
+    expect(c.fencings() != fencings, "server1 serves without a word about server4")
+    c.wait_online(60)
+    c.duet("server1", "property unset startup-fence-wait")

@@ -81,6 +81,7 @@ void Driver::start() {
   core_ = std::make_unique<NodeCore>(identity_of(node_.id(), node_.minor, node_.world().naming), image);
   handover_ = decode_handover(node_.handover);
   if (handover_) core_->inherit(*handover_);
+  if (!handover_) node_.handover.clear();
   core_->watch_plans([this](const PolicyInput& input, const ::duet::Plan& plan) { judge(input, plan); });
   in_process(node_.rng.between(1ms, 30ms), [this] { connect_corosync(); });
   in_process(node_.rng.between(1ms, 30ms), [this] { connect_exec(); });
@@ -233,6 +234,10 @@ void Driver::feed(const Event& event) {
 
 /// The releases below the floor keep no handover.
 void Driver::store_handover() {
+  if (const auto leaver = core_->farewell()) {
+    node_.handover = encode_farewell(*leaver);
+    return;
+  }
   auto next = node_.minor >= oldest_minor ? core_->handover() : std::nullopt;
   if (next == handover_) return;
   handover_ = std::move(next);
@@ -343,6 +348,24 @@ void Driver::perform_one(const CancelWaitForAll&) {
   DUET_INVARIANT(node_.world().plan.option("lone_start") != 0);
   trace_fault("lone-start");
   in_process(node_.rng.between(1ms, 30ms), [this] { node_.world().corosync.cancel_wait_for_all(node_.index()); });
+}
+
+/// No cut stops the question, because the two duet-admind may have a path that corosync lacks.
+void Driver::perform_one(const AskForFarewell& command) {
+  const Plan& plan = node_.world().plan;
+  const auto answer = [this, self = weak_from_this(), question = command.question](const Bytes& record, Duration way) {
+    FarewellAnswered answered{question, fail(Errc::not_found, "no farewell")};
+    if (const auto leaver = decode_farewell(record)) answered.farewell = *leaver;
+    if (!self.expired()) in_process(way, [this, answered] { feed(answered); });
+  };
+  SimNode& peer = node_.world().node(1 - node_.index());
+  if (plan.option("admind_ms") == 0 || !peer.booted()) return answer({}, 1ms);
+  Rng& rng = node_.admin_channel;
+  const bool is_lossy = plan.option("admind_lossy") != 0;
+  if (is_lossy && rng.chance(1, 4)) return;
+  const Duration there = is_lossy ? rng.between(1ms, 2s) : 1ms;
+  const Duration back = plan.ms("admind_ms") + (is_lossy ? rng.between(0s, 5s) : 0s);
+  peer.in_boot(there, [&peer, answer, back] { answer(peer.handover, back); });
 }
 
 void Driver::perform_one(const FollowNotices& command) {

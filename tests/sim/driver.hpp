@@ -61,6 +61,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   void perform_one(const Execute& command);
   void perform_one(const CancelWaitForAll& command);
   static void perform_one(const LookForProcess& /*the simulated administrator has no process*/) {}
+  void perform_one(const AskForFarewell& command);
   void perform_one(const FollowNotices& command);
   void perform_one(const Answer& command);
   void perform_one(const LogLine& command);

@@ -38,6 +38,7 @@ struct CommandHasher {
   void operator()(const Multicast& command) const { bytes(encode(command.message)); }
   void operator()(const CancelWaitForAll& /*command*/) const {}
   void operator()(const LookForProcess& /*command*/) const {}
+  void operator()(const AskForFarewell& command) const { digest.add(command.question); }
   void operator()(const DiscardUnsent& /*command*/) const {}
   void operator()(const Persist& command) const {
     digest.add(command.token);

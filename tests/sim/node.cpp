@@ -21,6 +21,7 @@ constexpr Duration restart_pause = 200ms;  ///< RestartSec of the unit
 SimNode::SimNode(World& world, int index)
     : rng{world.plan.seed, index == 0 ? "node-n1" : "node-n2"},
       lateness{world.plan.seed, index == 0 ? "late-n1" : "late-n2"},
+      admin_channel{world.plan.seed, index == 0 ? "admind-n1" : "admind-n2"},
       minor{static_cast<std::uint16_t>(world.plan.option(index == 0 ? "minor_n1" : "minor_n2"))},
       world_{world},
       scheduler_{world.scheduler},

@@ -87,6 +87,7 @@ class SimNode final : public Machine {
   std::vector<AgentFault> agent_faults;
   Rng rng;
   Rng lateness;         ///< by how much a timer of this node fires late
+  Rng admin_channel;    ///< what becomes of its questions to the other duet-admind
   std::uint16_t minor;  ///< of the stream, in the installed version
 
  private:

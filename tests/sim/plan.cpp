@@ -291,6 +291,36 @@ void draw_slow_device(Plan& plan) {
   cut(rng.between(safety_begin, safety_end(plan)));
 }
 
+/// In a third of the runs a node reboots while the duetd of its peer is stopped. In half of those that duetd starts at
+/// about the time of the question for its farewell, and either daemon or the link may fail then.
+void draw_stopped_peer(Plan& plan) {
+  constexpr Duration lasts = 60s;
+  Rng rng{plan.seed, "stopped-peer"};
+  // How long the answer of the peer's duet-admind takes; 0: it is too old to have one.
+  plan.options["admind_ms"] = rng.chance(1, 8) ? 0 : rng.range(1, rng.chance(1, 2) ? 20 : 4000);
+  plan.options["admind_lossy"] = rng.chance(1, 3) ? 1 : 0;  // 1: questions get lost, and answers come up to 7 s later
+  if (!rng.chance(1, 3)) return;
+  const auto add = [&](const char* kind, const std::string& target, Duration at, Duration length) {
+    plan.faults.push_back(Fault{kind,
+                                target,
+                                std::chrono::floor<milliseconds>(at),
+                                std::chrono::floor<milliseconds>(length),
+                                rng.below(1000000),
+                                {}});
+  };
+  const std::string stopped = draw_target("node", rng);
+  const Duration stop = rng.between(safety_begin, safety_end(plan) - lasts);
+  const Duration reboot = stop + rng.between(0s, 15s);
+  const Duration up = reboot + rng.between(300ms, 2500ms);
+  const auto near_question = [&] { return up + rng.between(0s, 8s); };
+  add("stop-duetd", stopped, stop, rng.chance(1, 2) ? lasts : std::max<Duration>(1s, near_question() - stop));
+  add("reboot", stopped == "n1" ? "n2" : "n1", reboot, up - reboot);
+  if (rng.chance(1, 3)) add("cut-link", "link", near_question(), lasts / 2);
+  const std::string troubled = draw_target("node", rng);
+  if (rng.chance(1, 3)) add("kill-duetd", troubled, near_question(), 2s);
+  if (rng.chance(1, 4)) add("disk-slow", troubled, up, 15s);
+}
+
 const FaultKind& any_accident(Rng& rng) {
   for (;;) {
     const FaultKind& kind = fault_kinds()[rng.below(fault_kinds().size())];
@@ -357,6 +387,7 @@ void switch_further_off(Plan& plan) {
   }
   for (const char* name : {"sbd", "fitness", "lone_start", "vote_ms", "agent_retries"}) plan.options[name] = 0;
   plan.options["slow_off_ms"] = plan.options["second_expiry"] = 0;
+  plan.options["admind_ms"] = plan.options["admind_lossy"] = 0;
   plan.options["hints"] = 1;
   plan.options["minor_n1"] = plan.options["minor_n2"] = stream_minor;
   plan.options["inexact_off"] = plan.options["addresses"] = 0;
@@ -538,6 +569,7 @@ Plan draw_plan(std::uint64_t seed) {
   draw_slow_join(plan);
   draw_troubled_split(plan);
   draw_slow_device(plan);
+  draw_stopped_peer(plan);
   return in_order(std::move(plan));
 }
 
@@ -555,6 +587,7 @@ Plan draw_storm(std::uint64_t seed) {
   draw_slow_join(plan);
   draw_troubled_split(plan);
   draw_slow_device(plan);
+  draw_stopped_peer(plan);
   return in_order(std::move(plan));
 }
 

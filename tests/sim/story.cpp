@@ -94,6 +94,8 @@ class Teller {
         return fencing(event);
       case TraceKind::self_fence:
         return "reboots itself: it was declared off, and is alive";
+      case TraceKind::decision:
+        return event.get("rule") == "farewell_heard" ? "hears that the other node has stayed out since its leave" : "";
       case TraceKind::truth_up:
         return resource + " is up";
       case TraceKind::truth_down:

@@ -60,8 +60,10 @@ bool EvidenceLog::opens_solo(EvidenceKind kind) const {
   if (kind == EvidenceKind::fencing_disabled) return false;
   // A corrupt store commits nothing, and its epoch would outrank the only good one (S3f).
   if (!config_.is_usable() && !config_.gave_up_branch()) return false;
+  // A renewed leave shows that the peer has committed nothing since it left this node with the newest chain.
+  const bool has_newest = peer_.had_common_join() || kind == EvidenceKind::clean_leave;
   // A node that is leaving may have been recorded as gone without hearing it; the peer has its own epoch then.
-  return (peer_.had_common_join() && !step_.is_shutting_down()) || kind == EvidenceKind::administrator;
+  return (has_newest && !step_.is_shutting_down()) || kind == EvidenceKind::administrator;
 }
 
 bool EvidenceLog::lacks_solo_record() const {
@@ -176,10 +178,13 @@ bool EvidenceLog::apply(const Evidence& evidence) {
   step_.log(Level::notice, fmt::format("{} is down: {} ", name_of(evidence.node), evidence_words(evidence.kind)),
             "(" + evidence.detail + ")");
   events_.evidence(evidence);
-  // While corosync still has the dead node, or forms its ring anew, this node does not wait for it.
+  // While corosync still has the dead node, or forms its ring anew, this node does not wait for it. A node
+  // that has left is not dead, and its next duetd joins through the stream.
   const bool was_solo = channel_.is_solo();
-  if (view_.sees(evidence.node) || !channel_.can_send()) channel_.begin_solo();
-  if (evidence.kind != EvidenceKind::clean_leave) causes_.mark(writer_, evidence.node);
+  if (evidence.kind != EvidenceKind::clean_leave) {
+    if (view_.sees(evidence.node) || !channel_.can_send()) channel_.begin_solo();
+    causes_.mark(writer_, evidence.node);
+  }
   writer_.apply_evidence(evidence);
   writer_.set_solo(false);  // a joiner has this from its donor; from here on it takes a record on the own disk
   if (evidence.kind == EvidenceKind::administrator) {  // the choice of this branch (S3d)

@@ -58,6 +58,7 @@ class EvidenceLog : public Component {
   [[nodiscard]] bool lacks_solo_record() const;
   [[nodiscard]] std::optional<Instant> retry_at() const { return retry_at_; }
   [[nodiscard]] bool may_be_on_disk() const { return may_be_on_disk_; }
+  [[nodiscard]] const std::optional<Evidence>& doubted() const { return doubted_; }
   /// The newest fencing of `node`. A boot that has survived its fencing must be notified (S6).
   [[nodiscard]] std::optional<Evidence> last_fencing_of(NodeId node);
 

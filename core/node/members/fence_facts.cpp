@@ -22,6 +22,7 @@ FenceTarget FenceFacts::of_target(NodeId id, const NodeState& node) const {
           .in_maintenance = config != nullptr && node_options(*config).maintenance,
           .new_boot_spoke = join_.has_hello_of_other_boot(id, node.incarnation.boot),
           .loss_witnessed = peer_.saw_machine_loss(),
+          .is_being_asked = inquiry_.awaits_first_answer(),
           .heard = peer_.last_heard(id),
           .absent_since = peer_.absent_since()};
 }

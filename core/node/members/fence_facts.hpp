@@ -6,6 +6,7 @@
 #include "core/node/base/trust.hpp"
 #include "core/node/fencing/notices.hpp"
 #include "core/node/members/join.hpp"
+#include "core/node/members/leave_inquiry.hpp"
 
 namespace duet::node {
 
@@ -13,7 +14,7 @@ class FenceFacts : public Component {
  public:
   FenceFacts(Services& services, const MessageFilter& filter, const TransportGuard& transport, const Planner& planner,
              const Heartbeat& heartbeat, FenceTurns& turns, const ManualFencing& manual, const EvidenceLog& evidence,
-             const PowerStateCheck& power, const JoinProtocol& join)
+             const PowerStateCheck& power, const JoinProtocol& join, const LeaveInquiry& inquiry)
       : Component{services},
         fencer_{services.fencer},
         filter_{filter},
@@ -24,7 +25,8 @@ class FenceFacts : public Component {
         manual_{manual},
         evidence_{evidence},
         power_{power},
-        join_{join} {}
+        join_{join},
+        inquiry_{inquiry} {}
 
   /// The current cause for fencing the peer, if any.
   [[nodiscard]] std::optional<FenceRequest> cause();
@@ -49,6 +51,7 @@ class FenceFacts : public Component {
   const EvidenceLog& evidence_;
   const PowerStateCheck& power_;
   const JoinProtocol& join_;
+  const LeaveInquiry& inquiry_;
 };
 
 }  // namespace duet::node

@@ -138,8 +138,17 @@ void ShutdownProtocol::record_leave(NodeId node, const CleanLeave& leave) {
 }
 
 void ShutdownProtocol::apply(const LeaveRecorded& recorded) {
-  if (recorded.member == self() && recorded.incarnation == step_.incarnation()) return step_.end_process("");
-  peer_left_group(recorded.member);
+  if (recorded.member != self() || recorded.incarnation != step_.incarnation()) return peer_left_group(recorded.member);
+  is_recorded_ = true;
+  step_.end_process("");
+}
+
+/// A process that had no answer may have gone on alone, and fenced the peer. The next duetd would rely on that, as on
+/// any other evidence on this disk.
+bool ShutdownProtocol::bids_farewell() const {
+  if (!is_recorded_) return false;
+  const auto other = config_.peer();
+  return other && writes_.has_join_of(*other, state_.node(*other).incarnation.boot);
 }
 
 void ShutdownProtocol::peer_left_group(NodeId node) {

@@ -32,6 +32,8 @@ class ShutdownProtocol : public Component {
   void peer_left_group(NodeId node);
   /// The peer is back and may run resources again. Its join removes the record of its leave from the disk.
   void peer_returned();
+  /// See NodeCore::farewell().
+  [[nodiscard]] bool bids_farewell() const;
 
   void on_new_epoch() override;
   /// The peer went down during its leave, so this evidence supersedes the recorded leave.
@@ -56,6 +58,7 @@ class ShutdownProtocol : public Component {
   bool wish_sent_ = false;         ///< LeaveWanted was sent in the current epoch
   bool clean_leave_sent_ = false;  ///< CleanLeave was sent in the current epoch
   bool left_first_ = false;        ///< this node's CleanLeave came first, so it does not record the peer's
+  bool is_recorded_ = false;       ///< the peer has stored the leave, and this process has ended at that news
   // The peer's leave.
   std::string recording_;             ///< the id of the evidence that is in the write queue
   std::optional<Evidence> recorded_;  ///< durable and announced, but not applied yet

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/result.hpp"
 #include "core/message/exec.hpp"
 #include "core/message/ipc.hpp"
 #include "core/message/ledger.hpp"
@@ -114,13 +115,19 @@ struct DisksChecked {
 struct ProcessEnded {
   std::uint32_t pid = 0;
 };
+/// The answer to AskForFarewell.
+struct FarewellAnswered {
+  std::uint64_t question = 0;
+  Result<Incarnation> farewell;  ///< the duetd that has left there, if none has started since; else why there is none
+};
 /// SIGTERM: leave cleanly, then Stopped.
 struct StopWanted {};
 struct TimePassed {};
 
-using Event = std::variant<ViewChanged, QuorumChanged, StreamClosed, StreamOpened, DetectionChanged, Delivered,
-                           MessageRefused, Persisted, ExecConnected, ExecLost, ExecReplied, HostNoticed, AdminAsked,
-                           StopWanted, TimePassed, AlertsReported, DisksChecked, ProcessEnded, JobList>;
+using Event =
+    std::variant<ViewChanged, QuorumChanged, StreamClosed, StreamOpened, DetectionChanged, Delivered, MessageRefused,
+                 Persisted, ExecConnected, ExecLost, ExecReplied, HostNoticed, AdminAsked, StopWanted, TimePassed,
+                 AlertsReported, DisksChecked, ProcessEnded, JobList, FarewellAnswered>;
 
 // ---- commands
 // ---------------------------------------------------------------------------------------------------------
@@ -150,6 +157,12 @@ struct CancelWaitForAll {};
 struct LookForProcess {
   std::uint32_t pid = 0;
 };
+/// Asks the duet-admind of `node` whether `leaver` is still the last duetd there. The answer may never come.
+struct AskForFarewell {
+  std::uint64_t question = 0;
+  std::string node;
+  Incarnation leaver;
+};
 struct Answer {
   std::uint64_t client = 0;
   AdminReply reply;
@@ -171,6 +184,6 @@ struct Stopped {
 };
 
 using Command = std::variant<Multicast, DiscardUnsent, Persist, Execute, FollowNotices, Answer, LogLine, Trace, Stopped,
-                             CancelWaitForAll, LookForProcess>;
+                             CancelWaitForAll, LookForProcess, AskForFarewell>;
 
 }  // namespace duet

@@ -57,7 +57,7 @@ class PeerTracker : public Observer {
   }
   void on_peer_down(const Evidence& evidence) override {
     end_absence();
-    if (evidence.kind == EvidenceKind::administrator) note_common_join();
+    if (evidence.kind == EvidenceKind::administrator || evidence.kind == EvidenceKind::clean_leave) note_common_join();
   }
 
  private:
@@ -67,7 +67,7 @@ class PeerTracker : public Observer {
   std::optional<Instant> inherited_loss_;
   bool machine_lost_ = false;  ///< corosync was seen to lose the peer; false if the peer was never seen
   /// This process has joined with the peer, so the peer cannot commit alone without evidence against this node. An
-  /// administrator's confirmation counts as well. Never reset.
+  /// administrator's confirmation and a renewed leave count as well. Never reset.
   bool had_common_join_ = false;
   std::map<NodeId, std::uint16_t> stream_minors_;  ///< from each node's last hello
 };

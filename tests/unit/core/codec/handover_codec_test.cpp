@@ -26,4 +26,12 @@ TEST_CASE("handover: it is read whole or not at all", "[codec]") {
   CHECK_FALSE(decode_handover(bytes).has_value());
 }
 
+TEST_CASE("farewell: it is read whole or not at all, and never as a handover", "[codec]") {
+  const Incarnation leaver{BootId{std::string(64, 'a')}, 3};
+  const Bytes bytes = encode_farewell(leaver);
+  CHECK((decode_farewell(bytes) == leaver));
+  test::refuses_other_lengths(bytes, decode_farewell);
+  CHECK_FALSE(decode_handover(bytes).has_value());
+}
+
 }  // namespace duet

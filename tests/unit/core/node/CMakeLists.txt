@@ -16,7 +16,8 @@ duet_test(node_test LABEL unit
           fencing/plug_check_test.cpp fencing/refuted_devices_test.cpp fencing/sbd_guard_test.cpp
           fencing/trials_test.cpp fencing/unfencing_test.cpp members/emergency_test.cpp members/fence_facts_test.cpp
           members/fencing_test.cpp members/join_report_test.cpp members/join_test.cpp members/leave_test.cpp
-          members/lone_start_test.cpp members/members_test.cpp members/own_fitness_test.cpp
+          members/leave_inquiry_test.cpp members/lone_start_test.cpp members/members_test.cpp
+          members/own_fitness_test.cpp
           members/own_readiness_test.cpp members/snapshots_test.cpp members/succession_test.cpp
           resources/unit_gates_test.cpp resources/carrier_loss_test.cpp
           resources/failback_timers_test.cpp resources/failure_expiry_test.cpp resources/monitor_scheduler_test.cpp

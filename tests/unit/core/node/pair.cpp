@@ -154,6 +154,8 @@ void Pair::perform(NodeId id, const Command& command) {
     if (trace->event.get("rule") == "plug_check") node.plug_checks.emplace_back(trace->event.get("run"));
   } else if (std::holds_alternative<CancelWaitForAll>(command)) {
     ++node.wait_cancellations;
+  } else if (const auto* inquiry = std::get_if<AskForFarewell>(&command)) {
+    node.inquiries.push_back(*inquiry);
   } else if (const auto* look = std::get_if<LookForProcess>(&command)) {
     if (!node.processes.contains(look->pid)) events_.emplace_back(id, ProcessEnded{look->pid});
   } else if (const auto* stopped = std::get_if<Stopped>(&command)) {

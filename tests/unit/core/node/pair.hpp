@@ -47,6 +47,7 @@ struct PairNode {
   std::vector<std::string> log;
   std::optional<std::string> stopped;
   int wait_cancellations = 0;
+  std::vector<AskForFarewell> inquiries;
   std::set<std::uint32_t> processes;           ///< of commands, alive
   std::vector<ExamineReadiness> examinations;  ///< asked of its duet-execd
   std::map<ObjectId, std::uint32_t> slowed;    ///< `unanswered_starts` of the last watch

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See run_record.hpp. The file has the length of the content, its CRC-32C, and the content.
-#include "daemon/duetd/run_record.hpp"
+#include "platform/process/run_record.hpp"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -21,6 +21,12 @@ Result<RunRecord> RunRecord::open(const std::string& directory, const std::strin
   record.file_ = UniqueFd{::open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600)};
   if (record.file_ || unlink(path.c_str()) == 0 || errno == ENOENT) return record;
   return fail(Errc::storage, path, std::strerror(errno), "remove it");
+}
+
+Bytes RunRecord::peek(const std::string& path) {
+  RunRecord record;
+  record.file_ = UniqueFd{::open(path.c_str(), O_RDONLY | O_NOFOLLOW | O_CLOEXEC)};
+  return record.load();
 }
 
 Bytes RunRecord::load() const {
