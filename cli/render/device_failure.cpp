@@ -54,7 +54,7 @@ struct XvmDiagnosis {
 };
 
 /// The only code that reads fence_xvm's text. An agent has no other channel for its reason, and the output may come
-/// from fence-virt or from Duet 0.5.0 on the other node, so agents/fence_xvm/diagnosis.cpp must keep these phrases.
+/// from fence-virt or from an older Duet on the peer, so agents/fence_xvm/diagnosis.cpp must keep these phrases.
 XvmDiagnosis parse_xvm_output(std::string_view output) {
   using Kind = XvmDiagnosis::Kind;
   const auto says = [&](std::string_view phrase) { return output.contains(phrase); };

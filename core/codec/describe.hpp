@@ -170,18 +170,14 @@ inline constexpr std::monostate unchecked;
   } while (false)
 #define DUET_FIELD_AS(proto, member, ...) DUET_NAMED_FIELD(proto, #proto, member, __VA_ARGS__)
 #define DUET_FIELD(member, ...) DUET_NAMED_FIELD(member, #member, value.member, __VA_ARGS__)
-/// A list of which 0.5.0 refuses more than `former` elements. Further ones travel in more_MEMBER, which it skips. The
-/// sender drops those beyond `limit`, because they must not cost the message.
-#define DUET_LONG_LIST(member, former, limit, ...)                                               \
-  do {                                                                                           \
-    auto head = slice(value.member, 0, former);                                                  \
-    auto tail = slice(value.member, former, limit);                                              \
-    DUET_FIELD_AS(member, head, as::List{former} __VA_OPT__(, ) __VA_ARGS__);                    \
-    DUET_FIELD_AS(more_##member, tail, as::List{(limit) - (former)} __VA_OPT__(, ) __VA_ARGS__); \
-    if constexpr (pass == Pass::take) {                                                          \
-      value.member = std::move(head);                                                            \
-      value.member.insert(value.member.end(), tail.begin(), tail.end());                         \
-    }                                                                                            \
+/// After the field of a list whose beginning 0.6.0 sends in first_MEMBER. That field is only read.
+#define DUET_FIRST_OF(member, ...)                                           \
+  do {                                                                       \
+    if constexpr (pass == Pass::take) {                                      \
+      decltype(value.member) first;                                          \
+      take_value(check, #member, wire.first_##member(), first, __VA_ARGS__); \
+      value.member.insert(value.member.begin(), first.begin(), first.end()); \
+    }                                                                        \
   } while (false)
 /// A Duration or an Instant, whose field is in nanoseconds and says so in its name.
 #define DUET_TIME(member) DUET_NAMED_FIELD(member##_ns, #member, value.member, )

@@ -11,12 +11,8 @@ namespace duet::v1 {
 
 namespace {
 
-// What 0.5.0 decodes.
-constexpr std::size_t former_units = 256;
-constexpr std::size_t former_addresses = 64;
-constexpr std::size_t former_agents = 512;
 /// One for each resource, and as many for fence devices or the units of other cluster managers.
-constexpr std::size_t subjects_max = 2 * limits::resources;
+constexpr as::List subjects{2 * limits::resources};
 constexpr std::size_t agent_text_length = limits::unit_name_length + 16;  // with the standard in front
 
 }  // namespace
@@ -62,20 +58,26 @@ DUET_MESSAGE(CheckFact) {
 }
 
 DUET_MESSAGE(ExamineMachine) {
-  DUET_LONG_LIST(units, former_units, subjects_max, as::unit_name);
-  DUET_LONG_LIST(vacant, former_addresses, subjects_max, as::name);
-  DUET_LONG_LIST(agents, former_agents, subjects_max, as::ExactText{agent_text_length});
+  DUET_FIELD(units, subjects, as::unit_name);
+  DUET_FIRST_OF(units, subjects, as::unit_name);
+  DUET_FIELD(vacant, subjects, as::name);
+  DUET_FIRST_OF(vacant, subjects, as::name);
+  DUET_FIELD(agents, subjects, as::ExactText{agent_text_length});
+  DUET_FIRST_OF(agents, subjects, as::ExactText{agent_text_length});
   DUET_FIELD(checks, as::List{limits::resources});
   DUET_FIELD(files);
   if (pass != Pass::put || !value.resources.wanted.empty()) DUET_FIELD(resources);
 }
 
 DUET_MESSAGE(Examination) {
-  DUET_LONG_LIST(units, former_units, subjects_max);
-  DUET_LONG_LIST(occupied, former_addresses, subjects_max);
+  DUET_FIELD(units, subjects);
+  DUET_FIRST_OF(units, subjects);
+  DUET_FIELD(occupied, subjects);
+  DUET_FIRST_OF(occupied, subjects);
   DUET_FIELD(fence_key_sha256, as::or_empty(as::digest));
   DUET_FIELD(watchdog);
-  DUET_LONG_LIST(agents, former_agents, subjects_max);
+  DUET_FIELD(agents, subjects);
+  DUET_FIRST_OF(agents, subjects);
   DUET_FIELD(ring);
   DUET_FIELD(interfaces, as::List{duet::Examination::interfaces_max}, as::Text{limits::reason_length});
   DUET_FIELD(checks, as::List{limits::resources});

@@ -24,7 +24,6 @@ void take_value(Check& check, const char* field, std::uint64_t wire, std::uint64
 DUET_MESSAGE(ExecHello) {
   DUET_FIELD(major, as::Number{1, 65535});
   DUET_FIELD(pid);
-  DUET_FIELD(knows_fitness);
 }
 
 DUET_MESSAGE(RunAgent) {

@@ -18,9 +18,9 @@ static_assert(to_wire(duet::ChangeFate::unknown) == CHANGE_FATE_UNKNOWN &&
 
 namespace {
 
-constexpr std::size_t addresses_max =
-    duet::KnownNode::addresses_max;  // of a name, and of a machine as 0.5.0 decodes it
-constexpr std::size_t machine_addresses_max = 4 * limits::resources;
+constexpr std::size_t addresses_max = duet::KnownNode::addresses_max;  // of a name
+/// Further ones are dropped, because they must not cost the message. 0.6.0 takes no more in that field.
+constexpr std::size_t machine_addresses_max = 4 * limits::resources - addresses_max;
 constexpr std::size_t names_asked = 64;  // names of two nodes and one address of each for 8 links
 constexpr std::size_t proof_size = 32;   // HMAC-SHA-256
 
@@ -132,7 +132,13 @@ DUET_MESSAGE(NodeFacts) {
   DUET_FIELD(name, as::name);
   DUET_FIELD(version, as::name);
   DUET_FIELD(unix_ms, as::WallTime{});
-  DUET_LONG_LIST(addresses, addresses_max, machine_addresses_max);
+  if constexpr (pass == Pass::put) {
+    const auto kept = slice(value.addresses, 0, machine_addresses_max);
+    DUET_FIELD_AS(addresses, kept, as::List{machine_addresses_max});
+  } else {
+    DUET_FIELD(addresses, as::List{machine_addresses_max});
+  }
+  DUET_FIRST_OF(addresses, as::List{addresses_max});
   DUET_FIELD(names, as::List{names_asked});
   DUET_FIELD(cluster, as::or_empty(as::name));
   DUET_FIELD(corosync_conf_sha256, as::or_empty(as::digest));

@@ -119,7 +119,6 @@ DUET_MESSAGE(Order) {
   DUET_FIELD(why, as::Text{});
   DUET_FIELD(step);
   DUET_FIELD(move);
-  DUET_FIELD(completes);
 }
 
 DUET_MESSAGE(OpResult) {

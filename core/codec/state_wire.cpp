@@ -203,17 +203,16 @@ DUET_MESSAGE(Impairment) {
 DUET_MESSAGE(Fitness) {
   constexpr as::List checks{duet::Fitness::checks_max};
   if constexpr (pass == Pass::put) {
-    wire.set_lists_checks(value.checks && value.brief_checks.empty());
+    wire.set_lists_checks(true);  // only 0.6.0 reads it
     for (const duet::Impairment& one : value.impairments) put(*wire.add_impairments(), one);
   } else {
-    if (wire.lists_checks() || !wire.brief_checks().empty()) value.checks.emplace();
     for (const Impairment& in : wire.impairments()) {
       duet::Impairment one;
       take(check, in, one);
       value.add(std::move(one));
     }
   }
-  if (value.checks) DUET_FIELD_AS(checks, *value.checks, checks);
+  DUET_FIELD(checks, checks);
   DUET_FIELD(mute, checks, as::id);
   DUET_FIELD(uncheckable, checks, as::id);
   DUET_FIELD(brief_checks, as::List{2 * limits::resources});  // deleted ones may still be stopping

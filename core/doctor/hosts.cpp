@@ -124,8 +124,7 @@ void check_learnt_delay(const ClusterView& view, Report& report) {
 
 void check_off_times(const ClusterView& view, const FenceAgents& agents, const std::vector<ClusterEvent>& events,
                      Report& report) {
-  const bool is_configured = cluster_options(view.effective).priority_fencing_delay.has_value();
-  const bool learns = !is_configured && longest_fence_delay(view) > limits::fence_delay_default;
+  const bool learns = !cluster_options(view.effective).priority_fencing_delay;
   if (learns && view.delay) return check_learnt_delay(view, report);
   auto slowest = slowest_level(view.effective, agents, events);
   if (view.delay && view.delay->took_ms * 1ms > (slowest ? slowest->took : Duration{0})) {  // it outlasts the events
@@ -137,9 +136,7 @@ void check_off_times(const ClusterView& view, const FenceAgents& agents, const s
     return report.passed(Area::fence, "",
                          fmt::format("{}; the fencing delay of {} is enough", slowest->text(), format_duration(delay)));
   }
-  if (!learns) {
-    return warn_of_short_delay(*slowest, delay, is_configured ? "" : " until both nodes are upgraded", report);
-  }
+  if (!learns) return warn_of_short_delay(*slowest, delay, "", report);
   report.hint({Code::fence_delay_short}, Area::fence,
               fmt::format("{}; the fencing delay stays {}, because the device has changed since or was not seen to "
                           "answer throughout",

@@ -35,15 +35,10 @@ void check_sbd_unit(const Machine& machine, const UnitFact& unit, const FenceDev
 void check_sbd_margin(const ClusterView& view, NodeId target, Report& report) {
   const Duration missing = sbd::missing_margin(*view.state.node(target).fitness.sbd);
   if (missing == Duration{0}) return;
-  const std::string name = view.effective.node_name(target);
-  const std::string text = fmt::format(
-      "sbd's msgwait is {} s too short for a watchdog that resets at its second expiry, such as iTCO", missing / 1s);
-  const std::uint16_t minor = target == view.self ? view.peer_minor : view.own_minor;  // of the node that would fence
-  if (minor == 0 || minor >= sbd::margin_minor) {
-    return report.passed(Area::fence, name, text + "; Duet waits that much longer");
-  }
-  report.warning({Code::sbd_margin}, Area::fence, name, text + ", so resources could run twice",
-                 "upgrade duet on the other node, which then waits that much longer");
+  report.passed(Area::fence, view.effective.node_name(target),
+                fmt::format("sbd's msgwait is {} s too short for a watchdog that resets at its second expiry, such as "
+                            "iTCO; Duet waits that much longer",
+                            missing / 1s));
 }
 
 void check_sbd_disks(const ClusterView& view, const FenceDevice& device, Report& report) {

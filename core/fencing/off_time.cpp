@@ -88,9 +88,4 @@ Duration delay_to_learn(const std::optional<LevelOffTime>& slowest) {
   return safe > limits::fence_delay_default ? std::min(safe, learnt_delay_max) : Duration{0};
 }
 
-Duration longest_fence_delay(const ClusterView& view) {
-  const auto is_older = [](std::uint16_t minor) { return minor != 0 && minor < learnt_delay_minor; };
-  return longest_fence_delay(cluster_options(view.effective), is_older(view.own_minor) || is_older(view.peer_minor));
-}
-
 }  // namespace duet

@@ -42,7 +42,4 @@ struct LevelOffTime {
 /// The delay that Duet chooses for that level; 0 if the default is enough.
 [[nodiscard]] Duration delay_to_learn(const std::optional<LevelOffTime>& slowest);
 
-/// longest_fence_delay() for the pair of that view.
-[[nodiscard]] Duration longest_fence_delay(const ClusterView& view);
-
 }  // namespace duet

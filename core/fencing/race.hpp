@@ -20,8 +20,8 @@ inline constexpr Duration learnt_delay_max = limits::fence_backoff_max / 2;
 }
 
 /// The delay up to which Duet follows slow devices by itself. Only the administrator can go beyond it.
-[[nodiscard]] inline Duration longest_fence_delay(const ClusterOptions& options, bool beside_older_node) {
-  return fence_delay(options, beside_older_node ? Duration{0} : learnt_delay_max);
+[[nodiscard]] inline Duration longest_fence_delay(const ClusterOptions& options) {
+  return fence_delay(options, learnt_delay_max);
 }
 
 struct PeerLoss {

@@ -40,8 +40,7 @@ bool is_running_on(const ClusterState& state, const ObjectId& id, NodeId node) {
 std::string_view silence_of(const ClusterView& view, const Primitive& primitive, NodeId node) {
   const ResourceOnNode& on = *view.state.find(primitive.id, node);
   const Fitness& fitness = view.state.node(node).fitness;
-  if (!fitness.checks || on.pending ||
-      check_settings_in_role(view.effective, primitive, on.promotion != Promotion::none).empty())
+  if (on.pending || check_settings_in_role(view.effective, primitive, on.promotion != Promotion::none).empty())
     return {};
   if (const auto verdict = fitness.check_of(primitive.id)) return *verdict;
   return fitness.lacks(Ability::check) ? "" : "its check has not passed yet";  // that lack is reported separately
@@ -162,7 +161,7 @@ std::string instance_risk(const ClusterView& view, const ObjectId& id, NodeId no
     return on->failures.empty() && !on->pending ? "" : fmt::format("{} is not running on {}", id, name);
   if (hangs_on(view.state, id, node)) return fmt::format("{} accepts no client on {}", id, name);
   const CheckState check = check_state(view.effective, view.state, *primitive, node);
-  if (check == CheckState::none || check == CheckState::unreported || check == CheckState::passed) return {};
+  if (check == CheckState::none || check == CheckState::passed) return {};
   return fmt::format("{} has not passed its check on {}", id, name);
 }
 

@@ -151,7 +151,7 @@ class Judge {
     for (const auto& node : model_.nodes) {
       for (const Impairment& one : node.fitness.impairments) {
         if (one.ability < first || one.ability > last) continue;
-        if (one.ability == Ability::serve && node.fitness.checks) continue;  // said of each service
+        if (one.ability == Ability::serve) continue;  // said of each service
         const bool unobserved = one.ability == Ability::execute && !one.imminent &&
                                 std::ranges::any_of(view_.state.resources, [&](const auto& resource) {
                                   const ResourceOnNode* on = view_.state.find(resource.first, node.id);

@@ -9,9 +9,6 @@
 
 namespace duet {
 
-/// The first stream minor whose ticks have a DelayReport.
-inline constexpr std::uint16_t learnt_delay_minor = 6;
-
 /// The longest power-off of one outlet that its device has answered without interruption.
 struct OutletTime {
   static constexpr std::size_t kept = 64;

@@ -76,8 +76,8 @@ struct Examination {
   std::optional<RingFact> ring = {};  ///< absent: corosync does not answer
   /// The names of all network interfaces. Empty: not known, as with more than `interfaces_max`.
   std::vector<std::string> interfaces = {};
-  std::vector<CheckFact> checks = {};      ///< one for each that was asked; 0.5.0 sends none
-  std::optional<FileSurvey> files = {};    ///< if asked for; 0.5.0 sends none
+  std::vector<CheckFact> checks = {};      ///< one for each that was asked
+  std::optional<FileSurvey> files = {};    ///< if asked for
   std::string files_fault = {};            ///< why there is none
   std::vector<ResourceFault> faults = {};  ///< of `resources`; 0.6.0 sends none
   static constexpr std::size_t interfaces_max = 1024;

@@ -21,7 +21,6 @@ namespace duet {
 struct ExecHello {
   std::uint16_t major = 1;
   std::uint32_t pid = 0;
-  bool knows_fitness = false;  ///< duet-execd 0.5.0 sends no Fitness without it
 };
 
 /// Run one action of a resource agent, systemd unit or init script.
@@ -151,7 +150,7 @@ struct ExecWelcome {
   std::vector<KeptRun> runs;  ///< operations (not fence agents) that run or whose results were not acknowledged
   /// By which the hypervisor knows this machine: 36 characters in lower case; empty if there is none.
   std::string machine_uuid = {};
-  bool examines_readiness = false;  ///< duetd 0.5.0 orders no examination without it
+  bool examines_readiness = false;  ///< only duetd 0.6.0 reads it, and orders no examination without it
 };
 struct RunBegun {
   std::uint64_t run = 0;

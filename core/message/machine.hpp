@@ -68,7 +68,7 @@ struct ReadKey {
 /// Secrets that parameters of agents refer to: this machine keeps those that it has not yet, as far as there is room.
 struct AddSecrets {
   SecretText lines;       ///< as in the file (core/agentapi/kept_secrets.hpp); the sender needs them
-  SecretText spare = {};  ///< its whole file. 0.5.0 ignores this, and so drops nothing for it
+  SecretText spare = {};  ///< its whole file
   std::string held = {};  ///< references that must stay, one per line; only this machine's duet-admind sets it
 };
 

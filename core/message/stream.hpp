@@ -115,7 +115,6 @@ struct Order {
   std::string why;
   std::optional<RoleStep> step = {};    ///< of a clone with notifications
   std::optional<MoveReason> move = {};  ///< for display: the operation is part of a move
-  bool completes = false;               ///< only 0.5.0 reads it: no other member of the service starts after this one
 };
 
 /// Result of an order, or a changed result of a recurring monitor (`id` is then not valid).

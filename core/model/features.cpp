@@ -5,13 +5,11 @@
 #include <algorithm>
 #include <array>
 
-#include "core/model/stateless.hpp"
-
 namespace duet {
 
 std::span<const FeatureInfo> feature_table() {
   // A row goes when the floor reaches its minor.
-  static constexpr std::array rows{FeatureInfo{"stateless services (requires=nothing)", 6, has_stateless_marks}};
+  static constexpr std::array<FeatureInfo, 0> rows{};
   return rows;
 }
 

@@ -13,10 +13,9 @@ namespace duet {
 /// The minor version of the stream in this build. A released minor version is frozen (proto/frozen.txt).
 inline constexpr std::uint16_t stream_minor = 7;
 /// The floor: a peer with a lower minor is refused. debian/refuse-older.sh names the same release.
-inline constexpr std::uint16_t oldest_minor = 5;
-/// From this minor on, forgetting a failure calls for probes.
-inline constexpr std::uint16_t probed_retry_minor = 6;
-inline constexpr std::string_view oldest_release = "0.5.0";
+inline constexpr std::uint16_t oldest_minor = 6;
+inline constexpr std::string_view oldest_release = "0.6.0";
+// A rule that is newer than the floor has its first minor here, so that all of them are found when the floor rises.
 
 /// From this minor on, a coordinator fences no node for the recovery of a hung server.
 inline constexpr std::uint16_t hang_recovery_minor = 7;

@@ -91,21 +91,20 @@ void Fitness::copy_checks(const Fitness& other) {
 }
 
 void Fitness::abridge_checks() {
-  if (!checks || std::max({checks->size(), mute.size(), uncheckable.size()}) <= checks_max) return;
+  if (std::max({checks.size(), mute.size(), uncheckable.size()}) <= checks_max) return;
   std::map<std::uint64_t, std::uint64_t> flags;
-  for (const ServiceNote& check : *checks)
+  for (const ServiceNote& check : checks)
     flags[brief_key(check.resource)] |= check.text.empty() ? brief_passed : brief_failing;
   for (const ObjectId& id : std::exchange(mute, {})) flags[brief_key(id)] |= brief_mute;
   for (const ObjectId& id : std::exchange(uncheckable, {})) flags[brief_key(id)] |= brief_uncheckable;
   for (const auto& [key, set] : flags) brief_checks.push_back(key | set);
-  std::erase_if(*checks, [](const ServiceNote& check) { return check.text.empty(); });
-  checks->resize(std::min(checks->size(), abridged_reasons));
+  std::erase_if(checks, [](const ServiceNote& check) { return check.text.empty(); });
+  checks.resize(std::min(checks.size(), abridged_reasons));
 }
 
 std::optional<std::string_view> Fitness::check_of(std::string_view resource) const {
-  if (!checks) return std::nullopt;
-  const auto found = std::ranges::find(*checks, resource, &ServiceNote::resource);
-  if (found != checks->end()) return found->text;
+  const auto found = std::ranges::find(checks, resource, &ServiceNote::resource);
+  if (found != checks.end()) return found->text;
   if (has_brief_flag(brief_checks, resource, brief_passed)) return "";
   if (has_brief_flag(brief_checks, resource, brief_failing)) return "its check does not pass";
   return std::nullopt;

@@ -50,7 +50,7 @@ struct ServiceNote {
   /// A server's own words in place of `text`. They can repeat a secret of its configuration, so readers, alerts and the
   /// log do not get them.
   std::string quote = {};
-  /// Of a readiness fault: the resource may start and serve in spite of it. A node of 0.5.0 never says so.
+  /// Of a readiness fault: the resource may start and serve in spite of it.
   bool is_doubt = false;
 
   [[nodiscard]] const std::string& fullest_text() const { return quote.empty() ? text : quote; }
@@ -118,14 +118,14 @@ struct Fitness {
   std::vector<Impairment> impairments = {};  ///< at most one for each ability, in their order
   std::optional<SbdReport> sbd = {};         ///< absent: not known, or the node has no use for sbd
   /// Each service check that has a verdict, with the reason for its failure. An empty text means that the check has
-  /// passed since the resource's start. Absent: the node does not report checks.
-  std::optional<std::vector<ServiceNote>> checks = {};
-  std::optional<Readiness> readiness = {};  ///< absent: the node does not examine its readiness
+  /// passed since the resource's start.
+  std::vector<ServiceNote> checks = {};
+  std::optional<Readiness> readiness = {};  ///< absent: the node has not reported yet
   std::optional<DlmRequest> dlm = {};
   AddressReport addresses = {};
-  /// Resources whose check has failed check-failures times in a row, even within its start period. Only with `checks`.
+  /// Resources whose check has failed check-failures times in a row, even within its start period.
   std::vector<ObjectId> mute = {};
-  std::vector<ObjectId> uncheckable = {};  ///< resources whose check cannot run; only with `checks`
+  std::vector<ObjectId> uncheckable = {};  ///< resources whose check cannot run
   std::vector<LongStop> long_stops = {};
   std::vector<ObjectId> hung = {};  ///< servers that accept none of their waiting clients; placement never reads this
   /// After abridge_checks(): a sorted number for each check, with a digest of the resource's id and the verdict.

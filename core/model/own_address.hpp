@@ -3,15 +3,11 @@
 // order (docs/adr/0056-addresses-in-batches.md).
 #pragma once
 
-#include <cstdint>
 #include <vector>
 
 #include "core/model/config.hpp"
 
 namespace duet {
-
-/// From this minor on, a node keeps the order of addresses that are due together, and reports a lost carrier at once.
-inline constexpr std::uint16_t own_address_minor = 6;
 
 [[nodiscard]] bool is_own_address(const AgentRef& agent);
 

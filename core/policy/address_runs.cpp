@@ -40,7 +40,6 @@ bool are_in_one_run(const Picture& picture, std::size_t one, std::size_t other) 
 
 void release_address_runs(const Assessment& facts, const std::vector<Need>& needs, ActionGraph& graph) {
   const Picture& picture = facts.picture;
-  if (picture.input.state.level < own_address_minor) return;
   // The graph lists each operation after the one that it waits for.
   std::set<std::tuple<std::size_t, Action, std::size_t>> leading;
   for (Vertex& vertex : graph) {

@@ -20,7 +20,6 @@ CheckState check_state(const ClusterConfig& config, const ClusterState& state, c
       resource_options(config, primitive).maintenance) {
     return CheckState::none;
   }
-  if (!fitness.checks) return CheckState::unreported;
   if (fitness.is_uncheckable(primitive.id)) return CheckState::impossible;
   if (fitness.is_mute(primitive.id)) return CheckState::mute;
   const auto verdict = fitness.check_of(primitive.id);

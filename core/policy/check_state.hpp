@@ -10,7 +10,6 @@ namespace duet {
 
 enum class CheckState : std::uint8_t {
   none,        ///< the resource has no check that would run there
-  unreported,  ///< the node is too old to list its checks, or has too many
   impossible,  ///< the check cannot run
   awaited,     ///< no attempt has passed since the start, or since the check was paused
   mute,        ///< check-failures attempts in a row have failed

@@ -79,7 +79,7 @@ void finish_waits(const ClusterConfig& config, ClusterState& state) {
       if (has_delays) place.failback_due = true;
       if (place.activity != Activity::running || check_state(config, state, primitive, node) != CheckState::awaited)
         continue;
-      std::vector<ServiceNote>& checks = *state.nodes[node].fitness.checks;
+      std::vector<ServiceNote>& checks = state.nodes[node].fitness.checks;
       std::erase_if(checks, [&](const ServiceNote& check) { return check.resource == primitive.id; });
       checks.push_back({primitive.id});
     }

@@ -113,8 +113,7 @@ bool is_retriable(const ClusterConfig& config, const ClusterState& state, const 
     if (failure.last.status != OpStatus::done) return false;
     if (failure.action == Action::start) return failure.count >= Score::infinite;
     // The probe of a retry may meet the same fault as the start before it.
-    return failure.action == Action::probe && on->retries > 0 && state.level >= probed_retry_minor &&
-           (on->hard_ban || state.resources.at(id).fatal);
+    return failure.action == Action::probe && on->retries > 0 && (on->hard_ban || state.resources.at(id).fatal);
   };
   if (on == nullptr || on->caused_fencing || std::ranges::none_of(on->failures, is_ban)) return false;
   const Primitive* primitive = config.primitive(id);

@@ -169,7 +169,6 @@ void look_beside_joiner(ClusterState& state, const ClusterConfig& config, const 
 }
 
 void look_before_retry(ClusterState& state, const ClusterConfig& config, const std::vector<ObjectId>& resources) {
-  if (state.level < probed_retry_minor) return;
   for (const ObjectId& id : related_primitives(config, resources)) {
     ResourceState& resource = state.resources[id];
     const bool is_down =

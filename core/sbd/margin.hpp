@@ -10,9 +10,6 @@
 
 namespace duet::sbd {
 
-/// The first stream minor whose nodes wait for the missing margin.
-inline constexpr std::uint16_t margin_minor = 6;
-
 /// Returns sbd's msgwait in seconds: long enough for a watchdog that resets the node only at its second expiry.
 [[nodiscard]] std::uint32_t default_msgwait(std::uint32_t watchdog_s, std::uint32_t loop_s);
 

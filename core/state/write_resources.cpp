@@ -120,8 +120,7 @@ bool StateWriter::expire_failures(const ClusterConfig& config, const FailureExpi
   if (is_retry && (!is_idle(on) || !is_retriable(config, read(), expired.resource, expired.node))) return false;
   const std::uint32_t retries = is_retry ? on.retries + 1 : 0;
   const Primitive* primitive = config.primitive(expired.resource);
-  const bool was_missing =
-      read().level >= probed_retry_minor && primitive != nullptr && awaits_software(config, *primitive, on);
+  const bool was_missing = primitive != nullptr && awaits_software(config, *primitive, on);
   resource.forget_failures(expired.node);
   on.retries = retries;
   if (on.unavailable || was_missing) on.probed = false;

@@ -10,8 +10,6 @@
 namespace duet::admind {
 namespace {
 
-constexpr int offers_max = 128;  ///< a full file has fewer secrets of the greatest length
-
 /// A machine stays paired after `cluster destroy`, and must not get the secrets back.
 Result<bool> shares_cluster(Nodes& nodes, const std::string& peer) {
   for (const FileKind kind : {FileKind::corosync_key, FileKind::corosync_conf}) {
@@ -52,19 +50,14 @@ Result<std::string> digest_on(Nodes& nodes, const std::string& node, FileKind ki
 
 Result<void> supply_secrets(Nodes& nodes, SecretKeeper& secrets, const std::string& peer) {
   const auto ours = digest_on(nodes, nodes.self(), FileKind::agent_secrets);
-  std::optional<std::string> before;
-  // The offer is repeated until it changes nothing: 0.5.0 drops its oldest lines for new ones, even if they are in use.
-  for (int round = 0; round < offers_max; ++round) {
-    const auto theirs = digest_on(nodes, peer, FileKind::agent_secrets);
-    if (!theirs) return std::unexpected{theirs.error()};
-    if (ours == *theirs || before == *theirs) break;
-    before = *theirs;
-    auto offer = secrets.offer();
-    if (!offer) return std::unexpected{offer.error()};
-    if (offer->lines.empty() && offer->spare.empty()) break;
-    const auto sent = ask_node(nodes, peer, std::move(*offer));
-    if (!sent) return std::unexpected{sent.error()};
-  }
+  const auto theirs = digest_on(nodes, peer, FileKind::agent_secrets);
+  if (!theirs) return std::unexpected{theirs.error()};
+  if (ours == *theirs) return {};
+  auto offer = secrets.offer();
+  if (!offer) return std::unexpected{offer.error()};
+  if (offer->lines.empty() && offer->spare.empty()) return {};
+  const auto sent = ask_node(nodes, peer, std::move(*offer));
+  if (!sent) return std::unexpected{sent.error()};
   return {};
 }
 

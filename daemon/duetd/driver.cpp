@@ -202,7 +202,7 @@ void Driver::connect() {
   exec_ = std::make_unique<ipc::Channel>(
       loop_, ipc::ChannelOptions{.path = options_.exec_socket},
       ipc::ChannelHandlers{[this] {
-                             const ExecHello hello{1, static_cast<std::uint32_t>(getpid()), true};
+                             const ExecHello hello{1, static_cast<std::uint32_t>(getpid())};
                              static_cast<void>(exec_->send(encode(ExecRequest{hello})));
                            },
                            [this](const Bytes& frame) { exec_frame(frame); },

@@ -68,7 +68,7 @@ void make_public(const PublicText& filter, Fitness& fitness) {
   const auto make_notes_public = [&](std::vector<ServiceNote>& notes) {
     for (ServiceNote& note : notes) make_public(filter, note.text);
   };
-  if (fitness.checks) make_notes_public(*fitness.checks);
+  make_notes_public(fitness.checks);
   if (!fitness.readiness) return;
   make_notes_public(fitness.readiness->faults);
   make_notes_public(fitness.readiness->tests);

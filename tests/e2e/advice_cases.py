@@ -323,7 +323,7 @@ ELSEWHERE = {
 
 # The advice of these is not tried, for the reason given.
 UNTRIED = {
-    **dict.fromkeys(("sbd_unused", "sbd_missing", "sbd_margin", "sbd_few_disks"),
+    **dict.fromkeys(("sbd_unused", "sbd_missing", "sbd_few_disks"),
                     "sbd must not run in a container, whose watchdog would be this machine's"),
     **dict.fromkeys(("dlm_blocked", "dlm_at_risk"), "DLM needs a kernel for each node"),
     **dict.fromkeys(("node_blocked", "messages_refused"), "only a defective daemon sends such messages; no advice"),

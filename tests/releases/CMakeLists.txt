@@ -11,7 +11,7 @@ endforeach()
 
 duet_test(releases_test LABEL unit
   SOURCES releases_test.cpp ../unit/cli/fixture.cpp ../unit/cli/views.cpp
-  DEPENDS admin admind_parts alertd cli codec duetd_parts execd loop status store
+  DEPENDS admin admind_parts alertd cli codec duetd_parts execd listed loop node status store
   LINKS nlohmann_json::nlohmann_json)
 target_compile_definitions(releases_test PRIVATE
   DUET_RELEASES="${CMAKE_CURRENT_SOURCE_DIR}" DUET_RELEASED_STORES="${unpacked}")

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The files of each earlier release open, and nothing in them is lost. What is expected comes from that release: its
 // bytes, and what it printed about them.
+#include <fmt/core.h>
+
 #include <cstring>
 #include <filesystem>
 #include <fstream>
@@ -14,17 +16,21 @@
 #include "core/base/digest.hpp"
 #include "core/codec/event_codec.hpp"
 #include "core/codec/handover_codec.hpp"
+#include "core/node/node_core.hpp"
 #include "daemon/admind/memory.hpp"
 #include "daemon/alertd/saved_state.hpp"
 #include "daemon/duetd/stored_view.hpp"
 #include "daemon/execd/rollout/file_steps.hpp"
+#include "platform/listed/consent.hpp"
 #include "platform/process/replaced_files.hpp"
 #include "platform/process/run_record.hpp"
 #include "platform/store/event_file.hpp"
 #include "platform/store/store_image.hpp"
 #include "status/event_json.hpp"
+#include "status/incidents.hpp"
 #include "status/moves.hpp"
 #include "tests/catch.hpp"
+#include "tests/prerequisites.hpp"
 #include "tests/unit/cli/fixture.hpp"
 #include "tests/unit/platform/store/store_samples.hpp"
 
@@ -70,11 +76,36 @@ void check_keeps(const json& then, const json& now) {
   }
 }
 
+std::string replaced(std::string text, std::string_view old, std::string_view by) {
+  if (const std::size_t at = text.find(old); at != std::string::npos) text.replace(at, old.size(), by);
+  return text;
+}
+
+/// From 0.6.0 on, an export masks the path of the webhook's URL.
+std::string with_whole_url(const fs::path& file) {
+  return file.stem() == "export" ? replaced(content(file), ":9/<hidden>", ":9/duet") : content(file);
+}
+
 void check_keeps_file(const fs::path& then, const std::string& now) {
   CAPTURE(then);
-  json released = json::parse(content(then));
+  json released = json::parse(with_whole_url(then));
   if (released.value("schema", "") == "duet.config/1") released["schema"] = "duet.config/2";  // which includes it
+  released.erase("secret_references");                                                        // only a backup has them
   check_keeps(released, json::parse(now));
+}
+
+/// The object with that id in an export; null if there is none. Its operations are left out: the agent suggests them.
+json object_in(const json& part, const std::string& id) {
+  if (!part.is_structured()) return {};
+  if (part.is_object() && part.value("id", json{}) == id) {
+    json found = part;
+    found.erase("operations");
+    return found;
+  }
+  for (const json& inner : part) {
+    if (json found = object_in(inner, id); !found.is_null()) return found;
+  }
+  return {};
 }
 
 /// The nodes printed their times in UTC.
@@ -131,7 +162,7 @@ std::string rebuilt_by(const Commands& commands, const fs::path& release) {
   daemon.view.effective.name = stored_config(release).name;
   for (std::vector<std::string> words : commands) {
     words.emplace_back("--force");
-    const auto done = cli::test::duet(daemon, words, {.input = {"the-secret-of-the-webhook"}});
+    const auto done = cli::test::duet(daemon, words, {.input = {"a-secret"}});
     CAPTURE(words, done.err);
     REQUIRE(done.code == 0);
   }
@@ -185,10 +216,11 @@ TEST_CASE("releases: every row of a store is read with all its fields", "[releas
     CHECK(image.joins.size() == 2);
     CHECK(image.solo.epoch > 0);
     CHECK(image.evidence.at(0).node == cli::test::server1);
-    CHECK(image.fencing.at(0).device == "vmfence");
+    CHECK(std::ranges::contains(image.fencing, "vmfence", &FenceEvent::device));
     CHECK(image.stop_failed.at(0).resource == "stuck");
     CHECK(image.overrides.at(0).command == "resource disable app");
-    CHECK(image.verified_devices == std::vector<ObjectId>{"vmfence"});
+    CHECK(std::ranges::contains(image.verified_devices, "vmfence"));
+    if (!releases_from("0.6.0").contains(release)) CHECK(image.verified_devices.size() == 1);
   }
 }
 
@@ -254,6 +286,76 @@ TEST_CASE("releases: an event file has the moves that its release printed", "[re
     CHECK(std::ranges::count(moves, MoveCause::fencing, [](const MoveRecord& move) { return move.reason.cause; }) > 0);
     CHECK(std::ranges::count(moves, "hagroup", &MoveRecord::service) >= 3);
     check_keeps(json::parse(content(release / "events.json")).at("moves"), json::parse(cli::moves_json(moves).dump()));
+  }
+}
+
+TEST_CASE("releases: an event file has the incidents that its release printed", "[releases]") {
+  use_utc();
+  for (const fs::path& release : releases_from("0.6.0")) {
+    CAPTURE(release);
+    const ClusterView view = stored_view(StoreCopy{release}.open().take_image(), "server4");
+    json printed = json::parse(content(release / "events.json")).at("incidents");
+    const json lasting = printed.at(0).at("began");  // only the running duetd knew its present state
+    printed.erase(0);
+    json read = json::array();
+    for (const cli::Incident& incident : cli::incidents_in(stored_events(release), view)) {
+      json one = json::parse(cli::incident_json(incident, view.effective).dump());
+      if (one.at("began") != lasting) read.push_back(std::move(one));
+    }
+    for (json& incident : printed) {  // no record stores its sentence or its steps
+      incident.erase("text");
+      incident.erase("events");
+    }
+    CHECK(printed.size() > 5);
+    check_keeps(printed, read);
+  }
+}
+
+TEST_CASE("releases: a node has the fencing delay that it had learnt, and the time behind it", "[releases]") {
+  for (const fs::path& release : releases_from("0.6.0")) {
+    CAPTURE(release);
+    const ClusterConfig config = stored_config(release);
+    REQUIRE(is_secret_reference(config.device("ipmi-server1")->parameters.at("password")));
+    const NodeCore node{{config.nodes.back().id, "server4", config.name, config.nodes, "1"},
+                        StoreCopy{release}.open().take_image()};
+    const DelayStatus delay = node.view({}, {}).delay.value();
+    CHECK(node.fencing_delay() == delay.learnt_ms * 1ms);
+    CHECK(fmt::format("{} has needed up to {:.1f} s to power {} off, so Duet has raised the fencing delay to {}s\n",
+                      delay.devices, static_cast<double>(delay.took_ms) / 1000, delay.target,
+                      delay.learnt_ms / 1000) == content(release / "learnt-delay.txt"));
+  }
+}
+
+TEST_CASE("releases: a consent covers the same places", "[releases]") {
+  test::skip_unless_root();
+  for (const fs::path& release : releases_from("0.6.0")) {
+    CAPTURE(release);
+    const TemporaryDirectory etc;
+    fs::create_directory(etc.file("duet"));
+    fs::permissions(etc.file("duet"), fs::perms::owner_all);
+    std::string text = content(release / "consent");
+    while (text.contains("\n/etc/")) text = replaced(text, "\n/etc/", "\n" + etc.path() + "/");
+    std::ofstream{etc.file("duet/consent")} << text;
+    fs::permissions(etc.file("duet/consent"), fs::perms::owner_read);
+    const Consent consent = read_consent(etc.path()).value();
+    CHECK(consent.is_decided);
+    CHECK(consent.paths == std::vector<std::string>{etc.file("haproxy"), etc.file("nginx"), etc.file("apache2"),
+                                                    etc.file("httpd"), "/srv/site"});
+  }
+}
+
+TEST_CASE("releases: a file of commands makes the objects that its release made of it", "[releases]") {
+  for (const fs::path& release : releases_from("0.6.0")) {
+    CAPTURE(release);
+    const Commands commands{cli::test::words_of("resource create VIP ocf:heartbeat:Dummy --group hagroup"),
+                            {"apply", "-f", release / "commands.duet"}};
+    const json made = json::parse(rebuilt_by(commands, release));
+    const json then = json::parse(content(release / "export.json"));
+    for (const char* id : {"edge", "note", "filed", "location-edge-server4-200", "filed-last"}) {
+      CAPTURE(id);
+      REQUIRE_FALSE(object_in(then, id).is_null());
+      check_keeps(object_in(then, id), object_in(made, id));
+    }
   }
 }
 
@@ -337,6 +439,14 @@ TEST_CASE("releases: the file of secrets has the value to which the store refers
   }
 }
 
+TEST_CASE("releases: a backup has the references to the store's secrets", "[releases]") {
+  for (const fs::path& release : releases_from("0.6.0")) {
+    CAPTURE(release);
+    CHECK(json::parse(content(release / "backup.json")).at("secret_references") ==
+          json::parse(cli::backup_json(stored_config(release))).at("secret_references"));
+  }
+}
+
 TEST_CASE("releases: the set-up command of a backup asks for the same cluster", "[releases]") {
   for (const fs::path& release : releases_from("0.5.0")) {
     CAPTURE(release);
@@ -396,6 +506,11 @@ TEST_CASE("releases: an export and a backup each rebuild the configuration", "[r
         commands = {cli::test::words_of("alert create id=log path=/usr/bin/false"),
                     cli::test::words_of("alert create id=ops type=webhook url=https://example.org secret=-")};
       }
+      if (releases_from("0.6.0").contains(release)) {
+        commands.push_back(cli::test::words_of("alert update ops options url=http://127.0.0.1:9/duet"));
+        commands.push_back(cli::test::words_of("stonith create vmfence fence_xvm"));  // keeps its place in the list
+        commands.push_back(cli::test::words_of("stonith create ipmi-server1 fence_ipmilan password=-"));
+      }
       commands.push_back(way);
       check_keeps_file(way[0] == "apply" ? release / "export.json" : fs::path{way.back()},
                        rebuilt_by(commands, release));
@@ -406,7 +521,8 @@ TEST_CASE("releases: an export and a backup each rebuild the configuration", "[r
 TEST_CASE("releases: an export as commands rebuilds the configuration", "[releases]") {
   for (const fs::path& release : releases()) {
     Commands commands;
-    std::istringstream lines{content(release / "export.cmd")};
+    // words_of() knows no backslash.
+    std::istringstream lines{replaced(with_whole_url(release / "export.cmd"), R"(\')", R"("'")")};
     for (std::string line; std::getline(lines, line);) {
       if (line.starts_with("duet ")) commands.push_back(cli::test::words_of(line.substr(5)));
     }

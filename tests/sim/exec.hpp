@@ -96,7 +96,7 @@ class SimExec {
   void handle(const QueryMetadata& query);
   void handle(const DeriveNoticeKey& /*asked by the real driver only*/) {}
   void handle(const RelyOnSbd& order) { machine_.rely_on_sbd(order.relied_on); }
-  void handle(const ExamineReadiness& /*its welcome does not offer that*/) {}
+  void handle(const ExamineReadiness& /*no simulated node is unready*/) {}
   void handle(const GateUnits& /*no simulated unit starts at boot*/) {}
   void handle(const AskForAddresses& ask);
   void handle(const AnnounceAddresses& /*no simulated neighbour remembers an address*/) {}

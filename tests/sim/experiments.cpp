@@ -56,8 +56,7 @@ void Scenario::link_is_cut() {
 /// From here on a split must leave one node. A pair that cannot learn of its slow device gets a quick one.
 void Scenario::device_is_measured() {
   if (world_.scheduler.stopped()) return;
-  if (!both_learn_delay() || world_.plan.option("stonith") == 0 || world_.plan.option("inexact_off") == 2 ||
-      fences_through_sbd()) {
+  if (world_.plan.option("stonith") == 0 || world_.plan.option("inexact_off") == 2 || fences_through_sbd()) {
     return world_.fence.make_quick();
   }
   announce("S5: a fencing shows how slow the device is");

@@ -660,8 +660,6 @@ Plan with_stateless(Plan plan) {
   plan.options["stateless"] = rng.range(1, 3);
   plan.options["service_net"] = rng.range(0, 2);
   plan.options["resources"] = std::min<std::int64_t>(plan.option("resources"), 2);
-  // An older node would refuse the first configuration.
-  for (const char* name : {"minor_n1", "minor_n2"}) plan.options[name] = std::max<std::int64_t>(plan.option(name), 6);
   // Losses that no device can answer, at some of which the service is moving or a duetd restarts.
   for (std::int64_t i = rng.range(1, 3); i > 0; --i) {
     const auto add = [&](const char* kind, std::string target, Duration at, Duration length, std::string words = {}) {

@@ -287,10 +287,6 @@ bool Scenario::fences_through_sbd() {
   });
 }
 
-bool Scenario::both_learn_delay() {
-  return std::min(world_.node(0).minor, world_.node(1).minor) >= learnt_delay_minor;
-}
-
 Duration Scenario::checked_delay() {
   Duration delay = 5s;
   if (!both_joined()) return delay;
@@ -298,7 +294,7 @@ Duration Scenario::checked_delay() {
   const Duration of_second = world_.node(1).duetd()->core().fencing_delay();
   // The agent's time includes its own start and end.
   const Duration reason = std::chrono::ceil<std::chrono::seconds>(2 * world_.fence.slowest_level()) + 1s;
-  const Duration longest = both_learn_delay() ? std::clamp<Duration>(reason, delay, 30s) : delay;
+  const Duration longest = std::clamp<Duration>(reason, delay, 30s);
   const bool is_right = of_first == of_second && of_first >= delay && of_first <= longest;
   expect("S5", is_right ? "true" : "false",
          {{"why", fmt::format("the fencing delays of {} and {} s are equal, and from 5 to {} s", of_first / 1s,

@@ -85,7 +85,6 @@ class Scenario {
   void expect_shown(int node, const std::string& what, const std::function<bool(const ClusterView&)>& shown);
   /// Returns the fencing delay, after checking that both nodes have it and that the devices have given reason for it.
   Duration checked_delay();
-  [[nodiscard]] bool both_learn_delay();
   [[nodiscard]] bool fences_through_sbd();
   void expect_quiet(const std::string& rule, Duration since);
 

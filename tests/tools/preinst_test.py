@@ -29,26 +29,26 @@ def install(state, version, answer="true"):
 
 class Preinst(unittest.TestCase):
     def test_a_running_older_node_is_refused(self):
-        for state, version in (("active", "0.4.0"), ("activating", "0.1.0")):
+        for state, version in (("active", "0.5.0"), ("activating", "0.1.0")):
             status, said = install(state, version)
             self.assertEqual(status, 1)
             self.assertIn(f"with duet {version}", said)
             self.assertIn(f"upgrade to {FLOOR} first", said)
 
     def test_a_running_older_peer_is_refused(self):
-        status, said = install("active", FLOOR, BESIDE.format("0.4.0"))
+        status, said = install("active", FLOOR, BESIDE.format("0.5.0"))
         self.assertEqual(status, 1)
-        self.assertIn("server4 runs an older version of duet (0.4.0)", said)
+        self.assertIn("server4 runs an older version of duet (0.5.0)", said)
 
     def test_the_floor_and_later_versions_install(self):
         for version in (FLOOR, "0.10.0", "10.1.0"):
             self.assertEqual(install("active", version, BESIDE.format(version)), (0, ""))
 
     def test_a_stopped_pair_installs(self):
-        status, said = install("inactive", "0.4.0", "echo '    version: 0.4.0'; echo '    version: 0.4.0'")
+        status, said = install("inactive", "0.5.0", "echo '    version: 0.5.0'; echo '    version: 0.5.0'")
         self.assertEqual(status, 0)
         self.assertIn("Upgrade it before you start the cluster here", said)
-        self.assertEqual(install("inactive", "0.4.0", "echo '    version: 0.4.0'; echo '    version: 0.6.0'"), (0, ""))
+        self.assertEqual(install("inactive", "0.5.0", "echo '    version: 0.5.0'; echo '    version: 0.7.0'"), (0, ""))
 
     def test_no_answer_installs(self):
         for answer in ("exec sleep 600", "exit 69"):

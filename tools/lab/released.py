@@ -16,7 +16,8 @@ from .settings import CACHE, LabError
 _BUILD_SECONDS = 5400  # generous: only meant to end a hung build
 # A release can need libraries that this checkout no longer uses.
 _INSTALL_ITS_DEPENDENCIES = "from tools.lab import packages; packages.install('build')"
-# These releases were built with the distribution's compiler, and load its C++ library on the nodes.
+# Releases before 0.6.0 were built with the distribution's compiler, and load its C++ library on the nodes. Later ones
+# need the compiler of this checkout.
 _DISTRIBUTION = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin",
                  "LD_LIBRARY_PATH": f"/lib/{sysconfig.get_config_var('MULTIARCH')}"}
 
@@ -33,7 +34,7 @@ class Release(NamedTuple):
 
 # Each release has fixtures in tests/releases.
 RELEASES = (Release("0.1.0", "350c4cc"), Release("0.2.0", "570b865"), Release("0.3.0", "93b4b43f"),
-            Release("0.4.0", "d1cf7993"), Release("0.5.0", "1a8871f9"))
+            Release("0.4.0", "d1cf7993"), Release("0.5.0", "1a8871f9"), Release("0.6.0", "3b4536d4"))
 # The releases whose programs still run in tests: the last one, and the one before it, which is refused.
 RUN = RELEASES[-2:]
 
@@ -57,6 +58,7 @@ def _build(release: Release, source: Path) -> Path:
         raise LabError(f"this checkout lacks commit {commit}, release {version}; fetch it: git fetch --unshallow")
     shutil.rmtree(source, ignore_errors=True)
     source.mkdir()
+    env = dict(os.environ, **({} if release.at_least("0.6.0") else _DISTRIBUTION))
     # tools/package could compile, too, but its time limit is too short for a build that yields to other work.
     for step in (["git", "-C", ROOT, "archive", "--output", str(source / "source.tar"), commit],
                  ["tar", "-x", "-f", "source.tar"],
@@ -64,5 +66,5 @@ def _build(release: Release, source: Path) -> Path:
                  ["cmake", "--preset", "release", "-DBUILD_TESTING=OFF"],
                  ["cmake", "--build", "build/release", "-j", str(os.cpu_count() or 2)],
                  ["tools/package", "--build", "build/release"]):
-        procs.run(step, timeout=_BUILD_SECONDS, cwd=source, env=dict(os.environ, **_DISTRIBUTION))
+        procs.run(step, timeout=_BUILD_SECONDS, cwd=source, env=env)
     return source / "build/release/packages"

@@ -11,8 +11,7 @@ COMMAND = "duet events --output-format=json"
 
 def read(text: str, origin: float) -> tuple[list[Reported], list[Reported]]:
     """The outages in the output of COMMAND, in seconds since the wall-clock time `origin`; then those whose end Duet
-    does not know. These tell no length, so they count as unreported. So do all outages of 0.5.0, which has no
-    incidents."""
+    does not know. These tell no length, so they count as unreported."""
     def since_origin(time: str) -> float:
         return round(datetime.fromisoformat(time).timestamp() - origin, 3)
 

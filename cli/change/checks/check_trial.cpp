@@ -58,7 +58,7 @@ std::vector<CheckFact> try_on_node(Shell& shell, const std::string& node, const 
   if (answer.error) return untried(answer.error->what);
   const bool is_answered =
       answer.facts && answer.facts->examined && answer.facts->examined->checks.size() == checks.size();
-  return is_answered ? answer.facts->examined->checks : untried("its version of Duet tries no checks");
+  return is_answered ? answer.facts->examined->checks : untried("duet-admind did not answer for each check");
 }
 
 /// The node has no verdict of its own in maintenance, or just after a change of the check.

@@ -29,7 +29,7 @@ constexpr int failures_to_give_up = 2;
 std::string awaited_check(const ClusterView& view, const ObjectId& id, NodeId node) {
   const Fitness& fitness = view.state.node(node).fitness;
   const bool promoted = view.state.find(id, node)->promotion != Promotion::none;
-  if (!fitness.checks || check_settings_in_role(view.effective, *view.effective.primitive(id), promoted).empty() ||
+  if (check_settings_in_role(view.effective, *view.effective.primitive(id), promoted).empty() ||
       std::ranges::count(wanted_monitors(view.effective, view.state, node), id, &MonitorDue::resource) == 0)
     return {};
   if (const auto verdict = fitness.check_of(id)) return std::string{*verdict};

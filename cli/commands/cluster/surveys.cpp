@@ -20,10 +20,7 @@ Outcome<NodeSurvey> survey_of(Shell& shell, const std::string& node) {
   const bool is_examined = !result->nodes.empty() && result->nodes[0].facts && result->nodes[0].facts->examined;
   const Examination examined = is_examined ? *result->nodes[0].facts->examined : Examination{};
   if (!examined.files_fault.empty()) return failure({.what = fmt::format("{}: {}", node, examined.files_fault)});
-  if (!examined.files) {
-    return failure({.what = fmt::format("the Duet of {} knows only the files in its {}", node, readiness_list_path),
-                    .fix = "upgrade that node, or list the file there on both nodes"});
-  }
+  if (!examined.files) return failure({.what = node + " has not described its files"});
   NodeSurvey survey{*examined.files};
   for (const CoveredFile& file : survey.files) survey.by_path.emplace(path_of_name(survey.places, file.name), file);
   return survey;

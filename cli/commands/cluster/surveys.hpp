@@ -20,7 +20,6 @@ struct NodeSurvey : FileSurvey {
   [[nodiscard]] const CoveredFile* find(const std::string& path) const;
 };
 
-/// Fails also for a node with 0.5.0.
 [[nodiscard]] Outcome<NodeSurvey> survey_of(Shell& shell, const std::string& node);
 
 /// The name for ready-files that covers the path: the entry of the resource's home in which it lies. Empty if there is

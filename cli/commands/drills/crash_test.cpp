@@ -190,7 +190,7 @@ void add_off_time(Shell& shell, const DrillWish& wish, DrillReport& report) {
   }
   report.power_off_ms = measured->took / 1ms;
   report.safe_delay_ms = shortest_safe_delay(slowest.took) / 1ms;
-  const Duration delay = longest_fence_delay(**view);
+  const Duration delay = longest_fence_delay(cluster_options((*view)->effective));
   report.delay_is_too_short = delay > Duration{0} && 2 * slowest.took > delay;
 }
 

@@ -104,16 +104,9 @@ void LearntDelay::follow_times() {
   note_times(std::move(times));
 }
 
-/// The hello counts, because a joining node learns the level only with the snapshot.
-bool LearntDelay::is_beside_older_node() const {
-  const auto other = config_.peer();
-  const std::uint16_t theirs = other ? peer_.stream_minor_of(*other) : std::uint16_t{0};
-  return step_.identity().minor < learnt_delay_minor || (theirs != 0 && theirs < learnt_delay_minor);
-}
-
 void LearntDelay::poll() {
   const auto other = config_.peer();
-  if (!other || is_beside_older_node()) {
+  if (!other) {
     use(Duration{0});
   } else {
     if (theirs_ && is_withdrawn_ && theirs_->withdrawals_seen == withdrawals_) use(Duration{0});
@@ -133,7 +126,7 @@ void LearntDelay::poll() {
 
 void LearntDelay::use(Duration delay) {
   if (delay == delay_) return;
-  if (delay == Duration{0} && (wanted_ == Duration{0} || is_beside_older_node())) {
+  if (delay == Duration{0} && wanted_ == Duration{0}) {
     step_.log(Level::notice, fmt::format("the learnt fencing delay of {} no longer applies", format_duration(delay_)));
   }
   delay_ = delay;
@@ -200,7 +193,6 @@ bool LearntDelay::is_unsure() const {
 }
 
 DelayReport LearntDelay::report() const {
-  if (is_beside_older_node()) return {};
   DelayReport report{.offered_s = is_offered_ ? static_cast<std::uint32_t>(delay_ / 1s) : 0,
                      .withdrawals = withdrawals_,
                      .withdrawals_seen = theirs_ ? theirs_->withdrawals : 0};

@@ -7,7 +7,7 @@
 //   default -> unsure   both nodes have stored the times; this node then stores the delay and offers it
 //   unsure -> agreed    the peer's present duetd offers the same delay
 //   agreed -> unsure    either node withdraws its offer, the peer has a new duetd, or this node boots
-//   unsure -> default   the peer has seen that the offer is withdrawn, or is of a version without a learnt delay
+//   unsure -> default   the peer has seen that the offer is withdrawn
 //
 // So while one node uses a delay as agreed, the other has it on its disk, and is at least unsure of it.
 #pragma once
@@ -24,8 +24,7 @@ namespace duet::node {
 
 class LearntDelay : public Component {
  public:
-  /// The times and the delay are stored as a StoreDevice with a special id. A version that does not know them deletes
-  /// them, so no delay outlasts a downgrade.
+  /// The times and the delay are stored as a StoreDevice with a special id.
   [[nodiscard]] static bool is_record(std::string_view id);
 
   explicit LearntDelay(Services& services) : Component{services} {}
@@ -40,7 +39,6 @@ class LearntDelay : public Component {
   [[nodiscard]] Duration value() const;
   /// See FenceRace::delay_is_unsure.
   [[nodiscard]] bool is_unsure() const;
-  [[nodiscard]] bool is_beside_older_node() const;
   [[nodiscard]] DelayReport report() const;
   [[nodiscard]] std::optional<DelayStatus> status() const;
   /// 0 unless the peer has offered the delay that this node offers.

@@ -81,10 +81,8 @@ Result<ClusterConfig> ConfigReplicator::edited_by(const AdminRequest& request) c
 
 /// A rollback takes back only what is on trial: another change may be another administrator's work.
 std::optional<ClusterConfig> ConfigReplicator::fallback_after(const AdminRequest& request) const {
-  constexpr std::uint16_t first_minor = 6;
   const auto& trial = config_.entry().unconfirmed;
-  if (!trial || request.confirm_within || request.verdict != Verdict::none || state_.level < first_minor)
-    return std::nullopt;
+  if (!trial || request.confirm_within || request.verdict != Verdict::none) return std::nullopt;
   return duet::fallback_after(trial->before, config_.committed(), std::get<std::vector<ConfigEdit>>(request.body));
 }
 

@@ -21,8 +21,8 @@ class DlmRequests : public Component {
   void poll();
   /// Returns the local dlm_controld's pending request to fence the peer, if any. duetd sends it with each heartbeat.
   [[nodiscard]] const std::optional<DlmRequest>& report() const { return report_; }
-  /// Returns warnings for `duet status` if the other node's Duet is too old for the lock manager DLM, or if a resource
-  /// that uses DLM is not ordered after the DLM resource or has too short a monitor timeout.
+  /// Returns warnings for `duet status` if a resource that uses the lock manager DLM is not ordered after the DLM
+  /// resource, or has too short a monitor timeout.
   [[nodiscard]] std::vector<std::string> warnings() const;
 
  private:

@@ -146,7 +146,7 @@ void FenceController::report(const FencerNote& note) {
 
 void FenceController::note_off_time(const FencerNote& note) {
   if (note.timed_outlet != 0) delay_.measured(note.timed_outlet, note.off_time, note.took);
-  const Duration limit = longest_fence_delay(config_.options(), delay_.is_beside_older_node());
+  const Duration limit = longest_fence_delay(config_.options());
   if (limit == Duration{0} || 2 * note.off_time <= limit) return;
   step_.log(Level::warning,
             fmt::format("{} needed more than half of the fencing delay of {} to power {} off; see duet doctor",

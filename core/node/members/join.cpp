@@ -11,12 +11,6 @@
 
 namespace duet::node {
 
-namespace {
-
-constexpr std::uint16_t survivor_donor_minor = 6;
-
-}  // namespace
-
 void JoinProtocol::abort() {
   abort_snapshot();
   hellos_.clear();
@@ -116,8 +110,7 @@ NodeId JoinProtocol::choose_donor() const {
   for (const auto& [id, one] : hellos_) {
     for (const auto& [other_id, other] : hellos_) {
       const auto& prepared = other.hello.prepared;
-      const bool catches_up = common_level() >= survivor_donor_minor && other.hello.has_state && prepared &&
-                              prepared->hash == one.hello.committed.hash;
+      const bool catches_up = other.hello.has_state && prepared && prepared->hash == one.hello.committed.hash;
       if (overtakes_empty_epoch(one.hello, other.hello) && !catches_up) return id;
     }
   }

@@ -138,11 +138,10 @@ bool OwnFitness::holds_up_peer() const {
   return policy::can_be_replaced(input, self()) && may_run_anything(state_, self(), left_running(input, self()));
 }
 
-void OwnFitness::on_executor_connected(const ExecWelcome& welcome) {
+void OwnFitness::on_executor_connected(const ExecWelcome& /*welcome*/) {
   executor_lost_.reset();
   executor_heard_.reset();
   of_executor_ = {};
-  if (welcome.examines_readiness) of_executor_.checks.emplace();  // such a version lists checks; none passed yet
 }
 
 void OwnFitness::on_executor_lost() {

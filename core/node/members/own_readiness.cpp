@@ -35,16 +35,15 @@ void OwnReadiness::jobs_reported(const JobList& jobs) {
 }
 
 /// The last report stays until the new duet-execd has made one.
-void OwnReadiness::on_executor_connected(const ExecWelcome& welcome) {
-  is_examined_ = welcome.examines_readiness;
+void OwnReadiness::on_executor_connected(const ExecWelcome& /*welcome*/) {
+  has_executor_ = true;
   asked_.reset();
   ask_at_ = now();
-  if (!is_examined_) of_executor_.reset();
-  if (is_examined_ && !of_executor_) of_executor_.emplace();
+  if (!of_executor_) of_executor_.emplace();
 }
 
 void OwnReadiness::poll() {
-  if (!is_examined_) return;
+  if (!has_executor_) return;
   compare_files();
   if (plan_status_.is_new() && !ask_at_) ask_at_ = now() + examination_delay;
   if (!ask_at_) return;

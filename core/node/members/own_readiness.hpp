@@ -21,16 +21,16 @@ class OwnReadiness : public Component {
   void reported(const std::optional<Readiness>& readiness);
   void jobs_reported(const JobList& jobs);
   void poll();
-  /// Absent if this node's duet-execd examines nothing.
+  /// Absent until duet-execd has first been connected.
   [[nodiscard]] std::optional<Readiness> report() const;
 
   void on_executor_connected(const ExecWelcome& welcome) override;
-  void on_executor_lost() override { is_examined_ = false; }
+  void on_executor_lost() override { has_executor_ = false; }
 
  private:
   void compare_files();
 
-  bool is_examined_ = false;  ///< the connected duet-execd can examine readiness
+  bool has_executor_ = false;
   std::uint32_t round_ = 1;
   std::optional<ExamineReadiness> asked_;
   std::optional<Instant> ask_at_;

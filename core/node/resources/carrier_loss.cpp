@@ -47,7 +47,7 @@ void CarrierLoss::poll() {
 }
 
 bool CarrierLoss::moves_at_once(const Primitive& primitive) const {
-  if (!is_peer_reached() || !is_own_address(primitive.agent) || state_.level < own_address_minor) return false;
+  if (!is_peer_reached() || !is_own_address(primitive.agent)) return false;
   const NodeId other = *config_.peer();
   const NodeOptions options = node_options(*config_.effective().node(other));
   if (state_.node(other).membership != Membership::joined || options.standby || options.maintenance) return false;

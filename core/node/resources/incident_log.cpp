@@ -21,7 +21,7 @@ namespace {
 
 /// A longer outage gets an interim record, which outlasts a restart of duetd.
 constexpr Duration noted_after = 10s;
-/// The peer's record comes with its next heartbeat, unless that node has not seen the outage or is too old.
+/// The peer's record comes with its next heartbeat, unless that node has not seen the outage.
 constexpr Duration record_wait = 1500ms;
 /// A node that was paused notices the pause and the loss of its peer at about the same time.
 constexpr Duration pause_explains = 2s;
@@ -416,11 +416,6 @@ void IncidentLog::explain(Order& order, const Plan& plan) const {
   const bool arrives = is_arrival(config, order.resource, order.action);
   const bool departs = local_effect(order.action) == Action::stop || order.action == Action::demote;
   if (decision == nullptr || !decision->node || (!arrives && !departs)) return;
-  const std::vector<ObjectId> members = with_its_group(config, order.resource);
-  if (const auto next = std::ranges::find(members, order.resource); arrives && next != members.end()) {
-    const PlacementDecision* follower = next + 1 == members.end() ? nullptr : destination_in(plan, *(next + 1));
-    order.completes = follower == nullptr || follower->node != order.node;
-  }
   const auto found = tracks_.find(outermost(config, order.resource));
   if (found == tracks_.end()) return;
   const Track& track = found->second;

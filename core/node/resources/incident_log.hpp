@@ -23,7 +23,7 @@ class IncidentLog : public Component {
 
   /// Call before OrderDispatcher::poll(), so that a failure is seen before the orders that repair it.
   void poll();
-  /// Fills in `move` and `completes` of an order that this node is about to give.
+  /// Fills in the `move` of an order that this node is about to give.
   void explain(Order& order, const Plan& plan) const;
   /// Call ordered() and ended() after the order or result has been applied to the shared state.
   void ordered(const Order& order);

@@ -31,8 +31,8 @@ void UnitGates::link_removed(const BootLinkRemoved& removed) {
                  {EventAction::disable, EventResult::ok, removed.link});
 }
 
-void UnitGates::on_executor_connected(const ExecWelcome& welcome) {
-  has_executor_ = welcome.examines_readiness;
+void UnitGates::on_executor_connected(const ExecWelcome& /*welcome*/) {
+  has_executor_ = true;
   is_outdated_ = true;
   sent_.reset();
 }

@@ -20,7 +20,7 @@ class UnitGates : public Component {
   void on_executor_lost() override { has_executor_ = false; }
 
  private:
-  bool has_executor_ = false;  ///< one that looks at its machine's units
+  bool has_executor_ = false;
   bool is_outdated_ = true;
   std::optional<GateUnits> sent_;  ///< to the current duet-execd, which may have a gate left from an earlier boot
 };

@@ -28,7 +28,6 @@ FitnessWatch::FitnessWatch(Loop& loop, const Settings& settings, Places& places,
       changed_{std::move(changed)},
       next_test_{loop, [this] { test_execution(); }},
       next_ping_{loop, [this] { ping_systemd(); }} {
-  fitness_.checks.emplace();
   if (!settings.is_service) return;
   next_test_.arm(Instant{});
   next_ping_.arm_in(ping_interval);

@@ -78,7 +78,7 @@ void ServiceChecks::take_verdict(const ObjectId& resource) {
 
 void ServiceChecks::report_warnings() {
   constexpr std::size_t cut_mark = 8;
-  Fitness fitness{.checks = std::vector<ServiceNote>{}};
+  Fitness fitness;
   const auto add = [&](Ability ability, const ObjectId& resource, std::string_view what, const std::string& why) {
     if (why.empty()) return;
     fitness.add({ability, escape_line(fmt::format("the check of {} {}: {}", resource, what, why),
@@ -91,7 +91,7 @@ void ServiceChecks::report_warnings() {
     const std::string why =
         !tally.not_ready().empty() ? "its check has not passed yet: " + tally.not_ready() : tally.failure();
     if (!why.empty() || tally.has_passed())
-      fitness.checks->push_back({resource, why.substr(0, ServiceNote::text_length)});
+      fitness.checks.push_back({resource, why.substr(0, ServiceNote::text_length)});
     if (tally.is_mute()) fitness.mute.push_back(resource);
     if (!tally.obstacle().empty()) fitness.uncheckable.push_back(resource);
   }

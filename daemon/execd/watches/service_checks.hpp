@@ -49,7 +49,7 @@ class ServiceChecks {
   std::set<ObjectId> interrupted_;
   std::set<ObjectId> failed_;  ///< outlasts the watch, which ends before the stop begins
   std::map<ObjectId, Timer> kills_;
-  Fitness reported_{.checks = std::vector<ServiceNote>{}};
+  Fitness reported_;
   std::vector<UniqueFd> killed_;
   Timer reap_;
   std::map<ObjectId, Checker> checkers_;  ///< declared last: a Checker's destructor uses the members above

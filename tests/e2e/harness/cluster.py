@@ -64,7 +64,7 @@ class Cluster:
     def machines(self, stock=False, packages=None):
         """A new lab whose nodes have the programs and no cluster; haproxy is configured. On `stock` nodes
         (lab/stock.py) it runs on both, so the test calls checkers.observe() itself once it has stopped it."""
-        files = {**example.files(listed=packages is not None), **checkers.node_files(self.lab.settings)}
+        files = {**example.files(listed=False), **checkers.node_files(self.lab.settings)}
         self.lab.up(self.journal, build_dir=self.build_dir, cluster=False, enable=False, files=files,
                     two_hosts=self.two_hosts, stock=stock, packages=packages)
         if not stock:

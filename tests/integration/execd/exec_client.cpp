@@ -55,7 +55,7 @@ class Connection {
     auto client = ipc::Client::connect(socket, {0, geteuid()});
     if (!client) die(client.error().what);
     client_.emplace(std::move(*client));
-    send(ExecHello{1, static_cast<std::uint32_t>(getpid()), true});
+    send(ExecHello{1, static_cast<std::uint32_t>(getpid())});
     print(receive());
   }
   void send(const ExecRequest& request) {

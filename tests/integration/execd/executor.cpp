@@ -145,7 +145,7 @@ Client::Client(const Executor& executor) {
     connection_.emplace(std::move(*connection));
     return true;
   }));
-  send(ExecHello{.knows_fitness = true});
+  send(ExecHello{});
   welcome = std::get<ExecWelcome>(
       wait_for([](const ExecReply& reply) { return std::holds_alternative<ExecWelcome>(reply); }));
 }

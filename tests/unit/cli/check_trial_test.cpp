@@ -10,7 +10,6 @@ namespace {
 /// The tutorial's pair with haproxy on server4. A check fails if its script's name begins with "bad".
 struct CheckedPair : FakeDaemon {
   std::vector<std::string> trials;  ///< "SCRIPT@NODE"
-  bool is_old = false;
 
   CheckedPair() {
     view = tutorial_view();
@@ -22,7 +21,7 @@ struct CheckedPair : FakeDaemon {
       for (const std::string& name : wanted.names) {
         NodeFacts facts;
         facts.examined.emplace();
-        for (const TryCheck& check : is_old ? std::vector<TryCheck>{} : wanted.examine.value().checks) {
+        for (const TryCheck& check : wanted.examine.value().checks) {
           const std::string& script = check.settings.at("check-script");
           trials.push_back(std::string{script}.append("@").append(name));
           facts.examined->checks.push_back({script != "unlisted", script.starts_with("good") ? "" : "no luck"});
@@ -77,9 +76,6 @@ TEST_CASE_METHOD(CheckedPair, "check trial: what would restart nothing more is a
   }
   SECTION("the check cannot run") {
     script = "unlisted";
-  }
-  SECTION("an older node") {
-    is_old = true;
   }
   SECTION("no duet-admind") {
     admind.down = true;

@@ -56,13 +56,6 @@ TEST_CASE_METHOD(SurveyedPair, "covered files: init compares the equal ones, and
   CHECK_THAT(run(init).err, Catch::StartsWith("unchanged") && Catch::Contains("on server4: duet consent give"));
 }
 
-TEST_CASE_METHOD(SurveyedPair, "covered files: a peer with 0.5.0 gets no name that it lacks", "[cli][init][rollout]") {
-  surveys.at("server4").reset();
-  CHECK_THAT(run("init TestCluster server4").err, Catch::Contains("server4 knows only the files in its"));
-  CHECK(compared().empty());
-  CHECK_THAT(roll_out("haproxy.cfg").err, Catch::Contains("upgrade that node"));
-}
-
 TEST_CASE_METHOD(SurveyedPair, "covered files: rollout sends a name, and compares a new file", "[cli][rollout]") {
   for (const char* word : {"haproxy.cfg", "/etc/haproxy/haproxy.cfg", "/etc/nginx/../haproxy//haproxy.cfg"}) {
     order = {};

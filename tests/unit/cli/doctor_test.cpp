@@ -148,11 +148,7 @@ TEST_CASE("doctor: a power-off by the other node that took too long for the dela
   const auto uncounted = pair.run("doctor fence -v");
   CHECK(uncounted.code == 0);
   CHECK_THAT(uncounted.out, Catch::Contains("the fencing delay stays 5s"));
-  if (GENERATE(false, true)) {
-    pair.daemon.view.peer_minor = 5;
-  } else {
-    pair.daemon.view.effective.properties["priority-fencing-delay"] = "5s";
-  }
+  pair.daemon.view.effective.properties["priority-fencing-delay"] = "5s";
   const auto slow = pair.run("doctor fence");
   CHECK(slow.code == 1);
   CHECK_THAT(slow.out, Catch::Contains("vmfence has needed up to 3.2 s to power server1 off") &&

@@ -222,7 +222,6 @@ TEST_CASE_METHOD(GuardedPair, "edits: --wait fails if a service ends up down", "
   SECTION("it never answers") {
     expected = 124;
     view.effective.primitives.back().meta["check-url"] = "http://localhost/";
-    view.state.nodes[server4].fitness.checks.emplace();
   }
   later = [&](ClusterView& now) {
     if (!node_options(now.effective.nodes.front()).standby) return;

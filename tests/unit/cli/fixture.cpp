@@ -200,7 +200,8 @@ class FakeCatalog final : public AgentCatalog {
   }
   bool installed(const AgentRef& agent) override {
     const auto all = list();
-    const bool unlisted = agent.text() == "systemd:getty@" || agent.type == "fence_sbd";
+    const bool unlisted =
+        agent.text() == "systemd:getty@" || agent.type == "fence_sbd" || agent.type == "fence_ipmilan";
     return unlisted || std::find(all.begin(), all.end(), agent) != all.end();
   }
   Outcome<AgentMetadata> metadata(const AgentRef& agent) override { return metadata_of(agent); }

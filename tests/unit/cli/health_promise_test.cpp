@@ -11,7 +11,7 @@ namespace {
 struct ExaminedCluster : FakeDaemon {
   ExaminedCluster() {
     view = tutorial_view();
-    for (const NodeId id : {server1, server4}) fitness(id) = {.checks = std::vector<ServiceNote>{}, .readiness = {{1}}};
+    for (const NodeId id : {server1, server4}) fitness(id) = {.readiness = {{1}}};
     later = [](ClusterView& now) {
       for (auto& [id, node] : now.state.nodes) ++node.fitness.readiness->round;
     };
@@ -47,13 +47,13 @@ TEST_CASE_METHOD(ExaminedCluster, "health: a service with a check serves only wh
   REQUIRE(health() == 0);
   meta()["check-url"] = "http://localhost/";
   CHECK(health() == 1);
-  fitness(server1).checks = {{{"haproxy", "connection refused"}}};
+  fitness(server1).checks = {{"haproxy", "connection refused"}};
   CHECK(health() == 1);
   haproxy().unanswered_starts = 1;
   CHECK(health() == 2);
   CHECK_THAT(run("status").out, Catch::Contains("haproxy does not answer on server1: connection refused"));
   haproxy().unanswered_starts = 0;
-  fitness(server1).checks = {{{"haproxy", ""}}};
+  fitness(server1).checks = {{"haproxy", ""}};
   CHECK(health() == 0);
 }
 
@@ -139,7 +139,7 @@ TEST_CASE_METHOD(ExaminedCluster, "health: a mute instance is an outage beside t
   clone_haproxy();
   REQUIRE(health() == 0);
   const NodeId mute = GENERATE(server1, server4);
-  fitness(mute).checks->front().text = "refused";
+  fitness(mute).checks.front().text = "refused";
   CHECK(health() == 1);
   fitness(mute).mute = {"haproxy"};
   CHECK(health() == (mute == server1 ? 2 : 1));
@@ -150,7 +150,7 @@ TEST_CASE_METHOD(ExaminedCluster, "planned steps: --safe needs an instance that 
   clone_haproxy();
   std::string objection = "haproxy has not passed its check";
   SECTION("no verdict yet") {
-    fitness(server4).checks->clear();
+    fitness(server4).checks.clear();
   }
   SECTION("the check cannot run") {
     fitness(server4).uncheckable = {"haproxy"};

@@ -191,7 +191,7 @@ TEST_CASE("init again: the pairing code stays out of the history", "[cli][init]"
 TEST_CASE("init again: --wait includes the first pass of the check", "[cli][init]") {
   ServingPair pair;
   const std::string options = pair.first + " --check-url=tcp://a:1 --wait=20";
-  auto& checks = pair.daemon.view.state.nodes[server1].fitness.checks.emplace();
+  auto& checks = pair.daemon.view.state.nodes[server1].fitness.checks;
   const Printed late = pair.init(options, 1);
   CHECK(late.code == 124);
   CHECK_THAT(late.err, Catch::Contains("its check has not passed yet"));

@@ -335,7 +335,6 @@ TEST_CASE_METHOD(RuledPair, "rule: a standby that another one has overtaken is e
 
 TEST_CASE_METHOD(RuledPair, "rule: --wait does not await the check of another service", "[cli][rule]") {
   view.effective.primitives.back().meta["check-url"] = "http://localhost/";
-  view.state.nodes[server1].fitness.checks.emplace();
   commit("node standby server4 --wait=20");
 }
 

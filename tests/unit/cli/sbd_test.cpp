@@ -184,14 +184,10 @@ TEST_CASE_METHOD(SbdCluster, "sbd: no prediction for a dead host counts on it un
   CHECK(fails());
 }
 
-TEST_CASE_METHOD(SbdCluster, "sbd: a msgwait without margin is a warning only beside 0.5.0", "[cli][sbd]") {
+TEST_CASE_METHOD(SbdCluster, "sbd: a msgwait without margin is no warning", "[cli][sbd]") {
   use_sbd();
-  const auto warning = Catch::Contains("resources could run twice");
-  daemon.view.own_minor = daemon.view.peer_minor = 6;
   CHECK(duet(daemon, "stonith sbd status").err.empty());
-  CHECK_THAT(duet(daemon, "doctor fence -v").out, Catch::Contains("msgwait is 5 s too short") && !warning);
-  daemon.view.peer_minor = 5;
-  CHECK_THAT(duet(daemon, "doctor fence").out, warning);
+  CHECK_THAT(duet(daemon, "doctor fence -v").out, Catch::Contains("msgwait is 5 s too short"));
 
   // The check of the disk follows that of the timeouts, so its refusal shows that they were accepted.
   CHECK_THAT(duet(daemon, "stonith sbd device setup device=/dev/null msgwait-timeout=10").err,

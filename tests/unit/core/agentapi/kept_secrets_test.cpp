@@ -117,6 +117,4 @@ TEST_CASE("kept secrets: the spare lines of the other node displace only what co
   const SecretUse use{{named('3'), named('b')}, {{named('2')}}};
   CHECK(added_to_full("123", {"", lines("a")}, use).file.view() == lines("123"));
   CHECK(added_to_full("123", {"", lines("ab")}, use).file.view() == lines("b23"));
-  // 0.5.0 offers its whole file as needed, the newest line first.
-  CHECK(added_to_full("123", {lines("a12")}, use).file.view() == lines("a13"));
 }

@@ -32,7 +32,7 @@ TEST_CASE("examination wire: a check brings no other variable into the environme
   CHECK_FALSE(is_taken("PATH"));
 }
 
-TEST_CASE("examination wire: 1,000 resources are examined, and 0.5.0 gets lists that it decodes", "[codec]") {
+TEST_CASE("examination wire: 1,000 resources are examined, also beside 0.6.0", "[codec]") {
   ExamineMachine wanted;
   NodeFacts facts{.name = "a", .version = "1"};
   Examination& found = facts.examined.emplace();
@@ -50,12 +50,33 @@ TEST_CASE("examination wire: 1,000 resources are examined, and 0.5.0 gets lists 
   reply.body = facts;
   test::round_trip(reply, decode_node_reply);
 
+  // 0.6.0 refuses long lists in the fields in which it sends their beginnings.
   v1::ExamineMachine question;
   put(question, wanted);
-  CHECK(std::array{question.units_size(), question.vacant_size(), question.agents_size()} == std::array{256, 64, 512});
+  CHECK(question.first_units_size() + question.first_vacant_size() + question.first_agents_size() == 0);
   v1::NodeFacts answer;
   put(answer, facts);
-  const v1::Examination& part = answer.examined();
-  CHECK(std::array{answer.addresses_size(), part.units_size(), part.occupied_size(), part.agents_size()} ==
-        std::array{64, 256, 64, 512});
+  v1::Examination& part = *answer.mutable_examined();
+  CHECK(answer.first_addresses_size() + part.first_units_size() + part.first_occupied_size() == 0);
+  const auto split = [](auto* first, auto* rest, int count) {
+    first->Assign(rest->begin(), rest->begin() + count);
+    rest->DeleteSubrange(0, count);
+  };
+  const std::string whole = question.SerializeAsString() + answer.SerializeAsString();
+  split(question.mutable_first_units(), question.mutable_units(), 256);
+  split(question.mutable_first_vacant(), question.mutable_vacant(), 64);
+  split(question.mutable_first_agents(), question.mutable_agents(), 512);
+  split(answer.mutable_first_addresses(), answer.mutable_addresses(), 64);
+  split(part.mutable_first_units(), part.mutable_units(), 256);
+  split(part.mutable_first_occupied(), part.mutable_occupied(), 64);
+  split(part.mutable_first_agents(), part.mutable_agents(), 512);
+  const auto taken_and_put = []<class Wire>(const Wire& wire, auto value) {
+    v1::Check check;
+    take(check, wire, value);
+    CHECK(check.ok());
+    Wire again;
+    put(again, value);
+    return again.SerializeAsString();
+  };
+  CHECK((taken_and_put(question, ExamineMachine{}) + taken_and_put(answer, NodeFacts{}) == whole));
 }

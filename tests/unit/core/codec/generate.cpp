@@ -251,7 +251,7 @@ Fitness Generator::fitness() {
   const auto file = [this] { return FileDigest{id(), id(), digest()}; };
   if (flip()) out.mute = {id()};
   if (flip()) out.uncheckable = {id()};
-  out.checks = maybe<std::vector<ServiceNote>>(notes);
+  out.checks = notes();
   out.readiness = maybe<Readiness>([&] {
     return Readiness{u32(), notes(), notes(), list<FileDigest>(3, file), notes()};
   });
@@ -259,7 +259,7 @@ Fitness Generator::fitness() {
   out.dlm = maybe<DlmRequest>([this] { return DlmRequest{boot(), flip()}; });
   out.long_stops = list<LongStop>(3, [this] { return LongStop{id(), u32()}; });
   if (flip()) out.hung = {id()};
-  if (out.checks) out.brief_checks = list<std::uint64_t>(3, [this] { return u64(); });
+  out.brief_checks = list<std::uint64_t>(3, [this] { return u64(); });
   return out;
 }
 
@@ -541,8 +541,7 @@ StreamMessage Generator::stream(std::size_t index) {
                        position(),
                        text(),
                        maybe<RoleStep>([this] { return role_step(); }),
-                       maybe<MoveReason>([this] { return move_record().reason; }),
-                       flip()};
+                       maybe<MoveReason>([this] { return move_record().reason; })};
       break;
     case 6:
       out.body = OpResult{maybe_op_id(), id(), pick<Action>(), duration(), maybe_op_id(), outcome(), flip(), flip()};
@@ -659,7 +658,7 @@ ExecRequest Generator::exec_request(std::size_t index) {
   const std::uint64_t run = 1 + (u64() >> 1);
   switch (index % std::variant_size_v<ExecRequest>) {
     case 0:
-      return ExecHello{static_cast<std::uint16_t>(1 + below(65535)), u32(), flip()};
+      return ExecHello{static_cast<std::uint16_t>(1 + below(65535)), u32()};
     case 1:
       return run_agent();
     case 2:

@@ -80,18 +80,29 @@ TEST_CASE("state wire: an exit reason that is too long or not text is cut, and t
   CHECK(why_refused<OpOutcome>(wire) == "exit_code: 256 is not within -1 .. 255");
 }
 
-TEST_CASE("state wire: 0.5.0 does not take an abridged list of checks for complete", "[codec]") {
-  Fitness fitness{.checks = std::vector<ServiceNote>{}};
+TEST_CASE("state wire: the checks of 1,000 resources fit into a heartbeat", "[codec]") {
+  Fitness fitness;
   for (std::size_t i = 0; i < limits::resources; ++i) {
     const std::string id = std::string(60, 'r') + std::to_string(i);
-    fitness.checks->push_back({id, std::string(ServiceNote::text_length, 'x')});
+    fitness.checks.push_back({id, std::string(ServiceNote::text_length, 'x')});
     fitness.mute.push_back(id);
   }
   fitness.abridge_checks();
   v1::Fitness wire;
   put(wire, fitness);
-  CHECK_FALSE(wire.lists_checks());
   CHECK(wire.ByteSizeLong() < limits::stream_body / 3);
+  v1::Check check;
+  Fitness taken;
+  take(check, wire, taken);
+  CHECK((check.ok() && taken == fitness));
+}
+
+TEST_CASE("state wire: checks are read without lists_checks, which 0.6.0 still gets", "[codec][S17]") {
+  const Fitness fitness{.checks = {{"haproxy", "refused"}}};
+  v1::Fitness wire;
+  put(wire, fitness);
+  CHECK(wire.lists_checks());
+  wire.clear_lists_checks();
   v1::Check check;
   Fitness taken;
   take(check, wire, taken);

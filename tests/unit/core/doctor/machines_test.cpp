@@ -68,11 +68,11 @@ TEST_CASE("machines: the firewall is not blamed for a link that is down", "[doct
 
 TEST_CASE("machines: a version below the floor is an error", "[doctor]") {
   Facts facts = healthy_pair();
-  facts.machines[1].facts->version = "0.4.0";
-  CHECK(findings(facts, check_machines) ==
-        Lines{"system  ERROR server1 has duet 1.0.0, server4 has 0.4.0: these versions form no cluster / on server4: "
-              "upgrade to 0.5.0 first"});
   facts.machines[1].facts->version = "0.5.0";
+  CHECK(findings(facts, check_machines) ==
+        Lines{"system  ERROR server1 has duet 1.0.0, server4 has 0.5.0: these versions form no cluster / on server4: "
+              "upgrade to 0.6.0 first"});
+  facts.machines[1].facts->version = "0.6.0";
   CHECK_THAT(findings(facts, check_machines).at(0), Catch::StartsWith("system  WARNING"));
 }
 

@@ -27,16 +27,16 @@ TEST_CASE("fitness: every check keeps its verdict, however many there are", "[mo
   const std::size_t count =
       GENERATE(as<std::size_t>{}, Fitness::checks_max, Fitness::checks_max + 1, limits::resources);
   const auto id = [](std::size_t i) { return "r" + std::to_string(i); };
-  Fitness full{.checks = std::vector<ServiceNote>{}};
+  Fitness full;
   for (std::size_t i = 0; i < count; ++i) {
-    full.checks->push_back({id(i), i % 2 == 0 ? "" : "refused"});
+    full.checks.push_back({id(i), i % 2 == 0 ? "" : "refused"});
     if (i % 4 == 1) full.mute.push_back(id(i));
   }
   full.uncheckable = {"odd"};
   Fitness sent = full;
   sent.abridge_checks();
   CHECK((sent == full) == (count == Fitness::checks_max));
-  CHECK(sent.checks->size() <= Fitness::checks_max);
+  CHECK(sent.checks.size() <= Fitness::checks_max);
   for (std::size_t i = 0; i < count; ++i) {
     CAPTURE(i);
     REQUIRE(sent.check_of(id(i)).value().empty() == (i % 2 == 0));

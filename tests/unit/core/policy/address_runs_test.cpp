@@ -7,14 +7,13 @@ namespace duet::test {
 namespace {
 
 /// A to D are addresses of Duet's agent, H is one of resource-agents, and P is a service. Those of `members` exist.
-std::string ready_in_group(const std::string& members, const std::string& more = "", std::uint16_t level = 6) {
+std::string ready_in_group(const std::string& members, const std::string& more = "") {
   std::string text;
   for (const char id : members) {
     const char* const agent = id == 'P' ? "systemd:web" : id == 'H' ? "ocf:heartbeat:IPaddr2" : "ocf:duet:IPaddr2";
     if (id != ' ') text += std::string{"primitive "} + id + " agent=" + agent + "\n";
   }
-  PolicyCase input = Scene::parse(text + "group G " + members + "\n" + more);
-  input.state.level = level;
+  const PolicyCase input = Scene::parse(text + "group G " + members + "\n" + more);
   std::string ready;
   for (const PlannedOp& op : make_plan({input.config, input.state, true, {}}).operations) {
     if (op.ready) ready += (op.action == Action::start ? "+" : op.action == Action::stop ? "-" : "?") + op.resource;
@@ -58,10 +57,6 @@ TEST_CASE("address runs: every other reason to wait still holds, also for those 
 
 TEST_CASE("address runs: a start that has failed there takes no other with it", "[policy]") {
   CHECK(ready_in_group("A B C", "node server4 standby=on\non B server1 stopped fail=start:0:1:1") == "+A+B");
-}
-
-TEST_CASE("address runs: a node of 0.5.0 would not keep their order", "[policy]") {
-  CHECK(ready_in_group("A B C", "", 5) == "+A");
 }
 
 }  // namespace duet::test

@@ -159,11 +159,10 @@ class Reader {
   }
 
   void check(const ObjectId& id, Fitness& fitness, const std::string& word) {
-    if (!fitness.checks) fitness.checks.emplace();
     if (word == "passed") {
-      fitness.checks->push_back({id});
+      fitness.checks.push_back({id});
     } else if (word == "mute") {
-      fitness.checks->push_back({id, "refused"});
+      fitness.checks.push_back({id, "refused"});
       fitness.mute.push_back(id);
     } else if (word == "impossible") {
       fitness.uncheckable.push_back(id);

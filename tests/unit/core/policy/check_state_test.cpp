@@ -12,7 +12,6 @@ TEST_CASE("check state: no verdict is awaited of a check that does not run", "[p
     return check_state(input.config, input.state, input.config.primitives.front(), NodeId{1});
   };
   const std::string checked = "check-script=alive op monitor interval=1s\n";
-  CHECK(state_of(checked) == CheckState::unreported);
   CHECK(state_of(checked + "check A server1 awaited") == CheckState::awaited);
   CHECK(state_of(checked + "check A server1 impossible") == CheckState::impossible);
   CHECK(state_of("maintenance=true " + checked + "check A server1 awaited") == CheckState::none);

@@ -182,7 +182,6 @@ bool has_secret(test::TestNode& node, const std::string& reference) {
 TEST_CASE("commands: renewals drop no secret that is in use, on either node", "[admind]") {
   PairOfNodes pair;
   join(pair);
-  pair.server4.machine.drops_oldest_secrets = GENERATE(false, true);
   const SecretReferences passwords{pair.run(long_secret('A')).text, pair.run(long_secret('B')).text};
   pair.server1.machine.secret_use = pair.server4.machine.secret_use = SecretUse{passwords};
   for (char letter = 'a'; letter <= 'z'; ++letter) {

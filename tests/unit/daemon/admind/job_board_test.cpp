@@ -147,14 +147,14 @@ TEST_CASE("planned jobs: many of one kind do not displace the last of another", 
 
 TEST_CASE("planned jobs: none begins beside a node below the floor", "[jobs]") {
   Cluster pair;
-  pair.server4.facts.emplace().version = "0.4.0";
+  pair.server4.facts.emplace().version = "0.5.0";
   pair.cut = [](const std::string&, const NodeRequestBody& request) {
     return std::holds_alternative<JobList>(request) ? std::optional{Error{Errc::malformed, "unread"}} : std::nullopt;
   };
-  CHECK(pair.begin(pair.server1, any_kind()) == "server4 runs duet 0.4.0");
-  CHECK(pair.run(edit).error.value().fix == "on server4: upgrade to 0.5.0 first");
+  CHECK(pair.begin(pair.server1, any_kind()) == "server4 runs duet 0.5.0");
+  CHECK(pair.run(edit).error.value().fix == "on server4: upgrade to 0.6.0 first");
   CHECK(pair.server4.machine.files[FileKind::corosync_conf] == conf);
-  pair.server4.facts->version = "0.5.0";
+  pair.server4.facts->version = "0.6.0";
   CHECK(pair.begin(pair.server1, Kind::corosync_change) == "server4: unread");
   pair.cut = nullptr;
   CHECK(pair.begin(pair.server1, Kind::corosync_change) == "begun");

@@ -52,11 +52,6 @@ Result<FileState> FakeMachine::order(const MachineOrderBody& order, Duration) {
   } else if (const auto* secrets = std::get_if<AddSecrets>(&order)) {
     std::string& file = files[FileKind::agent_secrets];
     const OfferedSecrets offer{secrets->lines.view(), secrets->spare.view(), references_in(secrets->held)};
-    if (drops_oldest_secrets) {
-      file = add_secrets(file, {offer.needed}, SIZE_MAX, {})->file.view();
-      if (file.size() > secrets_size_max) file.resize(file.rfind('\n', secrets_size_max - 1) + 1);
-      return FileState{};
-    }
     const auto added = add_secrets(file, offer, secrets_size_max, [this] { return secret_use; }).value();
     file = added.file.view();
     if (added.lack) return std::unexpected{*added.lack};

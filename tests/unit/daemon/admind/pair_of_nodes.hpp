@@ -26,7 +26,6 @@ class FakeMachine final : public admind::Machine {
   std::vector<ClusterVerb> verbs;         ///< in the order in which they came
   std::vector<DrillFault> faults;         ///< the same; not those that were only asked about
   std::optional<SecretUse> secret_use;    ///< what duetd would say
-  bool drops_oldest_secrets = false;      ///< as 0.5.0
   std::uint64_t client = 0;               ///< who gives the commands on this machine
   std::string password = "right";
   bool has_staged() const { return staged_.has_value(); }

@@ -242,8 +242,7 @@ TEST_CASE("consent: only root's own code gives one, and not after root has decid
 
 TEST_CASE("roll-out: a doubt about new content for a service that serves ends it", "[admind][rollout]") {
   duet::test::skip_unless_root();
-  const std::string doubt =
-      GENERATE("untested", "unread", "unread by the last", "of 0.5.0", "differs", "tested by the peer");
+  const std::string doubt = GENERATE("untested", "unread", "unread by the last", "differs", "tested by the peer");
   const std::string options = GENERATE("force", "", "safe");
   const std::string serving = GENERATE("web", "mail", "");
   const bool is_copy = GENERATE(false, true);
@@ -256,7 +255,6 @@ TEST_CASE("roll-out: a doubt about new content for a service that serves ends it
   if (doubt == "untested") last.of_test = first.of_test;
   if (doubt == "unread") first.of_trial.doubts = {{doubt, "", "web"}};
   if (doubt == "unread by the last") last.of_trial.doubts = {{doubt, "", "web"}};
-  if (doubt == "of 0.5.0") last.of_test.doubts = {{doubt}};
   if (doubt == "differs") std::ofstream{last.path} << "edited";
   if (is_copy) std::ofstream{last.path} << "new";
   const std::string of_last = read_file(last.path).value();
@@ -265,8 +263,7 @@ TEST_CASE("roll-out: a doubt about new content for a service that serves ends it
   const SetupResult result = admind::roll_out(pair, pair.lines, wanted);
 
   const bool is_told = doubt != "tested by the peer";
-  const bool names_no_resource = doubt == "differs" || doubt == "of 0.5.0";
-  const bool counts = is_told && (names_no_resource ? !serving.empty() : serving == "web");
+  const bool counts = is_told && (doubt == "differs" ? !serving.empty() : serving == "web");
   const bool is_of_content = counts && !is_copy && doubt != "differs";
   const bool ends = options == "safe" ? counts : options.empty() && is_of_content;
   const std::string said = pair.lines.text + result.error.value_or(Error{}).why;

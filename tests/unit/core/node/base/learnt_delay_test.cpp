@@ -217,18 +217,4 @@ TEST_CASE_METHOD(SlowDevicePair, "learnt delay: no step of a change lets the slo
   CHECK(both_use(16s));
 }
 
-TEST_CASE_METHOD(SlowDevicePair, "learnt delay: it never counts beside 0.5.0", "[node][S5][S17]") {
-  if (GENERATE(false, true)) learn();
-  measure(8s);
-  node(n4).minor = 5;
-  bring_back();
-  CHECK(both_use(5s));
-  lose(n4, LeaveReason::process_down);
-  node(n4).minor = stream_minor;
-  restart(n4);
-  meet();
-  advance(3s);
-  CHECK(both_use(16s));
-}
-
 }  // namespace duet::test

@@ -71,12 +71,9 @@ TEST_CASE("unconfirmed: confirmed from either node it stays, a second confirmati
   CHECK(again.error->code == Errc::not_found);
 }
 
-TEST_CASE("unconfirmed: what is changed meanwhile stays, unless it is on trial too or the peer is older", "[node]") {
+TEST_CASE("unconfirmed: what is changed meanwhile stays, unless it is on trial too", "[node]") {
   Serving pair;
   const bool is_on_trial = GENERATE(false, true);
-  pair.node(n1).minor = GENERATE(std::uint16_t{5}, stream_minor);
-  pair.restart(n1);
-  pair.meet();
   REQUIRE_FALSE(asked(pair, n1, on_trial({stickiness("7")})).error);
   pair.advance(1min, 1s);
   AdminRequest later =
@@ -85,8 +82,7 @@ TEST_CASE("unconfirmed: what is changed meanwhile stays, unless it is on trial t
   REQUIRE_FALSE(asked(pair, n4, later).error);
   pair.advance(4min + 2s, 1s);
   CHECK(stickiness_of(pair, n4).empty());
-  CHECK(newest_commit(pair, n4).config.resource_defaults.contains("migration-threshold") ==
-        (!is_on_trial && pair.node(n1).minor > 5));
+  CHECK(newest_commit(pair, n4).config.resource_defaults.contains("migration-threshold") == !is_on_trial);
   CHECK(pair.node(n1).core->committed() == pair.node(n4).core->committed());
 }
 

@@ -44,16 +44,15 @@ TEST_CASE_METHOD(CarrierRig, "carrier loss: two heartbeats must come back, and t
 }
 
 TEST_CASE_METHOD(CarrierRig, "carrier loss: the peer must be able to take the address", "[node]") {
-  const int obstacle = GENERATE(range(0, 8));
+  const int obstacle = GENERATE(range(0, 7));
   CAPTURE(obstacle);
   std::optional<Readiness>& report = state.nodes[n4].fitness.readiness;
   if (obstacle == 1) report->faults = {{"R", "the interface eth1 has no carrier"}};
   if (obstacle == 2) report->faults.resize(Readiness::faults_max, {"other", "a fault"});
   if (obstacle == 3) report.reset();
-  if (obstacle == 4) state.level = 5;
-  if (obstacle == 5) services.view.set_group({n1}, now());
-  if (obstacle == 6) commit([](ClusterConfig& edited) { edited.primitives.front().meta["readiness"] = "false"; });
-  if (obstacle == 7) commit([](ClusterConfig& edited) { edited.nodes.back().attributes["standby"] = "on"; });
+  if (obstacle == 4) services.view.set_group({n1}, now());
+  if (obstacle == 5) commit([](ClusterConfig& edited) { edited.primitives.front().meta["readiness"] = "false"; });
+  if (obstacle == 6) commit([](ClusterConfig& edited) { edited.nodes.back().attributes["standby"] = "on"; });
   CHECK(after_two_heartbeats() == (obstacle == 0 ? "at-once" : "true"));
 }
 

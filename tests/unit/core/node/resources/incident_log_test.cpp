@@ -331,7 +331,7 @@ TEST_CASE_METHOD(Moving, "incidents: a service is down from its first failed che
     }
   };
   const Fitness passed{.checks = std::vector<ServiceNote>{{"haproxy"}}};
-  const Fitness awaited{.checks = std::vector<ServiceNote>{}};
+  const Fitness awaited;
   change({UpdateResource{"haproxy", {}, {{"check-url", "http://localhost/"}}, {}}});
   report(passed, 5);
   report(awaited, 2);  // as after a restart of duet-execd

@@ -89,19 +89,6 @@ TEST_CASE_METHOD(UnstartablePair, "start retries: they go on if the probe fails 
   CHECK(runs_on("web"));
 }
 
-TEST_CASE("start retries: beside a peer of minor 5 the shared state changes as it does there", "[node][S17]") {
-  UnstartablePair pair;
-  pair.node(n4).minor = 5;
-  pair.lose(n4, LeaveReason::process_down);
-  pair.restart(n4);
-  pair.meet();
-  pair.advance(1s);
-  pair.node(n1).operations.clear();
-  pair.advance(20s);
-  CHECK(pair.starts_on(n1) > 0);
-  CHECK(std::ranges::count(pair.node(n1).operations, "probe web") == 0);
-}
-
 TEST_CASE_METHOD(Serving, "start retries: an address that has run leaves a node where it is not configured", "[node]") {
   const std::string agent = GENERATE("IPaddr2", "Dummy");
   Primitive front = primitive("front");

@@ -348,17 +348,4 @@ TEST_CASE_METHOD(StatelessPair, "stateless: the forecast moves only that service
   CHECK(end.find("db", other)->activity == Activity::stopped);
 }
 
-TEST_CASE_METHOD(StatelessPair, "stateless: 0.5.0 neither joins nor gets such a service", "[node][S26][S17]") {
-  const bool is_configured = GENERATE(true, false);
-  if (!is_configured) change({UpdateResource{"web", {}, {{"requires", ""}, {stateless_mark_name, ""}}, {}}});
-  lose(other, LeaveReason::process_down);
-  node(other).minor = oldest_minor;
-  restart(other);
-  meet();
-  CHECK(state(active).joined().size() == (is_configured ? 1 : 2));
-  if (is_configured) return;
-  const auto refusal = edit(active, {UpdateResource{"web", {}, marks, {}}}).error;
-  CHECK((refusal && refusal->what.ends_with("cannot handle stateless services (requires=nothing)")));
-}
-
 }  // namespace duet::test

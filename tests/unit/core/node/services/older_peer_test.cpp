@@ -47,9 +47,9 @@ TEST_CASE_METHOD(MixedPair, "floor: an older peer is refused by name; nothing mo
   install(old, oldest_minor - 1);
   if (GENERATE(true, false)) install(young, stream_minor);  // so that either node becomes the donor
   advance(beyond_all_waits, 500ms);
-  CHECK(warns(young, "runs an older version of duet (0.4.0) and cannot join"));
+  CHECK(warns(young, "runs an older version of duet (0.5.0) and cannot join"));
   for (const NodeId id : {n1, n4}) {
-    CHECK(warns(id, "upgrade to 0.5.0 first"));
+    CHECK(warns(id, "upgrade to 0.6.0 first"));
     CHECK(state(id).joined() == std::vector{id});
   }
   install(old, oldest_minor);
