@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A rolling upgrade from the packages of the last release, with failovers while the pair is mixed; and the refusal of
-the release before it."""
+"""A rolling upgrade from the packages of the last release and the way back, with failovers at each step; and the
+refusal of the release before it."""
 
 import contextlib
 import itertools
@@ -73,14 +73,13 @@ def _changes(c):
     return [entry for node in c.nodes for entry in c.puppet_log(node) if entry[2] != "monitor"]
 
 
-def _upgrade(c, node, package, acknowledged):
+def _install(c, node, package, acknowledged):
     before = {unit: c.unit_start(node, unit) for unit in ("duetd", "duet-execd")}
-    text = c.install(node, package)
-    expect("downgrading" not in text, text)
+    c.install(node, package)
     c.wait(lambda: all(c.unit_start(node, unit) != was for unit, was in before.items()), 10, f"new daemons on {node}")
     c.wait_online(20)
     count = len(acknowledged)
-    c.wait(lambda: len(acknowledged) >= count + 4, 20, f"both nodes commit after the upgrade of {node}")
+    c.wait(lambda: len(acknowledged) >= count + 4, 20, f"both nodes commit after the installation on {node}")
 
 
 def _version(c, node):
@@ -95,7 +94,7 @@ def _failures(c, node):
     return [(one["resource"], one["node"], one["action"]) for one in c.failed_actions(node)]
 
 
-def _upgrade_unnoticed(c, node):
+def _install_unnoticed(c, node, package, version):
     """Under requests and commits, nothing is restarted or fenced, and no request, commit or failure count is lost."""
     c.wait_started("extra", "server4")
     c.clean_up("server1", "extra")
@@ -105,11 +104,10 @@ def _upgrade_unnoticed(c, node):
     config, earlier = _config(c, "server1")
     failures, histories = _failures(c, "server1"), {name: _history(c, name) for name in c.nodes}
     boots, fencings, served, changes = c.boots(), c.fencings(), c.unit_start("server1"), _changes(c)
-    package = _package(c)
-    with Watch(c) as watch, _committing(c, node) as acknowledged:
-        _upgrade(c, node, package, acknowledged)
+    with Watch(c) as watch, _committing(c, f"{node}-{version}") as acknowledged:
+        _install(c, node, package, acknowledged)
         seen = watch.stop(2)
-    expect(_version(c, node) == debs.current_version(), f"{node} has version {_version(c, node)}")
+    expect(_version(c, node) == version, f"{node} has version {_version(c, node)}")
     seen.check_undisturbed()
     expect((c.unit_start("server1"), _changes(c), len(seen.pictures)) == (served, changes, 1), "something restarted")
     expect((c.boots(), c.fencings()) == (boots, fencings), "a node was fenced")
@@ -123,7 +121,7 @@ def _upgrade_unnoticed(c, node):
         expect(len(due) > 5 and due <= kept, f"{name} has lost {due - kept}")
 
 
-def _fail_over(c, lost):
+def _fail_over(c, lost, step):
     """A power cut of the active node. The survivor fences it, serves and commits; the other rejoins and catches up."""
     survivor = c.other(lost)
     c.wait_served(lost)
@@ -136,7 +134,7 @@ def _fail_over(c, lost):
     seen.check_exclusive()
     expect(seen.fenced(c.nodes[lost].spec.domain), f"{lost} was not fenced")
     wait_promoted(c, "state-clone", survivor)
-    c.wait(lambda: c.duet(survivor, f"node attribute {survivor} survived=yes", check=False).returncode == 0, 30,
+    c.wait(lambda: c.duet(survivor, f"node attribute {survivor} survived={step}", check=False).returncode == 0, 30,
            f"{survivor} commits")
     if not c.nodes[lost].is_on():
         c.nodes[lost].start()
@@ -151,9 +149,6 @@ def _fail_over(c, lost):
 def _planned_work_succeeds(c):
     """Each version leads a roll-out and a report of both nodes, and the old one leads the reboot of the new one."""
     config = "/etc/haproxy/haproxy.cfg"
-    c.duet("server1", "resource cleanup")
-    c.duet("server1", "cluster enable --all")
-    c.wait_settled()
     for node in c.nodes:
         c.sh(node, f"(cat {config}; echo '# from {node}') >/root/draft")
         c.duet(node, "rollout haproxy.cfg /root/draft")
@@ -168,28 +163,31 @@ def _planned_work_succeeds(c):
     expect(c.boots()["server4"] != boot and c.fencings() == fencings, "server4 has not rebooted, or was fenced")
 
 
-def _while_mixed(c):
-    """Tests the pair while only server4 is upgraded. server1 serves before and after."""
-    expect(_version(c, "server1") != _version(c, "server4"), "the two releases report the same version")
+def _step(c, node, package, version):
+    """Changes the version of one node. Then each node takes over from the other; server1 serves before and after."""
+    versions = {name: _version(c, name) for name in c.nodes} | {node: version}
+    _install_unnoticed(c, node, package, version)
+    for lost in ("server1", "server4"):
+        _fail_over(c, lost, f"{node}-{version}")
+    expect({name: _version(c, name) for name in c.nodes} == versions, f"the versions are not {versions}")
+
+
+def test_upgrade_from_the_last_release_and_back(c):
+    """One node at a time is upgraded, and then downgraded, without an outage. At each step, either node takes over."""
+    last = released.packages(LAST)
+    new, old = (_package(c), debs.current_version()), (last.files["duet"], LAST.version)
+    c.fresh(packages=last)
+    _furnish(c)
+    c.pair()
+    c.duet("server1", "cluster enable --all")
+    _step(c, "server4", *new)
     doctor = c.duet("server4", "doctor", check=False).stdout
     expect("install the newer version on both" in doctor, doctor)
     _planned_work_succeeds(c)
-    _fail_over(c, "server1")
-    _fail_over(c, "server4")
-    expect(_version(c, "server1") != _version(c, "server4"), "the pair did not stay mixed")
-
-
-def test_upgrade_from_the_last_release(c):
-    """Each node is upgraded without an outage; in between, each version takes over from the other."""
-    c.fresh(packages=released.packages(LAST))
-    _furnish(c)
-    c.pair()
-    _upgrade_unnoticed(c, "server4")
-    _while_mixed(c)
-    _upgrade_unnoticed(c, "server1")
-    c.duet("server1", "resource clone extra --wait=30")
-    c.server1.crash()
-    c.wait_served("server4")
+    _step(c, "server1", *new)
+    # The same order makes the other mixed pair, in which the serving node is the newer one.
+    _step(c, "server4", *old)
+    _step(c, "server1", *old)
 
 
 def _too_old_pair(c):
@@ -293,6 +291,6 @@ def test_a_stopped_pair_skips_a_version(c):
     expect({key: now[key] for key in config} == config, f"the configuration has changed: {now}")
 
 
-for _test in (test_upgrade_from_the_last_release, test_an_older_idle_node_is_refused,
+for _test in (test_upgrade_from_the_last_release_and_back, test_an_older_idle_node_is_refused,
               test_an_older_active_node_is_refused, test_a_stopped_pair_skips_a_version):
     _test.own_lab = True
