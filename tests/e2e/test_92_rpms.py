@@ -261,6 +261,8 @@ def test_removal_moves_the_group_first(c):
     c.sh(active, "test -e /var/lib/duet/store.db")
     unit = set(c.sh(active, "systemctl show -p Restart,ActiveState haproxy").split())
     expect(unit == {"Restart=always", "ActiveState=inactive"}, f"haproxy has {unit}")
+    gate = "systemctl show -P DropInPaths haproxy; ls /etc/duet"
+    expect("gate" in c.sh(other, gate) and "gate" not in c.sh(active, gate, check=False), "the gate is not gone")
 
 
 def _debian_files(path):

@@ -167,6 +167,10 @@ def _step(c, node, package, version):
     """Changes the version of one node. Then each node takes over from the other; server1 serves before and after."""
     versions = {name: _version(c, name) for name in c.nodes} | {node: version}
     _install_unnoticed(c, node, package, version)
+    # 0.6.0 would never open a gate. The upgraded node opens it for what the older version has started.
+    c.wait(lambda: ("duet-gate" in c.sh(node, "systemctl show -P DropInPaths haproxy")) == (version != "0.6.0"), 10,
+           f"the gate of {node} follows its version")
+    c.sh("server1", "systemctl restart haproxy && systemctl is-active haproxy")
     for lost in ("server1", "server4"):
         _fail_over(c, lost, f"{node}-{version}")
     expect({name: _version(c, name) for name in c.nodes} == versions, f"the versions are not {versions}")
