@@ -9,6 +9,7 @@
 #include "core/base/limits.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/doctor/doctor.hpp"
+#include "core/message/gated_units.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/options.hpp"
 #include "core/model/readiness.hpp"
@@ -117,7 +118,7 @@ void check_foreign(const Machine& machine, const UnitFact& unit, const ForeignMa
 }  // namespace
 
 std::string unit_of(const Primitive& primitive) {
-  if (primitive.agent.standard == "lsb") return primitive.agent.type + ".service";
+  if (primitive.agent.standard == "lsb") return script_unit_name(primitive.agent.type);
   return primitive.agent.may_be_unit() ? full_unit_name(primitive.agent.type) : std::string{};
 }
 

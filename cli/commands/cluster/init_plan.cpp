@@ -319,8 +319,7 @@ class InitPlanner {
     const auto url = call_.value("check-url");
     if (!url && now.empty()) {
       plan_.notes.push_back(
-          fmt::format("To have {0} restarted when it hangs, give it a check: repeat this command with --check-url=URL",
-                      service_id_));
+          fmt::format("To have the answers of {0} checked too, repeat this command with --check-url=URL", service_id_));
     }
     if (!url || service_ == nullptr || *url == now) return;
     plan_.steps.push_back({{"resource", "meta", service_id_, "check-url=" + *url},

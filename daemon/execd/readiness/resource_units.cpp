@@ -8,6 +8,7 @@
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/escape.hpp"
+#include "core/message/gated_units.hpp"
 #include "core/model/known_agents.hpp"
 #include "platform/units/started_units.hpp"
 
@@ -28,7 +29,7 @@ bool would_mount(const std::string& name, const units::UnitDescription& unit) {
 }  // namespace
 
 std::string unit_name_of(const ReadinessSubject& subject) {
-  if (subject.agent.standard == "lsb") return subject.agent.type + ".service";
+  if (subject.agent.standard == "lsb") return script_unit_name(subject.agent.type);
   return subject.agent.may_be_unit() ? full_unit_name(subject.agent.type) : "";
 }
 
