@@ -90,6 +90,7 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "its takeover waits for the fencing",
     "its TCP port {n} is taken; ss -ltnp sport = :{n} shows by whom",
     "{name} starts at boot, outside the cluster",
+    "{name} requires {name}, which Duet has not started on this node; put its resource earlier in the same group",
     "{name} can start outside the cluster; rm /run/duet/gate-open",
     "no interface that is up has the network of {address}",
     "the test {name} {fails|runs only on the idle node}",

@@ -147,6 +147,10 @@ MachineService::MachineService(Loop& loop, const Settings& settings, Service& ex
                 .lift_gate =
                     [&settings, &executor](const ClusterControl::Done& done) {
                       settings.is_service ? executor.gate().lift(done) : done({});
+                    },
+                .remove_drop_ins =
+                    [&settings] {
+                      if (settings.is_service) remove_drop_ins(settings);
                     }}},
       drills_{loop, settings, units_, executor.watches(), control_},
       passwords_{loop, settings.password_checker} {

@@ -37,7 +37,7 @@ For a systemd unit that is a resource, a runtime drop-in (_50-duet.conf_) preven
 automatically. Unless the resource names a stop timeout, a stop lasts as long as systemd works on it; with
 *TimeoutStopSec=infinity*, at most 15 minutes.
 
-A second drop-in (_50-duet-gate.conf_) is the gate: systemd skips a start of the unit unless Duet runs it on this node,
+A second drop-in (_zz-duet-gate.conf_) is the gate: systemd skips a start of the unit unless Duet runs it on this node,
 or the resource is unmanaged or in maintenance. duet-execd also removes the links that would start the unit at boot. On a
 node whose Duet is broken, *touch /run/duet/gate-open* opens the gate of all units, until the node boots or joins again.
 

@@ -37,8 +37,7 @@ bool starts_at_boot(const std::string& unit, const UnitLookup& lookup) {
 }
 
 bool is_gated(const UnitDescription& unit) {
-  return std::ranges::any_of(unit.conditions,
-                             [](const UnitCondition& one) { return one.value.starts_with("/run/duet/{gate-open,"); });
+  return !gate_pattern(unit.conditions).empty();
 }
 
 std::string starter_at_boot(const UnitDescription& unit, const UnitLookup& lookup) {

@@ -9,6 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "platform/units/unit_condition.hpp"
+
 namespace duet::units {
 
 inline int read_text(sd_bus_message* message, std::string& out) {
@@ -16,6 +18,22 @@ inline int read_text(sd_bus_message* message, std::string& out) {
   const int rc = sd_bus_message_read(message, "v", "s", &text);
   if (rc >= 0 && text != nullptr) out = text;
   return rc;
+}
+
+/// Leaves out the triggering conditions (prefix "|").
+inline int read_conditions(sd_bus_message* message, std::vector<UnitCondition>& out) {
+  int rc = sd_bus_message_enter_container(message, 'v', "a(sbbsi)");
+  if (rc >= 0) rc = sd_bus_message_enter_container(message, 'a', "(sbbsi)");
+  const char* name = nullptr;
+  const char* value = nullptr;
+  int is_alternative = 0;
+  int is_negated = 0;
+  while (rc >= 0 &&
+         (rc = sd_bus_message_read(message, "(sbbsi)", &name, &is_alternative, &is_negated, &value, nullptr)) > 0) {
+    if (is_alternative == 0) out.push_back({name, value, is_negated != 0});
+  }
+  if (rc >= 0) rc = sd_bus_message_exit_container(message);
+  return rc < 0 ? rc : sd_bus_message_exit_container(message);
 }
 
 /// Appends a list of texts.

@@ -36,21 +36,6 @@ int read_environment_files(sd_bus_message* message, std::vector<std::string>& ou
   return rc < 0 ? rc : sd_bus_message_exit_container(message);
 }
 
-int read_conditions(sd_bus_message* message, std::vector<UnitCondition>& out) {
-  int rc = sd_bus_message_enter_container(message, 'v', "a(sbbsi)");
-  if (rc >= 0) rc = sd_bus_message_enter_container(message, 'a', "(sbbsi)");
-  const char* name = nullptr;
-  const char* value = nullptr;
-  int is_alternative = 0;
-  int is_negated = 0;
-  while (rc >= 0 &&
-         (rc = sd_bus_message_read(message, "(sbbsi)", &name, &is_alternative, &is_negated, &value, nullptr)) > 0) {
-    if (is_alternative == 0) out.push_back({name, value, is_negated != 0});
-  }
-  if (rc >= 0) rc = sd_bus_message_exit_container(message);
-  return rc < 0 ? rc : sd_bus_message_exit_container(message);
-}
-
 int read_directories(sd_bus_message* message, const std::string& parent, std::vector<std::string>& out) {
   std::vector<std::string> names;
   const int rc = read_names(message, names);

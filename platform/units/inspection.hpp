@@ -9,15 +9,11 @@
 #include <utility>
 #include <vector>
 
+#include "platform/units/unit_condition.hpp"
+
 struct sd_bus;
 
 namespace duet::units {
-
-struct UnitCondition {
-  std::string name;  ///< such as ConditionPathExists or AssertFileNotEmpty
-  std::string value;
-  bool is_negated = false;
-};
 
 struct UnitDescription {
   std::string load_state = "not-found";  ///< loaded, masked, bad-setting, ...

@@ -62,6 +62,8 @@ int read_property(sd_bus_message* message, std::string_view name, Properties& in
   }
   if (name == "Triggers") return read_names(message, into.state.triggers);
   if (name == "TriggeredBy" || name == "UpheldBy") return read_names(message, into.state.triggered_by);
+  if (name == "Requires" || name == "BindsTo") return read_names(message, into.state.required);
+  if (name == "Conditions") return read_conditions(message, into.state.conditions);
   if (name == "After") return read_names(message, into.state.after);
   if (name == "InactiveExitTimestamp") return sd_bus_message_read(message, "v", "t", &into.state.started_us);
   if (name == "StateChangeTimestamp") return sd_bus_message_read(message, "v", "t", &into.state.changed_us);

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "platform/units/unit_condition.hpp"
+
 namespace duet::units {
 
 enum class Phase : std::uint8_t {
@@ -48,8 +50,10 @@ struct UnitState : UnitChange {
   std::vector<std::string> triggers;      ///< units that this socket, timer, path or automount starts
   std::vector<std::string> triggered_by;  ///< units that start this one again while they are active; also by Upholds=
   std::vector<std::string> after;         ///< units that start before this one and stop after it
-  std::uint64_t started_us = 0;           ///< wall clock: when the unit was last started
-  std::uint64_t changed_us = 0;           ///< when the unit reached its present state
+  std::vector<std::string> required;      ///< Requires= and BindsTo=, also through RequiresMountsFor=
+  std::vector<UnitCondition> conditions;
+  std::uint64_t started_us = 0;  ///< wall clock: when the unit was last started
+  std::uint64_t changed_us = 0;  ///< when the unit reached its present state
 
   [[nodiscard]] bool has_file() const { return load_state == "loaded" || load_state == "masked"; }
 };

@@ -41,7 +41,7 @@ def _expect_in_charge(c, manager, other):
     properties = c.sh("server1", "cibadmin -Q -o crm_config" if manager == "pacemaker" else "duet property")
     expect("maintenance-mode" not in properties and "duet-takeover" not in properties, properties)
     for node in c.nodes if manager == "pacemaker" else ():
-        expect(not c.sh(node, "find /run/systemd/generator -name 50-duet-gate.conf"), f"{node} still has the gate")
+        expect(not c.sh(node, "find /run/systemd/generator -name zz-duet-gate.conf"), f"{node} still has the gate")
 
 
 def _expect_one_manager_at_a_time(c):

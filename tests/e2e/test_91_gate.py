@@ -37,7 +37,7 @@ def _starts(c, node, name):
 
 
 def _is_gated(c, node, unit):
-    return "50-duet-gate.conf" in c.sh(node, f"systemctl show -P DropInPaths '{unit}'")
+    return "zz-duet-gate.conf" in c.sh(node, f"systemctl show -P DropInPaths '{unit}'")
 
 
 def _wait_gated(c, *units, gated=True):
@@ -95,7 +95,8 @@ def test_when_the_gate_opens(c):
     file gate-open; and gone at once for a clone, a deleted resource and a destroyed cluster."""
     c.ready("server1")
     c.pair()
-    _install(c, {"scribe.service": WRITER})
+    _on_both(c, f"mkdir -p {UNITS}/scribe.service.d")
+    _install(c, {"scribe.service": WRITER, f"{UNITS}/scribe.service.d/override.conf": "[Unit]\nConditionPathExists=\n"})
     c.duet("server1", "resource create scribe systemd:scribe --disabled --wait=60")
     _wait_gated(c, "scribe")
     expect(not _passes(c, "server1", "scribe"), "a disabled resource has started")
@@ -127,8 +128,33 @@ def test_when_the_gate_opens(c):
     c.duet("server1", "resource delete scribe")
     expect(_passes(c, "server1", "scribe"), "the unit of a deleted resource is held back")
     c.duet("server1", "cluster destroy --all --yes", timeout=180)
-    expect(not any(_is_gated(c, node, "haproxy") for node in c.nodes), "the gate has outlasted the cluster")
+    for node in c.nodes:
+        expect("duet" not in c.sh(node, "systemctl show -P DropInPaths haproxy"), "a drop-in has outlasted the cluster")
     c.fresh()
+
+
+def test_no_resource_starts_without_one_that_it_requires(c):
+    """A service that is ahead of its mount in the group fails to start, and writes nothing below the mount point. It
+    starts once the order is right, and so does a clone that shares a part with it."""
+    c.ready("server1")
+    shared = "[Unit]\nBindsTo=shared.service\nAfter=shared.service\n"
+    _install(c, {"srv-box.mount": "[Mount]\nWhat=tmpfs\nWhere=/srv/box\nType=tmpfs\n",
+                 "packer.service": shared + "RequiresMountsFor=/srv/box\n" + WRITER, "twin.service": shared + WRITER,
+                 "shared.service": "[Unit]\nPartOf=packer.service twin.service\n" + WRITER})
+    c.duet("server1", "resource create box systemd:srv-box.mount --group boxes --disabled --wait=60")
+    _wait_gated(c, "srv-box.mount")
+    c.duet("server1", "resource create packer systemd:packer op start timeout=4s --group boxes --before box")
+    c.wait(lambda: str(c.failed_actions()).count("packer.service requires srv-box.mount") >= 2, 40,
+           "both nodes name the mount", 0.5)
+    expect(not any(_starts(c, node, "packer") for node in c.nodes), "the service has started without its mount")
+    c.duet("server1", "resource group add boxes packer --after box")
+    c.duet("server1", "resource enable box")
+    c.clean_up("server1")
+    c.wait(lambda: c.where("packer"), 30, "the service runs after its mount")
+    _wait_gated(c, "shared")
+    c.duet("server1", "resource create twin systemd:twin clone --wait=60")
+    _on_both(c, "systemctl is-active twin && systemctl is-active shared")
+    c.duet("server1", "resource delete twin-clone boxes --force")
 
 
 def test_triggers_work_after_a_failover(c):

@@ -77,7 +77,12 @@ std::vector<ClusterControl::Step> ClusterControl::steps_of(ClusterVerb verb) {
     case ClusterVerb::disable:
       return {disable};
     case ClusterVerb::destroy:
-      return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync_unit), disable, lift_gate,
+      return {job(JobKind::stop, duetd_unit), job(JobKind::stop, corosync_unit), disable,
+              [this](Sequence&, const Done& done) {
+                hooks_.remove_drop_ins();
+                done({});
+              },
+              lift_gate,
               // In its next cluster, it would read the slot of its replacement. sbd may not be installed.
               [this](Sequence&, Done done) { units_.disable({sbd_unit}, unless_passing(std::move(done))); },
               [this](Sequence&, Done done) { hooks_.remove_files(std::move(done)); }};

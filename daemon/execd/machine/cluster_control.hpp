@@ -27,6 +27,7 @@ class ClusterControl {
     /// The first step of `start`: corosync would run Debian's sample, and does not name an empty file.
     std::function<void(Done)> check_conf = [](const Done& done) { done({}); };
     std::function<void(Done)> lift_gate = [](const Done& done) { done({}); };  ///< see UnitGate::lift()
+    std::function<void()> remove_drop_ins = [] {};  ///< `lift_gate` follows, and has systemd read its files
   };
   ClusterControl(Loop& loop, units::UnitManager& units, Hooks hooks);
   ClusterControl(const ClusterControl&) = delete;

@@ -8,6 +8,7 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <glob.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -27,6 +28,7 @@
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
 #include "platform/process/read_file.hpp"
+#include "platform/process/unit_links.hpp"
 
 namespace duet::execd {
 
@@ -40,6 +42,7 @@ constexpr Duration manual_start_wait{250ms};
 constexpr Duration restart_loop_wait{5s};        ///< of a probe, for a start that Restart= has caused
 constexpr Duration long_stop{1s};                ///< a quicker stop is not worth a report to the other node
 constexpr std::int64_t trigger_limit_ms = 2000;  ///< systemd's TriggerLimitIntervalSec=
+constexpr Duration required_wait{10s};           ///< for a required resource that Duet may be about to start too
 
 std::string drop_in_directory(const Settings& settings, const std::string& unit) {
   return settings.drop_in_directory + '/' + unit + ".d";
@@ -97,6 +100,15 @@ std::string why_down_after_start(const std::string& unit, const units::UnitState
       unit);
 }
 
+bool is_held_back(const units::UnitState& state) {
+  const std::string pattern = units::gate_pattern(state.conditions);
+  if (pattern.empty()) return false;
+  glob_t marks{};
+  const int result = glob(pattern.c_str(), GLOB_BRACE | GLOB_NOSORT, nullptr, &marks);
+  globfree(&marks);
+  return result == GLOB_NOMATCH;
+}
+
 }  // namespace
 
 bool remove_drop_in(const Settings& settings, const std::string& unit) {
@@ -104,6 +116,12 @@ bool remove_drop_in(const Settings& settings, const std::string& unit) {
   const bool removed = unlink((directory + drop_in_name).c_str()) == 0;
   rmdir(directory.c_str());
   return removed;
+}
+
+void remove_drop_ins(const Settings& settings) {
+  for (const std::filesystem::path& directory : paths_in(settings.drop_in_directory)) {
+    if (directory.extension() == ".d") remove_drop_in(settings, directory.stem());
+  }
 }
 
 std::unique_ptr<UnitOperation> UnitOperation::begin(Loop& loop, units::UnitManager& units, const Settings& settings,
@@ -303,6 +321,9 @@ void UnitOperation::take_state_for_start(const units::UnitState& state) {
   // It is there, and without its file systemd would not start it.
   if (!state.has_file()) return take_state_after_start(state);
   triggers_ = state.triggered_by;
+  required_.clear();
+  seen_required_.clear();
+  add_requirements(state);
   const auto drop_in = write_drop_in(settings_, unit_);
   // Safe without it: systemd restarts the unit only here, and not after a stop.
   if (!drop_in) log::write(log::Level::warning, unit_ + " starts without its drop-in: " + drop_in.error().what);
@@ -330,12 +351,43 @@ void UnitOperation::take_state_after_start(const units::UnitState& state) {
 
 /// The triggers come first, because systemd refuses to start the socket of a service that runs.
 void UnitOperation::begin_start() {
+  if (!required_.empty()) return check_requirement();
   if (!triggers_.empty()) return revive_trigger();
   paused_.resume(units_, unit_, guarded([this](const Result<void>& resumed) {
                    if (!resumed) return take_error(resumed.error());
                    units_.begin_job(units::JobKind::start, unit_,
                                     guarded([this](const Result<std::string>& job) { take_job(job); }));
                  }));
+}
+
+void UnitOperation::add_requirements(const units::UnitState& state) {
+  for (const std::string& name : state.required) {
+    // Nearly every unit requires these, and a takeover should not wait for questions about them.
+    const bool is_basic = name.ends_with(".slice") || name == "sysinit.target" || name == "-.mount";
+    if (!is_basic && seen_required_.insert(name).second) required_.push_back(name);
+  }
+}
+
+/// systemd counts a start that is held back as done. So this unit would run without what it requires, and might write
+/// below an empty mount point.
+void UnitOperation::check_requirement() {
+  const std::string name = required_.back();
+  required_.pop_back();
+  units_.query(
+      name, guarded([this, name](const Result<units::UnitState>& other) {
+        if (!other && other.error().code == Errc::try_again) return take_error(other.error());
+        if (!other || other->is_up()) return begin_start();
+        if (!is_held_back(*other)) {
+          add_requirements(*other);
+          return begin_start();
+        }
+        if (boot_now() - began_ < std::min(required_wait, order_.timeout / 2)) return again_.arm_in(retry_pause);
+        finish(
+            OpStatus::done, code(OcfExit::generic),
+            fmt::format(
+                "{} requires {}, which Duet has not started on this node; put its resource earlier in the same group",
+                unit_, name));
+      }));
 }
 
 /// A socket or path unit that fires at the shut gate fires again at once, and so fails at systemd's limit for that.

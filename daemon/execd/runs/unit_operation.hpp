@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,8 @@ namespace duet::execd {
 
 /// Removes the drop-in of a unit and the directory if it is empty. True if there was one: systemd must reload then.
 bool remove_drop_in(const Settings& settings, const std::string& unit);
+/// The same for all units. systemd must reload afterwards.
+void remove_drop_ins(const Settings& settings);
 
 /// Ends by itself at the order's time-out; a passing trouble (systemd executes itself anew, the bus is restarted) is
 /// tried again until then.
@@ -52,6 +55,8 @@ class UnitOperation {
   void look_again_later(const units::UnitState& state);
   void begin_start();
   void revive_trigger();
+  void add_requirements(const units::UnitState& state);
+  void check_requirement();
   void take_job(const Result<std::string>& job);
   void take_end_of_job(const std::string& result);
   void take_error(const Error& error);
@@ -80,6 +85,8 @@ class UnitOperation {
   std::string pending_path_;           ///< path of the unit whose next change is waited for
   std::string obstacle_;               ///< why a probe waits although the unit is down
   std::vector<std::string> triggers_;  ///< that a start has yet to look at
+  std::vector<std::string> required_;  ///< likewise
+  std::set<std::string> seen_required_;
   std::unique_ptr<UnitStop> stop_;
   std::map<std::string, Duration> own_timeouts_;  ///< of the units that were seen stopping
   Duration timeout_;                              ///< the order's, until follow_stop() raises it

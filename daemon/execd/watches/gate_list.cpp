@@ -49,6 +49,19 @@ std::set<std::string> parts_of(const std::string& unit, const units::UnitLookup&
   return parts;
 }
 
+/// The part may also belong to a clone. That has no gate, but it has a mark where Duet runs it.
+std::string marks_of_ungated_users(const std::string& part, const UnitOwners& owners, const units::UnitLookup& lookup) {
+  const auto described = lookup(part);
+  if (!described) return {};
+  std::set<std::string> users{std::from_range, described->wanted_by};
+  users.insert_range(described->parts);  // those with BindsTo=
+  std::string marks;
+  for (const std::string& user : users) {
+    if (!owners.contains(user) && parts_of(user, lookup).contains(part)) marks += ' ' + GateMarks::name_of(user);
+  }
+  return marks;
+}
+
 }  // namespace
 
 std::string gate_list(const UnitOwners& owners, const units::UnitLookup& lookup) {
@@ -63,7 +76,9 @@ std::string gate_list(const UnitOwners& owners, const units::UnitLookup& lookup)
       const auto own = owners.find(part);
       // Duet starts a part that is a resource too. But a socket would fail if it could not start its service.
       if (own != owners.end() && !is_trigger_unit(unit)) continue;
-      add(part, own != owners.end() ? own->second : resource) += ' ' + GateMarks::name_of(unit);
+      std::string& line = add(part, own != owners.end() ? own->second : resource);
+      line += ' ' + GateMarks::name_of(unit);
+      if (own == owners.end()) line += marks_of_ungated_users(part, owners, lookup);
     }
   }
   std::string list = lines.empty() ? "" : gate_list_heading;

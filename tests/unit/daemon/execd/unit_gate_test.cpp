@@ -91,6 +91,15 @@ TEST_CASE_METHOD(GateBench, "gate: the units that start and stop with a resource
         "own.service own own.service\n");
 }
 
+TEST_CASE_METHOD(GateBench, "gate: a part of a clone too opens with that clone", "[execd]") {
+  for (const char* user : {"single.service", "clone.service"})
+    known[user].wants = known[user].parts = {"shared.service"};
+  known["exporter.service"].wants = {"shared.service"};
+  known["shared.service"].wanted_by = {"single.service", "clone.service", "exporter.service"};
+  CHECK(listed({{"single.service", "single"}}) ==
+        "shared.service single shared.service single.service clone.service\nsingle.service single single.service\n");
+}
+
 TEST_CASE_METHOD(GateBench, "gate: a trigger opens the gate of its service, unless that has another", "[execd]") {
   known["a\\x2db.socket"].triggers = {"api.service"};
   known["api.service"].triggered_by = {"a\\x2db.socket"};
