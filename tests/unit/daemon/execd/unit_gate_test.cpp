@@ -41,6 +41,7 @@ RunAgent gate_order(Action action, const std::string& unit) {
   order.resource = "web";
   order.agent = {"systemd", "", unit};
   order.action = action;
+  order.node_name = "server1";
   order.timeout = 20s;
   return order;
 }
