@@ -1,6 +1,6 @@
 # R2, S5: the link is cut while both nodes reach the fence device. Exactly one of them is switched off, and the service
 # stays where it runs.
-seed 2
+seed 3
 small
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 100.000s cut-link link 30.000s 1

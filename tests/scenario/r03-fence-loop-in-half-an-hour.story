@@ -1,5 +1,5 @@
 # R3, L2: the link stays cut for half an hour. One node is fenced once, and the service is never interrupted.
-seed 2
+seed 3
 small
 option safety_s 1950
 fault 90.000s command n1 0.000s 0 move r1 n1

@@ -1,5 +1,5 @@
 # R3, L2: the link stays cut. The loser boots, hears nobody, and neither fences nor starts anything.
-seed 2
+seed 3
 small
 option safety_s 250
 fault 90.000s command n1 0.000s 0 move r1 n1

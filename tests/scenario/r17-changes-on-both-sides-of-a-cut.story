@@ -1,5 +1,5 @@
 # R17, S3b: changes on both sides of a cut. While nobody knows who is alone none is acknowledged, then those of one side.
-seed 6
+seed 27
 small
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 100.000s cut-link link 40.000s 1

@@ -1,5 +1,5 @@
 # R33, S4: the link is back before the delay of the node that is not favoured is over. It fences nobody.
-seed 91
+seed 102
 small
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 99.000s fence-net-cut n1 20.000s 1

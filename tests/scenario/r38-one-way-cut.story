@@ -1,5 +1,5 @@
 # R38, S5: one node hears the other, which is deaf. The same rules as for a full cut.
-seed 2
+seed 3
 small
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 100.000s cut-one-way n1 30.000s 1

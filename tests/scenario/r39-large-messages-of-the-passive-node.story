@@ -1,5 +1,5 @@
 # S5: the active node misses a large message, leaves the ring, and survives.
-seed 1
+seed 13
 small
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 100.000s lose-large link 34.000s 1

@@ -1,6 +1,6 @@
 # R39, S4, S8: the network loses every tenth packet, doubles others and delays them. Nobody is fenced, and what is asked for
 # is done once.
-seed 21
+seed 22
 small
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 100.000s packet-loss link 30.000s 3

@@ -1,5 +1,5 @@
 # R40, S4: the link flaps for ten seconds.
-seed 2
+seed 13
 small
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 100.000s flap link 10.000s 1

@@ -1,6 +1,6 @@
 # S3d: a node that has missed a change is told that the other one is off, and goes on alone: the configurations fork. Two
 # people say "config adopt" at the same moment, one on each node: one of the two configurations stays.
-seed 2
+seed 6
 small
 option rings 0
 option safety_s 160

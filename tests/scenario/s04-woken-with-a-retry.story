@@ -1,6 +1,6 @@
 # S4, S6: n1 tries again and again to fence n2, which serves, and falls asleep between two tries. Meanwhile the link and the
 # fence device are well again. When it wakes it does not go on where it was: it looks who is there, and joins.
-seed 21
+seed 65
 small
 option rings 0
 option safety_s 200

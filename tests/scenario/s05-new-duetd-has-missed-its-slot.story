@@ -1,6 +1,6 @@
 # S5: the active node freezes, and the other one's duetd is away during its fencing slot. The next duetd inherits the
 # loss: it takes a later slot, counted from that loss, and does not wait for startup-fence-wait.
-seed 16
+seed 23
 small
 option safety_s 180
 fault 90.000s command n1 0.000s 0 move r1 n1

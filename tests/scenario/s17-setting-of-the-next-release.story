@@ -3,7 +3,7 @@
 seed 21
 small
 option safety_s 300
-option minor_n1 7
+option minor_n1 8
 fault 90.000s command n1 0.000s 0 move r1 n1
 fault 100.000s newer-feature n1 0.000s 1
 fault 110.000s stop-duetd n2 20.000s 1

@@ -335,7 +335,11 @@ void Driver::make_durable(const Persist& command) {
 
 void Driver::perform_one(const Execute& command) {
   const Duration now = node_.world().scheduler.now();
-  Duration arrives = now + node_.rng.between(10us, 100us);
+  // Orders without effect on a simulated machine draw no delay. Each draw shifts the races that the stories have
+  // caught.
+  const bool is_inert =
+      std::holds_alternative<ExamineReadiness>(command.request) || std::holds_alternative<GateUnits>(command.request);
+  Duration arrives = now + (is_inert ? Duration{10us} : node_.rng.between(10us, 100us));
   // The socket keeps the order, so a cancellation cannot overtake its run.
   if (std::holds_alternative<CancelRun>(command.request)) arrives = std::max(arrives, last_fence_run_ + 1us);
   if (std::holds_alternative<RunFenceAgent>(command.request)) last_fence_run_ = std::max(last_fence_run_, arrives);
