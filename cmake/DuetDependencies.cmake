@@ -2,11 +2,6 @@
 # The libraries that we use, found once. Their headers are SYSTEM: our warnings do not apply to them.
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
-find_package(fmt REQUIRED)
-if(fmt_VERSION VERSION_LESS 9)
-  # There format.h cannot follow a use of core.h, which happens when files are compiled in batches.
-  target_compile_options(fmt::fmt INTERFACE "SHELL:-include fmt/format.h")
-endif()
 find_package(Protobuf REQUIRED)
 find_package(OpenSSL REQUIRED)
 find_package(SQLite3 REQUIRED)

@@ -59,7 +59,7 @@ function(duet_program name)
   if(ARG_DESTINATION)
     duet_install_program(${name} ${ARG_DESTINATION})
   endif()
-  if(ARG_DEPENDS)  # which bring the options of fmt
+  if(ARG_DEPENDS)  # the others are a few lines over the C library
     duet_use_precompiled_header(${name} libraries)
   endif()
 endfunction()

@@ -20,7 +20,7 @@ function(duet_optimised_copy name)
   set_property(TARGET ${copy} PROPERTY UNITY_BUILD ON)
   target_include_directories(${copy} PRIVATE "$<TARGET_PROPERTY:${original},INCLUDE_DIRECTORIES>")
   target_compile_options(${copy} PRIVATE -w)  # the original shows the warnings
-  target_link_libraries(${copy} PRIVATE duet_warnings duet_optimisation fmt::fmt)
+  target_link_libraries(${copy} PRIVATE duet_warnings duet_optimisation)
   add_dependencies(${copy} duet_proto)  # for the generated files
   if(DUET_PRECOMPILED_HEADERS)
     target_precompile_headers(${copy} REUSE_FROM duet_pch_optimised)

@@ -5,7 +5,7 @@
 # Without optimisation, much of the time goes to the same templates in every batch. So the quick build adds the headers
 # of cmake/precompiled, and Clang compiles all inline functions and templates of a precompiled header once, into a
 # library. Other builds precompile only foreign headers, so that no edit of the tree rebuilds them.
-option(DUET_PRECOMPILED_HEADERS "Precompile the standard library, fmt and Catch2" OFF)
+option(DUET_PRECOMPILED_HEADERS "Precompile the standard library and Catch2" OFF)
 
 set(duet_shares_code OFF)
 if(DUET_PRECOMPILED_HEADERS AND DUET_QUICK AND DUET_HAS_LLD AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
@@ -45,10 +45,10 @@ function(duet_make_precompiled_header kind)
   add_library(${target} STATIC EXCLUDE_FROM_ALL "${source}")
   set_property(TARGET ${target} PROPERTY UNITY_BUILD OFF)
   target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
-  target_link_libraries(${target} PRIVATE duet_warnings fmt::fmt ${ARG_OPTIONS})
+  target_link_libraries(${target} PRIVATE duet_warnings ${ARG_OPTIONS})
   target_precompile_headers(${target} PRIVATE
-    <algorithm> <array> <charconv> <chrono> <deque> <expected> <functional> <map> <memory> <optional> <set> <span>
-    <string> <string_view> <variant> <vector> <fmt/format.h> ${ARG_HEADERS})
+    <algorithm> <array> <charconv> <chrono> <deque> <expected> <format> <functional> <map> <memory> <optional> <set>
+    <span> <string> <string_view> <variant> <vector> ${ARG_HEADERS})
   if(duet_shares_code AND ARG_SHARED)
     target_precompile_headers(${target} PRIVATE "\"cmake/precompiled/${ARG_SHARED}\"")
     target_compile_options(${target} PRIVATE -fpch-codegen)

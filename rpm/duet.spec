@@ -25,7 +25,6 @@ Source0:        duet-%{version}.tar.gz
 
 # The build also needs GCC 16 and CMake 4.4 on the PATH, of which RHEL 9 has no packages. CMake checks both.
 BuildRequires:  corosynclib-devel >= 3.1
-BuildRequires:  fmt-devel >= 8.1
 BuildRequires:  glibc-static
 BuildRequires:  json-devel
 BuildRequires:  make

@@ -6,4 +6,4 @@ duet_library(status LAYER 6
           quotes.cpp
           status_classic.cpp status_json.cpp status_lines.cpp status_text.cpp time_text.cpp why_text.cpp
   DEPENDS base fencing health model message policy
-  LINKS fmt::fmt nlohmann_json::nlohmann_json)
+  LINKS nlohmann_json::nlohmann_json)

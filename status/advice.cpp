@@ -2,10 +2,9 @@
 // See advice.hpp. Bringing the node back is safest, then a fencing, which is verified, then a manual confirmation.
 #include "status/advice.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/message/cut_off.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/lone_start.hpp"
@@ -16,15 +15,15 @@ namespace {
 
 /// With lone-start the advice is --off: a node that reboots during a network split would fence this one.
 std::string fence_command(const ClusterView& view, const Node& node) {
-  return fmt::format("duet stonith fence {}{}", node.name, allows_lone_start(view.effective) ? " --off" : "");
+  return formatted("duet stonith fence {}{}", node.name, allows_lone_start(view.effective) ? " --off" : "");
 }
 
 std::vector<std::string> ways_out(const ClusterView& view, const Node& node, const NodeState& state) {
   const bool waits = view.waiting_for_all && !view.quorate;
   const bool can_fence = node_covered(view.effective, node, view.state);
   std::vector<std::string> ways{state.unclean && !state.in_corosync
-                                    ? fmt::format("start or reconnect {}", node.name)
-                                    : fmt::format("once {} is up, run there: duet cluster start", node.name)};
+                                    ? formatted("start or reconnect {}", node.name)
+                                    : formatted("once {} is up, run there: duet cluster start", node.name)};
   const bool holds_nothing = state.evidence ? state.evidence->left_running.empty() : !state.unclean && !state.in_ledger;
   if (holds_nothing) {
     if (waits) ways.emplace_back("continue without it: duet quorum unblock");
@@ -58,10 +57,10 @@ std::vector<std::string> missing_node_advice(const ClusterView& view, NodeId nod
   if (config == nullptr || state == view.state.nodes.end()) return {};
   if (state->second.membership != Membership::absent && !state->second.unclean) return {};
   // Without corosync the peer's state is unknown, and the peer may well be running the services.
-  if (!view.corosync_connected) return {fmt::format("to resolve: on {}: systemctl start corosync", view.node_name)};
+  if (!view.corosync_connected) return {formatted("to resolve: on {}: systemctl start corosync", view.node_name)};
   if (node == view.self) return {};
   if (const Finding* own = cut_off(view); own != nullptr && !state->second.evidence)
-    return {fmt::format("{} may be healthy, because {}", config->name, own->text), "to resolve: " + own->fix};
+    return {formatted("{} may be healthy, because {}", config->name, own->text), "to resolve: " + own->fix};
   if (is_being_fenced(view, node)) {
     const FencingProgress& progress = view.fencing.front();
     if (progress.cause != CauseKind::startup || progress.next_try_ms == 0) return {};
@@ -80,8 +79,8 @@ std::string doubt_about_fencing(const ClusterView& view, NodeId node) {
     const FenceDevice* device = view.effective.device(health.device);
     if (device == nullptr || target == nullptr || !device_enabled(*device) || !device_covers(*device, *target))
       continue;
-    if (health.known) return fmt::format("Fence device {0} is failing and needs repair: duet why {0}", device->id);
-    doubt = fmt::format("Fence device {} has not answered yet, so the fencing may fail.", device->id);
+    if (health.known) return formatted("Fence device {0} is failing and needs repair: duet why {0}", device->id);
+    doubt = formatted("Fence device {} has not answered yet, so the fencing may fail.", device->id);
   }
   return doubt;
 }

@@ -2,11 +2,10 @@
 // See clone_text.hpp.
 #include "status/clone_text.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
+#include "core/base/format.hpp"
 #include "core/base/join.hpp"
 #include "status/status_lines.hpp"
 #include "status/style.hpp"
@@ -41,7 +40,7 @@ constexpr std::array<InstanceList, 4> instance_lists{{
 std::string own_lines(const GroupStatus& instance, std::string_view indent, bool color) {
   std::string text;
   for (const ItemStatus& item : instance.items) {
-    text += fmt::format("{}{}\t({}):\t {}\n", indent, item.id, item.agent, item_state_text(item, color));
+    text += formatted("{}{}\t({}):\t {}\n", indent, item.id, item.agent, item_state_text(item, color));
   }
   return text;
 }
@@ -52,10 +51,10 @@ std::string clone_text(std::span<const GroupStatus> instances, bool color, bool 
   const GroupStatus& first = instances.front();
   const std::string& child = first.id.empty() ? first.items.front().id : first.id;
   const std::string_view flag = first.disabled ? " (disabled)" : first.unmanaged ? " (unmanaged)" : "";
-  std::string text = classic ? fmt::format(" {} Set: {} [{}]{}\n", first.promotable ? "Master/Slave" : "Clone",
-                                           first.clone, child, flag)
-                             : fmt::format("  * Clone Set: {} [{}]{}{}:\n", first.clone, child,
-                                           first.promotable ? " (promotable)" : "", flag);
+  std::string text =
+      classic ? formatted(" {} Set: {} [{}]{}\n", first.promotable ? "Master/Slave" : "Clone", first.clone, child, flag)
+              : formatted("  * Clone Set: {} [{}]{}{}:\n", first.clone, child, first.promotable ? " (promotable)" : "",
+                          flag);
   const std::string_view indent = classic ? "     " : "    * ";
   for (GroupStatus instance : instances) {
     for (ItemStatus& item : instance.items) {
@@ -73,8 +72,8 @@ std::string clone_text(std::span<const GroupStatus> instances, bool color, bool 
     }
     if (nodes.empty()) continue;
     const std::string names = join(nodes, " ");
-    text += fmt::format("{}{}{}\n", indent, styled(classic ? list.classic_name : list.name, color),
-                        names.empty() ? "" : fmt::format(": [ {} ]", names));
+    text += formatted("{}{}{}\n", indent, styled(classic ? list.classic_name : list.name, color),
+                      names.empty() ? "" : formatted(": [ {} ]", names));
   }
   return text;
 }

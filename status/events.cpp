@@ -2,12 +2,11 @@
 // Lines and JSON of events.
 #include "status/events.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <utility>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "status/event_json.hpp"
 #include "status/json_text.hpp"
 #include "status/moves.hpp"
@@ -89,11 +88,11 @@ std::vector<ClusterEvent> in_order_of_time(const std::vector<ClusterEvent>& even
 
 std::string event_line(const ClusterEvent& event, const ClusterConfig& config, std::int64_t began_ms) {
   const std::string offset = (event.unix_ms < began_ms ? "-" : "+") + seconds_text(std::abs(event.unix_ms - began_ms));
-  const std::string time = began_ms == 0 ? iso_time_ms(time_of_event(event)) : fmt::format("{:>9}", offset);
+  const std::string time = began_ms == 0 ? iso_time_ms(time_of_event(event)) : formatted("{:>9}", offset);
   const std::string took = event.took_ms > 0 ? seconds_text(event.took_ms) : "";
-  const std::string cause = event.cause != 0 ? fmt::format("  [{}]", event.cause) : "";
-  return fmt::format("{:>5}  {}  {:>8}  {:<{}}  {:<{}}  {}{}\n", event.number, time, took, node_name(event, config),
-                     node_width(config), event.subject, subject_width(config), escape_line(event.text), cause);
+  const std::string cause = event.cause != 0 ? formatted("  [{}]", event.cause) : "";
+  return formatted("{:>5}  {}  {:>8}  {:<{}}  {:<{}}  {}{}\n", event.number, time, took, node_name(event, config),
+                   node_width(config), event.subject, subject_width(config), escape_line(event.text), cause);
 }
 
 Json event_json(const ClusterEvent& event, const ClusterConfig& config) {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Incidents as text and JSON; see incidents.hpp and event_json.hpp.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/join.hpp"
 #include "core/model/clone.hpp"
 #include "status/event_json.hpp"
@@ -26,8 +26,8 @@ std::string loss_clause(const Incident& incident) {
   const bool has_ended = loss.end != NodeLoss::End::pending;
   const std::string meanwhile = loss.taken_over && has_ended ? "; stateless services did not wait for that" : "";
   if (loss.end != NodeLoss::End::fenced) return loss_text(loss) + meanwhile;
-  return fmt::format("{} was fenced after {}{}{}", loss.node, seconds_text(loss.ended_ms),
-                     loss.reason.empty() ? "" : " (" + loss.reason + ")", meanwhile);
+  return formatted("{} was fenced after {}{}{}", loss.node, seconds_text(loss.ended_ms),
+                   loss.reason.empty() ? "" : " (" + loss.reason + ")", meanwhile);
 }
 
 std::vector<std::string> service_clauses(const Incident& incident, const ClusterConfig& config) {
@@ -48,16 +48,16 @@ std::vector<std::string> service_clauses(const Incident& incident, const Cluster
       longest = std::max(longest, time_of(outage));
     } else if (incident.is_failover() && time_of(outage) >= 0) {
       const bool was_down = outage.down_ms < incident.began_ms;
-      clauses.push_back(
-          fmt::format("{} {} after {}{}", outage.service, words_of(outage), incident.length_text(time_of(outage)),
-                      was_down ? ", and was away for " + seconds_text(outage.lasted_ms) + " in all" : ""));
+      clauses.push_back(formatted("{} {} after {}{}", outage.service, words_of(outage),
+                                  incident.length_text(time_of(outage)),
+                                  was_down ? ", and was away for " + seconds_text(outage.lasted_ms) + " in all" : ""));
     } else {
       clauses.push_back(outage.service + " " + outcome_text(outage));
     }
   }
   for (const auto& [words, group] : by_outcome) {
-    clauses.push_back(fmt::format("{}{} {}{}", group.first.size() > 1 ? "each of " : "", join(group.first, ", "), words,
-                                  group.second < 0 ? "" : " within " + seconds_text(group.second)));
+    clauses.push_back(formatted("{}{} {}{}", group.first.size() > 1 ? "each of " : "", join(group.first, ", "), words,
+                                group.second < 0 ? "" : " within " + seconds_text(group.second)));
   }
   return clauses;
 }
@@ -67,11 +67,11 @@ std::string verdict_line(const Incident& incident) {
   std::vector<std::string> down;
   for (const OutageRecord& outage : incident.outages) {
     if (outage.state == OutageRecord::State::down)
-      down.push_back(fmt::format("{} has been down for {}", outage.service, seconds_text(outage.lasted_ms)));
+      down.push_back(formatted("{} has been down for {}", outage.service, seconds_text(outage.lasted_ms)));
   }
   if (!down.empty()) {
-    return fmt::format("Not restored: {}{}; see duet status", join(down, ", "),
-                       incident.is_unfenced() ? ", and the fencing has not succeeded" : "");
+    return formatted("Not restored: {}{}; see duet status", join(down, ", "),
+                     incident.is_unfenced() ? ", and the fencing has not succeeded" : "");
   }
   if (incident.is_unfenced()) return "This fencing has not succeeded; see duet status";
   if (incident.outages.empty()) return "No resource had to be started.";
@@ -114,34 +114,34 @@ std::string newest_incident_text(const std::vector<Incident>& incidents, const s
                                  const ClusterView& view) {
   const Incident& newest = incidents.front();
   std::string text =
-      fmt::format("Last {}, as seen by {}. It began at {}\n{}.\n", newest.is_failover() ? "failover" : "incident",
-                  view.node_name, iso_time_ms(newest.began_ms), incident_sentence(newest, view.effective));
+      formatted("Last {}, as seen by {}. It began at {}\n{}.\n", newest.is_failover() ? "failover" : "incident",
+                view.node_name, iso_time_ms(newest.began_ms), incident_sentence(newest, view.effective));
   for (const ClusterEvent& event : steps_of(newest, events, view))
     text += event_line(event, view.effective, newest.began_ms);
   if (newest.has_lost(view.node_name))
     text +=
-        fmt::format("For the steps that {} took, run 'duet events' there.\n", view.effective.node_name(newest.author));
+        formatted("For the steps that {} took, run 'duet events' there.\n", view.effective.node_name(newest.author));
   text += verdict_line(newest) + '\n';
   std::string earlier;
   for (const Incident& incident : incidents) {
     const bool lasts = incident.has(OutageRecord::State::down);
     if (&incident == &newest || (!lasts && &incident != last_failover(incidents))) continue;
-    earlier += fmt::format("{} {}\n", lasts ? "Still not over, since" : "Last failover at",
-                           dated_sentence(incident, view.effective));
+    earlier += formatted("{} {}\n", lasts ? "Still not over, since" : "Last failover at",
+                         dated_sentence(incident, view.effective));
   }
-  if (incidents.size() > 1) text += fmt::format("\n{}For earlier incidents: duet events --incidents\n", earlier);
+  if (incidents.size() > 1) text += formatted("\n{}For earlier incidents: duet events --incidents\n", earlier);
   return text;
 }
 
 std::string incident_entry(const Incident& incident) {
   std::string text =
-      fmt::format("{}  {}: {}\n", iso_time_ms(incident.began_ms), to_string(incident.cause.cause),
-                  escape_line(incident.cause.cause == MoveCause::failure ? incident.cause.text : loss_clause(incident),
-                              std::string::npos));
+      formatted("{}  {}: {}\n", iso_time_ms(incident.began_ms), to_string(incident.cause.cause),
+                escape_line(incident.cause.cause == MoveCause::failure ? incident.cause.text : loss_clause(incident),
+                            std::string::npos));
   if (incident.loss && incident.cause.cause == MoveCause::failure)
-    text += fmt::format("  {}\n", escape_line(loss_clause(incident)));
+    text += formatted("  {}\n", escape_line(loss_clause(incident)));
   for (const OutageRecord& outage : incident.outages)
-    text += fmt::format("  {} {}\n", outage.service, escape_line(outcome_text(outage)));
+    text += formatted("  {} {}\n", outage.service, escape_line(outcome_text(outage)));
   return text + "  " + verdict_line(incident) + '\n';
 }
 
@@ -156,9 +156,9 @@ std::string incident_sections(const std::vector<ClusterEvent>& events, const Clu
   });
   std::string text;
   if (!incidents.empty() && !incidents.front().is_failover())
-    text += fmt::format("\nLast Incident:\n  * {}\n", dated_sentence(incidents.front(), view.effective));
+    text += formatted("\nLast Incident:\n  * {}\n", dated_sentence(incidents.front(), view.effective));
   if (const Incident* failover = last_failover(incidents))
-    text += fmt::format("\nLast Failover:\n  * {}\n", dated_sentence(*failover, view.effective));
+    text += formatted("\nLast Failover:\n  * {}\n", dated_sentence(*failover, view.effective));
   return text;
 }
 

@@ -2,11 +2,10 @@
 // See moves.hpp.
 #include "status/moves.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "status/event_json.hpp"
@@ -28,9 +27,9 @@ std::vector<NodeId> active_nodes(const ClusterView& view, const ObjectId& primit
 
 std::string record_lines(const MoveRecord& move) {
   const std::string away = move.away_ms ? seconds_text(*move.away_ms) : "not known";
-  return fmt::format("  When:   {}\n  Where:  from {} to {}\n  Cause:  {}: {}\n  Away:   {}\n", iso_time(move.unix_ms),
-                     move.from, move.to, to_string(move.reason.cause), escape_line(move.reason.text),
-                     move.started ? away : "its start on " + move.to + " failed");
+  return formatted("  When:   {}\n  Where:  from {} to {}\n  Cause:  {}: {}\n  Away:   {}\n", iso_time(move.unix_ms),
+                   move.from, move.to, to_string(move.reason.cause), escape_line(move.reason.text),
+                   move.started ? away : "its start on " + move.to + " failed");
 }
 
 }  // namespace
@@ -76,8 +75,8 @@ LastMove last_move(const ClusterView& view, const std::vector<ClusterEvent>& eve
   const bool by_role = is_promotable(view.effective, id);
   const std::vector<NodeId> nodes = active_nodes(view, members.empty() ? id : members.front(), by_role);
   if (nodes.size() > 1) return {id + " runs on both nodes, so it does not move.\n"};
-  const std::string place = fmt::format("{} {} on {}.", id, by_role ? "is promoted" : "runs",
-                                        nodes.empty() ? "no node" : view.effective.node_name(nodes.front()));
+  const std::string place = formatted("{} {} on {}.", id, by_role ? "is promoted" : "runs",
+                                      nodes.empty() ? "no node" : view.effective.node_name(nodes.front()));
   std::vector<MoveRecord> moves = moves_in(events);
   for (const OutageRecord& outage : view.outages) {
     if (outage.to.empty() || outage.to == outage.from) continue;
@@ -89,7 +88,7 @@ LastMove last_move(const ClusterView& view, const std::vector<ClusterEvent>& eve
   if (moves.empty() || (!nodes.empty() && moves.back().to != view.effective.node_name(nodes.front()))) {
     return {place + " No move is on record that explains this; a first start is no move.\n"};
   }
-  return {fmt::format("{} The last move of {}:\n{}", place, moves.back().service, record_lines(moves.back())),
+  return {formatted("{} The last move of {}:\n{}", place, moves.back().service, record_lines(moves.back())),
           moves.back()};
 }
 

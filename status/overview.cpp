@@ -2,15 +2,14 @@
 // See overview.hpp.
 #include "status/overview.hpp"
 
-#include <fmt/core.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <ranges>
 #include <set>
 #include <sstream>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/fencing/device.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/serving.hpp"
@@ -118,10 +117,10 @@ std::string address_cell(const ClusterConfig& config, const GroupStatus& service
       addresses.push_back(escape_line(primitive->parameters.at(name), 48));
   }
   if (addresses.size() > overview_addresses) {
-    addresses[overview_addresses - 1] = fmt::format("and {} more", addresses.size() - (overview_addresses - 1));
+    addresses[overview_addresses - 1] = formatted("and {} more", addresses.size() - (overview_addresses - 1));
     addresses.resize(overview_addresses);
   }
-  return addresses.empty() ? "-" : fmt::format("{}", fmt::join(addresses, "\n"));
+  return addresses.empty() ? "-" : formatted("{}", join(addresses, "\n"));
 }
 
 /// The worst reason of the health why a resource that runs does not serve as it should; null if there is none.
@@ -142,7 +141,7 @@ OverviewCell member_state(const StatusModel& model, const GroupStatus& service, 
   const Finding* fault = fault_in_service(model, service, item);
   if (fault != nullptr && fault->code == Code::resource_not_answering) return {"No answer", tone};
   if (item.flags.empty()) return {shown_role(item), tone};
-  return {fmt::format("{} ({})", shown_role(item), to_string(item.flags.front())), tone};
+  return {formatted("{} ({})", shown_role(item), to_string(item.flags.front())), tone};
 }
 
 /// The state of the first of the members that are worst off.
@@ -196,7 +195,7 @@ std::vector<OverviewCell> service_row(const ClusterView& view, const Risks& risk
   if (nodes.empty()) nodes.insert(service.instance_node.empty() ? "-" : service.instance_node);
   return {{name},
           state_cell(service, model),
-          {fmt::format("{}", fmt::join(nodes, ","))},
+          {formatted("{}", join(nodes, ","))},
           {address_cell(view.effective, service)},
           failover,
           {changes.age(changed)}};
@@ -257,21 +256,21 @@ std::string fact_within_lines(const std::string& when, const std::string& senten
   const std::size_t room = room_in(lines, columns);
   if (when.size() + sentence.size() <= room) return within_lines(when + sentence, lines, columns);
   if (colon == std::string::npos || fact.size() + shortest_reason > room) return within_lines(fact, lines, columns);
-  return fmt::format("{}: {}\n", escape_line(fact), abridge_line(sentence.substr(colon + 2), room - fact.size() - 2));
+  return formatted("{}: {}\n", escape_line(fact), abridge_line(sentence.substr(colon + 2), room - fact.size() - 2));
 }
 
 std::string health_lines(const StatusModel& model, const OverviewOptions& options) {
   constexpr std::string_view label = "Health: ";
   const std::string_view word = to_string(model.health);
   const std::string reason = model.reasons.empty() ? "" : " - " + model.reasons.front().text;
-  std::string text = within_lines(fmt::format("{}{}{}", label, word, reason), 3, options.columns);
+  std::string text = within_lines(formatted("{}{}{}", label, word, reason), 3, options.columns);
   text.replace(label.size(), word.size(), styled(word, options.color));
   if (model.job) text.insert(0, within_lines("Planned job: " + escape_line(model.job->title, 200), 1, options.columns));
   if (model.reasons.empty()) return text;
   if (model.reasons.size() > 1) text += within_lines("  also: " + model.reasons[1].text, 1, options.columns);
   if (model.reasons.size() > overview_reasons)
-    return text + fmt::format("  next: duet why   ({} reasons in all)\n", model.reasons.size());
-  return model.reasons.front().fix.empty() ? text : fmt::format("{}  next: {}\n", text, model.reasons.front().fix);
+    return text + formatted("  next: duet why   ({} reasons in all)\n", model.reasons.size());
+  return model.reasons.front().fix.empty() ? text : formatted("{}  next: {}\n", text, model.reasons.front().fix);
 }
 
 std::string failure_lines(const StatusModel& model, const std::string& above, std::size_t columns) {
@@ -283,12 +282,12 @@ std::string failure_lines(const StatusModel& model, const std::string& above, st
     const std::string result =
         failed.outcome.status == OpStatus::timed_out ? "timed out" : returned_text(failed.outcome.exit_code);
     const bool is_news = (above + text).find(failed.outcome.reason) == std::string::npos;
-    text += fact_within_lines(fmt::format("Failed {} ago: ", age_text(model.now_unix_ms - failed.outcome.unix_ms)),
-                              fmt::format("{} of {} on {}: {}", failed.action, failed.resource, failed.node,
-                                          is_news ? failed.outcome.reason : result),
+    text += fact_within_lines(formatted("Failed {} ago: ", age_text(model.now_unix_ms - failed.outcome.unix_ms)),
+                              formatted("{} of {} on {}: {}", failed.action, failed.resource, failed.node,
+                                        is_news ? failed.outcome.reason : result),
                               i == 0 ? 2 : 1, columns);
   }
-  if (actions.size() > overview_failures) text += fmt::format("{} failures in all: duet status\n", actions.size());
+  if (actions.size() > overview_failures) text += formatted("{} failures in all: duet status\n", actions.size());
   return text;
 }
 
@@ -346,12 +345,12 @@ std::string overview_text(const ClusterView& view, const StatusModel& model, con
   }
   for (const GroupStatus& service : model.resources) {
     for (const ItemStatus& item : service.items) {
-      if (!is_device(item) && !item.note.empty()) text += fmt::format("  {}: {}\n", item.id, item.note);
+      if (!is_device(item) && !item.note.empty()) text += formatted("  {}: {}\n", item.id, item.note);
     }
   }
   std::string history = failure_lines(model, text, options.columns);
   if (const std::vector<MoveRecord> moves = moves_in(events); !moves.empty()) {
-    history += fact_within_lines(fmt::format("Last move, {} ago: ", age_text(model.now_unix_ms - moves.back().unix_ms)),
+    history += fact_within_lines(formatted("Last move, {} ago: ", age_text(model.now_unix_ms - moves.back().unix_ms)),
                                  move_sentence(moves.back()), 2, options.columns);
   }
   return without_repeated_quotes(history.empty() ? text : text + '\n' + history, model.failed_actions);

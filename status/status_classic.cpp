@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The layout of pcs 0.9 with Pacemaker 1.1.18, for eyes and scripts of CentOS 7 (cli.md 4.1).
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/join.hpp"
 #include "core/health/clones.hpp"
 #include "core/model/outcome_text.hpp"
@@ -34,11 +34,11 @@ std::string nodes_text(const StatusModel& model) {
     } else if (node.state == NodeCondition::offline) {
       offline.push_back(node.name);
     } else {
-      text += fmt::format("Node {}: {}\n", node.name, to_string(node.state));
+      text += formatted("Node {}: {}\n", node.name, to_string(node.state));
     }
   }
-  if (!online.empty()) text += fmt::format("Online: [ {} ]\n", join(online, " "));
-  if (!offline.empty()) text += fmt::format("OFFLINE: [ {} ]\n", join(offline, " "));
+  if (!online.empty()) text += formatted("Online: [ {} ]\n", join(online, " "));
+  if (!offline.empty()) text += formatted("OFFLINE: [ {} ]\n", join(offline, " "));
   return text;
 }
 
@@ -55,10 +55,10 @@ std::string items_text(const StatusModel& model, const StatusOptions& options) {
       if (options.hide_inactive && item.role == RunState::stopped) continue;
       ItemStatus plain = item;
       plain.note.clear();
-      lines += fmt::format("{}{}\t({}):\t{}\n", group.id.empty() ? " " : "     ", item.id, classic_agent(item.agent),
-                           item_state_text(plain, options.color));
+      lines += formatted("{}{}\t({}):\t{}\n", group.id.empty() ? " " : "     ", item.id, classic_agent(item.agent),
+                         item_state_text(plain, options.color));
     }
-    if (!group.id.empty() && !lines.empty()) text += fmt::format(" Resource Group: {}\n", group.id);
+    if (!group.id.empty() && !lines.empty()) text += formatted(" Resource Group: {}\n", group.id);
     text += lines;
   }
   return text.empty() ? "No resources\n" : text;
@@ -68,15 +68,15 @@ std::string failed_text(const StatusModel& model) {
   std::string text = "\nFailed Actions:\n";
   for (const auto& action : model.failed_actions) {
     const bool done = action.outcome.status == OpStatus::done;
-    text += fmt::format("* {}_{}_{} on {} '{}' ({}): call=0, status={}, exitreason='{}',\n", action.resource,
-                        action.action, action.interval / 1ms, action.node,
-                        returned_text(done ? action.outcome.exit_code : 1), done ? action.outcome.exit_code : 1,
-                        done                                           ? "complete"
-                        : action.outcome.status == OpStatus::timed_out ? "Timed Out"
-                                                                       : "Error",
-                        shown_reason(action.outcome));
-    text += fmt::format("    last-rc-change='{}', queued=0ms, exec={}ms\n", classic_time(action.outcome.unix_ms),
-                        action.outcome.took_ms);
+    text += formatted("* {}_{}_{} on {} '{}' ({}): call=0, status={}, exitreason='{}',\n", action.resource,
+                      action.action, action.interval / 1ms, action.node,
+                      returned_text(done ? action.outcome.exit_code : 1), done ? action.outcome.exit_code : 1,
+                      done                                           ? "complete"
+                      : action.outcome.status == OpStatus::timed_out ? "Timed Out"
+                                                                     : "Error",
+                      shown_reason(action.outcome));
+    text += formatted("    last-rc-change='{}', queued=0ms, exec={}ms\n", classic_time(action.outcome.unix_ms),
+                      action.outcome.took_ms);
   }
   return text;
 }
@@ -84,7 +84,7 @@ std::string failed_text(const StatusModel& model) {
 }  // namespace
 
 std::string classic_status_text(const StatusModel& model, const StatusOptions& options) {
-  std::string text = fmt::format("Cluster name: {}\n", model.cluster);
+  std::string text = formatted("Cluster name: {}\n", model.cluster);
   std::vector<std::string> warnings = model.warnings;
   for (const auto& reason : model.reasons) warnings.push_back(reason.text);
   if (!warnings.empty()) {
@@ -92,16 +92,16 @@ std::string classic_status_text(const StatusModel& model, const StatusOptions& o
     for (const auto& line : warnings) text += escape_line(line) + "\n";
     text += "\n";
   }
-  text += fmt::format("Stack: corosync\nCurrent DC: {}\nLast updated: {}\n", dc_text(model, options.full),
-                      classic_time(model.now_unix_ms));
+  text += formatted("Stack: corosync\nCurrent DC: {}\nLast updated: {}\n", dc_text(model, options.full),
+                    classic_time(model.now_unix_ms));
   if (model.commit.index > 0) {
-    text += fmt::format("Last change: {} by {} via duet{}\n", classic_time(model.changed_unix_ms),
-                        escape_line(model.changed_by, 80),
-                        model.changed_on.empty() ? "" : " on " + escape_line(model.changed_on, 80));
+    text += formatted("Last change: {} by {} via duet{}\n", classic_time(model.changed_unix_ms),
+                      escape_line(model.changed_by, 80),
+                      model.changed_on.empty() ? "" : " on " + escape_line(model.changed_on, 80));
   }
-  text += fmt::format("\n{} nodes configured\n{} resources configured", model.nodes.size(), model.instances);
+  text += formatted("\n{} nodes configured\n{} resources configured", model.nodes.size(), model.instances);
   if (model.disabled + model.blocked > 0)
-    text += fmt::format(" ({} DISABLED, {} BLOCKED)", model.disabled, model.blocked);
+    text += formatted(" ({} DISABLED, {} BLOCKED)", model.disabled, model.blocked);
   text += "\n";
   if (model.maintenance_mode) {
     text +=
@@ -118,8 +118,8 @@ std::string classic_status_text(const StatusModel& model, const StatusOptions& o
   if (!model.pending_fencing.empty()) {
     text += "\nPending Fencing Actions:\n";
     for (const auto& line : model.pending_fencing) {
-      text += fmt::format("* {} of {} pending: {}\n", to_string(line.event.action), line.target,
-                          line.progress ? escape_line(line.progress->step, 200) : "on " + line.by);
+      text += formatted("* {} of {} pending: {}\n", to_string(line.event.action), line.target,
+                        line.progress ? escape_line(line.progress->step, 200) : "on " + line.by);
     }
   }
   // One more blank line than elsewhere, as the original prints it.

@@ -2,9 +2,8 @@
 // Lines of the status: states, failed actions, fencing events, daemons.
 #include "status/status_lines.hpp"
 
-#include <fmt/core.h>
-
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/join.hpp"
 #include "core/model/outcome_text.hpp"
@@ -100,7 +99,7 @@ std::string item_state_text(const ItemStatus& item, bool color) {
   if (item.nodes.size() == 1) text += " " + item.nodes.front();
   if (item.nodes.size() > 1) text += " [ " + join(item.nodes, " ") + " ]";
   for (const ItemFlag flag : item.flags)
-    text += fmt::format("{}{}", flag == item.flags.front() ? " (" : ", ", to_string(flag));
+    text += formatted("{}{}", flag == item.flags.front() ? " (" : ", ", to_string(flag));
   if (!item.flags.empty()) text += ")";
   if (!item.note.empty()) text += " (" + escape_line(item.note, 200) + ")";
   return text;
@@ -110,27 +109,27 @@ std::string dc_text(const StatusModel& model, bool with_id) {
   if (!model.dc) return "NONE";
   std::string id;
   for (const auto& node : model.nodes) {
-    if (with_id && node.name == *model.dc) id = fmt::format(" ({})", node.id.get());
+    if (with_id && node.name == *model.dc) id = formatted(" ({})", node.id.get());
   }
-  return fmt::format("{}{} (version {}) - partition {} quorum", *model.dc, id, model.dc_version,
-                     model.quorate ? "with" : "WITHOUT");
+  return formatted("{}{} (version {}) - partition {} quorum", *model.dc, id, model.dc_version,
+                   model.quorate ? "with" : "WITHOUT");
 }
 
 std::string instances_text(const StatusModel& model) {
   std::string extra;
-  if (model.disabled > 0) extra = fmt::format("{} DISABLED", model.disabled);
+  if (model.disabled > 0) extra = formatted("{} DISABLED", model.disabled);
   if (model.blocked > 0) {
-    extra += fmt::format("{}{} BLOCKED from further action due to failure", extra.empty() ? "" : ", ", model.blocked);
+    extra += formatted("{}{} BLOCKED from further action due to failure", extra.empty() ? "" : ", ", model.blocked);
   }
-  return fmt::format("{} resource {} configured{}", model.instances, model.instances == 1 ? "instance" : "instances",
-                     extra.empty() ? "" : " (" + extra + ")");
+  return formatted("{} resource {} configured{}", model.instances, model.instances == 1 ? "instance" : "instances",
+                   extra.empty() ? "" : " (" + extra + ")");
 }
 
 std::string daemons_text(const StatusOptions& options) {
   std::string text = "Daemon Status:\n";
   for (const auto& daemon : options.daemons) {
-    text += fmt::format("  {}: {}/{}\n", daemon.name, daemon.active ? "active" : "inactive",
-                        daemon.enabled ? "enabled" : "disabled");
+    text += formatted("  {}: {}/{}\n", daemon.name, daemon.active ? "active" : "inactive",
+                      daemon.enabled ? "enabled" : "disabled");
   }
   return text;
 }
@@ -138,42 +137,42 @@ std::string daemons_text(const StatusOptions& options) {
 std::string fence_event_text(const FenceLine& line, bool last) {
   const auto& event = line.event;
   if (event.manual) {
-    return fmt::format("an administrator on {} confirmed at {} that {} is off", line.by, iso_time(event.unix_ms),
-                       line.target);
+    return formatted("an administrator on {} confirmed at {} that {} is off", line.by, iso_time(event.unix_ms),
+                     line.target);
   }
-  std::string text = fmt::format("{} of {} by {}", to_string(event.action), line.target, line.by);
-  if (!event.device.empty()) text += fmt::format(" ({})", escape_line(event.device, 80));
-  text += fmt::format("{} {} at {}", last ? " last" : "", outcome_text(event.outcome), iso_time(event.unix_ms));
-  if (event.attempts > 1) text += fmt::format(" after {} tries", event.attempts);
-  if (!event.detail.empty()) text += fmt::format(": {}", escape_line(event.detail, 200));
+  std::string text = formatted("{} of {} by {}", to_string(event.action), line.target, line.by);
+  if (!event.device.empty()) text += formatted(" ({})", escape_line(event.device, 80));
+  text += formatted("{} {} at {}", last ? " last" : "", outcome_text(event.outcome), iso_time(event.unix_ms));
+  if (event.attempts > 1) text += formatted(" after {} tries", event.attempts);
+  if (!event.detail.empty()) text += formatted(": {}", escape_line(event.detail, 200));
   if (event.outcome == FenceOutcome::failed && line.later_success) text += " (a later attempt succeeded)";
   if (text.ends_with('.')) text.pop_back();
-  return fmt::format("{}. Reason: {}", text, fence_cause_text(event.cause));
+  return formatted("{}. Reason: {}", text, fence_cause_text(event.cause));
 }
 
 std::string count_text(std::int32_t count) {
-  return count >= Score::infinite ? "INFINITY" : fmt::format("{}", count);
+  return count >= Score::infinite ? "INFINITY" : formatted("{}", count);
 }
 
 std::string returned_text(std::int32_t code) {
   const auto word = exit_code_text(code);
-  return word ? std::string{*word} : fmt::format("exit code {}", code);
+  return word ? std::string{*word} : formatted("exit code {}", code);
 }
 
 std::string failed_action_text(const FailedAction& action) {
   const std::string interval =
-      action.interval.count() > 0 ? fmt::format("{}-interval ", operation_time(action.interval)) : "";
-  std::string text = fmt::format("{} {}{} on {}", action.resource, interval, action.action, action.node);
+      action.interval.count() > 0 ? formatted("{}-interval ", operation_time(action.interval)) : "";
+  std::string text = formatted("{} {}{} on {}", action.resource, interval, action.action, action.node);
   const std::string reason = shown_reason(action.outcome);
   const std::string status = not_executed(action.outcome);
   if (status.empty()) {
-    text += fmt::format(" returned '{}'{}", returned_text(action.outcome.exit_code),
-                        reason.empty() ? "" : " (" + reason + ")");
+    text += formatted(" returned '{}'{}", returned_text(action.outcome.exit_code),
+                      reason.empty() ? "" : " (" + reason + ")");
   } else {
-    text += fmt::format(" could not be executed ({}{})", status, reason.empty() ? "" : ": " + reason);
+    text += formatted(" could not be executed ({}{})", status, reason.empty() ? "" : ": " + reason);
   }
-  text += fmt::format(" at {}", iso_time(action.outcome.unix_ms));
-  if (action.outcome.took_ms > 0) text += fmt::format(" after {}", seconds_text(action.outcome.took_ms));
+  text += formatted(" at {}", iso_time(action.outcome.unix_ms));
+  if (action.outcome.took_ms > 0) text += formatted(" after {}", seconds_text(action.outcome.took_ms));
   return text;
 }
 

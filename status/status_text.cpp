@@ -2,11 +2,10 @@
 // Our default layout: sections and line grammar of Pacemaker 2.1, because eyes and grep know them.
 #include "status/status_text.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/join.hpp"
 #include "core/health/clones.hpp"
 #include "core/model/text.hpp"
@@ -37,10 +36,10 @@ std::string migration_text(const StatusModel& model) {
       for (const auto& item : group.items) {
         const auto count = item.fail_counts.find(node.name);
         if (count == item.fail_counts.end()) continue;
-        lines += fmt::format("    * {}: fail-count={}\n", item.id, count_text(count->second));
+        lines += formatted("    * {}: fail-count={}\n", item.id, count_text(count->second));
       }
     }
-    if (!lines.empty()) text += fmt::format("  * Node: {}:\n{}", node.name, lines);
+    if (!lines.empty()) text += formatted("  * Node: {}:\n{}", node.name, lines);
   }
   return text;
 }
@@ -51,28 +50,28 @@ std::string attributes_text(const StatusModel& model) {
     std::string lines;
     for (const auto& [name, value] : node.attributes) {
       if (name != "standby" && name != "maintenance")
-        lines += fmt::format("    * {}: {}\n", escape_line(name), escape_line(value));
+        lines += formatted("    * {}: {}\n", escape_line(name), escape_line(value));
     }
-    if (!lines.empty()) text += fmt::format("  * Node: {}:\n{}", node.name, lines);
+    if (!lines.empty()) text += formatted("  * Node: {}:\n{}", node.name, lines);
   }
   return text.empty() ? "" : "\nNode Attributes:\n" + text;
 }
 
 std::string pending_line(const FenceLine& line) {
-  std::string text = fmt::format("  * {} of {} by {}", to_string(line.event.action), line.target, line.by);
-  if (!line.event.device.empty()) text += fmt::format(" ({})", line.event.device);
+  std::string text = formatted("  * {} of {} by {}", to_string(line.event.action), line.target, line.by);
+  if (!line.event.device.empty()) text += formatted(" ({})", line.event.device);
   if (!line.progress) return text + ": pending\n";
   const auto& progress = *line.progress;
   if (progress.attempts == 0 && progress.next_try_ms == 0) {
-    return text + fmt::format(": {}\n", progress.step.empty() ? "running" : escape_line(progress.step, 200));
+    return text + formatted(": {}\n", progress.step.empty() ? "running" : escape_line(progress.step, 200));
   }
   if (progress.next_try_ms > 0) {
-    text += fmt::format(": try {} in {}", progress.attempts + 1, age_text(progress.next_try_ms + 999));
+    text += formatted(": try {} in {}", progress.attempts + 1, age_text(progress.next_try_ms + 999));
   } else {
-    text += fmt::format(": try {}", progress.attempts + 1);
-    if (!progress.step.empty()) text += fmt::format(", {}", escape_line(progress.step, 200));
+    text += formatted(": try {}", progress.attempts + 1);
+    if (!progress.step.empty()) text += formatted(", {}", escape_line(progress.step, 200));
   }
-  if (!progress.last_error.empty()) text += fmt::format("; last: {}", escape_line(progress.last_error, 200));
+  if (!progress.last_error.empty()) text += formatted("; last: {}", escape_line(progress.last_error, 200));
   return text + "\n";
 }
 
@@ -98,7 +97,7 @@ std::string items_on_node(const StatusModel& model, const std::string& node, boo
   for (const GroupStatus& group : model.resources) {
     for (const ItemStatus& item : group.items) {
       if (is_device(item) || std::ranges::count(item.nodes, node) == 0) continue;
-      text += fmt::format("      * {}\t({}):\t {}\n", item.id, item.agent, item_state_text(item, color));
+      text += formatted("      * {}\t({}):\t {}\n", item.id, item.agent, item_state_text(item, color));
     }
   }
   return text;
@@ -107,8 +106,8 @@ std::string items_on_node(const StatusModel& model, const std::string& node, boo
 std::string bans_text(const StatusModel& model) {
   std::string text;
   for (const Ban& ban : model.bans) {
-    text += fmt::format("  * {}\tprevents {} from running {}on {}\n", ban.id, ban.resource,
-                        ban.promoted_only ? "as Promoted " : "", ban.node);
+    text += formatted("  * {}\tprevents {} from running {}on {}\n", ban.id, ban.resource,
+                      ban.promoted_only ? "as Promoted " : "", ban.node);
   }
   return text.empty() ? text : "\nNegative Location Constraints:\n" + text;
 }
@@ -116,13 +115,13 @@ std::string bans_text(const StatusModel& model) {
 }  // namespace
 
 std::string health_text(const StatusModel& model, bool color) {
-  std::string text = fmt::format("Health: {}", styled(to_string(model.health), color));
+  std::string text = formatted("Health: {}", styled(to_string(model.health), color));
   std::vector<std::string> next;
   for (std::size_t i = 0; i < std::min(model.reasons.size(), reasons_shown); ++i) {
     const auto& reason = model.reasons[i];
-    text += i == 0 ? fmt::format(" - {}", reason.text) : fmt::format("\n        also: {}", reason.text);
+    text += i == 0 ? formatted(" - {}", reason.text) : formatted("\n        also: {}", reason.text);
     if (reason.fix.empty() || std::find(next.begin(), next.end(), reason.fix) != next.end()) continue;
-    text += fmt::format("\n        next: {}", reason.fix);
+    text += formatted("\n        next: {}", reason.fix);
     next.push_back(reason.fix);
   }
   return text + "\n";
@@ -130,22 +129,22 @@ std::string health_text(const StatusModel& model, bool color) {
 
 std::string summary_text(const StatusModel& model, const StatusOptions& options) {
   std::string text = "Cluster Summary:\n  * Stack: corosync\n";
-  text += fmt::format("  * Current DC: {}\n", dc_text(model, options.full));
-  text += fmt::format("  * Last updated: {} on {}\n", iso_time(model.now_unix_ms), model.from);
+  text += formatted("  * Current DC: {}\n", dc_text(model, options.full));
+  text += formatted("  * Last updated: {} on {}\n", iso_time(model.now_unix_ms), model.from);
   if (model.commit.index > 0) {
     const std::string when = model.changed_unix_ms == 0 ? "" : iso_time(model.changed_unix_ms) + " ";
-    text += fmt::format("  * Last change:  {}by {}", when, escape_line(model.changed_by, 80));
-    if (!model.changed_command.empty()) text += fmt::format(" via '{}'", escape_line(model.changed_command, 200));
-    if (!model.changed_on.empty()) text += fmt::format(" on {}", escape_line(model.changed_on, 80));
-    text += fmt::format(" (commit {})\n", model.commit.index);
+    text += formatted("  * Last change:  {}by {}", when, escape_line(model.changed_by, 80));
+    if (!model.changed_command.empty()) text += formatted(" via '{}'", escape_line(model.changed_command, 200));
+    if (!model.changed_on.empty()) text += formatted(" on {}", escape_line(model.changed_on, 80));
+    text += formatted(" (commit {})\n", model.commit.index);
   }
   if (model.job) {
-    text += fmt::format("  * Planned job:  {}, begun {} by {}\n", escape_line(model.job->title, 200),
-                        iso_time(model.job->began_ms), escape_line(model.job->author, 80));
+    text += formatted("  * Planned job:  {}, begun {} by {}\n", escape_line(model.job->title, 200),
+                      iso_time(model.job->began_ms), escape_line(model.job->author, 80));
   }
   if (model.solo) text += "  * Changes are stored on this node only until the other node returns\n";
-  text += fmt::format("  * {} {} configured\n", model.nodes.size(), model.nodes.size() == 1 ? "node" : "nodes");
-  return text + fmt::format("  * {}\n", instances_text(model));
+  text += formatted("  * {} {} configured\n", model.nodes.size(), model.nodes.size() == 1 ? "node" : "nodes");
+  return text + formatted("  * {}\n", instances_text(model));
 }
 
 std::string node_list_text(const StatusModel& model, const StatusOptions& options) {
@@ -154,22 +153,22 @@ std::string node_list_text(const StatusModel& model, const StatusOptions& option
   std::vector<std::string> offline;
   for (const auto& node : model.nodes) {
     if (options.by_node) {
-      text += fmt::format("  * Node {}: {}:\n    * Resources:\n{}", node.name,
-                          styled(to_string(node.state), options.color), items_on_node(model, node.name, options.color));
+      text += formatted("  * Node {}: {}:\n    * Resources:\n{}", node.name,
+                        styled(to_string(node.state), options.color), items_on_node(model, node.name, options.color));
     } else if (options.full) {
-      text += fmt::format("  * Node {} ({}): {}{}\n", node.name, node.id.get(),
-                          styled(to_string(node.state), options.color),
-                          node.why.empty() ? "" : " - " + escape_line(node.why, 200));
+      text +=
+          formatted("  * Node {} ({}): {}{}\n", node.name, node.id.get(), styled(to_string(node.state), options.color),
+                    node.why.empty() ? "" : " - " + escape_line(node.why, 200));
     } else if (node.state == NodeCondition::online) {
       online.push_back(node.name);
     } else if (node.state == NodeCondition::offline) {
       offline.push_back(node.name);
     } else {
-      text += fmt::format("  * Node {}: {}\n", node.name, styled(to_string(node.state), options.color));
+      text += formatted("  * Node {}: {}\n", node.name, styled(to_string(node.state), options.color));
     }
   }
-  if (!online.empty()) text += fmt::format("  * {}: [ {} ]\n", styled("Online", options.color), join(online, " "));
-  if (!offline.empty()) text += fmt::format("  * {}: [ {} ]\n", styled("OFFLINE", options.color), join(offline, " "));
+  if (!online.empty()) text += formatted("  * {}: [ {} ]\n", styled("Online", options.color), join(online, " "));
+  if (!offline.empty()) text += formatted("  * {}: [ {} ]\n", styled("OFFLINE", options.color), join(offline, " "));
   return text;
 }
 
@@ -185,12 +184,12 @@ std::string item_list_text(const StatusModel& model, const StatusOptions& option
     for (const auto& item : group.items) {
       const bool inactive = item.role == RunState::stopped;
       if (is_device(item) != devices || (options.hide_inactive && inactive)) continue;
-      lines += fmt::format("{}  * {}\t({}):\t {}\n", group.id.empty() ? "" : "  ", item.id, item.agent,
-                           item_state_text(item, options.color));
+      lines += formatted("{}  * {}\t({}):\t {}\n", group.id.empty() ? "" : "  ", item.id, item.agent,
+                         item_state_text(item, options.color));
     }
     if (!group.id.empty() && !lines.empty()) {
       const std::string_view flag = group.disabled ? " (disabled)" : group.unmanaged ? " (unmanaged)" : "";
-      text += fmt::format("  * Resource Group: {}{}:\n", group.id, flag);
+      text += formatted("  * Resource Group: {}{}:\n", group.id, flag);
     }
     text += lines;
   }
@@ -198,7 +197,7 @@ std::string item_list_text(const StatusModel& model, const StatusOptions& option
 }
 
 std::string status_text(const StatusModel& model, const StatusOptions& options) {
-  std::string text = fmt::format("Cluster name: {}\n", model.cluster);
+  std::string text = formatted("Cluster name: {}\n", model.cluster);
   text += health_text(model, options.color);
   text += warnings_text(model);
   if (options.shows("summary", true)) text += summary_text(model, options);
@@ -216,7 +215,7 @@ std::string status_text(const StatusModel& model, const StatusOptions& options) 
   if (options.shows("bans", false)) text += bans_text(model);
   if (!model.failed_actions.empty() && options.shows("failures", true)) {
     text += "\nFailed Resource Actions:\n";
-    for (const auto& action : model.failed_actions) text += fmt::format("  * {}\n", failed_action_text(action));
+    for (const auto& action : model.failed_actions) text += formatted("  * {}\n", failed_action_text(action));
   }
   if (options.shows("fencing", true)) text += fencing_sections(model, options);
   text += options.incidents;
@@ -236,21 +235,21 @@ std::string check_line(const StatusModel& model) {
       if (item.proven_ms) proof = std::max(proof.value_or(0), *item.proven_ms);
     }
     if (!group.items.empty() && !is_device(group.items.front()) && group.items.front().active()) {
-      what += fmt::format("{}{} on {}", what.empty() ? "" : ", ", group.id.empty() ? group.items.front().id : group.id,
-                          group.items.front().nodes.front());
+      what += formatted("{}{} on {}", what.empty() ? "" : ", ", group.id.empty() ? group.items.front().id : group.id,
+                        group.items.front().nodes.front());
     }
   }
   if (model.reasons.empty()) {
-    what += fmt::format("{}{} nodes online", what.empty() ? "" : ", ", online);
-    if (proof) what += fmt::format(", fencing checked {} ago", age_text(*proof));
+    what += formatted("{}{} nodes online", what.empty() ? "" : ", ", online);
+    if (proof) what += formatted(", fencing checked {} ago", age_text(*proof));
   } else {
     what = model.reasons.front().text;
   }
   const std::string_view word = model.health == Health::down ? "CRITICAL" : to_string(model.health);
-  std::string figures = fmt::format("nodes_online={};; resources_started={};;", online, started);
+  std::string figures = formatted("nodes_online={};; resources_started={};;", online, started);
   // 60 s: two monitors of a device were missed; 300 s: nobody knows whether it works.
-  if (proof) figures += fmt::format(" fence_age={}s;60;300", *proof / 1000);
-  return fmt::format("DUET {} - {} | {}\n", word, what, figures);
+  if (proof) figures += formatted(" fence_age={}s;60;300", *proof / 1000);
+  return formatted("DUET {} - {} | {}\n", word, what, figures);
 }
 
 std::string nodes_by_state_text(const StatusModel& model) {
@@ -267,7 +266,7 @@ std::string nodes_by_state_text(const StatusModel& model) {
                                               : online;
     line += " " + node.name;
   }
-  return fmt::format(
+  return formatted(
       "Pacemaker Nodes:\n Online:{}\n Standby:{}\n Standby with resource(s) running:{}\n Maintenance:{}\n Offline:{}\n",
       online, standby, standby_active, maintenance, offline);
 }
@@ -276,7 +275,7 @@ std::string fencing_history_text(const StatusModel& model) {
   std::string text;
   for (const auto& line : model.fencing_history) text += fence_event_text(line, false) + "\n";
   const std::size_t count = model.fencing_history.size();
-  return text + fmt::format("{} {} found\n", count, count == 1 ? "event" : "events");
+  return text + formatted("{} {} found\n", count, count == 1 ? "event" : "events");
 }
 
 }  // namespace duet::cli

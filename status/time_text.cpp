@@ -2,13 +2,12 @@
 // Times without locale: names of days and months are fixed English, as in the originals.
 #include "status/time_text.hpp"
 
-#include <fmt/core.h>
-
 #include <array>
 #include <ctime>
 #include <string_view>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -24,12 +23,12 @@ std::tm local(std::int64_t unix_ms) {
 std::string offset(const std::tm& parts) {
   const long minutes = parts.tm_gmtoff / 60;
   const long absolute = minutes < 0 ? -minutes : minutes;
-  return fmt::format("{}{:02}:{:02}", minutes < 0 ? '-' : '+', absolute / 60, absolute % 60);
+  return formatted("{}{:02}:{:02}", minutes < 0 ? '-' : '+', absolute / 60, absolute % 60);
 }
 
 std::string date_and_time(const std::tm& parts, char between) {
-  return fmt::format("{:04}-{:02}-{:02}{}{:02}:{:02}:{:02}", parts.tm_year + 1900, parts.tm_mon + 1, parts.tm_mday,
-                     between, parts.tm_hour, parts.tm_min, parts.tm_sec);
+  return formatted("{:04}-{:02}-{:02}{}{:02}:{:02}:{:02}", parts.tm_year + 1900, parts.tm_mon + 1, parts.tm_mday,
+                   between, parts.tm_hour, parts.tm_min, parts.tm_sec);
 }
 
 }  // namespace
@@ -42,7 +41,7 @@ std::string iso_time(std::int64_t unix_ms) {
 
 std::string iso_time_ms(std::int64_t unix_ms) {
   const std::tm parts = local(unix_ms);
-  return fmt::format("{}.{:03}{}", date_and_time(parts, 'T'), unix_ms % 1000, offset(parts));
+  return formatted("{}.{:03}{}", date_and_time(parts, 'T'), unix_ms % 1000, offset(parts));
 }
 
 std::string classic_time(std::int64_t unix_ms) {
@@ -50,9 +49,9 @@ std::string classic_time(std::int64_t unix_ms) {
   constexpr std::array<std::string_view, 12> months{"Jan", "Feb", "Mar", "Apr", "May", "Jun",
                                                     "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
   const std::tm parts = local(unix_ms);
-  return fmt::format("{} {} {:2} {:02}:{:02}:{:02} {}", days.at(static_cast<std::size_t>(parts.tm_wday)),
-                     months.at(static_cast<std::size_t>(parts.tm_mon)), parts.tm_mday, parts.tm_hour, parts.tm_min,
-                     parts.tm_sec, parts.tm_year + 1900);
+  return formatted("{} {} {:2} {:02}:{:02}:{:02} {}", days.at(static_cast<std::size_t>(parts.tm_wday)),
+                   months.at(static_cast<std::size_t>(parts.tm_mon)), parts.tm_mday, parts.tm_hour, parts.tm_min,
+                   parts.tm_sec, parts.tm_year + 1900);
 }
 
 std::string utc_time(std::int64_t unix_ms) {
@@ -64,11 +63,11 @@ std::string utc_time(std::int64_t unix_ms) {
 
 std::string seconds_text(std::int64_t ms) {
   const std::int64_t value = ms < 0 ? 0 : ms;
-  return fmt::format("{}.{:03}s", value / 1000, value % 1000);
+  return formatted("{}.{:03}s", value / 1000, value % 1000);
 }
 
 std::string operation_time(Duration duration) {
-  if (duration % Duration{1s} == Duration{0}) return fmt::format("{}s", duration / 1s);
+  if (duration % Duration{1s} == Duration{0}) return formatted("{}s", duration / 1s);
   return format_duration(duration);
 }
 

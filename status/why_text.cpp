@@ -2,12 +2,11 @@
 // The text of `duet why`: the current and the intended state, the reasons for each node, and how to remove a blocker.
 #include "status/why_text.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/join.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/serving.hpp"
@@ -58,7 +57,7 @@ std::string place_in_group(const ClusterConfig& config, const std::string& id) {
   const Group* group = config.group_of(id);
   if (group == nullptr) return "";
   const auto at = std::find(group->members.begin(), group->members.end(), id) - group->members.begin();
-  return fmt::format(" (member {} of {})", at + 1, group->id);
+  return formatted(" (member {} of {})", at + 1, group->id);
 }
 
 std::string lower_role(const ItemStatus& item) {
@@ -78,11 +77,11 @@ std::string places(const ItemStatus& item) {
 std::string blocked_text(const Plan& plan, const std::string& id) {
   const auto block = plan.blocked.find(id);
   if (block == plan.blocked.end()) return "";
-  std::string text = fmt::format("  blocked: {}\n", escape_line(block->second.text, sentence_length));
+  std::string text = formatted("  blocked: {}\n", escape_line(block->second.text, sentence_length));
   if (block->second.reason != Reason::multiple_active) return text;
   return text +
-         fmt::format(
-             "  to resolve, with a stop on both: duet resource disable {0} --wait && duet resource enable {0}\n", id);
+         formatted("  to resolve, with a stop on both: duet resource disable {0} --wait && duet resource enable {0}\n",
+                   id);
 }
 
 /// The last line for a resource that should run and does not; empty if no node is to be fenced.
@@ -90,26 +89,26 @@ std::string fencing_outlook(const ClusterView& view, const Plan& plan, const std
   if (view.fencing.empty()) return "";
   const FencingProgress& progress = view.fencing.front();
   const std::string target = view.effective.node_name(progress.target);
-  if (!is_being_fenced(view, progress.target)) return fmt::format("Fencing of {} is being retried.\n", target);
+  if (!is_being_fenced(view, progress.target)) return formatted("Fencing of {} is being retried.\n", target);
   const std::string when =
       progress.next_try_ms > 0 ? "starts in " + age_text(progress.next_try_ms + 999) : "is in progress";
   if (const std::string doubt = doubt_about_fencing(view, progress.target); !doubt.empty()) {
-    return fmt::format("Fencing of {} {}. {}\n", target, when, doubt);
+    return formatted("Fencing of {} {}. {}\n", target, when, doubt);
   }
   const auto placed = plan.placement.find(id);
   const bool can_run_elsewhere =
       placed != plan.placement.end() &&
       std::any_of(placed->second.verdicts.begin(), placed->second.verdicts.end(),
                   [&](const auto& entry) { return entry.first != progress.target && entry.second.allowed; });
-  return fmt::format("Fencing of {} {}.{}\n", target, when,
-                     can_run_elsewhere && cut_off(view) == nullptr ? " No action is needed." : "");
+  return formatted("Fencing of {} {}.{}\n", target, when,
+                   can_run_elsewhere && cut_off(view) == nullptr ? " No action is needed." : "");
 }
 
 /// How a running resource is doing: one that was restarted after failures is not simply healthy.
 std::string running_text(const ItemStatus& item) {
   const auto count = item.fail_counts.find(item.nodes.front());
   if (count == item.fail_counts.end()) return "as it should";
-  return fmt::format("but has failed there (fail count {})", count_text(count->second));
+  return formatted("but has failed there (fail count {})", count_text(count->second));
 }
 
 std::string failure_lines(const ClusterView& view, const std::string& id, NodeId node, std::size_t indent) {
@@ -134,20 +133,19 @@ std::string verdict_lines(const ClusterView& view, const std::string& id, NodeId
   const std::string name = view.effective.node_name(node);
   const std::string failures = failure_lines(view, id, node, name.size() + 6);
   if (verdict.allowed) {
-    return fmt::format("  {}: possible, score {}\n", name, verdict.score.text()) + failures;
+    return formatted("  {}: possible, score {}\n", name, verdict.score.text()) + failures;
   }
   for (const auto& why : verdict.why) {
-    text += text.empty()
-                ? fmt::format("  {}: no - {}\n", name, escape_line(why.text, sentence_length))
-                : fmt::format("  {:>{}}    also: {}\n", "", name.size(), escape_line(why.text, sentence_length));
+    text += text.empty() ? formatted("  {}: no - {}\n", name, escape_line(why.text, sentence_length))
+                         : formatted("  {:>{}}    also: {}\n", "", name.size(), escape_line(why.text, sentence_length));
   }
-  if (verdict.why.empty()) text = fmt::format("  {}: no\n", name);
+  if (verdict.why.empty()) text = formatted("  {}: no\n", name);
   text += failures;
   const std::vector<std::string> advice = missing_node_advice(view, node);
-  for (const auto& line : advice) text += fmt::format("  {:>{}}    {}\n", "", name.size(), line);
+  for (const auto& line : advice) text += formatted("  {:>{}}    {}\n", "", name.size(), line);
   if (!advice.empty() || is_being_fenced(view, node)) return text;
   for (const auto& fix : verdict.fix)
-    text += fmt::format("  {:>{}}    to resolve: {}\n", "", name.size(), escape_line(fix, 300));
+    text += formatted("  {:>{}}    to resolve: {}\n", "", name.size(), escape_line(fix, 300));
   return text;
 }
 
@@ -163,8 +161,8 @@ NodeVerdict verdict_in_group(const ClusterView& view, const Plan& plan, const Ob
     if (there == placed->second.verdicts.end() || there->second.allowed || placed->second.includes(node)) continue;
     NodeVerdict earlier = there->second;
     for (Why& why : earlier.why)
-      why.text = fmt::format("{}, which {} before it, cannot: {}", member, is_ordered(*group) ? "starts" : "is listed",
-                             why.text);
+      why.text = formatted("{}, which {} before it, cannot: {}", member, is_ordered(*group) ? "starts" : "is listed",
+                           why.text);
     return earlier;
   }
   return own;
@@ -174,16 +172,16 @@ std::string steps_text(const ClusterView& view, const Plan& plan, const std::str
   std::string text;
   for (const auto& op : plan.operations) {
     if (op.resource != id || op.action == Action::monitor) continue;
-    text += fmt::format("  next: {} on {}", to_string(op.action), view.effective.node_name(op.node));
+    text += formatted("  next: {} on {}", to_string(op.action), view.effective.node_name(op.node));
     const ResourceOnNode* on = view.state.find(id, op.node);
     if (op.ready && op.action == Action::start && on != nullptr && is_crash_looping(*on)) {
-      text += fmt::format(", {} after its last failure: it keeps failing right after its start",
-                          format_duration(restart_delay(*on)));
+      text += formatted(", {} after its last failure: it keeps failing right after its start",
+                        format_duration(restart_delay(*on)));
     } else if (op.ready) {
       text += " now";
     } else {
       for (const auto& wait : op.waits_for) {
-        text += fmt::format("{} {}", &wait == &op.waits_for.front() ? ", waits:" : ";", escape_line(wait.text, 300));
+        text += formatted("{} {}", &wait == &op.waits_for.front() ? ", waits:" : ";", escape_line(wait.text, 300));
       }
     }
     text += "\n";
@@ -196,11 +194,10 @@ std::string pending_text(const ClusterView& view, const std::string& id) {
   for (const auto& node : view.effective.nodes) {
     const ResourceOnNode* on = view.state.find(id, node.id);
     if (on == nullptr || !on->pending || on->pending->action == Action::monitor) continue;
-    text += fmt::format("  in progress: {} on {}{}\n", to_string(on->pending->action), node.name,
-                        on->pending->why.empty() ? "" : ": " + escape_line(on->pending->why, 300));
+    text += formatted("  in progress: {} on {}{}\n", to_string(on->pending->action), node.name,
+                      on->pending->why.empty() ? "" : ": " + escape_line(on->pending->why, 300));
   }
-  for (const SlowStop& stop : slow_stops(view, id))
-    text += fmt::format("  the stop on {} {}\n", stop.node, stop.outlook);
+  for (const SlowStop& stop : slow_stops(view, id)) text += formatted("  the stop on {} {}\n", stop.node, stop.outlook);
   return text;
 }
 
@@ -213,10 +210,10 @@ Explanation why_role(const ClusterView& view, const ObjectId& id, const Placemen
   Explanation out;
   out.as_wanted =
       promoted.empty() ? is_unwanted : std::ranges::all_of(promoted, [&](NodeId node) { return role.includes(node); });
-  out.text = promoted.empty() ? fmt::format("No instance of {} is promoted.\n", id)
-                              : fmt::format("{} is promoted on {}{}.\n", id, join(names, " and "),
-                                            out.as_wanted ? "" : ", but should not stay so");
-  if (role.node || is_unwanted) out.text += fmt::format("  {}\n", escape_line(role.why.text, sentence_length));
+  out.text = promoted.empty() ? formatted("No instance of {} is promoted.\n", id)
+                              : formatted("{} is promoted on {}{}.\n", id, join(names, " and "),
+                                          out.as_wanted ? "" : ", but should not stay so");
+  if (role.node || is_unwanted) out.text += formatted("  {}\n", escape_line(role.why.text, sentence_length));
   if (const auto moved = view.state.resources.find(id);
       role.node && moved != view.state.resources.end() && holds_moved_role(moved->second, *role.node))
     out.text += "  it was moved there, so its agent's score counts as at least that of the other node\n";
@@ -235,19 +232,19 @@ Explanation why_cloned(const ClusterView& view, const Plan& plan, const Primitiv
     const bool is_right = placed.includes(node.id) ? item.active() : item.role == RunState::stopped;
     const char* verdict = is_right ? "" : placed.includes(node.id) ? ", it should run" : ", but should not stay there";
     out.as_wanted = out.as_wanted && is_right;
-    out.text += fmt::format("{} is {} on {}{}.\n", item.id, lower_role(item), node.name, verdict);
+    out.text += formatted("{} is {} on {}{}.\n", item.id, lower_role(item), node.name, verdict);
     if (const NodeVerdict& there = placed.verdicts.at(node.id); !there.allowed) {
       out.text += verdict_lines(view, item.id, node.id, there);
     } else if (!placed.includes(node.id)) {
       const auto own = placed.instances.find(node.id);
-      out.text += fmt::format(
+      out.text += formatted(
           "  {}\n", escape_line((own != placed.instances.end() ? own->second : placed.why).text, sentence_length));
     }
     if (placed.verdicts.at(node.id).allowed) out.text += failure_lines(view, item.id, node.id, 2);
   }
   out.text += blocked_text(plan, primitive.id);
   if (const std::string manage = command_to_manage(view, primitive.id); !manage.empty())
-    out.text += fmt::format("  not all of its instances are managed\n  to resolve: {}\n", manage);
+    out.text += formatted("  not all of its instances are managed\n  to resolve: {}\n", manage);
   if (const auto role = plan.promotion.find(primitive.id); role != plan.promotion.end()) {
     const Explanation promotion = why_role(view, primitive.id, role->second);
     out.as_wanted = out.as_wanted && promotion.as_wanted;
@@ -270,20 +267,20 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
     const std::string why = item.disabled   ? "it is disabled"
                             : !item.managed ? "it is not managed"
                                             : "stop-all-resources is set";
-    out.text = fmt::format("{}{}: {}.\n", name, member, why);
+    out.text = formatted("{}{}: {}.\n", name, member, why);
     if (!stopped) out.text += pending_text(view, item.id) + steps_text(view, plan, item.id);
     if (item.disabled) {
       const Group* group = view.effective.group_of(item.id);
       const bool by_group = group != nullptr && is_disabled(*group);
-      out.text += fmt::format("  to resolve: duet resource enable {}\n", by_group ? group->id : item.id);
+      out.text += formatted("  to resolve: duet resource enable {}\n", by_group ? group->id : item.id);
     } else if (!item.managed) {
       out.text += placed == plan.placement.end()
                       ? ""
-                      : fmt::format("  {}\n", escape_line(placed->second.why.text, sentence_length));
+                      : formatted("  {}\n", escape_line(placed->second.why.text, sentence_length));
     }
     if (!item.disabled) {
-      out.text += fmt::format("  to resolve: {}\n", item.managed ? "duet property unset stop-all-resources"
-                                                                 : command_to_manage(view, item.id));
+      out.text += formatted("  to resolve: {}\n",
+                            item.managed ? "duet property unset stop-all-resources" : command_to_manage(view, item.id));
     }
     return out;
   }
@@ -296,12 +293,12 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
         faults, [&](const Finding& one) { return one.code == Code::resource_not_answering && one.subject == item.id; });
     out.as_wanted = right && mute == faults.end();
     if (mute != faults.end()) {
-      out.text = fmt::format("{}{}, but {}.\n  to resolve: {}\n", name, member, mute->text, mute->fix);
+      out.text = formatted("{}{}, but {}.\n  to resolve: {}\n", name, member, mute->text, mute->fix);
     } else {
-      out.text = fmt::format("{}{}, {}.\n", name, member, right ? running_text(item) : "but should not stay there");
+      out.text = formatted("{}{}, {}.\n", name, member, right ? running_text(item) : "but should not stay there");
     }
     if (placed != plan.placement.end())
-      out.text += fmt::format("  {}\n", escape_line(placed->second.why.text, sentence_length));
+      out.text += formatted("  {}\n", escape_line(placed->second.why.text, sentence_length));
     if (const auto known = view.state.resources.find(item.id);
         known != view.state.resources.end() && known->second.is_taken_over())
       out.text += "  it was started without fencing, so the other node may run it too\n";
@@ -314,17 +311,17 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
     }
     return out;
   }
-  out.text = fmt::format("{}, it should run{}.\n", name, member);
+  out.text = formatted("{}, it should run{}.\n", name, member);
   out.text += blocked_text(plan, item.id);
   const std::string lost = lost_node_clause(view);
-  if (!lost.empty()) out.text += fmt::format("  {}\n", lost);
+  if (!lost.empty()) out.text += formatted("  {}\n", lost);
   if (placed != plan.placement.end()) {
     // With nowhere to go the reason only sums up what the nodes say.
     const bool somewhere =
         placed->second.node || placed->second.verdicts.empty() ||
         std::ranges::any_of(placed->second.verdicts, [](const auto& one) { return one.second.allowed; });
     if (somewhere && !placed->second.why.text.empty()) {
-      out.text += fmt::format("  {}\n", escape_line(placed->second.why.text, sentence_length));
+      out.text += formatted("  {}\n", escape_line(placed->second.why.text, sentence_length));
     }
     for (const auto& [node, verdict] : placed->second.verdicts) {
       out.text += verdict_lines(view, item.id, node, verdict_in_group(view, plan, item.id, node, verdict));
@@ -358,7 +355,7 @@ Explanation why_members(const ClusterView& view, const Plan& plan, const std::st
     const Primitive* primitive = view.effective.primitive(member);
     if (primitive == nullptr) continue;
     if (waiting) {  // its reasons would only repeat those of the member that it waits for
-      out.text += fmt::format("{} waits for the members before it.\n", member) + pending_text(view, member);
+      out.text += formatted("{} waits for the members before it.\n", member) + pending_text(view, member);
       continue;
     }
     const Explanation one = why_primitive(view, plan, *primitive);
@@ -383,13 +380,13 @@ Explanation why_not_there(const ClusterView& view, const Plan& plan, const std::
   Explanation out;
   const auto placed = plan.placement.find(first);
   if (placed == plan.placement.end()) {
-    out.text = fmt::format("Nothing is decided about {} yet.\n", id);
+    out.text = formatted("Nothing is decided about {} yet.\n", id);
     return out;
   }
   if (placed->second.includes(node)) {
     const auto own = placed->second.instances.find(node);
     out.as_wanted = true;
-    out.text = fmt::format(
+    out.text = formatted(
         "{} should be on {}: {}\n", id, name,
         escape_line((own != placed->second.instances.end() ? own->second : placed->second.why).text, sentence_length));
     out.text += failure_lines(view, first, node, 2);
@@ -402,9 +399,9 @@ Explanation why_not_there(const ClusterView& view, const Plan& plan, const std::
   const NodeVerdict there = verdict_in_group(view, plan, first, node, verdict->second);
   out.text = verdict_lines(view, first, node, there);
   if (there.allowed && placed->second.node) {
-    out.text += fmt::format("  {} is better: {}\n  to move it once: duet resource move {} {}\n",
-                            view.effective.node_name(*placed->second.node),
-                            escape_line(placed->second.why.text, sentence_length), id, name);
+    out.text += formatted("  {} is better: {}\n  to move it once: duet resource move {} {}\n",
+                          view.effective.node_name(*placed->second.node),
+                          escape_line(placed->second.why.text, sentence_length), id, name);
   }
   return out;
 }
@@ -418,7 +415,7 @@ Explanation quoting_once(const ClusterView& view, Explanation out) {
 
 Explanation why_resource(const ClusterView& view, const Plan& plan, const std::string& id) {
   Explanation out = why_members(view, plan, id);
-  if (const std::string retry = next_retry(view, id); !retry.empty()) out.text += fmt::format("Next {}.\n", retry);
+  if (const std::string retry = next_retry(view, id); !retry.empty()) out.text += formatted("Next {}.\n", retry);
   return quoting_once(view, std::move(out));
 }
 
@@ -432,38 +429,38 @@ Explanation why_node(const ClusterView& view, NodeId node) {
   if (config == nullptr) return out;
   const NodeStatus status = node_status(view, *config);
   out.as_wanted = status.state == NodeCondition::online && !status.leaving && status.is_fit();
-  out.text = fmt::format("Node {} is {}.\n", status.name, to_string(status.state));
+  out.text = formatted("Node {} is {}.\n", status.name, to_string(status.state));
   if (const Finding* own = node == view.self ? cut_off(view) : nullptr) {
     out.as_wanted = false;
-    out.text += fmt::format("  {}\n  to resolve: {}\n", own->text, own->fix);
+    out.text += formatted("  {}\n  to resolve: {}\n", own->text, own->fix);
   }
   // A clean leave is told below, with what it left running.
   if (!status.why.empty() && status.why != left_cleanly_text)
-    out.text += fmt::format("  {}\n", escape_line(status.why, 400));
+    out.text += formatted("  {}\n", escape_line(status.why, 400));
   for (const Impairment& one : status.fitness.impairments) {
-    out.text += fmt::format("  {}\n", escape_line(impairment_text(status.name, one), 400));
+    out.text += formatted("  {}\n", escape_line(impairment_text(status.name, one), 400));
   }
   for (const ServiceNote& fault : status.fitness.readiness.value_or(Readiness{}).faults) {
-    out.text += fmt::format("  {}\n", escape_line(judge_fault(view.effective, view.state, node, fault).text, 400));
+    out.text += formatted("  {}\n", escape_line(judge_fault(view.effective, view.state, node, fault).text, 400));
   }
   for (const ServiceNote& test : status.fitness.readiness.value_or(Readiness{}).tests) {
-    if (!test.text.empty()) out.text += fmt::format("  {}\n", escape_line(verdict_text(test), 400));
+    if (!test.text.empty()) out.text += formatted("  {}\n", escape_line(verdict_text(test), 400));
   }
   const auto state = view.state.nodes.find(node);
   if (state != view.state.nodes.end() && state->second.evidence) {
     const Evidence& evidence = *state->second.evidence;
-    out.text += fmt::format("  considered down: {}{}\n", evidence_text(evidence.kind),
-                            evidence.detail.empty() ? "" : ": " + escape_line(evidence.detail, 200));
+    out.text += formatted("  considered down: {}{}\n", evidence_text(evidence.kind),
+                          evidence.detail.empty() ? "" : ": " + escape_line(evidence.detail, 200));
   }
   if (status.unclean) {
-    out.text += fmt::format("  {} {}\n", status.name, fencing_clause(view, node));
+    out.text += formatted("  {} {}\n", status.name, fencing_clause(view, node));
     out.text += "  Its resources are not started elsewhere until it is confirmed to be off.\n";
     if (has_stateless_marks(view.effective))
       out.text += "  Only stateless services (requires=nothing) may start before that, if their addresses are free.\n";
   }
   if (status.unclean && is_being_fenced(view, node) && cut_off(view) == nullptr) {
     const std::string doubt = doubt_about_fencing(view, node);
-    out.text += fmt::format("  {}\n", doubt.empty() ? "No action is needed." : doubt);
+    out.text += formatted("  {}\n", doubt.empty() ? "No action is needed." : doubt);
   }
   if (view.fencing.empty() && !view.state.node(node).evidence &&
       std::ranges::any_of(view.warnings, [&](const Finding& one) {
@@ -471,7 +468,7 @@ Explanation why_node(const ClusterView& view, NodeId node) {
       })) {
     out.text += "  An administrator has cancelled its fencing (stonith cancel), so no further attempt is made.\n";
   }
-  for (const std::string& line : missing_node_advice(view, node)) out.text += fmt::format("  {}\n", line);
+  for (const std::string& line : missing_node_advice(view, node)) out.text += formatted("  {}\n", line);
   for (const auto& event : view.state.fencing) {
     if (event.target != node) continue;
     FenceLine line;
@@ -480,8 +477,8 @@ Explanation why_node(const ClusterView& view, NodeId node) {
     line.by = view.effective.node_name(event.by);
     out.text += "  " + fence_event_text(line, false) + "\n";
   }
-  if (status.standby) out.text += fmt::format("  end standby: duet node unstandby {}\n", status.name);
-  if (status.maintenance) out.text += fmt::format("  end maintenance: duet node unmaintenance {}\n", status.name);
+  if (status.standby) out.text += formatted("  end standby: duet node unstandby {}\n", status.name);
+  if (status.maintenance) out.text += formatted("  end maintenance: duet node unmaintenance {}\n", status.name);
   if (node == view.self && !view.quorate && view.waiting_for_all) {
     out.text += "  it waits until both nodes have been seen once (wait_for_all)\n";
   }
@@ -494,27 +491,27 @@ Explanation why_device(const ClusterView& view, const std::string& id) {
   if (device == nullptr) return out;
   const ItemStatus item = device_status(view, *device);
   out.as_wanted = item.role == RunState::started || item.disabled;
-  out.text = fmt::format("Fence device {}: {}\n", id, item_state_text(item, false));
-  if (!item.reason.empty()) out.text += fmt::format("  {}\n", escape_line(item.reason, 400));
+  out.text = formatted("Fence device {}: {}\n", id, item_state_text(item, false));
+  if (!item.reason.empty()) out.text += formatted("  {}\n", escape_line(item.reason, 400));
   for (const auto& node : view.effective.nodes) {
     const char* const covered = item.failed ? "covered once the device works" : "covered";
-    out.text += fmt::format("  {}: {}\n", node.name, device_covers(*device, node) ? covered : "not covered");
+    out.text += formatted("  {}: {}\n", node.name, device_covers(*device, node) ? covered : "not covered");
   }
   if (item.failed) {
     out.text += "  repair the device or the way to it; Duet tries again by itself\n";
     out.text += "  to see which step fails: duet stonith test\n";
   }
-  if (item.disabled) out.text += fmt::format("  to resolve: duet stonith enable {}\n", id);
+  if (item.disabled) out.text += formatted("  to resolve: duet stonith enable {}\n", id);
   return out;
 }
 
 Explanation why_health_text(const StatusModel& model) {
   Explanation out;
   out.as_wanted = model.reasons.empty();
-  out.text = fmt::format("Health: {}\n", to_string(model.health));
+  out.text = formatted("Health: {}\n", to_string(model.health));
   for (const auto& reason : model.reasons) {
-    out.text += fmt::format("  {}: {}\n", to_string(health_of(reason.severity)), reason.text);
-    if (!reason.fix.empty()) out.text += fmt::format("    next: {}\n", reason.fix);
+    out.text += formatted("  {}: {}\n", to_string(health_of(reason.severity)), reason.text);
+    if (!reason.fix.empty()) out.text += formatted("    next: {}\n", reason.fix);
   }
   out.text = without_repeated_quotes(out.text, model.failed_actions);
   return out;

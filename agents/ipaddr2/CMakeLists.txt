@@ -8,4 +8,4 @@ duet_program(IPaddr2 DESTINATION lib/ocf/resource.d/duet SOURCES main.cpp DEPEND
 target_link_options(IPaddr2 PRIVATE -Wl,--as-needed -static-libgcc)
 
 duet_program(duet-address-check DESTINATION libexec/duet SOURCES address_check.cpp address_question.cpp
-  DEPENDS net LINKS fmt::fmt)
+  DEPENDS net)

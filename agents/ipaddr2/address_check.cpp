@@ -3,7 +3,6 @@
 // addresses of this node, and announces the marked ones for which none does. It is a separate program, so that no root
 // daemon reads from the network.
 // duet-address-check --ask [ADDRESS NIC]...: prints whether a machine answers for each address that this node lacks.
-#include <fmt/core.h>
 #include <grp.h>
 #include <linux/capability.h>
 #include <pwd.h>
@@ -13,9 +12,11 @@
 #include <unistd.h>
 
 #include <array>
+#include <cstdio>
 #include <span>
 
 #include "agents/ipaddr2/address_question.hpp"
+#include "core/base/format.hpp"
 #include "platform/net/rivals.hpp"
 
 namespace {
@@ -32,7 +33,7 @@ bool keep_only_raw_sockets() {
 }
 
 int give_up(const std::string& why, int code) {
-  fmt::print(stderr, "duet-address-check: {}\n", why);
+  std::fputs(duet::formatted("duet-address-check: {}\n", why).c_str(), stderr);
   return code;
 }
 
@@ -43,7 +44,8 @@ int ask(std::span<char*> words) {
   if (!keep_only_raw_sockets()) return give_up("it must be started as root", EX_NOPERM);
   const auto network = duet::net::read_network();
   if (!network) return give_up(network.error().what, EX_OSERR);
-  for (const std::string& line : duet::ipaddr2::answer_lines(*network, questions)) fmt::print("{}\n", line);
+  for (const std::string& line : duet::ipaddr2::answer_lines(*network, questions))
+    std::fputs(duet::formatted("{}\n", line).c_str(), stdout);
   return 0;
 }
 
@@ -67,7 +69,10 @@ int main(int argc, char** argv) {
   if (!network) return give_up(network.error().what, EX_OSERR);
   Neighbourhood neighbours;
   for (const Rival& rival : find_rivals(neighbours, *network, addresses)) {
-    fmt::print("{} is also in use by {} on {}\n", rival.address.to_string(), to_string(rival.mac), rival.link);
+    std::fputs(
+        duet::formatted("{} is also in use by {} on {}\n", rival.address.to_string(), to_string(rival.mac), rival.link)
+            .c_str(),
+        stdout);
     to_announce.erase(rival.address);
   }
   // Read again, because an address may have moved during the question.

@@ -2,8 +2,7 @@
 // See address_question.hpp.
 #include "agents/ipaddr2/address_question.hpp"
 
-#include <fmt/core.h>
-
+#include "core/base/format.hpp"
 #include "platform/net/neighbourhood.hpp"
 
 namespace duet::ipaddr2 {
@@ -22,7 +21,7 @@ Result<net::LinkAddress> place_of_question(const net::Network& network, const Ad
 }
 
 std::string unsent_line(const AddressQuestion& question, const Error& error) {
-  return fmt::format("unsent cannot ask for {}: {}", question.address, error.what);
+  return formatted("unsent cannot ask for {}: {}", question.address, error.what);
 }
 
 }  // namespace
@@ -46,8 +45,8 @@ std::vector<std::string> answer_lines(const net::Network& network, const std::ve
     if (!answers[i]) {
       lines[line_of[i]] = unsent_line(question, answers[i].error());
     } else if (!answers[i]->empty()) {
-      lines[line_of[i]] = fmt::format("answered {} is in use by {} on {}", question.address,
-                                      net::to_string(*answers[i]->begin()), asked[i].link.name);
+      lines[line_of[i]] = formatted("answered {} is in use by {} on {}", question.address,
+                                    net::to_string(*answers[i]->begin()), asked[i].link.name);
     }
   }
   return lines;

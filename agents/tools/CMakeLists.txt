@@ -2,8 +2,7 @@
 # agents/tools: the programs that OCF agents, DRBD and DLM call, and the agent for DLM.
 duet_library(tools LAYER 6
   SOURCES attribute_tools.cpp dlm_tools.cpp drbd_handlers.cpp query_tools.cpp tool.cpp
-  DEPENDS agentapi base model message process
-  LINKS fmt::fmt)
+  DEPENDS agentapi base model message process)
 duet_program(duet-agent-tool DESTINATION libexec/duet/tools SOURCES main.cpp
              DEPENDS tools agentapi codec clock ipc process LINKS ${DUET_CRYPTO_ARCHIVE})
 # Agents call it several times in each operation, so it loads no library that it does not use.

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // crm_attribute, crm_master and attrd_updater.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "agents/tools/tool.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/model/agent_calls.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/node_health.hpp"
@@ -31,7 +31,7 @@ const AttributeState* known_attribute(const ClusterView& view, const AttributeKe
 /// Refuses names that are configuration settings or requests. Written as an agent's attribute, they have no effect.
 Result<void> check_writable(const AttributeKey& key) {
   const auto refuse = [&](std::string fix) {
-    return fail(Errc::refused, fmt::format("{} cannot be set with this program", key.name), {}, std::move(fix));
+    return fail(Errc::refused, formatted("{} cannot be set with this program", key.name), {}, std::move(fix));
   };
   if (key.kind == AttributeKind::cluster) {
     const auto is_it = [&](const PropertyInfo& property) {
@@ -57,8 +57,7 @@ Result<AttributeKind> kind_of(const GivenOptions& given, bool is_score, bool is_
   if (place == "reboot" || place == "status") return AttributeKind::transient;
   if (place == "forever" || place == "nodes") return AttributeKind::permanent;
   if (place == "crm_config" && !is_score) return AttributeKind::cluster;
-  if (!place.empty())
-    return fail(Errc::invalid_argument, fmt::format("'{}' is not a supported lifetime or type", place));
+  if (!place.empty()) return fail(Errc::invalid_argument, formatted("'{}' is not a supported lifetime or type", place));
   if (is_score && !is_crm_master) return AttributeKind::transient;
   return is_score || given.contains('N') || given.contains('z') ? AttributeKind::permanent : AttributeKind::cluster;
 }
@@ -74,11 +73,11 @@ Reply query_attribute(const ClusterView& view, const AttributeKey& key, const Gi
   if (!value && key.kind == AttributeKind::cluster && key.name == "cluster-name") value = view.effective.name;
   if (!value && given.contains('d')) value = given.at('d');
   const bool quiet = given.contains('q') || given.contains('Q');
-  if (!value) return {exit_not_found, {}, quiet ? "" : fmt::format("{} is not set", key.name)};
+  if (!value) return {exit_not_found, {}, quiet ? "" : formatted("{} is not set", key.name)};
   const char* scope = key.kind == AttributeKind::transient   ? "status"
                       : key.kind == AttributeKind::permanent ? "nodes"
                                                              : "crm_config";
-  return {0, quiet ? *value + '\n' : fmt::format("scope={}  name={} value={}\n", scope, key.name, *value)};
+  return {0, quiet ? *value + '\n' : formatted("scope={}  name={} value={}\n", scope, key.name, *value)};
 }
 
 Reply query_updater(const ClusterView& view, const std::string& name, const Node* only) {
@@ -92,9 +91,9 @@ Reply query_updater(const ClusterView& view, const std::string& name, const Node
       if (written != nullptr && written->newest.value) value = *written->newest.value;
     }
     if (only == nullptr || only == &node)
-      reply.out += fmt::format("name=\"{}\" host=\"{}\" value=\"{}\"\n", name, node.name, value);
+      reply.out += formatted("name=\"{}\" host=\"{}\" value=\"{}\"\n", name, node.name, value);
   }
-  return is_used ? reply : Reply{exit_not_configured, {}, fmt::format("{} has never been set", name)};
+  return is_used ? reply : Reply{exit_not_configured, {}, formatted("{} has never been set", name)};
 }
 
 }  // namespace

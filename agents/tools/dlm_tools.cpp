@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Two programs for dlm_controld, the daemon of the kernel's lock manager (docs/adr/0051-dlm.md). The OCF resource
 // agent controld starts, stops and monitors the daemon. The daemon runs dlm_stonith to have a lost node fenced.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <limits>
@@ -10,6 +9,7 @@
 #include "agents/tools/tool.hpp"
 #include "core/agentapi/dlm_settings.hpp"
 #include "core/agentapi/ocf_call.hpp"
+#include "core/base/format.hpp"
 #include "core/model/dlm.hpp"
 #include "platform/process/dlm_daemon.hpp"
 #include "platform/process/read_file.hpp"
@@ -22,7 +22,7 @@ constexpr unsigned any_number = std::numeric_limits<unsigned>::max();
 constexpr int program_not_found = 127;
 
 Reply run_dlm_program(Cluster& cluster, std::vector<std::string> words) {
-  const std::string path = fmt::format("PATH={}:/usr/sbin:/usr/bin:/sbin:/bin", default_tool_directory);
+  const std::string path = formatted("PATH={}:/usr/sbin:/usr/bin:/sbin:/bin", default_tool_directory);
   words.insert(words.begin(), {"env", "-i", path});
   return cluster.execute("/usr/bin/env", std::move(words));
 }
@@ -34,7 +34,7 @@ bool is_in_a_lockspace(Cluster& cluster, NodeId node) {
   for (std::string line; std::getline(lines, line);) {
     if (line.starts_with("name") && is_member) break;
     if (line.starts_with("members") || line.starts_with("new members"))
-      is_member = (line + " ").contains(fmt::format(" {} ", node.get()));
+      is_member = (line + " ").contains(formatted(" {} ", node.get()));
   }
   return is_member;
 }
@@ -107,7 +107,7 @@ class DlmAgent {
       if (cluster_.now() >= deadline_) {
         return ocf_fail(OcfExit::generic, daemon.lockspace.empty()
                                               ? "dlm_controld does not end"
-                                              : fmt::format("the lockspace {} is still in use", daemon.lockspace));
+                                              : formatted("the lockspace {} is still in use", daemon.lockspace));
       }
       if (daemon.lockspace.empty()) run({"kill", "-TERM", daemon.pid});
     }
@@ -118,9 +118,9 @@ class DlmAgent {
   static bool is_to_be_replaced(const DlmDaemon& daemon) { return !daemon.started_by_duet && daemon.lockspace.empty(); }
 
   static OcfResult<void> abandoned(const DlmDaemon& daemon) {
-    return ocf_fail(OcfExit::generic, fmt::format("dlm_controld has ended and left the lockspace {} in the kernel; "
-                                                  "only a reboot of this node clears that",
-                                                  daemon.lockspace));
+    return ocf_fail(OcfExit::generic, formatted("dlm_controld has ended and left the lockspace {} in the kernel; "
+                                                "only a reboot of this node clears that",
+                                                daemon.lockspace));
   }
 
   /// Returns why the start must still wait. The wait replaces DLM's startup fencing: a dlm_controld that has not met
@@ -129,11 +129,11 @@ class DlmAgent {
     const auto view = cluster_.view();
     if (!view) return failed(view.error()).error;
     const std::string status = "\n" + run({"dlm_tool", "status"}).out;
-    const auto is_member = [&](NodeId id) { return status.contains(fmt::format("\nnode {} M ", id.get())); };
+    const auto is_member = [&](NodeId id) { return status.contains(formatted("\nnode {} M ", id.get())); };
     if (!is_member(view->self)) return "dlm_controld has not started; see journalctl -t dlm_controld";
     for (const Node& node : view->effective.nodes) {
       if (!is_member(node.id) && boot_with_dlm(view->effective, view->state, node.id))
-        return fmt::format("{} may hold locks, but its dlm_controld does not answer", node.name);
+        return formatted("{} may hold locks, but its dlm_controld does not answer", node.name);
     }
     return {};
   }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // DRBD's fence-peer and after-resync-target handlers. While the copies differ, they keep the node with the old data
 // from being promoted.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "agents/tools/tool.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/node_attributes.hpp"
 
 namespace duet::tools {
@@ -25,7 +25,7 @@ Result<AttributeKey> lock_of(const ClusterView& view, const Call& call) {
     if (name == primitive.parameters.end() || name->second != call.drbd_resource) continue;
     return AttributeKey{AttributeKind::cluster, {}, promotion_lock_name(primitive.id)};
   }
-  return fail(Errc::refused, fmt::format("no resource has drbd_resource='{}'", escape_line(call.drbd_resource, 80)));
+  return fail(Errc::refused, formatted("no resource has drbd_resource='{}'", escape_line(call.drbd_resource, 80)));
 }
 
 Reply refused(const Error& error) {
@@ -60,7 +60,7 @@ Reply fence_peer(const Call& call, Cluster& cluster) {
     const std::string* holder = attribute_in_force(view->state, *lock);
     if (holder != nullptr && *holder != view->node_name) {
       return {
-          exit_error, {}, fmt::format("the data here is outdated: only {} may be promoted", escape_line(*holder, 80))};
+          exit_error, {}, formatted("the data here is outdated: only {} may be promoted", escape_line(*holder, 80))};
     }
     const auto peer_has_it = cluster.write({*lock, view->node_name});
     if (!peer_has_it) return refused(peer_has_it.error());

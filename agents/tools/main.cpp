@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Connects a tool to this node's duetd, and prints its answer.
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -15,6 +14,7 @@
 
 #include "agents/tools/tool.hpp"
 #include "core/agentapi/dlm_settings.hpp"
+#include "core/base/format.hpp"
 #include "core/codec/ipc_codec.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/ipc/client.hpp"
@@ -82,7 +82,7 @@ class LocalCluster : public tools::Cluster {
                            .children_survive = true});
     if (!ran) return {tools::exit_error, {}, "cannot " + ran.error().what};
     if (ran->end.how == Ending::exited) return {ran->end.number, std::move(ran->output)};
-    return {tools::exit_error, {}, fmt::format("{} {}", path, ending_text(ran->end))};
+    return {tools::exit_error, {}, formatted("{} {}", path, ending_text(ran->end))};
   }
 
   Instant now() override { return boot_now(); }
@@ -163,7 +163,7 @@ int main(int argc, char** argv) {
   }
   LocalCluster cluster;
   const tools::Reply reply = tools::run_tool(call, cluster);
-  std::string error = reply.error.empty() ? "" : fmt::format("{}: {}\n", call.program, reply.error);
+  std::string error = reply.error.empty() ? "" : formatted("{}: {}\n", call.program, reply.error);
   if (!reply.exit_reason.empty()) error = exit_reason_line(call.environment, reply.exit_reason);
   static_cast<void>(std::fputs(error.c_str(), stderr));
   if (std::fputs(reply.out.c_str(), stdout) == EOF || std::fflush(stdout) != 0) return tools::exit_error;

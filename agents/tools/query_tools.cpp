@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // crm_node and crm_resource.
-#include <fmt/core.h>
 
 #include "agents/tools/tool.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/agent_calls.hpp"
 #include "core/model/members.hpp"
 #include "core/model/node_attributes.hpp"
@@ -19,9 +19,9 @@ Reply locate(const ClusterView& view, const std::string& id, bool quiet) {
     const ResourceOnNode* on = view.state.find(primitive, node.id);
     if (on == nullptr || (on->activity != Activity::running && on->activity != Activity::failed)) continue;
     const char* role = on->promotion == Promotion::none ? "" : " Promoted";
-    reply.out += quiet ? node.name + '\n' : fmt::format("resource {} is running on: {}{}\n", id, node.name, role);
+    reply.out += quiet ? node.name + '\n' : formatted("resource {} is running on: {}{}\n", id, node.name, role);
   }
-  if (reply.out.empty() && !quiet) reply.error = fmt::format("resource {} is NOT running", id);
+  if (reply.out.empty() && !quiet) reply.error = formatted("resource {} is NOT running", id);
   return reply;
 }
 
@@ -44,7 +44,7 @@ Reply parameter_of(const ClusterConfig& config, const std::string& id, const std
 /// Utilization that an agent measured is stored as an attribute: a commit could make the monitor wait for fencing.
 Reply utilization_of(Cluster& cluster, const ClusterView& view, const std::string& id, const GivenOptions& given) {
   const char action = given.contains('g') ? 'g' : given.contains('p') ? 'p' : 'd';
-  const AttributeKey key{AttributeKind::cluster, {}, fmt::format("{}{}:{}", utilization_prefix, id, given.at(action))};
+  const AttributeKey key{AttributeKind::cluster, {}, formatted("{}{}:{}", utilization_prefix, id, given.at(action))};
   if (action == 'g') {
     if (const std::string* value = attribute_in_force(view.state, key)) return {0, *value + '\n'};
     return parameter_of(view.effective, id, std::string{utilization_prefix} + given.at(action), true);
@@ -77,14 +77,14 @@ Reply crm_node(const Call& call, Cluster& cluster) {
   const auto view = cluster.view();
   if (!view) return failed(view.error());
   if (given->contains('n')) return {0, view->node_name + '\n'};
-  if (given->contains('i')) return {0, fmt::format("{}\n", view->self.get())};
+  if (given->contains('i')) return {0, formatted("{}\n", view->self.get())};
   if (given->contains('q')) return {0, view->quorate ? "1\n" : "0\n"};
   std::string members;
   std::string list;
   for (const Node& node : view->effective.nodes) {
     const bool is_member = is_in_partition(view->state, view->self, node.id);
     if (is_member) members += node.name + ' ';
-    list += fmt::format("{} {} {}\n", node.id.get(), node.name, is_member ? "member" : "lost");
+    list += formatted("{} {} {}\n", node.id.get(), node.name, is_member ? "member" : "lost");
   }
   return {0, given->contains('p') ? members + '\n' : list};
 }
@@ -111,7 +111,7 @@ Reply crm_resource(const Call& call, Cluster& cluster) {
   if (!view) return failed(view.error());
   const std::string id = given->at('r').substr(0, given->at('r').find(':'));
   if (primitives_of(view->effective, id).empty()) {
-    return {exit_not_found, {}, fmt::format("no such resource: '{}'", escape_line(id, 80))};
+    return {exit_not_found, {}, formatted("no such resource: '{}'", escape_line(id, 80))};
   }
   if (given->contains('W')) return locate(*view, id, given->contains('Q'));
   if (given->contains('B')) return ban(cluster, *view, id, *given);

@@ -2,7 +2,6 @@
 // Looks up a tool by its program name, and implements the helpers that the tools share.
 #include "agents/tools/tool.hpp"
 
-#include <fmt/core.h>
 #include <getopt.h>
 
 #include <algorithm>
@@ -10,6 +9,7 @@
 #include "core/agentapi/dlm_settings.hpp"
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/agent_calls.hpp"
 
 namespace duet::tools {
@@ -17,7 +17,7 @@ namespace duet::tools {
 namespace {
 
 Reply unsupported(const Call& call, std::string_view supported) {
-  return {exit_usage, {}, fmt::format("duet's {} supports only {}", call.program, supported)};
+  return {exit_usage, {}, formatted("duet's {} supports only {}", call.program, supported)};
 }
 
 bool has_argument(const Call& call, std::initializer_list<std::string_view> words) {
@@ -92,9 +92,9 @@ Result<GivenOptions> read_options(const Call& call, const std::vector<ToolOption
     if (letter == '?' || letter == ':') {
       const bool is_short = optopt != 0 && letter == '?';
       const std::string word =
-          is_short ? fmt::format("-{}", static_cast<char>(optopt)) : words.at(static_cast<std::size_t>(optind) - 1);
-      return fail(Errc::invalid_argument, fmt::format("the option '{}' {}", escape_line(word, 80),
-                                                      letter == ':' ? "needs a value" : "is not supported by duet"));
+          is_short ? formatted("-{}", static_cast<char>(optopt)) : words.at(static_cast<std::size_t>(optind) - 1);
+      return fail(Errc::invalid_argument, formatted("the option '{}' {}", escape_line(word, 80),
+                                                    letter == ':' ? "needs a value" : "is not supported by duet"));
     }
     given[letter == 1 ? '\0' : static_cast<char>(letter)] = optarg != nullptr ? optarg : "";
   }
@@ -118,7 +118,7 @@ Result<const Node*> find_node(const ClusterView& view, std::string_view name) {
   for (const Node& node : view.effective.nodes) {
     if (name.empty() || name == "." ? node.id == view.self : ascii_lower(node.name) == ascii_lower(name)) return &node;
   }
-  return fail(Errc::not_found, fmt::format("no such node: '{}'", escape_line(name, 80)));
+  return fail(Errc::not_found, formatted("no such node: '{}'", escape_line(name, 80)));
 }
 
 Reply ask_duet(Cluster& cluster, const std::vector<std::string>& words) {

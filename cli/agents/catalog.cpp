@@ -2,8 +2,6 @@
 // The agents of this node: directories of OCF agents, fence agents in sbin, unit files, init scripts.
 #include "cli/agents/catalog.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <set>
@@ -16,6 +14,7 @@
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/agentapi/ocf_call.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/stop_time.hpp"
 #include "platform/process/agent_file.hpp"
@@ -69,13 +68,13 @@ AgentAction proposal(std::string name, std::string timeout, std::string interval
 }
 
 std::string seconds_text(Duration time) {
-  return fmt::format("{}s", time / 1s);
+  return formatted("{}s", time / 1s);
 }
 
 AgentMetadata unit_metadata(std::string_view type) {
   AgentMetadata metadata;
   metadata.name = std::string{type};
-  metadata.short_description = fmt::format("systemd unit {}", unit_file_name(type));
+  metadata.short_description = formatted("systemd unit {}", unit_file_name(type));
   metadata.actions = {proposal("start", "100s", ""), proposal("stop", seconds_text(proposed_unit_timeout), ""),
                       proposal("status", "100s", ""), proposal("monitor", "100s", "60s")};
   return metadata;
@@ -84,7 +83,7 @@ AgentMetadata unit_metadata(std::string_view type) {
 AgentMetadata script_metadata(std::string_view type) {
   AgentMetadata metadata;
   metadata.name = std::string{type};
-  metadata.short_description = fmt::format("init script {}", type);
+  metadata.short_description = formatted("init script {}", type);
   metadata.actions = {proposal("start", "15s", ""), proposal("stop", seconds_text(proposed_script_timeout), ""),
                       proposal("status", "15s", ""), proposal("monitor", "15s", "15s")};
   return metadata;
@@ -172,7 +171,7 @@ class DirectoryCatalog final : public AgentCatalog {
     if (!output) return std::unexpected(output.error());
     auto parsed = parse_agent_metadata(output->text);
     if (!parsed) {
-      return failure({.what = fmt::format("{}: {}", agent.text(), parsed.error().what),
+      return failure({.what = formatted("{}: {}", agent.text(), parsed.error().what),
                       .fix = "to check the agent, run: " + join(call.command, " ")});
     }
     return metadata_[agent] = std::move(*parsed);
@@ -188,13 +187,13 @@ class DirectoryCatalog final : public AgentCatalog {
     if (output->exit_code == 0) return {};
     std::string why = exit_reason(output->text);
     if (why.empty()) {
-      why = fmt::format("its validate-all action exited with {}: {}", output->exit_code, said(output->text));
+      why = formatted("its validate-all action exited with {}: {}", output->exit_code, said(output->text));
     }
     return failure({.code = Exit::failed,
-                    .what = fmt::format("{}: {} rejects these values", id, agent.text()),
+                    .what = formatted("{}: {} rejects these values", id, agent.text()),
                     .why = std::move(why),
-                    .fix = fmt::format("duet {} describe {}", agent.standard == "ocf" ? "resource" : "stonith",
-                                       agent.standard == "ocf" ? agent.text() : agent.type),
+                    .fix = formatted("duet {} describe {}", agent.standard == "ocf" ? "resource" : "stonith",
+                                     agent.standard == "ocf" ? agent.text() : agent.type),
                     .subject = id});
   }
 
@@ -318,7 +317,7 @@ std::string guess_agent(const AgentRef& agent, const std::string& shown, const s
   if (types.empty()) return did_you_mean(shown, texts(installed, agent.standard));
   if (type.empty()) return {};
   const bool fence = agent.standard == "stonith";
-  return fmt::format("did you mean '{}'?", fence ? type : AgentRef{agent.standard, agent.provider, type}.text());
+  return formatted("did you mean '{}'?", fence ? type : AgentRef{agent.standard, agent.provider, type}.text());
 }
 
 /// E02
@@ -331,8 +330,8 @@ std::unexpected<Failure> not_installed(AgentCatalog& catalog, const AgentRef& ag
   const std::string list = fence ? "duet stonith list" : "duet resource agents " + group;
   return failure({.code = Exit::failed,
                   .id = "E02",
-                  .what = fmt::format("agent {} is not installed on {}", cited(shown), node),
-                  .fix = fmt::format("{}{}list: {}", guess, guess.empty() ? "" : "  ", list)});
+                  .what = formatted("agent {} is not installed on {}", cited(shown), node),
+                  .fix = formatted("{}{}list: {}", guess, guess.empty() ? "" : "  ", list)});
 }
 
 }  // namespace
@@ -354,8 +353,8 @@ Outcome<ResolvedAgent> resolve_agent(AgentCatalog& catalog, std::string_view typ
     auto agent = AgentRef::parse(typed);
     if (!agent) return std::unexpected(to_failure(agent.error()));
     if (agent->standard == "stonith") {
-      return usage_failure(fmt::format("{} is a fence agent", cited(typed)),
-                           fmt::format("duet stonith create ID {}", agent->type));
+      return usage_failure(formatted("{} is a fence agent", cited(typed)),
+                           formatted("duet stonith create ID {}", agent->type));
     }
     if (!catalog.installed(*agent)) return not_installed(catalog, *agent, node);
     return ResolvedAgent{*agent, false};
@@ -385,7 +384,7 @@ Outcome<ResolvedAgent> resolve_agent(AgentCatalog& catalog, std::string_view typ
   std::vector<std::string> names;
   for (const auto& agent : found) names.push_back(agent.text());
   return failure({.code = Exit::ambiguous,
-                  .what = fmt::format("{} matches several agents: {}", cited(typed), join(names, ", ")),
+                  .what = formatted("{} matches several agents: {}", cited(typed), join(names, ", ")),
                   .fix = "give the full name"});
 }
 

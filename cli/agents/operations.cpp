@@ -2,12 +2,11 @@
 // See operations.hpp.
 #include "cli/agents/operations.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -19,7 +18,7 @@ Outcome<void> add_operation(std::vector<Operation>& operations, Operation operat
   });
   if (twice) {
     return usage_failure(
-        fmt::format("{} is given twice with interval {}", operation.action, format_duration(operation.interval)),
+        formatted("{} is given twice with interval {}", operation.action, format_duration(operation.interval)),
         "operations of one action need different intervals");
   }
   operations.push_back(std::move(operation));

@@ -2,11 +2,11 @@
 // See unusable.hpp.
 #include "cli/agents/unusable.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <filesystem>
+
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -40,8 +40,7 @@ Outcome<void> check_usable(const AgentRef& agent) {
   if (found->needed_tool != nullptr &&
       std::filesystem::canonical(found->needed_tool, missing).filename() == "duet-agent-tool")
     return {};
-  return failure(
-      {.what = fmt::format("{} cannot work under duet", agent.text()), .why = found->why, .fix = found->fix});
+  return failure({.what = formatted("{} cannot work under duet", agent.text()), .why = found->why, .fix = found->fix});
 }
 
 }  // namespace duet::cli

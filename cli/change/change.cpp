@@ -3,8 +3,6 @@
 // nothing.
 #include "cli/change/change.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/change/checks/change_review.hpp"
@@ -19,6 +17,7 @@
 #include "cli/words/lookup.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {
@@ -34,11 +33,11 @@ std::optional<Error> action_obstacle(const ClusterView& view, const ClusterActio
   if (const auto* confirm = std::get_if<ConfirmFenced>(&action)) {
     if (view.state.solo || std::ranges::count(view.state.joined(), confirm->target) == 0) return std::nullopt;
     return Error{Errc::refused,
-                 fmt::format("{} is in the cluster and responding, so it is not off", name(confirm->target))};
+                 formatted("{} is in the cluster and responding, so it is not off", name(confirm->target))};
   }
   if (const auto* stop = std::get_if<StopFencing>(&action)) {
     if (std::ranges::count(view.fencing, stop->target, &FencingProgress::target) > 0) return std::nullopt;
-    return Error{Errc::refused, fmt::format("{} is not being fenced", name(stop->target)), {}, "duet status"};
+    return Error{Errc::refused, formatted("{} is not being fenced", name(stop->target)), {}, "duet status"};
   }
   if (std::holds_alternative<GiveUpBranch>(action)) {
     if (view.state.fork) return std::nullopt;
@@ -55,20 +54,20 @@ std::optional<Error> action_obstacle(const ClusterView& view, const ClusterActio
 std::string action_preview(const ClusterView& view, const ClusterAction& action) {
   const auto name = [&](NodeId node) { return view.effective.node_name(node); };
   if (const auto* fence = std::get_if<FenceNode>(&action)) {
-    return fmt::format("Fence {} ({})\n", name(fence->target), to_string(fence->action));
+    return formatted("Fence {} ({})\n", name(fence->target), to_string(fence->action));
   }
   if (const auto* confirm = std::get_if<ConfirmFenced>(&action)) {
-    return fmt::format("{} would be considered off: its resources would be started elsewhere\n", name(confirm->target));
+    return formatted("{} would be considered off: its resources would be started elsewhere\n", name(confirm->target));
   }
   if (const auto* clean = std::get_if<CleanupResource>(&action)) {
-    return fmt::format("Probe {}\n", clean->id.value_or("all resources"));
+    return formatted("Probe {}\n", clean->id.value_or("all resources"));
   }
   if (std::holds_alternative<ClearFenceHistory>(action)) return "The fencing history would be cleared\n";
   if (const auto* stop = std::get_if<StopFencing>(&action)) {
-    return fmt::format("Fencing of {} would be cancelled: its resources would stay blocked\n", name(stop->target));
+    return formatted("Fencing of {} would be cancelled: its resources would stay blocked\n", name(stop->target));
   }
   if (std::holds_alternative<GiveUpBranch>(action)) {
-    return fmt::format("{} would adopt the configuration of the other node\n", view.node_name);
+    return formatted("{} would adopt the configuration of the other node\n", view.node_name);
   }
   return {};
 }
@@ -80,14 +79,14 @@ void print_result(Shell& shell, ChangeResult result) {
 
 void note_delays(Shell& shell, const Outlook& outlook, AdminReply& reply) {
   for (const std::string& delay : outlook.delays) {
-    shell.note(fmt::format("Note: {}\n", delay));
+    shell.note(formatted("Note: {}\n", delay));
     reply.notes.push_back(delay);
   }
 }
 
 void warn_of_trial(Shell& shell, const Unconfirmed& trial, std::string_view what) {
   if (shell.confirm_within) return;
-  shell.warn(fmt::format("commit {} is on trial, and {} goes back with it", trial.since.index, what),
+  shell.warn(formatted("commit {} is on trial, and {} goes back with it", trial.since.index, what),
              "to keep the changes on trial: duet confirm");
 }
 
@@ -102,10 +101,10 @@ void report(Shell& shell, const Invocation& call, const Change& change, const Ad
   const bool commit = std::holds_alternative<std::vector<ConfigEdit>>(change.body) && view &&
                       (*view)->committed.position < reply.position;
   if (commit && shell.err_terminal()) {
-    const std::string undo = shell.confirm_within ? fmt::format("rolled back after {} unless you run: duet confirm",
-                                                                format_duration(*shell.confirm_within))
-                                                  : fmt::format("undo: duet rollback {}", reply.position.index - 1);
-    shell.note(fmt::format("commit {}: {}   ({})\n", reply.position.index, call.typed, undo));
+    const std::string undo = shell.confirm_within ? formatted("rolled back after {} unless you run: duet confirm",
+                                                              format_duration(*shell.confirm_within))
+                                                  : formatted("undo: duet rollback {}", reply.position.index - 1);
+    shell.note(formatted("commit {}: {}   ({})\n", reply.position.index, call.typed, undo));
   }
 }
 
@@ -408,7 +407,7 @@ Outcome<Exit> conclude(Shell& shell, const Invocation& call, const Change& chang
   const auto too_late = [&](Failure why) {
     const ConfigPosition& old = before.committed.position;
     if (std::holds_alternative<std::vector<ConfigEdit>>(change.body) && !reply.error && old < reply.position) {
-      why.detail.push_back(fmt::format("The change stays in force as commit {}.", reply.position.index));
+      why.detail.push_back(formatted("The change stays in force as commit {}.", reply.position.index));
     }
     return failure(std::move(why));
   };
@@ -427,7 +426,7 @@ Outcome<Exit> not_yet(Shell& /*shell*/, const Invocation& call) {
   const std::string_view instead = call.command == nullptr ? std::string_view{} : call.command->see;
   return failure({.code = Exit::usage,
                   .id = "E25",
-                  .what = fmt::format("'{}' is not available in this version yet", call.words),
+                  .what = formatted("'{}' is not available in this version yet", call.words),
                   .fix = instead.empty() ? "duet --help lists the available commands" : std::string{instead}});
 }
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shell completion: the scripts, and the candidates that they ask for. Errors are silent and yield no candidates.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <set>
@@ -15,6 +14,7 @@
 #include "cli/shell/shell.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/model/meta_options.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
@@ -309,7 +309,7 @@ Outcome<Exit> completion(Shell& shell, const Invocation& call) {
     shell.out(script);
     return Exit::ok;
   }
-  return usage_failure(fmt::format("no completion for {}", cited(call.args[0])), "bash or zsh");
+  return usage_failure(formatted("no completion for {}", cited(call.args[0])), "bash or zsh");
 }
 
 Outcome<Exit> complete(Shell& shell, const Invocation& call) {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // help, version, answers for what is not there.
-#include <fmt/core.h>
 
 #include <array>
 
@@ -11,6 +10,7 @@
 #include "cli/grammar/help.hpp"
 #include "cli/render/simple_json.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -37,7 +37,7 @@ Outcome<Exit> help(Shell& shell, const Invocation& call) {
     return Exit::ok;
   }
   return failure(
-      {.code = Exit::usage, .id = "E01", .what = fmt::format("no help for {}", cited(prefix)), .fix = "duet help"});
+      {.code = Exit::usage, .id = "E01", .what = formatted("no help for {}", cited(prefix)), .fix = "duet help"});
 }
 
 Outcome<Exit> version(Shell& shell, const Invocation& call) {
@@ -51,11 +51,11 @@ Outcome<Exit> version(Shell& shell, const Invocation& call) {
   if (shell.machine().as_pcs) {
     // Scripts choose their syntax by this number, and the lines of `property config` are those of that version.
     shell.out("0.10.18\n");
-    if (call.has("full")) shell.out(fmt::format("duet.{} pcmk.cib.roles.promoted-unpromoted\n", DUET_VERSION));
+    if (call.has("full")) shell.out(formatted("duet.{} pcmk.cib.roles.promoted-unpromoted\n", DUET_VERSION));
     return Exit::ok;
   }
-  shell.out(fmt::format("duet {}\n", DUET_VERSION));
-  if (call.has("full")) shell.out(fmt::format("capabilities: {}\n", join(capabilities, " ")));
+  shell.out(formatted("duet {}\n", DUET_VERSION));
+  if (call.has("full")) shell.out(formatted("capabilities: {}\n", join(capabilities, " ")));
   return Exit::ok;
 }
 
@@ -72,7 +72,7 @@ Outcome<Exit> not_yet_command(Shell& shell, const Invocation& call) {
     return failure(
         {.code = Exit::failed,
          .id = "E24",
-         .what = fmt::format("duet does not support {}", what),
+         .what = formatted("duet does not support {}", what),
          .why =
              bundle ? "duet does not build containers around resources" : "duet manages a single cluster of two nodes",
          .fix = bundle ? "use an agent for the container, such as ocf:heartbeat:podman" : "duet help pcs-differences"});

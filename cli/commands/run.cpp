@@ -2,8 +2,6 @@
 // Dispatch. The failure of any command ends here.
 #include "cli/commands/run.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
@@ -20,6 +18,7 @@
 #include "cli/words/arguments.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -35,7 +34,7 @@ Outcome<Format> parse_format(const std::string& text) {
     if (name == text) return format;
   }
   const std::string guess = did_you_mean(text, {"text", "json", "cmd", "xml", "classic"});
-  return usage_failure(fmt::format("no output format {}", cited(text)),
+  return usage_failure(formatted("no output format {}", cited(text)),
                        guess.empty() ? "text, json, cmd, xml, classic" : guess);
 }
 
@@ -116,7 +115,7 @@ Outcome<void> use_file(Shell& shell, const Invocation& call) {
   }
   if (call.has("confirm-within")) return usage_failure("Cannot use '-f' together with '--confirm-within'");
   if (!works_on_file(call)) {
-    return usage_failure(fmt::format("'{}' does not work on a file", call.words),
+    return usage_failure(formatted("'{}' does not work on a file", call.words),
                          "-f is for commands that read or change the configuration");
   }
   const std::string path = *call.value("file");
@@ -139,10 +138,10 @@ Outcome<void> check_format(Shell& shell, const Invocation& call) {
     return shell.format == Format::cmd ? no_commands_of_change() : Outcome<void>{};
   }
   if (shell.format == Format::json && !call.command->json) {
-    return usage_failure(fmt::format("'{}' has no JSON output", call.words), "leave out --output-format");
+    return usage_failure(formatted("'{}' has no JSON output", call.words), "leave out --output-format");
   }
   if (shell.format == Format::cmd && !call.command->cmd) {
-    return usage_failure(fmt::format("'{}' cannot show its output as commands", call.words),
+    return usage_failure(formatted("'{}' cannot show its output as commands", call.words),
                          "text or json; as commands: duet config --output-format=cmd");
   }
   return {};
@@ -163,7 +162,7 @@ Outcome<void> apply_options(Shell& shell, const Invocation& call) {
   if (const auto text = call.value("request-timeout")) {
     const auto seconds = whole_number(*text);
     if (!seconds || *seconds == 0 || *seconds > longest_request) {
-      return usage_failure(fmt::format("--request-timeout {} is not a number of seconds", cited(*text)),
+      return usage_failure(formatted("--request-timeout {} is not a number of seconds", cited(*text)),
                            "--request-timeout=60");
     }
   }
@@ -179,7 +178,7 @@ Outcome<void> apply_options(Shell& shell, const Invocation& call) {
   if (auto limit = wait_limit(call); !limit) return std::unexpected(limit.error());
   if (auto known = need_known_checks(call); !known) return known;
   if (call.has("corosync_conf") && !works_on_corosync_conf(call)) {
-    return usage_failure(fmt::format("'{}' does not work on a corosync.conf", call.words),
+    return usage_failure(formatted("'{}' does not work on a corosync.conf", call.words),
                          "--corosync_conf is for 'cluster config', 'cluster link', 'cluster rename' and 'quorum'");
   }
   if (call.has("file") && !call.has("help") && !asks_for_file(call)) return use_file(shell, call);
@@ -213,7 +212,7 @@ int finish(Shell& shell, const Outcome<Exit>& result) {
   // Ansible's modules tell "nothing to do" from a fault by these words.
   for (const auto& [code, words] : {std::pair{Exit::not_found, "does not exist"}, {Exit::exists, "already exists"}}) {
     if (!shell.machine().as_pcs || failed.code != code || failed.what.find(words) != std::string::npos) continue;
-    failed.what += fmt::format(" (it {})", words);
+    failed.what += formatted(" (it {})", words);
   }
   shell.fail(failed);
   return static_cast<int>(result.error().code);

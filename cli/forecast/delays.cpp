@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Why a change cannot take effect yet, as in maintenance or before a fencing.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "cli/forecast/parts.hpp"
 #include "cli/forecast/standing.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/model/members.hpp"
@@ -65,7 +65,7 @@ void add_delays(const ClusterView& now, const Goal& goal, Outlook& outlook) {
       outlook.delays.push_back(escape_line(what + ": " + why, 400));
   };
   const auto must_wait = [&](const PlannedOp& op) {
-    return fmt::format("the {} of {} on {} has to wait", to_string(op.action), op.resource, config.node_name(op.node));
+    return formatted("the {} of {} on {} has to wait", to_string(op.action), op.resource, config.node_name(op.node));
   };
   for (const PlannedOp& op : steps) tell(op.resource, must_wait(op), maintenance_cause(config, op));
   const Plan& plan = outlook.rest;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What may go wrong in a change that is not expected to leave a service down, and whom else it disturbs.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "cli/forecast/parts.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/join.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"
@@ -106,7 +106,7 @@ class Doubts {
     if (step.action == Action::stop && is_storage(agent_kind(primitive->agent))) {
       for (const ServiceNote& fault : report(step.node).faults) {
         if (fault.resource == step.resource)
-          add(fmt::format("{} would be stopped on {}, but {}", step.resource, name, fault.text));
+          add(formatted("{} would be stopped on {}, but {}", step.resource, name, fault.text));
       }
     }
     const bool arrives = step.action == Action::promote || (step.starts() && !runs_on(step.resource, step.node));
@@ -114,14 +114,14 @@ class Doubts {
     // The health reports a differing file only after two minutes, but a move uses the target's copy immediately.
     for (const FileDigest& file : differing_files(report(nodes[0]), report(nodes[1]))) {
       if (!file.name.empty() && serves_through(after_, step.resource, file.resource))
-        add(fmt::format("the file {} of {} differs between the nodes", file.name, file.resource));
+        add(formatted("the file {} of {} differs between the nodes", file.name, file.resource));
     }
     if (step.fails) return;
     // The new node meets the machine that has taken the address too, even if the agent is not known to mind that.
     for (const NodeId node : nodes) {
       for (const ServiceNote& conflict : now_.state.node(node).fitness.addresses.conflicts) {
         if (conflict.resource == step.resource)
-          add(fmt::format("{} may not start on {}: {}", step.resource, name, conflict.text));
+          add(formatted("{} may not start on {}: {}", step.resource, name, conflict.text));
       }
     }
   }
@@ -148,7 +148,7 @@ class Doubts {
       }
     }
     for (const auto& [kind, ids] : others)
-      add(fmt::format("this would also {} {}", kind.second, join(ids, ", ")), Check::side_effect, kind.first);
+      add(formatted("this would also {} {}", kind.second, join(ids, ", ")), Check::side_effect, kind.first);
   }
 
   const ClusterView& now_;

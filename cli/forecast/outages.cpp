@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The rule of docs/safe-changes.md. A command is to blame for a service that is down at its end, unless that service
 // would also be down if the command did only what it asks for.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "cli/forecast/parts.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"
@@ -164,7 +164,7 @@ bool may_turn_out_well(const ClusterView& now, const Outlook& outlook, const Los
 std::string way_to_a_node(const ClusterView& now, const Plan& plan, const ObjectId& service) {
   for (const ObjectId& id : primitives_of(now.effective, service)) {
     for (const auto& [node, verdict] : plan.placement.at(id).verdicts) {
-      if (!verdict.allowed && !verdict.fix.empty()) return fmt::format("first: {}; or ", verdict.fix.front());
+      if (!verdict.allowed && !verdict.fix.empty()) return formatted("first: {}; or ", verdict.fix.front());
     }
   }
   return {};
@@ -177,12 +177,12 @@ Objection objection_to(const ClusterView& now, const Plan& present, const Outloo
   Failure text{.id = "E20", .what = {}, .subject = service};
   const Step* failed = failure_behind(outlook, loss.id);
   if (failed != nullptr) {
-    text.what = fmt::format("{} would be left down: {}", service, failed->fails->text);
+    text.what = formatted("{} would be left down: {}", service, failed->fails->text);
     text.fix = "repair that first";
   } else if (after.primitive(loss.id) == nullptr) {
-    text.what = fmt::format("{} would be stopped and deleted", service);
+    text.what = formatted("{} would be stopped and deleted", service);
   } else if (loss.is_role) {
-    text.what = fmt::format("{} would not be promoted: {}", service, outlook.rest.promotion.at(loss.id).why.text);
+    text.what = formatted("{} would not be promoted: {}", service, outlook.rest.promotion.at(loss.id).why.text);
   } else {
     // An earlier member that is down too has the cause.
     const std::vector<ObjectId> members = primitives_of(after, outermost(after, loss.id));
@@ -191,8 +191,8 @@ Objection objection_to(const ClusterView& now, const Plan& present, const Outloo
     });
     const bool is_mute = !serving_nodes(outlook.end, first).empty();
     text.what =
-        fmt::format("{} would stop: {}", first,
-                    is_mute ? "its other instance does not answer" : stopped_reason(outlook.end, outlook.rest, first));
+        formatted("{} would stop: {}", first,
+                  is_mute ? "its other instance does not answer" : stopped_reason(outlook.end, outlook.rest, first));
   }
   text.what = escape_line(text.what, 400);
   if (weight == Weight::outage && failed == nullptr) {
@@ -223,8 +223,8 @@ void add_last_devices(const ClusterConfig& before, Asks asks, Outlook& outlook) 
       {Check::last_device,
        weight,
        {.id = "E20",
-        .what = fmt::format("this takes away the last fence device of {}: nothing could be started any more",
-                            join(names, " and ")),
+        .what = formatted("this takes away the last fence device of {}: nothing could be started any more",
+                          join(names, " and ")),
         .fix = "keep a device for each node; quote a host map, or the shell cuts it at the ';'",
         .subject = device},
        device});

@@ -2,14 +2,13 @@
 // See outlook.hpp.
 #include "cli/forecast/outlook.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <iterator>
 
 #include "cli/forecast/parts.hpp"
 #include "core/admin/admin.hpp"
 #include "core/agentapi/ocf_agent.hpp"
+#include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/shared_ports.hpp"
@@ -75,7 +74,7 @@ void add_reported(const ClusterView& now, const Proposal& proposal, Obstacles& o
       for (const Primitive& follower : after.primitives) {
         if (follower.id == mute || !serves_through(after, follower.id, mute)) continue;
         obstacles.try_emplace({follower.id, node},
-                              Obstacle{Check::readiness, fmt::format("{} does not answer on {}", mute, name)});
+                              Obstacle{Check::readiness, formatted("{} does not answer on {}", mute, name)});
       }
     }
   }
@@ -109,7 +108,7 @@ void add_conflicts(const ClusterView& now, const Proposal& proposal, Obstacles& 
       for (const Primitive& one : after.primitives) {
         if (floating_address(one) != address || !starts_only_if_unused(one, *address)) continue;
         for (const Node& node : after.nodes) {
-          const std::string text = fmt::format("{} would not start on {}: {}", one.id, node.name, conflict.text);
+          const std::string text = formatted("{} would not start on {}: {}", one.id, node.name, conflict.text);
           obstacles.try_emplace({one.id, node.id}, Obstacle{Check::readiness, text});
         }
       }

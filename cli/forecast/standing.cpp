@@ -2,11 +2,10 @@
 // See standing.hpp. It asks the policy itself, so it knows when nothing more will happen.
 #include "cli/forecast/standing.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/forecast/outlook.hpp"
+#include "core/base/format.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/clone.hpp"
@@ -124,7 +123,7 @@ Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
   }
   for (const FenceDemand& demand : plan.fences) {
     if (demand.resource != not_yet) continue;
-    why = fmt::format("{}; {} is being fenced", demand.why, view.effective.node_name(demand.target));
+    why = formatted("{}; {} is being fenced", demand.why, view.effective.node_name(demand.target));
   }
   if (const auto block = plan.blocked.find(not_yet); block != plan.blocked.end()) why = block->second.text;
   if (goal.target) {
@@ -140,7 +139,7 @@ Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
     }
   }
   if (goal.named.empty() && !goal.leave.empty())
-    why = fmt::format("{} has not stopped{}{}", not_yet, why.empty() ? "" : ": ", why);
+    why = formatted("{} has not stopped{}{}", not_yet, why.empty() ? "" : ": ", why);
   return {Progress::unreachable, why};
 }
 

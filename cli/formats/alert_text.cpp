@@ -2,8 +2,6 @@
 // See alert_text.hpp.
 #include "cli/formats/alert_text.hpp"
 
-#include <fmt/core.h>
-
 #include <nlohmann/json.hpp>
 #include <set>
 
@@ -11,6 +9,7 @@
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {
@@ -28,7 +27,7 @@ std::string alert_pairs_line(const std::string& start, const Attributes& values)
   if (values.empty()) return {};
   std::string text = start;
   for (const auto& [name, value] : values) {
-    text += fmt::format(" {0}={1}{2}{1}", name, value.contains(' ') ? "\"" : "", escape_line(value));
+    text += formatted(" {0}={1}{2}{1}", name, value.contains(' ') ? "\"" : "", escape_line(value));
   }
   return text + "\n";
 }
@@ -60,12 +59,12 @@ std::string alert_part_words(const Object& object, Secrets secrets) {
 std::string alerts_text(const std::vector<Alert>& alerts) {
   std::string text = alerts.empty() ? "Alerts:\n No alerts defined\n" : "Alerts:\n";
   for (const Alert& alert : alerts) {
-    text += fmt::format(" Alert: {} ({})\n", alert.id,
-                        alert.path.empty() ? "type=webhook" : "path=" + escape_line(alert.path));
+    text += formatted(" Alert: {} ({})\n", alert.id,
+                      alert.path.empty() ? "type=webhook" : "path=" + escape_line(alert.path));
     text += alert_part_lines(alert, "  ");
     if (!alert.recipients.empty()) text += "  Recipients:\n";
     for (const AlertRecipient& recipient : alert.recipients) {
-      text += fmt::format("   Recipient: {} (value={})\n", recipient.id, escape_line(recipient.value));
+      text += formatted("   Recipient: {} (value={})\n", recipient.id, escape_line(recipient.value));
       text += alert_part_lines(recipient, "    ");
     }
   }
@@ -75,14 +74,13 @@ std::string alerts_text(const std::vector<Alert>& alerts) {
 std::vector<std::string> commands_of_alerts(const std::vector<Alert>& alerts, Secrets secrets) {
   std::vector<std::string> lines;
   for (const Alert& alert : alerts) {
-    lines.push_back(fmt::format("alert create{}{}",
-                                alert.path.empty() ? " type=webhook" : alert_word("path", alert.path),
-                                alert_part_words(alert, secrets)));
+    lines.push_back(formatted("alert create{}{}", alert.path.empty() ? " type=webhook" : alert_word("path", alert.path),
+                              alert_part_words(alert, secrets)));
     std::set<std::string> values;
     for (const AlertRecipient& recipient : alert.recipients) {
-      lines.push_back(fmt::format("alert recipient add {}{}{}{}", alert.id, alert_word("value", recipient.value),
-                                  alert_part_words(recipient, secrets),
-                                  values.insert(recipient.value).second ? "" : " --force"));
+      lines.push_back(formatted("alert recipient add {}{}{}{}", alert.id, alert_word("value", recipient.value),
+                                alert_part_words(recipient, secrets),
+                                values.insert(recipient.value).second ? "" : " --force"));
     }
   }
   return lines;
@@ -106,8 +104,8 @@ std::string alert_test_text(const std::vector<AlertResult>& results, const std::
   std::string text;
   for (const AlertResult& result : results) {
     text += result.error.empty()
-                ? fmt::format("{}: sent from {}\n", result.destination, node)
-                : fmt::format("{}: FAILED on {}: {}\n", result.destination, node, escape_line(result.error));
+                ? formatted("{}: sent from {}\n", result.destination, node)
+                : formatted("{}: FAILED on {}: {}\n", result.destination, node, escape_line(result.error));
   }
   return text;
 }

@@ -2,7 +2,6 @@
 // See command_lines.hpp.
 #include "cli/formats/command_lines.hpp"
 
-#include <fmt/core.h>
 #include <iconv.h>
 
 #include <algorithm>
@@ -12,6 +11,7 @@
 
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/look_alikes.hpp"
 
 namespace duet::cli {
@@ -81,10 +81,10 @@ class Bracket {
 
  private:
   [[nodiscard]] Failure lacks_end() const {
-    return cut_off(open_since_, fmt::format("begins here, but lacks the line '{}'", end_));
+    return cut_off(open_since_, formatted("begins here, but lacks the line '{}'", end_));
   }
   static Failure cut_off(std::size_t number, std::string_view how) {
-    return at_line(number, {.what = fmt::format("the export is cut off: it {}", how),
+    return at_line(number, {.what = formatted("the export is cut off: it {}", how),
                             .why = "commands may be missing or incomplete",
                             .fix = "export or copy it again; if it is complete, remove this line"});
   }
@@ -130,7 +130,7 @@ class WordSplitter {
 
  private:
   static std::unexpected<Failure> shell_syntax(char character) {
-    return failure({.what = fmt::format("'{}' is syntax of the shell", character),
+    return failure({.what = formatted("'{}' is syntax of the shell", character),
                     .why = "the file is read without a shell: it has one command a line, and no variables",
                     .fix = "if it belongs to a value, put that value in single quotes"});
   }
@@ -190,7 +190,7 @@ class WordSplitter {
     if (!ahead.empty() && static_cast<unsigned char>(ahead.front()) >= 0x80 &&
         name_look_alikes(ahead).starts_with('<')) {
       const std::string name = name_look_alikes(ahead);
-      return failure({.what = fmt::format("it has a {} outside of quotes", name.substr(1, name.find('>') - 1)),
+      return failure({.what = formatted("it has a {} outside of quotes", name.substr(1, name.find('>') - 1)),
                       .fix = "type a plain blank, quote or hyphen instead, or put the value in single quotes"});
     }
     const char character = next();
@@ -236,7 +236,7 @@ Outcome<void> drop_program_name(std::vector<std::string>& words) {
   const std::string_view program = std::string_view{first}.substr(first.rfind('/') + 1);
   if (first.contains('=') || (program != "duet" && program != "pcs")) {
     return failure(
-        {.what = fmt::format("it begins with {}, not with 'duet' or 'pcs'", cited(first.substr(0, first.find('=')))),
+        {.what = formatted("it begins with {}, not with 'duet' or 'pcs'", cited(first.substr(0, first.find('=')))),
          .why = "the file is read without a shell, and runs no other program",
          .fix = "if it continues the line before, end that line with a backslash"});
   }
@@ -248,7 +248,7 @@ Outcome<void> drop_program_name(std::vector<std::string>& words) {
 
 Failure at_line(std::size_t number, Failure what) {
   what.code = Exit::data;
-  what.what = fmt::format("line {}: {}", number, what.what);
+  what.what = formatted("line {}: {}", number, what.what);
   return what;
 }
 
@@ -272,8 +272,7 @@ Outcome<std::vector<CommandLine>> read_command_lines(std::string_view text, Ends
   const std::vector<std::string_view> lines = physical_lines(*plain);
   const auto open_quote = [&] {
     const std::string remark = look_alike_remark(lines[quote_line - 1], 1);
-    return failure(
-        at_line(quote_line, {.what = fmt::format("the quote {} is not closed{}", splitter.quote(), remark)}));
+    return failure(at_line(quote_line, {.what = formatted("the quote {} is not closed{}", splitter.quote(), remark)}));
   };
   for (const std::string_view line : lines) {
     ++number;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The configuration as commands: for --output-format=cmd and for differences between commits.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <set>
@@ -11,6 +10,7 @@
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/model/alerts.hpp"
 #include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
@@ -34,14 +34,14 @@ std::string pair_words(const Attributes& attributes, Secrets secrets) {
 std::string operation_words(const std::vector<Operation>& operations) {
   std::string text;
   for (const auto& operation : operations) {
-    text += fmt::format(" op {}", shell_word(operation.action));
+    text += formatted(" op {}", shell_word(operation.action));
     for (const auto& [name, value] : operation_options(operation)) text += " " + shell_word(name + "=" + value);
   }
   return text;
 }
 
 std::string role_word(std::string_view name, ResourceRole role) {
-  return role == ResourceRole::started ? "" : fmt::format(" {}={}", name, to_string(role));
+  return role == ResourceRole::started ? "" : formatted(" {}={}", name, to_string(role));
 }
 
 class CommandWriter {
@@ -56,22 +56,22 @@ class CommandWriter {
     }
     for (const auto& group : config_.groups) {
       if (!wanted(group.id)) continue;
-      add(fmt::format("resource group add {} {}", group.id, join(group.members, " ")));
+      add(formatted("resource group add {} {}", group.id, join(group.members, " ")));
       const Attributes meta = early_meta(group.id, typed_meta(group));
-      if (!meta.empty()) add(fmt::format("resource meta {}{}", group.id, pairs(meta)));
+      if (!meta.empty()) add(formatted("resource meta {}{}", group.id, pairs(meta)));
     }
     for (const auto& clone : config_.clones) {
       if (wanted(clone.id))
-        add(fmt::format("resource clone {} {}{} --no-default-ops", clone.child, clone.id, pairs(clone.meta)));
+        add(formatted("resource clone {} {}{} --no-default-ops", clone.child, clone.id, pairs(clone.meta)));
     }
     for (const auto& device : config_.devices) {
       if (!wanted(device.id)) continue;
-      std::string text = fmt::format("stonith create {} {}{}{}", device.id, shell_word(device.agent),
-                                     pairs(device.parameters), operation_words(device.operations));
+      std::string text = formatted("stonith create {} {}{}{}", device.id, shell_word(device.agent),
+                                   pairs(device.parameters), operation_words(device.operations));
       if (!device.meta.empty()) text += " meta" + pairs(device.meta);
       add(text);
       if (std::ranges::count(device.operations, "monitor", &Operation::action) == 0)
-        add(fmt::format("stonith op delete {} monitor", device.id));
+        add(formatted("stonith op delete {} monitor", device.id));
     }
     if (ids_.empty()) {
       constraints();
@@ -112,50 +112,50 @@ class CommandWriter {
     if (!config_.operation_defaults.empty()) add("resource op defaults update" + pairs(config_.operation_defaults));
     for (const auto& node : config_.nodes) {
       if (!node.attributes.empty())
-        add(fmt::format("node attribute {}{}", shell_word(node.name), pairs(node.attributes)));
+        add(formatted("node attribute {}{}", shell_word(node.name), pairs(node.attributes)));
     }
   }
 
   void primitive(const Primitive& item) {
-    std::string text = fmt::format("resource create {} {}{}{}", item.id, shell_word(item.agent.text()),
-                                   pairs(item.parameters), operation_words(item.operations));
+    std::string text = formatted("resource create {} {}{}{}", item.id, shell_word(item.agent.text()),
+                                 pairs(item.parameters), operation_words(item.operations));
     if (const Attributes meta = early_meta(item.id, item.meta); !meta.empty()) text += " meta" + pairs(meta);
     add(text + " --no-default-ops");
     const auto is_monitor = [](const Operation& one) { return one.action == "monitor" && !watches_stopped(one); };
     if (std::ranges::none_of(item.operations, is_monitor))
-      add(fmt::format("resource op delete {} monitor role=Started", item.id));
+      add(formatted("resource op delete {} monitor role=Started", item.id));
   }
 
   void constraints() {
     for (const auto& level : config_.levels) {
-      add(fmt::format("stonith level add {} {} {}", level.level, shell_word(config_.node_name(level.target)),
-                      join(level.devices, " ")));
+      add(formatted("stonith level add {} {} {}", level.level, shell_word(config_.node_name(level.target)),
+                    join(level.devices, " ")));
     }
     for (const auto& item : config_.locations) {
       if (item.lifetime != Duration{0}) {  // only these two commands give one
-        add(fmt::format("resource {} {} {} lifetime={}{}",
-                        item.score.is_minus_infinity() ? "ban" : "move-with-constraint", item.resource,
-                        shell_word(config_.node_name(item.node)), format_duration(item.lifetime),
-                        item.role == ResourceRole::promoted ? " --promoted" : ""));
+        add(formatted("resource {} {} {} lifetime={}{}",
+                      item.score.is_minus_infinity() ? "ban" : "move-with-constraint", item.resource,
+                      shell_word(config_.node_name(item.node)), format_duration(item.lifetime),
+                      item.role == ResourceRole::promoted ? " --promoted" : ""));
         continue;
       }
-      add(fmt::format("constraint location add {} {} {} {}{}", item.id, item.resource,
-                      shell_word(config_.node_name(item.node)), item.score.text(), role_word("role", item.role)));
+      add(formatted("constraint location add {} {} {} {}{}", item.id, item.resource,
+                    shell_word(config_.node_name(item.node)), item.score.text(), role_word("role", item.role)));
     }
     for (const auto& item : config_.rules) {
       const std::string score =
           item.score_attribute.empty() ? "score=" + item.score.text() : "score-attribute=" + item.score_attribute;
-      add(fmt::format("constraint location {} rule id={}{} {} {}", item.resource, item.id, role_word("role", item.role),
-                      shell_word(score), shell_word(item.expression)));
+      add(formatted("constraint location {} rule id={}{} {} {}", item.resource, item.id, role_word("role", item.role),
+                    shell_word(score), shell_word(item.expression)));
     }
     for (const auto& item : config_.orders) {
-      add(fmt::format("constraint order {} {} then {} {} kind={} symmetrical={} id={}", to_string(item.first_action),
-                      item.first, to_string(item.then_action), item.then, to_string(item.kind),
-                      item.symmetrical ? "true" : "false", item.id));
+      add(formatted("constraint order {} {} then {} {} kind={} symmetrical={} id={}", to_string(item.first_action),
+                    item.first, to_string(item.then_action), item.then, to_string(item.kind),
+                    item.symmetrical ? "true" : "false", item.id));
     }
     for (const auto& item : config_.colocations) {
-      add(fmt::format("constraint colocation add {} with {} {} id={}{}{}", item.resource, item.with, item.score.text(),
-                      item.id, role_word("rsc-role", item.role), role_word("with-rsc-role", item.with_role)));
+      add(formatted("constraint colocation add {} with {} {} id={}{}{}", item.resource, item.with, item.score.text(),
+                    item.id, role_word("rsc-role", item.role), role_word("with-rsc-role", item.with_role)));
     }
   }
 

@@ -3,8 +3,6 @@
 // of our JSON must, unless they look like a misspelling: what may be omitted would otherwise be lost in silence.
 #include "cli/formats/config_json_reader.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <charconv>
 #include <nlohmann/json.hpp>
@@ -14,6 +12,7 @@
 #include "cli/words/arguments.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/message/secret_use.hpp"
 #include "core/model/config_fields.hpp"
 #include "core/model/similar.hpp"
@@ -44,10 +43,10 @@ class Reader {
     for (const auto& [key, value] : object.items()) {
       if (std::ranges::count(known, key) > 0) continue;
       if (ignored_.size() == ignored_keys_max)
-        return complain(fmt::format("more than {} keys are unknown", ignored_keys_max));
-      const std::string what = fmt::format("unknown key '{}'", escape_line(key, 80));
+        return complain(formatted("more than {} keys are unknown", ignored_keys_max));
+      const std::string what = formatted("unknown key '{}'", escape_line(key, 80));
       const std::string meant{duet::nearest(ascii_lower(key.substr(0, 80)), known)};
-      if (!meant.empty() && !object.contains(meant)) complain(fmt::format("{}; did you mean '{}'?", what, meant));
+      if (!meant.empty() && !object.contains(meant)) complain(formatted("{}; did you mean '{}'?", what, meant));
       ignored_.push_back(place_ + what + " is ignored");
     }
   }
@@ -60,8 +59,8 @@ class Reader {
       if (!what_.empty()) break;
       const Json* id = find(item, "id");
       const bool named = id != nullptr && id->is_string();
-      place_ = fmt::format("{}{}[{}]: ", outer, key,
-                           named ? escape_line(id->get<std::string>(), 80) : std::to_string(position));
+      place_ = formatted("{}{}[{}]: ", outer, key,
+                         named ? escape_line(id->get<std::string>(), 80) : std::to_string(position));
       check_keys(item, known);
       read(item);
       ++position;
@@ -74,7 +73,7 @@ class Reader {
     const Json* value = find(object, key);
     if (value == nullptr && usual != nullptr) return usual;
     const auto found = value == nullptr ? std::nullopt : scalar(*value);
-    if (!found) complain(fmt::format("'{}' {}", key, value == nullptr ? "is missing" : "must be a string"));
+    if (!found) complain(formatted("'{}' {}", key, value == nullptr ? "is missing" : "must be a string"));
     return found.value_or("");
   }
   std::uint32_t number(const Json& object, const char* key) {
@@ -82,13 +81,13 @@ class Reader {
     std::uint32_t value = 0;
     const auto [end, error] = std::from_chars(found.data(), found.data() + found.size(), value);
     if (error != std::errc{} || end != found.data() + found.size()) {
-      complain(fmt::format("'{}' must be a non-negative integer", key));
+      complain(formatted("'{}' must be a non-negative integer", key));
     }
     return value;
   }
   bool boolean(const Json& object, const char* key, const char* usual) {
     const auto value = parse_bool(text(object, key, usual));
-    if (!value) complain(fmt::format("'{}' must be true or false", key));
+    if (!value) complain(formatted("'{}' must be true or false", key));
     return value.value_or(false);
   }
   const Json& section(const Json& object, const char* key) {
@@ -96,14 +95,14 @@ class Reader {
     const Json* value = find(object, key);
     if (value != nullptr && value->is_object()) return *value;
     // Some languages write an empty map as an empty list.
-    if (value != nullptr && *value != Json::array()) complain(fmt::format("'{}' must be an object", key));
+    if (value != nullptr && *value != Json::array()) complain(formatted("'{}' must be an object", key));
     return none;
   }
   Attributes attributes(const Json& object, const char* key) {
     Attributes found;
     for (const auto& [name, item] : section(object, key).items()) {
       const auto value = scalar(item);
-      if (!value) complain(fmt::format("'{}' of '{}' must be a string, number or boolean", escape_line(name, 80), key));
+      if (!value) complain(formatted("'{}' of '{}' must be a string, number or boolean", escape_line(name, 80), key));
       if (value) found[name] = *value;
     }
     return found;
@@ -111,7 +110,7 @@ class Reader {
   std::vector<std::string> texts(const Json& object, const char* key) {
     std::vector<std::string> found;
     for (const Json& item : list(object, key)) {
-      if (!item.is_string()) complain(fmt::format("'{}' must be a list of strings", key));
+      if (!item.is_string()) complain(formatted("'{}' must be a list of strings", key));
       if (item.is_string()) found.push_back(item.get<std::string>());
     }
     return found;
@@ -120,38 +119,38 @@ class Reader {
   Enum word(const Json& object, const char* key, const char* usual) {
     const std::string found = text(object, key, usual);
     const auto value = enum_from_text<Enum>(found);
-    if (!value) complain(fmt::format("'{}' is not a valid value of '{}'", escape_line(found, 80), key));
+    if (!value) complain(formatted("'{}' is not a valid value of '{}'", escape_line(found, 80), key));
     return value.value_or(Enum{});
   }
   Score score(const Json& object, const char* key, const char* usual) {
     const std::string found = text(object, key, usual);
     const auto value = Score::parse(found);
-    if (!value) complain(fmt::format("'{}' is not a score", escape_line(found, 80)));
+    if (!value) complain(formatted("'{}' is not a score", escape_line(found, 80)));
     return value ? *value : Score{};
   }
   AgentRef agent(const Json& object, const char* key) {
     const std::string found = text(object, key);
     auto value = AgentRef::parse(found);
-    if (!value) complain(fmt::format("'{}' is not a valid agent name", escape_line(found, 80)));
+    if (!value) complain(formatted("'{}' is not a valid agent name", escape_line(found, 80)));
     return value.value_or(AgentRef{});
   }
   Duration time(const Json& object, const char* key, const char* usual) {
     const std::string found = text(object, key, usual);
     const auto value = parse_duration(found);
-    if (!value) complain(fmt::format("'{}' is not a time", escape_line(found, 80)));
+    if (!value) complain(formatted("'{}' is not a time", escape_line(found, 80)));
     return value.value_or(Duration{0});
   }
   NodeId node(const ClusterConfig& config, const Json& object, const char* key) {
     const std::string found = text(object, key);
     const Node* node = config.node(found);
-    if (node == nullptr) complain(fmt::format("'{}' is not a node of this configuration", escape_line(found, 80)));
+    if (node == nullptr) complain(formatted("'{}' is not a node of this configuration", escape_line(found, 80)));
     return node == nullptr ? NodeId{0} : node->id;
   }
   std::vector<Operation> operations(const Json& object) {
     std::vector<Operation> found;
     each(object, "operations", {"action", "options"}, [&](const Json& item) {
       for (const char* misplaced : {"interval", "timeout", "on-fail"}) {
-        if (find(item, misplaced) != nullptr) complain(fmt::format("'{}' belongs into 'options'", misplaced));
+        if (find(item, misplaced) != nullptr) complain(formatted("'{}' belongs into 'options'", misplaced));
       }
       auto operation = to_operation({text(item, "action"), attributes(item, "options")});
       if (!operation) complain(operation.error().what);
@@ -176,7 +175,7 @@ class Reader {
     static const Json none = Json::array();
     const Json* value = find(object, key);
     if (value != nullptr && value->is_array()) return *value;
-    if (value != nullptr && *value != Json::object()) complain(fmt::format("'{}' must be a list", key));
+    if (value != nullptr && *value != Json::object()) complain(formatted("'{}' must be a list", key));
     return none;
   }
 
@@ -294,7 +293,7 @@ void read_secret_references(Reader& reader, const Json& json, ClusterConfig& con
   const auto values = parameters_by_place(config);
   for (const auto& [place, reference] : references) {
     if (!is_secret_reference(reference)) {
-      return reader.complain(fmt::format("'{}' of 'secret_references' is not a reference", escape_line(place, 200)));
+      return reader.complain(formatted("'{}' of 'secret_references' is not a reference", escape_line(place, 200)));
     }
     const auto value = values.find(place);
     if (value != values.end() && *value->second == hidden_secret) *value->second = reference;

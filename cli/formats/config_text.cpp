@@ -2,8 +2,6 @@
 // The configuration as pcs prints it.
 #include "cli/formats/config_text.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/formats/alert_text.hpp"
@@ -12,6 +10,7 @@
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
 #include "status/time_text.hpp"
@@ -23,7 +22,7 @@ namespace {
 std::string attribute_lines(const Attributes& attributes, const std::string& indent) {
   std::string text;
   for (const auto& [name, value] : attributes) {
-    text += fmt::format("{}{}={}\n", indent, name, is_secret(name) ? "<hidden>" : escape_line(value));
+    text += formatted("{}{}={}\n", indent, name, is_secret(name) ? "<hidden>" : escape_line(value));
   }
   return text;
 }
@@ -33,33 +32,33 @@ std::string sections(const std::string& id, const Attributes& parameters, const 
   std::string text;
   const std::string deeper = indent + "  ";
   if (!parameters.empty()) {
-    text += fmt::format("{}Attributes: {}-instance_attributes\n{}", indent, id, attribute_lines(parameters, deeper));
+    text += formatted("{}Attributes: {}-instance_attributes\n{}", indent, id, attribute_lines(parameters, deeper));
   }
   if (!meta.empty()) {
-    text += fmt::format("{}Meta Attributes: {}-meta_attributes\n{}", indent, id, attribute_lines(meta, deeper));
+    text += formatted("{}Meta Attributes: {}-meta_attributes\n{}", indent, id, attribute_lines(meta, deeper));
   }
   if (!operations.empty()) text += indent + "Operations:\n";
   for (const auto& operation : operations) {
-    text += fmt::format("{}{}: {}-{}-interval-{}\n", deeper, operation.action, id, operation.action,
-                        operation_time(operation.interval));
+    text += formatted("{}{}: {}-{}-interval-{}\n", deeper, operation.action, id, operation.action,
+                      operation_time(operation.interval));
     for (const auto& [name, value] : operation_options(operation)) {
-      text += fmt::format("{}  {}={}\n", deeper, name, escape_line(value));
+      text += formatted("{}  {}={}\n", deeper, name, escape_line(value));
     }
   }
   return text;
 }
 
 std::string primitive_text(const Primitive& item, const std::string& indent) {
-  const std::string provider = item.agent.provider.empty() ? "" : fmt::format(" provider={}", item.agent.provider);
-  return fmt::format("{}Resource: {} (class={}{} type={})\n", indent, item.id, item.agent.standard, provider,
-                     item.agent.type) +
+  const std::string provider = item.agent.provider.empty() ? "" : formatted(" provider={}", item.agent.provider);
+  return formatted("{}Resource: {} (class={}{} type={})\n", indent, item.id, item.agent.standard, provider,
+                   item.agent.type) +
          sections(item.id, item.parameters, item.meta, item.operations, indent + "  ");
 }
 
 std::string group_text(const ClusterConfig& config, const Group& group) {
-  std::string text = fmt::format("Group: {}\n", group.id);
+  std::string text = formatted("Group: {}\n", group.id);
   if (!group.meta.empty()) {
-    text += fmt::format("  Meta Attributes: {}-meta_attributes\n{}", group.id, attribute_lines(group.meta, "    "));
+    text += formatted("  Meta Attributes: {}-meta_attributes\n{}", group.id, attribute_lines(group.meta, "    "));
   }
   for (const auto& member : group.members) {
     if (const Primitive* item = config.primitive(member)) text += primitive_text(*item, "  ");
@@ -68,7 +67,7 @@ std::string group_text(const ClusterConfig& config, const Group& group) {
 }
 
 std::string device_text(const FenceDevice& device) {
-  return fmt::format("Resource: {} (class=stonith type={})\n", device.id, device.agent) +
+  return formatted("Resource: {} (class=stonith type={})\n", device.id, device.agent) +
          sections(device.id, device.parameters, device.meta, device.operations, "  ");
 }
 
@@ -76,9 +75,9 @@ std::string device_text(const FenceDevice& device) {
 
 std::string object_text(const ClusterConfig& config, const std::string& id) {
   if (const Clone* clone = config.clone(id)) {
-    std::string text = fmt::format("Clone: {}\n", id) + sections(id, {}, clone->meta, {}, "  ");
+    std::string text = formatted("Clone: {}\n", id) + sections(id, {}, clone->meta, {}, "  ");
     const std::string child = object_text(config, clone->child);
-    for (const auto line : split(child, '\n')) text += fmt::format("  {}\n", line);
+    for (const auto line : split(child, '\n')) text += formatted("  {}\n", line);
     return text;
   }
   if (const Group* group = config.group(id)) return group_text(config, *group);
@@ -95,8 +94,8 @@ std::string levels_text(const ClusterConfig& config) {
       if (level.target == node.id) levels.push_back(&level);
     }
     std::sort(levels.begin(), levels.end(), [](const auto* a, const auto* b) { return a->level < b->level; });
-    if (!levels.empty()) text += fmt::format("Target: {}\n", node.name);
-    for (const auto* level : levels) text += fmt::format("  Level {} - {}\n", level->level, join(level->devices, ","));
+    if (!levels.empty()) text += formatted("Target: {}\n", node.name);
+    for (const auto* level : levels) text += formatted("  Level {} - {}\n", level->level, join(level->devices, ","));
   }
   return text;
 }
@@ -104,11 +103,11 @@ std::string levels_text(const ClusterConfig& config) {
 std::string whole_config_text(const ClusterConfig& config) {
   std::vector<std::string> nodes;
   for (const auto& node : config.nodes) nodes.push_back(node.name);
-  std::string text = fmt::format("Cluster Name: {}\nCorosync Nodes:\n {}\nPacemaker Nodes:\n {}\n\nResources:\n",
-                                 config.name, join(nodes, " "), join(nodes, " "));
+  std::string text = formatted("Cluster Name: {}\nCorosync Nodes:\n {}\nPacemaker Nodes:\n {}\n\nResources:\n",
+                               config.name, join(nodes, " "), join(nodes, " "));
   const auto indented = [](const std::string& block) {
     std::string out;
-    for (const auto line : split(block, '\n')) out += fmt::format("  {}\n", line);
+    for (const auto line : split(block, '\n')) out += formatted("  {}\n", line);
     return out;
   };
   std::vector<std::string> done;
@@ -126,12 +125,12 @@ std::string whole_config_text(const ClusterConfig& config) {
   text += "\nResources Defaults:\n" + attribute_lines(config.resource_defaults, "  ");
   text += "Operations Defaults:\n" + attribute_lines(config.operation_defaults, "  ");
   text += "\nCluster Properties:\n";
-  for (const auto& [name, value] : config.properties) text += fmt::format(" {}: {}\n", name, escape_line(value));
+  for (const auto& [name, value] : config.properties) text += formatted(" {}: {}\n", name, escape_line(value));
   std::string attributes;
   for (const auto& node : config.nodes) {
     if (node.attributes.empty()) continue;
-    attributes += fmt::format(" {}:", node.name);
-    for (const auto& [name, value] : node.attributes) attributes += fmt::format(" {}={}", name, escape_line(value));
+    attributes += formatted(" {}:", node.name);
+    for (const auto& [name, value] : node.attributes) attributes += formatted(" {}={}", name, escape_line(value));
     attributes += "\n";
   }
   if (!attributes.empty()) text += "\nNode Attributes:\n" + attributes;

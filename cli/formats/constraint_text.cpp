@@ -2,12 +2,11 @@
 // Constraints as text, in the layout of pcs 0.11 (cluster-semantics 13.5).
 #include "cli/formats/constraint_text.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {
@@ -15,14 +14,14 @@ namespace duet::cli {
 namespace {
 
 std::string role_note(std::string_view name, ResourceRole role) {
-  return role == ResourceRole::started ? "" : fmt::format(" ({}:{})", name, to_string(role));
+  return role == ResourceRole::started ? "" : formatted(" ({}:{})", name, to_string(role));
 }
 
 std::string rule_lines(const LocationRule& rule) {
-  return fmt::format("    Constraint: {}\n      Rule: {}{}\n        Expression: {}\n", rule.id,
-                     rule.score_attribute.empty() ? "score=" + rule.score.text()
-                                                  : "score-attribute=" + escape_line(rule.score_attribute),
-                     role_note("role", rule.role), escape_line(rule.expression));
+  return formatted("    Constraint: {}\n      Rule: {}{}\n        Expression: {}\n", rule.id,
+                   rule.score_attribute.empty() ? "score=" + rule.score.text()
+                                                : "score-attribute=" + escape_line(rule.score_attribute),
+                   role_note("role", rule.role), escape_line(rule.expression));
 }
 
 }  // namespace
@@ -38,17 +37,17 @@ std::string location_text(const ClusterConfig& config, bool full) {
     if (std::ranges::count(resources, item.resource) == 0) resources.push_back(item.resource);
   }
   for (const auto& resource : resources) {
-    text += fmt::format("  Resource: {}\n", resource);
+    text += formatted("  Resource: {}\n", resource);
     for (const bool enabled : {true, false}) {
       std::string lines;
       for (const auto& item : config.locations) {
         if (item.resource != resource || (item.score.value() >= 0) != enabled) continue;
-        lines += fmt::format("      Node: {} (score:{}){}{}{}\n", config.node_name(item.node), item.score.text(),
-                             role_note("role", item.role),
-                             item.lifetime == Duration{0} ? "" : " (for " + format_duration(item.lifetime) + ")",
-                             full ? fmt::format(" (id:{})", item.id) : "");
+        lines += formatted("      Node: {} (score:{}){}{}{}\n", config.node_name(item.node), item.score.text(),
+                           role_note("role", item.role),
+                           item.lifetime == Duration{0} ? "" : " (for " + format_duration(item.lifetime) + ")",
+                           full ? formatted(" (id:{})", item.id) : "");
       }
-      if (!lines.empty()) text += fmt::format("    {} on:\n{}", enabled ? "Enabled" : "Disabled", lines);
+      if (!lines.empty()) text += formatted("    {} on:\n{}", enabled ? "Enabled" : "Disabled", lines);
     }
     for (const auto& item : config.rules) {
       if (item.resource == resource) text += rule_lines(item);
@@ -60,9 +59,9 @@ std::string location_text(const ClusterConfig& config, bool full) {
 std::string order_text(const ClusterConfig& config, bool full) {
   std::string text = "Ordering Constraints:\n";
   for (const auto& item : config.orders) {
-    text += fmt::format("  {} {} then {} {} (kind:{}){}{}\n", to_string(item.first_action), item.first,
-                        to_string(item.then_action), item.then, to_string(item.kind),
-                        item.symmetrical ? "" : " (non-symmetrical)", full ? fmt::format(" (id:{})", item.id) : "");
+    text += formatted("  {} {} then {} {} (kind:{}){}{}\n", to_string(item.first_action), item.first,
+                      to_string(item.then_action), item.then, to_string(item.kind),
+                      item.symmetrical ? "" : " (non-symmetrical)", full ? formatted(" (id:{})", item.id) : "");
   }
   return text;
 }
@@ -70,9 +69,9 @@ std::string order_text(const ClusterConfig& config, bool full) {
 std::string colocation_text(const ClusterConfig& config, bool full) {
   std::string text = "Colocation Constraints:\n";
   for (const auto& item : config.colocations) {
-    text += fmt::format("  {} with {} (score:{}){}{}{}\n", item.resource, item.with, item.score.text(),
-                        role_note("rsc-role", item.role), role_note("with-rsc-role", item.with_role),
-                        full ? fmt::format(" (id:{})", item.id) : "");
+    text += formatted("  {} with {} (score:{}){}{}{}\n", item.resource, item.with, item.score.text(),
+                      role_note("rsc-role", item.role), role_note("with-rsc-role", item.with_role),
+                      full ? formatted(" (id:{})", item.id) : "");
   }
   return text;
 }

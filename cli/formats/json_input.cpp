@@ -2,8 +2,6 @@
 // See json_input.hpp. The library's own tree builder drops the earlier of two equal keys and respells numbers.
 #include "cli/formats/json_input.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -12,6 +10,7 @@
 #include "cli/formats/other_formats.hpp"
 #include "cli/formats/size_limits.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/look_alikes.hpp"
 
 namespace duet::cli {
@@ -25,8 +24,8 @@ std::string line_and_column(std::string_view text, std::size_t read) {
   std::string_view line = newline == std::string_view::npos ? before : before.substr(newline + 1);
   if (line.starts_with("\xEF\xBB\xBF")) line.remove_prefix(3);
   const auto begins_character = [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; };
-  return fmt::format("line {}, column {}", std::ranges::count(before, '\n') + 1,
-                     std::ranges::count_if(line, begins_character) + 1);
+  return formatted("line {}, column {}", std::ranges::count(before, '\n') + 1,
+                   std::ranges::count_if(line, begins_character) + 1);
 }
 
 /// Extracts REASON from "[id] parse error at ...: syntax error while parsing ... - REASON; last read: '...'; ...".
@@ -57,7 +56,7 @@ class JsonTreeBuilder final : public nlohmann::json_sax<nlohmann::json> {
   bool key(string_t& name) override {
     key_ = name;
     if (!open_.back()->contains(name)) return true;
-    error_ = fmt::format("'{}' is given twice in one object", escape_line(name, 80));
+    error_ = formatted("'{}' is given twice in one object", escape_line(name, 80));
     for (const nlohmann::json* around : open_) {
       const auto id = around->find("id");
       if (id != around->end() && id->is_string()) error_ += " of " + escape_line(id->get<std::string>(), 80);
@@ -67,8 +66,8 @@ class JsonTreeBuilder final : public nlohmann::json_sax<nlohmann::json> {
 
   bool parse_error(std::size_t read, const std::string& /*token*/, const nlohmann::json::exception& error) override {
     const auto line = std::ranges::count(text_.substr(0, read == 0 ? 0 : read - 1), '\n') + 1;
-    error_ = fmt::format("invalid JSON in {}: {}{}", line_and_column(text_, read), reason_in(error.what()),
-                         look_alike_remark(text_, static_cast<std::size_t>(line)));
+    error_ = formatted("invalid JSON in {}: {}{}", line_and_column(text_, read), reason_in(error.what()),
+                       look_alike_remark(text_, static_cast<std::size_t>(line)));
     return false;
   }
 

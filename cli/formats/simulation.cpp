@@ -2,12 +2,11 @@
 // Steps first, then places: the order in which it would be seen.
 #include "cli/formats/simulation.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {
@@ -19,9 +18,9 @@ std::string reason(const std::string& why) {
 }
 
 std::string place_text(const Simulation::Place& place) {
-  if (place.after.empty()) return place.before.empty() ? "stopped" : fmt::format("stopped, was on {}", place.before);
-  if (place.before == place.after) return fmt::format("stays on {}", place.after);
-  return place.before.empty() ? fmt::format("on {}", place.after) : fmt::format("{} -> {}", place.before, place.after);
+  if (place.after.empty()) return place.before.empty() ? "stopped" : formatted("stopped, was on {}", place.before);
+  if (place.before == place.after) return formatted("stays on {}", place.after);
+  return place.before.empty() ? formatted("on {}", place.after) : formatted("{} -> {}", place.before, place.after);
 }
 
 }  // namespace
@@ -38,16 +37,16 @@ std::string simulation_text(const Simulation& simulation) {
   for (const auto& step : simulation.steps) {
     std::string action = step.action;
     action.front() = static_cast<char>(action.front() - 'a' + 'A');
-    text += fmt::format("  {} {}{}{}{}\n", action, step.resource, step.resource.empty() ? "" : " ", step.node,
-                        reason(step.why));
+    text += formatted("  {} {}{}{}{}\n", action, step.resource, step.resource.empty() ? "" : " ", step.node,
+                      reason(step.why));
   }
   text += "Places:\n";
   for (const auto& place : simulation.places) {
-    text += fmt::format("  {}: {}{}\n", place.resource, place_text(place), reason(place.why));
+    text += formatted("  {}: {}{}\n", place.resource, place_text(place), reason(place.why));
   }
-  for (const auto& wait : simulation.waits) text += fmt::format("Waits: {}\n", escape_line(wait, 400));
-  for (const auto& note : simulation.notes) text += fmt::format("Note: {}\n", escape_line(note, 400));
-  for (const auto& item : simulation.unsupported) text += fmt::format("Unsupported: {}\n", item);
+  for (const auto& wait : simulation.waits) text += formatted("Waits: {}\n", escape_line(wait, 400));
+  for (const auto& note : simulation.notes) text += formatted("Note: {}\n", escape_line(note, 400));
+  for (const auto& item : simulation.unsupported) text += formatted("Unsupported: {}\n", item);
   if (!simulation.settled) text += "The cluster would not reach a stable state.\n";
   return text + "Nothing was changed.\n";
 }

@@ -2,13 +2,12 @@
 // See size_limits.hpp.
 #include "cli/formats/size_limits.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <vector>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 
 namespace duet::cli {
@@ -57,7 +56,7 @@ std::unexpected<Failure> config_too_large(std::string why, Exit code = Exit::usa
 }
 
 std::string too_many_bytes() {
-  return fmt::format("it exceeds the limit of {} MiB", limits::config_size >> 20U);
+  return formatted("it exceeds the limit of {} MiB", limits::config_size >> 20U);
 }
 
 class JsonMeasure {
@@ -75,14 +74,13 @@ class JsonMeasure {
         key_ = {};
         const ListLimit& limit = open_.back().limit;
         if (++open_.back().entries > limit.most) {
-          return refuse(fmt::format("'{}' exceeds the limit of {} entries", escape_line(limit.key, 40), limit.most),
+          return refuse(formatted("'{}' exceeds the limit of {} entries", escape_line(limit.key, 40), limit.most),
                         Exit::usage);
         }
       }
       if (at_ - token_ > json_token_limit) return refuse("a value or a gap is longer than 256 KiB");
-      if (open_.size() > json_depth_limit)
-        return refuse(fmt::format("it is nested more than {} deep", json_depth_limit));
-      if (values_ > json_value_limit) return refuse(fmt::format("it has more than {} values", json_value_limit));
+      if (open_.size() > json_depth_limit) return refuse(formatted("it is nested more than {} deep", json_depth_limit));
+      if (values_ > json_value_limit) return refuse(formatted("it has more than {} values", json_value_limit));
       if (pair_bytes_ > limits::config_size) return config_too_large(too_many_bytes());
     }
     return {};
@@ -115,8 +113,7 @@ class JsonMeasure {
   }
 
   [[nodiscard]] std::unexpected<Failure> refuse(const std::string& why, Exit code = Exit::data) const {
-    return config_too_large(fmt::format("line {}: {}", std::ranges::count(text_.substr(0, token_), '\n') + 1, why),
-                            code);
+    return config_too_large(formatted("line {}: {}", std::ranges::count(text_.substr(0, token_), '\n') + 1, why), code);
   }
 
   std::string_view text_;
@@ -143,18 +140,18 @@ Outcome<void> check_config_size(const ClusterConfig& config, std::size_t encoded
   const std::size_t constraints =
       std::max({config.locations.size(), config.rules.size(), config.orders.size(), config.colocations.size()});
   if (resources > limits::resources) {
-    return config_too_large(fmt::format("{} resources exceed the limit of {}", resources, limits::resources));
+    return config_too_large(formatted("{} resources exceed the limit of {}", resources, limits::resources));
   }
   if (constraints > limits::constraints) {
     return config_too_large(
-        fmt::format("{} constraints of one kind exceed the limit of {}", constraints, limits::constraints));
+        formatted("{} constraints of one kind exceed the limit of {}", constraints, limits::constraints));
   }
   if (encoded_bytes > limits::config_size) return config_too_large(too_many_bytes());
   return {};
 }
 
 std::string size_limits_advice() {
-  return fmt::format(
+  return formatted(
       "reduce it to at most {} resources, {} constraints of each kind and {} MiB; all limits are in "
       "/usr/share/doc/duet/limitations.md",
       limits::resources, limits::constraints, limits::config_size >> 20U);

@@ -2,23 +2,21 @@
 // Rendering of the command table for people.
 #include "cli/grammar/help.hpp"
 
-#include <fmt/core.h>
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <array>
 
 #include "cli/grammar/parse.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 
 namespace duet::cli {
 
 namespace {
 
 std::string usage_line(const Command& command) {
-  std::string line = fmt::format("duet {}", command.words);
-  if (!command.synopsis.empty()) line += fmt::format(" {}", command.synopsis);
+  std::string line = formatted("duet {}", command.words);
+  if (!command.synopsis.empty()) line += formatted(" {}", command.synopsis);
   if (accepts(command, *find_option("wait"))) line += " [--wait[=N]]";
   if (command.kind == Kind::change) line += " [--dry-run]";
   return line;
@@ -32,15 +30,15 @@ std::string examples(const Command& command) {
   for (const auto line : split(command.examples, '\n')) {
     const auto bar = line.find(" | ");
     const auto arguments = line.substr(0, bar);
-    std::string typed = fmt::format("duet {}", arguments);
+    std::string typed = formatted("duet {}", arguments);
     rows.emplace_back(std::move(typed), bar == std::string_view::npos ? "" : line.substr(bar + 3));
     if (rows.back().first.size() <= 56) width = std::max(width, rows.back().first.size());
   }
   for (const auto& [typed, explanation] : rows) {
     if (explanation.empty()) {
-      text += fmt::format("  {}\n", typed);
+      text += formatted("  {}\n", typed);
     } else {
-      text += fmt::format("  {:<{}}   {}\n", typed, width, explanation);
+      text += formatted("  {:<{}}   {}\n", typed, width, explanation);
     }
   }
   return text;
@@ -48,9 +46,9 @@ std::string examples(const Command& command) {
 
 std::string option_left(const OptionInfo& option) {
   std::string left =
-      option.letter != 0 ? fmt::format("-{}, --{}", option.letter, option.name) : fmt::format("    --{}", option.name);
-  if (option.arity == Arity::required) left += fmt::format("={}", option.value);
-  if (option.arity == Arity::optional) left += fmt::format("[={}]", option.value);
+      option.letter != 0 ? formatted("-{}, --{}", option.letter, option.name) : formatted("    --{}", option.name);
+  if (option.arity == Arity::required) left += formatted("={}", option.value);
+  if (option.arity == Arity::optional) left += formatted("[={}]", option.value);
   return left;
 }
 
@@ -69,9 +67,9 @@ std::string options_text(const Command& command) {
     const bool common = option.where == 1 && option.name != "yes" && option.name != "output-format";
     if (common || !accepts(command, option)) continue;
     OptionInfo shown = option;
-    const std::string forms = fmt::format("{}", fmt::join(forms_of_output(command), "|"));
+    const std::string forms = formatted("{}", join(forms_of_output(command), "|"));
     if (option.name == "output-format") shown.value = forms;
-    text += fmt::format("  {:<38} {}\n", option_left(shown), option.help);
+    text += formatted("  {:<38} {}\n", option_left(shown), option.help);
   }
   return text;
 }
@@ -109,7 +107,7 @@ const HelpSubject& help_subject_of(std::string_view word) {
 /// A row of `duet help`, wrapped at 80 columns.
 std::string help_row(std::string_view title, const std::vector<std::string>& words) {
   std::string text;
-  std::string line = fmt::format("  {:<14}", title);
+  std::string line = formatted("  {:<14}", title);
   for (const std::string& word : words) {
     if (line.size() + word.size() >= 80) {
       text += line + "\n";
@@ -146,37 +144,37 @@ std::string_view manual_page(const Command& command) {
 }
 
 std::string command_help(CommandTable table, const Command& command) {
-  std::string text = fmt::format("{}\n\nUsage: {}\n", command.summary, usage_line(command));
+  std::string text = formatted("{}\n\nUsage: {}\n", command.summary, usage_line(command));
   if (!command.also.empty()) {
     bool first = true;
     for (const auto other : split(command.also, ';')) {
-      text += fmt::format("{}  duet {}\n", first ? "Also:" : "     ", other);
+      text += formatted("{}  duet {}\n", first ? "Also:" : "     ", other);
       first = false;
     }
   }
   if (command.kind == Kind::later) {
     return text + "\nNot available in this version.\n" +
-           (command.see.empty() ? "" : fmt::format("Instead: {}\n", command.see));
+           (command.see.empty() ? "" : formatted("Instead: {}\n", command.see));
   }
-  text += fmt::format("\nExamples:\n{}", examples(command));
-  text += fmt::format("\nOptions:\n{}  {:<38} {}\n", options_text(command), "-h, --help", "show this help");
-  if (!command.exits.empty()) text += fmt::format("Exit:  {}\n", command.exits);
-  const std::string page = fmt::format("{}(8)", manual_page(command));
-  text += command.see.empty() ? fmt::format("See:   {}\n", page) : fmt::format("See:   {}, {}\n", command.see, page);
+  text += formatted("\nExamples:\n{}", examples(command));
+  text += formatted("\nOptions:\n{}  {:<38} {}\n", options_text(command), "-h, --help", "show this help");
+  if (!command.exits.empty()) text += formatted("Exit:  {}\n", command.exits);
+  const std::string page = formatted("{}(8)", manual_page(command));
+  text += command.see.empty() ? formatted("See:   {}\n", page) : formatted("See:   {}, {}\n", command.see, page);
   if (!next_words(table, command.words).empty()) text += "\n" + group_help(table, command.words);
   return text;
 }
 
 std::string group_help(CommandTable table, std::string_view prefix) {
-  std::string text = fmt::format("Commands below 'duet {}':\n", prefix);
+  std::string text = formatted("Commands below 'duet {}':\n", prefix);
   const std::string lead = std::string{prefix} + " ";
   for (const auto& part : table) {
     for (const auto& command : part) {
       if (!command.words.starts_with(lead) || command.kind == Kind::later) continue;
-      text += fmt::format("  {:<34} {}\n", command.words, command.summary);
+      text += formatted("  {:<34} {}\n", command.words, command.summary);
     }
   }
-  return text + fmt::format("Help for a command: duet {} VERB --help\n", prefix);
+  return text + formatted("Help for a command: duet {} VERB --help\n", prefix);
 }
 
 std::string top_help(CommandTable table, const std::vector<std::string>& topics) {
@@ -212,11 +210,11 @@ std::string help_json(CommandTable table) {
   for (const auto& part : table) {
     for (const auto& command : part) {
       if (command.words.starts_with("__")) continue;
-      text += fmt::format(R"({}{{"words":{},"also":{},"synopsis":{},"summary":{},"available":{},"changes":{},)"
-                          R"("formats":{}}})",
-                          first ? "" : ",", json_string(command.words), json_list(split(command.also, ';')),
-                          json_string(command.synopsis), json_string(command.summary), command.kind != Kind::later,
-                          command.kind == Kind::change, json_list(forms_of_output(command)));
+      text += formatted(R"({}{{"words":{},"also":{},"synopsis":{},"summary":{},"available":{},"changes":{},)"
+                        R"("formats":{}}})",
+                        first ? "" : ",", json_string(command.words), json_list(split(command.also, ';')),
+                        json_string(command.synopsis), json_string(command.summary), command.kind != Kind::later,
+                        command.kind == Kind::change, json_list(forms_of_output(command)));
       first = false;
     }
   }

@@ -4,14 +4,13 @@
 // inside the arguments) need own rules anyway.
 #include "cli/grammar/parse.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/grammar/slips.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/url_text.hpp"
 
 namespace duet::cli {
@@ -38,7 +37,7 @@ std::vector<std::string> option_names() {
 
 std::unexpected<Failure> unknown_option(std::string_view typed) {
   const std::string hint = option_hint(typed);
-  return usage_failure(fmt::format("no option {}", cited(typed)),
+  return usage_failure(formatted("no option {}", cited(typed)),
                        !hint.empty() ? hint : did_you_mean(typed, option_names()));
 }
 
@@ -66,13 +65,13 @@ Outcome<void> take_option(const std::vector<std::string>& arguments, std::size_t
       }
       return {};
     }
-    return usage_failure(fmt::format("option --{} takes no value", option->name));
+    return usage_failure(formatted("option --{} takes no value", option->name));
   }
   if (attached) value = word.substr(is_long ? equals + 1 : 2);
   if (!attached && option->arity == Arity::required) {
     if (position + 1 >= arguments.size()) {
-      return usage_failure(fmt::format("option --{} needs a value", option->name),
-                           fmt::format("--{}={}", option->name, option->value));
+      return usage_failure(formatted("option --{} needs a value", option->name),
+                           formatted("--{}={}", option->name, option->value));
     }
     value = arguments[++position];
   }
@@ -87,7 +86,7 @@ Outcome<Split> split_options(const std::vector<std::string>& arguments) {
     const std::string& word = arguments[i];
     if (word.size() > longest_argument) {
       return usage_failure(
-          fmt::format("argument {} is too long: {} bytes, at most {}", i + 1, word.size(), longest_argument));
+          formatted("argument {} is too long: {} bytes, at most {}", i + 1, word.size(), longest_argument));
     }
     if (only_words || !is_option(word)) {
       out.words.push_back(word);
@@ -149,39 +148,38 @@ std::unexpected<Failure> no_command(CommandTable table, const std::vector<std::s
   if (known >= words.size()) {
     return failure({.code = Exit::usage,
                     .id = "E01",
-                    .what = fmt::format("'{}' needs a verb", prefix),
-                    .fix = fmt::format("one of: {}   duet {} --help", join(next_words(table, prefix), ", "), prefix)});
+                    .what = formatted("'{}' needs a verb", prefix),
+                    .fix = formatted("one of: {}   duet {} --help", join(next_words(table, prefix), ", "), prefix)});
   }
   const std::string typed = lead + words[known];
   std::vector<std::string> meant = commands_with_words(table, typed);
   if (const std::string usual = usual_meaning(table, typed); !usual.empty()) meant = {usual};
   if (const std::string best = nearest(words[known], next_words(table, prefix)); meant.empty() && !best.empty())
     meant = {lead + best};
-  std::string fix = fmt::format("duet {}--help", lead);
-  if (!meant.empty()) fix = fmt::format("did you mean '{}'?  duet {} --help", join(meant, "' or '"), meant.front());
+  std::string fix = formatted("duet {}--help", lead);
+  if (!meant.empty()) fix = formatted("did you mean '{}'?  duet {} --help", join(meant, "' or '"), meant.front());
   return failure(
-      {.code = Exit::usage, .id = "E01", .what = fmt::format("no command {}", cited(typed)), .fix = std::move(fix)});
+      {.code = Exit::usage, .id = "E01", .what = formatted("no command {}", cited(typed)), .fix = std::move(fix)});
 }
 
 Outcome<void> check(CommandTable table, const Invocation& call, const std::vector<std::string>& words) {
   const Command& command = *call.command;
   if (command.kind == Kind::later) return {};
   const std::string usage =
-      fmt::format("duet {}{}{}", command.words, command.synopsis.empty() ? "" : " ", command.synopsis);
+      formatted("duet {}{}{}", command.words, command.synopsis.empty() ? "" : " ", command.synopsis);
   if (call.args.size() > command.max_args) {
     if (!next_words(table, command.words).empty()) return no_command(table, words);
-    return usage_failure(fmt::format("'{}' takes no argument {}", call.words, cited(call.args[command.max_args])),
-                         usage);
+    return usage_failure(formatted("'{}' takes no argument {}", call.words, cited(call.args[command.max_args])), usage);
   }
   if (call.args.size() < command.min_args)
-    return usage_failure(fmt::format("'{}' needs more arguments", call.words), usage);
+    return usage_failure(formatted("'{}' needs more arguments", call.words), usage);
   for (const auto& [name, value] : call.options) {
     const auto* option = find_option(name);
     if (!accepts(command, *option)) {
-      std::string hint = command.json || command.kind == Kind::change ? option_hint(fmt::format("--{}", name)) : "";
+      std::string hint = command.json || command.kind == Kind::change ? option_hint(formatted("--{}", name)) : "";
       if (name == "confirm-within") hint = "omit it: only a change of the configuration can be rolled back";
-      return usage_failure(fmt::format("'{}' has no option --{}", call.words, name),
-                           hint.empty() ? fmt::format("duet {} --help", command.words) : hint);
+      return usage_failure(formatted("'{}' has no option --{}", call.words, name),
+                           hint.empty() ? formatted("duet {} --help", command.words) : hint);
     }
   }
   return {};

@@ -2,13 +2,12 @@
 // See slips.hpp.
 #include "cli/grammar/slips.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
 #include "cli/grammar/parse.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -75,7 +74,7 @@ std::string usual_meaning(CommandTable table, std::string_view typed) {
   const std::size_t blank = typed.rfind(' ');
   for (const Slip& slip : verb_slips) {
     if (blank == std::string_view::npos || !slip.has(typed.substr(blank + 1))) continue;
-    std::string meant = fmt::format("{} {}", typed.substr(0, blank), slip.meant);
+    std::string meant = formatted("{} {}", typed.substr(0, blank), slip.meant);
     if (find_command(table, {meant}) != nullptr) return meant;
   }
   return {};
@@ -100,7 +99,7 @@ std::vector<std::string> commands_with_words(CommandTable table, std::string_vie
 
 std::string option_hint(std::string_view typed) {
   for (const Slip& slip : option_slips) {
-    if (slip.has(typed)) return fmt::format("did you mean '{}'?", slip.meant);
+    if (slip.has(typed)) return formatted("did you mean '{}'?", slip.meant);
   }
   return {};
 }

@@ -2,8 +2,6 @@
 // corosync.conf for people and programs. What an option belongs to, and its name there, is known to core/setup.
 #include "cli/render/corosync_text.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -11,6 +9,7 @@
 
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {
@@ -54,7 +53,7 @@ void take_link(CorosyncModel& model, const setup::ConfEntry& section) {
 
 std::string pairs_text(const OptionPairs& pairs, std::string_view indent) {
   std::string text;
-  for (const auto& [name, value] : pairs) text += fmt::format("{}{}: {}\n", indent, name, escape_line(value));
+  for (const auto& [name, value] : pairs) text += formatted("{}{}: {}\n", indent, name, escape_line(value));
   return text;
 }
 
@@ -99,22 +98,22 @@ CorosyncModel corosync_model(const setup::ConfEntry& conf) {
 }
 
 std::string corosync_text(const CorosyncModel& model) {
-  std::string text = fmt::format("Cluster Name: {}\n", escape_line(model.cluster));
-  if (!model.uuid.empty()) text += fmt::format("Cluster UUID: {}\n", escape_line(model.uuid));
-  text += fmt::format("Transport: {}\nNodes:\n", escape_line(model.transport));
+  std::string text = formatted("Cluster Name: {}\n", escape_line(model.cluster));
+  if (!model.uuid.empty()) text += formatted("Cluster UUID: {}\n", escape_line(model.uuid));
+  text += formatted("Transport: {}\nNodes:\n", escape_line(model.transport));
   for (const auto& node : model.nodes) {
-    text += fmt::format("  {}:\n", escape_line(node.name));
+    text += formatted("  {}:\n", escape_line(node.name));
     for (const auto& [link, address] : node.addresses)
-      text += fmt::format("    Link {} address: {}\n", link, escape_line(address));
-    text += fmt::format("    nodeid: {}\n", node.id);
+      text += formatted("    Link {} address: {}\n", link, escape_line(address));
+    text += formatted("    nodeid: {}\n", node.id);
   }
   if (!model.links.empty()) text += "Links:\n";
   for (const auto& [number, pairs] : model.links)
-    text += fmt::format("  Link {}:\n{}", number, pairs_text(pairs, "    "));
+    text += formatted("  Link {}:\n{}", number, pairs_text(pairs, "    "));
   for (const auto& [group, pairs] : model.options) {
     std::string title{to_string(group)};
     title.front() = static_cast<char>(title.front() - 'a' + 'A');
-    text += fmt::format("{} Options:\n{}", title, pairs_text(pairs, "  "));
+    text += formatted("{} Options:\n{}", title, pairs_text(pairs, "  "));
   }
   return text;
 }
@@ -146,7 +145,7 @@ std::string corosync_command(const CorosyncModel& model) {
   const auto add = [&](OptionGroup group, bool named) {
     const auto found = model.options.find(group);
     if (found == model.options.end()) return;
-    if (named) text += fmt::format(" {}", to_string(group));
+    if (named) text += formatted(" {}", to_string(group));
     text += pairs_words(found->second);
   };
   add(OptionGroup::transport, false);
@@ -157,7 +156,7 @@ std::string corosync_command(const CorosyncModel& model) {
       const auto& addresses = model.nodes.front().addresses;
       position = std::distance(addresses.begin(), addresses.lower_bound(number));
     }
-    text += fmt::format(" link linknumber={}{}", position, pairs_words(pairs));
+    text += formatted(" link linknumber={}{}", position, pairs_words(pairs));
   }
   for (const auto group : shown_groups) {
     if (group != OptionGroup::transport) add(group, true);
@@ -185,9 +184,9 @@ std::string changed_lines(const std::string& before, const std::string& after) {
       ++i;
       ++j;
     } else if (j == new_lines.size() || (both && common[i + 1][j] >= common[i][j + 1])) {
-      text += fmt::format("- {}\n", old_lines[i++]);
+      text += formatted("- {}\n", old_lines[i++]);
     } else {
-      text += fmt::format("+ {}\n", new_lines[j++]);
+      text += formatted("+ {}\n", new_lines[j++]);
     }
   }
   return text;

@@ -2,8 +2,6 @@
 // See device_failure.hpp.
 #include "cli/render/device_failure.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <cstdint>
@@ -12,6 +10,7 @@
 #include "core/agentapi/fence_error.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/firewall_ports.hpp"
+#include "core/base/format.hpp"
 #include "core/base/number_text.hpp"
 #include "core/model/virt_agent.hpp"
 #include "core/xvm/agent_options.hpp"
@@ -119,12 +118,11 @@ Failure nobody_answered(const Trouble& trouble, const std::string& limit) {
                                : "";
   return {
       .id = "E12",
-      .what =
-          fmt::format("{}: no host answered on {}:{} within {} s", trouble.device.id,
-                      shown(trouble.value("multicast_address", xvm::default_group(net::Family::ipv4))),
-                      shown(trouble.value("ipport", std::to_string(xvm::default_port))), limit.empty() ? "4" : limit),
+      .what = formatted("{}: no host answered on {}:{} within {} s", trouble.device.id,
+                        shown(trouble.value("multicast_address", xvm::default_group(net::Family::ipv4))),
+                        shown(trouble.value("ipport", std::to_string(xvm::default_port))), limit.empty() ? "4" : limit),
       .detail = lines_of(trouble.finding.said),
-      .why = fmt::format(
+      .why = formatted(
           "{} received no answer{}", trouble.where,
           trouble.works_elsewhere ? "; the other node did, so compare their keys and their networks to the host" : ""),
       .fix = trouble.fix(keys + "on the host: duet-virtd --check; with firewalld there: " +
@@ -136,13 +134,13 @@ Failure nobody_answered(const Trouble& trouble, const std::string& limit) {
 Failure callback_dropped(const Trouble& trouble, const std::string& port) {
   std::string wanted = shown(trouble.value("callback_port", "0"));
   if (wanted == "0") wanted = shown(trouble.value("ipport", std::to_string(xvm::default_port)));
-  const std::string allow = fmt::format("on {}: allow TCP port {} from the host", trouble.where, wanted);
-  const std::string update = fmt::format("callback_port={} on {}", wanted, trouble.device.id);
+  const std::string allow = formatted("on {}: allow TCP port {} from the host", trouble.where, wanted);
+  const std::string update = formatted("callback_port={} on {}", wanted, trouble.device.id);
   return {
       .id = "E12",
-      .what = fmt::format("{}: the host's callback does not reach {}", trouble.device.id, trouble.where),
+      .what = formatted("{}: the host's callback does not reach {}", trouble.device.id, trouble.where),
       .detail = lines_of(trouble.finding.said),
-      .why = fmt::format("a firewall on {} drops connections to TCP port {}", trouble.reporter, shown(port)),
+      .why = formatted("a firewall on {} drops connections to TCP port {}", trouble.reporter, shown(port)),
       .fix = trouble.fix(allow + (port == wanted ? ", or set callback_port to an open port" : ", and set " + update) +
                          "; with firewalld: " + opening(firewall::node_service, "tcp", wanted))};
 }
@@ -150,17 +148,17 @@ Failure callback_dropped(const Trouble& trouble, const std::string& port) {
 Failure no_connection(const Trouble& trouble) {
   const std::string port = shown(trouble.value("ipport", std::to_string(xvm::default_port)));
   return {.id = "E12",
-          .what = fmt::format("{}: no connection to TCP port {} of the host {}", trouble.device.id, port,
-                              shown(trouble.value("ipaddr", ""))),
+          .what = formatted("{}: no connection to TCP port {} of the host {}", trouble.device.id, port,
+                            shown(trouble.value("ipaddr", ""))),
           .detail = lines_of(trouble.finding.said),
-          .why = fmt::format("{} could not connect{}", trouble.where,
-                             trouble.works_elsewhere ? "; the other node could, so check the network to the host" : ""),
-          .fix = trouble.fix(fmt::format("on the host: duet-virtd setup --listener=tcp, and allow TCP port {}", port))};
+          .why = formatted("{} could not connect{}", trouble.where,
+                           trouble.works_elsewhere ? "; the other node could, so check the network to the host" : ""),
+          .fix = trouble.fix(formatted("on the host: duet-virtd setup --listener=tcp, and allow TCP port {}", port))};
 }
 
 Failure request_rejected(const Trouble& trouble) {
   return {.id = "E13",
-          .what = fmt::format("{}: the host rejects the requests of {}", trouble.device.id, trouble.where),
+          .what = formatted("{}: the host rejects the requests of {}", trouble.device.id, trouble.where),
           .detail = lines_of(trouble.finding.said),
           .why = "its key or hash type differs, or its groups lack the node's address; its log says which",
           .fix = trouble.fix("duet stonith key distribute HOST")};
@@ -168,53 +166,52 @@ Failure request_rejected(const Trouble& trouble) {
 
 Failure other_key(const Trouble& trouble) {
   return {.id = "E13",
-          .what = fmt::format("{}: a host answered, but the key differs", trouble.device.id),
+          .what = formatted("{}: a host answered, but the key differs", trouble.device.id),
           .detail = lines_of(trouble.finding.said),
-          .why = fmt::format("the key or hash type on {} differs from the host's", trouble.where),
+          .why = formatted("the key or hash type on {} differs from the host's", trouble.where),
           .fix = trouble.fix("duet stonith key distribute HOST")};
 }
 
 Failure no_such_machine(const Trouble& trouble, const std::string& host, const std::string& has) {
   const std::string plug =
-      trouble.finding.plug.empty() ? "of the cluster's nodes" : fmt::format("'{}'", shown(trouble.finding.plug));
+      trouble.finding.plug.empty() ? "of the cluster's nodes" : formatted("'{}'", shown(trouble.finding.plug));
   std::string cure = "correct pcmk_host_map=\"NODE:VM;NODE2:VM2\" (names are case-sensitive)";
   if (trouble.device.agent == "fence_virt") cure += ", or ipaddr if the VM is on another host";
   if (trouble.device.agent == "fence_xvm") cure += "; if the VM is on another host, that one does not answer";
   return {.id = "E14",
-          .what = fmt::format("{}: {} has no VM {}", trouble.device.id,
-                              host.empty() ? "the device" : "host " + shown(host), plug),
-          .why = has.empty() ? fmt::format("no VM is visible to {}", trouble.where)
-                             : fmt::format("it has: {}", escape_line(has, line_shown)),
+          .what = formatted("{}: {} has no VM {}", trouble.device.id,
+                            host.empty() ? "the device" : "host " + shown(host), plug),
+          .why = has.empty() ? formatted("no VM is visible to {}", trouble.where)
+                             : formatted("it has: {}", escape_line(has, line_shown)),
           .fix = trouble.fix(std::move(cure))};
 }
 
 /// E16: what the map says is proven wrong.
 Failure wrong_map(const Trouble& trouble) {
   const TrialFinding& finding = trouble.finding;
-  const std::string claim = fmt::format("map says {} is VM {}", finding.target, shown(finding.plug));
+  const std::string claim = formatted("map says {} is VM {}", finding.target, shown(finding.plug));
   if (finding.fault == TrialFault::alive_but_off) {
-    return {
-        .id = "E16",
-        .what = fmt::format("{}, but {} is off and {} is in the cluster", claim, shown(finding.plug), finding.target),
-        .why = "fencing would power off the wrong machine, or none",
-        .fix = fmt::format("give {} its own VM in pcmk_host_map", finding.target)};
+    return {.id = "E16",
+            .what = formatted("{}, but {} is off and {} is in the cluster", claim, shown(finding.plug), finding.target),
+            .why = "fencing would power off the wrong machine, or none",
+            .fix = formatted("give {} its own VM in pcmk_host_map", finding.target)};
   }
   const auto identity = lines_of(finding.said);
-  const std::string uuid = identity.empty() ? "" : fmt::format("UUID {}", identity[0]);
+  const std::string uuid = identity.empty() ? "" : formatted("UUID {}", identity[0]);
   if (finding.target != trouble.reporter) {
     return {.id = "E16",
-            .what = fmt::format("{}, but {} is {} ({})", claim, shown(finding.plug), trouble.reporter, uuid),
+            .what = formatted("{}, but {} is {} ({})", claim, shown(finding.plug), trouble.reporter, uuid),
             .fix = "swap the entries"};
   }
   const std::string own = identity.size() > 1 ? identity[1] : "";
   return {.id = "E16",
-          .what = fmt::format("{}, but {} is VM {} ({})", claim, finding.target, own, uuid),
-          .fix = fmt::format("\"{}:{}\" in pcmk_host_map", finding.target, own)};
+          .what = formatted("{}, but {} is VM {} ({})", claim, finding.target, own, uuid),
+          .fix = formatted("\"{}:{}\" in pcmk_host_map", finding.target, own)};
 }
 
 Failure no_agent(const Trouble& trouble) {
   return {.id = "E02",
-          .what = fmt::format("agent {} is not installed on {}", shown(trouble.device.agent), trouble.where),
+          .what = formatted("agent {} is not installed on {}", shown(trouble.device.agent), trouble.where),
           .fix = trouble.fix("install it there")};
 }
 
@@ -230,9 +227,9 @@ Failure no_answer(const Trouble& trouble) {
   });
   const std::string what = finding.target.empty()
                                ? "no answer"
-                               : fmt::format("no power state of {} ({})", finding.target, shown(finding.plug));
-  return {.what = fmt::format("{}: {} on {}{}", trouble.device.id, what, trouble.where,
-                              trouble.for_commit ? "; nothing is changed" : ""),
+                               : formatted("no power state of {} ({})", finding.target, shown(finding.plug));
+  return {.what = formatted("{}: {} on {}{}", trouble.device.id, what, trouble.where,
+                            trouble.for_commit ? "; nothing is changed" : ""),
           .detail = std::move(lines),
           .why = std::move(why),
           .fix = trouble.fix("check the device and its parameters")};

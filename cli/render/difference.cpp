@@ -2,13 +2,12 @@
 // Differences of two resources, line by line.
 #include "cli/render/difference.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/words/arguments.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -19,7 +18,7 @@ std::string line(std::string_view name, const std::string* now, const std::strin
     if (value == nullptr) return std::string{"-"};
     return is_secret(name) ? std::string{"<hidden>"} : escape_line(*value, 60);
   };
-  return fmt::format("{}: {} (now)  {} (asked)", name, show(now), show(asked));
+  return formatted("{}: {} (now)  {} (asked)", name, show(now), show(asked));
 }
 
 void compare(std::string_view prefix, const Attributes& now, const Attributes& asked, std::vector<std::string>& lines) {
@@ -38,7 +37,7 @@ std::vector<std::string> operation_texts(const std::vector<Operation>& operation
   std::vector<std::string> texts;
   for (const auto& operation : operations) {
     std::string text = operation.action;
-    for (const auto& [name, value] : operation_options(operation)) text += fmt::format(" {}={}", name, value);
+    for (const auto& [name, value] : operation_options(operation)) text += formatted(" {}={}", name, value);
     texts.push_back(std::move(text));
   }
   std::sort(texts.begin(), texts.end());
@@ -49,12 +48,11 @@ void compare(const std::vector<Operation>& now, const std::vector<Operation>& as
   const auto a = operation_texts(now);
   const auto b = operation_texts(asked);
   for (const auto& text : a) {
-    if (!std::binary_search(b.begin(), b.end(), text))
-      lines.push_back(fmt::format("op {} (now)", escape_line(text, 80)));
+    if (!std::binary_search(b.begin(), b.end(), text)) lines.push_back(formatted("op {} (now)", escape_line(text, 80)));
   }
   for (const auto& text : b) {
     if (!std::binary_search(a.begin(), a.end(), text))
-      lines.push_back(fmt::format("op {} (asked)", escape_line(text, 80)));
+      lines.push_back(formatted("op {} (asked)", escape_line(text, 80)));
   }
 }
 
@@ -63,7 +61,7 @@ void compare(const std::vector<Operation>& now, const std::vector<Operation>& as
 std::vector<std::string> difference(const Primitive& now, const Primitive& asked) {
   std::vector<std::string> lines;
   if (now.agent != asked.agent) {
-    lines.push_back(fmt::format("agent: {} (now)  {} (asked)", now.agent.text(), asked.agent.text()));
+    lines.push_back(formatted("agent: {} (now)  {} (asked)", now.agent.text(), asked.agent.text()));
   }
   compare("", now.parameters, asked.parameters, lines);
   compare(now.operations, asked.operations, lines);
@@ -73,7 +71,7 @@ std::vector<std::string> difference(const Primitive& now, const Primitive& asked
 
 std::vector<std::string> difference(const FenceDevice& now, const FenceDevice& asked) {
   std::vector<std::string> lines;
-  if (now.agent != asked.agent) lines.push_back(fmt::format("agent: {} (now)  {} (asked)", now.agent, asked.agent));
+  if (now.agent != asked.agent) lines.push_back(formatted("agent: {} (now)  {} (asked)", now.agent, asked.agent));
   compare("", now.parameters, asked.parameters, lines);
   compare(now.operations, asked.operations, lines);
   compare("meta ", now.meta, asked.meta, lines);

@@ -2,13 +2,12 @@
 // Columns as wide as what stands in them: node, area, grade, text; what mends it behind a short text, below a long one.
 #include "cli/render/doctor_text.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/finding_codes.hpp"
 #include "status/json_text.hpp"
 
@@ -30,7 +29,7 @@ std::size_t count(const std::vector<doctor::Check>& checks, Severity grade) {
 }
 
 std::string counted(std::size_t number, std::string_view word) {
-  return fmt::format("{} {}{}", number, word, number == 1 ? "" : "s");
+  return formatted("{} {}{}", number, word, number == 1 ? "" : "s");
 }
 
 std::string summary(const std::vector<doctor::Check>& checks) {
@@ -39,8 +38,8 @@ std::string summary(const std::vector<doctor::Check>& checks) {
   std::string bad = errors == 0 ? "" : counted(errors, "error");
   if (warnings != 0) bad += (bad.empty() ? "" : ", ") + counted(warnings, "warning");
   const std::string sum =
-      fmt::format("{} of {} checks passed", std::ranges::count_if(checks, counts_as_passed), checks.size());
-  return bad.empty() ? sum + "\n" : fmt::format("{} ({})\n", sum, bad);
+      formatted("{} of {} checks passed", std::ranges::count_if(checks, counts_as_passed), checks.size());
+  return bad.empty() ? sum + "\n" : formatted("{} ({})\n", sum, bad);
 }
 
 /// Breaks `text`, which begins in column `used`, between words. A command gets a line of its own if it does not fit,
@@ -57,7 +56,7 @@ std::string folded(std::string_view text, std::size_t used, std::size_t columns)
     const std::size_t needed = begins_command ? text.substr(0, text.find("; ")).size() : word.size();
     if (!out.empty()) {
       const bool fits = used + needed + 3 <= columns;  // with the blank before it, and a backslash after it
-      out += fits ? " " : fmt::format("{}\n{:{}}", in_command ? " \\" : "", "", indent);
+      out += fits ? " " : formatted("{}\n{:{}}", in_command ? " \\" : "", "", indent);
       used = fits ? used + 1 : indent;
     }
     out += word;
@@ -71,7 +70,7 @@ std::string folded(std::string_view text, std::size_t used, std::size_t columns)
 std::string colored(std::string_view word, Severity grade, bool color) {
   if (!color) return std::string{word};
   const char* code = grade == Severity::error ? "31" : grade == Severity::warning ? "33" : "32";
-  return fmt::format("\033[{}m{}\033[0m", code, word);
+  return formatted("\033[{}m{}\033[0m", code, word);
 }
 
 }  // namespace
@@ -88,12 +87,12 @@ std::string doctor_text(const std::vector<doctor::Check>& checks, bool all, bool
   std::string out;
   for (const doctor::Check& check : checks) {
     if (!shown(check)) continue;
-    const std::string grade = fmt::format("{:<7}", grade_of(check));
+    const std::string grade = formatted("{:<7}", grade_of(check));
     const std::string text = abridge_line(check.text, longest_text);
     const std::string fix = "fix: " + escape_line(check.fix, longest_text);
     const std::size_t indent = node_width + area_width + 10;
-    out += fmt::format("{:<{}} {:<{}} {} {}", check.node, node_width, to_string(check.area), area_width,
-                       colored(grade, check.severity, color), columns == 0 ? text : folded(text, indent, columns));
+    out += formatted("{:<{}} {:<{}} {} {}", check.node, node_width, to_string(check.area), area_width,
+                     colored(grade, check.severity, color), columns == 0 ? text : folded(text, indent, columns));
     if (!check.fix.empty() && columns != 0) {
       out += "\n  " + folded(fix, 2, columns);
     } else if (!check.fix.empty()) {

@@ -2,12 +2,11 @@
 // See outage.hpp.
 #include "cli/render/outage.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <optional>
 #include <set>
 
+#include "core/base/format.hpp"
 #include "core/message/ipc_compat.hpp"
 
 namespace duet::cli {
@@ -57,12 +56,12 @@ std::string expected_outage(const std::vector<OutageStep>& steps, const std::vec
       any = true;
       total_ms += *time;
     } else if (unknown.empty()) {
-      unknown = fmt::format("; the {} of {} has not been timed yet", step.start ? "start" : "stop", step.resource);
+      unknown = formatted("; the {} of {} has not been timed yet", step.start ? "start" : "stop", step.resource);
     }
   }
   if (!any) return {};
-  return fmt::format("Expected outage {} {:.1f} s (median of the last {} times{}).\n",
-                     unknown.empty() ? "about" : "above", static_cast<double>(total_ms) / 1000, times_used, unknown);
+  return formatted("Expected outage {} {:.1f} s (median of the last {} times{}).\n",
+                   unknown.empty() ? "about" : "above", static_cast<double>(total_ms) / 1000, times_used, unknown);
 }
 
 }  // namespace duet::cli

@@ -2,11 +2,10 @@
 // See preview.hpp.
 #include "cli/render/preview.hpp"
 
-#include <fmt/core.h>
-
 #include "cli/render/outage.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/text.hpp"
 
@@ -17,7 +16,7 @@ namespace {
 std::string step_words(const ClusterConfig& config, Action action, const ObjectId& id, NodeId node) {
   std::string verb{action == Action::migrate_from || action == Action::migrate_to ? "migrate" : to_string(action)};
   verb.front() = static_cast<char>(verb.front() - 'a' + 'A');
-  return fmt::format("{} {} {}", verb, id, config.node_name(node));
+  return formatted("{} {} {}", verb, id, config.node_name(node));
 }
 
 std::string fate_of(const ClusterView& now, const ClusterView& end, const ObjectId& id, std::string_view would) {
@@ -29,12 +28,12 @@ std::string fate_of(const ClusterView& now, const ClusterView& end, const Object
   if (was.empty()) return {};
   const std::string from = now.effective.node_name(was.front());
   if (end.effective.primitive(id) == nullptr)
-    return is.empty() ? fmt::format("{} {} be deleted\n", id, would)
-                      : fmt::format("{} is deleted while it is active on {}\n", id, from);
-  if (is.empty()) return fmt::format("{} {} not run any more\n", id, would);
+    return is.empty() ? formatted("{} {} be deleted\n", id, would)
+                      : formatted("{} is deleted while it is active on {}\n", id, from);
+  if (is.empty()) return formatted("{} {} not run any more\n", id, would);
   // The steps tell which instances of a clone stop; none of them moves.
   if (is.front() == was.front() || has_two(now) || has_two(end)) return {};
-  return fmt::format("{} {} move from {} to {}\n", id, would, from, end.effective.node_name(is.front()));
+  return formatted("{} {} move from {} to {}\n", id, would, from, end.effective.node_name(is.front()));
 }
 
 }  // namespace
@@ -44,23 +43,22 @@ std::string preview_text(const ClusterView& now, const Outlook& outlook, std::st
   std::string out;
   for (const Step& step : outlook.steps) {
     out += step_words(after, step.action, step.resource, step.node);
-    if (step.fails) out += fmt::format(" ({} fail: {})", would, escape_line(step.fails->text, 400));
+    if (step.fails) out += formatted(" ({} fail: {})", would, escape_line(step.fails->text, 400));
     if (!step.fails && step.action == Action::reload) out += " (a restart, if its agent cannot reload that change)";
     out += '\n';
   }
   for (const FenceDemand& demand : outlook.fences)
-    out += fmt::format("Fence {}: {}\n", after.node_name(demand.target), demand.why);
+    out += formatted("Fence {}: {}\n", after.node_name(demand.target), demand.why);
   std::set<ObjectId> ids;
   for (const Primitive& primitive : now.effective.primitives) ids.insert(primitive.id);
   for (const ObjectId& id : ids) out += fate_of(now, outlook.end, id, would);
   for (const PlannedOp& op : outlook.rest.operations) {
     if (op.action == Action::probe || op.action == Action::migrate_from || op.waits_for.empty()) continue;
-    out +=
-        fmt::format("Waits: {}: {}\n", step_words(after, op.action, op.resource, op.node), op.waits_for.front().text);
+    out += formatted("Waits: {}: {}\n", step_words(after, op.action, op.resource, op.node), op.waits_for.front().text);
   }
-  for (const auto& [id, why] : outlook.rest.blocked) out += fmt::format("Blocked: {}: {}\n", id, why.text);
-  if (!outlook.settled) out += fmt::format("The cluster {} not reach a stable state.\n", would);
-  return out.empty() ? fmt::format("Nothing {} start, stop or move.\n", would) : out;
+  for (const auto& [id, why] : outlook.rest.blocked) out += formatted("Blocked: {}: {}\n", id, why.text);
+  if (!outlook.settled) out += formatted("The cluster {} not reach a stable state.\n", would);
+  return out.empty() ? formatted("Nothing {} start, stop or move.\n", would) : out;
 }
 
 std::string expected_outage(const Outlook& outlook, const std::vector<ClusterEvent>& events) {

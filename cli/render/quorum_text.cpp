@@ -2,11 +2,10 @@
 // Quorum for people and programs. Each of the two nodes has one vote.
 #include "cli/render/quorum_text.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "core/base/format.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {
@@ -27,17 +26,17 @@ std::int64_t votes(const ClusterView& view) {
 
 std::string quorum_text(const ClusterView& view) {
   std::string text = "Quorum information\n------------------\n";
-  text += fmt::format("Nodes:            {}\nNode ID:          {}\nQuorate:          {}\n\n", votes(view),
-                      view.self.get(), view.quorate ? "Yes" : "No");
+  text += formatted("Nodes:            {}\nNode ID:          {}\nQuorate:          {}\n\n", votes(view),
+                    view.self.get(), view.quorate ? "Yes" : "No");
   text += "Votequorum information\n----------------------\n";
-  text += fmt::format(
-      "Expected votes:   {}\nTotal votes:      {}\nQuorum:           1 {}\nFlags:            2Node {}{}\n\n",
-      view.effective.nodes.size(), votes(view), view.quorate ? " " : "Activity blocked", view.quorate ? "Quorate " : "",
-      view.waiting_for_all ? "WaitForAll " : "");
+  text +=
+      formatted("Expected votes:   {}\nTotal votes:      {}\nQuorum:           1 {}\nFlags:            2Node {}{}\n\n",
+                view.effective.nodes.size(), votes(view), view.quorate ? " " : "Activity blocked",
+                view.quorate ? "Quorate " : "", view.waiting_for_all ? "WaitForAll " : "");
   text += "Membership information\n----------------------\n    Nodeid      Votes Name\n";
   for (const auto& node : view.effective.nodes) {
     if (!present(view, node.id)) continue;
-    text += fmt::format("{:>10} {:>10} {}{}\n", node.id.get(), 1, node.name, node.id == view.self ? " (local)" : "");
+    text += formatted("{:>10} {:>10} {}{}\n", node.id.get(), 1, node.name, node.id == view.self ? " (local)" : "");
   }
   return text;
 }

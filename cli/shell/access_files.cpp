@@ -3,7 +3,6 @@
 #include "cli/shell/access_files.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <grp.h>
 #include <pwd.h>
 #include <sys/stat.h>
@@ -13,6 +12,7 @@
 #include <system_error>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/setup/corosync_tree.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -55,7 +55,7 @@ Outcome<std::string> access_text(const CorosyncAccess& access) {
     if (name.empty()) continue;
     if (!is_known(name, group)) {
       return failure({.code = Exit::not_found,
-                      .what = fmt::format("no {} '{}' on this node", group ? "group" : "user", escape_line(name, 80)),
+                      .what = formatted("no {} '{}' on this node", group ? "group" : "user", escape_line(name, 80)),
                       .why = "corosync does not start if its configuration names an unknown account"});
     }
     setup::set_option(conf, group ? "uidgid.gid" : "uidgid.uid", name);
@@ -68,7 +68,7 @@ Outcome<std::string> access_text(const CorosyncAccess& access) {
 Outcome<std::string> add_access(const std::string& directory, const CorosyncAccess& access) {
   auto text = access_text(access);
   if (!text) return text;
-  const std::string path = fmt::format("{}/duet-uidgid-{}-{}", directory, access.uid, access.gid);
+  const std::string path = formatted("{}/duet-uidgid-{}-{}", directory, access.uid, access.gid);
   if (auto written = replace_file(AT_FDCWD, path, *text); !written) return failure(to_failure(written.error()));
   ::chmod(path.c_str(), 0644);
   return path;

@@ -3,11 +3,10 @@
 // pax, "ustar Interchange Format").
 #include "cli/shell/archive.hpp"
 
-#include <fmt/core.h>
-
 #include <charconv>
 #include <numeric>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/model/readiness.hpp"
 
@@ -27,8 +26,8 @@ std::string header(const ArchiveFile& file, std::int64_t seconds) {
   field("0000600");  // mode
   field("0000000");  // user and group: root
   field("0000000");
-  field(fmt::format("{:011o}", file.content.size()));
-  field(fmt::format("{:011o}", seconds));
+  field(formatted("{:011o}", file.content.size()));
+  field(formatted("{:011o}", seconds));
   text += "        0";  // checksum as if it were blanks; a regular file
   text.resize(257);
   text.append("ustar").push_back('\0');
@@ -36,7 +35,7 @@ std::string header(const ArchiveFile& file, std::int64_t seconds) {
   text.resize(tar_block);
   const unsigned sum = std::accumulate(text.begin(), text.end(), 0U,
                                        [](unsigned all, char c) { return all + static_cast<unsigned char>(c); });
-  text.replace(checksum_at, 7, fmt::format("{:06o}", sum) + '\0');
+  text.replace(checksum_at, 7, formatted("{:06o}", sum) + '\0');
   return text;
 }
 

@@ -3,13 +3,13 @@
 // latter is "result unknown".
 #include "cli/shell/connection.hpp"
 
-#include <fmt/core.h>
 #include <poll.h>
 #include <pwd.h>
 #include <unistd.h>
 
 #include <optional>
 
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/ipc_codec.hpp"
 #include "platform/clock/clock.hpp"
@@ -28,14 +28,14 @@ Failure not_running() {
 
 std::string user_name() {
   const passwd* entry = ::getpwuid(::geteuid());
-  return entry != nullptr ? entry->pw_name : fmt::format("user {}", ::geteuid());
+  return entry != nullptr ? entry->pw_name : formatted("user {}", ::geteuid());
 }
 
 /// E19
 Failure not_permitted(bool change) {
   return {.code = Exit::not_permitted,
           .id = "E19",
-          .what = fmt::format("{} may not {} the cluster", user_name(), change ? "change" : "view"),
+          .what = formatted("{} may not {} the cluster", user_name(), change ? "change" : "view"),
           .fix = "add the user to group haclient, or use sudo"};
 }
 
@@ -93,7 +93,7 @@ class SocketConnection final : public Connection {
     const Bytes bytes = encode(request);
     if (bytes.size() > limits::change_size) {  // duetd would hang up, and nobody knew what came of it
       return fail(Errc::limit, "the change is too large for one commit",
-                  fmt::format("at most {} MiB", limits::change_size >> 20U), "split it");
+                  formatted("at most {} MiB", limits::change_size >> 20U), "split it");
     }
     return client_->send(bytes, deadline);
   }
@@ -127,8 +127,8 @@ class SocketConnection final : public Connection {
     const auto tenths = (boot_now() - begin) / 100ms;
     return {.code = Exit::unknown_result,
             .id = "E27",
-            .what = fmt::format("result unknown: connection lost {}.{} s after the request was sent", tenths / 10,
-                                tenths % 10),
+            .what = formatted("result unknown: connection lost {}.{} s after the request was sent", tenths / 10,
+                              tenths % 10),
             .fix = "duet history -n 3"};
   }
 

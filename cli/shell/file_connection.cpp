@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A configuration file in the place of duetd. Edits go through core/admin, so that a file takes and refuses exactly
 // what the cluster would.
-#include <fmt/core.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -13,6 +12,7 @@
 #include "cli/shell/files.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/codec/config_codec.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -55,7 +55,7 @@ class FileConnection final : public Connection {
       const auto text = is_xml_ ? as_cib(*config) : config_json(*config, Secrets::shown);
       if (!text) return std::unexpected(text.error());
       if (auto written = write_named_file(path_, *text); !written) {
-        return failure({.what = fmt::format("the configuration cannot be written: {}", written.error().what)});
+        return failure({.what = formatted("the configuration cannot be written: {}", written.error().what)});
       }
       show(std::move(*config));
     }
@@ -146,16 +146,16 @@ Outcome<std::string> text_of_file(const std::string& path) {
   auto text = read_file(path == "-" ? "/dev/stdin" : path, largest_file);
   if (text) return std::move(*text);
   if (text.error().code == Errc::limit) {
-    return failure({.what = fmt::format("'{}' is too large", escape_line(path, 200)),
-                    .why = fmt::format("a configuration file may have at most {} MiB", largest_file >> 20U),
+    return failure({.what = formatted("'{}' is too large", escape_line(path, 200)),
+                    .why = formatted("a configuration file may have at most {} MiB", largest_file >> 20U),
                     .fix = size_limits_advice()});
   }
-  return failure({.what = fmt::format("cannot read the configuration: {}", escape_line(text.error().what, 300)),
+  return failure({.what = formatted("cannot read the configuration: {}", escape_line(text.error().what, 300)),
                   .fix = "create the file: duet config --output-format=json > FILE, or duet cluster cib FILE"});
 }
 
 std::unexpected<Failure> in_file(const std::string& path, Failure what) {
-  what.what = fmt::format("'{}': {}", escape_line(path, 200), what.what);
+  what.what = formatted("'{}': {}", escape_line(path, 200), what.what);
   return failure(std::move(what));
 }
 
@@ -190,13 +190,13 @@ Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path, co
   if (!file) return std::unexpected(file.error());
   if (file->is_partial) {
     return failure({.code = Exit::data,
-                    .what = fmt::format("'{}' holds only one section of a CIB", escape_line(path, 200)),
+                    .what = formatted("'{}' holds only one section of a CIB", escape_line(path, 200)),
                     .fix = "save all of it: duet cluster cib FILE"});
   }
   if (const auto id = id_inside_itself(file->config)) {
     return in_file(path, {.code = Exit::data,
-                          .what = fmt::format("'{}' is used as the id of two objects, or nested in the wrong kind",
-                                              escape_line(*id, 80))});
+                          .what = formatted("'{}' is used as the id of two objects, or nested in the wrong kind",
+                                            escape_line(*id, 80))});
   }
   ClusterView view;
   view.committed.position = file->commit.value_or(ConfigPosition{});

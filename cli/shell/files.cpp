@@ -3,7 +3,6 @@
 #include "cli/shell/files.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -13,6 +12,7 @@
 #include <filesystem>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "platform/process/write_file.hpp"
 
@@ -23,7 +23,7 @@ namespace {
 constexpr std::size_t largest_small_file = 64UL * 1024;
 
 std::unexpected<Failure> cannot_read(const std::string& path, std::string_view why) {
-  return failure({.code = Exit::failed, .what = fmt::format("cannot read '{}': {}", escape_line(path, 200), why)});
+  return failure({.code = Exit::failed, .what = formatted("cannot read '{}': {}", escape_line(path, 200), why)});
 }
 
 }  // namespace
@@ -41,7 +41,7 @@ Outcome<std::string> read_small_file(const std::string& path) {
     if (size < 0) error = std::strerror(errno);
     if (size <= 0) break;
     text.append(part.data(), static_cast<std::size_t>(size));
-    if (text.size() > largest_small_file) error = fmt::format("it is larger than {} bytes", largest_small_file);
+    if (text.size() > largest_small_file) error = formatted("it is larger than {} bytes", largest_small_file);
   }
   ::close(fd);
   if (!error.empty()) return cannot_read(path, error);
@@ -55,7 +55,7 @@ bool is_same_file(const std::string& one, const std::string& other) {
 
 Result<void> write_named_file(const std::string& path, std::string_view content) {
   const auto failed = [&path](int error) {
-    return fail(Errc::storage, fmt::format("{}: {}", escape_line(path, 200), std::strerror(error)));
+    return fail(Errc::storage, formatted("{}: {}", escape_line(path, 200), std::strerror(error)));
   };
   struct stat there {};
   const bool exists = ::stat(path.c_str(), &there) == 0;
@@ -68,7 +68,7 @@ Result<void> write_named_file(const std::string& path, std::string_view content)
   const std::string target = exists ? std::filesystem::canonical(path, unresolved).string() : path;  // links stay
   if (unresolved) return failed(unresolved.value());
   // A name that nobody has: whoever made "FILE.new" wants to keep it.
-  const FileWrite how{.mode = std::nullopt, .draft = fmt::format("{}.new-{}", target, ::getpid())};
+  const FileWrite how{.mode = std::nullopt, .draft = formatted("{}.new-{}", target, ::getpid())};
   if (const auto error = write_whole_file(AT_FDCWD, target, content, how)) return failed(error.value());
   return {};
 }

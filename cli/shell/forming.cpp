@@ -2,13 +2,12 @@
 // See forming.hpp.
 #include "cli/shell/forming.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <utility>
 
 #include "cli/shell/waiting.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/setup/corosync_format.hpp"
 
@@ -53,7 +52,7 @@ void await_forming(Shell& shell, ClusterView view) {
   bool is_noted = false;
   for (Waiting wait{shell, forming_limit}; is_forming(view) && wait.again();) {
     if (forming_limit - wait.left() >= forming_silence && !std::exchange(is_noted, true)) {
-      shell.note(fmt::format("Waiting up to {} for both nodes to join...\n", format_duration(forming_limit)));
+      shell.note(formatted("Waiting up to {} for both nodes to join...\n", format_duration(forming_limit)));
     }
     const auto wait_ms = static_cast<std::uint32_t>(std::min<Duration>(1s, wait.left()) / 1ms);
     auto next = shell.fetch_view({view.generation, wait_ms});

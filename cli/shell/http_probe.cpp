@@ -5,7 +5,6 @@
 
 #include <arpa/inet.h>
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <netdb.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -20,6 +19,7 @@
 #include <thread>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/model/service_check.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/process/child.hpp"
@@ -120,7 +120,7 @@ Outcome<std::unique_ptr<Probe>> probe_with(const std::string& program, const std
   const auto target = with_port_number(url);
   if (!target) return std::unexpected(target.error());
   if (const auto check = parse_check({{check_url_name, *target}}); !check) {
-    return usage_failure(fmt::format("--probe={} is not a valid URL", url), check.error().fix);
+    return usage_failure(formatted("--probe={} is not a valid URL", url), check.error().fix);
   }
   std::array<int, 2> ends{};
   if (::pipe2(ends.data(), O_CLOEXEC) != 0)

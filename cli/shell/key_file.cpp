@@ -3,7 +3,6 @@
 #include "cli/shell/key_file.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <openssl/crypto.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -13,6 +12,7 @@
 #include <cstring>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/xvm/secret.hpp"
 #include "platform/clock/random.hpp"
 #include "platform/keyfile/key_file.hpp"
@@ -36,13 +36,13 @@ std::unexpected<Failure> trouble(std::string_view what, const std::string& path,
   const bool missing = error == ENOENT || error == ENOTDIR;
   const Exit code = refused ? Exit::not_permitted : (missing ? Exit::not_found : Exit::failed);
   return failure({.code = code,
-                  .what = fmt::format("{} {}: {}", what, escape_line(path, 200), std::strerror(error)),
+                  .what = formatted("{} {}: {}", what, escape_line(path, 200), std::strerror(error)),
                   .fix = refused ? "run the command as root" : ""});
 }
 
 std::unexpected<Failure> no_key(const std::string& path, std::string_view why) {
   return failure({.code = Exit::invalid_config,
-                  .what = fmt::format("{} does not contain a usable key", escape_line(path, 200)),
+                  .what = formatted("{} does not contain a usable key", escape_line(path, 200)),
                   .why = std::string{why},
                   .fix = "duet stonith key generate --force"});
 }
@@ -60,13 +60,13 @@ Outcome<void> make_directory(const std::string& path) {
 
 std::unexpected<Failure> is_there(const std::string& path) {
   const auto facts = read_key_facts(path);
-  return failure({.code = Exit::exists,
-                  .what = fmt::format("{} exists", escape_line(path, 200)),
-                  .detail = {facts ? fmt::format("{} bytes, fingerprint {}", facts->bytes, facts->fingerprint)
-                                   : facts.error().what},
-                  .why = "after the key is replaced, fencing fails until the host and both nodes have the new one",
-                  .fix = "to replace it: --force",
-                  .subject = path});
+  return failure(
+      {.code = Exit::exists,
+       .what = formatted("{} exists", escape_line(path, 200)),
+       .detail = {facts ? formatted("{} bytes, fingerprint {}", facts->bytes, facts->fingerprint) : facts.error().what},
+       .why = "after the key is replaced, fencing fails until the host and both nodes have the new one",
+       .fix = "to replace it: --force",
+       .subject = path});
 }
 
 Outcome<KeyFacts> facts_of(const std::string& path, const KeyBytes& key, std::size_t size) {
@@ -85,7 +85,7 @@ Outcome<KeyFacts> read_key_facts(const std::string& path) {
   const bool refused = error.code == Errc::not_permitted;
   return failure(
       {.code = refused ? Exit::not_permitted : (error.code == Errc::not_found ? Exit::not_found : Exit::failed),
-       .what = fmt::format("cannot read the key {}: {}", escape_line(path, 200), error.why),
+       .what = formatted("cannot read the key {}: {}", escape_line(path, 200), error.why),
        .fix = refused ? "run the command as root" : ""});
 }
 
@@ -94,7 +94,7 @@ Outcome<void> check_key_path(const std::string& path, bool replace) {
   const bool there = ::lstat(path.c_str(), &info) == 0;
   if (there && !replace) return is_there(path);
   if (there && !S_ISREG(info.st_mode)) {
-    return failure({.what = fmt::format("{} is not a regular file", escape_line(path, 200)), .fix = "move it away"});
+    return failure({.what = formatted("{} is not a regular file", escape_line(path, 200)), .fix = "move it away"});
   }
   return {};
 }
@@ -107,7 +107,7 @@ Outcome<KeyFacts> make_key_file(const std::string& path, bool replace) {
   fill_random(key.bytes);
   const auto error =
       write_whole_file(AT_FDCWD, path, {reinterpret_cast<const char*>(key.bytes.data()), key.bytes.size()},
-                       {.overwrite = replace, .draft = fmt::format("{}.new-{}", path, ::getpid())});
+                       {.overwrite = replace, .draft = formatted("{}.new-{}", path, ::getpid())});
   if (error == std::errc::file_exists) return is_there(path);
   if (error) return trouble("cannot write", path, error.value());
   return facts_of(path, key, key.bytes.size());

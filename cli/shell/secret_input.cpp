@@ -2,12 +2,11 @@
 // See secret_input.hpp.
 #include "cli/shell/secret_input.hpp"
 
-#include <fmt/core.h>
-
 #include "cli/shell/files.hpp"
 #include "cli/shell/secret_parameters.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -19,7 +18,7 @@ Outcome<std::string> secret_in(Shell& shell, std::string_view name, std::string_
   text = text.substr(0, text.find_first_of("\r\n"));
   if (auto good = check_storable(name, text); !good) return std::unexpected(good.error());
   if (text.find_first_not_of(" \t") != std::string_view::npos) return std::string{text};
-  const std::string what = fmt::format("no {} was given: {} is empty", name, source);
+  const std::string what = formatted("no {} was given: {} is empty", name, source);
   if (!shell.force) {
     return failure({.code = Exit::data,
                     .what = what,
@@ -41,16 +40,16 @@ Outcome<std::string> read_secret(Shell& shell, std::string_view prompt, const st
   if (shell.draft != nullptr && !typed.starts_with('@')) return typed;
   if (typed == "-") {
     const bool asks = shell.machine().input_is_terminal;
-    if (asks) shell.note(fmt::format("{}: ", prompt));
+    if (asks) shell.note(formatted("{}: ", prompt));
     const auto line = shell.machine().read_line(true);
     if (asks) shell.note("\n");
-    if (!line) return failure({.code = Exit::failed, .what = fmt::format("no {} on standard input", prompt)});
+    if (!line) return failure({.code = Exit::failed, .what = formatted("no {} on standard input", prompt)});
     return secret_in(shell, prompt, *line, "the line on standard input");
   }
   if (typed.starts_with('@')) {
     const auto text = read_small_file(typed.substr(1));
     if (!text) return std::unexpected(text.error());
-    return secret_in(shell, prompt, *text, fmt::format("the first line of '{}'", escape_line(typed.substr(1), 200)));
+    return secret_in(shell, prompt, *text, formatted("the first line of '{}'", escape_line(typed.substr(1), 200)));
   }
   if (shell.machine().as_pcs) return literal_secret(shell, typed, forms);
   return failure({.code = Exit::failed,
@@ -63,7 +62,7 @@ Outcome<std::string> read_secret(Shell& shell, std::string_view prompt, const st
 Outcome<void> read_secrets(Shell& shell, Attributes& parameters) {
   for (auto& [name, value] : parameters) {
     if (!is_secret(name) || value.empty()) continue;
-    auto secret = read_secret(shell, name, value, fmt::format("{0}=@/root/fence.pw  or  {0}=-", name));
+    auto secret = read_secret(shell, name, value, formatted("{0}=@/root/fence.pw  or  {0}=-", name));
     if (!secret) return std::unexpected(secret.error());
     if (auto good = check_storable(name, *secret); !good) return good;  // a literal one, also in a dry run
     value = std::move(*secret);

@@ -2,10 +2,9 @@
 // See secret_parameters.hpp.
 #include "cli/shell/secret_parameters.hpp"
 
-#include <fmt/core.h>
-
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/message/secret_use.hpp"
 
 namespace duet::cli {
@@ -28,7 +27,7 @@ Outcome<void> replace_secrets(AdminRequest& request, const SecretReferences& in_
 Outcome<void> check_storable(std::string_view what, std::string_view secret) {
   const auto refuse = [&](const std::string& why, const char* fix) {
     return failure({.code = Exit::data,
-                    .what = fmt::format("the secret for {} cannot be used", escape_line(what, 200)),
+                    .what = formatted("the secret for {} cannot be used", escape_line(what, 200)),
                     .why = why,
                     .fix = fix});
   };
@@ -36,7 +35,7 @@ Outcome<void> check_storable(std::string_view what, std::string_view secret) {
     return refuse("it is binary data or UTF-16", "save it as one line of UTF-8 text");
   if (secret.contains('\n')) return refuse("it has several lines", "give it as one line");
   if (secret.size() <= secret_size_max) return {};
-  return refuse(fmt::format("it is longer than {} bytes", secret_size_max),
+  return refuse(formatted("it is longer than {} bytes", secret_size_max),
                 "use a shorter one; a key or certificate belongs in a file on both nodes, which the agent reads");
 }
 

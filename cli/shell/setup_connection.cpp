@@ -2,8 +2,6 @@
 // Requests to duet-admind, one at a time: lines until the result.
 #include "cli/shell/setup_connection.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <optional>
 

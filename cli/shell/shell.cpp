@@ -2,8 +2,6 @@
 // Shell: streams and requests of one call of the program.
 #include "cli/shell/shell.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <tuple>
 #include <utility>
@@ -16,6 +14,7 @@
 #include "cli/shell/secret_parameters.hpp"
 #include "cli/shell/waiting.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/look_alikes.hpp"
 #include "core/message/secret_use.hpp"
 
@@ -26,7 +25,7 @@ namespace {
 /// What is asked of duetd, for --debug. Of a change the typed command, in which parse() has hidden the secrets.
 std::string request_text(const IpcRequestBody& body) {
   if (const auto* change = std::get_if<AdminRequest>(&body)) {
-    return fmt::format("{} '{}'", change->dry_run ? "preview of" : "change", escape_line(change->command, 200));
+    return formatted("{} '{}'", change->dry_run ? "preview of" : "change", escape_line(change->command, 200));
   }
   if (std::holds_alternative<GetHistory>(body)) return "the history";
   if (std::holds_alternative<GetEvents>(body)) return "the events";
@@ -42,7 +41,7 @@ Failure with_forming_advice(const Machine& machine, Failure down) {
     down.fix = "wait for it; root can follow it with: duet status";
   }
   if (!lack) return down;
-  down.why = fmt::format("{}: {}", lack->what, lack->why);
+  down.why = formatted("{}: {}", lack->what, lack->why);
   down.fix = lack->fix;
   return down;
 }
@@ -90,7 +89,7 @@ void Shell::note(std::string_view text) {
 }
 
 void Shell::remark(std::string text) {
-  note(fmt::format("Note: {}\n", text));
+  note(formatted("Note: {}\n", text));
   remarks.push_back(std::move(text));
 }
 
@@ -98,8 +97,8 @@ void Shell::warn(std::string_view what, std::string_view fix, std::string_view i
   if (quiet || std::find(warned_.begin(), warned_.end(), what) != warned_.end()) return;
   warned_.emplace_back(what);
   err_.write(
-      fmt::format("Warning: {}{}\n", name_look_alikes(what), verbose && !id.empty() ? fmt::format(" [{}]", id) : ""));
-  if (!fix.empty()) err_.write(fmt::format("  Fix:  {}\n", fix));
+      formatted("Warning: {}{}\n", name_look_alikes(what), verbose && !id.empty() ? formatted(" [{}]", id) : ""));
+  if (!fix.empty()) err_.write(formatted("  Fix:  {}\n", fix));
 }
 
 void Shell::fail(const Failure& failure) {
@@ -118,8 +117,8 @@ Outcome<IpcReplyBody> Shell::call(IpcRequestBody body, const CallOptions& option
   auto reply =
       connection_->call(std::move(body), {options.timeout ? options.timeout : answer_within, options.progress});
   if (debug) {
-    err_.write(fmt::format("debug: {}: {} after {} ms\n", what, reply ? "answered" : reply.error().what,
-                           (machine_.now() - begin) / 1ms));
+    err_.write(formatted("debug: {}: {} after {} ms\n", what, reply ? "answered" : reply.error().what,
+                         (machine_.now() - begin) / 1ms));
   }
   if (!reply && reply.error().id == "E18") return failure(with_forming_advice(machine_, reply.error()));
   return reply;
@@ -139,8 +138,8 @@ Outcome<SetupResult> Shell::setup(SetupRequestBody body, const SetupWaiting& wai
   const Instant begin = machine_.now();
   auto result = setup_->call(std::move(body), waiting);
   if (debug) {
-    err_.write(fmt::format("debug: duet-admind: {} after {} ms\n", result ? "answered" : result.error().what,
-                           (machine_.now() - begin) / 1ms));
+    err_.write(formatted("debug: duet-admind: {} after {} ms\n", result ? "answered" : result.error().what,
+                         (machine_.now() - begin) / 1ms));
   }
   return result;
 }
@@ -158,7 +157,7 @@ Outcome<const ClusterView*> Shell::view() {
   std::string why = "duetd has no stored configuration";
   for (const Finding& warning : view_->warnings) why += "; " + warning.text_with_fix();
   return failure({.code = Exit::not_running,
-                  .what = fmt::format("the configuration is not available on {}", escape_line(view_->node_name, 80)),
+                  .what = formatted("the configuration is not available on {}", escape_line(view_->node_name, 80)),
                   .why = escape_line(why, 400),
                   .fix = "duet cluster start; if that fails: journalctl -u corosync -u duetd"});
 }

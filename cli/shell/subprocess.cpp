@@ -2,10 +2,9 @@
 // See subprocess.hpp.
 #include "cli/shell/subprocess.hpp"
 
-#include <fmt/core.h>
-
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "platform/process/run.hpp"
 
 namespace duet::cli {
@@ -20,13 +19,13 @@ Outcome<ProgramOutput> run_program(const ProgramCall& call) {
                          .output_max = call.output_limit + 1,
                          .children_survive = true,
                          .has_enough = [&](const std::string& output) { return output.size() > call.output_limit; }});
-  if (!ran) return failure({.what = fmt::format("cannot run {}", shown), .why = ran.error().what});
+  if (!ran) return failure({.what = formatted("cannot run {}", shown), .why = ran.error().what});
   if (ran->end.how == Ending::exited) return ProgramOutput{ran->end.number, std::move(ran->output)};
   if (ran->end.how == Ending::dismissed)
-    return failure({.what = fmt::format("{} printed more than {} bytes", shown, call.output_limit)});
+    return failure({.what = formatted("{} printed more than {} bytes", shown, call.output_limit)});
   if (ran->end.how == Ending::timed_out)
-    return failure({.what = fmt::format("{} did not finish within {}", shown, format_duration(call.timeout))});
-  return failure({.what = fmt::format("{} {}", shown, ending_text(ran->end))});
+    return failure({.what = formatted("{} did not finish within {}", shown, format_duration(call.timeout))});
+  return failure({.what = formatted("{} {}", shown, ending_text(ran->end))});
 }
 
 }  // namespace duet::cli

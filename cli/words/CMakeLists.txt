@@ -3,5 +3,4 @@
 duet_library(cli_words LAYER 7
   SOURCES arguments.cpp failure.cpp lookup.cpp resource_sets.cpp words.cpp
           patterns.cpp tags.cpp exclusive.cpp
-  DEPENDS base model message agentapi status
-  LINKS fmt::fmt)
+  DEPENDS base model message agentapi status)

@@ -2,8 +2,6 @@
 // Reading of attribute and operation arguments, as pcs takes them.
 #include "cli/words/arguments.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
@@ -11,6 +9,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/text.hpp"
@@ -46,18 +45,18 @@ bool is_keyword(std::string_view word) {
 
 Outcome<void> add_attribute(Attributes& attributes, std::string_view word, std::string_view where) {
   auto pair = name_value(word);
-  if (!pair) return usage_failure(fmt::format("{} {} is not name=value", where, cited(word)));
+  if (!pair) return usage_failure(formatted("{} {} is not name=value", where, cited(word)));
   if (pair->second.size() > limits::parameter_value_length) {
-    return usage_failure(fmt::format("the value of {} has {} bytes, at most {}", cited(pair->first),
-                                     pair->second.size(), limits::parameter_value_length));
+    return usage_failure(formatted("the value of {} has {} bytes, at most {}", cited(pair->first), pair->second.size(),
+                                   limits::parameter_value_length));
   }
   if (!is_utf8(pair->second) || pair->second.find('\n') != std::string::npos) {
-    return usage_failure(fmt::format("the value of {} must be one line of UTF-8 text", cited(pair->first)));
+    return usage_failure(formatted("the value of {} must be one line of UTF-8 text", cited(pair->first)));
   }
   const auto [known, fresh] = attributes.emplace(pair->first, pair->second);
   if (!fresh && known->second != pair->second) {
     return usage_failure(
-        fmt::format("{} is given twice: {} and {}", cited(pair->first), cited(known->second), cited(pair->second)));
+        formatted("{} is given twice: {} and {}", cited(pair->first), cited(known->second), cited(pair->second)));
   }
   return {};
 }
@@ -102,7 +101,7 @@ class WordReader {
       if (auto good = add_attribute(into, words_[at_], what); !good) return good;
       ++at_;
     }
-    if (at_ == before) return usage_failure(fmt::format("'{}' needs at least one name=value", words_[before - 1]));
+    if (at_ == before) return usage_failure(formatted("'{}' needs at least one name=value", words_[before - 1]));
     return {};
   }
 
@@ -112,8 +111,8 @@ class WordReader {
     while (more()) {
       const std::string& action = words_[at_++];
       if (action.find('=') != std::string::npos) {
-        return usage_failure(fmt::format("'op' needs the name of an operation before {}", cited(action)),
-                             fmt::format("op monitor {}", action.substr(0, 60)));
+        return usage_failure(formatted("'op' needs the name of an operation before {}", cited(action)),
+                             formatted("op monitor {}", action.substr(0, 60)));
       }
       OperationWords operation{action, {}};
       while (more() && words_[at_].find('=') != std::string::npos) {
@@ -121,7 +120,7 @@ class WordReader {
         ++at_;
       }
       if (operation.options.empty()) {
-        return usage_failure(fmt::format("operation {} has no options", cited(action)), "op monitor interval=30s");
+        return usage_failure(formatted("operation {} has no options", cited(action)), "op monitor interval=30s");
       }
       out_.operations.push_back(std::move(operation));
     }
@@ -157,14 +156,14 @@ std::unexpected<Failure> bad_on_fail(const std::string& text) {
   std::vector<std::string> names;
   for (const auto value : enum_values<OnFail>) names.emplace_back(to_string(value));
   const std::string guess = did_you_mean(text, names);
-  return usage_failure(fmt::format("{} is not an on-fail value", cited(text)),
+  return usage_failure(formatted("{} is not an on-fail value", cited(text)),
                        guess.empty() ? "one of: " + join(names, ", ") : guess);
 }
 
 Outcome<void> set_operation_role(Operation& operation, const std::string& value) {
   const auto role = parse_role(value);
   if (!role && ascii_lower(value) != "stopped") {
-    return usage_failure(fmt::format("{} is not a role", cited(value)), "Started, Stopped, Promoted or Unpromoted");
+    return usage_failure(formatted("{} is not a role", cited(value)), "Started, Stopped, Promoted or Unpromoted");
   }
   operation.extra["role"] = role ? to_string(*role) : "Stopped";
   return {};
@@ -182,16 +181,16 @@ Outcome<void> set_option(Operation& operation, const std::string& name, const st
     if (!operation.on_fail) return bad_on_fail(value);
   } else if (name == "enabled") {
     const auto parsed = parse_bool(value);
-    if (!parsed) return usage_failure(fmt::format("enabled {} is neither true nor false", cited(value)));
+    if (!parsed) return usage_failure(formatted("enabled {} is neither true nor false", cited(value)));
     operation.enabled = *parsed;
   } else if (name == "role") {
     return set_operation_role(operation, value);
   } else if (name == "name" && value != operation.action) {
-    return usage_failure(fmt::format("operation {} cannot have the name {}", operation.action, cited(value)),
+    return usage_failure(formatted("operation {} cannot have the name {}", operation.action, cited(value)),
                          "omit name=; the word after 'op' names the operation");
   } else if (!contains(option_names(), name)) {
     const std::string guess = did_you_mean(name, option_names());
-    return usage_failure(fmt::format("{} is not an option of an operation", cited(name)),
+    return usage_failure(formatted("{} is not an option of an operation", cited(name)),
                          guess.empty() ? "one of: " + join(option_names(), ", ") : guess);
   } else if (name != "id" && name != "name") {
     operation.extra[name] = value;
@@ -204,8 +203,8 @@ Outcome<void> set_option(Operation& operation, const std::string& name, const st
 Outcome<Duration> to_duration(std::string_view option, const std::string& text) {
   auto parsed = parse_duration(text);
   if (parsed) return *parsed;
-  return usage_failure(fmt::format("{} {} is not a time", option, cited(text)),
-                       fmt::format("{}=30s; also 30 (seconds), 2min, 500ms, 1h", option));
+  return usage_failure(formatted("{} {} is not a time", option, cited(text)),
+                       formatted("{}=30s; also 30 (seconds), 2min, 500ms, 1h", option));
 }
 
 Outcome<ResourceWords> parse_resource_words(const std::vector<std::string>& words) {
@@ -224,7 +223,7 @@ Outcome<Attributes> parse_attributes(const std::vector<std::string>& words, bool
 Outcome<Operation> to_operation(const OperationWords& words) {
   if (!contains(operation_names(), words.action)) {
     const std::string guess = did_you_mean(words.action, operation_names());
-    return usage_failure(fmt::format("{} is not an operation", cited(words.action)),
+    return usage_failure(formatted("{} is not an operation", cited(words.action)),
                          guess.empty() ? "one of: " + join(operation_names(), ", ") : guess);
   }
   Operation operation;
@@ -234,7 +233,7 @@ Outcome<Operation> to_operation(const OperationWords& words) {
   }
   if (words.action == "monitor" && !words.options.contains("interval")) operation.interval = 60s;
   if (words.action != "monitor" && words.action != "status" && operation.interval.count() != 0) {
-    return usage_failure(fmt::format("operation {} does not repeat: it has no interval", words.action),
+    return usage_failure(formatted("operation {} does not repeat: it has no interval", words.action),
                          "only monitor has an interval");
   }
   return operation;
@@ -270,7 +269,7 @@ Outcome<Filters> take_filters(const std::vector<std::string>& words, const std::
     }
     if (!contains(allowed, pair->first)) {
       const std::string guess = did_you_mean(pair->first, allowed);
-      return usage_failure(fmt::format("no filter {}", cited(pair->first)),
+      return usage_failure(formatted("no filter {}", cited(pair->first)),
                            guess.empty() ? "one of: " + join(allowed, ", ") : guess);
     }
     filters.values[pair->first] = pair->second;
@@ -281,7 +280,7 @@ Outcome<Filters> take_filters(const std::vector<std::string>& words, const std::
 Outcome<Score> to_score(std::string_view text) {
   auto score = Score::parse(text);
   if (score) return *score;
-  return usage_failure(fmt::format("{} is not a score", cited(text)), "a whole number, INFINITY or -INFINITY");
+  return usage_failure(formatted("{} is not a score", cited(text)), "a whole number, INFINITY or -INFINITY");
 }
 
 }  // namespace duet::cli

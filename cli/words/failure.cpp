@@ -2,8 +2,7 @@
 // The one place where error codes become exit codes and failures become text.
 #include "cli/words/failure.hpp"
 
-#include <fmt/core.h>
-
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 
 namespace duet::cli {
@@ -54,10 +53,10 @@ Failure to_failure(const Error& error) {
 
 std::string failure_text(const Failure& failure, bool with_id) {
   const bool show_id = with_id && !failure.id.empty();
-  std::string text = fmt::format("Error: {}{}\n", failure.what, show_id ? " [" + failure.id + "]" : "");
-  for (const auto& line : failure.detail) text += fmt::format("  {}\n", line);
-  if (!failure.why.empty()) text += fmt::format("  Why:  {}\n", failure.why);
-  if (!failure.fix.empty()) text += fmt::format("  Fix:  {}\n", failure.fix);
+  std::string text = formatted("Error: {}{}\n", failure.what, show_id ? " [" + failure.id + "]" : "");
+  for (const auto& line : failure.detail) text += formatted("  {}\n", line);
+  if (!failure.why.empty()) text += formatted("  Why:  {}\n", failure.why);
+  if (!failure.fix.empty()) text += formatted("  Fix:  {}\n", failure.fix);
   return text;
 }
 

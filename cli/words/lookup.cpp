@@ -2,11 +2,10 @@
 // Finding what was named.
 #include "cli/words/lookup.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/base/number_text.hpp"
 
 namespace duet::cli {
@@ -53,7 +52,7 @@ Outcome<NodeId> find_node(const ClusterConfig& config, std::string_view name) {
   for (const auto& node : config.nodes) names.push_back(node.name);
   const std::string guess = did_you_mean(name, names);
   return failure({.code = Exit::not_found,
-                  .what = fmt::format("no node {}", cited(name)),
+                  .what = formatted("no node {}", cited(name)),
                   .fix = guess.empty() ? "one of: " + join(names, ", ") : guess});
 }
 
@@ -76,19 +75,19 @@ Outcome<std::vector<NodeId>> find_nodes(const ClusterView& view, const std::vect
 Outcome<void> need(const ClusterConfig& config, std::string_view id, Wanted wanted) {
   const auto ids = ids_of(config, wanted);
   if (std::find(ids.begin(), ids.end(), id) != ids.end()) return {};
-  Failure what{.code = Exit::not_found, .what = fmt::format("no {} {}", word(wanted), cited(id))};
+  Failure what{.code = Exit::not_found, .what = formatted("no {} {}", word(wanted), cited(id))};
   what.subject = std::string{id.substr(0, 64)};
   what.fix = did_you_mean(id, ids);
   const bool resource = wanted == Wanted::resource || wanted == Wanted::primitive;
-  if (resource && config.device(id) != nullptr) what.fix = fmt::format("{} is a fence device: duet stonith --help", id);
+  if (resource && config.device(id) != nullptr) what.fix = formatted("{} is a fence device: duet stonith --help", id);
   if (wanted == Wanted::primitive && config.group(id) != nullptr) {
-    what.fix = fmt::format("{} is a group: name one of its members", id);
+    what.fix = formatted("{} is a group: name one of its members", id);
   }
   if (const Clone* clone = config.clone(id); clone != nullptr && wanted != Wanted::device) {
-    what.fix = fmt::format("{} is a clone of {}: name that", id, clone->child);
+    what.fix = formatted("{} is a clone of {}: name that", id, clone->child);
   }
   if (wanted == Wanted::device && (config.primitive(id) != nullptr || config.group(id) != nullptr)) {
-    what.fix = fmt::format("{} is a resource: duet resource --help", id);
+    what.fix = formatted("{} is a resource: duet resource --help", id);
   }
   return failure(std::move(what));
 }
@@ -113,22 +112,22 @@ std::optional<std::uint64_t> whole_number(std::string_view text) {
 
 Outcome<const HistoryItem*> find_commit(const HistoryReply& history, const std::string& text) {
   const auto number = whole_number(text);
-  if (!number) return usage_failure(fmt::format("{} is not a commit number", cited(text)), "duet history");
+  if (!number) return usage_failure(formatted("{} is not a commit number", cited(text)), "duet history");
   // After a fork two epochs may hold one number: the later one is what is in force.
   const auto found = std::find_if(history.items.rbegin(), history.items.rend(),
                                   [&](const HistoryItem& item) { return item.position.index == *number; });
   if (found != history.items.rend()) return &*found;
-  return failure({.code = Exit::not_found, .what = fmt::format("no commit {}", *number), .fix = "duet history"});
+  return failure({.code = Exit::not_found, .what = formatted("no commit {}", *number), .fix = "duet history"});
 }
 
 Outcome<void> check_id(std::string_view id, std::string_view what) {
   if (is_id(id)) return {};
-  return usage_failure(fmt::format("{} is not a valid {} id", cited(id), what),
+  return usage_failure(formatted("{} is not a valid {} id", cited(id), what),
                        "a letter or '_', then letters, digits, '_', '.', '-'; at most 64");
 }
 
 ObjectId ban_id(const ObjectId& resource, const std::string& node) {
-  return fmt::format("cli-ban-{}-on-{}", resource, node);
+  return formatted("cli-ban-{}-on-{}", resource, node);
 }
 
 }  // namespace duet::cli

@@ -2,13 +2,13 @@
 // See patterns.hpp.
 #include "cli/words/patterns.hpp"
 
-#include <fmt/core.h>
 #include <regex.h>
 
 #include <algorithm>
 
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 
 namespace duet::cli {
@@ -20,13 +20,13 @@ std::optional<std::string> value_of_type(const std::string& word, const std::str
 }
 
 std::unexpected<Failure> invalid_pattern(const std::string& pattern) {
-  return usage_failure(fmt::format("the pattern {} is invalid or too complex", cited(pattern)),
+  return usage_failure(formatted("the pattern {} is invalid or too complex", cited(pattern)),
                        "use a POSIX extended expression without back references, such as regexp%^web-");
 }
 
 std::unexpected<Failure> nothing_matches(std::string_view kind, const std::string& word) {
   return failure({.code = Exit::not_found,
-                  .what = fmt::format("no {} matches {}", kind, cited(word)),
+                  .what = formatted("no {} matches {}", kind, cited(word)),
                   .why = "a pattern applies only to what exists now, and not to the members of groups and clones",
                   .fix = "duet config"});
 }

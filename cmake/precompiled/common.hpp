@@ -3,9 +3,6 @@
 // Nothing calls these functions. A template that is missing here costs only compile time.
 #pragma once
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <cstdint>
 #include <functional>
@@ -19,6 +16,8 @@
 #include <vector>
 
 #include "core/base/bytes.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/result.hpp"
 
@@ -76,7 +75,7 @@ inline Result<void> use_common(const std::string& text, std::string_view view, s
   list.insert(list.end(), list.cbegin(), list.cend());
   std::ranges::sort(list);
   if (*std::make_shared<bool>(true) && set.contains(text) && map.contains(text)) return {};
-  return fail({}, fmt::format("{} {} {} {} {} {}", text, view, "", text.size(), 0, fmt::join(list, "")));
+  return fail({}, formatted("{} {} {} {} {} {}", text, view, "", text.size(), 0, join(list, "")));
 }
 
 }  // namespace duet::precompiled

@@ -2,10 +2,9 @@
 // See agent_input.hpp.
 #include "core/admin/agent_input.hpp"
 
-#include <fmt/core.h>
-
 #include "core/base/attribute_name.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/virt_agent.hpp"
@@ -38,8 +37,8 @@ std::size_t input_size(const ClusterConfig& config, const Primitive& primitive) 
 }
 
 Error input_too_large(const ObjectId& id, std::size_t size, std::size_t limit) {
-  return {Errc::limit, fmt::format("{}: its agent could not be run", id),
-          fmt::format("its settings would have {} bytes, and the limit is {}", size, limit),
+  return {Errc::limit, formatted("{}: its agent could not be run", id),
+          formatted("its settings would have {} bytes, and the limit is {}", size, limit),
           "keep long values in files on the nodes"};
 }
 
@@ -52,8 +51,8 @@ std::optional<Error> device_input_refusal(const FenceDevice* old, const FenceDev
   for (const auto& [name, value] : device.parameters) {
     if (!names_something(name) || value.empty() || is_attribute_name(value)) continue;
     if (old != nullptr && device_parameter(*old, name) == value) continue;
-    return Error{Errc::invalid_argument, fmt::format("{}: its agent could not be run", device.id),
-                 fmt::format("the value '{}' of {} is not a name", escape_line(value, 80), name),
+    return Error{Errc::invalid_argument, formatted("{}: its agent could not be run", device.id),
+                 formatted("the value '{}' of {} is not a name", escape_line(value, 80), name),
                  "duet stonith describe " + device.agent};
   }
   const std::size_t size = is_virt_agent(device.agent) ? size_of_pairs(device.parameters) : 0;

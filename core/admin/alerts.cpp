@@ -2,11 +2,10 @@
 // Applies alert edits. An alert is always replaced as a whole; the command line computes the new definition.
 #include "core/model/alerts.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/admin/common.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::admin {
 
@@ -24,7 +23,7 @@ Outcome apply(ClusterConfig& config, const SetAlert& request) {
 Outcome apply(ClusterConfig& config, const DeleteAlerts& request) {
   for (const ObjectId& id : request.ids) {
     if (config.alert(id) == nullptr)
-      return Error{Errc::not_found, fmt::format("no such alert: '{}'", id), {}, "duet alert"};
+      return Error{Errc::not_found, formatted("no such alert: '{}'", id), {}, "duet alert"};
   }
   const auto named = [&](const Alert& alert) { return std::ranges::count(request.ids, alert.id) > 0; };
   return std::erase_if(config.alerts, named) > 0 ? Outcome{} : unchanged();

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Properties, defaults, node attributes, and the first configuration of a cluster.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/admin/common.hpp"
 #include "core/admin/node_names.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::admin {
 
@@ -56,7 +56,7 @@ Outcome apply(ClusterConfig& config, const SetNodeAttributes& request) {
     const auto node =
         std::find_if(config.nodes.begin(), config.nodes.end(), [&](const Node& item) { return item.id == id; });
     if (node == config.nodes.end()) {
-      return Error{Errc::not_found, fmt::format("no such node: {}", id.get()), {}, "duet status nodes"};
+      return Error{Errc::not_found, formatted("no such node: {}", id.get()), {}, "duet status nodes"};
     }
     changed = merge(node->attributes, request.values) || changed;
   }
@@ -66,7 +66,7 @@ Outcome apply(ClusterConfig& config, const SetNodeAttributes& request) {
 Outcome apply(ClusterConfig& config, const InitCluster& request) {
   if (request.nodes.size() != 2) {
     return Error{
-        Errc::invalid_argument, fmt::format("a cluster has exactly two nodes; {} given", request.nodes.size()), {}, {}};
+        Errc::invalid_argument, formatted("a cluster has exactly two nodes; {} given", request.nodes.size()), {}, {}};
   }
   if (!config.nodes.empty()) {
     // A rename does not compare the cluster's name, because the committed one is outdated after `cluster rename`.
@@ -75,7 +75,7 @@ Outcome apply(ClusterConfig& config, const InitCluster& request) {
       if (renames) return take_node_names(config, request.nodes);
       if (config.name == request.name) return unchanged();
     }
-    return Error{Errc::exists, fmt::format("this node is in cluster {} already", escape_line(config.name, 80)), {}, {}};
+    return Error{Errc::exists, formatted("this node is in cluster {} already", escape_line(config.name, 80)), {}, {}};
   }
   config.name = request.name;
   config.nodes = request.nodes;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The way from one configuration to another. Each edit is tried on a working copy, so that the next step sees what the
 // last one took along (constraints of what was deleted, groups that became empty) and puts back what is still wanted.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <set>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Applies the edits that clone and unclone a resource or group.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
 #include "core/admin/common.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 
@@ -78,22 +78,22 @@ std::optional<Error> clone_obstacle(const ClusterConfig& before, const ClusterSt
       const auto copies =
           std::ranges::count_if(resource->second.on, [](const auto& item) { return item.second.may_run.has_value(); });
       const auto now = clone_options(after, id);
-      const std::string fix = fmt::format("duet resource disable {} --wait", clone.id);
+      const std::string fix = formatted("duet resource disable {} --wait", clone.id);
       // Promotable agents refuse even a stop without the options that they need, and a failed stop fences the node.
       if (copies > 0 && was.promotable && (!now || !now->promotable || (was.notify && !now->notify))) {
-        return Error{Errc::refused, fmt::format("'{}' is running as a promotable clone", id),
+        return Error{Errc::refused, formatted("'{}' is running as a promotable clone", id),
                      "its agent may need that, and notify, to stop it", fix};
       }
       const auto is_promoted = [](const auto& item) { return item.second.promotion == Promotion::promoted; };
       if (was.promoted_max > 1 && now && now->promoted_max == 1 &&
           std::ranges::all_of(resource->second.on, is_promoted)) {
-        return Error{Errc::refused, fmt::format("'{}' is promoted on both nodes", id),
+        return Error{Errc::refused, formatted("'{}' is promoted on both nodes", id),
                      "with promoted-max=1 both would be demoted",
-                     fmt::format("duet resource ban {} NODE --promoted --wait", clone.id)};
+                     formatted("duet resource ban {} NODE --promoted --wait", clone.id)};
       }
       if (copies > 1 && !now) {
-        return Error{Errc::refused, fmt::format("'{}' is running on both nodes", id), "only a clone may do that",
-                     fmt::format("duet resource meta {} clone-max=1 --wait", clone.id)};
+        return Error{Errc::refused, formatted("'{}' is running on both nodes", id), "only a clone may do that",
+                     formatted("duet resource meta {} clone-max=1 --wait", clone.id)};
       }
     }
   }

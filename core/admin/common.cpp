@@ -2,13 +2,12 @@
 // Shared parts of the edits.
 #include "core/admin/common.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/similar.hpp"
 #include "core/model/text.hpp"
 
@@ -37,7 +36,7 @@ Error not_found(const ClusterConfig& config, std::string_view kind, std::string_
   for (const Group& item : config.groups) known.push_back(item.id);
   for (const Clone& item : config.clones) known.push_back(item.id);
   for (const FenceDevice& item : config.devices) known.push_back(item.id);
-  return {Errc::not_found, fmt::format("no such {}: '{}'", kind, escape_line(id, 80)), {}, did_you_mean(id, known)};
+  return {Errc::not_found, formatted("no such {}: '{}'", kind, escape_line(id, 80)), {}, did_you_mean(id, known)};
 }
 
 std::string_view kind_of(const ClusterConfig& config, std::string_view id) {
@@ -53,7 +52,7 @@ std::string_view kind_of(const ClusterConfig& config, std::string_view id) {
 Outcome taken(const ClusterConfig& config, std::string_view id, std::string_view wanted_kind) {
   const std::string_view kind = kind_of(config, id);
   if (kind.empty() || kind == wanted_kind) return std::nullopt;
-  return Error{Errc::exists, fmt::format("'{}' already exists", escape_line(id, 80)), fmt::format("it is a {}", kind),
+  return Error{Errc::exists, formatted("'{}' already exists", escape_line(id, 80)), formatted("it is a {}", kind),
                "choose another id"};
 }
 
@@ -70,7 +69,7 @@ bool merge(Attributes& to, const Attributes& values) {
 }
 
 void Difference::add(std::string_view name, std::string_view now, std::string_view asked, std::string argument) {
-  lines.push_back(fmt::format("{}: {} (now)  {} (asked)", escape_line(name, 80), shown(now), shown(asked)));
+  lines.push_back(formatted("{}: {} (now)  {} (asked)", escape_line(name, 80), shown(now), shown(asked)));
   arguments.push_back(std::move(argument));
 }
 
@@ -109,14 +108,14 @@ Error exists(std::string_view id, std::string_view command, const Difference& di
   for (const std::string& argument : difference.arguments) {
     if (!argument.empty()) fix += " " + argument;
   }
-  return {Errc::exists, fmt::format("{} exists with other settings", escape_line(id, 80)), why, fix};
+  return {Errc::exists, formatted("{} exists with other settings", escape_line(id, 80)), why, fix};
 }
 
 std::string operation_text(const Operation& operation) {
   std::string text = escape_line(operation.action, 80);
   if (operation.interval != Duration{0}) text += " interval=" + format_duration(operation.interval);
   if (operation.timeout) text += " timeout=" + format_duration(*operation.timeout);
-  if (operation.on_fail) text += fmt::format(" on-fail={}", to_string(*operation.on_fail));
+  if (operation.on_fail) text += formatted(" on-fail={}", to_string(*operation.on_fail));
   if (!operation.enabled) text += " enabled=false";
   if (operation.start_delay != Duration{0}) text += " start-delay=" + format_duration(operation.start_delay);
   for (const auto& [name, value] : operation.extra) text += " " + name + "=" + escape_line(value, 80);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Constraints: add, delete, and what `resource clear` takes away.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/admin/common.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/operating_state.hpp"
 #include "core/model/text.hpp"
 
@@ -29,21 +29,21 @@ Outcome check_id(const ClusterConfig& config, const std::vector<Constraint>& lis
   if (same != list.end()) {
     if (*same == asked) return unchanged();
     return Error{Errc::exists,
-                 fmt::format("{} exists with other settings", escape_line(asked.id, 80)),
+                 formatted("{} exists with other settings", escape_line(asked.id, 80)),
                  {},
-                 fmt::format("duet constraint delete {}", escape_line(asked.id, 80))};
+                 formatted("duet constraint delete {}", escape_line(asked.id, 80))};
   }
   return taken(config, asked.id, "");
 }
 
 Error duplicate(std::string_view id, std::string_view what, std::string difference) {
-  return {Errc::exists, fmt::format("{} exists already as {}", what, id), std::move(difference),
-          fmt::format("duet constraint delete {}", id)};
+  return {Errc::exists, formatted("{} exists already as {}", what, id), std::move(difference),
+          formatted("duet constraint delete {}", id)};
 }
 
 std::string order_text(const OrderConstraint& item) {
-  return fmt::format("{} {} then {} {} (kind: {}, symmetrical: {})", to_string(item.first_action), item.first,
-                     to_string(item.then_action), item.then, to_string(item.kind), item.symmetrical);
+  return formatted("{} {} then {} {} (kind: {}, symmetrical: {})", to_string(item.first_action), item.first,
+                   to_string(item.then_action), item.then, to_string(item.kind), item.symmetrical);
 }
 
 template <class Constraint>
@@ -96,8 +96,8 @@ Outcome apply(ClusterConfig& config, const AddColocation& request) {
     if (item.resource != asked.resource || item.with != asked.with) continue;
     if (item.role != asked.role || item.with_role != asked.with_role) continue;
     if (item.score == asked.score) return unchanged();
-    return duplicate(item.id, fmt::format("{} with {}", asked.resource, asked.with),
-                     fmt::format("score: {} (now)  {} (asked)", item.score.text(), asked.score.text()));
+    return duplicate(item.id, formatted("{} with {}", asked.resource, asked.with),
+                     formatted("score: {} (now)  {} (asked)", item.score.text(), asked.score.text()));
   }
   config.colocations.push_back(asked);
   return std::nullopt;
@@ -116,8 +116,8 @@ Outcome apply(ClusterConfig& config, const AddOrder& request) {
     OrderConstraint renamed = asked;
     renamed.id = item.id;
     if (renamed == item) return unchanged();
-    return duplicate(item.id, fmt::format("{} then {}", asked.first, asked.then),
-                     fmt::format("{} (now)  {} (asked)", order_text(item), order_text(asked)));
+    return duplicate(item.id, formatted("{} then {}", asked.first, asked.then),
+                     formatted("{} (now)  {} (asked)", order_text(item), order_text(asked)));
   }
   config.orders.push_back(asked);
   return std::nullopt;
@@ -129,7 +129,7 @@ Outcome apply(ClusterConfig& config, const DeleteConstraints& request) {
                          erase_id(config.colocations, id) || erase_id(config.orders, id);
     if (removed) continue;
     return Error{
-        Errc::not_found, fmt::format("no such constraint: '{}'", escape_line(id, 80)), {}, "duet constraint --full"};
+        Errc::not_found, formatted("no such constraint: '{}'", escape_line(id, 80)), {}, "duet constraint --full"};
   }
   return request.ids.empty() ? unchanged() : Outcome{};
 }

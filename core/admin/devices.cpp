@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Fence devices and the levels in which they are tried.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/admin/common.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::admin {
 
@@ -45,9 +45,9 @@ Outcome apply(ClusterConfig& config, const AddLevel& request) {
     if (level.target != asked.target || level.level != asked.level) continue;
     if (level.devices == asked.devices) return unchanged();
     const std::string name = config.node_name(asked.target);
-    return Error{Errc::exists, fmt::format("level {} of {} exists with other devices", asked.level, name),
-                 fmt::format("{} (now)  {} (asked)", joined(level.devices), joined(asked.devices)),
-                 fmt::format("duet stonith level delete {} {}", asked.level, name)};
+    return Error{Errc::exists, formatted("level {} of {} exists with other devices", asked.level, name),
+                 formatted("{} (now)  {} (asked)", joined(level.devices), joined(asked.devices)),
+                 formatted("duet stonith level delete {} {}", asked.level, name)};
   }
   const auto after = std::find_if(config.levels.begin(), config.levels.end(), [&](const FenceLevel& level) {
     return std::pair{asked.target, asked.level} < std::pair{level.target, level.level};

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Applies requests to a copy and looks at the whole before it is given back.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <span>
@@ -9,6 +8,7 @@
 #include "core/admin/admin.hpp"
 #include "core/admin/node_names.hpp"
 #include "core/admin/steps.hpp"
+#include "core/base/format.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/starting.hpp"
@@ -42,7 +42,7 @@ admin::Outcome check_validity(const ClusterConfig& before, const ClusterConfig& 
   });
   if (fresh.empty()) return std::nullopt;
   std::string why;
-  if (fresh.size() > 1) why = fmt::format("and {} more: {}", fresh.size() - 1, fresh[1].text);
+  if (fresh.size() > 1) why = formatted("and {} more: {}", fresh.size() - 1, fresh[1].text);
   return Error{Errc::invalid_argument, fresh.front().text, std::move(why), fresh.front().fix};
 }
 

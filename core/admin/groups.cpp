@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Groups: add (makes, extends, reorders, takes from another group) and remove.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/admin/common.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::admin {
 
@@ -19,7 +19,7 @@ Outcome check_members(const ClusterConfig& config, const GroupAdd& request) {
   const ObjectId& group = request.place.group;
   if (request.members.empty()) {
     return Error{Errc::invalid_argument,
-                 fmt::format("no resource to add to group {}", escape_line(group, 80)),
+                 formatted("no resource to add to group {}", escape_line(group, 80)),
                  {},
                  "duet resource group add GROUP RESOURCE..."};
   }
@@ -29,16 +29,16 @@ Outcome check_members(const ClusterConfig& config, const GroupAdd& request) {
       const std::string_view kind = kind_of(config, member);
       const std::string shown = escape_line(member, 80);
       return kind.empty() ? Error{Errc::not_found,
-                                  fmt::format("cannot add '{}' to group {}: no such resource", shown, group),
+                                  formatted("cannot add '{}' to group {}: no such resource", shown, group),
                                   {},
-                                  fmt::format("create it first: duet resource create {} AGENT", shown)}
+                                  formatted("create it first: duet resource create {} AGENT", shown)}
                           : Error{Errc::invalid_argument,
-                                  fmt::format("cannot add '{}' to group {}: it is a {}", shown, group, kind),
+                                  formatted("cannot add '{}' to group {}: it is a {}", shown, group, kind),
                                   {},
                                   {}};
     }
     if (std::count(request.members.begin(), request.members.end(), member) > 1) {
-      return Error{Errc::invalid_argument, fmt::format("{} is named twice", member), {}, {}};
+      return Error{Errc::invalid_argument, formatted("{} is named twice", member), {}, {}};
     }
   }
   return std::nullopt;
@@ -56,8 +56,8 @@ Result<std::vector<ObjectId>> arranged(const std::vector<ObjectId>& now, const G
     at = std::find(rest.begin(), rest.end(), *mark);
     if (at == rest.end()) {
       return fail(Errc::not_found,
-                  fmt::format("'{}' is not another member of group {}", escape_line(*mark, 80), request.place.group),
-                  {}, "name a member that is not being moved");
+                  formatted("'{}' is not another member of group {}", escape_line(*mark, 80), request.place.group), {},
+                  "name a member that is not being moved");
     }
     if (!request.place.before) ++at;
   }
@@ -88,9 +88,9 @@ Outcome apply(ClusterConfig& config, const GroupAdd& request) {
     const auto first = std::find_if(request.members.begin(), request.members.end(),
                                     [&](const ObjectId& member) { return contains(now, member); });
     return Error{Errc::exists,
-                 fmt::format("cannot add '{}' to group {}: it is already in it", *first, id),
+                 formatted("cannot add '{}' to group {}: it is already in it", *first, id),
                  {},
-                 fmt::format("to move it inside the group: duet resource group add {} {} --before ID", id, *first)};
+                 formatted("to move it inside the group: duet resource group add {} {} --before ID", id, *first)};
   }
   const auto members = arranged(now, request);
   if (!members) return members.error();
@@ -114,9 +114,9 @@ Outcome apply(ClusterConfig& config, const GroupRemove& request) {
   for (const ObjectId& member : request.members) {
     if (contains(group->members, member)) continue;
     return Error{Errc::not_found,
-                 fmt::format("'{}' is not in group {}", escape_line(member, 80), request.group),
+                 formatted("'{}' is not in group {}", escape_line(member, 80), request.group),
                  {},
-                 fmt::format("its members: {}", fmt::format("duet resource group list"))};
+                 formatted("its members: {}", formatted("duet resource group list"))};
   }
   const std::vector<ObjectId> leaving = request.members.empty() ? group->members : request.members;
   for (const ObjectId& member : leaving) leave_group(config, member);

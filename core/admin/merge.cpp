@@ -2,11 +2,11 @@
 // See merge.hpp.
 #include "core/admin/merge.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <optional>
 #include <set>
+
+#include "core/base/format.hpp"
 
 namespace duet {
 
@@ -24,7 +24,7 @@ class ConfigMerger {
         return values.contains(key) ? std::optional{values.at(key)} : std::nullopt;
       };
       auto merged = in(theirs);
-      value(fmt::format("{}: {}", owner, name), in(base), in(mine), merged);
+      value(formatted("{}: {}", owner, name), in(base), in(mine), merged);
       if (merged) {
         theirs[name] = *merged;
       } else {
@@ -38,7 +38,7 @@ class ConfigMerger {
   void objects(std::string_view kind, const std::vector<Item>& base, const std::vector<Item>& mine,
                std::vector<Item>& theirs, Key key) {
     const auto merge = [&](const std::string& name) {
-      const std::string what = fmt::format("{} {}", kind, name);
+      const std::string what = formatted("{} {}", kind, name);
       const auto old = std::ranges::find(base, name, key);
       const auto own = std::ranges::find(mine, name, key);
       const auto other = std::ranges::find(theirs, name, key);
@@ -116,7 +116,7 @@ MergedConfig merge_configs(const ClusterConfig& base, const ClusterConfig& mine,
   merger.objects("clone", base.clones, mine.clones, theirs.clones, id);
   merger.objects("fence device", base.devices, mine.devices, theirs.devices, id);
   merger.objects("fencing level", base.levels, mine.levels, theirs.levels, [&](const FenceLevel& item) {
-    return fmt::format("{} of {}", item.level, theirs.node_name(item.target));
+    return formatted("{} of {}", item.level, theirs.node_name(item.target));
   });
   merger.objects("constraint", base.locations, mine.locations, theirs.locations, id);
   merger.objects("constraint", base.rules, mine.rules, theirs.rules, id);

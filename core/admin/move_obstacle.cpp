@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Why a move is refused: asked by duetd for the request, and by the command line for its dry run.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "core/policy/plan.hpp"
 
@@ -28,9 +28,9 @@ std::optional<Error> move_obstacle(const ClusterConfig& config, const ClusterSta
       std::vector<std::string> fixes = there->second.fix;
       for (const ColocationConstraint& tie : config.colocations) std::erase(fixes, "duet constraint delete " + tie.id);
       return Error{Errc::refused,
-                   fmt::format("{} cannot run on {}: {}", id, config.node_name(move.target), why.text),
+                   formatted("{} cannot run on {}: {}", id, config.node_name(move.target), why.text),
                    {},
-                   fixes.size() == 1 ? fixes.front() : fmt::format("duet why {}", id)};
+                   fixes.size() == 1 ? fixes.front() : formatted("duet why {}", id)};
     }
   }
   return std::nullopt;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Simulates a move before it is made and, if it would fail, finds the command that would work instead.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/move.hpp"
@@ -37,11 +37,10 @@ class MoveTrial {
     const PlacementDecision& decision =
         (plan.promotion.contains(*missing) ? plan.promotion : plan.placement).at(*missing);
     const NodeVerdict& there = decision.verdicts.at(move_.target);
-    Error error{
-        Errc::refused,
-        fmt::format("{} would not end up on {}, so nothing was moved", *missing, config_.node_name(move_.target)),
-        there.why.empty() ? hindrance(plan, decision) : there.why.front().text,
-        {}};
+    Error error{Errc::refused,
+                formatted("{} would not end up on {}, so nothing was moved", *missing, config_.node_name(move_.target)),
+                there.why.empty() ? hindrance(plan, decision) : there.why.front().text,
+                {}};
     for (const ObjectId& id : travellers_) {
       const Why& why = plan.placement.at(id).why;
       const bool is_left_alone = why.reason == Reason::unmanaged || why.reason == Reason::maintenance;
@@ -74,8 +73,8 @@ class MoveTrial {
       return !op.waits_for.empty() && std::ranges::count(travellers_, op.resource) > 0;
     });
     if (held == plan.operations.end()) return {};
-    return fmt::format("the {} of {} on {} has to wait: {}", to_string(held->action), held->resource,
-                       config_.node_name(held->node), held->waits_for.front().text);
+    return formatted("the {} of {} on {} has to wait: {}", to_string(held->action), held->resource,
+                     config_.node_name(held->node), held->waits_for.front().text);
   }
 
   [[nodiscard]] ClusterState at_rest(const ClusterConfig& config, const ClusterState& state) const {
@@ -116,12 +115,12 @@ class MoveTrial {
       if (std::ranges::count(travellers_, primitives_of(config_, item.resource).front()) == 0) continue;
       const MoveResource other{outermost(config_, item.with), item.score < Score{0} ? source : move_.target};
       if (!item.score.is_infinity() && first_missing(after_move(other)) == nullptr)
-        return fmt::format("duet resource move {} {}", other.id, config_.node_name(other.target));
+        return formatted("duet resource move {} {}", other.id, config_.node_name(other.target));
     }
     const ResourceRole role = is_promotable(config_, move_.id) ? ResourceRole::promoted : ResourceRole::started;
     const auto command = [&](std::string_view verb, NodeId node) {
-      return fmt::format("duet resource {} {} {}{}", verb, move_.id, config_.node_name(node),
-                         role == ResourceRole::promoted ? " --promoted" : "");
+      return formatted("duet resource {} {} {}{}", verb, move_.id, config_.node_name(node),
+                       role == ResourceRole::promoted ? " --promoted" : "");
     };
     if (works_with({"cli-prefer-" + move_.id, move_.id, move_.target, Score::infinity(), 0s, role}))
       return command("move-with-constraint", move_.target);

@@ -2,12 +2,11 @@
 // See node_names.hpp.
 #include "core/admin/node_names.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
 #include "core/admin/common.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/base/same_word.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/rule.hpp"
@@ -44,7 +43,7 @@ void rename_in_id(const ClusterConfig& config, LocationConstraint& location, con
 void store_host_map(FenceDevice& device, const std::vector<HostMapEntry>& map) {
   std::string text;
   for (const HostMapEntry& entry : map) {
-    text += fmt::format("{}{}:{}", text.empty() ? "" : ";", entry.node, fmt::join(entry.plugs, ","));
+    text += formatted("{}{}:{}", text.empty() ? "" : ";", entry.node, join(entry.plugs, ","));
   }
   device.parameters["pcmk_host_map"] = text;
 }
@@ -90,7 +89,7 @@ Result<Attributes> renamed_parameters(FenceDevice before, const std::vector<Node
   std::ranges::for_each(nodes, pin_plugs);
   const bool key_changes = before.agent == "fence_scsi" && device_parameter(before, "key_value") == "hash";
   if (std::ranges::all_of(nodes, acts_alike) && !key_changes) return after.parameters;
-  return fail(Errc::refused, fmt::format("fence device {} would not act on the same machines as before", before.id),
+  return fail(Errc::refused, formatted("fence device {} would not act on the same machines as before", before.id),
               key_changes ? "it derives its keys from the node names" : "its parameters already name " + now.name,
               "duet stonith config " + before.id);
 }

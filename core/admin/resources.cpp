@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Resources: create, update, operations, delete.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/admin/common.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::admin {
 
@@ -115,20 +115,19 @@ Outcome apply(ClusterConfig& config, const UpdateResource& request) {
   } else if (Group* group = find_group(config, request.id)) {
     if (!request.parameters.empty() || !request.operations.empty()) {
       return Error{Errc::invalid_argument,
-                   fmt::format("{} is a group: it has meta attributes only", group->id),
+                   formatted("{} is a group: it has meta attributes only", group->id),
                    {},
-                   fmt::format("duet resource meta {} NAME=VALUE, or name a member: {}", group->id,
-                               fmt::format("duet resource update {}", group->members.front()))};
+                   formatted("duet resource meta {} NAME=VALUE, or name a member: {}", group->id,
+                             formatted("duet resource update {}", group->members.front()))};
     }
     changed = merge(group->meta, request.meta);
   } else if (const auto clone = std::ranges::find(config.clones, request.id, &Clone::id);
              clone != config.clones.end()) {
     if (!request.parameters.empty() || !request.operations.empty()) {
-      return Error{
-          Errc::invalid_argument,
-          fmt::format("{} is a clone: it has meta attributes only", clone->id),
-          {},
-          fmt::format("duet resource meta {} NAME=VALUE, or duet resource update {}", clone->id, clone->child)};
+      return Error{Errc::invalid_argument,
+                   formatted("{} is a clone: it has meta attributes only", clone->id),
+                   {},
+                   formatted("duet resource meta {} NAME=VALUE, or duet resource update {}", clone->id, clone->child)};
     }
     changed = merge(clone->meta, request.meta);
   } else {
@@ -147,10 +146,10 @@ Outcome apply(ClusterConfig& config, const RemoveOperation& request) {
   });
   if (removed > 0) return std::nullopt;
   return Error{Errc::not_found,
-               fmt::format("{} has no operation {}{}", request.id, escape_line(request.action, 80),
-                           request.interval ? " with interval " + format_duration(*request.interval) : ""),
+               formatted("{} has no operation {}{}", request.id, escape_line(request.action, 80),
+                         request.interval ? " with interval " + format_duration(*request.interval) : ""),
                {},
-               fmt::format("duet resource config {}", request.id)};
+               formatted("duet resource config {}", request.id)};
 }
 
 Outcome apply(ClusterConfig& config, const DeleteObjects& request) {

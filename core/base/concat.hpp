@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Text from pieces, for programs that start often: libfmt brings the shared C++ library with it, which costs 0.6 ms at
-// each start of an agent that takes 0.8 ms.
+// Text from pieces, for programs that start often: formatted() would bring the formatters and locales of the C++
+// library into them, whose addresses the loader must fill in at each start.
 #pragma once
 
 #include <concepts>

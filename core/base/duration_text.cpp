@@ -2,8 +2,6 @@
 // Parsing and printing of durations without floating point.
 #include "core/base/duration_text.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -12,6 +10,7 @@
 
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet {
 
@@ -83,7 +82,7 @@ Result<Duration> parse_duration(std::string_view text) {
   const std::string unit_text = ascii_lower(std::string_view{end, text.data() + text.size()});
   const auto* unit = std::find_if(units.begin(), units.end(), [&](const Unit& u) { return u.name == unit_text; });
   if (ec != std::errc{} || number < 0 || unit == units.end() || number > longest / unit->length) {
-    return fail(Errc::invalid_argument, fmt::format("'{}' is not a time", escape_line(text, 80)), {},
+    return fail(Errc::invalid_argument, formatted("'{}' is not a time", escape_line(text, 80)), {},
                 "a number of seconds, or with a unit: 30s, 2min, 500ms, 1h, PT5M");
   }
   return number * unit->length;
@@ -91,11 +90,11 @@ Result<Duration> parse_duration(std::string_view text) {
 
 std::string format_duration(Duration duration) {
   const auto count = duration.count();
-  if (count != 0 && count % Duration{1h}.count() == 0) return fmt::format("{}h", duration / 1h);
-  if (count != 0 && count % Duration{1min}.count() == 0) return fmt::format("{}min", duration / 1min);
-  if (count % Duration{1s}.count() == 0) return fmt::format("{}s", duration / 1s);
-  if (count % Duration{1ms}.count() == 0) return fmt::format("{}ms", duration / 1ms);
-  return fmt::format("{}us", duration / 1us);
+  if (count != 0 && count % Duration{1h}.count() == 0) return formatted("{}h", duration / 1h);
+  if (count != 0 && count % Duration{1min}.count() == 0) return formatted("{}min", duration / 1min);
+  if (count % Duration{1s}.count() == 0) return formatted("{}s", duration / 1s);
+  if (count % Duration{1ms}.count() == 0) return formatted("{}ms", duration / 1ms);
+  return formatted("{}us", duration / 1us);
 }
 
 std::string age_text(std::int64_t ms) {

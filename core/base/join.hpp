@@ -8,11 +8,13 @@
 
 namespace duet {
 
-[[nodiscard]] inline std::string join(const std::vector<std::string>& parts, std::string_view separator) {
+template <class Texts = std::vector<std::string>>
+[[nodiscard]] std::string join(const Texts& parts, std::string_view separator) {
   std::string text;
+  std::string_view between;
   for (const auto& part : parts) {
-    if (&part != &parts.front()) text += separator;
-    text += part;
+    text.append(between).append(part);
+    between = separator;
   }
   return text;
 }

@@ -8,6 +8,5 @@ duet_library(codec LAYER 3
     node_codec.cpp node_wire.cpp replica_wire.cpp setup_codec.cpp setup_wire.cpp snapshot_codec.cpp state_wire.cpp
     stream_body.cpp stream_codec.cpp event_codec.cpp alert_codec.cpp alert_wire.cpp roles_wire.cpp
     handover_codec.cpp planned_work_wire.cpp
-  DEPENDS message model agentapi base
-  LINKS fmt::fmt)
+  DEPENDS message model agentapi base)
 target_link_libraries(duet_codec PRIVATE duet_proto)

@@ -2,11 +2,10 @@
 // The rules for single values, and the words in which they are refused.
 #include "core/codec/check.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/constraint_id.hpp"
@@ -83,36 +82,36 @@ std::string Check::path(const char* field) const {
   for (std::size_t i = 0; i < depth_; ++i) {
     if (!text.empty()) text += '.';
     text += steps_[i].field;
-    if (steps_[i].index != Scope::no_index) text += fmt::format("[{}]", steps_[i].index);
+    if (steps_[i].index != Scope::no_index) text += formatted("[{}]", steps_[i].index);
   }
   if (*field == '\0') return text;
   return text.empty() ? field : text + '.' + field;
 }
 
 void Check::fail(Errc code, const char* field, std::string why) {
-  error_ = duet::Error{code, {}, fmt::format("{}: {}", path(field), why)};
+  error_ = duet::Error{code, {}, formatted("{}: {}", path(field), why)};
 }
 
 void Check::refuse(const char* field, std::string_view value, std::string_view rule) {
   if (error_) return;
-  fail(refused_value_, field, fmt::format("'{}' is not {}", escape_line(value, shown), rule));
+  fail(refused_value_, field, formatted("'{}' is not {}", escape_line(value, shown), rule));
 }
 
 bool Check::within(const char* field, std::size_t size, std::size_t limit) {
   if (size <= limit) return true;
-  if (!error_) fail(Errc::limit, field, fmt::format("{} is above the limit of {}", size, limit));
+  if (!error_) fail(Errc::limit, field, formatted("{} is above the limit of {}", size, limit));
   return false;
 }
 
 bool Check::in_range(const char* field, std::int64_t value, std::int64_t lowest, std::int64_t highest) {
   if (value >= lowest && value <= highest) return true;
-  if (!error_) fail(refused_value_, field, fmt::format("{} is not within {} .. {}", value, lowest, highest));
+  if (!error_) fail(refused_value_, field, formatted("{} is not within {} .. {}", value, lowest, highest));
   return false;
 }
 
 duet::Error Check::error(std::string_view subject) const {
   duet::Error out = error_.value_or(duet::Error{});
-  out.what = fmt::format("{} refused", subject);
+  out.what = formatted("{} refused", subject);
   return out;
 }
 

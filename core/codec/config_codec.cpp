@@ -2,9 +2,8 @@
 // Configurations and commits in their envelope, and the hash chain.
 #include "core/codec/config_codec.hpp"
 
-#include <fmt/format.h>
-
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/config_wire.hpp"
 #include "core/codec/envelope.hpp"
@@ -63,7 +62,7 @@ std::string entry_hash(const ConfigEntry& entry) {
 
 Result<void> verify_entry(const ConfigEntry& entry) {
   if (entry.hash == entry_hash(entry)) return {};
-  return fail(Errc::malformed, fmt::format("commit {}.{} refused", entry.position.epoch, entry.position.index),
+  return fail(Errc::malformed, formatted("commit {}.{} refused", entry.position.epoch, entry.position.index),
               "hash: it does not fit the content");
 }
 

@@ -3,8 +3,6 @@
 // it has both.
 #include "core/codec/ledger_codec.hpp"
 
-#include <fmt/format.h>
-
 #include "core/base/limits.hpp"
 #include "core/codec/admin_wire.hpp"
 #include "core/codec/envelope.hpp"

@@ -2,13 +2,12 @@
 // Header of the stream: written and read by field; its layout is the table in docs/protocol/stream.md.
 #include "core/codec/stream_codec.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 
 #include "core/base/crc32c.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
 #include "core/codec/stream_body.hpp"
@@ -86,10 +85,10 @@ Bytes encode(const StreamMessage& message) {
 
 Result<StreamMessage> decode_stream(ByteView bytes) {
   if (bytes.size() < stream_header_size) {
-    return refused(Errc::malformed, fmt::format("length: {} bytes are less than a header", bytes.size()));
+    return refused(Errc::malformed, formatted("length: {} bytes are less than a header", bytes.size()));
   }
   if (bytes.size() > stream_message_max) {
-    return refused(Errc::limit, fmt::format("length: {} is above the limit of {}", bytes.size(), stream_message_max));
+    return refused(Errc::limit, formatted("length: {} is above the limit of {}", bytes.size(), stream_message_max));
   }
   ByteReader in{bytes};
   if (!std::ranges::equal(in.get(magic.size()), magic)) return refused(Errc::malformed, "magic: not a Duet message");
@@ -108,15 +107,14 @@ Result<StreamMessage> decode_stream(ByteView bytes) {
   const auto crc = in.get_le<std::uint32_t>();
   DUET_INVARIANT(in.ok());
   if (major != stream_major && !mutant::active("M29")) {
-    return refused(Errc::malformed,
-                   fmt::format("major version: {} is not known here, only {} is", major, stream_major));
+    return refused(Errc::malformed, formatted("major version: {} is not known here, only {} is", major, stream_major));
   }
   if (body_size != in.rest().size()) {
     return refused(Errc::malformed,
-                   fmt::format("length: {} bytes of body announced, {} there", body_size, in.rest().size()));
+                   formatted("length: {} bytes of body announced, {} there", body_size, in.rest().size()));
   }
   if (crc != checksum(Bytes{bytes.begin(), bytes.end()})) return refused(Errc::malformed, "checksum: damaged message");
-  if (flags != 0) return refused(Errc::malformed, fmt::format("flags: {:#06x} are not known here", flags));
+  if (flags != 0) return refused(Errc::malformed, formatted("flags: {:#06x} are not known here", flags));
   if (message.sender.get() == 0) return refused(Errc::malformed, "sender: 0 is not a node id");
   v1::Check check;
   v1::decode_stream_body(check, type, in.rest(), message.body);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // corosync, fencing and the configuration, as duetd sees them.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/doctor/membership.hpp"
@@ -50,7 +50,7 @@ void check_fitness(const ClusterView& view, Report& report) {
       const bool fencing =
           one.ability == Ability::fence || one.ability == Ability::unfence || one.ability == Ability::use_sbd;
       const Area area = fencing ? Area::fence : Area::system;
-      const std::string fix = fmt::format("on {}: {}", name, diagnosis_of(one));
+      const std::string fix = formatted("on {}: {}", name, diagnosis_of(one));
       report.add(area, {Code::node_impaired, one.imminent ? Severity::warning : Severity::error,
                         std::string{to_string(one.ability)}, name, impairment_text(name, one), fix});
     }
@@ -75,16 +75,16 @@ void check_names_in_conf(const setup::ConfEntry& conf, Report& report) {
   visit(conf, [&](std::string_view path, const setup::ConfEntry& entry) {
     // corosync's test accepts that in a text, such as the name of the quorum provider.
     if (entry.value.find(" #") != std::string::npos || entry.value.find("\t#") != std::string::npos) {
-      report.warning({Code::corosync_conf_invalid, std::string{path}}, Area::corosync, "",
-                     fmt::format("corosync.conf line {}: corosync takes the comment as part of the value of '{}'",
-                                 entry.line, path),
-                     "put the comment on a line of its own");
+      report.warning(
+          {Code::corosync_conf_invalid, std::string{path}}, Area::corosync, "",
+          formatted("corosync.conf line {}: corosync takes the comment as part of the value of '{}'", entry.line, path),
+          "put the comment on a line of its own");
     }
     const std::string_view section = path.substr(0, path.size() - std::min(path.size(), entry.name.size() + 1));
     if (entry.kind != setup::ConfEntry::Kind::option || setup::is_known_option(section, entry.name)) return;
     good = false;
     report.warning({Code::corosync_unknown_option, std::string{path}}, Area::corosync, "",
-                   fmt::format("corosync.conf line {}: corosync has no option '{}' and ignores it", entry.line, path),
+                   formatted("corosync.conf line {}: corosync has no option '{}' and ignores it", entry.line, path),
                    setup::similar_option(section, entry.name));
   });
   if (good) report.passed(Area::corosync, "", "corosync knows every option in corosync.conf");
@@ -98,17 +98,17 @@ void suggest_consensus(const setup::ConfEntry& conf, Report& report) {
       setup::link_mode_is_pending(conf) && shortest < enough) {
     report.hint({Code::corosync_slow_consensus}, Area::corosync,
                 "link_mode=active allows a shorter consensus, but only after a restart of corosync",
-                fmt::format("restart the cluster on each node, which moves its services, then: duet cluster config "
-                            "update totem consensus={}",
-                            shortest));
+                formatted("restart the cluster on each node, which moves its services, then: duet cluster config "
+                          "update totem consensus={}",
+                          shortest));
     return;
   }
   // A quorum device has timeouts of its own that count on the default.
   if (now <= 2 * enough || setup::find_option(conf, "quorum.device.model") != nullptr) return;
   report.hint(
       {Code::corosync_slow_consensus}, Area::corosync,
-      fmt::format("corosync's consensus timeout of {} ms delays a failover; two nodes need only {} ms", now, enough),
-      fmt::format("duet cluster config update totem consensus={}", enough));
+      formatted("corosync's consensus timeout of {} ms delays a failover; two nodes need only {} ms", now, enough),
+      formatted("duet cluster config update totem consensus={}", enough));
 }
 
 /// A heartbeat is late only by the part of a stall that follows its due time, so the margin to the fast token is wide.
@@ -120,9 +120,9 @@ void report_heartbeat_gap(const ClusterView& view, Report& report) {
   if (view.heartbeats_heard_ms < std::chrono::days{1} / 1ms) verdict = "watch for a day before you choose token=fast";
   if (gap > limits::tick_interval + harmless_delay) verdict = "with token=fast, such a stall can have a node fenced";
   report.passed(Area::corosync, view.node_name,
-                fmt::format("the longest gap between the peer's heartbeats was {:.2f}s in {}, and {} is normal: {}",
-                            std::chrono::duration<double>{gap}.count(), age_text(view.heartbeats_heard_ms),
-                            format_duration(limits::tick_interval), verdict));
+                formatted("the longest gap between the peer's heartbeats was {:.2f}s in {}, and {} is normal: {}",
+                          std::chrono::duration<double>{gap}.count(), age_text(view.heartbeats_heard_ms),
+                          format_duration(limits::tick_interval), verdict));
 }
 
 void check_corosync_conf(const Facts& facts, bool absence_explained, Report& report) {
@@ -169,7 +169,7 @@ void check_power_states(const ClusterConfig& config, Report& report) {
     if (!device_enabled(device) || is_heuristic(device)) continue;
     const OffTrust trust = known_off_trust(device);
     if (const std::string source = source_of_false_off(device); !source.empty()) {
-      const std::string text = fmt::format("{}: {} can report a running or paused machine as off", device.id, source);
+      const std::string text = formatted("{}: {} can report a running or paused machine as off", device.id, source);
       if (vouched) {
         report.warning({Code::fence_off_inexact, device.id}, Area::fence, "",
                        text + ", so with power-state-check=true a short pause can run a service on both nodes",
@@ -191,9 +191,9 @@ void check_power_states(const ClusterConfig& config, Report& report) {
                   device.id + " asks one host, which reports a machine that has migrated away as off",
                   "migrate with --undefinesource and update the device, or use fence_xvm");
     } else if (trust == OffTrust::none && !vouched) {
-      report.passed(Area::fence, "",
-                    fmt::format("{}: 'off' from {} is not known to be exact, so it shortens no failover", device.id,
-                                device.agent));
+      report.passed(
+          Area::fence, "",
+          formatted("{}: 'off' from {} is not known to be exact, so it shortens no failover", device.id, device.agent));
     }
   }
 }
@@ -213,12 +213,12 @@ void check_fence_key(const Facts& facts, Report& report) {
       report.error({Code::fence_key_missing}, Area::fence, machine.name,
                    "there is no usable /etc/cluster/fence_xvm.key", "on the other node: duet stonith key distribute");
     } else {
-      digests += fmt::format("{}{} {:.8}…", digests.empty() ? "" : ", ", machine.name, digest);
+      digests += formatted("{}{} {:.8}…", digests.empty() ? "" : ", ", machine.name, digest);
     }
   }
   if (differs(facts, [](const NodeFacts& node) { return node.examined ? node.examined->fence_key_sha256 : ""; })) {
     report.error({Code::fence_key_differs}, Area::fence, "",
-                 fmt::format("key differs: {} (SHA-256 of /etc/cluster/fence_xvm.key)", digests),
+                 formatted("key differs: {} (SHA-256 of /etc/cluster/fence_xvm.key)", digests),
                  "on the node with the correct key: duet stonith key distribute");
   } else if (!digests.empty()) {
     report.passed(Area::fence, "", "the nodes have the same fence key");

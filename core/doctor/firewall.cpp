@@ -3,12 +3,11 @@
 // a policy or a direct rule may still admit it.
 #include "core/doctor/firewall.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/base/number_text.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/fence_cover.hpp"
@@ -110,7 +109,7 @@ void check_firewall(const Facts& facts, const Machine& here, const Firewall& fir
   if (zones.empty()) return;
   const std::string& zone = *zones.begin();
   for (const NeededPort& needed : needed_ports(facts, firewall)) {
-    const std::string port = fmt::format("{} {} for {}", needed.protocol, needed.port, needed.purpose);
+    const std::string port = formatted("{} {} for {}", needed.protocol, needed.port, needed.purpose);
     bool is_open = false;
     bool stays_open = false;
     for (const FirewallZone& one : firewall.zones) {
@@ -122,9 +121,9 @@ void check_firewall(const Facts& facts, const Machine& here, const Firewall& fir
       report.passed(Area::firewall, here.name, "firewalld opens " + port);
       continue;
     }
-    report.warning({Code::port_closed, fmt::format("{}/{}", needed.port, needed.protocol)}, Area::firewall, here.name,
-                   is_open ? fmt::format("firewalld opens {} only until its next reload or a reboot", port)
-                           : fmt::format("firewalld's zone {} does not open {}", zone, port),
+    report.warning({Code::port_closed, formatted("{}/{}", needed.port, needed.protocol)}, Area::firewall, here.name,
+                   is_open ? formatted("firewalld opens {} only until its next reload or a reboot", port)
+                           : formatted("firewalld's zone {} does not open {}", zone, port),
                    firewall::open_command(needed.service, needed.protocol, needed.port, zone));
   }
 }

@@ -2,12 +2,11 @@
 // See hosts.hpp.
 #include "core/doctor/hosts.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/join.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/fencing/off_time.hpp"
@@ -48,19 +47,19 @@ void check_host_of(const ClusterView& view, const FenceAgents& agents, const Nod
   unusable.insert(lost.all.begin(), lost.all.end());
   const auto survives = first_without(unusable);
   if (const auto left = first_without(lost.all); left != levels.end() && survives == levels.end()) {
-    return report.warning({Code::host_loss_uncovered, node.name}, Area::fence, "",
-                          fmt::format("if the host of {} dies, nothing is taken over, because {} fails", node.name,
-                                      device_names_of(*left)),
-                          "duet stonith status");
+    return report.warning(
+        {Code::host_loss_uncovered, node.name}, Area::fence, "",
+        formatted("if the host of {} dies, nothing is taken over, because {} fails", node.name, device_names_of(*left)),
+        "duet stonith status");
   }
   if (survives != levels.end()) {
     return report.passed(Area::fence, "",
-                         fmt::format("if the host of {} dies, the other node fences it through {} and takes over",
-                                     node.name, device_names_of(*survives)));
+                         formatted("if the host of {} dies, the other node fences it through {} and takes over",
+                                   node.name, device_names_of(*survives)));
   }
   const std::vector<std::string> controllers{lost.controllers.begin(), lost.controllers.end()};
   const std::string unless =
-      controllers.empty() ? "" : fmt::format(", unless {} keeps its power", join(controllers, ","));
+      controllers.empty() ? "" : formatted(", unless {} keeps its power", join(controllers, ","));
   const bool has_stateless = has_stateless_marks(view.effective);
   const auto is_address = [](const Primitive& one) { return one.agent.address_parameter() != nullptr; };
   const char* trade = has_stateless || std::ranges::none_of(view.effective.primitives, is_address)
@@ -70,10 +69,10 @@ void check_host_of(const ClusterView& view, const FenceAgents& agents, const Nod
   // This is only a hint: the cluster is as safe as before, so its monitoring must not start to raise warnings.
   report.hint(
       {Code::host_loss_uncovered, node.name}, Area::fence,
-      fmt::format("if the host of {0} loses power, its fence devices die with it, and nothing {2}is taken over "
-                  "until 'duet stonith confirm {0}'{1}",
-                  node.name, unless, has_stateless ? "but stateless services " : ""),
-      fmt::format("add a fencing level that does not need that host, such as fence_sbd or a power switch{}", trade));
+      formatted("if the host of {0} loses power, its fence devices die with it, and nothing {2}is taken over "
+                "until 'duet stonith confirm {0}'{1}",
+                node.name, unless, has_stateless ? "but stateless services " : ""),
+      formatted("add a fencing level that does not need that host, such as fence_sbd or a power switch{}", trade));
 }
 
 LevelOffTime level_of(const DelayStatus& status) {
@@ -81,20 +80,20 @@ LevelOffTime level_of(const DelayStatus& status) {
 }
 
 std::string set_delay_command(const LevelOffTime& slowest) {
-  return fmt::format("duet property set priority-fencing-delay={}s", shortest_safe_delay(slowest.took) / 1s);
+  return formatted("duet property set priority-fencing-delay={}s", shortest_safe_delay(slowest.took) / 1s);
 }
 
 void warn_of_short_delay(const LevelOffTime& slowest, Duration delay, std::string_view why, Report& report) {
   report.warning({Code::fence_delay_short}, Area::fence, "",
-                 fmt::format("{}; with a fencing delay of {}{}, a network split can power both nodes off",
-                             slowest.text(), format_duration(delay), why),
+                 formatted("{}; with a fencing delay of {}{}, a network split can power both nodes off", slowest.text(),
+                           format_duration(delay), why),
                  set_delay_command(slowest));
 }
 
 void note_learnt_delay(const DelayStatus& status, Report& report) {
   report.passed(Area::fence, "",
-                fmt::format("{}, so Duet has raised the fencing delay to {}", level_of(status).text(),
-                            format_duration(status.learnt_ms * 1ms)));
+                formatted("{}, so Duet has raised the fencing delay to {}", level_of(status).text(),
+                          format_duration(status.learnt_ms * 1ms)));
 }
 
 bool has_raised_delay(const ClusterView& view) {
@@ -115,9 +114,9 @@ void check_learnt_delay(const ClusterView& view, Report& report) {
         std::max<Duration>(status.agreed ? status.learnt_ms * 1ms : 0ms, limits::fence_delay_default);
     const Duration next = std::max(wanted, limits::fence_delay_default);
     report.hint({Code::fence_delay_short}, Area::fence,
-                fmt::format("{}; the fencing delay changes from {} to {} when both nodes have stored that",
-                            wanted > Duration{0} ? slowest.text() : "the slow fence device has changed",
-                            format_duration(present), format_duration(next)),
+                formatted("{}; the fencing delay changes from {} to {} when both nodes have stored that",
+                          wanted > Duration{0} ? slowest.text() : "the slow fence device has changed",
+                          format_duration(present), format_duration(next)),
                 "duet status");
   }
 }
@@ -134,13 +133,13 @@ void check_off_times(const ClusterView& view, const FenceAgents& agents, const s
   if (!slowest || delay == Duration{0}) return;  // without slots, the devices' own delays separate the nodes
   if (2 * slowest->took <= delay) {
     return report.passed(Area::fence, "",
-                         fmt::format("{}; the fencing delay of {} is enough", slowest->text(), format_duration(delay)));
+                         formatted("{}; the fencing delay of {} is enough", slowest->text(), format_duration(delay)));
   }
   if (!learns) return warn_of_short_delay(*slowest, delay, "", report);
   report.hint({Code::fence_delay_short}, Area::fence,
-              fmt::format("{}; the fencing delay stays {}, because the device has changed since or was not seen to "
-                          "answer throughout",
-                          slowest->text(), format_duration(delay)),
+              formatted("{}; the fencing delay stays {}, because the device has changed since or was not seen to "
+                        "answer throughout",
+                        slowest->text(), format_duration(delay)),
               "if it is always that slow: " + set_delay_command(*slowest));
 }
 
@@ -225,8 +224,8 @@ std::string common_host_text(const ClusterConfig& config, const std::string& add
   std::vector<std::string> names;
   names.reserve(config.nodes.size());
   for (const Node& node : config.nodes) names.push_back(node.name);
-  return fmt::format("{} both run on the host {}: if it dies, no node is left to take over", join(names, " and "),
-                     escape_line(address, 64));
+  return formatted("{} both run on the host {}: if it dies, no node is left to take over", join(names, " and "),
+                   escape_line(address, 64));
 }
 
 void check_hosts(const ClusterView& view, const FenceAgents& agents, const NodeHosts& hosts, const EventSource& events,

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Each machine by itself and beside the other one: reachable, names, clock, space, version.
-#include <fmt/core.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/message/cut_off.hpp"
 #include "core/model/finding_codes.hpp"
@@ -25,7 +25,7 @@ bool has_address(const NodeFacts& facts, const std::string& text) {
 }
 
 std::string source_of(const NameFact& name) {
-  return name.source.empty() ? "" : fmt::format(" ({})", name.source);
+  return name.source.empty() ? "" : formatted(" ({})", name.source);
 }
 
 bool has_numeric_links(const Facts& facts) {
@@ -42,11 +42,11 @@ bool has_numeric_links(const Facts& facts) {
 void check_name(const Machine& at, const Machine& meant, const NameFact& name, const Facts& facts, Report& report) {
   if (name.addresses.empty()) {
     report.warning({Code::name_unresolved, name.name}, Area::names, at.name,
-                   fmt::format("'{}' cannot be resolved", name.name), "add it to /etc/hosts or DNS");
+                   formatted("'{}' cannot be resolved", name.name), "add it to /etc/hosts or DNS");
     return;
   }
   const std::string& first = name.addresses.front();
-  const std::string says = fmt::format("'{}' resolves to {}{}", name.name, first, source_of(name));
+  const std::string says = formatted("'{}' resolves to {}{}", name.name, first, source_of(name));
   const auto address = net::parse_address(first);
   if (address && address->is_loopback()) {
     const bool in_cluster = !at.facts->cluster.empty();
@@ -62,7 +62,7 @@ void check_name(const Machine& at, const Machine& meant, const NameFact& name, c
   }
   if (meant.facts && !has_address(*meant.facts, first)) {
     report.error({Code::name_wrong_address, name.name}, Area::names, at.name,
-                 fmt::format("{}, which {} does not have", says, meant.name), "correct /etc/hosts or DNS");
+                 formatted("{}, which {} does not have", says, meant.name), "correct /etc/hosts or DNS");
     return;
   }
   report.passed(Area::names, at.name, says);
@@ -91,12 +91,12 @@ void report_no_answer(const Machine& machine, const Facts& facts, Report& report
   const Error& error = machine.facts.error();
   if (const Finding* own = facts.view ? cut_off(*facts.view) : nullptr; own != nullptr && own->node != machine.name) {
     return report.error({Code::node_unreachable}, Area::network, machine.name,
-                        fmt::format("{}, because {}", error.what, own->text), own->fix);
+                        formatted("{}, because {}", error.what, own->text), own->fix);
   }
   if (const LinkFault* link = link_that_explains(machine, facts)) {
     return report.error({Code::link_down}, Area::network, machine.name,
-                        fmt::format("{}: corosync's link {} is down too", error.what, link->link),
-                        fmt::format("repair the network between {} and {}", link->from, link->to));
+                        formatted("{}: corosync's link {} is down too", error.what, link->link),
+                        formatted("repair the network between {} and {}", link->from, link->to));
   }
   const NodeState node = state_of_machine(machine, facts);
   const bool is_lost = node.unclean || (node.evidence && node.evidence->kind != EvidenceKind::clean_leave);
@@ -123,7 +123,7 @@ void check_machine(const Machine& machine, const Facts& facts, Report& report) {
     if (meant != all.end()) check_name(machine, *meant, name, facts, report);
   }
   const std::uint64_t free = machine.facts->free_bytes;
-  const std::string space = fmt::format("{} MiB free for configuration and state", free >> 20U);
+  const std::string space = formatted("{} MiB free for configuration and state", free >> 20U);
   if (free < setup::free_bytes_min) {
     report.error({Code::space_low}, Area::system, machine.name, space + ": changes will be refused",
                  "df -h /var/lib /etc");
@@ -144,7 +144,7 @@ void compare_clocks(const Machine& one, const Machine& two, Report& report) {
   if (apart >= clock_noticed_s) {
     const bool bad = std::chrono::seconds{apart} > setup::clock_difference_max;
     const std::string text =
-        fmt::format("the clocks are {} s apart: the nodes' log timestamps are not comparable", apart);
+        formatted("the clocks are {} s apart: the nodes' log timestamps are not comparable", apart);
     const std::string fix = "on both: timedatectl set-ntp true";
     report.add(Area::clock, {Code::clocks_differ, bad ? Severity::error : Severity::warning, "", "", text, fix});
   } else {
@@ -154,9 +154,9 @@ void compare_clocks(const Machine& one, const Machine& two, Report& report) {
 
 void compare_versions(const Machine& one, const Machine& two, Report& report) {
   if (one.facts->version == two.facts->version)
-    return report.passed(Area::system, "", fmt::format("both have duet {}", one.facts->version));
+    return report.passed(Area::system, "", formatted("both have duet {}", one.facts->version));
   const std::string text =
-      fmt::format("{} has duet {}, {} has {}", one.name, one.facts->version, two.name, two.facts->version);
+      formatted("{} has duet {}, {} has {}", one.name, one.facts->version, two.name, two.facts->version);
   for (const Machine* machine : {&one, &two}) {
     if (!setup::is_below_floor(machine->facts->version)) continue;
     return report.error({Code::versions_differ}, Area::system, "", text + ": these versions form no cluster",

@@ -3,11 +3,10 @@
 // comparing what both daemons have loaded. A closed port is what remains.
 #include "core/doctor/membership.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/doctor/firewall.hpp"
 #include "core/message/cut_off.hpp"
 #include "core/model/finding_codes.hpp"
@@ -33,23 +32,23 @@ bool is_foreign_ring(const RingFact& ring, const setup::ConfEntry& conf) {
 }
 
 std::string resync_command(const Machine& outsider, const Machine& member) {
-  return fmt::format("on {0}: duet cluster stop {1} && duet cluster sync && duet cluster start {1}", member.name,
-                     outsider.name);
+  return formatted("on {0}: duet cluster stop {1} && duet cluster sync && duet cluster start {1}", member.name,
+                   outsider.name);
 }
 
 bool report_foreign_ring(const Machine& machine, const Machine& other, const setup::ConfEntry& conf, Report& report) {
   const RingFact* ring = ring_of(machine);
   if (ring == nullptr || !is_foreign_ring(*ring, conf)) return false;
   const bool packaged = setup::is_packaged_ring(*ring);
-  std::string fix = fmt::format("on {}: duet cluster node replace {}", other.name, machine.name);
+  std::string fix = formatted("on {}: duet cluster node replace {}", other.name, machine.name);
   if (machine.facts->cluster == setup::cluster_of(conf)) {
-    fix = fmt::format("on {0}: duet cluster stop {1} && duet cluster node replace {1}", other.name, machine.name);
+    fix = formatted("on {0}: duet cluster stop {1} && duet cluster node replace {1}", other.name, machine.name);
   } else if (!packaged) {
-    fix = fmt::format("if that cluster is no longer needed, on {}: duet cluster destroy; then {}", machine.name, fix);
+    fix = formatted("if that cluster is no longer needed, on {}: duet cluster destroy; then {}", machine.name, fix);
   }
   report.error({Code::corosync_foreign_ring, machine.name}, Area::corosync, "",
-               fmt::format("{} runs a foreign ring: {}cluster '{}'", machine.name,
-                           packaged ? "the one-node ring of corosync's package, " : "", escape_line(ring->cluster, 64)),
+               formatted("{} runs a foreign ring: {}cluster '{}'", machine.name,
+                         packaged ? "the one-node ring of corosync's package, " : "", escape_line(ring->cluster, 64)),
                fix);
   return true;
 }
@@ -58,7 +57,7 @@ std::string settings_only_in(const RingFact& one, const RingFact& other) {
   std::string text;
   for (const std::string& setting : one.settings) {
     if (std::ranges::count(other.settings, setting) == 0)
-      text += fmt::format("{}'{}'", text.empty() ? "" : ", ", setting);
+      text += formatted("{}'{}'", text.empty() ? "" : ", ", setting);
   }
   return text.empty() ? "no such setting" : escape_line(text, 300);
 }
@@ -69,24 +68,23 @@ std::string ring_difference(const Machine& outsider, const Machine& member) {
   const RingFact* ours = ring_of(member);
   if (theirs == nullptr || ours == nullptr) return {};
   if (theirs->settings != ours->settings) {
-    return fmt::format("{} runs another corosync configuration: it has {}, {} has {}", outsider.name,
-                       settings_only_in(*theirs, *ours), member.name, settings_only_in(*ours, *theirs));
+    return formatted("{} runs another corosync configuration: it has {}, {} has {}", outsider.name,
+                     settings_only_in(*theirs, *ours), member.name, settings_only_in(*ours, *theirs));
   }
   if (std::ranges::count(ours->settings, "crypto_hash: none") > 0) return {};
   if (theirs->key_sha256 != ours->key_sha256) {
-    return fmt::format("{} has another corosync key than {}: /etc/corosync/authkey differs", outsider.name,
-                       member.name);
+    return formatted("{} has another corosync key than {}: /etc/corosync/authkey differs", outsider.name, member.name);
   }
   if (!theirs->key_unread && !ours->key_unread) return {};
-  return fmt::format("{} may still use another corosync key: /etc/corosync/authkey was changed after corosync started",
-                     theirs->key_unread ? outsider.name : member.name);
+  return formatted("{} may still use another corosync key: /etc/corosync/authkey was changed after corosync started",
+                   theirs->key_unread ? outsider.name : member.name);
 }
 
 void report_closed_port(const Machine& peer, bool compared, const setup::ConfEntry& conf, Report& report) {
   const unsigned port = corosync_ports(conf).front();
   report.error({Code::corosync_blocked}, Area::corosync, "",
-               fmt::format("{} runs corosync but is unreachable: udp {} is blocked{}", peer.name, port,
-                           compared ? " between the nodes, or its corosync hangs" : ", or the corosync keys differ"),
+               formatted("{} runs corosync but is unreachable: udp {} is blocked{}", peer.name, port,
+                         compared ? " between the nodes, or its corosync hangs" : ", or the corosync keys differ"),
                "on both: " + firewall::open_command(firewall::node_service, "udp", port));
 }
 
@@ -101,8 +99,8 @@ bool explain_absence(const Facts& facts, const std::string& name, const setup::C
   if (peer.facts && peer.facts->cluster_runs && peer.facts->examined && ring_of(peer) == nullptr) {
     // Its duetd runs, and waits for corosync.
     report.error({Code::corosync_disconnected}, Area::corosync, name,
-                 fmt::format("corosync on {} is not running, or does not answer", name),
-                 fmt::format("on {}, see why: journalctl -b -u corosync; then: systemctl restart corosync", name));
+                 formatted("corosync on {} is not running, or does not answer", name),
+                 formatted("on {}, see why: journalctl -b -u corosync; then: systemctl restart corosync", name));
     return false;
   }
   if (cut_off(*facts.view) != nullptr) return false;  // check_cluster() reports that
@@ -121,7 +119,7 @@ bool explain_absence(const Facts& facts, const std::string& name, const setup::C
   const bool is_blank = peer.facts && peer.facts->cluster.empty();
   std::string fix = (is_blank ? "duet cluster node replace " : "duet cluster start ") + name;
   if (!peer.facts && (peer.facts.error().code == Errc::not_permitted || peer.facts.error().code == Errc::not_found)) {
-    fix += fmt::format("; if it is a new machine: duet cluster node replace {} --token=CODE", name);
+    fix += formatted("; if it is a new machine: duet cluster node replace {} --token=CODE", name);
   }
   if (!peer.facts) {
     report.warning({Code::node_offline}, Area::corosync, "",
@@ -130,7 +128,7 @@ bool explain_absence(const Facts& facts, const std::string& name, const setup::C
   }
   report.warning(
       {Code::node_offline}, Area::corosync, "",
-      fmt::format("the cluster is not running on {}{}", name, is_blank ? ": it has no corosync.conf of a cluster" : ""),
+      formatted("the cluster is not running on {}{}", name, is_blank ? ": it has no corosync.conf of a cluster" : ""),
       fix);
   return is_blank;
 }
@@ -155,7 +153,7 @@ bool check_membership(const Facts& facts, Report& report) {
   for (const Node& node : view.effective.nodes) {
     const auto state = view.state.nodes.find(node.id);
     if (node.id == view.self || (state != view.state.nodes.end() && state->second.in_corosync)) {
-      report.passed(Area::corosync, "", fmt::format("{} is reachable through corosync", node.name));
+      report.passed(Area::corosync, "", formatted("{} is reachable through corosync", node.name));
     } else {
       explained = explain_absence(facts, node.name, conf, report);
     }

@@ -2,11 +2,10 @@
 // Links between the machines, and the addresses that are resources.
 #include "core/setup/network.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
+#include "core/base/format.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/model/finding_codes.hpp"
 
@@ -42,8 +41,8 @@ void check_mtu(const Machine& one, const Machine& two, Report& report) {
       together = true;
       if (near.mtu == far.mtu) continue;
       report.error({Code::mtu_differs}, Area::network, "",
-                   fmt::format("MTU {} on {} of {}, {} on {} of {}: large packets between them are lost", near.mtu,
-                               near.interface, one.name, far.mtu, far.interface, two.name),
+                   formatted("MTU {} on {} of {}, {} on {} of {}: large packets between them are lost", near.mtu,
+                             near.interface, one.name, far.mtu, far.interface, two.name),
                    "set the same MTU on both: ip link set dev INTERFACE mtu N, and in the network configuration");
       return;
     }
@@ -59,12 +58,12 @@ void check_mtu(const Machine& one, const Machine& two, Report& report) {
 void check_fits(const Machine& machine, const Primitive& primitive, const net::IpAddress& ip, Report& report) {
   const Fit fit = fit_address(machine, primitive, ip);
   if (fit.misfit.empty()) {
-    return report.passed(Area::network, machine.name, fmt::format("{} fits {}", primitive.id, fit.interface));
+    return report.passed(Area::network, machine.name, formatted("{} fits {}", primitive.id, fit.interface));
   }
   report.error(
       {Code::address_fits_nowhere, primitive.id}, Area::network, machine.name, fit.misfit,
-      fmt::format("this restarts it: duet resource update {0} {1}=ADDRESS; or: duet resource update {0} nic=INTERFACE",
-                  primitive.id, primitive.agent.address_parameter()));
+      formatted("this restarts it: duet resource update {0} {1}=ADDRESS; or: duet resource update {0} nic=INTERFACE",
+                primitive.id, primitive.agent.address_parameter()));
 }
 
 }  // namespace
@@ -84,11 +83,11 @@ Fit fit_address(const Machine& machine, const Primitive& primitive, const net::I
     if (own && own->address == ip) nothing = "only that address itself";
     if (!own || own->address == ip) continue;  // where it runs now it would fit itself
     if (setup::in_network(ip, *own)) return {fact.interface, {}};
-    has += fmt::format("{}{} on {}", has.empty() ? "" : ", ", fact.address, fact.interface);
+    has += formatted("{}{} on {}", has.empty() ? "" : ", ", fact.address, fact.interface);
   }
   const std::string* length = parameter(primitive, "cidr_netmask");
   const std::string text = ip.to_string() + (length == nullptr ? "" : "/" + *length);
-  return {{}, fmt::format("{} fits no interface of {} (has {})", text, machine.name, has.empty() ? nothing : has)};
+  return {{}, formatted("{} fits no interface of {} (has {})", text, machine.name, has.empty() ? nothing : has)};
 }
 
 ExamineMachine examination_for(const std::optional<ClusterView>& view) {
@@ -117,7 +116,7 @@ void check_network(const Facts& facts, Report& report) {
     if (machine.facts->examined) {
       for (const OccupiedAddress& taken : machine.facts->examined->occupied) {
         report.error({Code::address_in_use, taken.address}, Area::network, "",
-                     fmt::format("{} is in use by {} (answered on {})", taken.address, taken.hardware, machine.name),
+                     formatted("{} is in use by {} (answered on {})", taken.address, taken.hardware, machine.name),
                      "choose another address, or stop that host");
       }
     }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Checks that sbd and the fence devices that need it match. Faults of a running sbd are reported as node fitness.
-#include <fmt/core.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
@@ -21,11 +21,11 @@ void check_sbd_unit(const Machine& machine, const UnitFact& unit, const FenceDev
                    "duet stonith create sbd fence_sbd; or: duet stonith sbd disable");
   } else if (!unit.installed) {
     report.error({Code::sbd_missing, device->id}, Area::fence, machine.name,
-                 fmt::format("{} fences nothing without sbd, which is not installed", device->id),
+                 formatted("{} fences nothing without sbd, which is not installed", device->id),
                  "install the package sbd, then: duet stonith sbd enable device=DISK");
   } else if (!unit.enabled) {
     report.error({Code::sbd_missing, device->id}, Area::fence, machine.name,
-                 fmt::format("{} fences nothing without sbd, which does not start with corosync", device->id),
+                 formatted("{} fences nothing without sbd, which does not start with corosync", device->id),
                  "duet stonith sbd enable device=DISK");
   } else {
     report.passed(Area::fence, machine.name, "sbd starts with corosync");
@@ -36,9 +36,9 @@ void check_sbd_margin(const ClusterView& view, NodeId target, Report& report) {
   const Duration missing = sbd::missing_margin(*view.state.node(target).fitness.sbd);
   if (missing == Duration{0}) return;
   report.passed(Area::fence, view.effective.node_name(target),
-                fmt::format("sbd's msgwait is {} s too short for a watchdog that resets at its second expiry, such as "
-                            "iTCO; Duet waits that much longer",
-                            missing / 1s));
+                formatted("sbd's msgwait is {} s too short for a watchdog that resets at its second expiry, such as "
+                          "iTCO; Duet waits that much longer",
+                          missing / 1s));
 }
 
 void check_sbd_disks(const ClusterView& view, const FenceDevice& device, Report& report) {
@@ -47,14 +47,14 @@ void check_sbd_disks(const ClusterView& view, const FenceDevice& device, Report&
     check_sbd_margin(view, id, report);
     for (const SbdDisk& disk : node.fitness.sbd->disks) {
       if (!disk.fault.empty()) continue;  // reported as an impairment
-      report.passed(Area::fence, view.effective.node_name(id), fmt::format("sbd reads {}", disk.path));
+      report.passed(Area::fence, view.effective.node_name(id), formatted("sbd reads {}", disk.path));
     }
   }
   const auto& own = view.state.node(view.self).fitness.sbd;
   if (!own || own->disks.empty() || own->disks.size() == SbdReport::disks_max) return;
   report.hint({Code::sbd_few_disks, device.id}, Area::fence,
               own->disks.size() == 1 ? "sbd has one disk: if it fails, both nodes reset"
-                                     : fmt::format("sbd has two disks: if either fails, {} cannot fence", device.id),
+                                     : formatted("sbd has two disks: if either fails, {} cannot fence", device.id),
               "use three disks that fail independently");
 }
 

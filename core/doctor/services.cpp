@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Units that the cluster starts, and programs that would manage the same things.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/doctor/doctor.hpp"
@@ -29,32 +29,30 @@ bool runs_as_script(const Machine& machine, const Primitive& primitive) {
 
 void check_boot(const Machine& machine, const UnitFact& unit, Report& report) {
   if (!unit.enabled) {
-    return report.passed(Area::services, machine.name, fmt::format("{} is started only by the cluster", unit.name));
+    return report.passed(Area::services, machine.name, formatted("{} is started only by the cluster", unit.name));
   }
   if (!unit.boot_cause.empty()) {
-    return report.warning({Code::unit_started_at_boot, unit.name}, Area::services, machine.name,
-                          fmt::format("{} is started at boot by {}: systemd will start it outside the cluster",
-                                      unit.name, unit.boot_cause),
-                          unit.boot_cause == "/etc/fstab"
-                              ? "add the option noauto to its line, then: systemctl daemon-reload"
-                              : fmt::format("keep {} from starting it", unit.boot_cause));
+    return report.warning(
+        {Code::unit_started_at_boot, unit.name}, Area::services, machine.name,
+        formatted("{} is started at boot by {}: systemd will start it outside the cluster", unit.name, unit.boot_cause),
+        unit.boot_cause == "/etc/fstab" ? "add the option noauto to its line, then: systemctl daemon-reload"
+                                        : formatted("keep {} from starting it", unit.boot_cause));
   }
   report.mendable(Area::services,
                   {Code::unit_enabled, Severity::warning, unit.name, machine.name,
-                   fmt::format("{} is enabled at boot: systemd will start it outside the cluster", unit.name),
-                   fmt::format("systemctl disable {}", shell_word(unit.name))});
+                   formatted("{} is enabled at boot: systemd will start it outside the cluster", unit.name),
+                   formatted("systemctl disable {}", shell_word(unit.name))});
 }
 
 void check_wrapper(const Machine& machine, const UnitFact& unit, Report& report) {
   if (!unit.wrapper) return;
   report.warning(
       {Code::unit_wrapper, unit.name}, Area::services, machine.name,
-      fmt::format(
+      formatted(
           "{} is only a wrapper: it stays active when the service behind it dies, so that failure is not detected",
           unit.name),
-      unit.members.empty()
-          ? "manage the service's own unit or init script instead"
-          : fmt::format("manage the units behind it instead, such as systemd:{}", unit.members.front()));
+      unit.members.empty() ? "manage the service's own unit or init script instead"
+                           : formatted("manage the units behind it instead, such as systemd:{}", unit.members.front()));
 }
 
 /// Units that systemd starts or keeps running behind the cluster's back. One that is a resource itself is looked after.
@@ -62,20 +60,19 @@ void check_related(const ClusterConfig& config, const Machine& machine, const Un
   for (const auto* const started : {&unit.strays, &unit.activates}) {
     for (const std::string& service : *started) {
       if (is_resource(config, service)) continue;
-      report.warning(
-          {Code::unit_leaves_service, unit.name}, Area::services, machine.name,
-          fmt::format("{0} starts {1}, but stopping it does not stop {1}: after a move it runs on both nodes",
-                      unit.name, service),
-          fmt::format("make {0} a resource too, or add PartOf={1} to {0}", service, unit.name));
+      report.warning({Code::unit_leaves_service, unit.name}, Area::services, machine.name,
+                     formatted("{0} starts {1}, but stopping it does not stop {1}: after a move it runs on both nodes",
+                               unit.name, service),
+                     formatted("make {0} a resource too, or add PartOf={1} to {0}", service, unit.name));
     }
   }
   for (const std::string& activator : unit.activators) {
     if (is_resource(config, activator)) continue;
     report.warning(
         {Code::unit_activated, unit.name}, Area::services, machine.name,
-        fmt::format("{} can start {} outside the cluster", activator, unit.name),
-        fmt::format("systemctl disable --now {0}; if the service needs it, make {1} a resource in the same group",
-                    shell_word(activator), activator));
+        formatted("{} can start {} outside the cluster", activator, unit.name),
+        formatted("systemctl disable --now {0}; if the service needs it, make {1} a resource in the same group",
+                  shell_word(activator), activator));
   }
 }
 
@@ -86,19 +83,19 @@ void check_stop_timeout(const ClusterConfig& config, const Primitive& primitive,
   const Duration systemds = std::chrono::milliseconds{unit.stop_timeout_ms};
   if (ours > systemds || stop_follows_unit(primitive)) return;
   const bool endless = systemds >= limits::duration_max;
-  report.warning({Code::unit_stop_timeout, unit.name}, Area::services, machine.name,
-                 fmt::format("the stop timeout of {} is {}, but systemd {}: a slow stop has the node fenced",
-                             primitive.id, format_duration(ours),
-                             endless ? "waits for " + unit.name + " without limit"
-                                     : fmt::format("gives {} {}", unit.name, format_duration(systemds))),
-                 endless ? fmt::format("set TimeoutStopSec= below {} in the unit", format_duration(ours))
-                         : fmt::format("duet resource update {} op stop timeout={}", primitive.id,
-                                       format_duration(systemds + 10s)));
+  report.warning(
+      {Code::unit_stop_timeout, unit.name}, Area::services, machine.name,
+      formatted("the stop timeout of {} is {}, but systemd {}: a slow stop has the node fenced", primitive.id,
+                format_duration(ours),
+                endless ? "waits for " + unit.name + " without limit"
+                        : formatted("gives {} {}", unit.name, format_duration(systemds))),
+      endless ? formatted("set TimeoutStopSec= below {} in the unit", format_duration(ours))
+              : formatted("duet resource update {} op stop timeout={}", primitive.id, format_duration(systemds + 10s)));
 }
 
 void check_foreign(const Machine& machine, const UnitFact& unit, const ForeignManager& known, Report& report) {
   if (!unit.active && !unit.enabled) {
-    report.passed(Area::foreign, machine.name, fmt::format("{} is not running", unit.name));
+    report.passed(Area::foreign, machine.name, formatted("{} is not running", unit.name));
     return;
   }
   // The package duet-pcs has a unit of this name, without a process.
@@ -106,11 +103,11 @@ void check_foreign(const Machine& machine, const UnitFact& unit, const ForeignMa
     report.passed(Area::foreign, machine.name, "pcsd.service only starts duet-admind");
     return;
   }
-  const std::string text = fmt::format("{} {}: {}", unit.name, unit.active ? "runs" : "is enabled at boot", known.harm);
+  const std::string text = formatted("{} {}: {}", unit.name, unit.active ? "runs" : "is enabled at boot", known.harm);
   const bool interrupts = unit.active && unit.name != "pcsd.service";
   const std::string fix =
-      fmt::format("{}systemctl disable --now {}",
-                  interrupts ? "this stops the services and addresses that it manages: " : "", unit.name);
+      formatted("{}systemctl disable --now {}",
+                interrupts ? "this stops the services and addresses that it manages: " : "", unit.name);
   const Severity severity = known.fatal && unit.active ? Severity::error : Severity::warning;
   report.add(Area::foreign, {Code::foreign_manager, severity, unit.name, machine.name, text, fix});
 }
@@ -135,11 +132,11 @@ void check_unit(const ClusterConfig& config, const Primitive& primitive, const M
   if (is_script) return;
   if (!unit.installed) {
     return report.error({Code::unit_missing, unit.name}, Area::services, machine.name,
-                        fmt::format("{} is not installed: it cannot start here", unit.name), "install it");
+                        formatted("{} is not installed: it cannot start here", unit.name), "install it");
   }
   if (unit.masked) {
     return report.error({Code::unit_masked, unit.name}, Area::services, machine.name,
-                        fmt::format("{} is masked: it cannot start here", unit.name),
+                        formatted("{} is masked: it cannot start here", unit.name),
                         "systemctl unmask " + shell_word(unit.name));
   }
   check_wrapper(machine, unit, report);
@@ -147,7 +144,7 @@ void check_unit(const ClusterConfig& config, const Primitive& primitive, const M
   check_stop_timeout(config, primitive, machine, unit, report);
   if (!unit.complaint.empty()) {
     report.error({Code::service_config_invalid, unit.name}, Area::config, machine.name,
-                 fmt::format("{} would not start: {}", unit.name, unit.complaint), "correct its configuration");
+                 formatted("{} would not start: {}", unit.name, unit.complaint), "correct its configuration");
   }
 }
 
@@ -157,12 +154,12 @@ void check_agent_files(const Facts& facts, Report& report) {
     for (const AgentFact& file : machine.facts->examined->agents) {
       if (!file.installed) {
         report.error({Code::agent_missing, file.agent}, Area::agents, machine.name,
-                     fmt::format("agent {} is not installed", file.agent), "install its package");
+                     formatted("agent {} is not installed", file.agent), "install its package");
       } else if (!file.refusal.empty()) {
         report.error({Code::agent_refused, file.agent}, Area::agents, machine.name,
-                     fmt::format("agent {} cannot be run: {}", file.agent, file.refusal), std::string{agent_rule});
+                     formatted("agent {} cannot be run: {}", file.agent, file.refusal), std::string{agent_rule});
       } else {
-        report.passed(Area::agents, machine.name, fmt::format("{} is installed", file.agent));
+        report.passed(Area::agents, machine.name, formatted("{} is installed", file.agent));
       }
     }
   }

@@ -2,8 +2,6 @@
 // Finds the settings of a fence device that would fence the wrong machine, fail when needed, or have no effect.
 #include "core/fencing/device_check.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 #include <string>
@@ -12,6 +10,7 @@
 #include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/same_word.hpp"
 #include "core/fencing/device_parameters.hpp"
 #include "core/fencing/device_use.hpp"
@@ -51,7 +50,7 @@ class DeviceChecker {
   [[nodiscard]] std::string_view value(std::string_view name) const { return device_parameter(device_, name); }
   /// "NAME=VALUE", safe to print.
   [[nodiscard]] std::string setting(std::string_view name) const {
-    return fmt::format("{}={}", name, escape_line(value(name), 80));
+    return formatted("{}={}", name, escape_line(value(name), 80));
   }
 
   void check_agent_kind() {
@@ -70,7 +69,7 @@ class DeviceChecker {
     if (!agent_->offers("off")) {
       refuse(name + " can neither power a node off nor show that it was reset", "use an agent with the action off");
     } else if (same_word(value("method"), "cycle") && !reboots_by_reset(device_, agent_) && !is_heuristic(device_)) {
-      refuse(fmt::format("with method=cycle, {} can report success before the node is off", name),
+      refuse(formatted("with method=cycle, {} can report success before the node is off", name),
              "omit method: Duet powers the node off, verifies that, and powers it on");
     }
   }
@@ -80,7 +79,7 @@ class DeviceChecker {
     const std::string_view in_meta = meta == device_.meta.end() ? std::string_view{} : std::string_view{meta->second};
     for (const std::string_view provides : {value("provides"), in_meta}) {
       if (provides.empty() || same_word(provides, "unfencing")) continue;
-      refuse(fmt::format("provides={} is not supported", escape_line(provides, 80)), "provides=unfencing");
+      refuse(formatted("provides={} is not supported", escape_line(provides, 80)), "provides=unfencing");
     }
     if (!is_fabric(device_, agent_)) return;
     if (agent_ != nullptr && !agent_->offers("on")) {
@@ -106,9 +105,9 @@ class DeviceChecker {
       if (action.empty() || action == original) continue;
       const bool any_question_will_do = original == "monitor" || (original == "list" && action == "list-status");
       if (switching.contains(action) || (asking.contains(action) && !any_question_will_do)) {
-        refuse(fmt::format("{}: that action cannot stand in for {}", setting(name), original), "omit " + name);
+        refuse(formatted("{}: that action cannot stand in for {}", setting(name), original), "omit " + name);
       } else if (agent_ != nullptr && !agent_->offers(action) && !agent_->offers(std::string{value(name)})) {
-        refuse(fmt::format("{}: {} has no such action", setting(name), device_.agent), "omit " + name);
+        refuse(formatted("{}: {} has no such action", setting(name), device_.agent), "omit " + name);
       }
     }
   }
@@ -123,7 +122,7 @@ class DeviceChecker {
     }
     const std::string argument{value("pcmk_host_argument")};
     if (agent_ != nullptr && !argument.empty() && argument != "none" && !agent_->declares(argument)) {
-      refuse(fmt::format("{}: {} has no such parameter", setting("pcmk_host_argument"), device_.agent),
+      refuse(formatted("{}: {} has no such parameter", setting("pcmk_host_argument"), device_.agent),
              "duet stonith describe " + device_.agent);
     }
     const std::vector<HostMapEntry> map = parse_host_map(value("pcmk_host_map")).value_or(std::vector<HostMapEntry>{});
@@ -132,7 +131,7 @@ class DeviceChecker {
     if (argument == "none" || controls_one_machine(device_, agent_)) {
       warn("the plugs in pcmk_host_map have no effect, because the agent does not use them", "use pcmk_host_list");
     } else if (!fixed_plug(device_).empty() && value("pcmk_host_list").empty()) {
-      warn(fmt::format("the plug '{}' has no effect: pcmk_host_map replaces it", escape_line(fixed_plug(device_), 64)));
+      warn(formatted("the plug '{}' has no effect: pcmk_host_map replaces it", escape_line(fixed_plug(device_), 64)));
     }
   }
 
@@ -140,7 +139,7 @@ class DeviceChecker {
     std::set<std::string> seen;
     for (const HostMapEntry& entry : map) {
       if (seen.insert(entry.node).second) continue;
-      refuse(fmt::format("{} names {} twice", name, escape_line(entry.node, 64)),
+      refuse(formatted("{} names {} twice", name, escape_line(entry.node, 64)),
              name == "pcmk_host_map" ? "several plugs of one node: NODE:PLUG1,PLUG2" : "give each node one delay");
     }
   }
@@ -151,8 +150,8 @@ class DeviceChecker {
     if (check.empty() || same_word(check, "static-list")) return;
     for (const Node& node : config_.nodes) {
       if (usable_for(config_, device_, agent_, node)) continue;
-      warn(fmt::format("despite {}, the device is not used for {}: nothing shows that it would act on that machine",
-                       setting("pcmk_host_check"), node.name));
+      warn(formatted("despite {}, the device is not used for {}: nothing shows that it would act on that machine",
+                     setting("pcmk_host_check"), node.name));
     }
   }
 
@@ -177,8 +176,8 @@ class DeviceChecker {
         const Attributes machine = machine_of(device_, node);
         for (const Node& peer : config_.nodes) {
           if (peer.id == node.id || machine.empty() || machine != machine_of(other, peer)) continue;
-          refuse(fmt::format("it would fence {} through the same machine that {} fences for {}", node.name, other.id,
-                             peer.name),
+          refuse(formatted("it would fence {} through the same machine that {} fences for {}", node.name, other.id,
+                           peer.name),
                  "correct the address or plug; to swap those of two devices: --force");
         }
       }
@@ -198,7 +197,7 @@ class DeviceChecker {
     if (!parse_bool(value("disable_timeout")).value_or(true)) return;
     for (const char* name : {"power_timeout", "shell_timeout", "login_timeout"}) {
       if (value(name).empty()) continue;
-      warn(fmt::format("{} has no effect: under a cluster manager the agent ignores its own timeouts", name),
+      warn(formatted("{} has no effect: under a cluster manager the agent ignores its own timeouts", name),
            "use pcmk_reboot_timeout, or set disable_timeout=false");
     }
   }
@@ -216,9 +215,9 @@ class DeviceChecker {
       if (!delay || entry.plugs.size() > 1) {
         refuse(setting("pcmk_delay_base") + " is neither a time nor a time for each node", "5s, \"NODE:5s;NODE2:0s\"");
       } else if (per_node && config_.node(entry.node) == nullptr) {
-        warn(fmt::format("pcmk_delay_base names {}, which is not a node of this cluster", escape_line(entry.node, 64)));
+        warn(formatted("pcmk_delay_base names {}, which is not a node of this cluster", escape_line(entry.node, 64)));
       } else if (max > Duration{0} && *delay > max) {
-        warn(fmt::format("pcmk_delay_base is limited to {}", setting("pcmk_delay_max")));
+        warn(formatted("pcmk_delay_base is limited to {}", setting("pcmk_delay_max")));
       }
     }
   }

@@ -2,14 +2,13 @@
 // Reads per-node values in every spelling, and normalizes the parameters of a fence device.
 #include "core/fencing/device_parameters.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <array>
 #include <string>
 
 #include "core/base/ascii.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 
 namespace duet {
 
@@ -60,7 +59,7 @@ void normalize_device_parameters(Attributes& parameters) {
       if (!entries || (as_stored && *as_stored == *entries)) continue;
       value.clear();
       for (const HostMapEntry& entry : *entries) {
-        value += fmt::format("{}{}:{}", value.empty() ? "" : ";", entry.node, fmt::join(entry.plugs, ","));
+        value += formatted("{}{}:{}", value.empty() ? "" : ";", entry.node, join(entry.plugs, ","));
       }
     } else if (name == "pcmk_host_check" || name == "pcmk_host_argument" || name == "provides" ||
                (name.starts_with("pcmk_") && name.ends_with("_action"))) {

@@ -2,11 +2,10 @@
 // Decides for which nodes a fence device may be used.
 #include "core/fencing/device_use.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/same_word.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
@@ -79,16 +78,16 @@ std::optional<Finding> device_flaw(const ClusterConfig& config, const FenceDevic
                    Severity::error,
                    device.id,
                    "",
-                   fmt::format("{} controls one machine, but the device is configured for both nodes", device.agent),
+                   formatted("{} controls one machine, but the device is configured for both nodes", device.agent),
                    "create one device for each node, and name that node in pcmk_host_list"};
   }
   for (const Node& node : config.nodes) {
     const auto plug = shared_plug(config, device, node);
-    if (plug) return flaw(fmt::format("both nodes would be fenced through the plug '{}'", escape_line(*plug, 64)));
+    if (plug) return flaw(formatted("both nodes would be fenced through the plug '{}'", escape_line(*plug, 64)));
   }
   const std::string_view plug = fixed_plug(device);
   if (!plug.empty() && !has_host_names(device) && config.node(plug) == nullptr) {
-    return flaw(fmt::format("it is not configured which node the plug '{}' belongs to", escape_line(plug, 64)));
+    return flaw(formatted("it is not configured which node the plug '{}' belongs to", escape_line(plug, 64)));
   }
   return std::nullopt;
 }

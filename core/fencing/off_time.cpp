@@ -2,11 +2,10 @@
 // See off_time.hpp.
 #include "core/fencing/off_time.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/fencing/race.hpp"
 
 namespace duet {
@@ -63,8 +62,8 @@ std::uint64_t timed_outlet(const DeviceStep& step) {
 }
 
 std::string LevelOffTime::text() const {
-  return fmt::format("{} has needed up to {:.1f} s to power {} off", devices,
-                     std::chrono::duration<double>{took}.count(), target);
+  return formatted("{} has needed up to {:.1f} s to power {} off", devices, std::chrono::duration<double>{took}.count(),
+                   target);
 }
 
 std::optional<LevelOffTime> slowest_level(const ClusterConfig& config, const FenceAgents& agents,

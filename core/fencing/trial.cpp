@@ -2,12 +2,11 @@
 // The order of the questions, and what each answer proves.
 #include "core/fencing/trial.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <sstream>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/uuid.hpp"
 #include "core/fencing/answer.hpp"
@@ -34,8 +33,8 @@ std::string words_of(const OpOutcome& outcome, const std::string& output) {
   if (!outcome.reason.empty()) return outcome.reason;
   if (outcome.status == OpStatus::timed_out) return "its agent timed out";
   if (outcome.status != OpStatus::done)
-    return fmt::format("its agent has no result: {}", op_status_words(outcome.status));
-  return fmt::format("its agent exited with code {} and no message", outcome.exit_code);
+    return formatted("its agent has no result: {}", op_status_words(outcome.status));
+  return formatted("its agent exited with code {} and no message", outcome.exit_code);
 }
 
 RunFenceAgent with_short_xvm_timeout(RunFenceAgent call) {
@@ -54,12 +53,12 @@ std::string names_of(const std::vector<ListedTarget>& targets) {
 std::string in_lines(const std::vector<TrialStep>& steps) {
   std::string lines;
   for (const TrialStep& step : steps) {
-    lines += fmt::format("{} {}", step.took_ms, step.question);
-    if (!step.plug.empty()) lines += fmt::format(" {} {}", step.off ? "off" : "on", step.plug);
+    lines += formatted("{} {}", step.took_ms, step.question);
+    if (!step.plug.empty()) lines += formatted(" {} {}", step.off ? "off" : "on", step.plug);
     lines += '\n';
   }
   for (std::size_t i = 0; i < steps.size(); ++i) {
-    if (!steps[i].host.empty()) lines += fmt::format("host {} {}\n", i, steps[i].host);
+    if (!steps[i].host.empty()) lines += formatted("host {} {}\n", i, steps[i].host);
   }
   return lines;
 }

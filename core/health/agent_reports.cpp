@@ -2,11 +2,10 @@
 // See agent_reports.hpp.
 #include "core/health/agent_reports.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/ascii.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/agent_calls.hpp"
 #include "core/model/finding_codes.hpp"
@@ -33,7 +32,7 @@ bool reads_only_markers(const ClusterConfig& config, const Rule& rule) {
 
 bool follows_marker(const ClusterConfig& config, const Why& ban) {
   return std::ranges::any_of(config.rules, [&](const LocationRule& item) {
-    if (ban.reason != Reason::location || !ban.text.starts_with(fmt::format("constraint {} ", item.id))) return false;
+    if (ban.reason != Reason::location || !ban.text.starts_with(formatted("constraint {} ", item.id))) return false;
     const auto rule = parse_rule(item.expression);
     return rule && reads_only_markers(config, *rule);
   });
@@ -52,18 +51,18 @@ std::vector<Finding> agent_reports(const ClusterView& view) {
       if (call == nullptr) continue;
       reasons.push_back(
           {Code::agent_call_refused, Severity::warning, primitive.id, node.name,
-           fmt::format("the agent of {} on {} made a call that duet refused: {}", primitive.id, node.name, *call),
+           formatted("the agent of {} on {} made a call that duet refused: {}", primitive.id, node.name, *call),
            "check the service, then: duet resource cleanup " + primitive.id});
     }
     for (const auto& [name, value] : node_attributes(view.state, node)) {
       if (name.starts_with(health_prefix) && ascii_lower(value) == "red")
         reasons.push_back({Code::node_red, Severity::warning, name, node.name,
-                           fmt::format("{} is red on {}", name, node.name), after_red});
+                           formatted("{} is red on {}", name, node.name), after_red});
     }
   }
   if (view.state.attributes.size() >= limits::attributes) {
     reasons.push_back({Code::attributes_full, Severity::warning, "", "",
-                       fmt::format("agents have written {} attributes, and can add no more", limits::attributes),
+                       formatted("agents have written {} attributes, and can add no more", limits::attributes),
                        "duet status --full"});
   }
   return reasons;

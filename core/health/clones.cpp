@@ -2,11 +2,10 @@
 // See clones.hpp.
 #include "core/health/clones.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/clone.hpp"
@@ -28,9 +27,9 @@ std::string running_operation(const ClusterView& view, const GroupStatus& instan
       const ResourceOnNode* on = view.state.find(member.id, node.id);
       if (on == nullptr || !on->pending) continue;
       const Action action = on->pending->action;
-      if (action == Action::promote) return fmt::format("it is being promoted on {}", node.name);
+      if (action == Action::promote) return formatted("it is being promoted on {}", node.name);
       if (action == Action::monitor) continue;
-      return fmt::format("the {} of {} on {} is in progress", to_string(action), member.id, node.name);
+      return formatted("the {} of {} on {} is in progress", to_string(action), member.id, node.name);
     }
   }
   return {};
@@ -46,7 +45,7 @@ std::string why_not_promoted(const ClusterView& view, const Plan& plan, const Gr
   for (const PlannedOp& op : plan.operations) {
     if (op.resource == id && op.action == Action::promote && !op.waits_for.empty()) return op.waits_for.front().text;
   }
-  return fmt::format("it is to be promoted on {}", view.effective.node_name(*role.node));
+  return formatted("it is to be promoted on {}", view.effective.node_name(*role.node));
 }
 
 /// Warns of an instance that cannot be promoted: the pair looks healthy, but the next failure would lose the role.
@@ -63,8 +62,8 @@ std::optional<Finding> missing_successor(const ClusterView& view, const Plan& pl
                  Severity::warning,
                  instance.clone,
                  item.nodes.front(),
-                 fmt::format("{} cannot be promoted on {}: {}", instance.clone, item.nodes.front(),
-                             escape_line(verdict.why.front().text, clone_reason_length)),
+                 formatted("{} cannot be promoted on {}: {}", instance.clone, item.nodes.front(),
+                           escape_line(verdict.why.front().text, clone_reason_length)),
                  "duet why " + instance.clone};
 }
 
@@ -133,8 +132,8 @@ std::vector<Finding> clone_health(const ClusterView& view, const Plan& plan, std
     const std::string retry = reasons.empty() ? next_retry(view, item->id) : "";
     const bool has_reason = !item->reason.empty() && item->role != RunState::starting;
     reasons.push_back({inactive_code(*item), any_up ? Severity::warning : unserved, item->id, instance.instance_node,
-                       fmt::format("{} {}{}{}{}", item->id, state, where, retry.empty() ? "" : " (next " + retry + ")",
-                                   has_reason ? ": " + escape_line(item->reason, clone_reason_length) : ""),
+                       formatted("{} {}{}{}{}", item->id, state, where, retry.empty() ? "" : " (next " + retry + ")",
+                                 has_reason ? ": " + escape_line(item->reason, clone_reason_length) : ""),
                        why});
   }
   const auto role = plan.promotion.find(id);
@@ -144,11 +143,11 @@ std::vector<Finding> clone_health(const ClusterView& view, const Plan& plan, std
   if (promoted.empty()) {
     const std::string reason = escape_line(why_not_promoted(view, plan, first), clone_reason_length);
     reasons.push_back({Code::not_promoted, unserved, first.clone, "",
-                       fmt::format("{} is not {}promoted: {}", first.clone, any_unknown ? "known to be " : "", reason),
+                       formatted("{} is not {}promoted: {}", first.clone, any_unknown ? "known to be " : "", reason),
                        why});
   } else if (promoted.size() > 1 && role->second.instances.empty()) {
     reasons.push_back({Code::promoted_twice, Severity::error, first.clone, "",
-                       fmt::format("{} is promoted on both nodes", first.clone), why});
+                       formatted("{} is promoted on both nodes", first.clone), why});
   }
   for (const GroupStatus& instance : instances) {
     auto reason = promoted.empty() ? std::nullopt : missing_successor(view, plan, instance);

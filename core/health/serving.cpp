@@ -2,11 +2,10 @@
 // See serving.hpp.
 #include "core/health/serving.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
+#include "core/base/format.hpp"
 #include "core/base/join.hpp"
 #include "core/health/agent_reports.hpp"
 #include "core/health/clones.hpp"
@@ -86,8 +85,8 @@ void add_silent_services(const ClusterView& view, std::vector<Finding>& reasons)
       reasons.push_back(
           {Code::resource_not_answering, level_of_silence(view, monitor.resource, node), monitor.resource,
            view.effective.node_name(node),
-           fmt::format("{} does not answer on {}: {}", monitor.resource, view.effective.node_name(node), why),
-           fmt::format("on {}: journalctl -e", view.effective.node_name(node))});
+           formatted("{} does not answer on {}: {}", monitor.resource, view.effective.node_name(node), why),
+           formatted("on {}: journalctl -e", view.effective.node_name(node))});
     }
   }
 }
@@ -101,15 +100,15 @@ std::string release_command(const ClusterConfig& config, const ObjectId& id, boo
   std::vector<std::string> commands;
   const auto release = [&](const auto* owner) {
     if (owner == nullptr || !holds(owner->meta)) return;
-    std::string command = maintenance ? fmt::format("duet resource meta {} maintenance=", owner->id)
-                                      : "duet resource manage " + owner->id;
+    std::string command =
+        maintenance ? formatted("duet resource meta {} maintenance=", owner->id) : "duet resource manage " + owner->id;
     commands.push_back(std::move(command));
   };
   const std::vector<ObjectId> members = primitives_of(config, id);
   for (const ObjectId& member : members) release(config.primitive(member));
   release(config.group_of(members.front()));
   release(config.clone_around(members.front()));
-  if (holds(config.resource_defaults)) commands.push_back(fmt::format("duet resource defaults update {}=", option));
+  if (holds(config.resource_defaults)) commands.push_back(formatted("duet resource defaults update {}=", option));
   return join(commands, " && ");
 }
 
@@ -123,27 +122,27 @@ void add_left_alone(const ClusterView& view, const GroupStatus& group, const Ite
   const std::string name = group.unmanaged ? outermost(view.effective, item.id) : item.id;
   if (options.maintenance) {
     reasons.push_back({Code::resource_maintenance, Severity::warning, name, "",
-                       fmt::format("{} is in maintenance: it is neither monitored nor moved", name),
+                       formatted("{} is in maintenance: it is neither monitored nor moved", name),
                        release_command(view.effective, name, /*maintenance=*/true)});
   } else if (!options.managed) {
     if (!item.disabled && (item.failed || (group.clone.empty() && item.role == RunState::stopped))) {
       reasons.push_back({Code::resource_not_recovered, Severity::error, item.id, item.first_node(),
-                         fmt::format("{} {}, and is not recovered because it is unmanaged", item.id,
-                                     item.failed ? "failed" + where : "is stopped"),
+                         formatted("{} {}, and is not recovered because it is unmanaged", item.id,
+                                   item.failed ? "failed" + where : "is stopped"),
                          release_command(view.effective, name, /*maintenance=*/false)});
     }
     reasons.push_back({Code::resource_unmanaged, Severity::warning, name, "",
-                       fmt::format("{} is unmanaged: it is neither restarted nor moved", name),
+                       formatted("{} is unmanaged: it is neither restarted nor moved", name),
                        release_command(view.effective, name, /*maintenance=*/false)});
   }
   if (item.failed && (options.managed || item.disabled)) {
     reasons.push_back({Code::resource_failed, Severity::warning, item.id, item.first_node(),
-                       fmt::format("{} failed{}", item.id, where), "duet why " + item.id});
+                       formatted("{} failed{}", item.id, where), "duet why " + item.id});
   }
 }
 
 std::string unanswered_probe_text(const ObjectId& id, const std::string& node) {
-  return fmt::format("the probe of {} on {} has not shown yet that it is stopped there", id, node);
+  return formatted("the probe of {} on {} has not shown yet that it is stopped there", id, node);
 }
 
 /// Why the instance on that node may not serve what moves there; empty if no reason is known.
@@ -156,13 +155,13 @@ std::string instance_risk(const ClusterView& view, const ObjectId& id, NodeId no
     return failure.count > 1 && view.now_unix_ms - failure.last.unix_ms < 1min / 1ms;
   };
   if (on->quick_failures > 0 || std::ranges::any_of(on->failures, is_recent_repeat))
-    return fmt::format("{} keeps failing on {}", id, name);
+    return formatted("{} keeps failing on {}", id, name);
   if (on->activity != Activity::running)
-    return on->failures.empty() && !on->pending ? "" : fmt::format("{} is not running on {}", id, name);
-  if (hangs_on(view.state, id, node)) return fmt::format("{} accepts no client on {}", id, name);
+    return on->failures.empty() && !on->pending ? "" : formatted("{} is not running on {}", id, name);
+  if (hangs_on(view.state, id, node)) return formatted("{} accepts no client on {}", id, name);
   const CheckState check = check_state(view.effective, view.state, *primitive, node);
   if (check == CheckState::none || check == CheckState::passed) return {};
-  return fmt::format("{} has not passed its check on {}", id, name);
+  return formatted("{} has not passed its check on {}", id, name);
 }
 
 /// Why a start of the resource on that node may fail; empty if no reason is known.
@@ -181,7 +180,7 @@ std::string start_risk(const ClusterView& view, const ObjectId& id, NodeId node)
   const ResourceOnNode* on = view.state.find(id, node);
   if (on != nullptr && on->inconclusive_probes > 0) return unanswered_probe_text(id, name);
   if (on == nullptr || on->unanswered_starts == 0) return {};
-  return fmt::format("{} did not answer after its last start on {}", id, name);
+  return formatted("{} did not answer after its last start on {}", id, name);
 }
 
 std::optional<ServiceRisk> risk_of(const ClusterView& view, const ClusterConfig& config, const Plan& plan,
@@ -190,18 +189,18 @@ std::optional<ServiceRisk> risk_of(const ClusterView& view, const ClusterConfig&
   const ObjectId service = outermost(config, id);
   if (!placed.node && is_foreseeable) {
     if (placed.why.reason == Reason::disabled || placed.why.reason == Reason::stop_all) return std::nullopt;
-    return ServiceRisk{service, true, fmt::format("{} would stop: {}", id, placed.why.text)};
+    return ServiceRisk{service, true, formatted("{} would stop: {}", id, placed.why.text)};
   }
   const auto role = plan.promotion.find(id);
   if (role != plan.promotion.end() && !role->second.node && is_foreseeable && !promoted_nodes(view, id).empty()) {
-    return ServiceRisk{service, true, fmt::format("{} would not be promoted: {}", service, role->second.why.text)};
+    return ServiceRisk{service, true, formatted("{} would not be promoted: {}", service, role->second.why.text)};
   }
   for (const Node& node : config.nodes) {
     if (!placed.includes(node.id) || is_running_on(view.state, id, node.id)) continue;
     if (const std::string risk = start_risk(view, id, node.id); !risk.empty())
-      return ServiceRisk{service, false, fmt::format("{} would move, but {}", service, risk)};
+      return ServiceRisk{service, false, formatted("{} would move, but {}", service, risk)};
     if (const std::string rival = ports.obstacle(plan, id, node.id); !rival.empty())
-      return ServiceRisk{service, false, fmt::format("{} would move, but {}", service, rival), SharedPorts::remedy};
+      return ServiceRisk{service, false, formatted("{} would move, but {}", service, rival), SharedPorts::remedy};
   }
   return std::nullopt;
 }
@@ -230,9 +229,9 @@ std::vector<Finding> hung_servers(const ClusterView& view) {
       std::string fix = "duet resource restart " + id;
       if (config.clone_around(id) != nullptr) fix += ' ' + name;
       if (!has_check(primitive->meta) && !restarts_if_hung(config, view.state, *primitive, node))
-        fix += fmt::format("; to have that done at the next hang: duet resource meta {} check-url=URL", id);
+        fix += formatted("; to have that done at the next hang: duet resource meta {} check-url=URL", id);
       reasons.push_back({Code::resource_not_answering, is_down ? Severity::error : Severity::warning, id, name,
-                         fmt::format("{} does not answer on {}: clients wait, and it accepts none", id, name), fix});
+                         formatted("{} does not answer on {}: clients wait, and it accepts none", id, name), fix});
     }
   }
   return reasons;
@@ -246,8 +245,8 @@ std::vector<Finding> unserved_reasons(const ClusterView& view, const StatusModel
   }
   for (const auto& [id, owner] : temporary_stops(view.effective)) {
     reasons.push_back({Code::resource_held, Severity::warning, id, "",
-                       fmt::format("{} is stopped for a command on {} (process {}), until that ends", id,
-                                   view.effective.node_name(owner.node), owner.pid),
+                       formatted("{} is stopped for a command on {} (process {}), until that ends", id,
+                                 view.effective.node_name(owner.node), owner.pid),
                        "duet history"});
   }
   return reasons;
@@ -266,14 +265,14 @@ std::vector<Finding> unready_reasons(const ClusterView& view) {
     if (!readiness) continue;
     if (readiness->round == 0 && !view.effective.primitives.empty())
       reasons.push_back({Code::readiness_pending, Severity::warning, "", name,
-                         fmt::format("{} has not examined its readiness yet", name)});
+                         formatted("{} has not examined its readiness yet", name)});
     for (const ServiceNote& fault : readiness->faults) {
       if (view.effective.primitive(fault.resource) == nullptr) continue;  // deleted since the node's report
       const JudgedFault judged = judge_fault(view.effective, view.state, node, fault);
       if (std::ranges::count(reasons, judged.text, &Finding::text) > 0) continue;  // both nodes report a difference
       reasons.push_back({Code::resource_not_ready, Severity::warning, fault.resource, judged.node, judged.text,
                          judged.node.empty() ? "find out which version is right, and roll that out: duet doctor"
-                                             : fmt::format("repair it on {}; for details: duet doctor", judged.node)});
+                                             : formatted("repair it on {}; for details: duet doctor", judged.node)});
     }
   }
   return reasons;
@@ -289,7 +288,7 @@ std::vector<Finding> uncovered_reasons(const ClusterView& view) {
     for (const ServiceRisk& risk : service_risks(view, view.effective, plan)) {
       const std::string name = view.effective.node_name(node);
       reasons.push_back({Code::resource_uncovered, Severity::warning, risk.service, name,
-                         fmt::format("if {} failed, {}", name, risk.text),
+                         formatted("if {} failed, {}", name, risk.text),
                          risk.fix.empty() ? "duet simulate --down " + name : risk.fix});
     }
   }
@@ -319,7 +318,7 @@ std::string next_retry(const ClusterView& view, const ObjectId& id) {
   for (const RetryTime& retry : retries) {
     if (!service.contains(retry.resource) || (refused.contains(retry.node) && retry.resource != id)) continue;
     if (!start_retry({view.effective, view.state, view.quorate, {}}, retry.resource, retry.node).empty())
-      return fmt::format("retry on {} in {}s", view.effective.node_name(retry.node), (retry.in_ms + 999) / 1000);
+      return formatted("retry on {} in {}s", view.effective.node_name(retry.node), (retry.in_ms + 999) / 1000);
     refused.insert(retry.node);
   }
   return {};

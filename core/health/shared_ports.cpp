@@ -2,10 +2,9 @@
 // See shared_ports.hpp.
 #include "core/health/shared_ports.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/model/readiness.hpp"
 
 namespace duet {
@@ -53,9 +52,9 @@ std::string SharedPorts::obstacle(const Plan& plan, const ObjectId& id, NodeId n
   for (const auto& [one, other, on_one_node] : rivals_) {
     const auto placed = plan.placement.find(other.resource);
     if (one.resource != id || placed == plan.placement.end() || !placed->second.includes(node)) continue;
-    return fmt::format("{} and {} cannot share a node: {}", id, other.resource,
-                       one.text == other.text ? "both listen on " + one.text
-                                              : fmt::format("they listen on {} and {}", one.text, other.text));
+    return formatted("{} and {} cannot share a node: {}", id, other.resource,
+                     one.text == other.text ? "both listen on " + one.text
+                                            : formatted("they listen on {} and {}", one.text, other.text));
   }
   return {};
 }

@@ -2,11 +2,10 @@
 // See slow_stops.hpp.
 #include "core/health/slow_stops.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/hang_recovery.hpp"
 #include "core/policy/plan.hpp"
@@ -55,7 +54,7 @@ std::vector<SlowStop> slow_stops(const ClusterView& view, std::string_view only)
     const std::int64_t left_ms = stop.timeout_ms - stop.elapsed_ms;
     const std::string when = left_ms > 0 ? "times out in " + age_text(left_ms + 999) : "is about to time out";
     slow.push_back(
-        {stop.resource, node, fmt::format("{}, then {}", when, fences ? node + " is fenced" : "it counts as failed")});
+        {stop.resource, node, formatted("{}, then {}", when, fences ? node + " is fenced" : "it counts as failed")});
   }
   return slow;
 }

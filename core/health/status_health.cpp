@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The word after "Health:" and its reasons: DOWN if something that should serve does not, WARNING if it serves and the
 // next failure is not covered, UNKNOWN if this node cannot tell.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <set>
 
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/health/agent_reports.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/serving.hpp"
@@ -47,9 +47,8 @@ Why stopped_why(const ClusterView& view, const Plan& plan, std::string_view id) 
     const ResourceOnNode* instance = view.state.find(id, node);
     if (!decision.includes(node) || (instance != nullptr && instance->activity == Activity::running)) continue;
     if (instance == nullptr || instance->fail_count() == 0)
-      return {Reason::instance, fmt::format("it is being started on {}", view.effective.node_name(node))};
-    return {Reason::recover,
-            fmt::format("it is being restarted on {} after a failure", view.effective.node_name(node))};
+      return {Reason::instance, formatted("it is being started on {}", view.effective.node_name(node))};
+    return {Reason::recover, formatted("it is being restarted on {} after a failure", view.effective.node_name(node))};
   }
   for (const auto& [node, why] : decision.instances) {
     if (!decision.includes(node)) return why;
@@ -58,7 +57,7 @@ Why stopped_why(const ClusterView& view, const Plan& plan, std::string_view id) 
   const ResourceOnNode* on = view.state.find(id, *decision.node);
   if (on != nullptr && ((decision.why.reason == Reason::active && on->fail_count() > 0) || is_crash_looping(*on))) {
     return {Reason::recover,
-            fmt::format("it is being restarted on {} after a failure", view.effective.node_name(*decision.node))};
+            formatted("it is being restarted on {} after a failure", view.effective.node_name(*decision.node))};
   }
   return decision.why;
 }
@@ -89,7 +88,7 @@ class Judge {
     add_all(unready_reasons(view_));
     for (const AdminRequest& request : view_.overrides) {
       add({Code::emergency_override, Severity::warning, "", view_.node_name,
-           fmt::format("emergency override on {}: {}", view_.node_name, request.command), "", request.command});
+           formatted("emergency override on {}: {}", view_.node_name, request.command), "", request.command});
     }
     for (const Finding& warning : view_.warnings) {
       // The overrides are told one by one above; their number adds nothing.
@@ -120,7 +119,7 @@ class Judge {
       for (const auto& [node, on] : resource.on) {
         if (!on.caused_fencing || on.activity != Activity::running) continue;
         add({Code::resource_last_resort, Severity::warning, id, view_.effective.node_name(node),
-             fmt::format("{} runs on {} although it has had that node fenced", id, view_.effective.node_name(node)),
+             formatted("{} runs on {} although it has had that node fenced", id, view_.effective.node_name(node)),
              "fix the cause; then, which can move it: duet resource cleanup " + id});
       }
     }
@@ -133,7 +132,7 @@ class Judge {
       for (const Node& lost : view_.effective.nodes) {
         if (lost.id == id) continue;
         add({Code::dlm_blocked, Severity::error, "", view_.effective.node_name(id),
-             fmt::format("DLM on {} grants no lock until {} is fenced", view_.effective.node_name(id), lost.name),
+             formatted("DLM on {} grants no lock until {} is fenced", view_.effective.node_name(id), lost.name),
              "duet stonith history; if no fencing is pending: duet stonith fence " + lost.name});
         return;  // if both nodes ask, one fencing is enough
       }
@@ -142,8 +141,8 @@ class Judge {
 
   void unconfirmed(const Unconfirmed& waits) {
     add({Code::commit_unconfirmed, Severity::warning, "", "",
-         fmt::format("commit {} will be rolled back {} after it was made unless it is confirmed", waits.since.index,
-                     format_duration(waits.within)),
+         formatted("commit {} will be rolled back {} after it was made unless it is confirmed", waits.since.index,
+                   format_duration(waits.within)),
          "duet confirm"});
   }
 
@@ -159,7 +158,7 @@ class Judge {
                                 });
         add({Code::node_impaired, unobserved ? Severity::unknown : Severity::warning,
              std::string{to_string(one.ability)}, node.name, impairment_text(node.name, one),
-             fmt::format("on {}: {}", node.name, diagnosis_of(one))});
+             formatted("on {}: {}", node.name, diagnosis_of(one))});
       }
     }
   }
@@ -172,9 +171,9 @@ class Judge {
       if (on == nullptr || !on->took_over || on->activity != Activity::running) continue;
       const ObjectId service = outermost(view_.effective, id);
       add({Code::resource_unfenced, Severity::warning, service, view_.node_name,
-           fmt::format("{} runs on {} beside {}, which has not been fenced and may run it too", service,
-                       view_.node_name, lost->name),
-           fmt::format("duet why {}", lost->name)});
+           formatted("{} runs on {} beside {}, which has not been fenced and may run it too", service, view_.node_name,
+                     lost->name),
+           formatted("duet why {}", lost->name)});
     }
   }
 
@@ -182,11 +181,11 @@ class Judge {
     const auto lost = std::ranges::find(model_.nodes, true, &NodeStatus::unclean);
     std::string fix = "remove the address from the machine with that hardware address";
     if (lost != model_.nodes.end() && has_stateless_marks(view_.effective))
-      fix = fmt::format("if that machine is {0}, reconnect or fence it (duet why {0}); otherwise {1}", lost->name, fix);
+      fix = formatted("if that machine is {0}, reconnect or fence it (duet why {0}); otherwise {1}", lost->name, fix);
     for (const auto& node : model_.nodes) {
       for (const ServiceNote& conflict : node.fitness.addresses.conflicts) {
         add({Code::address_conflict, Severity::warning, conflict.resource, node.name,
-             fmt::format("{} on {}: {}", conflict.resource, node.name, conflict.text), fix});
+             formatted("{} on {}: {}", conflict.resource, node.name, conflict.text), fix});
       }
     }
   }
@@ -195,19 +194,19 @@ class Judge {
   void knowledge() {
     if (!view_.corosync_connected) {
       add({Code::corosync_disconnected, Severity::unknown, "", view_.node_name,
-           fmt::format("{} has no connection to corosync", view_.node_name), "systemctl status corosync"});
+           formatted("{} has no connection to corosync", view_.node_name), "systemctl status corosync"});
     }
     if (!view_.executor_connected) {
       add({Code::executor_disconnected, Severity::unknown, "", view_.node_name,
-           fmt::format("duet-execd does not answer on {}", view_.node_name), "systemctl status duet-execd"});
+           formatted("duet-execd does not answer on {}", view_.node_name), "systemctl status duet-execd"});
     }
     if (view_.state.joined().empty() && view_.corosync_connected) {
-      std::string text = fmt::format("{} is joining the cluster", view_.node_name);
+      std::string text = formatted("{} is joining the cluster", view_.node_name);
       if (!view_.quorate && view_.waiting_for_all) {
-        text = fmt::format("{} waits until both nodes have been seen once (wait_for_all)", view_.node_name);
+        text = formatted("{} waits until both nodes have been seen once (wait_for_all)", view_.node_name);
       }
       add({Code::node_joining, Severity::unknown, "", view_.node_name, std::move(text),
-           fmt::format("duet why {}", view_.node_name)});
+           formatted("duet why {}", view_.node_name)});
     }
   }
 
@@ -225,8 +224,8 @@ class Judge {
                                  std::ranges::any_of(plan_.operations, stops_it);
         add({is_harmless ? Code::resource_unfenced : Code::resource_active_twice,
              is_harmless ? Severity::warning : Severity::error, item.id, "",
-             fmt::format("{} is active on {} and {}", item.id, item.nodes[0], item.nodes[1]),
-             fmt::format("duet why {}", item.id)});
+             formatted("{} is active on {} and {}", item.id, item.nodes[0], item.nodes[1]),
+             formatted("duet why {}", item.id)});
       }
     }
   }
@@ -248,7 +247,7 @@ class Judge {
       const bool unsure = item->role == RunState::unknown && view_.state.joined().empty();
       if (unsure) continue;  // said once for the whole node
       add({inactive_code(*item), item->role == RunState::unknown ? Severity::unknown : Severity::error, name,
-           item->first_node(), sentence(name, *item, next_retry(view_, item->id)), fmt::format("duet why {}", name)});
+           item->first_node(), sentence(name, *item, next_retry(view_, item->id)), formatted("duet why {}", name)});
       const bool with_reason = !item->blocked && item->role != RunState::starting && item->role != RunState::stopping;
       if (with_reason && !item->reason.empty()) quoted_.insert(stopped_why(view_, plan_, item->id).reason);
     }
@@ -256,14 +255,13 @@ class Judge {
 
   [[nodiscard]] static std::string sentence(const std::string& name, const ItemStatus& item, const std::string& retry) {
     const std::string where = item.nodes.empty() ? "" : " on " + item.nodes.front();
-    if (item.role == RunState::starting) return fmt::format("{} is starting{}", name, where);
-    if (item.role == RunState::stopping) return fmt::format("{} is stopping{}", name, where);
-    const std::string what =
-        item.role == RunState::failed ? fmt::format("{} failed{}", name, where)
-        : item.role == RunState::unknown
-            ? fmt::format("{} is in an unknown state{}", name, where)
-            : fmt::format("{} is not running{}", name, retry.empty() ? "" : " (next " + retry + ")");
-    return item.reason.empty() ? what : fmt::format("{}: {}", what, escape_line(item.reason, quoting_clause_length));
+    if (item.role == RunState::starting) return formatted("{} is starting{}", name, where);
+    if (item.role == RunState::stopping) return formatted("{} is stopping{}", name, where);
+    const std::string what = item.role == RunState::failed ? formatted("{} failed{}", name, where)
+                             : item.role == RunState::unknown
+                                 ? formatted("{} is in an unknown state{}", name, where)
+                                 : formatted("{} is not running{}", name, retry.empty() ? "" : " (next " + retry + ")");
+    return item.reason.empty() ? what : formatted("{}: {}", what, escape_line(item.reason, quoting_clause_length));
   }
 
   /// One of two nodes gives way; the only one that is left needs the word that the other one is down.
@@ -271,7 +269,7 @@ class Judge {
     if (const Finding* own = cut_off(view_)) return own->fix;
     for (const auto& [id, node] : view_.state.nodes) {
       const bool gone = id != view_.self && node.membership == Membership::absent;
-      if (gone) return fmt::format("duet stonith confirm {}", view_.effective.node_name(id));
+      if (gone) return formatted("duet stonith confirm {}", view_.effective.node_name(id));
     }
     return "on the node whose changes are to be discarded: duet config adopt";
   }
@@ -281,32 +279,30 @@ class Judge {
       if (node.unclean) {
         if (quoted_.contains(Reason::node_unclean)) continue;
         add({Code::node_unclean, Severity::warning, "", node.name,
-             fmt::format("{} {}", node.name, fencing_clause(view_, node.id)), fmt::format("duet why {}", node.name)});
+             formatted("{} {}", node.name, fencing_clause(view_, node.id)), formatted("duet why {}", node.name)});
       } else if (node.pending) {
         if (view_.state.joined().empty()) continue;  // said of the whole cluster
         for (const auto& other : model_.nodes) {
           if (other.id == node.id || !other.fitness.lacks(Ability::store)) continue;
           add({Code::node_joining, Severity::warning, "", node.name,
-               fmt::format("{} is joining, which {} must store first", node.name, other.name),
-               fmt::format("repair the disk of {0}, or give that node up: duet stonith fence {0}", other.name)});
+               formatted("{} is joining, which {} must store first", node.name, other.name),
+               formatted("repair the disk of {0}, or give that node up: duet stonith fence {0}", other.name)});
         }
-        add({Code::node_joining, Severity::warning, "", node.name, fmt::format("{} is joining", node.name),
-             fmt::format("duet why {}", node.name)});
+        add({Code::node_joining, Severity::warning, "", node.name, formatted("{} is joining", node.name),
+             formatted("duet why {}", node.name)});
       } else if (!node.online) {
         if (!view_.corosync_connected) continue;  // only corosync could tell
-        add({Code::node_offline, Severity::warning, "", node.name, fmt::format("{} is offline: no failover", node.name),
-             fmt::format("duet why {}", node.name)});
+        add({Code::node_offline, Severity::warning, "", node.name, formatted("{} is offline: no failover", node.name),
+             formatted("duet why {}", node.name)});
       } else if (node.standby) {
         add({Code::node_standby, Severity::warning, "", node.name,
-             fmt::format("{} is in standby: no failover", node.name),
-             fmt::format("duet node unstandby {}", node.name)});
+             formatted("{} is in standby: no failover", node.name), formatted("duet node unstandby {}", node.name)});
       } else if (node.maintenance) {
         add({Code::node_maintenance, Severity::warning, "", node.name,
-             fmt::format("{} is in maintenance: nothing is started or stopped there", node.name),
-             fmt::format("duet node unmaintenance {}", node.name)});
+             formatted("{} is in maintenance: nothing is started or stopped there", node.name),
+             formatted("duet node unmaintenance {}", node.name)});
       } else if (node.leaving) {
-        add({Code::node_leaving, Severity::warning, "", node.name,
-             fmt::format("{} is leaving the cluster", node.name)});
+        add({Code::node_leaving, Severity::warning, "", node.name, formatted("{} is leaving the cluster", node.name)});
       }
     }
     if (!view_.quorate && !view_.state.joined().empty()) {
@@ -347,19 +343,19 @@ class Judge {
         break;
       }
       add({Code::fencing_disabled, Severity::warning, "stonith-enabled", "",
-           fmt::format("fencing is disabled: if the nodes lose contact, both may run {}", unit),
+           formatted("fencing is disabled: if the nodes lose contact, both may run {}", unit),
            "duet property set stonith-enabled=true"});
       return;
     }
     for (const auto node : unverified_nodes(view_.effective, view_.state)) {
       add({Code::fence_node_unverified, Severity::warning, view_.effective.node_name(node), "",
-           fmt::format("no fence device of {} has ever answered: nothing can be started",
-                       view_.effective.node_name(node)),
+           formatted("no fence device of {} has ever answered: nothing can be started",
+                     view_.effective.node_name(node)),
            "duet stonith status"});
     }
     for (const auto node : unlisted_nodes(view_.effective, view_.state)) {
       add({Code::fence_node_unlisted, Severity::warning, view_.effective.node_name(node), "",
-           fmt::format("no fence device has {} in its list: nothing can be started", view_.effective.node_name(node)),
+           formatted("no fence device has {} in its list: nothing can be started", view_.effective.node_name(node)),
            "duet verify"});
     }
     for (const auto node : uncovered_nodes(view_.effective)) {
@@ -370,15 +366,15 @@ class Judge {
         return;
       }
       add({Code::fence_node_uncovered, Severity::warning, view_.effective.node_name(node), "",
-           fmt::format("no fence device covers {}: nothing can be started", view_.effective.node_name(node)),
+           formatted("no fence device covers {}: nothing can be started", view_.effective.node_name(node)),
            "duet stonith config"});
     }
     for (const auto& group : model_.resources) {
       for (const auto& item : group.items) {
         if (!item.agent.starts_with("stonith:") || item.disabled) continue;
         if (item.role == RunState::started && device_proof(view_, item.id).waiting.empty()) continue;
-        std::string text = fmt::format("fence device {}: {}", item.id, item.note);
-        if (!item.reason.empty()) text += fmt::format(": {}", escape_line(item.reason, clause_length));
+        std::string text = formatted("fence device {}: {}", item.id, item.note);
+        if (!item.reason.empty()) text += formatted(": {}", escape_line(item.reason, clause_length));
         add({item.failed ? Code::fence_device_failing : Code::fence_device_unchecked, Severity::warning, item.id, "",
              std::move(text), item.failed ? "duet stonith status" : ""});
       }
@@ -391,9 +387,9 @@ class Judge {
       for (const auto& [node, on] : resource.on) {
         if (!is_crash_looping(on) || (resource.last_node != node && !resource.cloned)) continue;
         add({Code::resource_crash_loop, Severity::warning, id, view_.effective.node_name(node),
-             fmt::format("{} keeps failing on {} right after its start ({} times in a row); restarts are delayed by {}",
-                         id, view_.effective.node_name(node), on.quick_failures, format_duration(restart_delay(on))),
-             fmt::format("duet why {}", id)});
+             formatted("{} keeps failing on {} right after its start ({} times in a row); restarts are delayed by {}",
+                       id, view_.effective.node_name(node), on.quick_failures, format_duration(restart_delay(on))),
+             formatted("duet why {}", id)});
       }
     }
   }
@@ -429,10 +425,10 @@ class Judge {
     const bool is_last_resort =
         std::ranges::all_of(verdict.why, [](const Why& ban) { return ban.reason == Reason::caused_fencing; });
     add({Code::resource_barred, Severity::warning, group.id.empty() ? item.id : group.id, node->name,
-         fmt::format("{} {} on {}: {}", group.id.empty() ? item.id : group.id,
-                     is_last_resort ? "would run only as the last resort" : "cannot run", node->name,
-                     escape_line(verdict.why.front().text, quoting_clause_length)),
-         fmt::format("duet why-not {} {}", item.id, node->name)});
+         formatted("{} {} on {}: {}", group.id.empty() ? item.id : group.id,
+                   is_last_resort ? "would run only as the last resort" : "cannot run", node->name,
+                   escape_line(verdict.why.front().text, quoting_clause_length)),
+         formatted("duet why-not {} {}", item.id, node->name)});
     return true;
   }
 
@@ -473,22 +469,22 @@ std::string fencing_clause(const ClusterView& view, NodeId target) {
     const std::string state = progress->next_try_ms > 0
                                   ? "is unreachable; fencing starts in " + age_text(progress->next_try_ms + 999)
                                   : "is unreachable and is being fenced";
-    return progress->step.empty() ? state : fmt::format("{} ({})", state, progress->step);
+    return progress->step.empty() ? state : formatted("{} ({})", state, progress->step);
   }
   std::int64_t last = 0;
   for (const auto& event : view.state.fencing) {
     if (event.target == target) last = std::max(last, event.unix_ms);
   }
-  const std::string when = last == 0 ? "last" : fmt::format("last {} ago", age_text(view.now_unix_ms - last));
-  return fmt::format("is unreachable and could not be fenced ({} {}, {}: {})", progress->attempts,
-                     progress->attempts == 1 ? "try" : "tries", when, escape_line(progress->last_error, clause_length));
+  const std::string when = last == 0 ? "last" : formatted("last {} ago", age_text(view.now_unix_ms - last));
+  return formatted("is unreachable and could not be fenced ({} {}, {}: {})", progress->attempts,
+                   progress->attempts == 1 ? "try" : "tries", when, escape_line(progress->last_error, clause_length));
 }
 
 std::string lost_node_clause(const ClusterView& view) {
   for (const auto& node : view.effective.nodes) {
     const auto state = view.state.nodes.find(node.id);
     if (state == view.state.nodes.end() || !state->second.unclean) continue;
-    return fmt::format("{} {}", node.name, fencing_clause(view, node.id));
+    return formatted("{} {}", node.name, fencing_clause(view, node.id));
   }
   return {};
 }

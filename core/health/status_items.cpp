@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What is known about each node, resource and fence device, in the words of the originals. "Started" is said only of
 // what this cluster knows to run; a resource that may run on a lost node is UNKNOWN.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/base/join.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/clone.hpp"
@@ -257,17 +257,17 @@ ItemStatus device_status(const ClusterView& view, const FenceDevice& device) {
     item.role = RunState::failed;
     item.failed = true;
     item.nodes = proof.failing;
-    item.note = fmt::format("failing, last checked {} ago", age_text(proof.failing_ms));
+    item.note = formatted("failing, last checked {} ago", age_text(proof.failing_ms));
     item.reason = proof.detail;
   } else if (!proof.proven.empty() && proof.waiting.empty()) {
     item.role = RunState::started;
     item.proven_ms = proof.age_ms;
-    item.note = fmt::format("checked {} ago: {}", age_text(proof.age_ms), join(proof.proven, ", "));
+    item.note = formatted("checked {} ago: {}", age_text(proof.age_ms), join(proof.proven, ", "));
   } else if (!proof.proven.empty()) {
     item.role = RunState::started;
     item.proven_ms = proof.age_ms;
-    item.note = fmt::format("checked {} ago: {}; not yet: {}", age_text(proof.age_ms), join(proof.proven, ", "),
-                            join(proof.waiting, ", "));
+    item.note = formatted("checked {} ago: {}; not yet: {}", age_text(proof.age_ms), join(proof.proven, ", "),
+                          join(proof.waiting, ", "));
   } else {
     item.role = RunState::starting;
     item.note = "not checked yet";

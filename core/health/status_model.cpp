@@ -2,8 +2,6 @@
 // From a view to the status: puts the parts together.
 #include "core/health/status_model.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/concat.hpp"

@@ -2,10 +2,9 @@
 // See event_facts.hpp. The texts that step_of() matches literally come from ipc_compat.hpp.
 #include "core/message/event_facts.hpp"
 
-#include <fmt/core.h>
-
 #include <array>
 
+#include "core/base/format.hpp"
 #include "core/message/ipc_compat.hpp"
 #include "core/model/outcome_text.hpp"
 
@@ -28,23 +27,23 @@ static_assert(result_words.size() == static_cast<std::size_t>(EventResult::unava
 constexpr std::int32_t running_promoted = 8;
 
 std::string failure_text(const EventFacts& facts) {
-  const std::string reason = facts.detail.empty() ? "" : fmt::format(" ({})", facts.detail);
-  if (facts.status != OpStatus::done) return fmt::format("{}{}", op_status_words(facts.status), reason);
+  const std::string reason = facts.detail.empty() ? "" : formatted(" ({})", facts.detail);
+  if (facts.status != OpStatus::done) return formatted("{}{}", op_status_words(facts.status), reason);
   const auto words = exit_code_text(facts.exit_code);
-  return (words ? std::string{*words} : fmt::format("exit code {}", facts.exit_code)) + reason;
+  return (words ? std::string{*words} : formatted("exit code {}", facts.exit_code)) + reason;
 }
 
 std::string operation_text(const EventFacts& facts, std::string_view agent_action, const char* success) {
   if (facts.result == EventResult::ok) return success;
   if (facts.result == EventResult::unavailable) return "cannot run there: " + failure_text(facts);
-  return fmt::format("{} failed: {}", agent_action, failure_text(facts));
+  return formatted("{} failed: {}", agent_action, failure_text(facts));
 }
 
 std::string fence_text(const EventFacts& facts) {
   if (facts.result == EventResult::ok) return fenced_event_text;
   if (facts.result == EventResult::unverified) return "fenced: " + facts.detail;
   if (facts.result == EventResult::requested) return to_be_fenced_event_prefix + facts.detail;
-  if (facts.result == EventResult::failed) return fmt::format("fencing failed: {}; retrying", facts.detail);
+  if (facts.result == EventResult::failed) return formatted("fencing failed: {}; retrying", facts.detail);
   if (facts.result == EventResult::cancelled) return "fencing cancelled: " + facts.detail;
   return facts.detail;
 }
@@ -126,21 +125,21 @@ std::string event_text(const EventFacts& facts) {
     case EventAction::power_on:
       return ok ? "powered on again" : "not powered on again: " + facts.detail;
     case EventAction::down:
-      return fmt::format("{}: its resources may start here",
-                         ok ? "known to be down" : "assumed down because fencing is disabled");
+      return formatted("{}: its resources may start here",
+                       ok ? "known to be down" : "assumed down because fencing is disabled");
     case EventAction::confirm:
-      return fmt::format("down, {}: its resources may start here", facts.detail);
+      return formatted("down, {}: its resources may start here", facts.detail);
     case EventAction::self_fence:
       return "is rebooting itself: " + facts.detail;
     case EventAction::reboot:
     case EventAction::rollout:
     case EventAction::corosync_change:
     case EventAction::crash_test:
-      return fmt::format("{} (begun by {})", facts.detail, facts.author);
+      return formatted("{} (begun by {})", facts.detail, facts.author);
     case EventAction::commit:
-      return fmt::format("commit {}: {}", facts.commit, facts.detail);
+      return formatted("commit {}: {}", facts.commit, facts.detail);
     case EventAction::request:
-      return fmt::format("{} requested: {}", facts.author, facts.detail);
+      return formatted("{} requested: {}", facts.author, facts.detail);
   }
   return facts.detail;
 }

@@ -2,12 +2,11 @@
 // See gated_units.hpp.
 #include "core/message/gated_units.hpp"
 
-#include <fmt/core.h>
-
 #include <ranges>
 #include <utility>
 
 #include "core/agentapi/agent_name.hpp"
+#include "core/base/format.hpp"
 #include "core/model/known_agents.hpp"
 
 namespace duet {
@@ -24,7 +23,7 @@ std::string mount_unit_name(std::string_view directory) {
     if (!name.empty()) name += '-';
     for (const char letter : part) {
       const bool is_plain = plain.contains(letter) && (letter != '.' || !name.empty());
-      name += is_plain ? std::string{letter} : fmt::format("\\x{:02x}", static_cast<unsigned char>(letter));
+      name += is_plain ? std::string{letter} : formatted("\\x{:02x}", static_cast<unsigned char>(letter));
     }
   }
   return name + ".mount";

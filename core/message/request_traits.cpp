@@ -2,10 +2,10 @@
 // See request_traits.hpp.
 #include "core/message/request_traits.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <functional>
+
+#include "core/base/format.hpp"
 
 namespace duet {
 
@@ -99,7 +99,7 @@ RequestTraits traits(const ReadFile& /*request*/) {
   return {"read a file", Logged::as_command, file_limit};
 }
 RequestTraits traits(const ControlCluster& control) {
-  std::string text = fmt::format("{} on this node", word_for(control.verb));
+  std::string text = formatted("{} on this node", word_for(control.verb));
   for (const std::string& unit : control.units) text += ", disable and stop " + unit;
   return {text, Logged::everywhere, limit_of(control.verb)};
 }
@@ -156,7 +156,7 @@ RequestTraits traits(const ControlJob& control) {
 // ---- only for duet-execd
 
 RequestTraits traits(const StageFiles& stage) {
-  return {fmt::format("stage {} files of change {}", stage.files.size(), stage.change), Logged::everywhere, file_limit};
+  return {formatted("stage {} files of change {}", stage.files.size(), stage.change), Logged::everywhere, file_limit};
 }
 RequestTraits traits(const SwitchFiles& files) {
   return {"switch to change " + files.change, Logged::everywhere, file_limit};
@@ -206,20 +206,20 @@ RequestTraits traits(const ListHosts& /*request*/) {
   return {"list hosts", Logged::never, command_limit};
 }
 RequestTraits traits(const SetUpCluster& set_up) {
-  return {fmt::format("set up cluster {} of {}{}", set_up.name, spaced(set_up.nodes, &SetUpNode::name),
-                      set_up.dry_run ? " (dry run)" : ""),
+  return {formatted("set up cluster {} of {}{}", set_up.name, spaced(set_up.nodes, &SetUpNode::name),
+                    set_up.dry_run ? " (dry run)" : ""),
           Logged::everywhere, set_up.overwrite ? stop_limit : command_limit};
 }
 RequestTraits traits(const ControlNodes& control) {
   const std::string named = control.names.empty() ? "this node" : spaced(control.names);
-  return {fmt::format("{} on {}", word_for(control.verb), control.all ? "all nodes" : named), Logged::everywhere,
+  return {formatted("{} on {}", word_for(control.verb), control.all ? "all nodes" : named), Logged::everywhere,
           stop_limit};
 }
 RequestTraits traits(const ChangeCorosync& change) {
   return {change.new_key ? "give corosync a new key" : "change corosync.conf", Logged::everywhere, command_limit};
 }
 RequestTraits traits(const DistributeFenceKey& key) {
-  const std::string offer = fmt::format("offer {} fence key to {}", key.renew ? "a new" : "the", key.host);
+  const std::string offer = formatted("offer {} fence key to {}", key.renew ? "a new" : "the", key.host);
   return {key.host.empty() ? "distribute the fence key" : offer, Logged::everywhere, command_limit};
 }
 RequestTraits traits(const KeepSecret& /*request*/) {
@@ -238,7 +238,7 @@ RequestTraits traits(const RollOutFile& file) {
   return {"roll out " + file_names_text(file) + (file.dry_run ? " (dry run)" : ""), Logged::everywhere, stop_limit};
 }
 RequestTraits traits(const SupplyFile& file) {
-  return {fmt::format("send the file {} to {}", file.name, file.node), Logged::everywhere, command_limit};
+  return {formatted("send the file {} to {}", file.name, file.node), Logged::everywhere, command_limit};
 }
 template <class Request>
 RequestTraits traits(const OnNode<Request>& passed) {

@@ -2,10 +2,9 @@
 // A run of an agent in the trace: the same from duet-execd and from the simulator's, so that the same checkers read it.
 #pragma once
 
-#include <fmt/core.h>
-
 #include <string>
 
+#include "core/base/format.hpp"
 #include "core/message/exec.hpp"
 #include "core/trace/trace.hpp"
 
@@ -13,7 +12,7 @@ namespace duet {
 
 /// "epoch.sequence.giver"; empty for what nobody ordered.
 inline std::string op_text(const OpId& op) {
-  return op.valid() ? fmt::format("{}.{}.{}", op.epoch, op.sequence, op.giver.get()) : std::string{};
+  return op.valid() ? formatted("{}.{}.{}", op.epoch, op.sequence, op.giver.get()) : std::string{};
 }
 
 /// `kind`: exec_begin or exec_end.
@@ -21,12 +20,12 @@ inline TraceEvent run_event(TraceKind kind, const KeptRun& run) {
   TraceEvent event;
   event.kind = kind;
   event.text = {
-      {"resource", run.resource}, {"action", std::string{to_string(run.action)}}, {"run", fmt::format("{}", run.run)}};
+      {"resource", run.resource}, {"action", std::string{to_string(run.action)}}, {"run", formatted("{}", run.run)}};
   if (run.op.valid()) event.text["op"] = op_text(run.op);
-  if (run.interval != Duration{0}) event.text["interval_ms"] = fmt::format("{}", run.interval / 1ms);
+  if (run.interval != Duration{0}) event.text["interval_ms"] = formatted("{}", run.interval / 1ms);
   if (run.outcome) {
     event.text["status"] = std::string{to_string(run.outcome->status)};
-    event.text["rc"] = fmt::format("{}", run.outcome->exit_code);
+    event.text["rc"] = formatted("{}", run.outcome->exit_code);
   }
   return event;
 }

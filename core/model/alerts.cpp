@@ -2,14 +2,13 @@
 // The meaning of an alert's options, and what validate() demands of them. The defaults are Pacemaker's.
 #include "core/model/alerts.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <optional>
 
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/url_text.hpp"
 #include "core/model/public_text.hpp"
@@ -131,19 +130,18 @@ class AlertCheck {
     common(alert, alert);
     text("path", alert.path);
     if (!alert.path.empty() && !alert.path.starts_with('/')) {
-      refuse(fmt::format("path '{}' is not absolute", escape_line(alert.path, 80)), "give the agent's full path");
+      refuse(formatted("path '{}' is not absolute", escape_line(alert.path, 80)), "give the agent's full path");
     }
     if (alert.path.empty() && destinations_of(alert).empty()) {
-      warning(out_, alert.id, fmt::format("alert {}: the webhook has no URL, so it sends nothing", subject_),
-              fmt::format("duet alert update {} url=URL", subject_));
+      warning(out_, alert.id, formatted("alert {}: the webhook has no URL, so it sends nothing", subject_),
+              formatted("duet alert update {} url=URL", subject_));
     }
     for (const AlertDestination& to : destinations_of(alert)) {
       if (!exposes_token(to)) continue;
       // No error, because 0.6.0 has stored such webhooks, and their configuration must stay valid.
-      warning(
-          out_, alert.id,
-          fmt::format("webhook {} sends nothing, because its token would travel without TLS", escape_line(to.id, 80)),
-          "give it an https:// URL");
+      warning(out_, alert.id,
+              formatted("webhook {} sends nothing, because its token would travel without TLS", escape_line(to.id, 80)),
+              "give it an https:// URL");
     }
     for (const AlertRecipient& recipient : alert.recipients) {
       common(alert, recipient);
@@ -155,14 +153,14 @@ class AlertCheck {
     }
     subject_ = escape_line(alert.id, 80);
     if (alert.recipients.size() > limits::alert_recipients || size_ > limits::alert_size) {
-      refuse(fmt::format("it has more than {} recipients or {} bytes", limits::alert_recipients, limits::alert_size),
+      refuse(formatted("it has more than {} recipients or {} bytes", limits::alert_recipients, limits::alert_size),
              "divide its recipients among several alerts");
     }
   }
 
  private:
   void refuse(const std::string& what, std::string fix) {
-    error(out_, subject_, fmt::format("alert {}: {}", subject_, what), std::move(fix));
+    error(out_, subject_, formatted("alert {}: {}", subject_, what), std::move(fix));
   }
 
   void text(std::string_view what, std::string_view value) {
@@ -173,7 +171,7 @@ class AlertCheck {
              "give the whole URL; 'duet alert config' shows it on the old cluster");
     }
     if (is_utf8(value) && value.find_first_of(std::string_view{"\n\r\0", 3}) == std::string_view::npos) return;
-    refuse(fmt::format("{} is not one line of UTF-8 text", escape_line(what, 80)), {});
+    refuse(formatted("{} is not one line of UTF-8 text", escape_line(what, 80)), {});
   }
 
   template <class Object>
@@ -185,7 +183,7 @@ class AlertCheck {
     if (!ids_.insert(object.id).second) refuse("another alert or recipient has this id", "choose another id");
     text("id", object.id);
     text("description", object.description);
-    if (object.options.size() > options_max) refuse(fmt::format("it has more than {} options", options_max), {});
+    if (object.options.size() > options_max) refuse(formatted("it has more than {} options", options_max), {});
     for (const auto& [name, value] : object.options) {
       pair(name, value);
       if (alert.path.empty()) webhook_option(name, value);
@@ -194,7 +192,7 @@ class AlertCheck {
     for (const auto& [name, value] : object.meta) {
       pair(name, value);
       if (std::string allowed = apply_alert_meta(name, value, scratch); !allowed.empty()) {
-        refuse(fmt::format("meta option {}={} is not valid", escape_line(name, 80), escape_line(value, 80)),
+        refuse(formatted("meta option {}={} is not valid", escape_line(name, 80), escape_line(value, 80)),
                std::move(allowed));
       }
     }
@@ -203,18 +201,18 @@ class AlertCheck {
   void pair(const std::string& name, const std::string& value) {
     size_ += name.size() + 6;
     text(name, value);
-    if (value.empty()) refuse(fmt::format("option '{}' has no value", escape_line(name, 80)), "leave it out");
+    if (value.empty()) refuse(formatted("option '{}' has no value", escape_line(name, 80)), "leave it out");
     if (is_valid_id(name)) return;
-    refuse(fmt::format("'{}' is not a valid option name", escape_line(name, 80)), "letters, digits, '_', '.' and '-'");
+    refuse(formatted("'{}' is not a valid option name", escape_line(name, 80)), "letters, digits, '_', '.' and '-'");
   }
 
   void webhook_option(const std::string& name, const std::string& value) {
     if (name == "url") return url(value);
     if (name == "ca-file" && !value.starts_with('/')) refuse("ca-file is not an absolute path", "give the full path");
     if (name == "format" && value != "duet" && value != "slack" && value != "teams" && value != "alertmanager")
-      refuse(fmt::format("there is no format '{}'", escape_line(value, 80)), "duet, slack, teams or alertmanager");
+      refuse(formatted("there is no format '{}'", escape_line(value, 80)), "duet, slack, teams or alertmanager");
     if (name == "format" || name == "ca-file" || name == "secret" || name == "token") return;
-    refuse(fmt::format("a webhook has no option '{}'", escape_line(name, 80)), "url, format, secret, token or ca-file");
+    refuse(formatted("a webhook has no option '{}'", escape_line(name, 80)), "url, format, secret, token or ca-file");
   }
 
   /// Error messages do not quote the URL, because it may contain a password.
@@ -242,7 +240,7 @@ class AlertCheck {
 
 void check_alerts(const ClusterConfig& config, Findings& out) {
   if (config.alerts.size() > limits::alerts) {
-    error(out, {}, fmt::format("{} alerts exceed the limit of {}", config.alerts.size(), limits::alerts));
+    error(out, {}, formatted("{} alerts exceed the limit of {}", config.alerts.size(), limits::alerts));
   }
   AlertCheck check{out};
   for (const Alert& alert : config.alerts) check.run(alert);

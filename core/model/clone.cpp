@@ -2,12 +2,11 @@
 // See clone.hpp.
 #include "core/model/clone.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <charconv>
 
 #include "core/base/ascii.hpp"
+#include "core/base/format.hpp"
 #include "core/model/outcome_text.hpp"
 
 namespace duet {
@@ -53,11 +52,11 @@ NodeList without(NodeList nodes, const NodeList& others) {
 
 void add_notification(const ClusterConfig& config, const Primitive& primitive, const RoleStep& step, bool promotable,
                       Attributes& meta) {
-  const auto instance = [&](std::size_t n) { return fmt::format("{}:{}", primitive.id, n); };
+  const auto instance = [&](std::size_t n) { return formatted("{}:{}", primitive.id, n); };
   const auto name = [&](std::size_t n) { return config.nodes[n].name; };
   const auto add = [&](std::string_view list, const NodeList& nodes) {
-    meta[fmt::format("notify_{}_resource", list)] = list_of(config, nodes, instance);
-    meta[fmt::format("notify_{}_uname", list)] = list_of(config, nodes, name);
+    meta[formatted("notify_{}_resource", list)] = list_of(config, nodes, instance);
+    meta[formatted("notify_{}_uname", list)] = list_of(config, nodes, name);
   };
   NodeList all;
   for (const Node& node : config.nodes) all.push_back(node.id);

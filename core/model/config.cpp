@@ -2,11 +2,10 @@
 // Look-ups in the configuration, and the text form of an agent's name.
 #include "core/model/config.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet {
 
@@ -37,7 +36,7 @@ std::string AgentRef::text() const {
 
 Result<AgentRef> AgentRef::parse(std::string_view text) {
   const auto bad = [&](std::string why) {
-    return fail(Errc::invalid_argument, fmt::format("'{}' is not the name of an agent", escape_line(text, 80)),
+    return fail(Errc::invalid_argument, formatted("'{}' is not the name of an agent", escape_line(text, 80)),
                 std::move(why), "ocf:PROVIDER:TYPE, systemd:UNIT, service:NAME or lsb:NAME");
   };
   const auto colon = text.find(':');
@@ -109,7 +108,7 @@ const Alert* ClusterConfig::alert(std::string_view id) const {
 
 std::string ClusterConfig::node_name(NodeId id) const {
   const Node* found = node(id);
-  return found != nullptr ? found->name : fmt::format("node {}", id.get());
+  return found != nullptr ? found->name : formatted("node {}", id.get());
 }
 
 }  // namespace duet

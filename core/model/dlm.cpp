@@ -2,10 +2,9 @@
 // See dlm.hpp.
 #include "core/model/dlm.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/known_agents.hpp"
@@ -78,25 +77,25 @@ void validation::check_dlm(const ClusterConfig& config, Findings& out) {
   const auto ordering_command = [&](const ObjectId& user) {
     const Group* group = config.group_of(user);
     if (group != nullptr && group == config.group_of(dlm->id))
-      return fmt::format("duet resource group add {} {} --before {}", group->id, dlm->id, user);
-    return fmt::format("duet constraint order {} then {}", outermost(config, dlm->id), outermost(config, user));
+      return formatted("duet resource group add {} {} --before {}", group->id, dlm->id, user);
+    return formatted("duet constraint order {} then {}", outermost(config, dlm->id), outermost(config, user));
   };
   for (const Primitive& one : config.primitives) {
     if (&one != dlm && is_dlm_agent(one.agent)) {
-      error(out, one.id, fmt::format("{} already manages dlm_controld, of which a node runs one", dlm->id),
-            fmt::format("order all users of DLM after {}", dlm->id));
+      error(out, one.id, formatted("{} already manages dlm_controld, of which a node runs one", dlm->id),
+            formatted("order all users of DLM after {}", dlm->id));
     }
     if (has_lockspace(one.agent, one.parameters) && !users.contains(one.id)) {
       warning(out, one.id,
-              fmt::format("{0} has no mandatory order after {1}, so a stop of {1} would fail", one.id, dlm->id),
+              formatted("{0} has no mandatory order after {1}, so a stop of {1} would fail", one.id, dlm->id),
               ordering_command(one.id));
     }
   }
   if (resource_options(config, *dlm).stopped || can_fence_for_dlm(config)) return;
   error(out, dlm->id,
-        fmt::format("{} needs {}: after a node has failed, DLM grants no lock until that node is fenced", dlm->id,
-                    cluster_options(config).stonith_enabled ? "a fence device" : "stonith-enabled=true"),
-        fmt::format("keep fencing configured while {} is enabled; see 'duet help stonith'", dlm->id));
+        formatted("{} needs {}: after a node has failed, DLM grants no lock until that node is fenced", dlm->id,
+                  cluster_options(config).stonith_enabled ? "a fence device" : "stonith-enabled=true"),
+        formatted("keep fencing configured while {} is enabled; see 'duet help stonith'", dlm->id));
 }
 
 }  // namespace duet

@@ -2,12 +2,11 @@
 // Host maps and host lists of fence devices.
 #include "core/model/fence_cover.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/base/look_alikes.hpp"
 #include "core/base/same_word.hpp"
 #include "core/model/finding_codes.hpp"
@@ -65,7 +64,7 @@ std::string host_map_advice(std::string_view text) {
     return std::ranges::count(entry, ':') == 1 && entry.front() != ':' && entry.back() != ':';
   });
   if (!is_map || entries.empty()) return "\"NODE:PLUG;NODE2:PLUG2\"";
-  return fmt::format("\"{}\"", escape_line(fmt::format("{}", fmt::join(entries, ";")), 200));
+  return formatted("\"{}\"", escape_line(formatted("{}", join(entries, ";")), 200));
 }
 
 }  // namespace
@@ -79,9 +78,9 @@ Result<std::vector<HostMapEntry>> parse_host_map(std::string_view text) {
     if (colon == std::string::npos || entry.find(':', colon + 1) != std::string::npos) {
       const bool no_semicolon = text.find(';') == std::string_view::npos && colon != std::string::npos;
       return fail(Errc::invalid_argument,
-                  no_semicolon ? fmt::format("pcmk_host_map \"{}\" has no ';'", escape_line(text, 200))
-                               : fmt::format("pcmk_host_map \"{}\": '{}' is not NODE:PLUG", escape_line(text, 200),
-                                             escape_line(entry, 80)),
+                  no_semicolon ? formatted("pcmk_host_map \"{}\" has no ';'", escape_line(text, 200))
+                               : formatted("pcmk_host_map \"{}\": '{}' is not NODE:PLUG", escape_line(text, 200),
+                                           escape_line(entry, 80)),
                   {}, host_map_advice(text));
     }
     HostMapEntry parsed{std::string{trimmed(entry.substr(0, colon))}, {}};
@@ -91,8 +90,8 @@ Result<std::vector<HostMapEntry>> parse_host_map(std::string_view text) {
     if (parsed.node.empty() || parsed.plugs.empty()) {
       return fail(
           Errc::invalid_argument,
-          fmt::format("pcmk_host_map \"{}\": '{}' is not NODE:PLUG", escape_line(text, 200), escape_line(entry, 80)),
-          {}, host_map_advice(text));
+          formatted("pcmk_host_map \"{}\": '{}' is not NODE:PLUG", escape_line(text, 200), escape_line(entry, 80)), {},
+          host_map_advice(text));
     }
     map.push_back(std::move(parsed));
   }
@@ -212,11 +211,10 @@ bool levels_leave_out(const ClusterConfig& config, const FenceDevice& device, co
 std::string cover_fix(const ClusterConfig& config, NodeId node) {
   const std::string name = config.node_name(node);
   if (std::ranges::count(config.levels, node, &FenceLevel::target) > 0) {
-    return fmt::format(
-        "only the fencing levels of {0} count; enable their devices, or: duet stonith level add N {0} ID", name);
-  }
-  return fmt::format("add {0} to pcmk_host_map of a device: duet stonith update ID pcmk_host_map=\"{0}:PLUG;...\"",
+    return formatted("only the fencing levels of {0} count; enable their devices, or: duet stonith level add N {0} ID",
                      name);
+  }
+  return formatted("add {0} to pcmk_host_map of a device: duet stonith update ID pcmk_host_map=\"{0}:PLUG;...\"", name);
 }
 
 bool node_covered(const ClusterConfig& config, const Node& node) {
@@ -286,21 +284,21 @@ std::vector<Finding> fencing_findings(const ClusterConfig& config, const Cluster
   for (const NodeId id : uncovered_nodes(config)) {
     const std::string name = config.node_name(id);
     findings.push_back({Code::fence_node_uncovered, Severity::error, name, "",
-                        fmt::format("Resource start-up disabled since no fence device covers {}", name),
+                        formatted("Resource start-up disabled since no fence device covers {}", name),
                         cover_fix(config, id)});
   }
   for (const NodeId id : unlisted_nodes(config, state)) {
     const std::string name = config.node_name(id);
     findings.push_back({Code::fence_node_unlisted, Severity::error, name, "",
-                        fmt::format("Resource start-up disabled since no fence device has {} in its list", name),
-                        fmt::format("map the node to the name that the device uses for it: duet stonith update ID "
-                                    "pcmk_host_map=\"{}:PLUG;...\"",
-                                    name)});
+                        formatted("Resource start-up disabled since no fence device has {} in its list", name),
+                        formatted("map the node to the name that the device uses for it: duet stonith update ID "
+                                  "pcmk_host_map=\"{}:PLUG;...\"",
+                                  name)});
   }
   for (const NodeId id : unverified_nodes(config, state)) {
     const std::string name = config.node_name(id);
     findings.push_back({Code::fence_node_unverified, Severity::error, name, "",
-                        fmt::format("Resource start-up disabled since no fence device of {} has ever answered", name),
+                        formatted("Resource start-up disabled since no fence device of {} has ever answered", name),
                         "duet stonith status"});
   }
   return findings;

@@ -2,14 +2,13 @@
 // See fitness.hpp.
 #include "core/model/fitness.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <map>
 #include <utility>
 
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 
 namespace duet {
 
@@ -123,8 +122,8 @@ std::string_view to_string(Ability ability) {
 }
 
 std::string impairment_text(std::string_view node, const Impairment& impairment) {
-  return fmt::format("{} {} {}: {}", node, impairment.imminent ? "may soon be unable to" : "cannot",
-                     words_for(impairment.ability).verb, impairment.why);
+  return formatted("{} {} {}: {}", node, impairment.imminent ? "may soon be unable to" : "cannot",
+                   words_for(impairment.ability).verb, impairment.why);
 }
 
 bool is_in_own_words(Ability ability) {
@@ -137,9 +136,8 @@ std::string diagnosis_of(const Impairment& impairment) {
   const AbilityWords& words = words_for(impairment.ability);
   if (impairment.why == rejected_corosync_conf) return "corosync -t";
   if (words.directories.empty()) return std::string{words.diagnosis};
-  if (impairment.shortage == Shortage::none)
-    return fmt::format("ls -ld {}; journalctl -e -p warning", words.directories);
-  return fmt::format("df {} {}", impairment.shortage == Shortage::space ? "-h" : "-i", words.directories);
+  if (impairment.shortage == Shortage::none) return formatted("ls -ld {}; journalctl -e -p warning", words.directories);
+  return formatted("df {} {}", impairment.shortage == Shortage::space ? "-h" : "-i", words.directories);
 }
 
 }  // namespace duet

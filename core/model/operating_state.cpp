@@ -2,13 +2,12 @@
 // See operating_state.hpp.
 #include "core/model/operating_state.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <utility>
 
 #include "core/base/ascii.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
@@ -155,8 +154,8 @@ class StateKeeper {
     const auto put = [&](const std::string& on) {
       const auto place = places_.find({state.holder, on});
       if (place == places_.end() || !place->second->insert(attribute).second || state.end.empty()) return;
-      kept_.push_back({fmt::format("{}={} of {}", attribute.first, attribute.second, holder_text(state.holder, on)),
-                       fmt::format(fmt::runtime(state.end), on)});
+      kept_.push_back({formatted("{}={} of {}", attribute.first, attribute.second, holder_text(state.holder, on)),
+                       formatted_unchecked(state.end, on)});
     };
     put(id);
     if (state.holder != StateHolder::resource) return;
@@ -178,7 +177,7 @@ class StateKeeper {
     }
     if (is_kept) {
       kept_.push_back({"the pause of the monitors of " + primitive.id,
-                       fmt::format("duet resource manage {} --monitor", outermost(asked_, primitive.id))});
+                       formatted("duet resource manage {} --monitor", outermost(asked_, primitive.id))});
     }
   }
 

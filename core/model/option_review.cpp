@@ -2,13 +2,12 @@
 // See option_review.hpp. What validate() warns of already is not repeated, except for unreadable values.
 #include "core/model/option_review.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/group_order.hpp"
@@ -68,13 +67,13 @@ class OptionReview {
   void unreadable(std::string_view owner, std::string_view name, std::string_view value, std::string_view allowed) {
     found_.push_back(
         {Code::value_invalid, Severity::error, std::string{owner.empty() ? name : owner}, "",
-         fmt::format("{}{}'{}' is not a value of {}", owner, owner.empty() ? "" : ": ", escape_line(value, 80), name),
+         formatted("{}{}'{}' is not a value of {}", owner, owner.empty() ? "" : ": ", escape_line(value, 80), name),
          std::string{allowed}, std::string{name}});
   }
 
   void no_effect(std::string_view owner, std::string_view what, std::string_view why, std::string fix = {}) {
     found_.push_back({Code::config_doubtful, Severity::warning, std::string{owner}, "",
-                      fmt::format("{}: {} has no effect: {}", owner, escape_line(what, 120), why), std::move(fix)});
+                      formatted("{}: {} has no effect: {}", owner, escape_line(what, 120), why), std::move(fix)});
   }
 
   void check_value(std::string_view owner, const AttributeInfo& option, std::string_view value) {
@@ -143,8 +142,8 @@ class OptionReview {
     for (const AttributeInfo& option : known_meta_attributes()) known.push_back(option.name);
     if (is_note(name) || !nearest(name, known).empty()) return;  // validate() reports a misspelling
     const bool of_operation = option_named(known_operation_options(), name) != nullptr;
-    no_effect(owner, fmt::format("meta attribute '{}'", name), "duet does not know it and only passes it to OCF agents",
-              of_operation ? fmt::format("it is an option of operations: op ACTION {}=...", name)
+    no_effect(owner, formatted("meta attribute '{}'", name), "duet does not know it and only passes it to OCF agents",
+              of_operation ? formatted("it is an option of operations: op ACTION {}=...", name)
                            : "the known ones: man duet-options");
   }
 
@@ -152,11 +151,11 @@ class OptionReview {
     if (config_.clone(owner) != nullptr || owner == "resource defaults") return;
     if (const Group* group = config_.group_of(owner); group != nullptr && name == "ordered")
       return no_effect(owner, name, "it is an option of groups and clones",
-                       fmt::format("duet resource meta {} ordered=...", group->id));
+                       formatted("duet resource meta {} ordered=...", group->id));
     const Clone* clone = config_.clone_around(owner);
-    no_effect(owner, fmt::format("meta attribute '{}'", name), "it is an option of clones",
-              clone != nullptr ? fmt::format("duet resource meta {} {}=...", clone->id, name)
-                               : fmt::format("duet resource clone {} {}=...", owner, name));
+    no_effect(owner, formatted("meta attribute '{}'", name), "it is an option of clones",
+              clone != nullptr ? formatted("duet resource meta {} {}=...", clone->id, name)
+                               : formatted("duet resource clone {} {}=...", owner, name));
   }
 
   [[nodiscard]] bool cannot_migrate(std::string_view owner) const {
@@ -212,18 +211,18 @@ class OptionReview {
     resource_meta(group.id, meta);
     if (ordered && parse_bool(ordered.mapped()).value_or(true) != is_ordered(group)) {
       no_effect(group.id, "ordered=" + ordered.mapped(),
-                fmt::format("in a stored configuration or a file, only {} counts", members_ordered_name),
-                fmt::format("duet resource meta {} ordered={}", group.id, !is_ordered(group)));
+                formatted("in a stored configuration or a file, only {} counts", members_ordered_name),
+                formatted("duet resource meta {} ordered={}", group.id, !is_ordered(group)));
     }
     if (is_ordered(group) || group.members.size() < 2) return;
     for (const ObjectId& id : group.members) {
       const Primitive* member = config_.primitive(id);
       if (member == nullptr || member->agent.address_parameter() != nullptr) continue;
       found_.push_back({Code::config_doubtful, Severity::warning, group.id, "",
-                        fmt::format("{}: {} starts and stops together with the other members; if one needs another, a "
-                                    "start can fail, and a failed stop has the node fenced",
-                                    group.id, id),
-                        fmt::format("duet resource meta {} ordered=true", group.id)});
+                        formatted("{}: {} starts and stops together with the other members; if one needs another, a "
+                                  "start can fail, and a failed stop has the node fenced",
+                                  group.id, id),
+                        formatted("duet resource meta {} ordered=true", group.id)});
     }
   }
 
@@ -232,7 +231,7 @@ class OptionReview {
     for (const auto& [name, value] : device.meta) {
       if (is_note(name)) continue;
       if (!is_listed(effective, name)) {
-        no_effect(device.id, fmt::format("meta attribute '{}'", name),
+        no_effect(device.id, formatted("meta attribute '{}'", name),
                   "a fence device is not started, stopped or placed like a resource");
       } else if (const AttributeInfo* option = option_named(known_meta_attributes(), name)) {
         check_value(device.id, *option, value);
@@ -256,7 +255,7 @@ class OptionReview {
     } else if (!is_listed(called, operation.action)) {
       return no_effect(owner, "operation " + operation.action, "duet never runs it");
     }
-    const auto of = [&](std::string_view option) { return fmt::format("{} of {}", option, operation.action); };
+    const auto of = [&](std::string_view option) { return formatted("{} of {}", option, operation.action); };
     constexpr std::string_view only_recurring = "it applies only to a recurring monitor";
     const bool recurs = operation.is_recurring_monitor();
     if (!operation.enabled && !recurs) no_effect(owner, of("enabled=false"), only_recurring);

@@ -2,14 +2,14 @@
 // See outage_record.hpp.
 #include "core/model/outage_record.hpp"
 
-#include <fmt/core.h>
+#include "core/base/format.hpp"
 
 namespace duet {
 
 namespace {
 
 std::string span_text(std::int64_t ms) {
-  return fmt::format("{}.{:03}s", ms / 1000, ms % 1000);
+  return formatted("{}.{:03}s", ms / 1000, ms % 1000);
 }
 
 std::string away_text(std::int64_t ms) {
@@ -18,7 +18,7 @@ std::string away_text(std::int64_t ms) {
 
 std::string way_text(const MoveRecord& move) {
   const std::string outcome = !move.started ? ", where its start failed" : move.away_ms ? away_text(*move.away_ms) : "";
-  return fmt::format("moved from {} to {}{}", move.from, move.to, outcome);
+  return formatted("moved from {} to {}{}", move.from, move.to, outcome);
 }
 
 }  // namespace
@@ -44,13 +44,13 @@ std::optional<MoveRecord> move_of(const OutageRecord& outage) {
 }
 
 std::string loss_text(const NodeLoss& loss) {
-  const std::string reason = loss.reason.empty() ? "" : fmt::format(" ({})", loss.reason);
+  const std::string reason = loss.reason.empty() ? "" : formatted(" ({})", loss.reason);
   switch (loss.end) {
     case NodeLoss::End::pending:
       if (loss.taken_over) return loss.node + " was lost, and stateless services did not wait for its fencing";
-      return reason.empty() ? loss.node + " was lost" : fmt::format("fencing of {} was requested{}", loss.node, reason);
+      return reason.empty() ? loss.node + " was lost" : formatted("fencing of {} was requested{}", loss.node, reason);
     case NodeLoss::End::fenced:
-      return fmt::format("{} was fenced{}", loss.node, reason);
+      return formatted("{} was fenced{}", loss.node, reason);
     case NodeLoss::End::confirmed:
       return loss.node + " was lost, and an administrator confirmed that it is off";
     case NodeLoss::End::assumed:
@@ -64,7 +64,7 @@ std::string loss_text(const NodeLoss& loss) {
 }
 
 std::string move_text(const MoveRecord& move) {
-  return fmt::format("{}: {}", way_text(move), move.reason.text);
+  return formatted("{}: {}", way_text(move), move.reason.text);
 }
 
 std::string outcome_text(const OutageRecord& outage) {
@@ -75,10 +75,10 @@ std::string outcome_text(const OutageRecord& outage) {
     case OutageRecord::State::served:
       // Clients may have reached it meanwhile, if only the link between the nodes was down.
       if (outage.loss && outage.loss->end == NodeLoss::End::returned)
-        return fmt::format("was out of contact for {}, and serves on {}", span_text(outage.lasted_ms), outage.to);
+        return formatted("was out of contact for {}, and serves on {}", span_text(outage.lasted_ms), outage.to);
       return "served again on " + outage.to + (outage.began_unseen ? "" : away_text(outage.lasted_ms));
     case OutageRecord::State::stopped:
-      return fmt::format("was down for {}, until it was disabled or deleted", span_text(outage.lasted_ms));
+      return formatted("was down for {}, until it was disabled or deleted", span_text(outage.lasted_ms));
     case OutageRecord::State::unknown:
       break;
   }
@@ -89,7 +89,7 @@ std::string outage_text(const OutageRecord& outage) {
   if (const auto move = move_of(outage)) return move_text(*move);
   if (outage.service.empty() && outage.loss)
     return (outage.loss->taken_over ? "after the takeover: " : "no service was affected: ") + loss_text(*outage.loss);
-  return fmt::format("{}: {}", outcome_text(outage), outage.cause.text);
+  return formatted("{}: {}", outcome_text(outage), outage.cause.text);
 }
 
 }  // namespace duet

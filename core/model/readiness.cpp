@@ -2,12 +2,11 @@
 // See readiness.hpp.
 #include "core/model/readiness.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <set>
 
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/group_order.hpp"
@@ -194,16 +193,16 @@ std::vector<FileDigest> differing_files(const Readiness& one, const Readiness& o
 }
 
 std::string verdict_text(const ServiceNote& test) {
-  return fmt::format("the configuration of {} {}", test.resource,
-                     test.text.empty() ? "has passed its test" : "is not tested, because " + test.text);
+  return formatted("the configuration of {} {}", test.resource,
+                   test.text.empty() ? "has passed its test" : "is not tested, because " + test.text);
 }
 
 std::string tie_text(std::string_view tie) {
-  return fmt::format("its takeover waits for the fencing: {}", tie);
+  return formatted("its takeover waits for the fencing: {}", tie);
 }
 
 std::string unready_text(std::string_view node, const ServiceNote& fault) {
-  return fmt::format("{} is not ready for {}: {}", node, fault.resource, fault.fullest_text());
+  return formatted("{} is not ready for {}: {}", node, fault.resource, fault.fullest_text());
 }
 
 }  // namespace duet

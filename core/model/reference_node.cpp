@@ -2,11 +2,10 @@
 // See reference_node.hpp.
 #include "core/model/reference_node.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/readiness.hpp"
@@ -52,7 +51,7 @@ std::optional<NodeId> reference_node(const ClusterConfig& config, const ClusterS
 }
 
 std::string file_difference_text(std::string_view file, std::string_view other) {
-  return fmt::format("{}{}{}{}", before_file, file, after_file, other);
+  return formatted("{}{}{}{}", before_file, file, after_file, other);
 }
 
 std::string differing_file_of(const ServiceNote& fault) {
@@ -71,7 +70,7 @@ JudgedFault judge_fault(const ClusterConfig& config, const ClusterState& state, 
     const ServiceNote seen{fault.resource, file_difference_text(file, config.node_name(*reference))};
     return {node.name, unready_text(node.name, seen)};
   }
-  return {"", fmt::format("the file {} of {} differs between the nodes", file, fault.resource)};
+  return {"", formatted("the file {} of {} differs between the nodes", file, fault.resource)};
 }
 
 }  // namespace duet

@@ -2,8 +2,6 @@
 // See rule.hpp.
 #include "core/model/rule.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -11,6 +9,7 @@
 
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet {
 
@@ -72,8 +71,8 @@ class RuleParser {
     return std::nullopt;
   }
   [[nodiscard]] std::unexpected<Error> unexpected(std::string_view wanted) const {
-    if (at_ == tokens_.size()) return bad_rule(fmt::format("{} is missing at its end", wanted));
-    return bad_rule(fmt::format("expected {}, not '{}'", wanted, escape_line(tokens_[at_].text, 80)));
+    if (at_ == tokens_.size()) return bad_rule(formatted("{} is missing at its end", wanted));
+    return bad_rule(formatted("expected {}, not '{}'", wanted, escape_line(tokens_[at_].text, 80)));
   }
 
   Result<Rule> expression() {
@@ -90,7 +89,7 @@ class RuleParser {
   }
 
   Result<Rule> condition() {
-    if (++conditions_ > conditions_max) return bad_rule(fmt::format("it has more than {} parts", conditions_max));
+    if (++conditions_ > conditions_max) return bad_rule(formatted("it has more than {} parts", conditions_max));
     if (accept("(")) {
       auto inner = expression();
       return !inner || accept(")") ? inner : unexpected("')'");
@@ -172,19 +171,19 @@ std::string rule_word(std::string_view word) {
   const std::string lower = ascii_lower(word);
   const bool reserved = std::ranges::count(kind_words, lower) > 0 || lower == "date" || lower == "date-spec";
   const bool plain = !word.empty() && !reserved && word.find_first_of(" \t()") == std::string_view::npos;
-  return plain ? std::string{word} : fmt::format("\"{}\"", word);
+  return plain ? std::string{word} : formatted("\"{}\"", word);
 }
 
 std::string rule_text(const Rule& rule) {
   std::string text;
   for (const Rule& part : rule.parts) {
-    if (!text.empty()) text += fmt::format(" {} ", to_string(rule.kind));
-    text += part.parts.empty() ? rule_text(part) : fmt::format("({})", rule_text(part));
+    if (!text.empty()) text += formatted(" {} ", to_string(rule.kind));
+    text += part.parts.empty() ? rule_text(part) : formatted("({})", rule_text(part));
   }
   if (!rule.parts.empty()) return text;
-  if (rule.kind < Rule::Kind::eq) return fmt::format("{} {}", to_string(rule.kind), rule_word(rule.attribute));
-  return fmt::format("{} {} {}{}{}", rule_word(rule.attribute), to_string(rule.kind), rule.type,
-                     rule.type.empty() ? "" : " ", rule_word(rule.value));
+  if (rule.kind < Rule::Kind::eq) return formatted("{} {}", to_string(rule.kind), rule_word(rule.attribute));
+  return formatted("{} {} {}{}{}", rule_word(rule.attribute), to_string(rule.kind), rule.type,
+                   rule.type.empty() ? "" : " ", rule_word(rule.value));
 }
 
 bool holds(const Rule& rule, const AttributeLookup& attribute) {

@@ -2,12 +2,11 @@
 // Text form of scores.
 #include "core/model/score.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <charconv>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet {
 
@@ -22,7 +21,7 @@ Result<Score> Score::parse(std::string_view text) {
   std::int64_t number = 0;
   const auto [end, ec] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
   if (ec != std::errc{} || end != digits.data() + digits.size()) {
-    return fail(Errc::invalid_argument, fmt::format("'{}' is not a score", escape_line(text, 80)), {},
+    return fail(Errc::invalid_argument, formatted("'{}' is not a score", escape_line(text, 80)), {},
                 "a whole number, INFINITY or -INFINITY");
   }
   return Score{number};

@@ -2,8 +2,6 @@
 // See service_check.hpp.
 #include "core/model/service_check.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -11,6 +9,7 @@
 #include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/options.hpp"
@@ -176,7 +175,7 @@ Attributes check_settings_in_role(const ClusterConfig& config, const Primitive& 
 
 std::vector<std::string> check_environment(const Attributes& settings) {
   std::vector<std::string> environment;
-  for (const auto& [name, value] : settings) environment.push_back(fmt::format("{}={}", name, value));
+  for (const auto& [name, value] : settings) environment.push_back(formatted("{}={}", name, value));
   return environment;
 }
 
@@ -193,8 +192,8 @@ Result<ServiceCheck> parse_check(const Attributes& settings) {
     const auto given = settings.find(std::string{option.name});
     const std::string_view value = given == settings.end() ? option.default_value : given->second;
     if ((value.empty() && option.name != required) || option.read(value, check)) continue;
-    return fail(Errc::invalid_argument, fmt::format("'{}' is not a value of {}", escape_line(value, 80), option.name),
-                "", std::string{option.allowed});
+    return fail(Errc::invalid_argument, formatted("'{}' is not a value of {}", escape_line(value, 80), option.name), "",
+                std::string{option.allowed});
   }
   return check;
 }
@@ -237,9 +236,9 @@ bool has_service_checks(const ClusterConfig& config) {
 }
 
 std::string check_report_line(const CheckReport& report) {
-  return fmt::format("{} {} {} {}\n", verdict_words.at(static_cast<std::size_t>(report.verdict)),
-                     (report.began - Instant{}) / 1ms, (report.ended - Instant{}) / 1ms,
-                     escape_line(report.why, check_reason_max));
+  return formatted("{} {} {} {}\n", verdict_words.at(static_cast<std::size_t>(report.verdict)),
+                   (report.began - Instant{}) / 1ms, (report.ended - Instant{}) / 1ms,
+                   escape_line(report.why, check_reason_max));
 }
 
 std::optional<CheckReport> take_check_report(std::string& output) {

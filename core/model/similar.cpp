@@ -2,10 +2,10 @@
 // Edit distance with three rows; words are short.
 #include "core/model/similar.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <numeric>
+
+#include "core/base/format.hpp"
 
 namespace duet {
 
@@ -52,7 +52,7 @@ std::string_view nearest(std::string_view word, const std::vector<std::string_vi
 
 std::string did_you_mean(std::string_view word, const std::vector<std::string_view>& candidates) {
   const std::string_view best = nearest(word, candidates);
-  return best.empty() ? std::string{} : fmt::format("did you mean '{}'?", best);
+  return best.empty() ? std::string{} : formatted("did you mean '{}'?", best);
 }
 
 }  // namespace duet

@@ -2,11 +2,10 @@
 // See stateless.hpp. The agents that are accepted are on a list, because a second copy of any other may destroy data.
 #include "core/model/stateless.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/maintenance.hpp"
@@ -46,7 +45,7 @@ std::string state_kept_by(const ClusterConfig& config, const Primitive& primitiv
   if (kind == AgentKind::dlm || kind == AgentKind::lvm_locks) return "is a lock manager";
   if (handles_storage(primitive.agent)) return "handles storage";
   if (is_known_stateless(primitive.agent) || primitive.agent.may_be_unit()) return {};
-  return fmt::format("has the agent {}, which is not known to be stateless", primitive.agent.text());
+  return formatted("has the agent {}, which is not known to be stateless", primitive.agent.text());
 }
 
 struct StatelessCandidate {
@@ -86,30 +85,30 @@ struct StatelessFault {
 std::optional<StatelessFault> stateless_fault(const ClusterConfig& config, const StatelessCandidate& one) {
   for (const ObjectId& id : one.bound) {
     if (const std::string state = state_kept_by(config, *config.primitive(id)); !state.empty())
-      return StatelessFault{fmt::format("{} {}", id, state),
+      return StatelessFault{formatted("{} {}", id, state),
                             id == one.owner.id
                                 ? "leave requires unset"
-                                : fmt::format("keep {0} out of {1} and its mandatory constraints, or let {1} wait for "
-                                              "the fencing: duet resource meta {1} requires=",
-                                              id, one.owner.id)};
+                                : formatted("keep {0} out of {1} and its mandatory constraints, or let {1} wait for "
+                                            "the fencing: duet resource meta {1} requires=",
+                                            id, one.owner.id)};
   }
   for (const ObjectId& id : one.service.members) {
     if (config.clone_around(id) != nullptr)
-      return StatelessFault{fmt::format("{} is cloned", id), "set requires on the address that follows the clone"};
+      return StatelessFault{formatted("{} is cloned", id), "set requires on the address that follows the clone"};
     const Group* group = config.group_of(id);
     if (group == nullptr) continue;
     const auto other = std::ranges::find_first_of(group->members, one.waiting);
     if (other == group->members.end()) continue;
-    return StatelessFault{fmt::format("{} of the same group requires fencing", *other),
-                          fmt::format("set requires on the group {}, and on none of its members", group->id)};
+    return StatelessFault{formatted("{} of the same group requires fencing", *other),
+                          formatted("set requires on the group {}, and on none of its members", group->id)};
   }
   if (one.service.addresses.empty()) return StatelessFault{"it has no floating address with that setting"};
   for (const ObjectId& id : one.service.addresses) {
     const Primitive& address = *config.primitive(id);
     const auto space = address.parameters.find("network_namespace");
-    if (floating_address_of(address).empty()) return StatelessFault{fmt::format("{} names no address", id)};
+    if (floating_address_of(address).empty()) return StatelessFault{formatted("{} names no address", id)};
     if (space != address.parameters.end() && !space->second.empty())
-      return StatelessFault{fmt::format("Duet cannot ask for {} in another network namespace", id)};
+      return StatelessFault{formatted("Duet cannot ask for {} in another network namespace", id)};
   }
   return std::nullopt;
 }
@@ -195,13 +194,13 @@ void validation::check_stateless(const ClusterConfig& config, Findings& out) {
     const ObjectId& owner = one.owner.id;
     const std::string setting = "requires=" + one.owner.meta->at(requires_name);
     if (const auto fault = stateless_fault(config, one)) {
-      error(out, owner, fmt::format("{}: {} is only for a stateless service, but {}", owner, setting, fault->what),
+      error(out, owner, formatted("{}: {} is only for a stateless service, but {}", owner, setting, fault->what),
             !fault->fix.empty() ? fault->fix
-                                : fmt::format("let it wait for the fencing: duet resource meta {} requires=", owner));
+                                : formatted("let it wait for the fencing: duet resource meta {} requires=", owner));
     } else if (!one.waiting.empty()) {
       const ObjectId other = outermost(config, one.waiting.front());
-      warning(out, owner, fmt::format("{}: {} must be on the same node, and still waits for the fencing", owner, other),
-              fmt::format("duet resource meta {} {}", other, setting));
+      warning(out, owner, formatted("{}: {} must be on the same node, and still waits for the fencing", owner, other),
+              formatted("duet resource meta {} {}", other, setting));
     }
   }
 }

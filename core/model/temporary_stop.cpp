@@ -2,10 +2,10 @@
 // See temporary_stop.hpp.
 #include "core/model/temporary_stop.hpp"
 
-#include <fmt/core.h>
-
 #include <array>
 #include <charconv>
+
+#include "core/base/format.hpp"
 
 namespace duet {
 
@@ -31,7 +31,7 @@ std::optional<StopOwner> parse_stop_owner(std::string_view text) {
 }  // namespace
 
 std::string StopOwner::text() const {
-  return fmt::format("{}:{}:{}:{}", node.get(), boot, pid, role_before);
+  return formatted("{}:{}:{}:{}", node.get(), boot, pid, role_before);
 }
 
 const Attributes* own_meta(const ClusterConfig& config, const ObjectId& id) {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Clones, the roles in constraints and operations, and location rules.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/option_tables.hpp"
@@ -23,15 +23,15 @@ void check_clone_meta(const Clone& clone, Findings& out) {
     if (set == clone.meta.end()) continue;
     const auto& [name, value] = *set;
     if (!is_valid_value(option.kind, value)) {
-      error(out, clone.id, fmt::format("{}: '{}' is not a value of {}", clone.id, escape_line(value, 80), name),
+      error(out, clone.id, formatted("{}: '{}' is not a value of {}", clone.id, escape_line(value, 80), name),
             std::string{allowed_form(option.kind)});
     } else if ((name == "globally-unique" && parse_bool(value) == true) || (name == "clone-node-max" && value != "1")) {
-      error(out, clone.id, fmt::format("{}: {}={}: unique clones are not supported", clone.id, name, value),
+      error(out, clone.id, formatted("{}: {}={}: unique clones are not supported", clone.id, name, value),
             "a clone has one instance on each node; create a resource for each instance that differs");
     } else if (name.ends_with("node-max") && value == "0") {
-      error(out, clone.id, fmt::format("{}: {}=0 is not supported", clone.id, name), "promoted-max=0");
+      error(out, clone.id, formatted("{}: {}=0 is not supported", clone.id, name), "promoted-max=0");
     } else if (name == "clone-min" && value != "0" && value != "1") {
-      error(out, clone.id, fmt::format("{}: clone-min={} would keep services down when a node fails", clone.id, value),
+      error(out, clone.id, formatted("{}: clone-min={} would keep services down when a node fails", clone.id, value),
             "omit clone-min: one instance is enough for what is ordered after the clone");
     }
   }
@@ -44,10 +44,10 @@ void check_instances(const ClusterConfig& config, const Clone& clone, Findings& 
     if (primitive == nullptr) continue;
     if (primitive->agent.standard != "ocf") {
       if (options.promotable) {
-        error(out, clone.id, fmt::format("{} cannot be promotable: only OCF agents have roles", id),
-              fmt::format("duet resource clone {}", clone.child));
+        error(out, clone.id, formatted("{} cannot be promotable: only OCF agents have roles", id),
+              formatted("duet resource clone {}", clone.child));
       } else if (options.notify && id == clone.child) {
-        warning(out, clone.id, fmt::format("{}: notify=true has no effect: only OCF agents are notified", clone.id));
+        warning(out, clone.id, formatted("{}: notify=true has no effect: only OCF agents are notified", clone.id));
       }
       continue;
     }
@@ -55,8 +55,8 @@ void check_instances(const ClusterConfig& config, const Clone& clone, Findings& 
       return operation.is_recurring_monitor() && operation.enabled && role_of(operation) == ResourceRole::promoted;
     };
     if (options.promotable && std::ranges::none_of(primitive->operations, watches_promoted)) {
-      warning(out, id, fmt::format("{}: the promoted instance is not monitored", id),
-              fmt::format("duet resource op add {} monitor interval=11s role=Promoted", id));
+      warning(out, id, formatted("{}: the promoted instance is not monitored", id),
+              formatted("duet resource op add {} monitor interval=11s role=Promoted", id));
     }
   }
 }
@@ -66,16 +66,16 @@ void check_children(const ClusterConfig& config, Findings& out) {
   for (const Clone& clone : config.clones) {
     if (config.primitive(clone.child) == nullptr && config.group(clone.child) == nullptr) {
       error(out, clone.id,
-            fmt::format("clone {}: '{}' is neither a resource nor a group", clone.id, escape_line(clone.child, 80)));
+            formatted("clone {}: '{}' is neither a resource nor a group", clone.id, escape_line(clone.child, 80)));
     } else if (const Group* group = config.group_of(clone.child)) {
       const bool has_address = std::ranges::any_of(group->members, [&](const ObjectId& id) {
         return config.primitive(id) != nullptr && config.primitive(id)->agent.address_parameter() != nullptr;
       });
-      error(out, clone.id, fmt::format("{} cannot be both cloned and a member of group {}", clone.child, group->id),
+      error(out, clone.id, formatted("{} cannot be both cloned and a member of group {}", clone.child, group->id),
             has_address ? "a floating address runs on one node; --on-both clones only the service: duet init --help"
-                        : fmt::format("clone the whole group: duet resource clone {}", group->id));
+                        : formatted("clone the whole group: duet resource clone {}", group->id));
     } else if (const auto [owner, is_first] = owners.emplace(clone.child, clone.id); !is_first) {
-      error(out, clone.id, fmt::format("{} is already cloned as {}", clone.child, owner->second));
+      error(out, clone.id, formatted("{} is already cloned as {}", clone.child, owner->second));
     }
     check_clone_meta(clone, out);
     check_instances(config, clone, out);
@@ -85,8 +85,8 @@ void check_children(const ClusterConfig& config, Findings& out) {
 void require_roles(const ClusterConfig& config, const ObjectId& constraint, const ObjectId& resource,
                    std::string_view word, Findings& out) {
   if (is_promotable(config, resource)) return;
-  error(out, constraint, fmt::format("constraint {} says '{}', but {} is not promotable", constraint, word, resource),
-        fmt::format("duet resource promotable {}", resource));
+  error(out, constraint, formatted("constraint {} says '{}', but {} is not promotable", constraint, word, resource),
+        formatted("duet resource promotable {}", resource));
 }
 
 void check_roles(const ClusterConfig& config, Findings& out) {
@@ -107,7 +107,7 @@ void check_roles(const ClusterConfig& config, Findings& out) {
     role(item.id, item.with, item.with_role);
     if (item.role == ResourceRole::unpromoted ||
         (item.with_role == ResourceRole::unpromoted && item.score.is_minus_infinity())) {
-      error(out, item.id, fmt::format("constraint {}: this use of the unpromoted role is not supported", item.id),
+      error(out, item.id, formatted("constraint {}: this use of the unpromoted role is not supported", item.id),
             "say where the promoted role belongs instead");
     }
   }
@@ -118,7 +118,7 @@ void check_demote_on_fail(const ClusterConfig& config, Findings& out) {
     for (const Operation& operation : primitive.operations) {
       const bool of_promoted = operation.action == "monitor" && role_of(operation) == ResourceRole::promoted;
       if (operation.on_fail != OnFail::demote || operation.action == "promote" || of_promoted) continue;
-      error(out, primitive.id, fmt::format("{}: on-fail=demote is not valid for {}", primitive.id, operation.action),
+      error(out, primitive.id, formatted("{}: on-fail=demote is not valid for {}", primitive.id, operation.action),
             "use it for promote, or for a monitor with role=Promoted");
     }
   }
@@ -133,7 +133,7 @@ void check_rules(const ClusterConfig& config, Findings& out) {
     const auto rule = parse_rule(item.expression);
     if (rule) continue;
     const Error& bad = rule.error();
-    error(out, item.id, fmt::format("constraint {}: {}: {}", item.id, bad.what, bad.why), bad.fix);
+    error(out, item.id, formatted("constraint {}: {}: {}", item.id, bad.what, bad.why), bad.fix);
   }
 }
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Cycles: of what must start before what, and of what is placed before what. A group counts with its member chain, so
 // that a constraint between members which is against their order is found too.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
 #include <set>
 
+#include "core/base/format.hpp"
 #include "core/model/validate_parts.hpp"
 #include "core/model/without_effect.hpp"
 
@@ -143,10 +143,10 @@ void check_orders(const ClusterConfig& config, Findings& out) {
   }
   const auto cycle = graph.cycle();
   if (cycle.empty()) return;
-  error(out, cycle.front(),
-        fmt::format("these order constraints form a cycle, so the resources would never start: {}",
-                    chain(cycle, " then ")),
-        "remove one of the order constraints: duet constraint order");
+  error(
+      out, cycle.front(),
+      formatted("these order constraints form a cycle, so the resources would never start: {}", chain(cycle, " then ")),
+      "remove one of the order constraints: duet constraint order");
 }
 
 void check_colocations(const ClusterConfig& config, Findings& out) {
@@ -169,19 +169,19 @@ void check_colocations(const ClusterConfig& config, Findings& out) {
                         (known->second->score.is_minus_infinity() && item.score.is_infinity()));
     if (clash) {
       error(out, item.id,
-            fmt::format("{} and {} contradict each other: {} is both colocated and anti-colocated with {}",
-                        known->second->id, item.id, item.resource, item.with));
+            formatted("{} and {} contradict each other: {} is both colocated and anti-colocated with {}",
+                      known->second->id, item.id, item.resource, item.with));
     }
     const Group* group = config.group_of(item.resource);
     if (group != nullptr && group == config.group_of(item.with) && item.score.is_minus_infinity()) {
-      error(out, item.id, fmt::format("{} keeps two members of group {} apart", item.id, group->id));
+      error(out, item.id, formatted("{} keeps two members of group {} apart", item.id, group->id));
     }
   }
   auto cycle = graph.cycle();
   if (cycle.empty()) cycle = units.cycle();
   if (cycle.empty()) return;
   error(out, cycle.front(),
-        fmt::format("these colocation constraints form a cycle: {}", chain({cycle.rbegin(), cycle.rend()}, " with ")),
+        formatted("these colocation constraints form a cycle: {}", chain({cycle.rbegin(), cycle.rend()}, " with ")),
         "remove one of the colocation constraints: duet constraint colocation");
 }
 
@@ -211,12 +211,11 @@ void check_promotions(const ClusterConfig& config, Findings& out) {
   }
   for (const NeedsRole& each : of_role) {
     if (!needs.reaches(each.resource, each.clone)) continue;
-    warning(
-        out, each.constraint,
-        fmt::format("{0} needs the promoted {1} ({2}), and {1} needs {0} to start: without a stored promotion "
-                    "score neither starts",
-                    each.resource, each.clone, each.constraint),
-        fmt::format("remove the constraint that makes {} depend on {}: duet constraint", each.clone, each.resource));
+    warning(out, each.constraint,
+            formatted("{0} needs the promoted {1} ({2}), and {1} needs {0} to start: without a stored promotion "
+                      "score neither starts",
+                      each.resource, each.clone, each.constraint),
+            formatted("remove the constraint that makes {} depend on {}: duet constraint", each.clone, each.resource));
   }
 }
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // What exists and what refers to what: nodes, ids, groups, constraints, fence levels.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
 #include <set>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/constraint_id.hpp"
 #include "core/model/similar.hpp"
@@ -24,7 +24,7 @@ bool digit(char c) {
 }
 
 std::string quoted_name(std::string_view text) {
-  return fmt::format("'{}'", escape_line(text, 80));
+  return formatted("'{}'", escape_line(text, 80));
 }
 
 bool good_id(std::string_view id) {
@@ -64,25 +64,25 @@ class ObjectCheck {
  private:
   void nodes() {
     if (config_.nodes.size() > 2) {
-      error(out_, {}, fmt::format("a cluster has exactly two nodes; {} given", config_.nodes.size()));
+      error(out_, {}, formatted("a cluster has exactly two nodes; {} given", config_.nodes.size()));
     }
     if (config_.nodes.size() < 2 && !config_.primitives.empty()) {
-      warning(out_, {}, fmt::format("a cluster has exactly two nodes; {} given", config_.nodes.size()));
+      warning(out_, {}, formatted("a cluster has exactly two nodes; {} given", config_.nodes.size()));
     }
     std::set<std::string_view> names;
     std::optional<NodeId> last;
     for (const Node& node : config_.nodes) {
       if (!good_node_name(node.name)) {
-        error(out_, node.name, fmt::format("{} is not a node name", quoted_name(node.name)),
+        error(out_, node.name, formatted("{} is not a node name", quoted_name(node.name)),
               "letters, digits, '.', '_' and '-', at most 255");
       }
       if (node.id.get() == 0)
-        error(out_, node.name, fmt::format("node {} has id 0", quoted_name(node.name)), "1 or more");
+        error(out_, node.name, formatted("node {} has id 0", quoted_name(node.name)), "1 or more");
       if (!names.insert(node.name).second) {
-        error(out_, node.name, fmt::format("two nodes have the name {}", quoted_name(node.name)));
+        error(out_, node.name, formatted("two nodes have the name {}", quoted_name(node.name)));
       }
       if (last && !(*last < node.id)) {
-        error(out_, node.name, fmt::format("node ids must ascend and differ: {}", node.id.get()));
+        error(out_, node.name, formatted("node ids must ascend and differ: {}", node.id.get()));
       }
       last = node.id;
     }
@@ -90,13 +90,13 @@ class ObjectCheck {
 
   void id(std::string_view kind, const ObjectId& id, bool constraint = false) {
     if (constraint ? !is_constraint_id(id) : !good_id(id)) {
-      error(out_, escape_line(id, 80), fmt::format("{} is not a valid {} id", quoted_name(id), kind),
+      error(out_, escape_line(id, 80), formatted("{} is not a valid {} id", quoted_name(id), kind),
             "a letter or '_', then letters, digits, '.', '_' or '-'; at most 64 characters");
     }
     const auto [known, fresh] = kinds_.emplace(id, kind);
     if (!fresh) {
       error(out_, escape_line(id, 80),
-            fmt::format("id {} is used twice: for a {} and for a {}", quoted_name(id), known->second, kind));
+            formatted("id {} is used twice: for a {} and for a {}", quoted_name(id), known->second, kind));
     }
   }
 
@@ -118,16 +118,16 @@ class ObjectCheck {
 
   /// Beyond these limits the decoder refuses a configuration: it must not be committed.
   void at_most(std::string_view what, std::size_t count, std::size_t limit) {
-    if (count > limit) error(out_, {}, fmt::format("{} {} exceed the limit of {}", count, what, limit));
+    if (count > limit) error(out_, {}, formatted("{} {} exceed the limit of {}", count, what, limit));
   }
 
   void groups() {
     std::map<std::string_view, std::string_view> owner;
     for (const Group& group : config_.groups) {
-      if (group.members.empty()) error(out_, group.id, fmt::format("group {} has no member", group.id));
+      if (group.members.empty()) error(out_, group.id, formatted("group {} has no member", group.id));
       for (const ObjectId& member : group.members) {
         if (!primitives_.contains(member)) {
-          error(out_, group.id, fmt::format("group {}: member {} is not a resource", group.id, quoted_name(member)),
+          error(out_, group.id, formatted("group {}: member {} is not a resource", group.id, quoted_name(member)),
                 hint(member));
           continue;
         }
@@ -135,9 +135,9 @@ class ObjectCheck {
         if (fresh) continue;
         error(out_, group.id,
               first->second == group.id
-                  ? fmt::format("group {} has {} twice", group.id, member)
-                  : fmt::format("{} is in group {} and in group {}: a resource is in one group at most", member,
-                                first->second, group.id));
+                  ? formatted("group {} has {} twice", group.id, member)
+                  : formatted("{} is in group {} and in group {}: a resource is in one group at most", member,
+                              first->second, group.id));
       }
     }
   }
@@ -148,7 +148,7 @@ class ObjectCheck {
 
   void resource(std::string_view constraint, const ObjectId& name) {
     if (resources_.contains(name)) return;
-    error(out_, constraint, fmt::format("constraint {} names {}: no such resource", constraint, quoted_name(name)),
+    error(out_, constraint, formatted("constraint {} names {}: no such resource", constraint, quoted_name(name)),
           hint(name));
   }
 
@@ -156,7 +156,7 @@ class ObjectCheck {
     for (const LocationConstraint& item : config_.locations) {
       if (!devices_.contains(item.resource)) resource(item.id, item.resource);
       if (config_.node(item.node) == nullptr) {
-        error(out_, item.id, fmt::format("constraint {} names node {}: no such node", item.id, item.node.get()));
+        error(out_, item.id, formatted("constraint {} names node {}: no such node", item.id, item.node.get()));
       }
     }
     for (const LocationRule& item : config_.rules) {
@@ -166,31 +166,31 @@ class ObjectCheck {
       resource(item.id, item.resource);
       resource(item.id, item.with);
       if (item.resource == item.with) {
-        error(out_, item.id, fmt::format("{} cannot be colocated with itself", item.with));
+        error(out_, item.id, formatted("{} cannot be colocated with itself", item.with));
       }
     }
     for (const OrderConstraint& item : config_.orders) {
       resource(item.id, item.first);
       resource(item.id, item.then);
-      if (item.first == item.then) error(out_, item.id, fmt::format("{} cannot be ordered before itself", item.first));
+      if (item.first == item.then) error(out_, item.id, formatted("{} cannot be ordered before itself", item.first));
     }
   }
 
   void levels() {
     std::set<std::pair<NodeId, std::uint32_t>> seen;
     for (const FenceLevel& level : config_.levels) {
-      const std::string name = fmt::format("level {} of {}", level.level, config_.node_name(level.target));
-      if (config_.node(level.target) == nullptr) error(out_, {}, fmt::format("{}: no such node", name));
-      if (level.level < 1 || level.level > 9) error(out_, {}, fmt::format("{}: levels are 1 to 9", name));
-      if (level.devices.empty()) error(out_, {}, fmt::format("{} has no device", name));
-      if (!seen.emplace(level.target, level.level).second) error(out_, {}, fmt::format("{} is defined twice", name));
+      const std::string name = formatted("level {} of {}", level.level, config_.node_name(level.target));
+      if (config_.node(level.target) == nullptr) error(out_, {}, formatted("{}: no such node", name));
+      if (level.level < 1 || level.level > 9) error(out_, {}, formatted("{}: levels are 1 to 9", name));
+      if (level.devices.empty()) error(out_, {}, formatted("{} has no device", name));
+      if (!seen.emplace(level.target, level.level).second) error(out_, {}, formatted("{} is defined twice", name));
       std::set<std::string_view> once;
       for (const ObjectId& device : level.devices) {
         if (!devices_.contains(device)) {
-          error(out_, {}, fmt::format("{}: no such fence device: {}", name, quoted_name(device)),
+          error(out_, {}, formatted("{}: no such fence device: {}", name, quoted_name(device)),
                 did_you_mean(device, {devices_.begin(), devices_.end()}));
         } else if (!once.insert(device).second) {
-          error(out_, {}, fmt::format("{} has device {} twice", name, device));
+          error(out_, {}, formatted("{} has device {} twice", name, device));
         }
       }
     }

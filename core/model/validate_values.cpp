@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Values: properties, meta attributes, defaults, parameters, operations, fence devices. A bad value of an option that
 // decides about safety is an error, of another one a warning: then the default applies.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <array>
@@ -10,6 +9,7 @@
 #include "core/base/attribute_name.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/node_health.hpp"
@@ -41,25 +41,25 @@ const AttributeInfo* find_option(std::span<const AttributeInfo> options, std::st
 }
 
 std::string shown(std::string_view value) {
-  return fmt::format("'{}'", escape_line(value, 80));
+  return formatted("'{}'", escape_line(value, 80));
 }
 
 void check_texts(std::string_view subject, std::string_view what, const Attributes& attributes, Findings& out) {
   if (attributes.size() > limits::parameters_per_resource) {
     error(out, subject,
-          fmt::format("{}: {} {}s exceed the limit of {}", subject, attributes.size(), what,
-                      limits::parameters_per_resource));
+          formatted("{}: {} {}s exceed the limit of {}", subject, attributes.size(), what,
+                    limits::parameters_per_resource));
   }
   for (const auto& [name, value] : attributes) {
     if (!is_attribute_name(name)) {
-      error(out, subject, fmt::format("{}: {} is not a valid {} name", subject, shown(name), what));
+      error(out, subject, formatted("{}: {} is not a valid {} name", subject, shown(name), what));
     }
     if (value.size() > limits::parameter_value_length) {
       error(out, subject,
-            fmt::format("{}: {} {} has {} bytes, the limit is {}", subject, what, shown(name), value.size(),
-                        limits::parameter_value_length));
+            formatted("{}: {} {} has {} bytes, the limit is {}", subject, what, shown(name), value.size(),
+                      limits::parameter_value_length));
     } else if (!is_utf8(value) || value.find('\0') != std::string::npos) {
-      error(out, subject, fmt::format("{}: {} {} is not UTF-8 text", subject, what, shown(name)));
+      error(out, subject, formatted("{}: {} {} is not UTF-8 text", subject, what, shown(name)));
     }
   }
 }
@@ -71,12 +71,12 @@ void check_property(std::string_view name, const std::string& value, Findings& o
   });
   if (const TuningProperty* tuning = tuning_property(name)) {
     if (tuning->accepts(value)) return;
-    return error(out, name, fmt::format("{}={}: duet does not support {}", name, shown(value), tuning->lacks));
+    return error(out, name, formatted("{}={}: duet does not support {}", name, shown(value), tuning->lacks));
   }
   if (info == known.end()) {
     std::vector<std::string_view> words;
     for (const PropertyInfo& property : known) words.push_back(property.name);
-    error(out, name, fmt::format("no property {}", shown(name)), did_you_mean(name, words));
+    error(out, name, formatted("no property {}", shown(name)), did_you_mean(name, words));
     return;
   }
   std::string allowed;
@@ -99,8 +99,8 @@ void check_property(std::string_view name, const std::string& value, Findings& o
                       info->name == "symmetric-cluster" || info->name == "stop-all-resources" ||
                       info->name == "require-encryption" || info->name == "node-health-strategy";
   out.push_back({Code::value_invalid, safety ? Severity::error : Severity::warning, std::string{info->name}, "",
-                 fmt::format("{} is not a value of {}{}", shown(value), info->name,
-                             safety ? "" : fmt::format("; the default {} applies", info->default_value)),
+                 formatted("{} is not a value of {}{}", shown(value), info->name,
+                           safety ? "" : formatted("; the default {} applies", info->default_value)),
                  allowed, std::string{info->name}});
 }
 
@@ -112,14 +112,14 @@ void check_meta(std::string_view subject, const Attributes& meta, Findings& out)
       if (find_option(known_clone_attributes(), name) != nullptr) continue;  // check_clones()
       const std::string fix = did_you_mean(name, names(known_meta_attributes()));
       // An administrator's own attribute is his business; only what looks like a slip is told.
-      if (!fix.empty()) warning(out, subject, fmt::format("{}: no meta attribute {}", subject, shown(name)), fix);
+      if (!fix.empty()) warning(out, subject, formatted("{}: no meta attribute {}", subject, shown(name)), fix);
       continue;
     }
     const std::string allowed = wrong(option->kind, value);
     if (allowed.empty()) continue;
     out.push_back({Code::value_invalid, Severity::warning, std::string{subject}, "",
-                   fmt::format("{}: {} is not a value of {}; the default applies", subject, shown(value), name),
-                   allowed, name});
+                   formatted("{}: {} is not a value of {}; the default applies", subject, shown(value), name), allowed,
+                   name});
   }
 }
 
@@ -134,24 +134,24 @@ void check_requires(const ClusterConfig& config, Findings& out) {
     const bool is_default = &meta == &config.resource_defaults;
     if (found == meta.end() || (is_marked_stateless(meta) && !is_default)) return;
     const auto wanted = enum_from_text<Requires>(found->second);
-    std::string fix = fmt::format("omit requires to use the default, {}", to_string(usual));
+    std::string fix = formatted("omit requires to use the default, {}", to_string(usual));
     if (ascii_lower(found->second) == "unfencing") {
       error(out, subject,
-            fmt::format("{}: requires=unfencing is not supported: unfencing always comes before any start", subject),
+            formatted("{}: requires=unfencing is not supported: unfencing always comes before any start", subject),
             fix);
     } else if (wanted && *wanted < usual) {
       if (usual == Requires::fencing) {
-        fix += fmt::format("; only a typed value counts, for a stateless service: duet resource meta {} requires={}",
-                           is_default ? "ID" : subject, to_string(*wanted));
+        fix += formatted("; only a typed value counts, for a stateless service: duet resource meta {} requires={}",
+                         is_default ? "ID" : subject, to_string(*wanted));
       }
       error(out, subject,
-            fmt::format("{}: requires={} would start it {}", subject, to_string(*wanted),
-                        usual == Requires::fencing ? "while a lost node may still run it" : "without quorum"),
+            formatted("{}: requires={} would start it {}", subject, to_string(*wanted),
+                      usual == Requires::fencing ? "while a lost node may still run it" : "without quorum"),
             fix);
     } else if (wanted && *wanted > usual) {
       warning(out, subject,
-              fmt::format("{}: requires={} has no effect with {}", subject, to_string(*wanted),
-                          *wanted == Requires::fencing ? "stonith-enabled=false" : "no-quorum-policy=ignore"));
+              formatted("{}: requires={} has no effect with {}", subject, to_string(*wanted),
+                        *wanted == Requires::fencing ? "stonith-enabled=false" : "no-quorum-policy=ignore"));
     }
   };
   check("resource defaults", config.resource_defaults);
@@ -167,13 +167,13 @@ void check_operation_defaults(const Attributes& defaults, Findings& out) {
     if (option == nullptr || !may_be_operation_default(name)) {
       std::vector<std::string_view> possible = names(known_operation_options());
       std::erase_if(possible, [](std::string_view each) { return !may_be_operation_default(each); });
-      warning(out, "op defaults", fmt::format("no operation option {}", shown(name)), did_you_mean(name, possible));
+      warning(out, "op defaults", formatted("no operation option {}", shown(name)), did_you_mean(name, possible));
       continue;
     }
     const std::string allowed = wrong(option->kind, value);
     if (allowed.empty()) continue;
     out.push_back({Code::value_invalid, option->kind == ValueKind::on_fail ? Severity::error : Severity::warning,
-                   "op defaults", "", fmt::format("{} is not a value of {}", shown(value), name), allowed, name});
+                   "op defaults", "", formatted("{} is not a value of {}", shown(value), name), allowed, name});
   }
 }
 
@@ -183,42 +183,42 @@ void check_operations(std::string_view subject, const std::vector<Operation>& op
                                                    "migrate_from", "migrate_to",   "notify",  "validate-all"};
   if (operations.size() > limits::operations_per_resource) {
     error(out, subject,
-          fmt::format("{}: {} operations exceed the limit of {}", subject, operations.size(),
-                      limits::operations_per_resource));
+          formatted("{}: {} operations exceed the limit of {}", subject, operations.size(),
+                    limits::operations_per_resource));
   }
   std::set<std::pair<std::string_view, Duration>> seen;
   for (const Operation& operation : operations) {
     const std::string interval = format_duration(operation.interval);
     if (std::find(known.begin(), known.end(), operation.action) == known.end() && operation.action != "meta-data") {
-      error(out, subject, fmt::format("{}: {} is not an operation", subject, shown(operation.action)),
+      error(out, subject, formatted("{}: {} is not an operation", subject, shown(operation.action)),
             did_you_mean(operation.action, {known.begin(), known.end()}));
     }
     if (!seen.emplace(operation.action, operation.interval).second) {
       error(out, subject,
-            fmt::format("{}: multiple specification of the same operation with the same interval: {} with intervals "
-                        "{}, {}",
-                        subject, escape_line(operation.action, 80), interval, interval));
+            formatted("{}: multiple specification of the same operation with the same interval: {} with intervals "
+                      "{}, {}",
+                      subject, escape_line(operation.action, 80), interval, interval));
     }
     const bool negative = operation.interval < Duration{0} || operation.start_delay < Duration{0} ||
                           (operation.timeout && *operation.timeout < Duration{0});
-    if (negative) error(out, subject, fmt::format("{}: {} has a negative duration", subject, operation.action));
+    if (negative) error(out, subject, formatted("{}: {} has a negative duration", subject, operation.action));
     if (operation.timeout && *operation.timeout == Duration{0}) {
-      warning(out, subject, fmt::format("{}: {} has timeout 0; the default applies", subject, operation.action));
+      warning(out, subject, formatted("{}: {} has timeout 0; the default applies", subject, operation.action));
     }
     if (operation.action != "monitor" && operation.interval > Duration{0}) {
-      warning(out, subject, fmt::format("{}: only monitor can recur, not {}", subject, operation.action));
+      warning(out, subject, formatted("{}: only monitor can recur, not {}", subject, operation.action));
     }
     if (operation.start_delay > Duration{0} && (operation.action != "monitor" || operation.interval == Duration{0})) {
       warning(out, subject,
-              fmt::format("{}: start-delay of {} has no effect: only a recurring monitor has one", subject,
-                          escape_line(operation.action, 80)));
+              formatted("{}: start-delay of {} has no effect: only a recurring monitor has one", subject,
+                        escape_line(operation.action, 80)));
     }
     const bool no_sense = operation.action == "stop" && operation.on_fail && *operation.on_fail != OnFail::fence &&
                           *operation.on_fail != OnFail::block && *operation.on_fail != OnFail::ignore;
     if (no_sense) {
       warning(out, subject,
-              fmt::format("{}: on-fail={} is not valid for stop; the default applies", subject,
-                          to_string(*operation.on_fail)),
+              formatted("{}: on-fail={} is not valid for stop; the default applies", subject,
+                        to_string(*operation.on_fail)),
               "fence, block or ignore");
     }
     check_texts(subject, "operation option", operation.extra, out);
@@ -232,12 +232,12 @@ void check_device(const ClusterConfig& config, const FenceDevice& device, Findin
                               c == '-' || c == '.';
                      });
   if (!plain)
-    error(out, device.id, fmt::format("{}: {} is not a fence agent", device.id, shown(device.agent)), "fence_*");
+    error(out, device.id, formatted("{}: {} is not a fence agent", device.id, shown(device.agent)), "fence_*");
   check_texts(device.id, "parameter", device.parameters, out);
   for (const auto& [name, value] : device.parameters) {
     // Parameters go to the agent as lines: a newline in one would become another parameter.
     if (value.find_first_of("\n\r") == std::string::npos) continue;
-    error(out, device.id, fmt::format("{}: parameter {} has a line break", device.id, shown(name)));
+    error(out, device.id, formatted("{}: parameter {} has a line break", device.id, shown(name)));
   }
   const auto map = device.parameters.find("pcmk_host_map");
   if (map != device.parameters.end()) {
@@ -247,7 +247,7 @@ void check_device(const ClusterConfig& config, const FenceDevice& device, Findin
     } else {
       for (const HostMapEntry& entry : *entries) {
         if (config.node(entry.node) != nullptr) continue;
-        warning(out, device.id, fmt::format("{}: pcmk_host_map names {}: no such node", device.id, shown(entry.node)));
+        warning(out, device.id, formatted("{}: pcmk_host_map names {}: no such node", device.id, shown(entry.node)));
       }
     }
   }
@@ -257,7 +257,7 @@ void check_device(const ClusterConfig& config, const FenceDevice& device, Findin
                                    [](const Operation& operation) { return operation.start_delay > Duration{0}; });
   if (delayed) {
     warning(out, device.id,
-            fmt::format("{}: start-delay has no effect: a fence device is checked immediately", device.id));
+            formatted("{}: start-delay has no effect: a fence device is checked immediately", device.id));
   }
 }
 
@@ -265,11 +265,11 @@ void check_agent(const Primitive& primitive, Findings& out) {
   const auto parsed = AgentRef::parse(primitive.agent.text());
   if (!parsed || *parsed != primitive.agent) {
     error(out, primitive.id,
-          fmt::format("{}: {} is not the name of an agent", primitive.id, shown(primitive.agent.text())),
+          formatted("{}: {} is not the name of an agent", primitive.id, shown(primitive.agent.text())),
           "ocf:PROVIDER:TYPE, systemd:UNIT, service:NAME or lsb:NAME");
   } else if (primitive.agent.standard == "stonith") {
-    error(out, primitive.id, fmt::format("{}: a fence device is not a resource", primitive.id),
-          fmt::format("duet stonith create {} {}", primitive.id, primitive.agent.type));
+    error(out, primitive.id, formatted("{}: a fence device is not a resource", primitive.id),
+          formatted("duet stonith create {} {}", primitive.id, primitive.agent.type));
   }
 }
 
@@ -286,7 +286,7 @@ void check_values(const ClusterConfig& config, Findings& out) {
     for (const auto* name : {"standby", "maintenance"}) {
       const auto it = node.attributes.find(name);
       if (it == node.attributes.end() || parse_bool(it->second)) continue;
-      error(out, node.name, fmt::format("{} is not a value of {}", shown(it->second), name), "on or off");
+      error(out, node.name, formatted("{} is not a value of {}", shown(it->second), name), "on or off");
     }
   }
   for (const Primitive& primitive : config.primitives) {

@@ -2,12 +2,10 @@
 // Inputs, messages and records as text.
 #include "core/node/driver_trace.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
 #include "core/base/concat.hpp"
+#include "core/base/format.hpp"
 #include "core/base/join.hpp"
 #include "core/message/run_event.hpp"
 #include "core/model/clone.hpp"
@@ -26,7 +24,7 @@ namespace {
 
 std::string list(const std::vector<NodeId>& nodes) {
   std::string text;
-  for (const NodeId node : nodes) text += fmt::format("{}{}", text.empty() ? "" : ",", node.get());
+  for (const NodeId node : nodes) text += formatted("{}{}", text.empty() ? "" : ",", node.get());
   return text;
 }
 
@@ -46,7 +44,7 @@ TraceText body_text(const Order& order) {
   return {{"body", "order"},
           {"resource", order.resource},
           {"action", std::string{to_string(order.action)}},
-          {"target", fmt::format("{}", order.node.get())},
+          {"target", formatted("{}", order.node.get())},
           {"op", op_text(order.id)},
           {"why", order.why}};
 }
@@ -57,18 +55,18 @@ TraceText body_text(const OpResult& result) {
           {"action", std::string{to_string(result.action)}},
           {"op", op_text(result.id)},
           {"highest", op_text(result.highest)},
-          {"interval_ms", fmt::format("{}", result.interval / 1ms)},
+          {"interval_ms", formatted("{}", result.interval / 1ms)},
           {"status", std::string{to_string(result.outcome.status)}},
-          {"rc", fmt::format("{}", result.outcome.exit_code)}};
+          {"rc", formatted("{}", result.outcome.exit_code)}};
 }
 
 TraceText body_text(const SnapshotChunk& chunk) {
   if (chunk.offset != 0) return {};
-  return {{"body", "snapshot"}, {"donor", fmt::format("{}", chunk.donor.get())}};
+  return {{"body", "snapshot"}, {"donor", formatted("{}", chunk.donor.get())}};
 }
 
 TraceText body_text(const JoinReport& report) {
-  return {{"body", "join_report"}, {"operations", fmt::format("{}", report.operations.size())}};
+  return {{"body", "join_report"}, {"operations", formatted("{}", report.operations.size())}};
 }
 
 template <class Body>
@@ -91,7 +89,7 @@ std::string banned_text(const ClusterConfig& config) {
         named = true;
         banned = banned || one.score.is_minus_infinity();
       }
-      if (banned || (opt_in && !named)) text += fmt::format("{}@{};", primitive.id, node.id.get());
+      if (banned || (opt_in && !named)) text += formatted("{}@{};", primitive.id, node.id.get());
     }
   }
   return text;
@@ -103,7 +101,7 @@ std::string devices_text(const ClusterConfig& config) {
   for (const FenceDevice& device : config.devices) {
     text += device.id + ":";
     for (const Node& node : config.nodes) {
-      if (device_covers(device, node)) text += fmt::format("{},", node.id.get());
+      if (device_covers(device, node)) text += formatted("{},", node.id.get());
     }
     text += ";";
   }
@@ -129,7 +127,7 @@ TraceText clones_text(const ClusterConfig& config) {
     if (!binds || (!of_role && !of_clone)) continue;
     for (const ObjectId& first : primitives_of(config, order.first)) {
       for (const ObjectId& then : primitives_of(config, order.then)) {
-        text[of_role ? "after_promotion" : "after_clone"] += fmt::format("{}>{};", first, then);
+        text[of_role ? "after_promotion" : "after_clone"] += formatted("{}>{};", first, then);
       }
     }
   }
@@ -152,11 +150,11 @@ TraceText rules_text(const ClusterConfig& config) {
                        order.first_action == OrderAction::start && order.then_action == OrderAction::start;
     if (!plain || config.clone_around(order.first) != nullptr || repeats_group(config, order)) continue;
     for (const ObjectId& first : primitives_of(config, order.first)) {
-      for (const ObjectId& then : primitives_of(config, order.then)) orders += fmt::format("{}>{};", first, then);
+      for (const ObjectId& then : primitives_of(config, order.then)) orders += formatted("{}>{};", first, then);
     }
   }
   std::string nodes;
-  for (const Node& node : config.nodes) nodes += fmt::format("{},", node.id.get());
+  for (const Node& node : config.nodes) nodes += formatted("{},", node.id.get());
   const ClusterOptions options = cluster_options(config);
   TraceText text{{"groups", groups},
                  {"orders", orders},
@@ -168,17 +166,17 @@ TraceText rules_text(const ClusterConfig& config) {
   if (!runs.empty()) text["address_runs"] = runs;
   text.merge(clones_text(config));
   for (const StatelessService& service : stateless_services(config))
-    text["stateless"] += fmt::format("{}>{};", fmt::join(service.members, ","), fmt::join(service.addresses, ","));
+    text["stateless"] += formatted("{}>{};", join(service.members, ","), join(service.addresses, ","));
   return text;
 }
 
 TraceEvent view_event(const ViewChanged& view) {
   TraceEvent event;
   event.kind = TraceKind::view;
-  event.text = {{"members", list(view.members)}, {"ring", fmt::format("{}", view.ring)}};
+  event.text = {{"members", list(view.members)}, {"ring", formatted("{}", view.ring)}};
   if (!view.joined.empty()) event.text["joined"] = list(view.joined);
   for (const ViewChanged::Left& left : view.left) {
-    event.text["left"] = fmt::format("{}", left.node.get());
+    event.text["left"] = formatted("{}", left.node.get());
     event.text["reason"] = std::string{reason_text(left.reason)};
   }
   return event;
@@ -206,7 +204,7 @@ std::optional<TraceEvent> input_event(const Event& event) {
 }
 
 TraceEvent request_event(std::uint64_t client, const AdminRequest& request) {
-  TraceEvent event{TraceKind::admin_req, 0, {}, 0, {{"client", fmt::format("{}", client)}, {"what", "action"}}};
+  TraceEvent event{TraceKind::admin_req, 0, {}, 0, {{"client", formatted("{}", client)}, {"what", "action"}}};
   event.text["command"] = request.command;
   const auto* const action = std::get_if<ClusterAction>(&request.body);
   if (action == nullptr) {
@@ -215,7 +213,7 @@ TraceEvent request_event(std::uint64_t client, const AdminRequest& request) {
   }
   const auto about = [&](const char* what, NodeId target) {
     event.text["what"] = what;
-    event.text["target"] = fmt::format("{}", target.get());
+    event.text["target"] = formatted("{}", target.get());
   };
   if (const auto* const fence = std::get_if<FenceNode>(action)) about("fence", fence->target);
   if (const auto* const confirm = std::get_if<ConfirmFenced>(action)) about("confirm", confirm->target);
@@ -225,7 +223,7 @@ TraceEvent request_event(std::uint64_t client, const AdminRequest& request) {
 }
 
 TraceEvent answer_event(std::uint64_t client, std::string what, const AdminReply& reply) {
-  TraceEvent event{TraceKind::admin_resp, 0, {}, 0, {{"client", fmt::format("{}", client)}, {"what", std::move(what)}}};
+  TraceEvent event{TraceKind::admin_resp, 0, {}, 0, {{"client", formatted("{}", client)}, {"what", std::move(what)}}};
   event.text["result"] = "ok";
   if (reply.error) {
     event.text["error"] = reply.error->what;
@@ -234,8 +232,8 @@ TraceEvent answer_event(std::uint64_t client, std::string what, const AdminReply
     if (reply.error->code == Errc::unknown_result) event.text["result"] = "unknown";
   }
   if (event.get("result") == "ok" && reply.position != ConfigPosition{}) {
-    event.text["epoch"] = fmt::format("{}", reply.position.epoch);
-    event.text["index"] = fmt::format("{}", reply.position.index);
+    event.text["epoch"] = formatted("{}", reply.position.epoch);
+    event.text["index"] = formatted("{}", reply.position.index);
   }
   if (reply.emergency) event.text["local"] = "yes";
   return event;
@@ -256,7 +254,7 @@ std::optional<TraceEvent> digest_event(const Event& event, const NodeCore& core)
                     0,
                     {{"place", place},
                      {"epoch", std::to_string(state.stream_epoch)},
-                     {"digest", fmt::format("{:016x}", core.state_digest())}}};
+                     {"digest", formatted("{:016x}", core.state_digest())}}};
 }
 
 TraceEvent StoreTrace::loaded(const StoreImage& image) {
@@ -264,8 +262,8 @@ TraceEvent StoreTrace::loaded(const StoreImage& image) {
   event.kind = TraceKind::store_load;
   for (const ConfigEntry& entry : image.entries) hashes_[entry.position] = entry.hash;
   const std::string hash = hashes_[image.committed];
-  event.text = {{"epoch", fmt::format("{}", image.committed.epoch)},
-                {"index", fmt::format("{}", image.committed.index)},
+  event.text = {{"epoch", formatted("{}", image.committed.epoch)},
+                {"index", formatted("{}", image.committed.index)},
                 {"hash", hash}};
   if (!image.damaged.empty()) event.text["damaged"] = image.damaged;
   return event;
@@ -275,8 +273,8 @@ std::optional<TraceEvent> StoreTrace::durable(const StoreRecord& record) {
   TraceEvent event;
   event.kind = TraceKind::commit_durable;
   const auto at = [&](const ConfigPosition& position) {
-    event.text["epoch"] = fmt::format("{}", position.epoch);
-    event.text["index"] = fmt::format("{}", position.index);
+    event.text["epoch"] = formatted("{}", position.epoch);
+    event.text["index"] = formatted("{}", position.index);
   };
   if (const auto* entry = std::get_if<StoreEntry>(&record)) {
     at(entry->entry.position);
@@ -297,7 +295,7 @@ std::optional<TraceEvent> StoreTrace::durable(const StoreRecord& record) {
   if (const auto* solo = std::get_if<StoreSolo>(&record)) {
     at(solo->base);
     event.text["step"] = "solo";
-    event.text["solo_epoch"] = fmt::format("{}", solo->epoch);
+    event.text["solo_epoch"] = formatted("{}", solo->epoch);
     return event;
   }
   if (const auto* abandon = std::get_if<StoreAbandon>(&record)) {
@@ -310,9 +308,8 @@ std::optional<TraceEvent> StoreTrace::durable(const StoreRecord& record) {
     return event;
   }
   if (const auto* join = std::get_if<StoreJoin>(&record)) {
-    event.text = {{"step", "join"},
-                  {"target", fmt::format("{}", join->node.get())},
-                  {"target_boot", join->incarnation.boot.get()}};
+    event.text = {
+        {"step", "join"}, {"target", formatted("{}", join->node.get())}, {"target_boot", join->incarnation.boot.get()}};
     return event;
   }
   if (const auto* mark = std::get_if<StoreStopFailed>(&record)) {
@@ -325,7 +322,7 @@ std::optional<TraceEvent> StoreTrace::durable(const StoreRecord& record) {
   if (const auto* mark = std::get_if<StoreCausedFencing>(&record)) {
     event.text = {{"step", mark->set ? "caused_fencing" : "clear_caused_fencing"},
                   {"resource", mark->resource},
-                  {"target", fmt::format("{}", mark->node.get())}};
+                  {"target", formatted("{}", mark->node.get())}};
     return event;
   }
   if (const auto* fork = std::get_if<StoreFork>(&record)) {
@@ -344,7 +341,7 @@ TraceEvent config_event(const ConfigEntry& entry) {
   const auto each_pair = [&](const ColocationConstraint& one) {
     std::string text;
     for (const ObjectId& resource : primitives_of(config, one.resource)) {
-      for (const ObjectId& with : primitives_of(config, one.with)) text += fmt::format("{}>{};", resource, with);
+      for (const ObjectId& with : primitives_of(config, one.with)) text += formatted("{}>{};", resource, with);
     }
     return text;
   };
@@ -359,7 +356,7 @@ TraceEvent config_event(const ConfigEntry& entry) {
   for (const Group& group : config.groups) {
     if (is_ordered(group)) continue;
     const std::vector<ObjectId> members = chained_members(config, group);
-    for (std::size_t i = 1; i < members.size(); ++i) together += fmt::format("{}>{};", members[i], members[i - 1]);
+    for (std::size_t i = 1; i < members.size(); ++i) together += formatted("{}>{};", members[i], members[i - 1]);
   }
   std::string unmanaged;
   std::string fences;
@@ -372,13 +369,13 @@ TraceEvent config_event(const ConfigEntry& entry) {
     for (const Operation& operation : primitive.operations) {
       const bool stays = operation.on_fail == OnFail::ignore || operation.on_fail == OnFail::block;
       if (stays) tolerant += primitive.id + ",";
-      if (operation.on_fail == OnFail::block) blocks += fmt::format("{}/{},", primitive.id, operation.action);
-      if (operation.on_fail == OnFail::fence) fences += fmt::format("{}/{},", primitive.id, operation.action);
+      if (operation.on_fail == OnFail::block) blocks += formatted("{}/{},", primitive.id, operation.action);
+      if (operation.on_fail == OnFail::fence) fences += formatted("{}/{},", primitive.id, operation.action);
     }
   }
   std::string maintenance;
   for (const Node& node : config.nodes) {
-    if (node_options(node).maintenance) maintenance += fmt::format("{},", node.id.get());
+    if (node_options(node).maintenance) maintenance += formatted("{},", node.id.get());
   }
   const ClusterOptions options = cluster_options(config);
   TraceEvent event;
@@ -392,7 +389,7 @@ TraceEvent config_event(const ConfigEntry& entry) {
                 {"fences", fences},
                 {"maintenance", maintenance},
                 {"maintenance_mode", options.maintenance_mode ? "yes" : "no"},
-                {"startup_wait_ms", fmt::format("{}", options.startup_fence_wait / 1ms)}};
+                {"startup_wait_ms", formatted("{}", options.startup_fence_wait / 1ms)}};
   event.text.merge(rules_text(config));
   return event;
 }
@@ -403,10 +400,10 @@ std::optional<TraceEvent> message_event(TraceKind kind, const StreamMessage& mes
   event.kind = kind;
   event.text = std::visit([](const auto& body) { return body_text(body); }, message.body);
   if (event.text.empty()) return std::nullopt;
-  event.text["sender"] = fmt::format("{}", message.sender.get());
+  event.text["sender"] = formatted("{}", message.sender.get());
   event.text["sender_boot"] = message.incarnation.boot.get();
-  event.text["ring"] = fmt::format("{}", message.ring);
-  event.text["epoch"] = fmt::format("{}", message.epoch);
+  event.text["ring"] = formatted("{}", message.ring);
+  event.text["epoch"] = formatted("{}", message.epoch);
   return event;
 }
 

@@ -2,12 +2,11 @@
 // See requests.hpp.
 #include "core/node/requests.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
 #include "core/admin/agent_input.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/config_codec.hpp"
 #include "core/model/fence_cover.hpp"
@@ -25,7 +24,7 @@ Error no_corosync() {
 }
 
 Error does_not_exist(const ObjectId& id) {
-  return {Errc::not_found, fmt::format("'{}' does not exist", id), {}, {}};
+  return {Errc::not_found, formatted("'{}' does not exist", id), {}, {}};
 }
 
 }  // namespace
@@ -80,7 +79,7 @@ std::optional<Error> RequestHandler::transport_refusal(const AdminRequest& reque
   const std::size_t size = edited ? encode(*edited).size() : 0;
   if (size <= limits::config_size || size <= encode(config_.effective()).size()) return std::nullopt;
   return Error{Errc::limit, "the configuration would be too large",
-               fmt::format("at most {} MiB", limits::config_size >> 20U), "keep long values in files on the nodes"};
+               formatted("at most {} MiB", limits::config_size >> 20U), "keep long values in files on the nodes"};
 }
 
 void RequestHandler::ask_action(ClientId client, const AdminRequest& request, const ClusterAction& action) {
@@ -108,7 +107,7 @@ std::optional<Error> RequestHandler::action_refusal(const ClusterAction& action)
     if (target == nullptr) return Error{Errc::not_found, "there is no such node", {}, {}};
     if (!node_covered(config, *target, state_)) {
       return Error{Errc::refused,
-                   fmt::format("no fence device covers {}", target->name),
+                   formatted("no fence device covers {}", target->name),
                    {},
                    config.devices.empty() ? "duet stonith create ID AGENT pcmk_host_map=\"NODE:PLUG;NODE:PLUG\""
                                           : cover_fix(config, target->id)};
@@ -166,7 +165,7 @@ std::optional<Error> RequestHandler::claim_leave(NodeId node) {
   if (leave_claim_ && leave_claim_->node != node && now() < leave_claim_->until) {
     const NodeState& first = state_.node(leave_claim_->node);
     if (first.membership == Membership::joined && !first.leaving && first.incarnation == leave_claim_->incarnation)
-      return Error{Errc::busy, fmt::format("another command is about to stop {}", name_of(leave_claim_->node))};
+      return Error{Errc::busy, formatted("another command is about to stop {}", name_of(leave_claim_->node))};
   }
   leave_claim_ = LeaveClaim{node, state_.node(node).incarnation, now() + ClaimLeave::lease};
   return std::nullopt;

@@ -2,7 +2,7 @@
 // See stream.hpp.
 #include "core/node/stream.hpp"
 
-#include <fmt/core.h>
+#include "core/base/format.hpp"
 
 namespace duet::node {
 
@@ -68,10 +68,10 @@ void StreamReceiver::note_from_peer(StateWriter& writer, const StreamMessage& me
 
 std::string StreamReceiver::reason_to_rejoin(const StreamMessage& message) {
   if (filter_.lifts_block(message)) {
-    return fmt::format("{} no longer blocks this node: joining again", name_of(message.sender));
+    return formatted("{} no longer blocks this node: joining again", name_of(message.sender));
   }
   if (solo_.disproves_evidence(message)) {
-    return fmt::format("{} is alive although it was declared down: joining again", name_of(message.sender));
+    return formatted("{} is alive although it was declared down: joining again", name_of(message.sender));
   }
   // The sender is readable and ahead, so what this node awaits was unreadable (R16). Each message of a join is sent
   // once for a view, and a new duetd makes a new view.

@@ -2,11 +2,10 @@
 // Builds the vertices of the action graph, and converts the graph to a list of operations. edges.cpp adds the edges.
 #include "core/policy/action_graph.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
+#include "core/base/format.hpp"
 #include "core/policy/edges.hpp"
 #include "core/policy/migrations.hpp"
 
@@ -25,7 +24,7 @@ void add_probes(const Assessment& facts, std::size_t i, ActionGraph& graph) {
     // A joining node is probed in any case, so that its join can finish. If the fencing fails, only a configuration
     // change can remove its cause.
     if (!copy.needs_probe || copy.state->pending || (awaits_fencing && node.joined)) continue;
-    graph.push_back({{i, Action::probe}, n, {Reason::probe, fmt::format("its state on {} is unknown", node.name)}});
+    graph.push_back({{i, Action::probe}, n, {Reason::probe, formatted("its state on {} is unknown", node.name)}});
   }
 }
 

@@ -3,10 +3,9 @@
 // across nodes where a member is unmanaged, blocked or on a node that has not joined.
 #include "core/policy/colocation_filter.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/policy/starting.hpp"
 #include "core/policy/verdict.hpp"
 
@@ -133,7 +132,7 @@ class ColocationFilter {
 
   /// If the leader does not run, the constraint is not at fault. The cause may be an earlier member of its group.
   [[nodiscard]] std::string way_out(std::size_t leader) const {
-    if (board_.placed[leader].node) return fmt::format("duet constraint delete {}", edge_.source->id);
+    if (board_.placed[leader].node) return formatted("duet constraint delete {}", edge_.source->id);
     const auto is_cause = [&](std::size_t m) { return m == leader || board_.status(m).nowhere; };
     const std::string& fix =
         board_.status(first_of(board_.unit_of(leader).members, is_cause).value_or(leader)).nowhere_fix;
@@ -149,13 +148,12 @@ class ColocationFilter {
       // An instance that cannot run keeps its node until the attempt ends, but must not attract followers.
       if (place == node && !(edge_.on && board_.cannot_run[leader])) return;
       const std::string& name = board_.node_name(node);
-      if (edge_.source == nullptr)
-        return forbid(verdict, {Reason::instance, fmt::format("it does not run on {}", name)});
-      if (edge_.on) return ban(fmt::format("it is colocated with {}, which does not run on {}", with, name));
-      ban(place ? fmt::format("it is colocated with {}, which is on {}", with, board_.node_name(*place))
-                : fmt::format("it is colocated with {}, which is not running", with));
+      if (edge_.source == nullptr) return forbid(verdict, {Reason::instance, formatted("it does not run on {}", name)});
+      if (edge_.on) return ban(formatted("it is colocated with {}, which does not run on {}", with, name));
+      ban(place ? formatted("it is colocated with {}, which is on {}", with, board_.node_name(*place))
+                : formatted("it is colocated with {}, which is not running", with));
     } else if (place == node && edge_.score.is_minus_infinity()) {
-      ban(fmt::format("it is anti-colocated with {}, which is on this node", with));
+      ban(formatted("it is anti-colocated with {}, which is on this node", with));
     } else if (place == node) {
       Score& score = board_.colocation_scores[follower_][node];
       score = score + edge_.score;

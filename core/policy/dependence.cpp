@@ -3,10 +3,9 @@
 // everything is, for constraints may bind units that were placed independently.
 #include "core/policy/dependence.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/policy/verdict.hpp"
 
 namespace duet::policy {
@@ -41,7 +40,7 @@ std::optional<Why> unmet_order(const Assessment& facts, std::size_t i, std::opti
     if (!left && (!down(edge.first) || (edge.substitute && !down(*edge.substitute)))) continue;
     if (facts.resources[i].is_active && (left || !edge.symmetrical || facts.resources[edge.first].is_manual)) continue;
     return Why{edge.group ? Reason::group : Reason::order,
-               fmt::format("it starts after {}, which is not running", picture.resources[edge.first].name())};
+               formatted("it starts after {}, which is not running", picture.resources[edge.first].name())};
   }
   return std::nullopt;
 }
@@ -56,7 +55,7 @@ std::optional<Why> dependence(const Assessment& facts, std::size_t i, std::optio
     const bool stays = facts.resources[i].is_active && facts.resources[*earlier].is_manual;
     if (!stays)
       return Why{Reason::group,
-                 fmt::format("it is listed after {}, which is not running", picture.resources[*earlier].name())};
+                 formatted("it is listed after {}, which is not running", picture.resources[*earlier].name())};
   }
   for (const auto* edges : {&picture.resources[i].colocations, &picture.resources[i].member.colocations}) {
     for (const std::size_t index : *edges) {
@@ -68,7 +67,7 @@ std::optional<Why> dependence(const Assessment& facts, std::size_t i, std::optio
       });
       if (!down(edge.with) && front == edge.front.end()) continue;
       const Resource& missing = picture.resources[down(edge.with) ? edge.with : *front];
-      return Why{Reason::colocation, fmt::format("it is colocated with {}, which is not running", missing.name())};
+      return Why{Reason::colocation, formatted("it is colocated with {}, which is not running", missing.name())};
     }
   }
   return std::nullopt;
@@ -101,11 +100,10 @@ void spare_prerequisites(const Assessment& facts, Placement& placed) {
     const auto node =
         static_cast<std::size_t>(std::ranges::find_if(verdicts, &NodeVerdict::allowed) - verdicts.begin());
     if (!edge.binds(node) || !pulled_down_by(picture, placed, edge.resource, node)[edge.with]) continue;
-    forbid(
-        placed[edge.with].verdicts[node],
-        {Reason::colocation, fmt::format("it starts after {}, which is anti-colocated with it and can run only on {}",
-                                         picture.resources[edge.resource].name(), picture.nodes[node].name)},
-        fmt::format("duet constraint delete {}", edge.source->id));
+    forbid(placed[edge.with].verdicts[node],
+           {Reason::colocation, formatted("it starts after {}, which is anti-colocated with it and can run only on {}",
+                                          picture.resources[edge.resource].name(), picture.nodes[node].name)},
+           formatted("duet constraint delete {}", edge.source->id));
   }
 }
 

@@ -2,10 +2,9 @@
 // See dlm_demand.hpp.
 #include "core/policy/dlm_demand.hpp"
 
-#include <fmt/core.h>
-
 #include <tuple>
 
+#include "core/base/format.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/maintenance.hpp"
 
@@ -36,8 +35,8 @@ std::optional<FenceDemand> dlm_demand(const PolicyInput& input) {
       if (survivor != nullptr && rank_as_survivor(asker) <= rank_as_survivor(*survivor)) continue;
       survivor = &asker;
       demand = {other, target.incarnation.boot, CauseKind::dlm, dlm->id,
-                fmt::format("DLM on {} has lost {}, and cannot recover its locks while that node runs",
-                            input.config.node_name(id), input.config.node_name(other))};
+                formatted("DLM on {} has lost {}, and cannot recover its locks while that node runs",
+                          input.config.node_name(id), input.config.node_name(other))};
     }
   }
   return demand;

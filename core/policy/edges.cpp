@@ -3,10 +3,9 @@
 // `first` must run. Any other order is a sequence: if the first action is under way, the second waits for it.
 #include "core/policy/edges.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/policy/deadlock.hpp"
 #include "core/policy/progress.hpp"
@@ -91,7 +90,7 @@ class EdgeFinder {
     if (!picture_.resources[vertex.step.resource].state->is_taken_over()) return;
     for (std::size_t i = 0; i < needs_.size(); ++i) {
       if (!is_surplus_address(i, vertex.node)) continue;
-      const std::string text = fmt::format("{} must be removed from {} first", id(i), name(vertex.node));
+      const std::string text = formatted("{} must be removed from {} first", id(i), name(vertex.node));
       return vertex.edges.push_back({EdgeKind::gate, Step{i, Action::stop}, {Reason::taken_over, text}, vertex.node});
     }
   }
@@ -100,13 +99,12 @@ class EdgeFinder {
     const std::size_t i = vertex.step.resource;
     const std::size_t n = vertex.node;
     if (!picture_.nodes[n].joined && !is_stuck(picture_.nodes[n])) {
-      vertex.edges.push_back(
-          {EdgeKind::gate, {}, {Reason::node_joining, fmt::format("{} has not joined yet", name(n))}});
+      vertex.edges.push_back({EdgeKind::gate, {}, {Reason::node_joining, formatted("{} has not joined yet", name(n))}});
     }
     if (!facts_.at(i, n).state->probed) {
       vertex.edges.push_back({EdgeKind::gate,
                               Step{i, Action::probe},
-                              {Reason::probe, fmt::format("it has not been probed on {} yet", name(n))}});
+                              {Reason::probe, formatted("it has not been probed on {} yet", name(n))}});
     }
     add_second_copy(vertex, EdgeKind::gate, i, n);
   }
@@ -119,7 +117,7 @@ class EdgeFinder {
       if (m == node || !facts_.at(i, m).needs_probe) continue;
       vertex.edges.push_back({kind,
                               Step{i, Action::probe},
-                              {Reason::probe, fmt::format("{} has not been probed on {} yet", id(i), name(m))}});
+                              {Reason::probe, formatted("{} has not been probed on {} yet", id(i), name(m))}});
     }
   }
 
@@ -129,12 +127,11 @@ class EdgeFinder {
     if (!prepared || joining_ == nullptr) return;
     const ClusterConfig& next = prepared->entry.config;
     if (!is_left_alone(next, cluster_options(next), id(vertex.step.resource), picture_.nodes[vertex.node].id)) return;
-    vertex.edges.push_back(
-        {EdgeKind::pending_maintenance,
-         {},
-         {Reason::maintenance,
-          fmt::format("a pending change puts it in maintenance and may take effect when {} has joined",
-                      joining_->name)}});
+    vertex.edges.push_back({EdgeKind::pending_maintenance,
+                            {},
+                            {Reason::maintenance,
+                             formatted("a pending change puts it in maintenance and may take effect when {} has joined",
+                                       joining_->name)}});
   }
 
   /// An optional order applies only to two actions that happen together, not to one that may wait for ever.
@@ -168,19 +165,19 @@ class EdgeFinder {
       const bool starts = awaits(order, order.first, OrderAction::start);
       if (!starts && progress_.is_doubtful(order.first) && needs_[order.first].comes_once_probed &&
           !progress_.of(order.first, OrderAction::start).held_up) {
-        return Wait{{order.first, Action::probe}, fmt::format("{} is probed and started first", id(order.first))};
+        return Wait{{order.first, Action::probe}, formatted("{} is probed and started first", id(order.first))};
       }
       if (!starts && !awaits(order, order.first, OrderAction::stop)) return {};
       return Wait{{order.first, starts ? Action::start : Action::stop},
-                  fmt::format("{} is {} first", id(order.first), participle(order.first, OrderAction::start))};
+                  formatted("{} is {} first", id(order.first), participle(order.first, OrderAction::start))};
     }
     if (order.kind == OrderKind::mandatory && order.first_action == OrderAction::stop &&
         may_stop_once_probed(order.first))
-      return Wait{{order.first, Action::probe}, fmt::format("{} must be probed first", id(order.first))};
+      return Wait{{order.first, Action::probe}, formatted("{} must be probed first", id(order.first))};
     const bool stuck = order.kind == OrderKind::mandatory && progress_.of(order.first, order.first_action).stuck;
     if ((!stuck && !awaits(order, order.first, order.first_action)) || awaits_restart(order)) return {};
     return Wait{{order.first, action_of(order.first_action)},
-                fmt::format("{} must be {} first", id(order.first), participle(order.first, order.first_action))};
+                formatted("{} must be {} first", id(order.first), participle(order.first, order.first_action))};
   }
 
   /// Returns true if the resource may be active on a node that has not probed it yet, as after a rejoin. The plan has
@@ -209,16 +206,16 @@ class EdgeFinder {
       // The stop of another copy would take this resource down again, for as long as that stop is held up.
       for (const std::size_t base : {first, order.first}) {
         if (!order.pulls_down() || !progress_.of(base, OrderAction::stop).under_way) continue;
-        return Wait{{base, Action::stop}, fmt::format("the second copy of {} must be stopped first", id(base))};
+        return Wait{{base, Action::stop}, formatted("the second copy of {} must be stopped first", id(base))};
       }
       return {};
     }
     const bool runs = place && facts_.at(first, *place).serves && !needs_[first].stop[*place];
     const Step start{first, Action::start};
     if (!runs && picture_.resources[first].is_role)
-      return Wait{start, fmt::format("{} must be promoted first", id(first))};
-    return Wait{start, runs && right_node ? fmt::format("the resources ordered before {} must run first", id(first))
-                                          : fmt::format("{} must run first", id(first))};
+      return Wait{start, formatted("{} must be promoted first", id(first))};
+    return Wait{start, runs && right_node ? formatted("the resources ordered before {} must run first", id(first))
+                                          : formatted("{} must run first", id(first))};
   }
 
   /// A stop waits until its mandatory dependants are down. Everything else waits only for stops that will happen.
@@ -230,8 +227,8 @@ class EdgeFinder {
       vertex.edges.push_back(
           {EdgeKind::dependant,
            Step{i, Action::stop},
-           {reason_of(order), fmt::format("{} must be {} on {} first{}", id(i), participle(i, OrderAction::stop),
-                                          name(node), manual ? ", but it is unmanaged or blocked" : "")},
+           {reason_of(order), formatted("{} must be {} on {} first{}", id(i), participle(i, OrderAction::stop),
+                                        name(node), manual ? ", but it is unmanaged or blocked" : "")},
            node});
     }
   }
@@ -255,8 +252,8 @@ class EdgeFinder {
       vertex.edges.push_back(
           {EdgeKind::colocation,
            Step{other, Action::stop},
-           {Reason::colocation, fmt::format("it is anti-colocated with {}, which must be stopped on {} first",
-                                            id(other), name(vertex.node))},
+           {Reason::colocation,
+            formatted("it is anti-colocated with {}, which must be stopped on {} first", id(other), name(vertex.node))},
            vertex.node});
     }
   }
@@ -267,7 +264,7 @@ class EdgeFinder {
     for (auto earlier = before(vertex.step.resource); earlier; earlier = before(*earlier)) {
       const Copy& copy = facts_.at(*earlier, vertex.node);
       if (copy.serves || copy.state->retries == 0) continue;
-      const std::string text = fmt::format("it is listed after {}, whose failed start is being retried", id(*earlier));
+      const std::string text = formatted("it is listed after {}, whose failed start is being retried", id(*earlier));
       return vertex.edges.push_back(
           {EdgeKind::colocation, Step{*earlier, Action::start}, {Reason::group, text}, vertex.node});
     }
@@ -279,13 +276,11 @@ class EdgeFinder {
     const bool together = edge.score.is_infinity() && !facts_.at(edge.with, node).serves;
     const bool apart = edge.score.is_minus_infinity() && placed_[edge.with].node == node;
     if (progress_.is_doubtful(edge.with) && (together || apart)) {
-      return fmt::format("it is {}colocated with {}, which may not be able to run", apart ? "anti-" : "",
-                         id(edge.with));
+      return formatted("it is {}colocated with {}, which may not be able to run", apart ? "anti-" : "", id(edge.with));
     }
     if (joining_ == nullptr || !together || progress_.is_up(edge.with, node)) return {};
     if (awaits_peers_disk(picture_, *joining_)) return {};
-    return fmt::format("it is colocated with {}, which is not placed until {} has joined", id(edge.with),
-                       joining_->name);
+    return formatted("it is colocated with {}, which is not placed until {} has joined", id(edge.with), joining_->name);
   }
 
   const Assessment& facts_;
@@ -311,7 +306,7 @@ void serialize(const Assessment& facts, const OrderEdge& order, ActionGraph& gra
     const std::string& id = facts.picture.resources[other.resource].id();
     vertex.edges.push_back({EdgeKind::serialize,
                             other,
-                            {Reason::serialize, fmt::format("{} has an operation in progress (kind=Serialize)", id)},
+                            {Reason::serialize, formatted("{} has an operation in progress (kind=Serialize)", id)},
                             node});
   };
   const Vertex* chosen = nullptr;

@@ -2,11 +2,10 @@
 // See failback.hpp.
 #include "core/policy/failback.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::policy {
 
@@ -94,8 +93,8 @@ std::optional<Choice> failback_wait(const Board& board, const Chain& chain, std:
   const std::string owner = slowest.unit == first.unit ? "" : " of " + slowest.id();
   return Choice{
       from,
-      {Reason::failback_delay, fmt::format("it returns to {} once that has been possible for {} ({}{})",
-                                           board.node_name(to), format_duration(delay), failback_delay_name, owner)},
+      {Reason::failback_delay, formatted("it returns to {} once that has been possible for {} ({}{})",
+                                         board.node_name(to), format_duration(delay), failback_delay_name, owner)},
       delay};
 }
 

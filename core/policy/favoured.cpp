@@ -2,9 +2,9 @@
 // See favoured.hpp.
 #include "core/policy/favoured.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
+
+#include "core/base/format.hpp"
 
 namespace duet {
 
@@ -29,11 +29,10 @@ Favoured favoured(const ClusterConfig& config, const ClusterState& state, NodeId
   const auto second = weight(config, state, other);
   if (first == second) {
     const NodeId node = std::min(one, other);
-    return {node, {Reason::lowest_id, fmt::format("the nodes are equal; {} has the lower id", config.node_name(node))}};
+    return {node, {Reason::lowest_id, formatted("the nodes are equal; {} has the lower id", config.node_name(node))}};
   }
   const NodeId node = first > second ? one : other;
-  return {node,
-          {Reason::priority, fmt::format("the resources on {} have the higher priority", config.node_name(node))}};
+  return {node, {Reason::priority, formatted("the resources on {} have the higher priority", config.node_name(node))}};
 }
 
 }  // namespace duet

@@ -2,10 +2,10 @@
 // See followed_instances.hpp.
 #include "core/policy/followed_instances.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
+
+#include "core/base/format.hpp"
 
 namespace duet::policy {
 
@@ -118,8 +118,8 @@ std::optional<Why> FollowedInstances::reason_to_leave(std::size_t from, std::siz
     if (!is_mute || !is_placed(one, to) || !copy(one, to).answers()) continue;
     if (!one.is_mandatory && has_mandatory_location(board_, chain_, from)) continue;
     return Why{Reason::mute_instance,
-               fmt::format("{} does not answer on {}, but does on {}", board_.resource(one.resource).id(),
-                           board_.node_name(from), board_.node_name(to))};
+               formatted("{} does not answer on {}, but does on {}", board_.resource(one.resource).id(),
+                         board_.node_name(from), board_.node_name(to))};
   }
   return std::nullopt;
 }
@@ -133,8 +133,8 @@ std::optional<Why> FollowedInstances::reason_to_wait(std::size_t from, std::size
     const bool is_only_late = copy(one, to).state->failures.empty() && copy(one, to).check != CheckState::mute;
     if (is_only_late && shortcoming(one, from) != nullptr && !board_.facts.at(chain_.front(), from).occupies())
       continue;
-    return Why{Reason::awaits_instance, fmt::format("it would move to {}, but {} {} there", board_.node_name(to),
-                                                    board_.resource(one.resource).id(), lack)};
+    return Why{Reason::awaits_instance, formatted("it would move to {}, but {} {} there", board_.node_name(to),
+                                                  board_.resource(one.resource).id(), lack)};
   }
   return std::nullopt;
 }

@@ -3,10 +3,9 @@
 // members before it form the chain, and the members after it cannot start.
 #include "core/policy/group_placer.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/policy/colocation_filter.hpp"
 #include "core/policy/node_chooser.hpp"
 #include "core/policy/starting.hpp"
@@ -74,8 +73,7 @@ class GroupPlacer {
     if (board_.status(i).nowhere) return forbid_everywhere(i);
     Placed& placed = board_.placed[i];
     const std::string& before = board_.resource(*cut_).id();
-    placed.why =
-        Why{Reason::group, fmt::format("it {} {}, which is not running", board_.resource(i).follows(), before)};
+    placed.why = Why{Reason::group, formatted("it {} {}, which is not running", board_.resource(i).follows(), before)};
     if (!manual_cut) return;
     // An unmanaged or blocked member stops no other member: the running members after it stay, together on one node.
     for (std::size_t n = 0; n < board_.nodes(); ++n) {
@@ -83,28 +81,28 @@ class GroupPlacer {
       if (const NodeVerdict& verdict = placed.verdicts[n]; !verdict.allowed) {
         if (!verdict.why.empty()) placed.why = verdict.why.front();
       } else if (behind_cut_on_ && n != *behind_cut_on_) {
-        placed.why = Why{Reason::group, fmt::format("its group is on {}, and no member can start after {}",
-                                                    board_.node_name(*behind_cut_on_), before)};
+        placed.why = Why{Reason::group, formatted("its group is on {}, and no member can start after {}",
+                                                  board_.node_name(*behind_cut_on_), before)};
       } else {
         behind_cut_on_ = n;
-        return put(i, n, {Reason::group, fmt::format("it stays in place while {} is unmanaged", before)});
+        return put(i, n, {Reason::group, formatted("it stays in place while {} is unmanaged", before)});
       }
     }
   }
 
   [[nodiscard]] Why unmanaged_why(std::size_t i) const {
     if (board_.picture.options.maintenance_mode) return {Reason::maintenance, "the cluster is in maintenance"};
-    return {Reason::unmanaged, fmt::format("{} is not managed", board_.resource(i).id())};
+    return {Reason::unmanaged, formatted("{} is not managed", board_.resource(i).id())};
   }
 
   [[nodiscard]] Why pinned_why(std::size_t i, std::size_t node) const {
     if (const auto& blocked = board_.status(i).blocked) return *blocked;
     if (board_.resource(i).unmanaged) return unmanaged_why(i);
     const Copy& copy = board_.facts.at(i, node);
-    if (copy.is_unmanaged()) return {Reason::maintenance, fmt::format("{} is in maintenance", board_.node_name(node))};
+    if (copy.is_unmanaged()) return {Reason::maintenance, formatted("{} is in maintenance", board_.node_name(node))};
     if (auto why = address_obstacle(*board_.resource(i).state)) return std::move(*why);
     if (!copy.is_active()) return may_run_why(board_.picture.nodes[node]);
-    return {Reason::held, fmt::format("it is on {}, which is joining", board_.node_name(node))};
+    return {Reason::held, formatted("it is on {}, which is joining", board_.node_name(node))};
   }
 
   void put(std::size_t i, std::size_t node, Why why) {
@@ -126,13 +124,13 @@ class GroupPlacer {
     for (const std::size_t i : chain_) {
       Placed& placed = board_.placed[i];
       if (missing) {
-        placed.why = Why{Reason::group, fmt::format("it {} {}, which cannot run on {}", board_.resource(i).follows(),
-                                                    board_.resource(*missing).id(), name)};
+        placed.why = Why{Reason::group, formatted("it {} {}, which cannot run on {}", board_.resource(i).follows(),
+                                                  board_.resource(*missing).id(), name)};
       } else if (board_.is_allowed(i, choice.node)) {
         put(i, choice.node, choice.why);
       } else {
         placed.why = Why{Reason::no_node,
-                         fmt::format("its group is on {}: {}", name, placed.verdicts[choice.node].why.front().text)};
+                         formatted("its group is on {}: {}", name, placed.verdicts[choice.node].why.front().text)};
         missing = i;
       }
     }
@@ -143,15 +141,15 @@ class GroupPlacer {
     board_.placed[first].why = Why{Reason::no_node, pin_ ? obstacle_at_pin(first) : obstacles_of(first)};
     for (std::size_t k = 1; k < chain_.size(); ++k) {
       board_.placed[chain_[k]].why =
-          Why{Reason::group, fmt::format("it {} {}, which is not running", board_.resource(chain_[k]).follows(),
-                                         board_.resource(first).id())};
+          Why{Reason::group, formatted("it {} {}, which is not running", board_.resource(chain_[k]).follows(),
+                                       board_.resource(first).id())};
     }
   }
 
   [[nodiscard]] std::string obstacle_at_pin(std::size_t i) const {
     const NodeVerdict& verdict = board_.placed[i].verdicts[*pin_];
-    return fmt::format("{} pins its group to {}{}", board_.resource(pinned_member_).id(), board_.node_name(*pin_),
-                       verdict.why.empty() ? "" : ": " + verdict.why.front().text);
+    return formatted("{} pins its group to {}{}", board_.resource(pinned_member_).id(), board_.node_name(*pin_),
+                     verdict.why.empty() ? "" : ": " + verdict.why.front().text);
   }
 
   [[nodiscard]] std::string obstacles_of(std::size_t i) const {
@@ -160,7 +158,7 @@ class GroupPlacer {
       const NodeVerdict& verdict = board_.placed[i].verdicts[n];
       if (!board_.resource(i).may_be_on(n) || (!verdict.why.empty() && verdict.why.front().text == text)) continue;
       if (!text.empty()) text += "; ";
-      text += verdict.why.empty() ? fmt::format("the score for {} is negative", board_.node_name(n))
+      text += verdict.why.empty() ? formatted("the score for {} is negative", board_.node_name(n))
                                   : verdict.why.front().text;
     }
     return text.empty() ? "there is no node" : text;

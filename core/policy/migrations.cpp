@@ -2,10 +2,9 @@
 // See migrations.hpp.
 #include "core/policy/migrations.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/model/migration.hpp"
 
 namespace duet::policy {
@@ -52,7 +51,7 @@ class MigrationPlanner {
     if (copy(target).needs_probe && picture_.nodes[target].joined) {
       return stop->edges.push_back({EdgeKind::migration,
                                     Step{resource_, Action::probe},
-                                    {Reason::probe, fmt::format("it has not been probed on {} yet", name(target))}});
+                                    {Reason::probe, formatted("it has not been probed on {} yet", name(target))}});
     }
     Vertex* const start = vertex(Action::start, target);
     if (start == nullptr || copy(target).state->may_run || copy(target).start_blockers.any()) return;
@@ -61,7 +60,7 @@ class MigrationPlanner {
     if (picture_.nodes[target].state->awaits_unfencing) {
       if (picture_.nodes[other(target)].state->leaving) return;  // a shutdown must not depend on a fence device
       awaited.push_back(
-          {EdgeKind::migration, {}, {Reason::migration, fmt::format("{} is not unfenced yet", name(target))}});
+          {EdgeKind::migration, {}, {Reason::migration, formatted("{} is not unfenced yet", name(target))}});
     }
     for (const Edge& edge : start->edges) {
       if (!binds_migration(edge)) continue;
@@ -75,7 +74,7 @@ class MigrationPlanner {
     start->step.action = Action::migrate_from;
     start->edges = {{EdgeKind::migration,
                      stop->step,
-                     {Reason::migration, fmt::format("it must be sent from {} first", name(stop->node))}}};
+                     {Reason::migration, formatted("it must be sent from {} first", name(stop->node))}}};
   }
 
   /// Whether an edge of the start also applies to the migration. The start's only gate is the copy on the source, and
@@ -132,12 +131,12 @@ class MigrationPlanner {
     if (can_complete(target)) {
       graph_.push_back({{resource_, Action::migrate_from},
                         target,
-                        {Reason::migration, fmt::format("it migrates from {}", name(other(target)))}});
+                        {Reason::migration, formatted("it migrates from {}", name(other(target)))}});
       hold_source(target);
     } else if (vertex(Action::probe, target) == nullptr) {
       graph_.push_back({{resource_, Action::probe},
                         target,
-                        {Reason::probe, fmt::format("a migration may have brought it to {}", name(target))}});
+                        {Reason::probe, formatted("a migration may have brought it to {}", name(target))}});
     }
   }
 
@@ -154,7 +153,7 @@ class MigrationPlanner {
     if (stop == nullptr) return;
     stop->edges.push_back({EdgeKind::migration,
                            Step{resource_, Action::migrate_from},
-                           {Reason::migration, fmt::format("its migration to {} must end first", name(target))},
+                           {Reason::migration, formatted("its migration to {} must end first", name(target))},
                            target});
   }
 

@@ -2,13 +2,12 @@
 // See node_chooser.hpp.
 #include "core/policy/node_chooser.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <map>
 #include <set>
 
+#include "core/base/format.hpp"
 #include "core/policy/failback.hpp"
 #include "core/policy/followed_instances.hpp"
 #include "core/policy/score_cause.hpp"
@@ -196,8 +195,8 @@ struct Contest {
   std::optional<std::size_t> current;  ///< where most of the chain is now
   std::vector<std::size_t> best;       ///< the fitting nodes with the highest score; never empty
 
-  [[nodiscard]] Choice choose(std::size_t node, Reason reason, fmt::format_string<const std::string&> text) const {
-    return {node, {reason, fmt::format(text, board.node_name(node))}};
+  [[nodiscard]] Choice choose(std::size_t node, Reason reason, std::format_string<std::string_view> text) const {
+    return {node, {reason, formatted(text, board.node_name(node))}};
   }
 };
 
@@ -233,9 +232,9 @@ std::optional<Choice> by_being_the_only_node(const Contest& contest) {
   if (contest.board.resource(contest.chain.front()).home) {
     return contest.choose(node, Reason::instance, "it is cloned, and {} allows it");
   }
-  const std::string what = fit.drawn_by ? fmt::format("it and {}", contest.board.resource(*fit.drawn_by).id()) : "it";
+  const std::string what = fit.drawn_by ? formatted("it and {}", contest.board.resource(*fit.drawn_by).id()) : "it";
   return Choice{node,
-                {Reason::only_node, fmt::format("{} is the only node for {}", contest.board.node_name(node), what)}};
+                {Reason::only_node, formatted("{} is the only node for {}", contest.board.node_name(node), what)}};
 }
 
 std::optional<Choice> by_score(const Contest& contest) {
@@ -405,7 +404,7 @@ std::optional<Choice> choose_node(const Board& board, const Chain& chain, const 
     if (obstacles.empty()) continue;
     return Choice{*current,
                   {Reason::stays_for_now,
-                   fmt::format("it would move to {}, but {}", board.node_name(choice.node), obstacles.front().text)}};
+                   formatted("it would move to {}, but {}", board.node_name(choice.node), obstacles.front().text)}};
   }
   if (auto wait = instances.reason_to_wait(from, choice.node)) return Choice{from, std::move(*wait)};
   if (choice.why.reason != Reason::score) return choice;

@@ -3,10 +3,9 @@
 // state, and its lists are kept for as long as they describe what remains to be done.
 #include "core/policy/phases.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "core/policy/unfit_nodes.hpp"
 
@@ -78,8 +77,8 @@ class PhasePlanner {
     for (const NodeId node : wanted_.of(*current)) {
       Edge edge{EdgeKind::phase,
                 {},
-                {Reason::phase, fmt::format("the {} of {} on {} comes first", to_string(action_of(*current)),
-                                            clone_.id(), name_of(node))},
+                {Reason::phase, formatted("the {} of {} on {} comes first", to_string(action_of(*current)), clone_.id(),
+                                          name_of(node))},
                 picture_.node_index(node)};
       for (const std::size_t v : vertices_) {
         if (phase(graph_[v]) == *current && graph_[v].node == edge.on) edge.after = graph_[v].step;
@@ -173,10 +172,10 @@ class PhasePlanner {
       const NodeInfo& node = picture_.nodes[n];
       const Claim claim = facts_.at(start.step.resource, n).claim;
       if (node.state->unclean || claim == Claim::to_be_fenced) {
-        return Why{Reason::node_unclean, fmt::format("its recovery waits for the fencing of {}", node.name)};
+        return Why{Reason::node_unclean, formatted("its recovery waits for the fencing of {}", node.name)};
       }
       if (claim == Claim::unreachable || claim == Claim::unreported || claim == Claim::unprobed) {
-        return Why{Reason::may_run, fmt::format("its recovery waits until its state on {} is known", node.name)};
+        return Why{Reason::may_run, formatted("its recovery waits until its state on {} is known", node.name)};
       }
     }
     return std::nullopt;
@@ -189,7 +188,7 @@ class PhasePlanner {
     if (!successor || wanted_.of(Phase::promote) != NodeList{*successor}) return;
     Edge edge{EdgeKind::phase,
               {},
-              {Reason::phase, fmt::format("the promote of {} on {} comes first", clone_.id(), name_of(*successor))},
+              {Reason::phase, formatted("the promote of {} on {} comes first", clone_.id(), name_of(*successor))},
               picture_.node_index(*successor)};
     for (const std::size_t v : vertices_) {
       if (phase(graph_[v]) != Phase::promote) continue;
@@ -236,9 +235,8 @@ class PhasePlanner {
   }
 
   [[nodiscard]] Edge notification_edge() const {
-    return {EdgeKind::phase,
-            {},
-            {Reason::notification, fmt::format("the instances of {} are notified first", clone_.id())}};
+    return {
+        EdgeKind::phase, {}, {Reason::notification, formatted("the instances of {} are notified first", clone_.id())}};
   }
 
   std::nullopt_t wait() {
@@ -265,8 +263,8 @@ class PhasePlanner {
     wait();
     if (step.stage == Stage::action) return;
     const Why why{Reason::notification,
-                  fmt::format("{} the {} on {}", step.stage == Stage::pre ? "before" : "after",
-                              to_string(action_of(step.phase)), name_of(step.lists.of(step.phase).front()))};
+                  formatted("{} the {} on {}", step.stage == Stage::pre ? "before" : "after",
+                            to_string(action_of(step.phase)), name_of(step.lists.of(step.phase).front()))};
     for (const NodeId node : nodes) {
       const std::size_t n = *picture_.node_index(node);
       graph_.push_back({.step = {instance_on(n), Action::notify},

@@ -2,11 +2,10 @@
 // See promotion.hpp. Only the agent knows which copy of the data is good enough, so its score decides.
 #include "core/policy/promotion.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
 #include "core/model/move.hpp"
 #include "core/model/node_attributes.hpp"
@@ -57,8 +56,8 @@ void add_promotion_score(const Assessment& facts, std::size_t role, std::size_t 
   const std::string lock = promotion_lock_name(resource.id());
   const std::string* only = attribute_in_force(picture.input.state, {AttributeKind::cluster, {}, lock});
   if (only != nullptr && *only != configured.name) {
-    forbid(verdict, {Reason::promotion_lock, fmt::format("the data on {} is outdated: only {} may be promoted",
-                                                         configured.name, escape_line(*only, 80))});
+    forbid(verdict, {Reason::promotion_lock, formatted("the data on {} is outdated: only {} may be promoted",
+                                                       configured.name, escape_line(*only, 80))});
   }
   for (const std::size_t instance : resource.instances) {
     const auto& blocked = facts.resources[instance].blocked;
@@ -68,13 +67,13 @@ void add_promotion_score(const Assessment& facts, std::size_t role, std::size_t 
   const auto is_promoted = [](const ResourceOnNode* place) { return place->activity == Activity::running; };
   if (resource.on[node]->activity == Activity::failed && std::ranges::any_of(resource.on, is_promoted)) {
     forbid(verdict,
-           {Reason::recover, fmt::format("it has failed on {}, and the other one is promoted", configured.name)});
+           {Reason::recover, formatted("it has failed on {}, and the other one is promoted", configured.name)});
   }
   if (cannot_hold_role(resource, configured.id) && std::ranges::any_of(resource.on, is_promoted)) {
     forbid(verdict,
            {Reason::recover,
-            fmt::format("it has failed in that role on {}, and gets it again only if the other one loses it",
-                        configured.name)},
+            formatted("it has failed in that role on {}, and gets it again only if the other one loses it",
+                      configured.name)},
            "duet resource cleanup " + resource.id());
   }
   const Unit& unit = picture.units[resource.unit];
@@ -84,8 +83,8 @@ void add_promotion_score(const Assessment& facts, std::size_t role, std::size_t 
   if (mutant::active("RM4")) verdict.score = std::max(verdict.score, Score{});
   if (verdict.score >= Score{0}) return;
   forbid(verdict, {Reason::promotion_score,
-                   score ? fmt::format("its promotion score on {} is {}", configured.name, verdict.score.text())
-                         : fmt::format("its agent has set no promotion score on {}", configured.name)});
+                   score ? formatted("its promotion score on {} is {}", configured.name, verdict.score.text())
+                         : formatted("its agent has set no promotion score on {}", configured.name)});
 }
 
 }  // namespace duet::policy

@@ -2,13 +2,12 @@
 // One walk in start order: when a resource is looked at, what it depends on has been decided.
 #include "core/policy/recovery.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "core/base/format.hpp"
 #include "core/policy/starting.hpp"
 #include "core/policy/trouble.hpp"
 
@@ -81,7 +80,7 @@ class Finder {
     const std::string& name = picture_.nodes[n].name;
     // A failure makes it failed or stopped: what runs and is to be stopped all the same was changed.
     if (place.activity == Activity::running) return {Reason::changed, "its parameters were changed"};
-    if (place.failures.empty()) return {Reason::recover, fmt::format("it must be restarted on {}", name)};
+    if (place.failures.empty()) return {Reason::recover, formatted("it must be restarted on {}", name)};
     return {Reason::recover, describe(place.failures.back(), name)};
   }
 
@@ -113,7 +112,7 @@ class Finder {
       const ResourceOnNode& place = *resource(i).on[n];
       if (need.all_at_once) {
         need.stop[n] = Why{Reason::multiple_active,
-                           fmt::format("it is {} on more than one node", resource(i).is_role ? "promoted" : "active")};
+                           formatted("it is {} on more than one node", resource(i).is_role ? "promoted" : "active")};
       } else if (placed_[i].node != n && !facts_.at(i, n).is_suspected) {
         need.stop[n] = misplaced_why(i, n);
       } else if (place.activity == Activity::failed || (place.needs_stop && !facts_.at(i, n).needs_reload)) {
@@ -141,8 +140,8 @@ class Finder {
         }
         const bool restarts = !is_surplus && placed_[edge.first].node.has_value();
         need.stop[n] = Why{edge.group ? Reason::group : Reason::order,
-                           fmt::format("{}, which starts before it, {}", resource(edge.first).name(),
-                                       restarts ? "is restarted" : "is stopped")};
+                           formatted("{}, which starts before it, {}", resource(edge.first).name(),
+                                     restarts ? "is restarted" : "is stopped")};
       }
     }
   }
@@ -155,7 +154,7 @@ class Finder {
     if (facts_.at(i, n).presence == Presence::running && !need.stop[n]) return;
     if (facts_.resources[i].holder == n && !need.stop[n]) return;  // it is found there, or proven not to be
     need.starts = true;
-    need.start_why = need.stop[n] ? Why{Reason::recover, fmt::format("restart: {}", need.stop[n]->text)} : place.why;
+    need.start_why = need.stop[n] ? Why{Reason::recover, formatted("restart: {}", need.stop[n]->text)} : place.why;
     need.start_waits = start_obstacles(facts_, i, n);
     // What this plan itself removes is no lasting obstacle.
     const bool only_steps = std::all_of(need.start_waits.begin(), need.start_waits.end(),

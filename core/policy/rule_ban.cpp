@@ -2,13 +2,12 @@
 // See rule_ban.hpp.
 #include "core/policy/rule_ban.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/node_attributes.hpp"
@@ -35,14 +34,14 @@ const Primitive* ping_that_sets(const ClusterConfig& config, const std::string& 
 
 std::string advice_on_attribute(const ClusterConfig& config, const Node& node, const std::string& name, bool is_set) {
   if (const Primitive* ping = ping_that_sets(config, name)) {
-    if (!is_set) return fmt::format("{0} must run on {1} to set {2}: duet why {0}", ping->id, node.name, name);
+    if (!is_set) return formatted("{0} must run on {1} to set {2}: duet why {0}", ping->id, node.name, name);
     const auto hosts = ping->parameters.find("host_list");
-    return fmt::format("restore the connection from {} to {}; the ban ends when {} notices that", node.name,
-                       hosts == ping->parameters.end() ? "the pinged hosts" : hosts->second, ping->id);
+    return formatted("restore the connection from {} to {}; the ban ends when {} notices that", node.name,
+                     hosts == ping->parameters.end() ? "the pinged hosts" : hosts->second, ping->id);
   }
   if (node.attributes.contains(name))
-    return fmt::format("if the value is wrong: duet node attribute {} {}=VALUE", node.name, shell_word(name));
-  return fmt::format("check what sets {} on {}; the ban ends when the rule no longer applies", name, node.name);
+    return formatted("if the value is wrong: duet node attribute {} {}=VALUE", node.name, shell_word(name));
+  return formatted("check what sets {} on {}; the ban ends when the rule no longer applies", name, node.name);
 }
 
 }  // namespace
@@ -58,7 +57,7 @@ RuleBan explain_rule_ban(const PolicyInput& input, const LocationRule& rule, con
   for (const std::string& name : names) {
     const auto value = lookup(name);
     const std::string shown = is_secret(name) ? "<hidden>" : escape_line(value.value_or("not set"), 80);
-    ban.values += fmt::format("{}{} is {}", ban.values.empty() ? "" : ", ", escape_line(name, 80), shown);
+    ban.values += formatted("{}{} is {}", ban.values.empty() ? "" : ", ", escape_line(name, 80), shown);
     const bool is_built_in = name.starts_with('#') && !name.starts_with("#health");
     if (is_built_in || (!ban.advice.empty() && ping_that_sets(input.config, name) == nullptr)) continue;
     ban.advice = escape_line(advice_on_attribute(input.config, node, name, value.has_value()), 300);

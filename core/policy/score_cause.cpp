@@ -2,9 +2,9 @@
 // See score_cause.hpp.
 #include "core/policy/score_cause.hpp"
 
-#include <fmt/core.h>
-
 #include <map>
+
+#include "core/base/format.hpp"
 
 namespace duet::policy {
 
@@ -64,7 +64,7 @@ class LargestAdvantage {
   }
 
   [[nodiscard]] std::string text() const {
-    return advantage_ == 0 ? "" : fmt::format(", mainly by {}{} ({})", kind_, id_, Score{advantage_}.text());
+    return advantage_ == 0 ? "" : formatted(", mainly by {}{} ({})", kind_, id_, Score{advantage_}.text());
   }
 
  private:

@@ -2,11 +2,11 @@
 // See score_feedback.hpp.
 #include "core/policy/score_feedback.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 #include <utility>
+
+#include "core/base/format.hpp"
 
 namespace duet::policy {
 
@@ -46,15 +46,15 @@ std::vector<Displacement> displacements(const Assessment& facts, const Placement
 
 Why stays_why(const Picture& picture, const Displacement& found) {
   return {Reason::promotion_score,
-          fmt::format("it would leave {} only for a promotion score of {}, which that restart would delete",
-                      picture.nodes[found.runs_on].name, picture.resources[found.role].id())};
+          formatted("it would leave {} only for a promotion score of {}, which that restart would delete",
+                    picture.nodes[found.runs_on].name, picture.resources[found.role].id())};
 }
 
 Why unpromoted_why(const Picture& picture, const Displacement& found) {
   return {Reason::promotion_score,
-          fmt::format("a promotion on {} would stop {} on {}, which this instance needs",
-                      picture.nodes[found.promoted_on].name, picture.resources[found.resource].name(),
-                      picture.nodes[found.runs_on].name)};
+          formatted("a promotion on {} would stop {} on {}, which this instance needs",
+                    picture.nodes[found.promoted_on].name, picture.resources[found.resource].name(),
+                    picture.nodes[found.runs_on].name)};
 }
 
 }  // namespace duet::policy

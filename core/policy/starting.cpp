@@ -3,8 +3,7 @@
 // it.
 #include "core/policy/starting.hpp"
 
-#include <fmt/core.h>
-
+#include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
 #include "core/policy/instance_restart.hpp"
 #include "core/policy/takeover.hpp"
@@ -42,11 +41,11 @@ Claim claim_of_sibling(const Assessment& facts, const Resource& resource, std::s
 }
 
 Why must_stop_why(const Resource& resource, const NodeInfo& node) {
-  return {Reason::stop, fmt::format("it must be {} on {} first", resource.is_role ? "demoted" : "stopped", node.name)};
+  return {Reason::stop, formatted("it must be {} on {} first", resource.is_role ? "demoted" : "stopped", node.name)};
 }
 
 Why unprobed_why(const NodeInfo& node) {
-  return {Reason::probe, fmt::format("it has not been probed on {} yet", node.name)};
+  return {Reason::probe, formatted("it has not been probed on {} yet", node.name)};
 }
 
 Why why_of(StartBlocker blocker, const Picture& picture, const Resource& resource, const NodeInfo& node) {
@@ -64,9 +63,9 @@ Why why_of(StartBlocker blocker, const Picture& picture, const Resource& resourc
     case StartBlocker::no_quorum:
       return {Reason::no_quorum, "no quorum: only resources that already ran on this node are started"};
     case StartBlocker::node_joining:
-      return {Reason::node_joining, fmt::format("{} has not joined yet", node.name)};
+      return {Reason::node_joining, formatted("{} has not joined yet", node.name)};
     case StartBlocker::to_be_fenced:
-      return {Reason::to_be_fenced, fmt::format("{} is going to be fenced", node.name)};
+      return {Reason::to_be_fenced, formatted("{} is going to be fenced", node.name)};
     case StartBlocker::unprobed:
       return unprobed_why(node);
     case StartBlocker::must_stop:
@@ -80,16 +79,16 @@ std::optional<Why> why_of(Claim claim, const Resource& resource, const NodeInfo&
     case Claim::active:
       return must_stop_why(resource, node);
     case Claim::unconfirmed:
-      if (resource.is_role) return Why{Reason::may_run, fmt::format("it may still be promoted on {}", node.name)};
-      return Why{Reason::may_run, fmt::format("it may be active on {}: it is not confirmed stopped there", node.name)};
+      if (resource.is_role) return Why{Reason::may_run, formatted("it may still be promoted on {}", node.name)};
+      return Why{Reason::may_run, formatted("it may be active on {}: it is not confirmed stopped there", node.name)};
     case Claim::unreachable:
       return may_run_why(node);
     case Claim::unprobed:
       return unprobed_why(node);
     case Claim::unreported:
-      return Why{Reason::node_joining, fmt::format("{} is joining and has not reported its resources yet", node.name)};
+      return Why{Reason::node_joining, formatted("{} is joining and has not reported its resources yet", node.name)};
     case Claim::to_be_fenced:
-      return Why{Reason::to_be_fenced, fmt::format("{} must be fenced first", node.name)};
+      return Why{Reason::to_be_fenced, formatted("{} must be fenced first", node.name)};
     case Claim::none:
       break;
   }
@@ -160,11 +159,11 @@ bool is_being_deleted(const ClusterState& state, const Primitive& primitive) {
 Why may_run_why(const NodeInfo& node) {
   const bool present = node.state->membership == Membership::present;
   return {Reason::may_run,
-          fmt::format("{} may still run it: {}", node.name,
-                      present                ? "it is joining"
-                      : node.state->evidence ? "it was left running there, not managed, when the node left"
-                      : node.state->unclean  ? "unreachable and not confirmed to be off"
-                                             : "its duetd is not in the cluster, but the node is still up")};
+          formatted("{} may still run it: {}", node.name,
+                    present                ? "it is joining"
+                    : node.state->evidence ? "it was left running there, not managed, when the node left"
+                    : node.state->unclean  ? "unreachable and not confirmed to be off"
+                                           : "its duetd is not in the cluster, but the node is still up")};
 }
 
 }  // namespace duet::policy

@@ -3,11 +3,10 @@
 // fenced.
 #include "core/policy/trouble.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
@@ -28,29 +27,29 @@ void judge_node(const NodeInfo& node, NodeStatus& status) {
   };
   if (state.membership == Membership::absent) {
     if (state.evidence) {
-      set(Reason::node_down, fmt::format("{} is down ({})", node.name, evidence_words(state.evidence->kind)));
+      set(Reason::node_down, formatted("{} is down ({})", node.name, evidence_words(state.evidence->kind)));
     } else if (state.unclean) {
-      set(Reason::node_unclean, fmt::format("{} is unreachable and not confirmed to be off", node.name),
-          fmt::format("duet why {}", node.name));
+      set(Reason::node_unclean, formatted("{} is unreachable and not confirmed to be off", node.name),
+          formatted("duet why {}", node.name));
     } else {
-      set(Reason::node_absent, fmt::format("{} is not in the cluster", node.name));
+      set(Reason::node_absent, formatted("{} is not in the cluster", node.name));
     }
   } else if (const Impairment* stuck = state.fitness.lack_of(Ability::join); stuck != nullptr && !node.joined) {
     set(Reason::unfit, impairment_text(node.name, *stuck));
   } else if (state.membership == Membership::present) {
-    set(Reason::node_joining, fmt::format("{} is joining: its resources are not all probed yet", node.name));
+    set(Reason::node_joining, formatted("{} is joining: its resources are not all probed yet", node.name));
   } else if (state.unclean) {
-    set(Reason::node_unclean, fmt::format("{} is unclean", node.name), fmt::format("duet why {}", node.name));
+    set(Reason::node_unclean, formatted("{} is unclean", node.name), formatted("duet why {}", node.name));
   } else if (state.leaving) {
-    set(Reason::node_leaving, fmt::format("{} is leaving the cluster", node.name));
+    set(Reason::node_leaving, formatted("{} is leaving the cluster", node.name));
   } else if (node.options.standby) {
-    set(Reason::standby, fmt::format("{} is in standby", node.name), fmt::format("duet node unstandby {}", node.name));
+    set(Reason::standby, formatted("{} is in standby", node.name), formatted("duet node unstandby {}", node.name));
   }
 }
 
 /// Why fencing would repair nothing about this failed stop; empty if it would.
 std::string why_fencing_is_useless(const Resource& resource, const NodeInfo& node, const ResourceOnNode& place) {
-  if (place.caused_fencing) return fmt::format("{} has already been fenced once because of it", node.name);
+  if (place.caused_fencing) return formatted("{} has already been fenced once because of it", node.name);
   if (is_misconfigured(*resource.state, place)) return "no node is fenced for a resource that has never run";
   // After a cleanup, only the probe has a record.
   const auto is_of_hang = [](const FailureRecord& failure) {
@@ -85,11 +84,11 @@ class Assessor {
     if (!picture_.options.stonith_enabled) return "fencing is disabled";
     const Node* configured = picture_.input.config.node(node.id);
     if (configured == nullptr || !node_covered(picture_.input.config, *configured, picture_.input.state)) {
-      return fmt::format("no fence device covers {}", node.name);
+      return formatted("no fence device covers {}", node.name);
     }
     const bool helper = std::any_of(picture_.nodes.begin(), picture_.nodes.end(),
                                     [&](const NodeInfo& other) { return other.id != node.id && other.joined; });
-    if (!helper) return fmt::format("no other node is online to fence {}", node.name);
+    if (!helper) return formatted("no other node is online to fence {}", node.name);
     const bool may = picture_.input.quorate || picture_.options.no_quorum_policy == NoQuorumPolicy::ignore;
     return may ? "" : "without quorum no node is fenced";
   }
@@ -98,7 +97,7 @@ class Assessor {
     const NodeInfo& node = picture_.nodes[n];
     const std::string what = failure != nullptr ? describe(*failure) : "its stop failed";
     fence(n, {node.id, node.state->incarnation.boot, cause, resource.id(),
-              fmt::format("{} on {}: {}", resource.id(), node.name, what)});
+              formatted("{} on {}: {}", resource.id(), node.name, what)});
   }
 
   void fence(std::size_t n, const FenceDemand& demand) {
@@ -107,7 +106,7 @@ class Assessor {
     status.to_be_fenced = true;
     if (!status.obstacle || status.obstacle->reason != Reason::to_be_fenced) {
       status.obstacle =
-          Why{Reason::to_be_fenced, fmt::format("{} must be fenced: {}", picture_.nodes[n].name, demand.why)};
+          Why{Reason::to_be_fenced, formatted("{} must be fenced: {}", picture_.nodes[n].name, demand.why)};
       status.obstacle_fix.clear();
     }
   }
@@ -120,8 +119,8 @@ class Assessor {
     if (!frozen) return;
     const NodeId awaited = facts_.fences.empty() ? frozen->awaited : facts_.fences.front().target;
     const std::string text =
-        fmt::format("DLM grants no lock until {0} is fenced; if no fencing is pending: duet stonith fence {0}",
-                    picture_.input.config.node_name(awaited));
+        formatted("DLM grants no lock until {0} is fenced; if no fencing is pending: duet stonith fence {0}",
+                  picture_.input.config.node_name(awaited));
     for (std::size_t i = 0; i < picture_.resources.size(); ++i) {
       if (frozen->users.contains(picture_.resources[i].id())) block(i, Reason::frozen_locks, text);
     }
@@ -143,12 +142,12 @@ class Assessor {
     const Resource& resource = picture_.resources[i];
     const NodeInfo& node = picture_.nodes[n];
     if (facts_.at(i, n).is_unmanaged()) {
-      block(i, Reason::stop_failed, fmt::format("its stop failed on {} and it is not managed", node.name));
+      block(i, Reason::stop_failed, formatted("its stop failed on {} and it is not managed", node.name));
       return;
     }
     // Cleaned up, or the node joins anew: a probe tells first if it still runs. One that is being fenced has none.
     if (!resource.on[n]->probed) {
-      block(i, Reason::stop_failed, fmt::format("its stop failed on {}, and it is being probed again", node.name));
+      block(i, Reason::stop_failed, formatted("its stop failed on {}, and it is being probed again", node.name));
       return;
     }
     const FailureRecord* record = nullptr;
@@ -163,18 +162,18 @@ class Assessor {
       fence(n, CauseKind::stop_failed, resource, record);
     } else {
       block(i, Reason::stop_failed,
-            fmt::format("its stop failed on {}, where it may still run, and {}: fix the cause, then 'duet resource "
-                        "cleanup {}'",
-                        node.name, obstacle, resource.id()));
+            formatted("its stop failed on {}, where it may still run, and {}: fix the cause, then 'duet resource "
+                      "cleanup {}'",
+                      node.name, obstacle, resource.id()));
     }
   }
 
   void block_after_fencing(std::size_t i, std::size_t n, const FailureRecord& failure) {
     const std::string& node = picture_.nodes[n].name;
     block(i, Reason::caused_fencing,
-          fmt::format("{}, and {} has already been fenced once because of it: fix the cause, then 'duet resource "
-                      "cleanup {}'",
-                      describe(failure, node), node, picture_.resources[i].id()));
+          formatted("{}, and {} has already been fenced once because of it: fix the cause, then 'duet resource "
+                    "cleanup {}'",
+                    describe(failure, node), node, picture_.resources[i].id()));
   }
 
   void node_failures(std::size_t i, std::size_t n) {
@@ -184,13 +183,13 @@ class Assessor {
     if (!node.live) return;
     if (place.stop_failed) failed_stop(i, n);
     if (place.failures.empty() || facts_.at(i, n).is_unmanaged()) return;
-    const std::string cleanup = fmt::format("duet resource cleanup {}", resource.id());
+    const std::string cleanup = formatted("duet resource cleanup {}", resource.id());
     const auto stop = std::ranges::find(place.failures, Action::stop, &FailureRecord::action);
     if (stop != place.failures.end() && !place.stop_failed && place.activity == Activity::failed &&
         stop->last.status == OpStatus::not_installed) {
       return block(
           i, Reason::not_executed,
-          fmt::format("{}; it may still run there: repair the agent, then '{}'", describe(*stop, node.name), cleanup));
+          formatted("{}; it may still run there: repair the agent, then '{}'", describe(*stop, node.name), cleanup));
     }
     if (place.caused_fencing && place.activity == Activity::failed && place.failures.back().action == Action::probe) {
       // Its stop would fail as before, and would take the copy that serves on the other node down with it.
@@ -215,19 +214,19 @@ class Assessor {
           break;
         case OnFail::standby:
           if (NodeStatus& status = facts_.nodes[n]; !status.obstacle) {
-            status.obstacle = Why{Reason::standby_on_fail, fmt::format("{} is in standby (on-fail) because of {}: {}",
-                                                                       node.name, resource.id(), what)};
+            status.obstacle = Why{Reason::standby_on_fail, formatted("{} is in standby (on-fail) because of {}: {}",
+                                                                     node.name, resource.id(), what)};
             status.obstacle_fix = cleanup;
           }
           break;
         case OnFail::stop:
           nowhere(i, Reason::on_fail_stop,
-                  unable.empty() ? fmt::format("{} (on-fail=stop)", what)
-                                 : fmt::format("{} (on-fail=fence, but {})", what, unable),
+                  unable.empty() ? formatted("{} (on-fail=stop)", what)
+                                 : formatted("{} (on-fail=fence, but {})", what, unable),
                   cleanup);
           break;
         case OnFail::block:
-          block(i, Reason::on_fail_block, fmt::format("{} (on-fail=block); to unblock: {}", what, cleanup));
+          block(i, Reason::on_fail_block, formatted("{} (on-fail=block); to unblock: {}", what, cleanup));
           break;
         case OnFail::ignore:
         case OnFail::restart:
@@ -249,7 +248,7 @@ class Assessor {
   void clone_switches(std::size_t i) {
     const Resource& resource = picture_.resources[i];
     const ObjectId& clone = picture_.input.config.clone_around(resource.id())->id;
-    const auto unset = [&](std::string_view name) { return fmt::format("duet resource meta {} {}=", clone, name); };
+    const auto unset = [&](std::string_view name) { return formatted("duet resource meta {} {}=", clone, name); };
     if (resource.clone->max == 0) nowhere(i, Reason::clone_max, "clone-max is 0", unset("clone-max"));
     if (!resource.is_role) return;
     if (resource.clone->promoted_max == 0) nowhere(i, Reason::clone_max, "promoted-max is 0", unset("promoted-max"));
@@ -279,10 +278,10 @@ class Assessor {
       const bool by_group = resource.group != nullptr && is_disabled(*resource.group);
       const Clone* clone = picture_.input.config.clone_around(id);
       const std::string& who = clone != nullptr && is_disabled(*clone) ? clone->id : by_group ? resource.group->id : id;
-      nowhere(i, Reason::disabled, fmt::format("{} is disabled", who), fmt::format("duet resource enable {}", who));
+      nowhere(i, Reason::disabled, formatted("{} is disabled", who), formatted("duet resource enable {}", who));
     }
     if (resource.state->fatal) {
-      nowhere(i, Reason::fatal, fatal_text(resource), fmt::format("duet resource cleanup {}", id));
+      nowhere(i, Reason::fatal, fatal_text(resource), formatted("duet resource cleanup {}", id));
     }
     if (!picture_.input.quorate && picture_.options.no_quorum_policy == NoQuorumPolicy::stop) {
       nowhere(i, Reason::no_quorum, "no quorum, and no-quorum-policy is stop", {});
@@ -311,10 +310,10 @@ class Assessor {
       if (expected && resource.on[n]->may_run && resource.on[n]->activity == Activity::unknown) away = n;
     }
     if (!away) return;
-    block(i, Reason::second_copy,
-          fmt::format(
-              "multiple-active is block, and it may be active on {}, too, until that node has joined or is fenced",
-              picture_.nodes[*away].name));
+    block(
+        i, Reason::second_copy,
+        formatted("multiple-active is block, and it may be active on {}, too, until that node has joined or is fenced",
+                  picture_.nodes[*away].name));
   }
 
   Assessment& facts_;
@@ -325,31 +324,31 @@ class Assessor {
 
 std::string describe(const FailureRecord& failure, std::string_view node) {
   std::string name{to_string(failure.action)};
-  if (failure.action == Action::monitor) name = fmt::format("{}-interval monitor", format_duration(failure.interval));
+  if (failure.action == Action::monitor) name = formatted("{}-interval monitor", format_duration(failure.interval));
   const bool is_refusal = failure.last.exit_code == 2 || failure.last.exit_code == 4;
   std::string text;
   switch (failure.last.status) {
     case OpStatus::done:
-      text = fmt::format("{} failed with {}", name, failure.last.exit_code);
-      if (const auto word = exit_code_text(failure.last.exit_code)) text += fmt::format(" ({})", *word);
+      text = formatted("{} failed with {}", name, failure.last.exit_code);
+      if (const auto word = exit_code_text(failure.last.exit_code)) text += formatted(" ({})", *word);
       break;
     case OpStatus::timed_out:
-      text = fmt::format("{} timed out", name);
+      text = formatted("{} timed out", name);
       break;
     case OpStatus::not_installed:
-      text = fmt::format("{} failed: {}", name, is_refusal ? "the agent cannot be executed" : "not installed");
+      text = formatted("{} failed: {}", name, is_refusal ? "the agent cannot be executed" : "not installed");
       break;
     case OpStatus::not_supported:
-      text = fmt::format("{} failed: not supported", name);
+      text = formatted("{} failed: not supported", name);
       break;
     case OpStatus::error:
     case OpStatus::cancelled:
     case OpStatus::voided:
-      text = fmt::format("{} was aborted", name);
+      text = formatted("{} was aborted", name);
       break;
   }
-  if (!node.empty()) text += fmt::format(" on {}", node);
-  if (!failure.last.reason.empty()) text += fmt::format(": \"{}\"", shown_reason(failure.last));
+  if (!node.empty()) text += formatted(" on {}", node);
+  if (!failure.last.reason.empty()) text += formatted(": \"{}\"", shown_reason(failure.last));
   return text;
 }
 

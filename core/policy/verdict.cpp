@@ -2,11 +2,10 @@
 // Location constraints, stickiness, bans by failures, state of the node.
 #include "core/policy/verdict.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/operating_state.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "core/policy/failure.hpp"
@@ -34,7 +33,7 @@ void failures(const Picture& picture, const Resource& resource, std::size_t node
   const ResourceOnNode& place = *resource.on[node];
   if (!place.hard_ban && place.failures.empty()) return;
   const std::string& name = picture.nodes[node].name;
-  const std::string cleanup = fmt::format("duet resource cleanup {}", resource.id());
+  const std::string cleanup = formatted("duet resource cleanup {}", resource.id());
   if (place.hard_ban) forbid(verdict, {Reason::hard_failure, last_failure(place, name)}, cleanup);
   if (has_reached_threshold(resource.options, place)) {
     const FailureRecord* start = failure_with(place, Action::start);
@@ -48,9 +47,9 @@ void failures(const Picture& picture, const Resource& resource, std::size_t node
     } else {
       forbid(verdict,
              {Reason::migration_threshold,
-              fmt::format("it failed {} on {}, migration-threshold is {}",
-                          place.fail_count() == 1 ? "once" : Score{place.fail_count()}.text() + " times", name,
-                          Score{resource.options.migration_threshold}.text())},
+              formatted("it failed {} on {}, migration-threshold is {}",
+                        place.fail_count() == 1 ? "once" : Score{place.fail_count()}.text() + " times", name,
+                        Score{resource.options.migration_threshold}.text())},
              cleanup);
     }
   }
@@ -74,20 +73,20 @@ void lasting_bans(const Picture& picture, const Resource& resource, std::size_t 
                   bool leaves_crash_loop, NodeVerdict& verdict) {
   const ResourceOnNode& place = *resource.on[node];
   const std::string& name = picture.nodes[node].name;
-  const auto cleanup = [&] { return fmt::format("duet resource cleanup {}", resource.id()); };
+  const auto cleanup = [&] { return formatted("duet resource cleanup {}", resource.id()); };
   if (place.unavailable) {
     forbid(verdict, {Reason::unavailable, describe({Action::probe, Duration{0}, 0, *place.unavailable}, name)},
            cleanup());
   }
   if (place.caused_fencing && leaves_fenced_node) {
-    forbid(verdict, {Reason::caused_fencing, fmt::format("{} was fenced because of this resource", name)}, cleanup());
+    forbid(verdict, {Reason::caused_fencing, formatted("{} was fenced because of this resource", name)}, cleanup());
   }
   if (leaves_crash_loop) {
     forbid(verdict,
            {Reason::crash_loop,
             place.unanswered_starts > 0
-                ? fmt::format("its check never passed after its last start on {}", name)
-                : fmt::format("it failed {} times in a row on {} right after its start", place.quick_failures, name)},
+                ? formatted("its check never passed after its last start on {}", name)
+                : formatted("it failed {} times in a row on {} right after its start", place.quick_failures, name)},
            cleanup());
   }
 }
@@ -96,16 +95,16 @@ void forbid_by_location(const Picture& picture, const LocationConstraint& constr
                         NodeVerdict& verdict) {
   const ClusterConfig& config = picture.input.config;
   std::string text =
-      fmt::format("constraint {} keeps {}{} away from {}", constraint.id,
-                  constraint.role == ResourceRole::promoted ? "the promoted " : "", constraint.resource, node);
-  std::string fix = fmt::format("duet constraint delete {}", constraint.id);
+      formatted("constraint {} keeps {}{} away from {}", constraint.id,
+                constraint.role == ResourceRole::promoted ? "the promoted " : "", constraint.resource, node);
+  std::string fix = formatted("duet constraint delete {}", constraint.id);
   if (const auto rule = std::ranges::find(config.rules, constraint.id, &LocationRule::id); rule != config.rules.end()) {
     RuleBan ban = explain_rule_ban(picture.input, *rule, *config.node(constraint.node));
-    text += fmt::format(" ({}): {}", escape_line(rule->expression, 200), ban.values);
+    text += formatted(" ({}): {}", escape_line(rule->expression, 200), ban.values);
     fix = std::move(ban.advice);
   }
   if (is_ban_or_move(constraint.id)) {
-    fix = fmt::format("duet resource clear {} {}", constraint.resource, node);
+    fix = formatted("duet resource clear {} {}", constraint.resource, node);
   }
   forbid(verdict, {Reason::location, std::move(text)}, std::move(fix));
 }
@@ -120,7 +119,7 @@ void add_node_health(const Resource& resource, const NodeInfo& node, NodeVerdict
   const Score score = node.health.score;
   if (resource.is_role || (score < Score{} && resource.options.allows_unhealthy_nodes)) return;
   if (score.is_minus_infinity()) {
-    forbid(verdict, {Reason::unhealthy, fmt::format("{} on {}", node.health.worst, node.name)});
+    forbid(verdict, {Reason::unhealthy, formatted("{} on {}", node.health.worst, node.name)});
   } else if (resource.member.leads) {
     verdict.score = verdict.score + score;
   }
@@ -140,8 +139,8 @@ void locations(const Picture& picture, const Resource& resource, std::size_t nod
     }
   }
   if (!picture.options.symmetric_cluster && !named && !resource.is_role) {
-    forbid(verdict, {Reason::opt_in, fmt::format("symmetric-cluster is false and no constraint allows {}", info.name)},
-           fmt::format("duet constraint location {} prefers {}=0", resource.id(), info.name));
+    forbid(verdict, {Reason::opt_in, formatted("symmetric-cluster is false and no constraint allows {}", info.name)},
+           formatted("duet constraint location {} prefers {}=0", resource.id(), info.name));
   }
 }
 
@@ -193,10 +192,10 @@ NodeVerdict own_verdict(const Assessment& facts, std::size_t i, std::size_t node
   if (status.obstacle) forbid(verdict, *status.obstacle, status.obstacle_fix);
   if (info.maintenance && !facts.at(i, node).is_active()) {
     const bool cluster = picture.options.maintenance_mode;
-    forbid(verdict,
-           {Reason::maintenance,
-            cluster ? "the cluster is in maintenance" : fmt::format("{} is in maintenance", info.name)},
-           cluster ? "duet property set maintenance-mode=false" : fmt::format("duet node unmaintenance {}", info.name));
+    forbid(
+        verdict,
+        {Reason::maintenance, cluster ? "the cluster is in maintenance" : formatted("{} is in maintenance", info.name)},
+        cluster ? "duet property set maintenance-mode=false" : formatted("duet node unmaintenance {}", info.name));
   }
   if (const Impairment* lack = unfitness(facts, i, node))
     forbid(verdict, {Reason::unfit, impairment_text(info.name, *lack)});

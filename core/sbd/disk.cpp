@@ -2,10 +2,9 @@
 // Format 2.1 of sbd: the header in sector 0 with big-endian numbers, then two sectors for each slot, name and message.
 #include "core/sbd/disk.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/base/same_word.hpp"
 
 namespace duet::sbd {
@@ -39,7 +38,7 @@ std::uint32_t number_at(std::string_view bytes, std::size_t at) {
 std::string uuid_of(std::string_view bytes) {
   std::string text;
   for (std::size_t i = 0; i < 16; ++i) {
-    text += fmt::format("{}{:02x}", i == 4 || i == 6 || i == 8 || i == 10 ? "-" : "", byte_at(bytes, uuid_at + i));
+    text += formatted("{}{:02x}", i == 4 || i == 6 || i == 8 || i == 10 ? "-" : "", byte_at(bytes, uuid_at + i));
   }
   return text;
 }

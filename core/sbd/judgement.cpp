@@ -2,12 +2,11 @@
 // See judgement.hpp.
 #include "core/sbd/judgement.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <set>
 
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/fencing/device.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
@@ -39,7 +38,7 @@ std::string daemon_flaw(const SbdReport& report) {
     if (disk.uuid.empty()) continue;
     ++known;
     if (disk.msgwait_s > report.reset_s) continue;
-    return fmt::format("msgwait is {} s on {}, but a reset can take {} s", disk.msgwait_s, disk.path, report.reset_s);
+    return formatted("msgwait is {} s on {}, but a reset can take {} s", disk.msgwait_s, disk.path, report.reset_s);
   }
   if (uuids_of(report).size() < known) return "two of its disks are the same, or copies of each other";
   return known < read_quorum(report.disks.size()) ? "it has not read enough of its disks" : "";
@@ -50,11 +49,11 @@ std::string step_flaw(const DeviceStep& step, const SbdReport& report) {
   for (const SbdDisk& disk : report.disks) {
     if (disk.uuid.empty()) continue;
     if (disk.slot != step.plug) {
-      return fmt::format("it reads the slot '{}', but {} writes to '{}'", disk.slot, step.device, step.plug);
+      return formatted("it reads the slot '{}', but {} writes to '{}'", disk.slot, step.device, step.plug);
     }
     if (timeout <= std::chrono::seconds{disk.msgwait_s}) {
-      return fmt::format("{} times out after {} s, which does not exceed msgwait ({} s)", step.device, timeout / 1s,
-                         disk.msgwait_s);
+      return formatted("{} times out after {} s, which does not exceed msgwait ({} s)", step.device, timeout / 1s,
+                       disk.msgwait_s);
     }
   }
   return {};
@@ -90,7 +89,7 @@ std::string flaw(const ClusterConfig& config, const Node& node, const SbdReport&
   for (const FenceDevice& device : config.devices) {
     if (!is_sbd_device(device)) continue;
     if (!names_disks(device_parameter(device, "devices"), report)) {
-      return fmt::format("{} names other disks than the daemon: {}", device.id, fmt::join(disk_paths(report), ","));
+      return formatted("{} names other disks than the daemon: {}", device.id, join(disk_paths(report), ","));
     }
     if (!device_covers(device, node)) continue;
     for (const DeviceStep& step : device_steps(config, device, node)) {
@@ -116,7 +115,7 @@ std::optional<Impairment> lost_disks(const SbdReport& report) {
   }
   if (lost.empty()) return std::nullopt;
   const bool survives = report.disks.size() - lost.size() >= read_quorum(report.disks.size());
-  return Impairment{Ability::use_sbd, fmt::format("{}", fmt::join(lost, "; ")), survives};
+  return Impairment{Ability::use_sbd, formatted("{}", join(lost, "; ")), survives};
 }
 
 }  // namespace duet::sbd

@@ -2,14 +2,13 @@
 // See preparation.hpp.
 #include "core/sbd/preparation.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
 #include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/options.hpp"
 #include "core/model/sbd_report.hpp"
 #include "core/sbd/margin.hpp"
@@ -82,7 +81,7 @@ Result<void> check_disk_paths(const std::vector<std::string>& paths) {
   if (paths.size() > SbdReport::disks_max) return fail(Errc::invalid_argument, "sbd takes at most three disks");
   for (const std::string& path : paths) {
     if (!path.starts_with("/dev/") || path.size() > SbdReport::text_length || !is_plain_word(path, "/._:@+=-")) {
-      return fail(Errc::invalid_argument, fmt::format("'{}' is not a path that sbd can use", escape_line(path, 200)),
+      return fail(Errc::invalid_argument, formatted("'{}' is not a path that sbd can use", escape_line(path, 200)),
                   "it must be below /dev, and have only letters, digits and /._:@+=-", "use a name in /dev/disk/by-id");
     }
     if (std::ranges::count(paths, path) > 1) return fail(Errc::invalid_argument, path + " is given twice");
@@ -93,14 +92,14 @@ Result<void> check_disk_paths(const std::vector<std::string>& paths) {
 Result<void> check_timeouts(std::uint32_t watchdog_s, std::uint32_t loop_s, std::uint32_t msgwait_s) {
   if (loop_s == 0 || watchdog_s <= loop_s) {
     return fail(Errc::invalid_argument,
-                fmt::format("a watchdog timeout of {} s does not fit a loop of {} s", watchdog_s, loop_s),
+                formatted("a watchdog timeout of {} s does not fit a loop of {} s", watchdog_s, loop_s),
                 "sbd feeds the watchdog once in each loop", "make watchdog-timeout longer than loop-timeout");
   }
   if (msgwait_s > longest_reset(watchdog_s, loop_s)) return {};
   return fail(
-      Errc::invalid_argument, fmt::format("a msgwait of {} s is too short", msgwait_s),
-      fmt::format("a node can take {} s to reset, so its resources could run twice", longest_reset(watchdog_s, loop_s)),
-      fmt::format("initialise the disks with msgwait-timeout={}", default_msgwait(watchdog_s, loop_s)));
+      Errc::invalid_argument, formatted("a msgwait of {} s is too short", msgwait_s),
+      formatted("a node can take {} s to reset, so its resources could run twice", longest_reset(watchdog_s, loop_s)),
+      formatted("initialise the disks with msgwait-timeout={}", default_msgwait(watchdog_s, loop_s)));
 }
 
 Result<void> check_variables(const Attributes& variables) {
@@ -108,11 +107,11 @@ Result<void> check_variables(const Attributes& variables) {
     const auto* const rule = std::ranges::find(variable_rules, name, &VariableRule::name);
     if (rule == variable_rules.end()) {
       return fail(Errc::invalid_argument,
-                  fmt::format("'{}' is not an option of sbd that can be set", escape_line(name, 64)), "",
+                  formatted("'{}' is not an option of sbd that can be set", escape_line(name, 64)), "",
                   "SBD_DELAY_START, SBD_STARTMODE, SBD_TIMEOUT_ACTION or SBD_WATCHDOG_TIMEOUT");
     }
     if (rule->accepts(value)) continue;
-    return fail(Errc::invalid_argument, fmt::format("'{}' is not a valid value for {}", escape_line(value, 200), name),
+    return fail(Errc::invalid_argument, formatted("'{}' is not a valid value for {}", escape_line(value, 200), name),
                 "", std::string{rule->allowed});
   }
   const auto disks = variables.find("SBD_DEVICE");
@@ -124,11 +123,11 @@ Result<void> check_start_delay(std::string_view value, std::uint32_t msgwait_s, 
   if (delay == 0s || delay + start_after_delay <= start_timeout) return {};
   return fail(
       Errc::invalid_argument,
-      fmt::format("SBD_DELAY_START={} delays sbd by {} s, which is too long for {}", escape_line(value, 64), delay / 1s,
-                  sbd_unit),
-      fmt::format("systemd ends its start after {} s, so sbd would never run", start_timeout / 1s),
-      fmt::format("give a shorter SBD_DELAY_START, or set TimeoutStartSec={} or more on both nodes: systemctl edit sbd",
-                  (delay + start_after_delay) / 1s));
+      formatted("SBD_DELAY_START={} delays sbd by {} s, which is too long for {}", escape_line(value, 64), delay / 1s,
+                sbd_unit),
+      formatted("systemd ends its start after {} s, so sbd would never run", start_timeout / 1s),
+      formatted("give a shorter SBD_DELAY_START, or set TimeoutStartSec={} or more on both nodes: systemctl edit sbd",
+                (delay + start_after_delay) / 1s));
 }
 
 /// The last assignment of a variable wins, so an earlier one that spans several lines need not be removed.
@@ -138,9 +137,9 @@ std::string with_variables(std::string_view file, const Attributes& variables) {
     const std::string_view line = file.substr(0, file.find('\n'));
     file.remove_prefix(std::min(file.size(), line.size() + 1));
     const bool replaced = variables.contains(std::string{line.substr(0, line.find('='))}) && !line.ends_with('\\');
-    if (!replaced) text += fmt::format("{}\n", line);
+    if (!replaced) text += formatted("{}\n", line);
   }
-  for (const auto& [name, value] : variables) text += fmt::format("{}=\"{}\"\n", name, value);
+  for (const auto& [name, value] : variables) text += formatted("{}=\"{}\"\n", name, value);
   return text;
 }
 

@@ -2,13 +2,12 @@
 // Typed reading of corosync.conf, name of the cluster, options.
 #include "core/setup/corosync_conf.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <charconv>
 #include <optional>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
 
 namespace duet::setup {
@@ -84,14 +83,14 @@ Result<void> check_cluster_name(std::string_view name) {
            c == '-';
   });
   if (good && !name.empty() && name.size() <= cluster_name_max) return {};
-  return fail(Errc::invalid_argument, fmt::format("'{}' cannot be the name of a cluster", escape_line(name, 80)),
-              fmt::format("allowed: letters, digits, _ . and -, at most {} characters", cluster_name_max));
+  return fail(Errc::invalid_argument, formatted("'{}' cannot be the name of a cluster", escape_line(name, 80)),
+              formatted("allowed: letters, digits, _ . and -, at most {} characters", cluster_name_max));
 }
 
 Result<void> rename_cluster(ConfEntry& conf, std::string_view name) {
   if (auto good = check_cluster_name(name); !good) return good;
   const std::string now = cluster_name_of(conf);
-  if (now == name) return fail(Errc::unchanged, fmt::format("the cluster is named {}", name));
+  if (now == name) return fail(Errc::unchanged, formatted("the cluster is named {}", name));
   const std::string before = value_of(conf, former_names);
   if (!now.empty()) set_option(conf, former_names, before.empty() ? now : before + ' ' + now);
   set_option(conf, "totem.cluster_name", name);

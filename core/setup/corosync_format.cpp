@@ -2,11 +2,10 @@
 // See corosync_format.hpp.
 #include "core/setup/corosync_format.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
+#include "core/base/format.hpp"
 #include "core/setup/corosync_conf.hpp"
 
 namespace duet::setup {
@@ -26,25 +25,24 @@ Result<void> check_conf_format(const ConfEntry& conf) {
     has_option = has_option || entry.kind == ConfEntry::Kind::option;
     if (mark == nullptr && std::ranges::count(marks_of_corosync_1, path) > 0) mark = &entry;
   });
-  const std::string fix = fmt::format(
-      "if the other node has a good file, run there: duet cluster sync; for a new cluster: {}", init_advice);
+  const std::string fix =
+      formatted("if the other node has a good file, run there: duet cluster sync; for a new cluster: {}", init_advice);
   if (!has_option) return fail(Errc::invalid_config, "corosync.conf is empty", "it names no cluster and no node", fix);
   if (mark == nullptr || !find_sections(conf, "nodelist.node").empty()) return {};
   return fail(
       Errc::invalid_config, "corosync.conf is in the format of corosync 1",
-      fmt::format("it has '{}' in line {}, and not the nodelist that corosync 3 requires", mark->name, mark->line),
-      fix);
+      formatted("it has '{}' in line {}, and not the nodelist that corosync 3 requires", mark->name, mark->line), fix);
 }
 
 Result<void> check_in_cluster(std::string_view machine, std::optional<std::string_view> text) {
-  const std::string what = fmt::format("{} is not in a cluster", machine);
+  const std::string what = formatted("{} is not in a cluster", machine);
   if (!text) return fail(Errc::not_found, what, "it has no corosync.conf", init_advice);
   const auto conf = read_conf(*text);
   if (!conf) return {};
   if (auto usable = check_conf_format(*conf); !usable) return usable;
   if (!cluster_of(*conf).empty() || nodes_of(*conf).size() > 1) return {};
   return fail(Errc::not_found, what, "its corosync.conf names no other machine",
-              fmt::format("{}; if the file was overwritten, on the other node: duet cluster sync", init_advice));
+              formatted("{}; if the file was overwritten, on the other node: duet cluster sync", init_advice));
 }
 
 }  // namespace duet::setup

@@ -2,13 +2,12 @@
 // Rules for a corosync.conf of another machine.
 #include "core/setup/corosync_guard.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <set>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/setup/corosync_conf.hpp"
 
 namespace duet::setup {
@@ -36,8 +35,8 @@ bool begins_with(std::string_view text, std::string_view begin) {
 
 std::unexpected<Error> refuse(const ConfEntry& entry, std::string why) {
   return fail(Errc::invalid_config,
-              fmt::format("corosync.conf line {}: '{}: {}' is not accepted from another machine", entry.line,
-                          entry.name, escape_line(entry.value, 128)),
+              formatted("corosync.conf line {}: '{}: {}' is not accepted from another machine", entry.line, entry.name,
+                        escape_line(entry.value, 128)),
               std::move(why), "if you need it, add it manually to /etc/corosync/corosync.conf on each node");
 }
 
@@ -46,7 +45,7 @@ Result<void> check_option_of_peer(std::string_view path, const ConfEntry& entry)
     if (entry.name != rule.name || !begins_with(path, rule.section)) continue;
     const bool off = entry.value.empty() || entry.value == "off";
     if (off || (begins_with(entry.value, rule.below) && entry.value.find("..") == std::string::npos)) continue;
-    return refuse(entry, fmt::format("only paths that begin with {} are allowed", rule.below));
+    return refuse(entry, formatted("only paths that begin with {} are allowed", rule.below));
   }
   if (begins_with(path, "quorum.device.heuristics") && begins_with(entry.name, "exec_")) {
     return refuse(entry, "it names a command that would run on this node");
@@ -59,13 +58,13 @@ Result<void> check_nodes(const ConfEntry& conf) {
   const auto wrong = [](std::string why) {
     return fail(Errc::invalid_config, "corosync.conf does not describe a cluster of two nodes", std::move(why));
   };
-  if (nodes.empty() || nodes.size() > 2) return wrong(fmt::format("it has {} nodes", nodes.size()));
+  if (nodes.empty() || nodes.size() > 2) return wrong(formatted("it has {} nodes", nodes.size()));
   if (find_sections(conf, "nodelist").size() != 1) return wrong("it has more than one nodelist section");
   std::set<std::uint32_t> ids;
   std::set<std::string> names;
   for (const CorosyncNode& node : nodes) {
-    if (node.id == 0) return wrong(fmt::format("node {} has no nodeid", escape_line(node.name, 64)));
-    if (node.addresses.empty()) return wrong(fmt::format("node {} has no address", node.id));
+    if (node.id == 0) return wrong(formatted("node {} has no nodeid", escape_line(node.name, 64)));
+    if (node.addresses.empty()) return wrong(formatted("node {} has no address", node.id));
     ids.insert(node.id);
     names.insert(node.name);
   }

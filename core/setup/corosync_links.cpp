@@ -2,12 +2,11 @@
 // Addresses stand with the nodes ("ring1_addr"), options in a section totem.interface with that link's number.
 #include "core/setup/corosync_links.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
 #include "core/model/similar.hpp"
 
@@ -16,7 +15,7 @@ namespace duet::setup {
 namespace {
 
 std::string ring_key(unsigned number) {
-  return fmt::format("ring{}_addr", number);
+  return formatted("ring{}_addr", number);
 }
 
 std::string listed(const std::set<unsigned>& numbers) {
@@ -28,7 +27,7 @@ std::string listed(const std::set<unsigned>& numbers) {
 Result<void> check_link_exists(const ConfEntry& conf, unsigned number) {
   const auto links = links_of(conf);
   if (links.count(number) != 0) return {};
-  return fail(Errc::not_found, fmt::format("there is no link {}", number), "there are: " + listed(links));
+  return fail(Errc::not_found, formatted("there is no link {}", number), "there are: " + listed(links));
 }
 
 /// Whether this entry of the section totem holds the options of the link. corosync takes one without number for link 0.
@@ -65,7 +64,7 @@ Result<void> set_addresses(ConfEntry& conf, unsigned number, const LinkAddresses
     if (node == nodes.end()) {
       std::vector<std::string_view> names;
       for (const CorosyncNode& entry : nodes) names.emplace_back(entry.name);
-      return fail(Errc::not_found, fmt::format("there is no node '{}'", escape_line(name, 64)), "",
+      return fail(Errc::not_found, formatted("there is no node '{}'", escape_line(name, 64)), "",
                   did_you_mean(name, names));
     }
     set_option(*sections[static_cast<std::size_t>(node - nodes.begin())], ring_key(number), address);
@@ -88,22 +87,22 @@ Result<void> check_links(const ConfEntry& conf) {
     for (const CorosyncNode& node : nodes) {
       const auto found = node.addresses.find(link);
       if (found == node.addresses.end()) {
-        return fail(Errc::invalid_argument, fmt::format("link {} has no address for {}", link, node.name),
-                    "a link needs one address for each node", fmt::format("{}=ADDRESS", node.name));
+        return fail(Errc::invalid_argument, formatted("link {} has no address for {}", link, node.name),
+                    "a link needs one address for each node", formatted("{}=ADDRESS", node.name));
       }
       const std::string& text = found->second;
       if (!seen.insert(text).second) {
-        return fail(Errc::invalid_argument, fmt::format("{} is used twice", escape_line(text, 64)),
+        return fail(Errc::invalid_argument, formatted("{} is used twice", escape_line(text, 64)),
                     "each link needs an address of its own on each node");
       }
       const auto address = net::parse_address(text);
       if (!address) continue;  // a name: corosync looks it up
       if (address->is_loopback() || address->is_multicast() || address->is_unspecified()) {
-        return fail(Errc::invalid_argument, fmt::format("{} cannot be the address of {}", text, node.name),
+        return fail(Errc::invalid_argument, formatted("{} cannot be the address of {}", text, node.name),
                     "the other node would not reach it");
       }
       if (families.emplace(link, address->family()).first->second != address->family()) {
-        return fail(Errc::invalid_argument, fmt::format("link {} has an IPv4 and an IPv6 address", link),
+        return fail(Errc::invalid_argument, formatted("link {} has an IPv4 and an IPv6 address", link),
                     "corosync requires one address family per link");
       }
     }
@@ -117,7 +116,7 @@ Result<void> change_link(ConfEntry& conf, unsigned number, const LinkAddresses& 
   if (auto set = set_addresses(changed, number, addresses); !set) return set;
   if (auto set = set_link_options(changed, number, options); !set) return set;
   if (auto good = check_links(changed); !good) return good;
-  if (changed == conf) return fail(Errc::unchanged, fmt::format("link {} already has these settings", number));
+  if (changed == conf) return fail(Errc::unchanged, formatted("link {} already has these settings", number));
   conf = std::move(changed);
   return {};
 }
@@ -157,7 +156,7 @@ Result<void> set_link_options(ConfEntry& conf, unsigned number, const OptionPair
 Result<unsigned> add_link(ConfEntry& conf, const LinkAddresses& addresses, const OptionPairs& options) {
   const std::string* transport = find_option(conf, "totem.transport");
   if (transport != nullptr && *transport != "knet") {
-    return fail(Errc::refused, fmt::format("transport {} supports only one link", *transport),
+    return fail(Errc::refused, formatted("transport {} supports only one link", *transport),
                 "only knet supports several links");
   }
   const auto links = links_of(conf);
@@ -169,8 +168,8 @@ Result<unsigned> add_link(ConfEntry& conf, const LinkAddresses& addresses, const
     if (!value.empty()) number = static_cast<unsigned>(value.front() - '0');
   }
   if (links.count(number) != 0) {
-    return fail(Errc::exists, fmt::format("link {} exists", number), "",
-                fmt::format("duet cluster link update {}", number));
+    return fail(Errc::exists, formatted("link {} exists", number), "",
+                formatted("duet cluster link update {}", number));
   }
   if (number >= links_max) return fail(Errc::limit, "there are already 8 links", "knet supports at most 8");
   if (addresses.empty()) return fail(Errc::invalid_argument, "a link needs an address for each node");

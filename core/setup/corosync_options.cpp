@@ -3,13 +3,12 @@
 // which it refuses to start (30 ms, three ticks of the kernel).
 #include "core/setup/corosync_options.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <charconv>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/model/similar.hpp"
 
@@ -132,8 +131,8 @@ std::string allowed_instead_of(const ConfOption& option, std::string_view value)
   const auto [end, code] = std::from_chars(value.data(), value.data() + value.size(), read);
   const bool whole = code == std::errc{} && end == value.data() + value.size();
   if (whole && read >= option.min && read <= option.max) return {};
-  return option.max == any ? fmt::format("a whole number from {}", option.min)
-                           : fmt::format("a whole number, {} to {}", option.min, option.max);
+  return option.max == any ? formatted("a whole number from {}", option.min)
+                           : formatted("a whole number, {} to {}", option.min, option.max);
 }
 
 /// Empty for a section that is not in the list.
@@ -179,18 +178,17 @@ Result<const ConfOption*> check_option(OptionGroup group, std::string_view name,
     if (option.name != name && option.key != name) continue;
     if (value.empty()) return &option;
     if (!option.refused.empty()) {
-      return fail(Errc::refused, fmt::format("the {} option '{}' is not supported", to_string(group), name),
+      return fail(Errc::refused, formatted("the {} option '{}' is not supported", to_string(group), name),
                   std::string{option.refused});
     }
     const std::string allowed = allowed_instead_of(option, value);
     if (allowed.empty()) return &option;
     return fail(Errc::invalid_argument,
-                fmt::format("{}={} is not valid for {}", name, escape_line(value, 64), to_string(group)),
+                formatted("{}={} is not valid for {}", name, escape_line(value, 64), to_string(group)),
                 "allowed: " + allowed);
   }
   const std::string guess = did_you_mean(name, names);
-  return fail(Errc::invalid_argument,
-              fmt::format("'{}' is not an option of {}", escape_line(name, 64), to_string(group)),
+  return fail(Errc::invalid_argument, formatted("'{}' is not an option of {}", escape_line(name, 64), to_string(group)),
               guess.empty() ? "there are: " + joined(names) : "", guess);
 }
 

@@ -2,11 +2,10 @@
 // See corosync_reload.hpp. The rules are those of corosync 3.1.7.
 #include "core/setup/corosync_reload.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <charconv>
 
+#include "core/base/format.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/detection.hpp"
 
@@ -48,7 +47,7 @@ ConfEntry with_link(ConfEntry conf, const ConfEntry& source, unsigned number, un
   const auto nodes = nodes_of(conf);
   const auto sections = find_sections(conf, "nodelist.node");
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    set_option(*sections[i], fmt::format("ring{}_addr", as), addresses[nodes[i].id]);
+    set_option(*sections[i], formatted("ring{}_addr", as), addresses[nodes[i].id]);
   }
   for (const ConfEntry* section : find_sections(source, "totem.interface")) {
     if (text_or(find_option(*section, "linknumber"), "0") != std::to_string(number)) continue;
@@ -89,7 +88,7 @@ Result<void> check_startable(const ConfEntry& conf) {
     return fail(Errc::invalid_argument, "corosync would refuse these options", why, fix);
   };
   if (const std::uint32_t join = totem_number(conf, "join", 50); effective_consensus(conf) < join) {
-    return refuse(fmt::format("consensus ({} ms) is less than join ({} ms)", effective_consensus(conf), join),
+    return refuse(formatted("consensus ({} ms) is less than join ({} ms)", effective_consensus(conf), join),
                   "raise consensus or lower join");
   }
   const double retransmit =
@@ -137,7 +136,7 @@ Result<std::vector<ConfEntry>> reload_steps(const ConfEntry& before, const ConfE
   for (const unsigned link : moved) {
     const auto spare = spare_number(now);
     if (!spare) return std::unexpected{spare.error()};
-    set_option(now, spare_mark, fmt::format("{} {}", *spare, link));
+    set_option(now, spare_mark, formatted("{} {}", *spare, link));
     go_to(with_link(now, after, link, *spare));
     go_to(without_link(now, link));
     go_to(with_link(now, after, link, link));

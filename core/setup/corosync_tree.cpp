@@ -2,11 +2,10 @@
 // Reader, writer and look-up of the corosync.conf language.
 #include "core/setup/corosync_tree.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::setup {
 
@@ -56,7 +55,7 @@ class Reader {
     }
     if (path.empty()) return {};
     return error(
-        fmt::format("the section '{}', which begins in line {}, is not closed: }} expected", into.name, into.line));
+        formatted("the section '{}', which begins in line {}, is not closed: }} expected", into.name, into.line));
   }
 
  private:
@@ -66,7 +65,7 @@ class Reader {
     std::string_view line = rest_.substr(0, end);
     rest_.remove_prefix(end == std::string_view::npos ? rest_.size() : end + 1);
     if (line.size() > conf_line_max) {
-      return error(fmt::format("the line has {} bytes, at most {}", line.size(), conf_line_max));
+      return error(formatted("the line has {} bytes, at most {}", line.size(), conf_line_max));
     }
     if (!line.empty() && line.back() == '\r') line.remove_suffix(1);
     if (!is_text(line)) return error("it contains a control character");
@@ -81,18 +80,17 @@ class Reader {
     const std::size_t brace = line.find('{');
     const std::size_t colon = line.find(':');
     if (brace == std::string_view::npos && colon == std::string_view::npos) {
-      return error(fmt::format("'{}' is neither 'name: value' nor 'name {{' nor '}}'", escape_line(line, 48)));
+      return error(formatted("'{}' is neither 'name: value' nor 'name {{' nor '}}'", escape_line(line, 48)));
     }
     const bool opens = brace != std::string_view::npos;
     std::string_view name = trimmed(line.substr(0, opens ? brace : colon));
     if (opens && !name.empty() && name.back() == ':') name = trimmed(name.substr(0, name.size() - 1));  // "totem: {"
     const std::string_view value = trimmed(line.substr((opens ? brace : colon) + 1));
     if (!is_name(name)) {
-      return error(
-          fmt::format("'{}' is not a valid name: letters, digits, _ and - are allowed", escape_line(name, 48)));
+      return error(formatted("'{}' is not a valid name: letters, digits, _ and - are allowed", escape_line(name, 48)));
     }
     if (opens && !value.empty()) return error("{ must be the last character on its line");
-    const std::string full = path.empty() ? std::string{name} : fmt::format("{}.{}", path, name);
+    const std::string full = path.empty() ? std::string{name} : formatted("{}.{}", path, name);
     if (full.size() > conf_path_max) return error("the full key name, including its sections, is too long");
     if (std::count(full.begin(), full.end(), '.') >= conf_depth_max) return error("sections are nested too deeply");
     into.entries.push_back(ConfEntry{.kind = opens ? Kind::section : Kind::option,
@@ -103,7 +101,7 @@ class Reader {
   }
 
   [[nodiscard]] std::unexpected<Error> error(std::string why) const {
-    return fail(Errc::malformed, fmt::format("corosync.conf line {} cannot be read", number_), std::move(why));
+    return fail(Errc::malformed, formatted("corosync.conf line {} cannot be read", number_), std::move(why));
   }
 
   std::string_view rest_;
@@ -124,8 +122,8 @@ Result<void> write_entries(const ConfEntry& section, std::size_t depth, std::str
     const bool good_value = is_text(entry.value) && entry.value.find('{') == std::string::npos;
     if (!good_name || !good_value || trimmed(entry.value) != entry.value || trimmed(entry.name) != entry.name) {
       return fail(Errc::malformed,
-                  fmt::format("'{}: {}' cannot be written into corosync.conf", escape_line(entry.name, 64),
-                              escape_line(entry.value, 64)),
+                  formatted("'{}: {}' cannot be written into corosync.conf", escape_line(entry.name, 64),
+                            escape_line(entry.value, 64)),
                   "a value cannot contain an opening brace or a line break, or begin or end with a blank");
     }
     if (comment) {
@@ -146,7 +144,7 @@ Result<void> write_entries(const ConfEntry& section, std::size_t depth, std::str
 Result<void> check_size(std::string_view text) {
   if (text.size() <= conf_bytes_max) return {};
   return fail(Errc::limit, "corosync.conf is too large",
-              fmt::format("{} bytes, at most {}", text.size(), conf_bytes_max));
+              formatted("{} bytes, at most {}", text.size(), conf_bytes_max));
 }
 
 void visit_below(const ConfEntry& section, const std::string& path,

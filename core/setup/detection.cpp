@@ -2,13 +2,12 @@
 // See detection.hpp.
 #include "core/setup/detection.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <charconv>
 #include <optional>
 #include <string>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
 #include "core/setup/corosync_links.hpp"
@@ -145,13 +144,12 @@ void set_pings(ConfEntry& conf, unsigned link, const OptionPairs& pings) {
 
 std::string link_misfit(const ConfEntry& conf, const LinkTimes& link) {
   if (link.timeout >= token_of(conf)) {
-    return fmt::format(
-        "has a ping_timeout of {} ms, but the token is lost after {} ms: its failure is noticed too late", link.timeout,
-        token_of(conf));
+    return formatted("has a ping_timeout of {} ms, but the token is lost after {} ms: its failure is noticed too late",
+                     link.timeout, token_of(conf));
   }
   if (link.timeout <= std::max<std::uint64_t>(link.interval, shortest_ping_interval)) {
-    return fmt::format("has a ping_timeout of {} ms, which ends before the next ping: it goes down although it works",
-                       link.timeout);
+    return formatted("has a ping_timeout of {} ms, which ends before the next ping: it goes down although it works",
+                     link.timeout);
   }
   if (has_short_consensus(conf) && link.recovery() > effective_consensus(conf)) {
     return "recovers too slowly for the short consensus timeout: a node that stalls for half the token timeout may be "
@@ -274,37 +272,37 @@ Result<void> follow_links(const ConfEntry& before, ConfEntry& conf) {
 std::vector<TimeoutMisfit> timeout_misfits(const ConfEntry& conf) {
   std::vector<TimeoutMisfit> found;
   const auto totem = [](std::string_view name, std::uint64_t value) {
-    return fmt::format("duet cluster config update totem {}={}", name, value);
+    return formatted("duet cluster config update totem {}={}", name, value);
   };
   std::string pings;
-  for (const auto& [name, value] : pair_pings(conf)) pings += fmt::format(" {}={}", name, value);
+  for (const auto& [name, value] : pair_pings(conf)) pings += formatted(" {}={}", name, value);
   if (pings.empty()) pings = " ping_interval= ping_timeout= pong_count=";
   for (const unsigned link : uses_knet(conf) ? links_of(conf) : std::set<unsigned>{}) {
     const std::string text = link_misfit(conf, times_of(conf, link));
     if (text.empty()) continue;
     const bool token_is_short = token_of(conf) / 2 <= shortest_ping_interval;
-    found.push_back({fmt::format("link {} {}", link, text),
+    found.push_back({formatted("link {} {}", link, text),
                      token_is_short ? totem("token", fast_token)
-                                    : fmt::format("duet cluster link update {} options{}", link, pings)});
+                                    : formatted("duet cluster link update {} options{}", link, pings)});
   }
   const std::uint64_t consensus = effective_consensus(conf);
   if (const std::uint64_t needed = consensus_for_flaps(conf); needed > consensus) {
-    found.push_back({fmt::format("a link that flaps can have a node fenced although another link works: unless "
-                                 "corosync was started with link_mode=active, "
-                                 "it can hold up the traffic for {} ms, but token and consensus allow only {} ms",
-                                 token_of(conf) + needed, token_of(conf) + consensus),
+    found.push_back({formatted("a link that flaps can have a node fenced although another link works: unless "
+                               "corosync was started with link_mode=active, "
+                               "it can hold up the traffic for {} ms, but token and consensus allow only {} ms",
+                               token_of(conf) + needed, token_of(conf) + consensus),
                      totem("consensus", std::max<std::uint64_t>(needed, pair_consensus(conf)))});
   }
   if (const std::uint64_t join = milliseconds_at(conf, "totem.join").value_or(50); consensus < 2 * join) {
-    found.push_back({fmt::format("the consensus timeout of {} ms leaves no time to repeat a join message after {} ms: "
-                                 "one lost packet can have a node fenced",
-                                 consensus, join),
+    found.push_back({formatted("the consensus timeout of {} ms leaves no time to repeat a join message after {} ms: "
+                               "one lost packet can have a node fenced",
+                               consensus, join),
                      totem("consensus", pair_consensus(conf))});
   }
   if (const auto hold = milliseconds_at(conf, "totem.hold"); hold && *hold > token_of(conf) / 2) {
-    found.push_back({fmt::format("an idle node holds the token for {} ms of the token timeout of {} ms: a short delay "
-                                 "can have a node fenced",
-                                 *hold, token_of(conf)),
+    found.push_back({formatted("an idle node holds the token for {} ms of the token timeout of {} ms: a short delay "
+                               "can have a node fenced",
+                               *hold, token_of(conf)),
                      "duet cluster config update totem hold=" + pair_hold(conf)});
   }
   return found;

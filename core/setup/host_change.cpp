@@ -2,9 +2,9 @@
 // The order of the steps is what makes it safe; each has its reason beside it.
 #include "core/setup/host_change.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
+
+#include "core/base/format.hpp"
 
 namespace duet::setup {
 
@@ -27,7 +27,7 @@ Result<void> make_room(ChangeHost& host, const StageChange& staged, const StageC
   if (settled) return {};
   const std::string& decides = staged.members.front();
   if (!contains(wanted.members, decides)) return drop_change(host, staged.change);
-  return fail(Errc::busy, fmt::format("another change by {} is not finished", decides), settled.error().what,
+  return fail(Errc::busy, formatted("another change by {} is not finished", decides), settled.error().what,
               "try again in a few seconds");
 }
 
@@ -104,7 +104,7 @@ Result<void> settle_staged(ChangeHost& host) {
   const auto reply = ask(host, decides, AskChange{change});
   if (!reply) return std::unexpected{reply.error()};
   const ChangeFate* fate = std::get_if<ChangeFate>(&reply->body);
-  if (fate == nullptr) return fail(Errc::malformed, fmt::format("{} sent an unexpected reply", decides));
+  if (fate == nullptr) return fail(Errc::malformed, formatted("{} sent an unexpected reply", decides));
   switch (*fate) {
     case ChangeFate::unknown:
       return drop_change(host, change);
@@ -113,7 +113,7 @@ Result<void> settle_staged(ChangeHost& host) {
     case ChangeFate::staged:
       break;
   }
-  return fail(Errc::busy, fmt::format("{} has not committed or aborted the change yet", decides));
+  return fail(Errc::busy, formatted("{} has not committed or aborted the change yet", decides));
 }
 
 Result<std::vector<std::string>> change_hosts(ChangeHost& host, const StageChange& change) {
@@ -121,7 +121,7 @@ Result<std::vector<std::string>> change_hosts(ChangeHost& host, const StageChang
   // lost for good and no longer a member must not keep the others from changing anything.
   for (const std::string& node : finish_decided(host)) {
     if (!contains(change.members, node)) continue;
-    return fail(Errc::busy, fmt::format("{} has not confirmed the previous change", node), "",
+    return fail(Errc::busy, formatted("{} has not confirmed the previous change", node), "",
                 "try again when it can be reached");
   }
   if (!host.running().empty()) return fail(Errc::storage, "this machine cannot save the outcome of the change");

@@ -2,12 +2,12 @@
 // Code: 128 random bits and 12 for checking, in Crockford's base 32. Proof: HMAC-SHA-256.
 #include "core/setup/pairing.hpp"
 
-#include <fmt/core.h>
 #include <openssl/crypto.h>
 #include <openssl/hmac.h>
 
 #include <vector>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 
 namespace duet::setup {
@@ -59,7 +59,7 @@ Result<std::vector<std::uint8_t>> digits_of(std::string_view code) {
   }
   if (digits.size() == code_digits) return digits;
   return fail(Errc::invalid_argument, "the pairing code is not complete",
-              fmt::format("{} of {} letters and digits", digits.size(), code_digits),
+              formatted("{} of {} letters and digits", digits.size(), code_digits),
               "copy the line that 'duet token' printed");
 }
 
@@ -118,8 +118,8 @@ void PairingOffer::open(const PairingKey& key, Instant now) {
 
 Result<std::string> PairingOffer::accept(Instant now, const PairingSession& session, std::string_view proof) {
   const auto refuse = [&](std::string why) {
-    return std::unexpected{Error{Errc::refused, fmt::format("{} refused the code", machine_), std::move(why),
-                                 fmt::format("on {}: {}", machine_, command_), MessageId::code_refused}};
+    return std::unexpected{Error{Errc::refused, formatted("{} refused the code", machine_), std::move(why),
+                                 formatted("on {}: {}", machine_, command_), MessageId::code_refused}};
   };
   if (!offer_) return refuse("no code has been generated there since duet-admind started");
   if (!same_proof(proof, pairing_proof(offer_->key, PairingSide::caller, session))) {
@@ -127,11 +127,11 @@ Result<std::string> PairingOffer::accept(Instant now, const PairingSession& sess
     return refuse("it is not the most recent code generated there");
   }
   if (offer_->wrong >= pairing_tries) {
-    return refuse(fmt::format("it was invalidated by {} wrong attempts", offer_->wrong));
+    return refuse(formatted("it was invalidated by {} wrong attempts", offer_->wrong));
   }
   if (now - offer_->since > pairing_lifetime) {
     const auto minutes = std::chrono::floor<std::chrono::minutes>(now - offer_->since).count();
-    return refuse(fmt::format("it was generated {} minutes ago and expired after 10", minutes));
+    return refuse(formatted("it was generated {} minutes ago and expired after 10", minutes));
   }
   if (offer_->withdrawn) return refuse("the machine that used it has since been deauthorized there");
   if (!offer_->used_by.empty() && offer_->used_by != session.caller) return refuse("another machine has used it");

@@ -2,12 +2,11 @@
 // See replacement.hpp.
 #include "core/setup/replacement.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/setup/network.hpp"
 #include "core/setup/node_entries.hpp"
 
@@ -28,7 +27,7 @@ Result<void> check_ring_addresses(const NodeFacts& machine, const CorosyncNode& 
     const auto wanted = net::parse_address(resolves ? name->addresses.front() : written);
     if (!wanted) continue;
     if (resolves && wanted->is_loopback()) {
-      return fail(Errc::refused, fmt::format("the new machine resolves '{}' to {}", written, wanted->to_string()),
+      return fail(Errc::refused, formatted("the new machine resolves '{}' to {}", written, wanted->to_string()),
                   "corosync.conf has that name as its address, so corosync would not listen on the network",
                   "correct that line of /etc/hosts there, and run the command again");
     }
@@ -37,8 +36,8 @@ Result<void> check_ring_addresses(const NodeFacts& machine, const CorosyncNode& 
       return own && own->address == *wanted;
     };
     if (std::ranges::any_of(machine.addresses, is_wanted)) continue;
-    return fail(Errc::refused, fmt::format("the new machine does not have the address {}", written),
-                fmt::format("corosync.conf has it for link {} of {}", link, node.name),
+    return fail(Errc::refused, formatted("the new machine does not have the address {}", written),
+                formatted("corosync.conf has it for link {} of {}", link, node.name),
                 "give the machine that address, and run the command again");
   }
   return {};
@@ -55,17 +54,16 @@ Result<void> check_vacant(const ClusterView& view, NodeId node) {
   if (old.membership != Membership::absent || old.in_corosync) {
     return fail(is_down ? Errc::busy : Errc::refused, name + " is still a member of the cluster",
                 "only a node that is fenced, confirmed off or has left cleanly can be replaced",
-                fmt::format("duet cluster node remove {0}, or: duet stonith fence {0} --off", name));
+                formatted("duet cluster node remove {0}, or: duet stonith fence {0} --off", name));
   }
   if (!is_down) {
     return fail(
-        Errc::refused, fmt::format("the old {} is not known to be off", name),
+        Errc::refused, formatted("the old {} is not known to be off", name),
         "it is not fenced and has not left cleanly, so it may still run services that would start a second time",
-        fmt::format("duet stonith fence {} --off; or {}", name, confirm));
+        formatted("duet stonith fence {} --off; or {}", name, confirm));
   }
   if (old.evidence->left_running.empty()) return {};
-  return fail(Errc::refused,
-              fmt::format("the old {} may still run {}", name, fmt::join(old.evidence->left_running, ", ")),
+  return fail(Errc::refused, formatted("the old {} may still run {}", name, join(old.evidence->left_running, ", ")),
               "a node that leaves does not stop unmanaged resources", confirm);
 }
 
@@ -75,13 +73,13 @@ bool is_packaged_ring(const RingFact& ring) {
 
 Result<void> check_newcomer(const NodeFacts& machine, const CorosyncNode& node, const std::string& cluster) {
   const auto in_use = [&](const std::string& how, std::string_view command) {
-    return fail(Errc::refused, fmt::format("the new {} {}", node.name, how),
+    return fail(Errc::refused, formatted("the new {} {}", node.name, how),
                 "Duet stops no cluster but the unused one-node ring of corosync's package",
-                fmt::format("if it is the right machine, run there: {}; then run this command again", command));
+                formatted("if it is the right machine, run there: {}; then run this command again", command));
   };
   if (newcomer_runs(machine, "pacemaker.service")) return in_use("runs Pacemaker", "systemctl disable --now pacemaker");
   if (!machine.cluster.empty() && machine.cluster != cluster) {
-    return in_use(fmt::format("belongs to cluster '{}'", escape_line(machine.cluster, 64)), "duet cluster destroy");
+    return in_use(formatted("belongs to cluster '{}'", escape_line(machine.cluster, 64)), "duet cluster destroy");
   }
   if (machine.cluster_runs) {
     if (!machine.examined || !machine.examined->ring) {
@@ -89,13 +87,13 @@ Result<void> check_newcomer(const NodeFacts& machine, const CorosyncNode& node, 
     }
     const RingFact& ring = *machine.examined->ring;
     if (!is_packaged_ring(ring) || newcomer_runs(machine, "duetd.service")) {
-      return in_use(fmt::format("runs cluster '{}'", escape_line(ring.cluster, 64)), "duet cluster stop");
+      return in_use(formatted("runs cluster '{}'", escape_line(ring.cluster, 64)), "duet cluster stop");
     }
   }
   if (!node.addresses.contains(0) && !entry_for_corosync({node}, machine)) {
     return fail(Errc::refused, "corosync on the new machine would not find its own entry in corosync.conf",
-                fmt::format("without a link 0 it goes by the host name, which is {}", escape_line(machine.name, 64)),
-                fmt::format("run there: hostnamectl hostname {}; then run this command again", node.name));
+                formatted("without a link 0 it goes by the host name, which is {}", escape_line(machine.name, 64)),
+                formatted("run there: hostnamectl hostname {}; then run this command again", node.name));
   }
   return check_ring_addresses(machine, node);
 }

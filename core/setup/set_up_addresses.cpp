@@ -3,12 +3,11 @@
 // Debian's installer writes it, would cut the nodes off from each other.
 #include "core/setup/set_up_addresses.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <optional>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/setup/network.hpp"
 
 namespace duet::setup {
@@ -37,7 +36,7 @@ std::string listed_addresses(const AskedNode& node) {
   for (const AddressFact& fact : node.facts->addresses) {
     const auto own = parse_interface_address(fact.address);
     if (!own || !is_reachable_kind(own->address)) continue;
-    text += fmt::format("{}{} on {}", text.empty() ? "" : ", ", fact.address, fact.interface);
+    text += formatted("{}{} on {}", text.empty() ? "" : ", ", fact.address, fact.interface);
   }
   return text.empty() ? "no address that other machines can reach" : text;
 }
@@ -67,7 +66,7 @@ std::vector<InterfaceAddress> candidates(const AskedNode& node, const std::vecto
 }
 
 Error no_address(const AskedNode& node, const SetUpCluster& wanted) {
-  const std::string fix = fmt::format("duet cluster setup {} {}", wanted.name, [&] {
+  const std::string fix = formatted("duet cluster setup {} {}", wanted.name, [&] {
     std::string text;
     for (const SetUpNode& entry : wanted.nodes) {
       text += (text.empty() ? "" : " ") + entry.name;
@@ -77,23 +76,23 @@ Error no_address(const AskedNode& node, const SetUpCluster& wanted) {
   }());
   const NameFact* fact = look_up(node, node.name);
   if (fact == nullptr) {
-    return {Errc::invalid_argument, fmt::format("neither node can resolve '{}'", node.name), "", fix};
+    return {Errc::invalid_argument, formatted("neither node can resolve '{}'", node.name), "", fix};
   }
-  const std::string source = fact->source.empty() ? "" : fmt::format(" ({})", fact->source);
+  const std::string source = fact->source.empty() ? "" : formatted(" ({})", fact->source);
   const auto address = net::parse_address(fact->addresses.front());
   if (address && address->is_loopback()) {
     // The first release's command line recognizes E10 by this exact reason.
     return {Errc::invalid_argument,
-            fmt::format("'{}' is {} on {} itself{}", node.name, fact->addresses.front(), node.name, source),
+            formatted("'{}' is {} on {} itself{}", node.name, fact->addresses.front(), node.name, source),
             "the cluster link would talk to itself", "remove that line, or: " + fix, MessageId::loopback_address};
   }
   return {Errc::invalid_argument,
-          fmt::format("'{}' is {}{}, which {} does not have", node.name, fact->addresses.front(), source, node.name),
+          formatted("'{}' is {}{}, which {} does not have", node.name, fact->addresses.front(), source, node.name),
           "it has " + listed_addresses(node), fix};
 }
 
 std::string chosen_address_note(const std::string& node, const std::string& address) {
-  return fmt::format("No addresses specified for host '{}', using '{}'", node, address);
+  return formatted("No addresses specified for host '{}', using '{}'", node, address);
 }
 
 /// Of all pairs the first one within one network, so that the link needs no router; else the first of each.
@@ -133,14 +132,14 @@ Result<std::string> given_address(const AskedNode& node, const std::vector<Asked
       if (fact != nullptr) meant.insert(meant.end(), fact->addresses.begin(), fact->addresses.end());
     }
     if (meant.empty()) {
-      return fail(Errc::invalid_argument, fmt::format("neither node can resolve '{}'", escape_line(text, 64)));
+      return fail(Errc::invalid_argument, formatted("neither node can resolve '{}'", escape_line(text, 64)));
     }
   }
   for (const std::string& address : meant) {
     if (const auto own = own_network(node, address)) return own->address.to_string();
   }
   return fail(Errc::invalid_argument,
-              fmt::format("{} has no address {} that others can reach", node.name, escape_line(text, 64)),
+              formatted("{} has no address {} that others can reach", node.name, escape_line(text, 64)),
               "it has " + listed_addresses(node));
 }
 
@@ -159,8 +158,8 @@ LinkPlan plan_links(const SetUpCluster& wanted, const std::vector<AskedNode>& no
   choose(nodes, wanted, plan);
   if (plan.errors.empty() && plan.addresses[0].size() != plan.addresses[1].size()) {
     plan.errors.push_back({Errc::invalid_argument,
-                           fmt::format("{} has {} addresses and {} has {}", nodes[0].name, plan.addresses[0].size(),
-                                       nodes[1].name, plan.addresses[1].size()),
+                           formatted("{} has {} addresses and {} has {}", nodes[0].name, plan.addresses[0].size(),
+                                     nodes[1].name, plan.addresses[1].size()),
                            "each link needs one address for each node"});
   }
   return plan;

@@ -2,8 +2,6 @@
 // Checks of the two machines, then the file. An error of one check does not keep the others from being made.
 #include "core/setup/setup_check.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <map>
 #include <set>
@@ -11,6 +9,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/firewall_ports.hpp"
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/setup/corosync_links.hpp"
@@ -34,21 +33,21 @@ class Checks {
     note(plan, check_cluster_name(wanted_.name));
     if (wanted_.nodes.size() != 2) {
       plan.errors.push_back(
-          {Errc::invalid_argument, fmt::format("a cluster has exactly two nodes; {} given", wanted_.nodes.size())});
+          {Errc::invalid_argument, formatted("a cluster has exactly two nodes; {} given", wanted_.nodes.size())});
     }
     std::set<std::string> names;
     for (const SetUpNode& node : wanted_.nodes) {
       note(plan, check_node_name(node.name));
       if (!names.insert(node.name).second) {
-        plan.errors.push_back({Errc::invalid_argument, fmt::format("{} is named twice", escape_line(node.name, 64))});
+        plan.errors.push_back({Errc::invalid_argument, formatted("{} is named twice", escape_line(node.name, 64))});
       }
     }
     if (!wanted_.transport.empty() && wanted_.transport != "knet") {
       const bool known = wanted_.transport == "udpu" || wanted_.transport == "udp";
-      if (known) plan.warnings.push_back(fmt::format("knet is used: {} has no encryption", wanted_.transport));
+      if (known) plan.warnings.push_back(formatted("knet is used: {} has no encryption", wanted_.transport));
       if (!known) {
         plan.errors.push_back({Errc::invalid_argument,
-                               fmt::format("there is no transport '{}'", escape_line(wanted_.transport, 64)), "",
+                               formatted("there is no transport '{}'", escape_line(wanted_.transport, 64)), "",
                                "leave it out: it is knet"});
       }
     }
@@ -63,12 +62,12 @@ class Checks {
     const NodeFacts& facts = *node.facts;
     if (facts.free_bytes < free_bytes_min) {
       plan.errors.push_back(
-          {Errc::storage, fmt::format("{} has no space left for its state", node.name),
-           fmt::format("{} MiB are free, {} are needed", facts.free_bytes >> 20U, free_bytes_min >> 20U),
-           fmt::format("on {}: df -h /var/lib /etc", node.name)});
+          {Errc::storage, formatted("{} has no space left for its state", node.name),
+           formatted("{} MiB are free, {} are needed", facts.free_bytes >> 20U, free_bytes_min >> 20U),
+           formatted("on {}: df -h /var/lib /etc", node.name)});
     }
     if (!facts.cluster.empty() && !wanted_.overwrite) {
-      plan.errors.push_back({Errc::dangerous, fmt::format("{} is in cluster '{}' already", node.name, facts.cluster),
+      plan.errors.push_back({Errc::dangerous, formatted("{} is in cluster '{}' already", node.name, facts.cluster),
                              "the setup would destroy that cluster", "add --overwrite to proceed"});
     }
     plan.overwrite = plan.overwrite || !facts.cluster.empty() || facts.cluster_runs;
@@ -83,13 +82,13 @@ class Checks {
     if (one.version != two.version) {
       plan.errors.push_back(
           {Errc::refused,
-           fmt::format("{} has duet {}, {} has {}", nodes_[0].name, version_of(one), nodes_[1].name, version_of(two)),
+           formatted("{} has duet {}, {} has {}", nodes_[0].name, version_of(one), nodes_[1].name, version_of(two)),
            "both nodes of a new cluster must run the same version", "install the newer version on both"});
     }
     const std::int64_t apart = (std::max(one.unix_ms, two.unix_ms) - std::min(one.unix_ms, two.unix_ms)) / 1000;
     if (std::chrono::seconds{apart} > clock_difference_max) {
       plan.errors.push_back(
-          {Errc::refused, fmt::format("the clocks of {} and {} are {} s apart", nodes_[0].name, nodes_[1].name, apart),
+          {Errc::refused, formatted("the clocks of {} and {} are {} s apart", nodes_[0].name, nodes_[1].name, apart),
            "the timestamps in their logs and history would not be comparable", "on both: timedatectl set-ntp true"});
     }
   }
@@ -120,7 +119,7 @@ std::map<unsigned, OptionPairs> options_by_link(const std::vector<OptionPairs>& 
 void warn_of_short_token(const OptionPairs& totem, std::vector<std::string>& warnings) {
   for (const auto& [name, value] : totem) {
     if (name != "token" || value.empty() || value.size() > 3) continue;
-    warnings.push_back(fmt::format("token={}: a node that is unresponsive for that long will be fenced", value));
+    warnings.push_back(formatted("token={}: a node that is unresponsive for that long will be fenced", value));
   }
 }
 
@@ -144,7 +143,7 @@ ConfEntry basic_conf(const SetUpCluster& wanted, const SetUpPlace& place) {
   set_option(conf, "quorum.two_node", "1");
   set_option(conf, "quorum.wait_for_all", "1");
   set_option(conf, "logging.to_logfile", "yes");
-  set_option(conf, "logging.logfile", fmt::format("/var/log/{}/corosync.log", place.log_directory));
+  set_option(conf, "logging.logfile", formatted("/var/log/{}/corosync.log", place.log_directory));
   set_option(conf, "logging.to_syslog", "yes");
   set_option(conf, "logging.timestamp", "on");
   return conf;
@@ -166,7 +165,7 @@ ConfEntry make_conf(const SetUpCluster& wanted, const SetUpPlace& place, const L
   }
   if (options.rbegin()->first >= links.addresses[0].size()) {
     plan.errors.push_back({Errc::invalid_argument, "there are options for more links than the nodes have addresses",
-                           fmt::format("links: {}", links.addresses[0].size())});
+                           formatted("links: {}", links.addresses[0].size())});
   }
   note(update_options(conf, OptionGroup::transport, wanted.transport_options));
   note(update_options(conf, OptionGroup::compression, wanted.compression));
@@ -217,13 +216,13 @@ std::optional<Error> compare(const SetUpCluster& wanted, const std::vector<Asked
   std::vector<std::pair<std::string, std::string>> less;
   std::set_difference(asked.begin(), asked.end(), found.begin(), found.end(), std::back_inserter(more));
   std::set_difference(found.begin(), found.end(), asked.begin(), asked.end(), std::back_inserter(less));
-  if (more.empty() && less.empty()) return Error{Errc::unchanged, fmt::format("cluster '{}' exists", wanted.name)};
+  if (more.empty() && less.empty()) return Error{Errc::unchanged, formatted("cluster '{}' exists", wanted.name)};
   std::string difference;
   for (const auto& [path, value] : less)
-    difference += fmt::format("{}{}: {} (now)", difference.empty() ? "" : ", ", path, value);
+    difference += formatted("{}{}: {} (now)", difference.empty() ? "" : ", ", path, value);
   for (const auto& [path, value] : more)
-    difference += fmt::format("{}{}: {} (asked)", difference.empty() ? "" : ", ", path, value);
-  return Error{Errc::exists, fmt::format("cluster '{}' exists with other settings", wanted.name), difference,
+    difference += formatted("{}{}: {} (asked)", difference.empty() ? "" : ", ", path, value);
+  return Error{Errc::exists, formatted("cluster '{}' exists with other settings", wanted.name), difference,
                "use 'duet cluster config update' or 'duet cluster link update'; or --overwrite for a new cluster"};
 }
 
@@ -269,22 +268,22 @@ SetUpPlan plan_set_up(const SetUpCluster& wanted, const std::vector<AskedNode>& 
 }
 
 Error no_answer(std::string_view node, std::string_view address, std::uint16_t port, NoAnswer reason) {
-  const std::string place = fmt::format("{} does not answer on {}:{}", node, address, port);
+  const std::string place = formatted("{} does not answer on {}:{}", node, address, port);
   switch (reason) {
     case NoAnswer::refused:
       return {Errc::disconnected, place + " (connection refused)", "duet-admind is not running there",
-              fmt::format("on {}: systemctl enable --now duet-admind", node), MessageId::connection_refused};
+              formatted("on {}: systemctl enable --now duet-admind", node), MessageId::connection_refused};
     case NoAnswer::timed_out:
       return {Errc::timeout, place + " (time-out)",
-              fmt::format("{} is off or cut off, or a firewall drops tcp {}", node, port),
-              fmt::format("on {}: {}", node, firewall::open_command(firewall::node_service, "tcp", port)),
+              formatted("{} is off or cut off, or a firewall drops tcp {}", node, port),
+              formatted("on {}: {}", node, firewall::open_command(firewall::node_service, "tcp", port)),
               MessageId::connection_timed_out};
     case NoAnswer::unreachable:
       return {Errc::disconnected, place + " (no route)", "it is off, or on a network that this machine cannot reach",
-              fmt::format("ping {}", address)};
+              formatted("ping {}", address)};
     case NoAnswer::unknown_name:
-      return {Errc::not_found, fmt::format("cannot resolve '{}'", node), "it is in neither /etc/hosts nor DNS",
-              fmt::format("duet host auth {} addr=ADDRESS", node)};
+      return {Errc::not_found, formatted("cannot resolve '{}'", node), "it is in neither /etc/hosts nor DNS",
+              formatted("duet host auth {} addr=ADDRESS", node)};
   }
   invariant_failed("NoAnswer out of range", __FILE__, __LINE__);
 }
@@ -298,7 +297,7 @@ Result<void> check_node_name(std::string_view name) {
       name != "localhost")
     return {};
   return fail(
-      Errc::invalid_argument, fmt::format("'{}' cannot be the name of a node", escape_line(name, 80)),
+      Errc::invalid_argument, formatted("'{}' cannot be the name of a node", escape_line(name, 80)),
       "letters, digits, '.', '-' and '_' are allowed after a first letter or digit, and it must not be localhost");
 }
 

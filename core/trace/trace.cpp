@@ -2,11 +2,10 @@
 // Names of the trace kinds and their JSON lines.
 #include "core/trace/trace.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 
 namespace duet {
@@ -140,11 +139,11 @@ std::string_view to_string(TraceKind kind) {
 }
 
 std::string to_json_line(const TraceEvent& event, std::int64_t time_ns) {
-  std::string line = fmt::format("{{\"t\":{}.{:09},\"kind\":\"{}\",\"node\":{}", time_ns / 1'000'000'000,
-                                 time_ns % 1'000'000'000, to_string(event.kind), event.node);
-  if (!event.boot.empty()) line += fmt::format(",\"boot\":{},\"start\":{}", json_string(event.boot), event.start);
+  std::string line = formatted("{{\"t\":{}.{:09},\"kind\":\"{}\",\"node\":{}", time_ns / 1'000'000'000,
+                               time_ns % 1'000'000'000, to_string(event.kind), event.node);
+  if (!event.boot.empty()) line += formatted(",\"boot\":{},\"start\":{}", json_string(event.boot), event.start);
   for (const auto& [key, value] : event.text.by_name())
-    line += fmt::format(",{}:{}", json_string(key), json_string(value));
+    line += formatted(",{}:{}", json_string(key), json_string(value));
   return line + "}";
 }
 

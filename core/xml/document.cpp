@@ -2,7 +2,6 @@
 // libxml2's SAX interface: the limits apply while the file is read, and no entity is ever declared.
 #include "core/xml/document.hpp"
 
-#include <fmt/core.h>
 #include <libxml/parser.h>
 
 #include <algorithm>
@@ -14,6 +13,7 @@
 #include <utility>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/look_alikes.hpp"
 
 namespace duet {
@@ -80,15 +80,15 @@ void count_element(void* user, const xmlChar* name, const xmlChar* /*prefix*/, c
   const auto quota = builder.quotas.find(chars(name));
   builder.attributes += static_cast<std::size_t>(count) + static_cast<std::size_t>(namespace_count);
   if (++builder.depth > xml_depth_limit) {
-    builder.refuse(Errc::limit, fmt::format("elements are nested more than {} deep", xml_depth_limit));
+    builder.refuse(Errc::limit, formatted("elements are nested more than {} deep", xml_depth_limit));
   } else if (++builder.elements > xml_element_limit) {
-    builder.refuse(Errc::limit, fmt::format("it has more than {} elements", xml_element_limit));
+    builder.refuse(Errc::limit, formatted("it has more than {} elements", xml_element_limit));
   } else if (builder.attributes > xml_attribute_limit) {
-    builder.refuse(Errc::limit, fmt::format("it has more than {} attributes", xml_attribute_limit));
+    builder.refuse(Errc::limit, formatted("it has more than {} attributes", xml_attribute_limit));
   } else if (count + namespace_count > tag_attribute_limit) {
-    builder.refuse(Errc::limit, fmt::format("an element has more than {} attributes", tag_attribute_limit));
+    builder.refuse(Errc::limit, formatted("an element has more than {} attributes", tag_attribute_limit));
   } else if (quota != builder.quotas.end() && ++builder.counted[quota->first] > quota->second) {
-    builder.refuse(Errc::limit, fmt::format("it has more than {} <{}> elements", quota->second, quota->first));
+    builder.refuse(Errc::limit, formatted("it has more than {} <{}> elements", quota->second, quota->first));
   }
 }
 
@@ -148,7 +148,7 @@ void parser_error(void* user, ParserError* error) {
   const std::string_view message = error->message != nullptr ? error->message : "";
   const std::string first_line = escape_line(message.substr(0, message.find('\n')), 200);
   const std::string remark = look_alike_remark(builder.text, static_cast<std::size_t>(error->line));
-  builder.refusal = fail(Errc::malformed, fmt::format("line {}: {}{}", error->line, first_line, remark)).error();
+  builder.refusal = fail(Errc::malformed, formatted("line {}: {}{}", error->line, first_line, remark)).error();
 }
 
 /// libxml2 makes a document of its own when it meets a declaration.
@@ -162,9 +162,9 @@ void check_parser_load(TreeBuilder& builder) {
   const xmlParserInput* input = builder.parser->input;
   if (input != nullptr && input->end - input->cur > tag_size_limit) {
     builder.refuse(Errc::limit,
-                   fmt::format("line {}: a tag or comment is longer than {} KiB", input->line, tag_size_limit / 1024));
+                   formatted("line {}: a tag or comment is longer than {} KiB", input->line, tag_size_limit / 1024));
   } else if (xmlDictSize(builder.parser->dict) > different_names_limit) {
-    builder.refuse(Errc::limit, fmt::format("it has more than {} different names", different_names_limit));
+    builder.refuse(Errc::limit, formatted("it has more than {} different names", different_names_limit));
   }
 }
 

@@ -12,6 +12,6 @@ duet_library(admind_parts LAYER 7
           secret_keeper.cpp
   DEPENDS agentapi base clock codec corosync follow ipc log loop message model net nodename process service setup tls
           health units
-  LINKS fmt::fmt Threads::Threads)
+  LINKS Threads::Threads)
 target_include_directories(duet_admind_parts PUBLIC "${PROJECT_BINARY_DIR}/generated")
 duet_program(duet-admind DESTINATION sbin SOURCES main.cpp DEPENDS admind_parts log)

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What several commands need: which nodes are meant, how the whole went, files on all nodes.
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
 
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "core/setup/corosync_format.hpp"
 #include "daemon/admind/commands.hpp"
@@ -61,12 +61,12 @@ std::optional<Error> sum_up(const std::vector<NodeOutcome>& outcomes, const std:
   for (const NodeOutcome& outcome : outcomes) {
     if (!outcome.error) continue;
     if (first == nullptr) first = &*outcome.error;
-    reasons.push_back(fmt::format("{}: {}{}{}", outcome.node, outcome.error->what,
-                                  outcome.error->why.empty() ? "" : ": ", outcome.error->why));
+    reasons.push_back(formatted("{}: {}{}{}", outcome.node, outcome.error->what, outcome.error->why.empty() ? "" : ": ",
+                                outcome.error->why));
   }
   if (first == nullptr) return std::nullopt;
-  return Error{first->code, fmt::format("{} of {} nodes {}", reasons.size(), outcomes.size(), failure),
-               fmt::format("{}", fmt::join(reasons, "; ")), first->fix};
+  return Error{first->code, formatted("{} of {} nodes {}", reasons.size(), outcomes.size(), failure),
+               formatted("{}", join(reasons, "; ")), first->fix};
 }
 
 SetupResult change_files(const Tools& tools, std::vector<std::string> names, StageChange change,

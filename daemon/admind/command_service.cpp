@@ -2,8 +2,7 @@
 // Who may ask; what is answered at once; and the threads of all that takes time.
 #include "daemon/admind/command_service.hpp"
 
-#include <fmt/format.h>
-
+#include "core/base/format.hpp"
 #include "core/base/wipe.hpp"
 #include "core/codec/setup_codec.hpp"
 #include "daemon/admind/commands.hpp"
@@ -71,7 +70,7 @@ bool CommandService::may_ask(const ipc::PeerCredentials& peer, gid_t admin_group
 std::size_t CommandService::admit(const ipc::PeerCredentials& peer) const {
   if (may_ask(peer, admin_group_)) return limits::ipc_frame_admin;
   log::write(log::Level::notice,
-             fmt::format("local client refused: user {} is neither root nor in group {}", peer.uid, admin_group));
+             formatted("local client refused: user {} is neither root nor in group {}", peer.uid, admin_group));
   return 0;
 }
 
@@ -87,7 +86,7 @@ void CommandService::frame(ipc::ConnectionId connection, Bytes bytes) {
     return reply(caller, {.error = {}, .more = {}, .text = {}, .nodes = {}, .hosts = parts_.memory.nodes()});
   }
   if (std::holds_alternative<MakePairingCode>(request->body)) {
-    log::audit(fmt::format("{}: made a pairing code", author));
+    log::audit(formatted("{}: made a pairing code", author));
     return reply(
         caller,
         {.error = {}, .more = {}, .text = parts_.desk.make_code(), .nodes = {}, .hosts = {parts_.introducer.self()}});
@@ -97,7 +96,7 @@ void CommandService::frame(ipc::ConnectionId connection, Bytes bytes) {
 
 void CommandService::carry_out(Caller caller, const std::string& author, SetupRequestBody request) {
   const RequestTraits traits = command_traits(request);
-  const std::string what = fmt::format("{}: {}", author, traits.text);
+  const std::string what = formatted("{}: {}", author, traits.text);
   const bool told = traits.logged != Logged::never;
   if (told) log::audit(what);
   const auto work = [this, caller, author, what, told, life = std::weak_ptr{life_},

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `duet cluster start|stop|kill|enable|disable|destroy`: all nodes at once, since each waits for the other.
-#include <fmt/format.h>
 
+#include "core/base/format.hpp"
 #include "daemon/admind/commands.hpp"
 #include "daemon/admind/time_limits.hpp"
 
@@ -72,7 +72,7 @@ SetupResult control_nodes(const Tools& tools, const ControlNodes& wanted) {
             if (answer && wording.ended != nullptr) tools.progress.say({name, wording.ended});
             result.nodes.push_back({name, answer ? std::nullopt : std::optional{answer.error()}, {}, {}});
           });
-  result.error = sum_up(result.nodes, fmt::format("could not be {}", wording.failure));
+  result.error = sum_up(result.nodes, formatted("could not be {}", wording.failure));
   return result;
 }
 

@@ -2,13 +2,12 @@
 // See corosync_transition.hpp.
 #include "daemon/admind/corosync_transition.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <thread>
 
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/model/dlm.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/corosync_reload.hpp"
@@ -47,16 +46,16 @@ Result<void> reload_corosync() {
 Result<void> check_running_addresses(const std::vector<setup::CorosyncNode>& nodes) {
   const auto running = corosync::Cmap::connect();
   for (std::size_t i = 0; running && i < nodes.size(); ++i) {
-    if ((*running)->number(fmt::format("nodelist.node.{}.nodeid", i)) != nodes[i].id) continue;
+    if ((*running)->number(formatted("nodelist.node.{}.nodeid", i)) != nodes[i].id) continue;
     for (const auto& [link, address] : nodes[i].addresses) {
-      const auto used = (*running)->text(fmt::format("nodelist.node.{}.ring{}_addr", i, link)).value_or(address);
+      const auto used = (*running)->text(formatted("nodelist.node.{}.ring{}_addr", i, link)).value_or(address);
       if (used == address || std::ranges::is_permutation(look_up(used, 1s).addresses, look_up(address, 1s).addresses)) {
         continue;
       }
-      return fail(Errc::refused, fmt::format("corosync.conf has {} where the running corosync uses {}", address, used),
+      return fail(Errc::refused, formatted("corosync.conf has {} where the running corosync uses {}", address, used),
                   "corosync refuses to reload a link with another address",
-                  fmt::format("put {} back into the file, then: duet cluster link update {} {}={}", used, link,
-                              nodes[i].name, address));
+                  formatted("put {} back into the file, then: duet cluster link update {} {}={}", used, link,
+                            nodes[i].name, address));
     }
   }
   return {};
@@ -67,9 +66,9 @@ Result<void> check_link_of_dlm(const LinkSet& listed) {
   if (find_dlm_daemon("").lockspace.empty()) return {};
   const auto running = corosync::Cmap::connect();
   for (unsigned link = 0; running && link < setup::links_max; ++link) {
-    if (!(*running)->text(fmt::format("nodelist.node.0.ring{}_addr", link))) continue;
+    if (!(*running)->text(formatted("nodelist.node.0.ring{}_addr", link))) continue;
     if (listed.contains(link)) break;
-    return fail(Errc::refused, fmt::format("corosync.conf lacks link {}, which DLM uses", link), dlm_keeps_addresses,
+    return fail(Errc::refused, formatted("corosync.conf lacks link {}, which DLM uses", link), dlm_keeps_addresses,
                 "put the link back into the file, or disable the DLM resource first");
   }
   return {};
@@ -93,7 +92,7 @@ Result<void> check_against_ring(const Nodes& nodes, const std::vector<std::strin
   if (fits && !*fits) return *fits;
   const LinkSet working = working_links(nodes, names, conf);
   if (working.empty() || std::ranges::find_first_of(working, links_of(conf)) != working.end()) return {};
-  return fail(Errc::refused, fmt::format("corosync.conf lacks link {}", fmt::join(working, " and ")),
+  return fail(Errc::refused, formatted("corosync.conf lacks link {}", join(working, " and ")),
               "no other link works, so one node would fence the other after the reload",
               "put the link back into the file, or first: duet cluster stop --all");
 }
@@ -193,7 +192,7 @@ class Transition {
     for (std::size_t i = 0; i < nodes.size(); ++i) {
       for (const auto& [link, address] : nodes[i].addresses) {
         if (!moved_.contains(link) || setup::has_address(machines_[i], address)) continue;
-        const std::string what = fmt::format("{} does not have the address {}", names_[i], address);
+        const std::string what = formatted("{} does not have the address {}", names_[i], address);
         if (live_) {
           return fail(Errc::refused, what, "a running pair needs its old and its new addresses during the move",
                       "add the address there, or first: duet cluster stop --all");
@@ -209,10 +208,10 @@ class Transition {
     for (std::size_t i = 0; i < machines_.size(); ++i) {
       const auto fits = [&](const ConfEntry& conf) { return entry_for_corosync(nodes_of(conf), machines_[i]) == i; };
       if (!fits(confs_.front()) || std::ranges::all_of(confs_, fits)) continue;
-      return fail(Errc::refused, fmt::format("corosync on {} would not find its own entry in corosync.conf", names_[i]),
-                  fmt::format("it goes by the host name ({}), then by the address of the node's name or of link 0",
-                              machines_[i].name),
-                  fmt::format("on {}: hostnamectl hostname {}", names_[i], nodes_of(confs_.back())[i].name));
+      return fail(Errc::refused, formatted("corosync on {} would not find its own entry in corosync.conf", names_[i]),
+                  formatted("it goes by the host name ({}), then by the address of the node's name or of link 0",
+                            machines_[i].name),
+                  formatted("on {}: hostnamectl hostname {}", names_[i], nodes_of(confs_.back())[i].name));
     }
     return {};
   }
@@ -225,9 +224,9 @@ class Transition {
 
   [[nodiscard]] std::string step_text(std::size_t step) const {
     const LinkSet added = links_added(step - 1, step);
-    if (added.empty()) return fmt::format("Deleting the old link {}...", fmt::join(links_added(step, step - 1), ", "));
-    return fmt::format("Adding the {} link {}...", links_of(confs_.back()).contains(*added.begin()) ? "new" : "spare",
-                       *added.begin());
+    if (added.empty()) return formatted("Deleting the old link {}...", join(links_added(step, step - 1), ", "));
+    return formatted("Adding the {} link {}...", links_of(confs_.back()).contains(*added.begin()) ? "new" : "spare",
+                     *added.begin());
   }
 
   /// A step that deletes a link waits until the link that was just added works, or else any link that remains.
@@ -243,7 +242,7 @@ class Transition {
       // The other node tests the link with its own pings, so wait as long again as this node has needed.
       if (boot_now() - down > std::max<Duration>(down - began, 500ms)) return {};
     }
-    return fail(Errc::refused, fmt::format("{} does not answer on link {}", *peer, fmt::join(needed, " or ")),
+    return fail(Errc::refused, formatted("{} does not answer on link {}", *peer, join(needed, " or ")),
                 "without a working link, one node would fence the other",
                 "check the addresses, and that the firewalls allow UDP 5405 to 5412 between them");
   }

@@ -2,11 +2,11 @@
 // See errand.hpp.
 #include "daemon/admind/errand.hpp"
 
-#include <fmt/core.h>
 #include <sys/resource.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "platform/log/log.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -50,7 +50,7 @@ void Errand::begin() {
 void Errand::end(const Result<void>& done, Duration processor_time) {
   const std::string fault = done ? "" : done.error().what;
   if (std::exchange(logged_, fault) != fault && !done)
-    log::write(log::Level::notice, fmt::format("cannot {}: {}", what_, fault));
+    log::write(log::Level::notice, formatted("cannot {}: {}", what_, fault));
   next_.arm_in(is_hastened_ ? Duration{0} : std::max(errand_interval, pause_factor * processor_time));
 }
 

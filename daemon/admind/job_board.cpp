@@ -2,11 +2,10 @@
 // See job_board.hpp.
 #include "daemon/admind/job_board.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <thread>
 
+#include "core/base/format.hpp"
 #include "core/setup/version_floor.hpp"
 #include "daemon/admind/commands.hpp"
 #include "daemon/admind/new_id.hpp"
@@ -26,8 +25,8 @@ constexpr Duration contention_pause = 50ms;
 constexpr Duration command_job_limit = 30min;  ///< more than the limits of all steps of a roll-out
 
 std::unexpected<Error> job_in_progress(const PlannedJob& job) {
-  return fail(Errc::busy, fmt::format("the {} is in progress", job.title),
-              fmt::format("{} has begun it, and only one planned job runs at a time", job.author),
+  return fail(Errc::busy, formatted("the {} is in progress", job.title),
+              formatted("{} has begun it, and only one planned job runs at a time", job.author),
               job.kind == PlannedJob::Kind::reboot
                   ? "follow it with 'duet node reboot --status', or end it with 'duet node reboot --cancel'"
                   : "repeat the command when 'duet status' no longer shows the job");
@@ -40,8 +39,8 @@ std::unexpected<Error> without_list(Nodes& nodes, const Error& error) {
   const std::string peer = nodes.peer();
   const auto facts = part_of<NodeFacts>(ask_node(nodes, peer, DescribeNode{}), peer);
   if (!facts || !setup::is_below_floor(facts->version)) return std::unexpected{on_node(peer, error)};
-  return fail(Errc::refused, fmt::format("{} runs duet {}", peer, facts->version),
-              fmt::format("this version works only beside {} or later", oldest_release), setup::floor_advice(peer));
+  return fail(Errc::refused, formatted("{} runs duet {}", peer, facts->version),
+              formatted("this version works only beside {} or later", oldest_release), setup::floor_advice(peer));
 }
 
 }  // namespace

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The asking side of pairing (SEC-TLS 2); the answering one is pairing_desk.cpp.
-#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -3,8 +3,7 @@
 // a node of the cluster (V6).
 #include "daemon/admind/peer_service.hpp"
 
-#include <fmt/format.h>
-
+#include "core/base/format.hpp"
 #include "core/base/wipe.hpp"
 #include "core/codec/node_codec.hpp"
 #include "daemon/admind/commands.hpp"
@@ -94,13 +93,13 @@ void PeerService::frame(tls::ConnectionId connection, Bytes bytes) {
 
 void PeerService::serve(const Caller& caller, NodeRequest request) {
   const auto name = parts_.memory.owner_of(caller.peer.fingerprint);
-  const std::string author = fmt::format("{} by {}", request.author, name ? name->name : "a deauthorized node");
+  const std::string author = formatted("{} by {}", request.author, name ? name->name : "a deauthorized node");
   const auto work = [this, caller, author, request = std::move(request)]() mutable {
     ConnectedNodes nodes{parts_.identity, parts_.memory, parts_.local, request.author};
     NodeAnswer answer = carry_out(caller, nodes, request.body);
     if (std::holds_alternative<SwitchChange>(request.body)) nodes.follow_cluster();
     const RequestTraits traits = node_traits(request.body);
-    const std::string what = traits.logged == Logged::everywhere ? fmt::format("{}: {}", author, traits.text) : "";
+    const std::string what = traits.logged == Logged::everywhere ? formatted("{}: {}", author, traits.text) : "";
     answer_later(caller, what, std::move(answer), false);
   };
   if (!workers_for_nodes().run(work)) {

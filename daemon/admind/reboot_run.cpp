@@ -2,11 +2,10 @@
 // See reboot_run.hpp.
 #include "daemon/admind/reboot_run.hpp"
 
-#include <fmt/core.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/codec/ipc_codec.hpp"
 #include "core/health/serving.hpp"
 #include "core/model/finding_codes.hpp"
@@ -98,7 +97,7 @@ Result<ClusterView> RebootRun::view_on(const std::string& node) {
       part_of<DuetdAnswer>(nodes_.ask(node, AskDuetd{{question.begin(), question.end()}}, question_limit), node);
   auto reply = answer ? decode_ipc_reply(as_bytes(answer->answer)) : std::unexpected{answer.error()};
   if (auto* view = reply ? std::get_if<ClusterView>(&reply->body) : nullptr) return std::move(*view);
-  return fail(Errc::refused, fmt::format("the status of {} cannot be read", node), reply ? "" : reply.error().what);
+  return fail(Errc::refused, formatted("the status of {} cannot be read", node), reply ? "" : reply.error().what);
 }
 
 Result<ClusterView> RebootRun::own_view() {
@@ -150,7 +149,7 @@ std::optional<Finding> RebootRun::unhealthy(const ClusterView& view) {
 /// The health names a file that differs only after minutes, but the services would use it at once.
 Result<void> RebootRun::check_pair(const ClusterView& view) {
   if (!view.unequal_files.empty()) {
-    return fail(Errc::refused, fmt::format("the file {} differs between the nodes", view.unequal_files.front()), "",
+    return fail(Errc::refused, formatted("the file {} differs between the nodes", view.unequal_files.front()), "",
                 "make it equal first, for example with 'duet rollout'");
   }
   const auto fault = unhealthy(view);
@@ -165,7 +164,7 @@ Result<void> RebootRun::renew_reports() {
   if (!before) return std::unexpected{before.error()};
   if (const auto asked = hooks_.renew_readiness(); !asked) {
     const Error& error = asked.error();
-    return fail(error.code, fmt::format("duetd of {} has not renewed the readiness", self_),
+    return fail(error.code, formatted("duetd of {} has not renewed the readiness", self_),
                 error.what + (error.why.empty() ? "" : ": " + error.why), error.fix);
   }
   const Instant began = hooks_.now();
@@ -206,13 +205,13 @@ Result<std::string> RebootRun::takeover(ClusterView view) {
     if (may_stop_.contains(primitive.id)) primitive.meta["target-role"] = "Stopped";
   }
   for (const auto& [id, count] : own_fail_counts(view)) {
-    if (count > fail_counts_[id]) return fail(Errc::refused, fmt::format("{} has failed on {}", id, self_));
+    if (count > fail_counts_[id]) return fail(Errc::refused, formatted("{} has failed on {}", id, self_));
   }
   const auto& evidence = target_in(view).evidence;
   if (!evidence || evidence->kind != EvidenceKind::clean_leave || evidence->boot != job_.target_boot)
-    return fmt::format("{} has not recorded that {} has left", self_, target_);
+    return formatted("{} has not recorded that {} has left", self_, target_);
   if (!evidence->left_running.empty())
-    return fail(Errc::refused, fmt::format("{} still runs on {}", evidence->left_running.front(), target_));
+    return fail(Errc::refused, formatted("{} still runs on {}", evidence->left_running.front(), target_));
   const Plan plan = plan_of(view);
   const StatusModel status = status_model(view, plan);
   const bool is_down = status.health == Health::down || status.health == Health::unknown;
@@ -227,8 +226,8 @@ Result<std::string> RebootRun::takeover(ClusterView view) {
 }
 
 Result<void> RebootRun::move_services() {
-  hooks_.say(fmt::format("{}: leaving the cluster, so that {} runs all services", target_, self_));
-  if (!may_stop_.empty()) hooks_.say(fmt::format("{}: stopped until {} is back", fmt::join(may_stop_, ", "), target_));
+  hooks_.say(formatted("{}: leaving the cluster, so that {} runs all services", target_, self_));
+  if (!may_stop_.empty()) hooks_.say(formatted("{}: stopped until {} is back", join(may_stop_, ", "), target_));
   if (const auto left = order(target_, RebootStep::leave, job_.target_boot); !left) {
     const char* const doubt = left.error().code == Errc::busy ? "" : ", and may have left the cluster";
     return standing(left.error(), target_ + " is not rebooted" + doubt, "duet status");
@@ -246,8 +245,8 @@ std::unexpected<Error> RebootRun::bring_back(const Error& reason) {
   const bool is_back = view && !view->state.node(view->self).leaving && is_same_boot &&
                        ask_node(nodes_, target_, ControlCluster{ClusterVerb::start});
   return standing(reason,
-                  fmt::format("{} is not rebooted, and {}", target_,
-                              is_back ? "the cluster was started there again" : "has left the cluster"),
+                  formatted("{} is not rebooted, and {}", target_,
+                            is_back ? "the cluster was started there again" : "has left the cluster"),
                   "duet status");
 }
 
@@ -257,7 +256,7 @@ Result<BootId> RebootRun::run() {
     return standing(fresh.error(), target_ + " is not rebooted", "duet why");
   if (const auto good = check(); !good) return std::unexpected{good.error()};
   if (const auto moved = move_services(); !moved) return std::unexpected{moved.error()};
-  hooks_.say(fmt::format("{}: rebooting; {} has recorded the leave and is serving", target_, self_));
+  hooks_.say(formatted("{}: rebooting; {} has recorded the leave and is serving", target_, self_));
   const Instant began = hooks_.now();
   // The shutdown may cut off the reply.
   const auto sent = order(target_, RebootStep::reboot, job_.target_boot);
@@ -272,7 +271,7 @@ Result<BootId> RebootRun::run() {
     if (target.incarnation.boot == job_.target_boot) return fail(Errc::refused, "it has joined without a reboot");
     if (boot == BootId{}) {
       boot = target.incarnation.boot;
-      hooks_.say(fmt::format("{}: back after {}s; waiting for Health OK", target_, (hooks_.now() - began) / 1s));
+      hooks_.say(formatted("{}: back after {}s; waiting for Health OK", target_, (hooks_.now() - began) / 1s));
     }
     if (target.incarnation.boot != boot) return fail(Errc::refused, "it has rebooted once more");
     return unhealthy(view).value_or(Finding{}).text;
@@ -281,9 +280,8 @@ Result<BootId> RebootRun::run() {
   if (!back) {
     return standing(
         back.error(),
-        fmt::format("{} {}; {} is left as it is", target_,
-                    boot == BootId{} ? "is not back from its reboot" : "has rebooted without reaching Health OK",
-                    self_),
+        formatted("{} {}; {} is left as it is", target_,
+                  boot == BootId{} ? "is not back from its reboot" : "has rebooted without reaching Health OK", self_),
         "duet status");
   }
   hooks_.say(target_ + (job_.force ? ": rebooted; all services run" : ": rebooted; Health OK"));

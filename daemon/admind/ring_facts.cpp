@@ -2,12 +2,12 @@
 // See ring_facts.hpp.
 #include "daemon/admind/ring_facts.hpp"
 
-#include <fmt/core.h>
 #include <sys/stat.h>
 
 #include <set>
 #include <tuple>
 
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "daemon/admind/patience.hpp"
 #include "platform/corosync/cluster_info.hpp"
@@ -39,15 +39,15 @@ std::optional<RingFact> read_running_ring() {
                                  "crypto_cipher: " + crypto.cipher, "crypto_hash: " + crypto.hash,
                                  "keyfile: " + map.text("totem.keyfile").value_or("/etc/corosync/authkey")};
   for (unsigned position = 0; position < limits::nodes; ++position) {
-    const auto id = map.number(fmt::format("nodelist.node.{}.nodeid", position));
+    const auto id = map.number(formatted("nodelist.node.{}.nodeid", position));
     for (unsigned link = 0; link < limits::links; ++link) {
-      const auto address = map.text(fmt::format("nodelist.node.{}.ring{}_addr", position, link));
+      const auto address = map.text(formatted("nodelist.node.{}.ring{}_addr", position, link));
       if (!address) continue;
       ring.addresses.push_back(*address);
-      const std::string options = fmt::format("totem.interface.{}.", link);
-      settings.insert(fmt::format("ring{}_addr of node {}: {}", link, id.value_or(0), *address));
-      settings.insert(fmt::format("port of link {}: {} {}", link, map.text(options + "knet_transport").value_or("udp"),
-                                  map.short_number(options + "mcastport").value_or(knet_first_port + link)));
+      const std::string options = formatted("totem.interface.{}.", link);
+      settings.insert(formatted("ring{}_addr of node {}: {}", link, id.value_or(0), *address));
+      settings.insert(formatted("port of link {}: {} {}", link, map.text(options + "knet_transport").value_or("udp"),
+                                map.short_number(options + "mcastport").value_or(knet_first_port + link)));
     }
   }
   ring.settings.assign(settings.begin(), settings.end());

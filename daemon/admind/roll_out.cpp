@@ -2,11 +2,10 @@
 // See roll_out.hpp.
 #include "daemon/admind/roll_out.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <sstream>
 
+#include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
 #include "daemon/admind/new_id.hpp"
 #include "daemon/admind/time_limits.hpp"
@@ -62,8 +61,8 @@ std::string files_in_force(const Rollout& rollout) {
   }
   const bool first_is_new = of_first->digests == rollout.digests;
   if (first_is_new == *of_last) return first_is_new ? "both nodes have this file" : "both nodes have their old file";
-  return fmt::format("the nodes differ: {} has this file until you roll out the old one from {}",
-                     first_is_new ? rollout.first : rollout.last, first_is_new ? rollout.last : rollout.first);
+  return formatted("the nodes differ: {} has this file until you roll out the old one from {}",
+                   first_is_new ? rollout.first : rollout.last, first_is_new ? rollout.last : rollout.first);
 }
 
 /// Takes the steps of a new roll-out, and tells the administrator of each.
@@ -102,8 +101,8 @@ class RolloutRun {
   }
 
   [[nodiscard]] std::string summary() const {
-    return fmt::format("both nodes have the new content{}; to go back: duet rollout {} --back",
-                       has_warned_ ? ", in spite of a warning" : "", shell_word(rollout_.files.front().name));
+    return formatted("both nodes have the new content{}; to go back: duet rollout {} --back",
+                     has_warned_ ? ", in spite of a warning" : "", shell_word(rollout_.files.front().name));
   }
 
   [[nodiscard]] const std::string& doubt_of_content() const { return doubt_of_content_; }
@@ -152,7 +151,7 @@ class RolloutRun {
       // To roll out the file of one node is the advised repair, which is never refused.
       if (is_of_first || of_last[index] == rollout_.digests[index]) {
         progress_.say(
-            {"", fmt::format("{}the version that only {} has", differs, is_of_first ? rollout_.last : rollout_.first),
+            {"", formatted("{}the version that only {} has", differs, is_of_first ? rollout_.last : rollout_.first),
              true});
       } else {
         doubt("", {differs + "an edit that only one of them has"}, false);

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // `duet cluster setup`: facts of both machines, every check at once, then files on both or on none.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 #include <filesystem>
 
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/setup/setup_check.hpp"
 #include "daemon/admind/commands.hpp"
 #include "daemon/admind/time_limits.hpp"
@@ -54,8 +54,8 @@ std::string new_uuid() {
   bytes[6] = static_cast<std::uint8_t>((bytes[6] & 0x0FU) | 0x40U);  // version 4, RFC 4122 4.4
   bytes[8] = static_cast<std::uint8_t>((bytes[8] & 0x3FU) | 0x80U);
   const std::string digits = to_hex(bytes);
-  return fmt::format("{}-{}-{}-{}-{}", digits.substr(0, 8), digits.substr(8, 4), digits.substr(12, 4),
-                     digits.substr(16, 4), digits.substr(20));
+  return formatted("{}-{}-{}-{}-{}", digits.substr(0, 8), digits.substr(8, 4), digits.substr(12, 4),
+                   digits.substr(16, 4), digits.substr(20));
 }
 
 /// The one that this machine's logrotate looks after. duet-execd creates it on a node that lacks it.
@@ -70,7 +70,7 @@ std::string_view own_log_directory() {
 /// 'server1', 'server4'
 std::string quoted_names(const std::vector<std::string>& names) {
   std::string text;
-  for (const std::string& name : names) text += fmt::format("{}'{}'", text.empty() ? "" : ", ", name);
+  for (const std::string& name : names) text += formatted("{}'{}'", text.empty() ? "" : ", ", name);
   return text;
 }
 
@@ -113,7 +113,7 @@ std::vector<std::string> enabled_in_advance(const Tools& tools, const std::vecto
 SetupResult set_up_cluster(const Tools& tools, const SetUpCluster& wanted) {
   if (is_same_machine(tools, wanted)) {
     return failed({Errc::invalid_argument,
-                   fmt::format("{} and {} are the same machine", wanted.nodes[0].name, wanted.nodes[1].name),
+                   formatted("{} and {} are the same machine", wanted.nodes[0].name, wanted.nodes[1].name),
                    "they have the same key"});
   }
   const auto asked = ask_for_facts(tools, wanted);
@@ -136,7 +136,7 @@ SetupResult set_up_cluster(const Tools& tools, const SetUpCluster& wanted) {
   change.overwrite = plan.overwrite;
   std::vector<SetupProgress> lines;
   if (!plan.destroyed.empty()) {
-    tools.progress.say({"", fmt::format("Destroying cluster on hosts: {}...", quoted_names(plan.destroyed))});
+    tools.progress.say({"", formatted("Destroying cluster on hosts: {}...", quoted_names(plan.destroyed))});
     for (const std::string& name : plan.destroyed) lines.push_back({name, "Successfully destroyed cluster"});
   }
   lines.push_back({"", "Sending 'corosync authkey', 'duet keys', 'corosync.conf' to " + quoted_names(names)});

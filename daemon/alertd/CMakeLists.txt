@@ -4,7 +4,7 @@ duet_library(alertd LAYER 7
   SOURCES agent_environment.cpp child_run.cpp delivery.cpp notification.cpp outbox.cpp program.cpp runner.cpp
           earlier_state.cpp saved_state.cpp service.cpp tracker.cpp webhook_body.cpp
   DEPENDS agentapi base clock codec follow ipc log loop message model process service status
-  LINKS fmt::fmt nlohmann_json::nlohmann_json)
+  LINKS nlohmann_json::nlohmann_json)
 add_compile_definitions(DUET_VERSION="${PROJECT_VERSION}")
 
 duet_program(duet-alertd DESTINATION sbin SOURCES main.cpp DEPENDS alertd)

@@ -2,17 +2,17 @@
 // See agent_environment.hpp.
 #include "daemon/alertd/agent_environment.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <charconv>
 #include <ctime>
 
+#include "core/base/format.hpp"
+
 namespace duet::alertd {
 
 std::string format_timestamp(const std::string& format, std::int64_t unix_ms) {
-  const std::string nanoseconds = fmt::format("{:03}000000", unix_ms % 1000);
+  const std::string nanoseconds = formatted("{:03}000000", unix_ms % 1000);
   std::string plain;
   for (std::size_t at = 0; at < format.size();) {
     const std::size_t end = format[at] == '%' ? format.find_first_not_of("0123456789", at + 1) : at;
@@ -40,7 +40,7 @@ Attributes agent_environment(const AlertDestination& to, const Notification& not
   variables["node_sequence"] = std::to_string(sequence);
   variables["timestamp"] = format_timestamp(to.timestamp_format, notification.unix_ms);
   variables["timestamp_epoch"] = std::to_string(notification.unix_ms / 1000);
-  variables["timestamp_usec"] = fmt::format("{:03}000", notification.unix_ms % 1000);
+  variables["timestamp_usec"] = formatted("{:03}000", notification.unix_ms % 1000);
   Attributes environment{{"DUET_alert_cluster", origin.cluster},
                          {"DUET_alert_kind", std::string{to_string(notification.kind)}},
                          {"DUET_alert_id", notification.id},

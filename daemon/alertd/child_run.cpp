@@ -3,7 +3,6 @@
 #include "daemon/alertd/child_run.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -14,6 +13,7 @@
 #include <utility>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::alertd {
 
@@ -54,7 +54,7 @@ Result<void> ChildRun::start(Loop& loop, const Call& call) {
   const auto input = memory_file(call.input);
   if (!input) return std::unexpected{input.error()};
   SpawnRequest request{call.program, {call.program}, {}, {{0, input->get()}, {1, sink.get()}, {2, sink.get()}}, true};
-  for (const auto& [name, value] : call.environment) request.environment.push_back(fmt::format("{}={}", name, value));
+  for (const auto& [name, value] : call.environment) request.environment.push_back(formatted("{}={}", name, value));
   auto child = spawn(request);
   if (!child) return std::unexpected{child.error()};
   child_ = std::move(*child);
@@ -84,7 +84,7 @@ void ChildRun::exited() {
   child_.pid = 0;
   exit_watch_.reset();
   if (info.si_code == CLD_EXITED) end_.exit_code = info.si_status;
-  end_.what = fmt::format("{} {}", info.si_code == CLD_EXITED ? "exit status" : "killed by signal", info.si_status);
+  end_.what = formatted("{} {}", info.si_code == CLD_EXITED ? "exit status" : "killed by signal", info.si_status);
   finish_.arm_in(Duration{0});
 }
 

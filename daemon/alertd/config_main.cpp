@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // duet-alert-config: writes the configured alerts with their secrets, and no other secret, to the connection that
 // systemd has accepted. It runs as root because only root may read the secrets, and it reads nothing from its client.
-#include <fmt/core.h>
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include <cstdio>
+
+#include "core/base/format.hpp"
 #include "core/codec/ipc_codec.hpp"
 #include "daemon/alertd/saved_state.hpp"
 #include "platform/clock/clock.hpp"
@@ -42,6 +44,6 @@ int main(int argc, char** /*argv*/) {
       argc > 1 || isatty(STDOUT_FILENO) == 1
           ? duet::Result<void>{duet::fail(duet::Errc::invalid_argument, "it is started by systemd; see duet-alertd(8)")}
           : write_setup();
-  if (!done) fmt::print(stderr, "duet-alert-config: {}\n", done.error().what);
+  if (!done) std::fputs(formatted("duet-alert-config: {}\n", done.error().what).c_str(), stderr);
   return done ? 0 : 1;
 }

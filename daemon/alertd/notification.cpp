@@ -3,15 +3,14 @@
 // no alert for health, so health and tests appear as node attributes, which existing agents can print.
 #include "daemon/alertd/notification.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
 
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/text.hpp"
 #include "status/event_json.hpp"
@@ -33,7 +32,7 @@ constexpr const char* pacemaker_generic_error = "-201";
 
 /// Adds the id and the body. `tag` distinguishes notifications that have the same time.
 Notification completed(Notification made, const Origin& origin, std::string_view tag, const char* key, Body part) {
-  made.id = fmt::format("{}-{}-{}", origin.node, made.unix_ms, tag);
+  made.id = formatted("{}-{}-{}", origin.node, made.unix_ms, tag);
   Body body{{"schema", "duet.alert/1"},       {"id", made.id},
             {"cluster", origin.cluster},      {"from", origin.node},
             {"kind", to_string(made.kind)},   {"time", cli::iso_time_ms(made.unix_ms)},
@@ -107,9 +106,9 @@ Attributes fencing_variables(const ClusterEvent& event, const EventFacts& facts,
   return {{"kind", "fencing"},
           {"task", "st_notify_fence"},
           {"rc", failed ? pacemaker_generic_error : "0"},
-          {"desc", fmt::format("Operation {} of {} by {} for duetd@{}: {} (ref={})",
-                               manual ? "off" : to_string(facts.fence_action), target, manual ? "a human" : self, self,
-                               failed ? "Error (" + escape_line(facts.detail) + ")" : "OK", event.number)}};
+          {"desc", formatted("Operation {} of {} by {} for duetd@{}: {} (ref={})",
+                             manual ? "off" : to_string(facts.fence_action), target, manual ? "a human" : self, self,
+                             failed ? "Error (" + escape_line(facts.detail) + ")" : "OK", event.number)}};
 }
 
 Attributes attribute_variables(const std::string& node, std::uint32_t id, const std::string& name,
@@ -137,7 +136,7 @@ std::string outcome_of(const std::vector<const Notification*>& items, bool with_
     const bool probe = task == "monitor" && variable(*item, "interval") == "0";
     const bool ok = variable(*item, "rc") == "0" && (task != "monitor" || probe);
     const char* state = !ok ? "failed" : task == "stop" ? "stopped" : probe ? "found running" : "started";
-    last[variable(*item, "rsc")] = fmt::format("{} on {}", state, variable(*item, "node"));
+    last[variable(*item, "rsc")] = formatted("{} on {}", state, variable(*item, "node"));
   }
   std::map<std::string, std::vector<std::string>> by_state;
   for (const auto& [resource, state] : last) {
@@ -145,8 +144,8 @@ std::string outcome_of(const std::vector<const Notification*>& items, bool with_
   }
   std::string text;
   for (const auto& [state, names] : by_state) {
-    text += names.size() > summary_names_max ? fmt::format("; {} resources {}", names.size(), state)
-                                             : fmt::format("; {} {}", fmt::join(names, ", "), state);
+    text += names.size() > summary_names_max ? formatted("; {} resources {}", names.size(), state)
+                                             : formatted("; {} {}", join(names, ", "), state);
   }
   return text + health;
 }
@@ -185,14 +184,14 @@ Notification health_notification(const Origin& origin, std::int64_t unix_ms, std
   const std::string_view state = to_string(health);
   Notification made{.kind = AlertKind::health,
                     .unix_ms = unix_ms,
-                    .text = fmt::format("health is {}{}", state, reasons.empty() ? "" : ": " + reasons.front().text),
+                    .text = formatted("health is {}{}", state, reasons.empty() ? "" : ": " + reasons.front().text),
                     .variables = attribute_variables(origin.node, origin.node_id, "cluster-health", state)};
   made.variables["desc"] = made.text;
   Body listed = Body::array();
   for (const Finding& reason : reasons) {
     if (listed.size() == health_reasons_max) break;
     listed.push_back({{"text", reason.text}, {"next", reason.fix}});
-    add_detail(made.details, reason.fix.empty() ? reason.text : fmt::format("{} ({})", reason.text, reason.fix));
+    add_detail(made.details, reason.fix.empty() ? reason.text : formatted("{} ({})", reason.text, reason.fix));
   }
   return completed(
       std::move(made), origin, "health", "health",
@@ -203,10 +202,10 @@ Notification attribute_notification(const ClusterView& view, const Node& node, c
                                     const std::string& value) {
   Notification made{.kind = AlertKind::attribute,
                     .unix_ms = view.now_unix_ms,
-                    .text = fmt::format("{}: attribute {} {}", node.name, name,
-                                        value.empty() ? "was removed" : "is now " + escape_line(value, 200)),
+                    .text = formatted("{}: attribute {} {}", node.name, name,
+                                      value.empty() ? "was removed" : "is now " + escape_line(value, 200)),
                     .variables = attribute_variables(node.name, node.id.get(), name, value)};
-  return completed(std::move(made), origin_of(view), fmt::format("{}-{}", node.id.get(), name), "attribute",
+  return completed(std::move(made), origin_of(view), formatted("{}-{}", node.id.get(), name), "attribute",
                    {{"name", name}, {"value", value}});
 }
 
@@ -232,7 +231,7 @@ std::optional<Notification> summarize(const Burst& burst, const std::set<AlertKi
   const bool failover = burst.is_failover;
   if (items.size() == 1 && !failover) return *lead;
   const bool has_resources = kinds.contains(AlertKind::resource) || failover;
-  const std::string incidents = has_resources ? fmt::to_string(fmt::join(burst.incidents, "; ")) : "";
+  const std::string incidents = has_resources ? join(burst.incidents, "; ") : "";
   const std::string outcome = outcome_of(items, incidents.empty());
   Notification made{.kind = AlertKind::summary,
                     .unix_ms = lead->unix_ms,
@@ -248,7 +247,7 @@ std::optional<Notification> summarize(const Burst& burst, const std::set<AlertKi
     if (listed.size() == summary_items_max) continue;
     listed.push_back({{"kind", to_string(item->kind)}, {"time", time}, {"text", item->text}});
   }
-  return completed(std::move(made), burst.origin, fmt::format("summary-{}", lead->event), "summary",
+  return completed(std::move(made), burst.origin, formatted("summary-{}", lead->event), "summary",
                    {{"failover", failover},
                     {"served", burst.served_ms.has_value()},
                     {"served_after_ms", burst.served_ms.value_or(0)},

@@ -2,13 +2,14 @@
 // See program.hpp.
 #include "daemon/alertd/program.hpp"
 
-#include <fmt/core.h>
 #include <sys/prctl.h>
 #include <sysexits.h>
 
 #include <csignal>
+#include <cstdio>
 #include <ctime>
 
+#include "core/base/format.hpp"
 #include "platform/ipc/client.hpp"
 #include "platform/ipc/listen.hpp"
 #include "platform/log/log.hpp"
@@ -39,14 +40,15 @@ int run_program(int argc, char** argv, const char* name, const char* purpose, co
   if (argc > 1) {
     const std::string_view option = argc == 2 ? argv[1] : "";
     if (option == "--version") {
-      fmt::print("{} {}\n", name, DUET_VERSION);
+      std::fputs(formatted("{} {}\n", name, DUET_VERSION).c_str(), stdout);
       return 0;
     }
     const bool help = option == "--help" || option == "-h";
-    fmt::print(
-        help ? stdout : stderr,
-        "{0}: {1}. Started by systemd ({0}.socket).\nIts only options are --help and --version; see duet-alertd(8).\n",
-        name, purpose);
+    std::fputs(formatted("{0}: {1}. Started by systemd ({0}.socket).\nIts only options are --help and --version; see "
+                         "duet-alertd(8).\n",
+                         name, purpose)
+                   .c_str(),
+               help ? stdout : stderr);
     return help ? 0 : EX_USAGE;
   }
   prctl(PR_SET_DUMPABLE, 0, 0, 0, 0);  // secrets are in memory

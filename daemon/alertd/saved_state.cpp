@@ -33,7 +33,7 @@ namespace {
 constexpr int state_format = 1;
 
 template <class Value>
-std::string formatted(const Value& value) {
+std::string file_text(const Value& value) {
   nlohmann::json json = value;
   json["format"] = state_format;
   if (!json.value("is_public", true)) json.erase("is_public");  // the state of an earlier release keeps its bytes
@@ -70,11 +70,11 @@ AlertSetup alert_setup(const ClusterView& view, std::string_view kept_secrets) {
 }
 
 std::string to_text(const AlertSetup& setup) {
-  return formatted(setup);
+  return file_text(setup);
 }
 
 std::string to_text(const SavedState& state) {
-  return formatted(state);
+  return file_text(state);
 }
 
 Result<AlertSetup> parse_setup(std::string_view text) {

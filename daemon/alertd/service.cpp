@@ -2,7 +2,6 @@
 // See service.hpp.
 #include "daemon/alertd/service.hpp"
 
-#include <fmt/core.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -10,6 +9,7 @@
 #include <utility>
 
 #include "core/agentapi/kept_secrets.hpp"
+#include "core/base/format.hpp"
 #include "core/model/public_text.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/follow/alert_call.hpp"
@@ -81,8 +81,8 @@ void Service::load() {
   auto state = text ? parse_state(*text) : Result<SavedState>{std::unexpected{text.error()}};
   if (!state) {
     if (state.error().code == Errc::not_found) return;
-    return log::write(log::Level::error, fmt::format("queued alerts are lost: {}/{} cannot be read: {}",
-                                                     directory_.path(), state_file, sentence(state.error())));
+    return log::write(log::Level::error, formatted("queued alerts are lost: {}/{} cannot be read: {}",
+                                                   directory_.path(), state_file, sentence(state.error())));
   }
   make_public(*state);
   setup_ = std::move(state->setup);
@@ -197,11 +197,11 @@ void Service::dispatch() {
   for (const Outbox::Delivery& delivery : outbox_.take_due(boot_now())) {
     const auto done = [this, id = delivery.to.id, text = delivery.notification.text](const DeliveryResult& result) {
       if (result.error.empty()) {
-        log::write(log::Level::info, fmt::format("alert {}: sent: {}", id, text));
+        log::write(log::Level::info, formatted("alert {}: sent: {}", id, text));
       } else {
         log::write(log::Level::warning,
-                   fmt::format("alert {}: {}; {}: {}", id, PublicText{}.sentence(result.error, hidden_from_readers),
-                               result.retry ? "to be retried" : "not sent", text));
+                   formatted("alert {}: {}; {}: {}", id, PublicText{}.sentence(result.error, hidden_from_readers),
+                             result.retry ? "to be retried" : "not sent", text));
       }
       attempts_.erase(id);
       outbox_.finished(id, result, boot_now());

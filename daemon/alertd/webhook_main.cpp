@@ -2,11 +2,11 @@
 // duet-webhook: posts one notification (webhook_call.hpp). It keeps libcurl out of duet-alertd, which kills it at
 // the alert's timeout. The certificate and the host name are always verified, and redirects are not followed.
 #include <curl/curl.h>
-#include <fmt/core.h>
 #include <openssl/hmac.h>
 
 #include <algorithm>
 #include <array>
+#include <cstdio>
 #include <cstdlib>
 #include <iostream>
 #include <iterator>
@@ -16,6 +16,7 @@
 
 #include "core/agentapi/secrets.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/base/url_text.hpp"
 #include "daemon/alertd/webhook_call.hpp"
 
@@ -30,7 +31,7 @@ std::string setting(const char* name) {
 }
 
 int failed(const std::string& why, int status = EX_TEMPFAIL) {
-  fmt::print("{}\n", why);
+  std::fputs(formatted("{}\n", why).c_str(), stdout);
   return status;
 }
 
@@ -94,9 +95,8 @@ int refused(const Answer& answer) {
   curl_off_t pause = 0;
   curl_easy_getinfo(answer.curl, CURLINFO_RETRY_AFTER, &pause);
   const bool rejected = status == 400 || status == 413 || status == 415 || status == 422;
-  const std::string what =
-      pause > 0 && !rejected ? fmt::format("{}{}s", webhook_pause, pause) : "the receiver answered";
-  return failed(fmt::format("{} with HTTP status {}{}", what, status, excerpt(answer.body)),
+  const std::string what = pause > 0 && !rejected ? formatted("{}{}s", webhook_pause, pause) : "the receiver answered";
+  return failed(formatted("{} with HTTP status {}{}", what, status, excerpt(answer.body)),
                 rejected ? webhook_rejected : EX_TEMPFAIL);
 }
 

@@ -7,7 +7,7 @@ duet_library(duetd_parts LAYER 11
           crash_loop.cpp farewell_question.cpp own_network.cpp
   DEPENDS admin agentapi base clock codec corosync fencing ipc log loop message model net node process replica
           nodename service setup store trace units xvm
-  LINKS fmt::fmt PkgConfig::SYSTEMD)
+  LINKS PkgConfig::SYSTEMD)
 target_include_directories(duet_duetd_parts PUBLIC "${PROJECT_BINARY_DIR}/generated")
 duet_program(duetd DESTINATION sbin SOURCES main.cpp DEPENDS duetd_parts log)
 duet_program(duet-unit-hook DESTINATION libexec/duet SOURCES unit_hook.cpp DEPENDS base loop units)

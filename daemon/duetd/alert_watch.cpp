@@ -2,12 +2,12 @@
 // See alert_watch.hpp.
 #include "daemon/duetd/alert_watch.hpp"
 
-#include <fmt/core.h>
 #include <unistd.h>
 
 #include <utility>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/codec/alert_codec.hpp"
 
 namespace duet {
@@ -20,7 +20,7 @@ AlertWatch::AlertWatch(Loop& loop, std::string socket, Report report, Duration g
       switch_{loop, [this] { connect_or_close(); }},
       absent_{
           loop, [this] {
-            report_({fmt::format(
+            report_({formatted(
                 "{} sends no alerts: duet-alertd does not answer; see: systemctl status duet-alertd.socket duet-alertd",
                 node_)});
           }} {}
@@ -53,9 +53,9 @@ void AlertWatch::receive(const Bytes& frame) {
   for (const AlertResult& result : reply->results) {
     const std::string error = result.error.size() > 250 ? escape_line(result.error, 250) : result.error;
     problems.push_back(result.destination.empty()
-                           ? fmt::format("alerts on {}: {}", node_, error)
-                           : fmt::format("alert {0} failed on {1}: {2}; to try again there: duet alert test {0}",
-                                         result.destination, node_, error));
+                           ? formatted("alerts on {}: {}", node_, error)
+                           : formatted("alert {0} failed on {1}: {2}; to try again there: duet alert test {0}",
+                                       result.destination, node_, error));
   }
   report_(std::move(problems));
 }

@@ -2,11 +2,11 @@
 // Compares corosync's node list with the newest committed configuration.
 #include "daemon/duetd/cluster_check.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <vector>
+
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 
 namespace duet {
 namespace {
@@ -35,21 +35,21 @@ std::string cluster_mismatch(const corosync::ClusterInfo& info, const StoreImage
   const ClusterConfig* const config = committed(image);
   if (config == nullptr || config->nodes.empty()) return {};
   if (config->name != info.name && !is_former_name(info, config->name)) {
-    return fmt::format("the state on this node belongs to cluster '{}', corosync runs cluster '{}'", config->name,
-                       info.name);
+    return formatted("the state on this node belongs to cluster '{}', corosync runs cluster '{}'", config->name,
+                     info.name);
   }
   const auto ours = ids_of(config->nodes);
   const auto theirs = ids_of(info.nodes);
   if (ours == theirs) return {};
-  return fmt::format("the committed configuration has the node ids {}, corosync's node list has {}",
-                     fmt::join(ours, ", "), fmt::join(theirs, ", "));
+  return formatted("the committed configuration has the node ids {}, corosync's node list has {}", join(ours, ", "),
+                   join(theirs, ", "));
 }
 
 std::string names_differ(const corosync::ClusterInfo& info, const std::vector<Node>& configured) {
   for (const Node& node : configured) {
     const auto* const other = info.node(node.id);
     if (other == nullptr || other->name == node.name) continue;
-    return fmt::format(
+    return formatted(
         "node {0} is called {1} in the configuration and {2} in corosync's node list: duet cluster node rename {1} {2}",
         node.id.get(), node.name, other->name);
   }
@@ -71,7 +71,7 @@ corosync::ClusterInfo with_node_names(corosync::ClusterInfo info, const std::vec
     if (!name.empty() && !taken) {
       node.name = name;
     } else {
-      node.name = node.address.find(':') == std::string::npos ? node.address : fmt::format("node{}", node.id.get());
+      node.name = node.address.find(':') == std::string::npos ? node.address : formatted("node{}", node.id.get());
     }
   }
   return info;

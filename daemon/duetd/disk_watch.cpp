@@ -3,7 +3,6 @@
 #include "daemon/duetd/disk_watch.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,6 +11,7 @@
 #include <system_error>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "platform/loop/worker_pool.hpp"
 
 namespace duet {
@@ -34,7 +34,7 @@ std::optional<Impairment> try_write(const std::string& directory) {
       ::fdatasync(file.get()) == 0)
     return std::nullopt;
   const std::error_code error{errno, std::generic_category()};
-  return Impairment{Ability::store, fmt::format("{}: {}", directory, error.message())};
+  return Impairment{Ability::store, formatted("{}: {}", directory, error.message())};
 }
 
 Fitness check_disks(const std::string& state_directory, bool writes) {

@@ -2,7 +2,6 @@
 // One function for each kind of command that the core gives, one for each callback that becomes an event.
 #include "daemon/duetd/driver.hpp"
 
-#include <fmt/format.h>
 #include <sysexits.h>
 #include <unistd.h>
 
@@ -13,6 +12,7 @@
 #include <utility>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "core/codec/handover_codec.hpp"
@@ -85,13 +85,13 @@ std::string unstable_links_text(const std::vector<corosync::UnstableLink>& links
   std::string text;
   for (const corosync::UnstableLink& link : links) {
     const auto* const node = info.node(link.node);
-    text += fmt::format("corosync's link {} to {} is unstable: ", link.link,
-                        node == nullptr ? std::to_string(link.node.get()) : node->name);
+    text += formatted("corosync's link {} to {} is unstable: ", link.link,
+                      node == nullptr ? std::to_string(link.node.get()) : node->name);
     text += link.quality == corosync::LinkQuality::flapping
-                ? fmt::format("it failed {} or more times in the last {}; ", LinkHistory::flapping_failures,
-                              format_duration(LinkHistory::flapping_within))
-                : fmt::format("it lost {} % or more of its pings in the last {}; ", LinkHistory::lossy_percent,
-                              format_duration(LinkHistory::lossy_within));
+                ? formatted("it failed {} or more times in the last {}; ", LinkHistory::flapping_failures,
+                            format_duration(LinkHistory::flapping_within))
+                : formatted("it lost {} % or more of its pings in the last {}; ", LinkHistory::lossy_percent,
+                            format_duration(LinkHistory::lossy_within));
   }
   return text.empty() ? text : text + "check the cables and switches";
 }
@@ -192,7 +192,7 @@ void Driver::start(std::unique_ptr<Store> store, RunRecord handover, RunRecord a
   crashes_ = std::make_unique<CrashLoop>(std::move(attempts));
   const Duration wait = crashes_->wait(boot_now());
   if (wait == Duration{0}) return connect();
-  log::write(log::Level::error, fmt::format("{} ({}s)", waits_for(), wait / 1s));
+  log::write(log::Level::error, formatted("{} ({}s)", waits_for(), wait / 1s));
   connect_.arm_in(wait);
 }
 
@@ -287,8 +287,8 @@ void Driver::opened(const corosync::ClusterInfo& listed, const corosync::VoteSet
   }
   info_ = info;
   log::write(log::Level::notice,
-             fmt::format("connected to corosync: cluster {}, node {} {}, token {} ms, consensus {} ms", info.name,
-                         info.self.get(), node_name_, info.token / 1ms, info.consensus / 1ms));
+             formatted("connected to corosync: cluster {}, node {} {}, token {} ms, consensus {} ms", info.name,
+                       info.self.get(), node_name_, info.token / 1ms, info.consensus / 1ms));
   warn(Code::corosync_no_two_node,
        votes.two_node || info.quorum_device
            ? ""
@@ -357,10 +357,10 @@ void Driver::message(NodeId sender, const Bytes& bytes) {
   if (decoded && decoded->sender == sender) return feed(Delivered{std::move(*decoded)});
   ++refused_messages_;
   const std::string why = decoded ? "it names another sender" : decoded.error().why;
-  log::write(log::Level::warning, fmt::format("message from node {} refused: {}", sender.get(), why));
+  log::write(log::Level::warning, formatted("message from node {} refused: {}", sender.get(), why));
   if (sender == info_.self) return;
-  warn(Code::messages_refused, fmt::format("{} cluster messages were refused, the last one from node {}: {}",
-                                           refused_messages_, sender.get(), why));
+  warn(Code::messages_refused, formatted("{} cluster messages were refused, the last one from node {}: {}",
+                                         refused_messages_, sender.get(), why));
   feed(MessageRefused{sender, why});
 }
 
@@ -374,23 +374,23 @@ void Driver::health_changed(const corosync::Health& health) {
   if (core_) follow_names();
   warn(Code::corosync_node_list,
        health.lists_other_nodes
-           ? fmt::format("corosync on {} has read another node list, so a new duetd could not join; restore "
-                         "corosync.conf, then: duet cluster reload corosync",
-                         node_name_)
+           ? formatted("corosync on {} has read another node list, so a new duetd could not join; restore "
+                       "corosync.conf, then: duet cluster reload corosync",
+                       node_name_)
            : "");
   if (!health.own_addresses.empty()) link_addresses_ = health.own_addresses;
   tell_links(health.links_down);
   warn(Code::link_unstable, unstable_links_text(health.unstable_links, info_));
-  const std::string stall = fmt::format(
+  const std::string stall = formatted(
       "corosync on {} was not scheduled for {:.1f}s within the last {}, its token is {}: a node that stalls for longer "
       "is fenced; check the load of this machine and of its host",
       node_name_, std::chrono::duration<double>{health.stalled}.count(), format_duration(corosync::stall_told_for),
       format_duration(info_.token));
   warn(Code::quorum_device_silent,
        health.quorum_device_silent
-           ? fmt::format("the quorum device does not vote for {}: without the other node it has no "
-                         "quorum; check: corosync-qdevice-tool -s",
-                         node_name_)
+           ? formatted("the quorum device does not vote for {}: without the other node it has no "
+                       "quorum; check: corosync-qdevice-tool -s",
+                       node_name_)
            : "");
   warn(Code::corosync_not_scheduled, health.stalled == Duration{0} ? "" : stall);
   handlers_.changed();
@@ -403,8 +403,8 @@ void Driver::tell_links(const std::vector<corosync::LinkDown>& down) {
   for (const corosync::LinkDown& link : down) {
     links_down_.push_back({link.node, link.link, link.from, link.to});
     const auto* const node = info_.node(link.node);
-    text += fmt::format("{}link {} to {} is down ({} to {})", text.empty() ? "" : ", ", link.link,
-                        node == nullptr ? std::to_string(link.node.get()) : node->name, link.from, link.to);
+    text += formatted("{}link {} to {} is down ({} to {})", text.empty() ? "" : ", ", link.link,
+                      node == nullptr ? std::to_string(link.node.get()) : node->name, link.from, link.to);
   }
   const bool mended = text.empty() && warnings_.contains(Code::link_down);
   warn(Code::link_down, text.empty() ? text : "corosync's " + text);
@@ -416,8 +416,8 @@ void Driver::exec_frame(const Bytes& bytes) {
   if (!reply) return exec_->reset("malformed frame: " + reply.error().why);
   if (auto* const welcome = std::get_if<ExecWelcome>(&*reply)) {
     exec_welcomed_ = true;
-    log::write(log::Level::info, fmt::format("connected to duet-execd: boot {:.12}, start {}, {} operations kept",
-                                             welcome->boot.get(), welcome->duetd_start, welcome->runs.size()));
+    log::write(log::Level::info, formatted("connected to duet-execd: boot {:.12}, start {}, {} operations kept",
+                                           welcome->boot.get(), welcome->duetd_start, welcome->runs.size()));
     notices_.ask_for_keys();
     // Not before: in the group without a boot this node could say no hello, and the other one would wait for it.
     if (!std::exchange(session_started_, true)) session_.start();
@@ -553,8 +553,8 @@ std::string Driver::status() const {
   if (!core_) return waits_for();
   const ClusterState& state = core_->state();
   const auto joined = state.joined();
-  return fmt::format("{}: {} of {} nodes joined{}{}", node_name_, joined.size(), info_.nodes.size(),
-                     session_.connected() ? "" : ", without corosync", exec_welcomed_ ? "" : ", without duet-execd");
+  return formatted("{}: {} of {} nodes joined{}{}", node_name_, joined.size(), info_.nodes.size(),
+                   session_.connected() ? "" : ", without corosync", exec_welcomed_ ? "" : ", without duet-execd");
 }
 
 }  // namespace duet

@@ -2,13 +2,13 @@
 // Requests: who may ask them, which of them wait, and what the answer is made from.
 #include "daemon/duetd/ipc_service.hpp"
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <utility>
 #include <variant>
 
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/ipc_codec.hpp"
 #include "daemon/duetd/reader_view.hpp"
@@ -28,10 +28,10 @@ constexpr std::uint32_t longest_wait_ms = 30'000;
 
 /// A command may send a trial and a dry run before its change, all with the same command line.
 std::string audit_result(const AdminReply& reply, bool dry_run) {
-  if (reply.error) return fmt::format("{}: ", to_string(reply.error->code));
+  if (reply.error) return formatted("{}: ", to_string(reply.error->code));
   if (!reply.trial.empty()) return "device tested, nothing changed";
   if (dry_run) return "dry run, nothing changed";
-  return fmt::format("done, commit {}.{}", reply.position.epoch, reply.position.index);
+  return formatted("done, commit {}.{}", reply.position.epoch, reply.position.index);
 }
 
 /// What duet-admind, which runs as the user of duetd, may send to the readers' socket. Neither moves a resource.
@@ -87,8 +87,8 @@ std::size_t IpcService::admit(ipc::ConnectionId, const ipc::PeerCredentials& pee
   if (role_of(peer, geteuid(), admin_group_, reader_group_) >= role_) {
     return admin || peer.uid == geteuid() ? limits::change_size : limits::ipc_frame_reader;
   }
-  log::write(log::Level::notice, fmt::format("local client refused: user {} is neither root nor in group {}", peer.uid,
-                                             admin ? admin_group : reader_group));
+  log::write(log::Level::notice, formatted("local client refused: user {} is neither root nor in group {}", peer.uid,
+                                           admin ? admin_group : reader_group));
   return 0;
 }
 
@@ -148,7 +148,7 @@ void IpcService::serve(Caller caller, AdminRequest request) {
   const bool repeats = std::get_if<WriteAttribute>(action) != nullptr || std::get_if<FenceForDlm>(action) != nullptr;
   const bool audited = !repeats || peer->uid != 0;
   if (audited) {
-    const std::string who = fmt::format("{} (uid {}): ", request.author, peer->uid);
+    const std::string who = formatted("{} (uid {}): ", request.author, peer->uid);
     log::audit_quoting({who + driver_.public_text().command(request.command), who + request.command});
   }
   // What precedes a confirmation or a stop has the words of that command, and must not be logged as its success.
@@ -176,8 +176,8 @@ void IpcService::answer(std::uint64_t client, const AdminReply& admin_reply) {
     const std::string result = audit_result(admin_reply, asked.dry_run);
     const std::string error = admin_reply.error ? admin_reply.error->what + " " + admin_reply.error->why : "";
     log::audit_quoting(
-        {fmt::format("{}: {}: {}{}", asked.author, filter.command(asked.command), result, filter.sentence(error)),
-         fmt::format("{}: {}: {}{}", asked.author, asked.command, result, error)});
+        {formatted("{}: {}: {}{}", asked.author, filter.command(asked.command), result, filter.sentence(error)),
+         formatted("{}: {}: {}{}", asked.author, asked.command, result, error)});
   }
   if (asked.caller.connection != 0) reply(asked.caller, admin_reply);
 }

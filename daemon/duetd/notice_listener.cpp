@@ -2,10 +2,9 @@
 // A socket for each group and port, a key for each key file; every datagram is tried with every key.
 #include "daemon/duetd/notice_listener.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/xvm/agent_options.hpp"
 #include "platform/clock/clock.hpp"
 
@@ -142,7 +141,7 @@ void NoticeListener::refuse(const net::IpAddress& from, const std::string& why) 
   const Instant now = boot_now();
   if (now < silent_until_) return;
   silent_until_ = now + refused_interval;
-  handlers_.refused(fmt::format("notices refused: {}, the last one from {}: {}", refused_, from.to_string(), why));
+  handlers_.refused(formatted("notices refused: {}, the last one from {}: {}", refused_, from.to_string(), why));
 }
 
 void NoticeListener::tell_trouble() {

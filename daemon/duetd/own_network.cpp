@@ -2,12 +2,12 @@
 // See own_network.hpp.
 #include "daemon/duetd/own_network.hpp"
 
-#include <fmt/core.h>
 #include <poll.h>
 
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/base/join.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/service_check.hpp"
@@ -31,7 +31,7 @@ const net::Link* holder_of(const net::Network& network, const net::IpAddress& ad
 }
 
 std::string interface_fault(const net::Link& link) {
-  return fmt::format("the interface {} {}", link.name, link.up ? "has no carrier" : "is down");
+  return formatted("the interface {} {}", link.name, link.up ? "has no carrier" : "is down");
 }
 
 /// Why each link is down at this end; empty if one may be up.
@@ -55,10 +55,10 @@ std::vector<Finding> own_network_findings(const net::Network& network, const std
   std::vector<Finding> findings;
   if (network.links.empty()) return findings;
   const std::string& here = view.node_name;
-  const std::string fix = fmt::format("restore the network of {}; see there: ip -br address", here);
+  const std::string fix = formatted("restore the network of {}; see there: ip -br address", here);
   if (const auto faults = faults_of_all_links(network, link_addresses); !faults.empty()) {
     findings.push_back({Code::node_cut_off, Severity::warning, "", here,
-                        fmt::format("{} is cut off from the other node: {}", here, join(faults, "; ")), fix});
+                        formatted("{} is cut off from the other node: {}", here, join(faults, "; ")), fix});
   }
   for (const Primitive& primitive : view.effective.primitives) {
     // Any other address fails its monitor. These do so only while the peer is heard.
@@ -69,8 +69,7 @@ std::vector<Finding> own_network_findings(const net::Network& network, const std
     const net::Link* holder = address ? holder_of(network, *address) : nullptr;
     if (holder == nullptr || holder->usable()) continue;
     findings.push_back({Code::resource_not_answering, Severity::error, primitive.id, here,
-                        fmt::format("{} does not answer on {}: {}", primitive.id, here, interface_fault(*holder)),
-                        fix});
+                        formatted("{} does not answer on {}: {}", primitive.id, here, interface_fault(*holder)), fix});
   }
   return findings;
 }

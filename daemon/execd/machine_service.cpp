@@ -2,11 +2,10 @@
 // See machine_service.hpp.
 #include "daemon/execd/machine_service.hpp"
 
-#include <fmt/format.h>
-
 #include <utility>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/wipe.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "core/codec/machine_codec.hpp"
@@ -97,7 +96,7 @@ Result<FileState> read_secrets(const NodeFiles& files, const Settings& settings)
 /// For the log; nothing for what only looks.
 std::string describe(const MachineOrderBody& body) {
   if (const auto* cause = std::get_if<CauseFault>(&body); cause != nullptr && !cause->only_check) {
-    return fmt::format("crash test: {} {}", fault_name(cause->fault), cause->resource);
+    return formatted("crash test: {} {}", fault_name(cause->fault), cause->resource);
   }
   const RequestTraits traits = order_traits(body);
   return traits.logged == Logged::everywhere ? traits.text : "";
@@ -176,9 +175,9 @@ Result<void> MachineService::listen() {
 
 std::size_t MachineService::admit(const ipc::PeerCredentials& peer) const {
   if (peer.uid == 0 || (client_user_ && peer.uid == *client_user_)) return machine_body_max;
-  log::write(log::Level::warning, fmt::format("connection of uid {} (pid {}) refused: only root and the user of "
-                                              "duet-admind may send administration requests",
-                                              peer.uid, peer.pid));
+  log::write(log::Level::warning, formatted("connection of uid {} (pid {}) refused: only root and the user of "
+                                            "duet-admind may send administration requests",
+                                            peer.uid, peer.pid));
   return 0;
 }
 

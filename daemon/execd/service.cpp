@@ -2,7 +2,6 @@
 // See service.hpp.
 #include "daemon/execd/service.hpp"
 
-#include <fmt/format.h>
 #include <sys/reboot.h>
 
 #include <cerrno>
@@ -11,6 +10,7 @@
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "daemon/execd/common/own_space.hpp"
 #include "daemon/execd/runs/notice_key.hpp"
@@ -168,8 +168,8 @@ std::size_t Service::admit(ipc::ConnectionId id, const ipc::PeerCredentials& pee
   if (known && client_) server_->finish_if_closed(*client_);
   if (!known || client_) {
     log::write(log::Level::warning,
-               fmt::format("connection of uid {} (pid {}) refused: {}", peer.uid, peer.pid,
-                           known ? "duetd is connected already" : "only root and the user of duetd may connect"));
+               formatted("connection of uid {} (pid {}) refused: {}", peer.uid, peer.pid,
+                         known ? "duetd is connected already" : "only root and the user of duetd may connect"));
     return 0;
   }
   client_ = id;
@@ -222,7 +222,7 @@ void Service::take(const ExecHello& hello) {
   const ExecHello ours;
   if (greeted_ || hello.major != ours.major) {
     const ipc::ConnectionId client = *client_;
-    disconnected(fmt::format("it uses protocol version {}, duet-execd uses {}", hello.major, ours.major));
+    disconnected(formatted("it uses protocol version {}, duet-execd uses {}", hello.major, ours.major));
     return server_->close(client);
   }
   auto start = starts_.next();
@@ -231,7 +231,7 @@ void Service::take(const ExecHello& hello) {
     disconnected("cannot update its start counter: " + start.error().what);
     return server_->close(client);
   }
-  log::write(log::Level::info, fmt::format("duetd is connected (pid {}, start {} of this boot)", hello.pid, *start));
+  log::write(log::Level::info, formatted("duetd is connected (pid {}, start {} of this boot)", hello.pid, *start));
   ExecWelcome welcome;
   welcome.boot = boot_;
   welcome.duetd_start = *start;
@@ -327,7 +327,7 @@ void Service::take(const AskForAddresses& order) {
 
 void Service::take(const AnnounceAddresses& order) {
   for (const FloatingAddress& one : order.addresses)
-    log::write(log::Level::info, fmt::format("{}: announcing the address, which the peer may have had", one.resource));
+    log::write(log::Level::info, formatted("{}: announcing the address, which the peer may have had", one.resource));
   announce_addresses(order);
 }
 

@@ -9,8 +9,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS assets/page.css a
 
 duet_library(webd_parts LAYER 7
   SOURCES access.cpp counters.cpp html.cpp metrics.cpp options.cpp page.cpp page_history.cpp site.cpp snapshot.cpp
-  DEPENDS base clock http log message model net process setup status
-  LINKS fmt::fmt)
+  DEPENDS base clock http log message model net process setup status)
 target_include_directories(duet_webd_parts PUBLIC "${PROJECT_BINARY_DIR}/generated")
 duet_program(duet-webd DESTINATION sbin SOURCES main.cpp DEPENDS webd_parts follow service)
 target_link_options(duet-webd PRIVATE -Wl,--as-needed,--gc-sections)

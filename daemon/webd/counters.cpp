@@ -2,10 +2,9 @@
 // See counters.hpp.
 #include "daemon/webd/counters.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 
 namespace duet::web {
@@ -24,7 +23,7 @@ bool Counters::is_new(std::string key) {
 void Counters::update(const ClusterView& view, const std::vector<ClusterEvent>& events, bool has_news) {
   for (const FenceEvent& fencing : view.state.fencing) {
     if (fencing.outcome == FenceOutcome::pending || fencing.unix_ms < started_ms_) continue;
-    if (is_new(fmt::format("{} {} {}", fencing.id, fencing.boot.get(), to_string(fencing.outcome)))) {
+    if (is_new(formatted("{} {} {}", fencing.id, fencing.boot.get(), to_string(fencing.outcome)))) {
       ++counts_.fencings[{fencing.target, fencing.outcome}];
     }
   }
@@ -37,9 +36,9 @@ void Counters::count_failovers(const ClusterView& view, const std::vector<Cluste
     if (!is_counted_failover(failover) || !failover.loss || failover.has_lost(view.node_name) ||
         failover.began_ms + failover.loss->ended_ms < started_ms_)
       continue;
-    if (is_new(fmt::format("failover {}", failover.began_ms))) ++counts_.failovers[failover.loss->cause];
+    if (is_new(formatted("failover {}", failover.began_ms))) ++counts_.failovers[failover.loss->cause];
     const auto restored = failover.restored_ms();
-    if (!restored || failover.began_unseen() || !is_new(fmt::format("restored {}", failover.began_ms))) continue;
+    if (!restored || failover.began_unseen() || !is_new(formatted("restored {}", failover.began_ms))) continue;
     ++counts_.restored;
     counts_.restored_ms += *restored;
     for (std::size_t i = 0; i < failover_buckets.size(); ++i) {

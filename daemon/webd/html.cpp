@@ -2,6 +2,8 @@
 // See html.hpp.
 #include "daemon/webd/html.hpp"
 
+#include "core/base/format.hpp"
+
 namespace duet::web {
 
 std::string escape_html(std::string_view text) {
@@ -10,7 +12,7 @@ std::string escape_html(std::string_view text) {
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
     if (c == '&' || c == '<' || c == '>' || c == '"' || c == '\'') {
-      escaped += fmt::format("&#{};", int{byte});
+      escaped += formatted("&#{};", int{byte});
     } else if ((byte < ' ' && c != '\n' && c != '\t') || byte == 0x7F) {
       escaped += "&#xFFFD;";
     } else {

@@ -2,12 +2,12 @@
 // Html: markup that can only be made from a literal and escaped values, so that names and agent output stay text.
 #pragma once
 
-#include <fmt/core.h>
-
 #include <string>
 #include <string_view>
 #include <type_traits>
 #include <utility>
+
+#include "core/base/format.hpp"
 
 namespace duet::web {
 
@@ -17,15 +17,15 @@ namespace duet::web {
 class Html {
   template <class Value>
   struct AsMarkup {
-    using Type = std::string;
+    using Type = std::string_view;
   };
 
  public:
   Html() = default;
   /// Each {} of the literal takes a value: Html as it is, a number in decimal, and any text escaped.
   template <class... Values>
-  explicit Html(fmt::format_string<typename AsMarkup<Values>::Type...> literal, const Values&... values)
-      : markup_{fmt::format(literal, markup_of(values)...)} {}
+  explicit Html(std::format_string<typename AsMarkup<Values>::Type...> literal, const Values&... values)
+      : markup_{formatted(literal, markup_of(values)...)} {}
 
   Html& operator+=(const Html& more) {
     markup_ += more.markup_;

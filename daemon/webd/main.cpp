@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // duet-webd: follows duetd on its read-only socket and serves what it learns over HTTP. See docs/monitoring.md.
-#include <fmt/core.h>
 #include <malloc.h>
 #include <sys/prctl.h>
 
@@ -8,6 +7,7 @@
 #include <cstdio>
 #include <ctime>
 
+#include "core/base/format.hpp"
 #include "daemon/webd/access.hpp"
 #include "daemon/webd/built_in.hpp"
 #include "daemon/webd/options.hpp"
@@ -28,8 +28,10 @@ constexpr int bad_options = 64;
 constexpr int bad_files = 78;
 
 int complain(const Error& error, int status) {
-  fmt::print(stderr, "duet-webd: {}{}{}\n", error.what, error.why.empty() ? "" : ": " + error.why,
-             error.fix.empty() ? "" : " (" + error.fix + ")");
+  std::fputs(formatted("duet-webd: {}{}{}\n", error.what, error.why.empty() ? "" : ": " + error.why,
+                       error.fix.empty() ? "" : " (" + error.fix + ")")
+                 .c_str(),
+             stderr);
   return status;
 }
 
@@ -48,7 +50,7 @@ FollowOptions follow_options(const Options& options) {
 }
 
 int serve(Loop& loop, const Options& options, Credentials credentials) {
-  const std::string url = fmt::format("http{}://{}/", credentials.key.empty() ? "" : "s", options.listen.to_string());
+  const std::string url = formatted("http{}://{}/", credentials.key.empty() ? "" : "s", options.listen.to_string());
   Notifier notifier{loop};
   Site site{this_machine(), wall_now().unix_ms};
   const Access access{credentials.token, options.allowed_hosts};
@@ -61,7 +63,7 @@ int serve(Loop& loop, const Options& options, Credentials credentials) {
   };
   const auto lost = [&](const std::string& why) {
     log::write(log::Level::notice, "waiting for duetd: " + why);
-    notifier.status(fmt::format("serving {} without duetd: {}", url, why));
+    notifier.status(formatted("serving {} without duetd: {}", url, why));
     site.lose(why);
   };
   follower.emplace(loop, follow_options(options), FollowHandlers{updated, lost});

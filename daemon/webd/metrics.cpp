@@ -3,9 +3,9 @@
 // Prometheus's conventions, because existing dashboards and rules rely on them.
 #include "daemon/webd/metrics.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <array>
+#include <charconv>
 #include <cmath>
 #include <functional>
 #include <initializer_list>
@@ -16,6 +16,7 @@
 
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/options.hpp"
 #include "daemon/webd/built_in.hpp"
 #include "platform/clock/clock.hpp"
@@ -32,7 +33,7 @@ class Exposition {
   /// Begins a family, to which the following samples belong.
   void family(std::string_view name, std::string_view help, std::string_view type = "gauge") {
     name_ = name;
-    fmt::format_to(std::back_inserter(text_), "# HELP {0} {1}\n# TYPE {0} {2}\n", name, help, type);
+    text_ += formatted("# HELP {0} {1}\n# TYPE {0} {2}\n", name, help, type);
   }
   template <class Number>
   void sample(Labels labels, Number value, std::string_view suffix = "") {
@@ -63,7 +64,9 @@ class Exposition {
     if (std::isinf(value)) {
       text_ += value > 0 ? " +Inf\n" : " -Inf\n";
     } else {
-      fmt::format_to(std::back_inserter(text_), " {}\n", value);
+      std::array<char, 330> digits{};  // any double; std::format would write 100000 as 1e+05
+      char* const end = std::to_chars(digits.begin(), digits.end(), value, std::chars_format::fixed).ptr;
+      text_.append(" ").append(digits.data(), end).append("\n");
     }
   }
   void quote(std::string_view content) {
@@ -307,7 +310,7 @@ void failover_metrics(const Counts& counts, Exposition& out) {
   out.family("duet_failover_duration_seconds",
              "From the fault until all services served again, since duet-webd started.", "histogram");
   for (std::size_t i = 0; i < failover_buckets.size(); ++i) {
-    out.sample({{"le", fmt::format("{}", in_seconds(failover_buckets.at(i)))}}, counts.within.at(i), "_bucket");
+    out.sample({{"le", formatted("{}", in_seconds(failover_buckets.at(i)))}}, counts.within.at(i), "_bucket");
   }
   out.sample({{"le", "+Inf"}}, counts.restored, "_bucket");
   out.sample({}, in_seconds(counts.restored_ms), "_sum");

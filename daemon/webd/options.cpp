@@ -2,7 +2,6 @@
 // See options.hpp.
 #include "daemon/webd/options.hpp"
 
-#include <fmt/core.h>
 #include <getopt.h>
 #include <sys/stat.h>
 
@@ -12,6 +11,7 @@
 
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -74,7 +74,7 @@ Result<void> check_protection(const Options& options) {
 Result<std::string> read_credential(const std::string& path, bool secret) {
   if (path.empty()) return std::string{};
   constexpr std::size_t longest = std::size_t{64} * 1024;
-  const std::string protect = fmt::format("chown root:duet-web {0}; chmod 640 {0}", shell_word(path));
+  const std::string protect = formatted("chown root:duet-web {0}; chmod 640 {0}", shell_word(path));
   auto content = read_file(path, longest);
   if (!content) {
     return fail(Errc::invalid_config, "cannot read " + path, content.error().what,
@@ -143,7 +143,7 @@ Result<Credentials> read_credentials(const Options& options) {
   const bool printable = std::all_of(token->begin(), token->end(), [](char c) { return c >= ' ' && c <= '~'; });
   if (!options.token_file.empty() && (token->size() < shortest_token || !printable || token->front() == ' ')) {
     return fail(Errc::invalid_config, "cannot use " + options.token_file,
-                fmt::format("a token is one line of at least {} ASCII characters", shortest_token),
+                formatted("a token is one line of at least {} ASCII characters", shortest_token),
                 "openssl rand -hex 24 >" + shell_word(options.token_file));
   }
   return Credentials{std::move(*certificate), std::move(*key), std::move(*token)};

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "core/base/ascii.hpp"
+#include "core/base/format.hpp"
 #include "daemon/webd/built_in.hpp"
 #include "daemon/webd/page_history.hpp"
 #include "status/overview.hpp"
@@ -123,7 +124,7 @@ Html health_section(const Snapshot& snapshot) {
   Html reasons;
   std::map<std::string, int> seen;
   for (const Finding& reason : model.reasons) {
-    const std::string id = fmt::format("{}:{}:{}", to_string(reason.code), reason.subject, reason.node);
+    const std::string id = formatted("{}:{}:{}", to_string(reason.code), reason.subject, reason.node);
     reasons += Html{R"(<li class="{}" id="reason-{}:{}"><span>{}</span>{}</li>)",
                     ascii_lower(to_string(health_of(reason.severity))),
                     id,
@@ -232,7 +233,7 @@ Html failures_section(const Snapshot& snapshot) {
         action.count == 0 ? pill("neutral", "ignored") : pill("down", "fail count " + cli::count_text(action.count)));
   }
   if (actions.size() > failures_shown) {
-    add(fmt::format("{} older failures; 'duet status' lists them.", actions.size() - failures_shown), Html{});
+    add(formatted("{} older failures; 'duet status' lists them.", actions.size() - failures_shown), Html{});
   }
   if (rows.empty()) return {};
   return Html{R"(<section class="card" id="failures"><h2>Failures</h2><ul class="rows">{}</ul></section>)", rows};

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/message/ipc_compat.hpp"
 #include "status/events.hpp"
 #include "status/time_text.hpp"
@@ -24,7 +25,7 @@ struct Axis {
 
   [[nodiscard]] std::string percent(std::int64_t ms) const {
     const double share = static_cast<double>(ms) / static_cast<double>(std::max<std::int64_t>(ended - began, 1));
-    return fmt::format("{:.2f}%", 100 * std::clamp(share, 0.0, 1.0));
+    return formatted("{:.2f}%", 100 * std::clamp(share, 0.0, 1.0));
   }
   [[nodiscard]] Html bar(std::string_view phase, std::int64_t from, std::int64_t to) const {
     from = std::max(from, began);

@@ -2,12 +2,11 @@
 // See site.hpp.
 #include "daemon/webd/site.hpp"
 
-#include <fmt/core.h>
-
 #include <array>
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "daemon/webd/built_in.hpp"
 #include "daemon/webd/metrics.hpp"
 #include "daemon/webd/page.hpp"
@@ -47,12 +46,11 @@ std::optional<http::Response> icon(const std::string& path) {
   constexpr std::array<std::pair<std::string_view, std::string_view>, 5> colours{
       {{"ok", "#1a9150"}, {"warning", "#d98a00"}, {"down", "#d92d3a"}, {"unknown", "#8a5cd6"}, {"stale", "#8a919c"}}};
   for (const auto& [state, colour] : colours) {
-    if (path != fmt::format("/icon-{}.svg", state)) continue;
-    return typed("image/svg+xml",
-                 fmt::format(R"(<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16" fill="{}">)"
-                             R"(<circle cx="5.5" cy="8" r="5.5"/>)"
-                             R"(<circle cx="10.5" cy="8" r="5.5" opacity=".6"/></svg>)",
-                             colour));
+    if (path != formatted("/icon-{}.svg", state)) continue;
+    return typed("image/svg+xml", formatted(R"(<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16" fill="{}">)"
+                                            R"(<circle cx="5.5" cy="8" r="5.5"/>)"
+                                            R"(<circle cx="10.5" cy="8" r="5.5" opacity=".6"/></svg>)",
+                                            colour));
   }
   return std::nullopt;
 }
@@ -117,7 +115,7 @@ http::Response Site::render(const std::string& path) {
                  metrics_text(current ? snapshot() : nullptr, counters_.counts()));
   }
   if (path == "/healthz") {
-    if (!current) return http::plain_response(unavailable, fmt::format("DUET UNKNOWN - {}\n", outage_));
+    if (!current) return http::plain_response(unavailable, formatted("DUET UNKNOWN - {}\n", outage_));
     const StatusModel& model = snapshot()->model;
     const bool serves = model.health == Health::ok || model.health == Health::warning;
     return http::plain_response(serves ? 200 : unavailable, cli::check_line(model));

@@ -3,7 +3,7 @@
 find_program(SCDOC scdoc REQUIRED)
 
 # The page of all options is written by a program from the tables in core/model.
-duet_program(duet_options_page SOURCES options_page.cpp DEPENDS model LINKS fmt::fmt)
+duet_program(duet_options_page SOURCES options_page.cpp DEPENDS model)
 add_custom_command(OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/duet-options.7.scd"
   COMMAND duet_options_page > "${CMAKE_CURRENT_BINARY_DIR}/duet-options.7.scd"
   DEPENDS duet_options_page VERBATIM)

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Writes the source of duet-options(7) from the tables that the program itself reads, so that the page cannot lag. Runs
 // at build time only.
-#include <fmt/core.h>
 
 #include <cstdio>
+#include <print>
 #include <span>
 #include <string>
 #include <string_view>
 
+#include "core/base/format.hpp"
 #include "core/model/meta_options.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
@@ -26,19 +27,19 @@ std::string plain(std::string_view text) {
 
 void item(std::string_view name, std::string_view also, std::string_view allowed, std::string_view usual,
           std::string_view help) {
-  const std::string second = also.empty() ? "" : fmt::format(", *{}*", plain(also));
-  fmt::print("*{}*{}\n\t{}.++\nAllowed: {}.", plain(name), second, plain(help), plain(allowed));
-  if (!usual.empty()) fmt::print(" Default: {}.", plain(usual));
-  fmt::print("\n\n");
+  const std::string second = also.empty() ? "" : duet::formatted(", *{}*", plain(also));
+  std::print("*{}*{}\n\t{}.++\nAllowed: {}.", plain(name), second, plain(help), plain(allowed));
+  if (!usual.empty()) std::print(" Default: {}.", plain(usual));
+  std::print("\n\n");
 }
 
 void table(std::string_view title, std::string_view text, std::span<const duet::AttributeInfo> rows) {
-  fmt::print("# {}\n\n{}\n\n", title, text);
+  std::print("# {}\n\n{}\n\n", title, text);
   for (const auto& row : rows) item(row.name, "", duet::allowed_form(row.kind), row.default_value, row.help);
 }
 
 void table(std::string_view title, std::string_view text, duet::MetaScope scope) {
-  fmt::print("# {}\n\n{}\n\n", title, text);
+  std::print("# {}\n\n{}\n\n", title, text);
   for (const auto& row : duet::meta_options()) {
     if (row.scope == scope) item(row.info.name, "", row.allowed(), row.info.default_value, row.info.help);
   }
@@ -46,20 +47,21 @@ void table(std::string_view title, std::string_view text, duet::MetaScope scope)
 
 std::string agent_actions() {
   std::string text;
-  for (const auto action : duet::fence_agent_actions()) text += fmt::format("{}{}", text.empty() ? "" : ", ", action);
+  for (const auto action : duet::fence_agent_actions())
+    text += duet::formatted("{}{}", text.empty() ? "" : ", ", action);
   return text;
 }
 
 }  // namespace
 
 int main() {
-  fmt::print(
+  std::print(
       "duet-options(7)\n\n# NAME\n\nduet-options - properties, attributes and options of a Duet cluster\n\n"
       "# DESCRIPTION\n\n"
       "Every setting is written _name_=_value_; an empty value restores the default. A time is a number with a "
       "unit: 500ms, 30s, 2min, 1h; the default unit is seconds. A score is a whole number, INFINITY or -INFINITY.\n\n"
       "The parameters of an agent are shown by *duet resource describe* and *duet stonith describe*.\n\n");
-  fmt::print(
+  std::print(
       "# CLUSTER PROPERTIES\n\nSet with *duet property set* _name_=_value_. *duet property describe* prints these "
       "descriptions.\n\n");
   for (const auto& property : duet::known_properties()) {
@@ -93,7 +95,7 @@ int main() {
       "PARAMETERS OF FENCE DEVICES",
       "Set in *duet stonith create*, in addition to the agent's parameters. ACTION is one of " + agent_actions() + ".",
       duet::known_device_parameters());
-  fmt::print(
+  std::print(
       "# ATTRIBUTES OF NODES\n\nSet with *duet node attribute* _NODE_ _name_=_value_. *standby*=on and "
       "*maintenance*=on are set by *duet node standby* and *duet node maintenance*; "
       "all other attributes are user-defined, and can be used in location rules.\n\n"

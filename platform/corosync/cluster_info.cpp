@@ -2,7 +2,6 @@
 // Keys of the configuration map to the values that duetd needs.
 #include "platform/corosync/cluster_info.hpp"
 
-#include <fmt/format.h>
 #include <ifaddrs.h>
 #include <netinet/in.h>
 #include <unistd.h>
@@ -15,6 +14,7 @@
 #include <memory>
 #include <sstream>
 
+#include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
 #include "core/base/limits.hpp"
 #include "platform/corosync/cmap.hpp"
@@ -32,7 +32,7 @@ constexpr const char* fix_nodelist = "give every node in the nodelist of corosyn
 /// Links may have any numbers; link 0 need not exist.
 std::optional<std::string> first_address(const Cmap& map, const std::string& node_prefix) {
   for (std::size_t link = 0; link < limits::links; ++link) {
-    if (auto address = map.text(fmt::format("{}ring{}_addr", node_prefix, link))) return address;
+    if (auto address = map.text(formatted("{}ring{}_addr", node_prefix, link))) return address;
   }
   return std::nullopt;
 }
@@ -111,19 +111,19 @@ Result<ClusterInfo> read_cluster_info(const Cmap& map, NodeId self) {
   info.token = std::chrono::milliseconds{map.number("runtime.config.totem.token").value_or(0)};
   info.consensus = std::chrono::milliseconds{map.number("runtime.config.totem.consensus").value_or(0)};
   for (unsigned position = 0; position < max_positions; ++position) {
-    const std::string prefix = fmt::format("nodelist.node.{}.", position);
+    const std::string prefix = formatted("nodelist.node.{}.", position);
     const auto address = first_address(map, prefix);
     if (!address) continue;
     const auto id = map.number(prefix + "nodeid");
     if (!id || *id == 0) return fail(Errc::invalid_config, "node " + *address, "has no nodeid", fix_nodelist);
     if (info.node(NodeId{*id}) != nullptr) {
-      return fail(Errc::invalid_config, fmt::format("nodeid {}", *id), "is given to two nodes", fix_nodelist);
+      return fail(Errc::invalid_config, formatted("nodeid {}", *id), "is given to two nodes", fix_nodelist);
     }
     info.nodes.push_back({NodeId{*id}, node_name(map.text(prefix + "name"), *address), *address});
   }
   std::sort(info.nodes.begin(), info.nodes.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
   if (info.node(self) == nullptr) {
-    return fail(Errc::invalid_config, fmt::format("node {}", self.get()), "is not in corosync's nodelist",
+    return fail(Errc::invalid_config, formatted("node {}", self.get()), "is not in corosync's nodelist",
                 "correct the nodelist of corosync.conf, then: duet cluster reload corosync");
   }
   return info;

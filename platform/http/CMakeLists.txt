@@ -3,4 +3,4 @@
 duet_library(http LAYER 4
   SOURCES listen.cpp server.cpp
   DEPENDS base clock log loop net
-  LINKS fmt::fmt PkgConfig::MICROHTTPD)
+  LINKS PkgConfig::MICROHTTPD)

@@ -2,13 +2,12 @@
 // See listen.hpp.
 #include "platform/http/listen.hpp"
 
-#include <fmt/core.h>
-
 #include <cerrno>
 #include <charconv>
 #include <cstring>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "platform/log/log.hpp"
 #include "platform/net/bound_socket.hpp"
 
@@ -16,7 +15,7 @@ namespace duet::http {
 
 Result<ListenAddress> ListenAddress::parse(std::string_view text, std::uint16_t default_port) {
   const auto refuse = [text](const char* why) {
-    return fail(Errc::invalid_argument, fmt::format("cannot listen on '{}'", escape_line(text, 80)), why,
+    return fail(Errc::invalid_argument, formatted("cannot listen on '{}'", escape_line(text, 80)), why,
                 "write it as 192.0.2.1:9664 or [2001:db8::1]:9664");
   };
   const bool bracketed = text.starts_with('[');
@@ -35,8 +34,8 @@ Result<ListenAddress> ListenAddress::parse(std::string_view text, std::uint16_t 
 }
 
 std::string ListenAddress::to_string() const {
-  if (address.family() == net::Family::ipv6) return fmt::format("[{}]:{}", address.to_string(), port);
-  return fmt::format("{}:{}", address.to_string(), port);
+  if (address.family() == net::Family::ipv6) return formatted("[{}]:{}", address.to_string(), port);
+  return formatted("{}:{}", address.to_string(), port);
 }
 
 bool is_loopback(const net::IpAddress& address) {
@@ -62,8 +61,8 @@ Result<UniqueFd> listen_on(const ListenAddress& where) {
   if (!bound()) {
     if (errno != EADDRNOTAVAIL || !set(IPPROTO_IP, IP_FREEBIND, 1) || !bound()) return failed(errno);
     log::write(log::Level::warning,
-               fmt::format("this machine does not have the address {}; it is served as soon as it appears",
-                           where.address.to_string()));
+               formatted("this machine does not have the address {}; it is served as soon as it appears",
+                         where.address.to_string()));
   }
   if (listen(fd.get(), SOMAXCONN) != 0) return failed(errno);
   return fd;

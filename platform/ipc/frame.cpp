@@ -2,11 +2,10 @@
 // See frame.hpp.
 #include "platform/ipc/frame.hpp"
 
-#include <fmt/core.h>
-
 #include <cstring>
 #include <limits>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 
 namespace duet::ipc {
@@ -26,7 +25,7 @@ Result<std::optional<Bytes>> FrameReader::next() {
   const std::size_t size = reader.get_le<std::uint32_t>();
   if (size == 0) return fail(Errc::malformed, "frame of length 0");
   if (size > limit_) {
-    return fail(Errc::limit, fmt::format("frame of {} bytes is longer than the allowed {}", size, limit_));
+    return fail(Errc::limit, formatted("frame of {} bytes is longer than the allowed {}", size, limit_));
   }
   if (pending.size() - frame_header < size) return std::optional<Bytes>{};
   const ByteView payload = pending.subspan(frame_header, size);

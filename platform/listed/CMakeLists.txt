@@ -2,5 +2,4 @@
 # platform/listed: root's lists on this node: readiness.conf, the consent to roll-outs, and the files that they cover.
 duet_library(listed LAYER 4
   SOURCES consent.cpp list.cpp survey.cpp
-  DEPENDS base loop model process
-  LINKS fmt::fmt)
+  DEPENDS base loop model process)

@@ -3,7 +3,6 @@
 #include "platform/listed/consent.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <chrono>
@@ -13,6 +12,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/readiness.hpp"
 #include "platform/listed/list.hpp"
 #include "platform/process/durable_directory.hpp"
@@ -65,7 +65,7 @@ Result<void> check_consent(const std::string& etc, const std::vector<std::string
   for (const std::string& path : packaged_directories(etc)) taken.emplace(base_name_of(path), path);
   for (const std::string& path : paths) {
     const auto refuse = [&](const std::string& why, const char* fix) {
-      return fail(Errc::invalid_config, fmt::format("a consent cannot cover '{}'", escape_line(path, 200)), why, fix);
+      return fail(Errc::invalid_config, formatted("a consent cannot cover '{}'", escape_line(path, 200)), why, fix);
     };
     if (!path.starts_with('/') || path != normal_path(path) || path.size() > consent_path_length ||
         std::ranges::any_of(path, [](unsigned char c) { return c < ' '; }))
@@ -96,7 +96,7 @@ Result<Consent> read_consent(const std::string& etc) {
       consent.paths.push_back(std::move(path));
   }
   if (const auto good = check_consent(etc, consent.paths); !good) {
-    return fail(Errc::invalid_config, fmt::format("{}: {}", file, good.error().what), good.error().why,
+    return fail(Errc::invalid_config, formatted("{}: {}", file, good.error().what), good.error().why,
                 "correct that line, or as root: duet consent withdraw");
   }
   return consent;
@@ -119,7 +119,7 @@ Result<bool> give_first_consent(const std::string& etc) {
 
 Result<void> offer_consent(const std::string& run, std::string_view code) {
   const auto error = write_whole_file(AT_FDCWD, run + offer_file, to_hex(sha256(as_bytes(code))), {.durable = false});
-  if (error) return fail(Errc::storage, fmt::format("cannot write {}{}: {}", run, offer_file, error.message()));
+  if (error) return fail(Errc::storage, formatted("cannot write {}{}: {}", run, offer_file, error.message()));
   return {};
 }
 

@@ -3,7 +3,6 @@
 #include "platform/listed/list.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <sys/stat.h>
 
 #include <algorithm>
@@ -13,6 +12,7 @@
 #include <system_error>
 
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/model/readiness.hpp"
 #include "platform/listed/consent.hpp"
@@ -114,8 +114,8 @@ Result<std::filesystem::path> follow_roots_links(const std::filesystem::path& pa
     if (!error && ++links > links_max) return fail(Errc::limit, path.string() + " has a loop of symbolic links");
     if (links > 0 && !shared.empty()) {
       return fail(Errc::not_permitted,
-                  fmt::format("{} has a symbolic link, so {} must belong to root, and be writable by nobody else",
-                              path.string(), shared));
+                  formatted("{} has a symbolic link, so {} must belong to root, and be writable by nobody else",
+                            path.string(), shared));
     }
     if (error && error != std::errc::invalid_argument)
       return fail(Errc::not_found, path.string() + ": " + error.message());
@@ -133,7 +133,7 @@ class ListedTree {
     const auto opened = real ? open_without_links(*real) : std::unexpected{real.error()};
     if (!opened) return std::unexpected{opened.error()};
     std::error_code error;
-    const std::string descriptor = fmt::format("/proc/self/fd/{}", opened->get());
+    const std::string descriptor = formatted("/proc/self/fd/{}", opened->get());
     if (depth > 0 && std::filesystem::is_other(descriptor, error)) return "";  // a socket has only its name
     if (!std::filesystem::is_directory(descriptor, error)) {
       auto content = read_without_links(*real);
@@ -186,7 +186,7 @@ Result<ReadinessList> parse_readiness_list(std::string_view text) {
     std::string_view fault = !entry ? "a quote is not closed" : "";
     if (line.contains('\0')) fault = "it has a zero byte; save the file as UTF-8";
     if (fault.empty() && !entry->words.empty()) fault = add_entry(*entry, list);
-    if (!fault.empty()) return fail(Errc::invalid_config, fmt::format("line {}: {}", number, fault));
+    if (!fault.empty()) return fail(Errc::invalid_config, formatted("line {}: {}", number, fault));
   }
   return list;
 }
@@ -202,7 +202,7 @@ Result<ReadinessList> read_readiness_list(const std::string& path) {
   const auto text = read_roots_file(path);
   if (!text) return std::unexpected{text.error()};
   auto list = parse_readiness_list(*text);
-  if (!list) list.error().what = fmt::format("{}, {}", path, list.error().what);
+  if (!list) list.error().what = formatted("{}, {}", path, list.error().what);
   return list;
 }
 
@@ -222,7 +222,7 @@ Result<ReadinessList> read_list_and_places(const std::string& path) {
 Result<UniqueFd> open_without_links(const std::filesystem::path& path) {
   const auto failure = [&](int number) {
     return fail(number == ENOENT ? Errc::not_found : Errc::backend,
-                fmt::format("{}: {}", path.string(), std::generic_category().message(number)));
+                formatted("{}: {}", path.string(), std::generic_category().message(number)));
   };
   UniqueFd at{open("/", O_PATH | O_CLOEXEC)};
   if (!at) return failure(errno);
@@ -249,7 +249,7 @@ Result<std::string> read_without_links(const std::string& path) {
     return fail(Errc::not_permitted, path + " is not a regular file");
   }
   if (std::cmp_greater(found.st_size, listed_file_max)) return fail(Errc::limit, path + " is larger than 16 MiB");
-  auto content = read_file(fmt::format("/proc/self/fd/{}", file->get()), listed_file_max);
+  auto content = read_file(formatted("/proc/self/fd/{}", file->get()), listed_file_max);
   if (!content) content.error().what = path + " cannot be read";
   return content;
 }

@@ -2,7 +2,6 @@
 // See survey.hpp.
 #include "platform/listed/survey.hpp"
 
-#include <fmt/core.h>
 #include <sys/stat.h>
 
 #include <algorithm>
@@ -10,6 +9,7 @@
 #include <set>
 
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/base/secret_text.hpp"
 #include "platform/listed/list.hpp"
 
@@ -84,7 +84,7 @@ class Surveyor {
       std::string sendable = entry;
       std::ranges::replace_if(
           sendable, [](char c) { return c <= ' ' || c > '~' || c == '%'; }, '?');
-      add(fmt::format("{}/{}", name, sendable), directory / entry, level);
+      add(formatted("{}/{}", name, sendable), directory / entry, level);
     }
   }
 

@@ -2,9 +2,8 @@
 // One overload for each alternative of StoreRecord.
 #include "platform/store/record_writer.hpp"
 
-#include <fmt/format.h>
-
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/ledger_codec.hpp"
 #include "platform/store/store_file.hpp"
@@ -38,7 +37,7 @@ class RecordWriter {
     const std::string above = entry_key(record.above);
     for (const Row& row : *entries) {
       if (row.key <= above) continue;
-      if (auto done = rows_.put(Table::abandoned, fmt::format("{}/{}", row.key, row.sequence), row.body); !done) {
+      if (auto done = rows_.put(Table::abandoned, formatted("{}/{}", row.key, row.sequence), row.body); !done) {
         return done;
       }
       if (auto done = rows_.erase(Table::entries, row.key); !done) return done;
@@ -48,7 +47,7 @@ class RecordWriter {
 
   Result<void> operator()(const StoreJoin& record) {
     // Evidence of before this join says nothing about what the boot runs from now on.
-    const auto prefix = fmt::format("{}/{}/", record.node.get(), record.incarnation.boot.get());
+    const auto prefix = formatted("{}/{}/", record.node.get(), record.incarnation.boot.get());
     std::string damage;
     auto evidence = rows_.read(Table::evidence, Rows::Order::by_key, damage);
     if (!evidence) return std::unexpected{evidence.error()};
@@ -56,13 +55,12 @@ class RecordWriter {
       if (!row.key.starts_with(prefix)) continue;
       if (auto done = rows_.erase(Table::evidence, row.key); !done) return done;
     }
-    return put(Table::joins, fmt::format("{:010}", record.node.get()));
+    return put(Table::joins, formatted("{:010}", record.node.get()));
   }
 
   Result<void> operator()(const StoreEvidence& record) {
     const Evidence& evidence = record.evidence;
-    if (auto done =
-            put(Table::evidence, fmt::format("{}/{}/{}", evidence.node.get(), evidence.boot.get(), evidence.id));
+    if (auto done = put(Table::evidence, formatted("{}/{}/{}", evidence.node.get(), evidence.boot.get(), evidence.id));
         !done) {
       return done;
     }
@@ -72,7 +70,7 @@ class RecordWriter {
   Result<void> operator()(const StoreSolo&) { return put(Table::marks, mark::solo); }
 
   Result<void> operator()(const StoreStopFailed& record) {
-    const std::string key = fmt::format("{}/{}", record.boot.get(), record.resource);
+    const std::string key = formatted("{}/{}", record.boot.get(), record.resource);
     return record.failed ? put(Table::stop_failed, key) : rows_.erase(Table::stop_failed, key);
   }
 
@@ -96,13 +94,13 @@ class RecordWriter {
   }
 
   Result<void> operator()(const StoreCausedFencing& record) {
-    const std::string key = fmt::format("{}{}/{}", mark::caused_fencing, record.node.get(), record.resource);
+    const std::string key = formatted("{}{}/{}", mark::caused_fencing, record.node.get(), record.resource);
     return record.set ? put(Table::marks, key) : rows_.erase(Table::marks, key);
   }
 
   Result<void> operator()(const StoreAttribute& record) {
     const auto& [kind, node, name] = record.write.key;
-    const std::string key = fmt::format("{}{}/{}/{}", mark::attribute, static_cast<int>(kind), node.get(), name);
+    const std::string key = formatted("{}{}/{}/{}", mark::attribute, static_cast<int>(kind), node.get(), name);
     return record.keep ? put(Table::marks, key) : rows_.erase(Table::marks, key);
   }
 

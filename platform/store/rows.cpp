@@ -2,11 +2,10 @@
 // The statements that read and change rows, and the digests over them.
 #include "platform/store/rows.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
 
@@ -94,7 +93,7 @@ Result<void> Rows::prepare() {
   if (!version) return error_of(version);
   if (*version > format_version && *version <= last_format_version) {
     return fail(Errc::refused, "store",
-                fmt::format("was written by a newer duetd: format {}, this one knows {}", *version, format_version),
+                formatted("was written by a newer duetd: format {}, this one knows {}", *version, format_version),
                 "install the version of duet that wrote it");
   }
   if (*version != 0 && *version != format_version) {
@@ -103,21 +102,21 @@ Result<void> Rows::prepare() {
   if (*version == 0) {
     std::string sql = "BEGIN IMMEDIATE;";
     for (const Table table : all_tables) {
-      sql += fmt::format(
+      sql += formatted(
           "CREATE TABLE {}(sequence INTEGER PRIMARY KEY, key TEXT NOT NULL UNIQUE, body BLOB NOT NULL, digest BLOB NOT "
           "NULL);",
           to_string(table));
     }
     sql += "CREATE TABLE state(id INTEGER PRIMARY KEY, body BLOB NOT NULL, digest BLOB NOT NULL);";
     sql += "CREATE TABLE reserve(id INTEGER PRIMARY KEY, body BLOB NOT NULL);";
-    sql += fmt::format("PRAGMA user_version={};COMMIT;", format_version);
+    sql += formatted("PRAGMA user_version={};COMMIT;", format_version);
     if (auto done = database_.run(sql.c_str()); !done) return done;
   }
   for (const Table table : all_tables) {
     const std::string_view name = to_string(table);
-    auto find = database_.prepare(fmt::format("SELECT digest FROM {} WHERE key=?", name));
-    auto insert = database_.prepare(fmt::format("INSERT INTO {}(sequence,key,body,digest) VALUES(?,?,?,?)", name));
-    auto remove = database_.prepare(fmt::format("DELETE FROM {} WHERE key=?", name));
+    auto find = database_.prepare(formatted("SELECT digest FROM {} WHERE key=?", name));
+    auto insert = database_.prepare(formatted("INSERT INTO {}(sequence,key,body,digest) VALUES(?,?,?,?)", name));
+    auto remove = database_.prepare(formatted("DELETE FROM {} WHERE key=?", name));
     for (const auto* statement : {&find, &insert, &remove}) {
       if (!*statement) return error_of(*statement);
     }
@@ -210,15 +209,15 @@ Result<void> Rows::erase(Table table, std::string_view key) {
 
 Result<void> Rows::keep_newest(Table table, std::size_t count, Order order) {
   const char* const column = order == Order::by_key ? "key" : "sequence";
-  return erase_selected(table, fmt::format("ORDER BY {} DESC LIMIT -1 OFFSET {}", column, count));
+  return erase_selected(table, formatted("ORDER BY {} DESC LIMIT -1 OFFSET {}", column, count));
 }
 
 Result<void> Rows::erase_keys_ending(Table table, std::string_view end) {
-  return erase_selected(table, fmt::format("WHERE key GLOB '*{}'", end));
+  return erase_selected(table, formatted("WHERE key GLOB '*{}'", end));
 }
 
 Result<void> Rows::erase_selected(Table table, const std::string& which) {
-  auto query = database_.prepare(fmt::format("SELECT key FROM {} {}", to_string(table), which));
+  auto query = database_.prepare(formatted("SELECT key FROM {} {}", to_string(table), which));
   if (!query) return error_of(query);
   std::vector<std::string> old;
   for (;;) {
@@ -236,7 +235,7 @@ Result<void> Rows::erase_selected(Table table, const std::string& which) {
 Result<std::vector<Row>> Rows::read(Table table, Order order, std::string& damage) {
   const char* const column = order == Order::by_key ? "key" : "sequence";
   auto query =
-      database_.prepare(fmt::format("SELECT sequence,key,body,digest FROM {} ORDER BY {}", to_string(table), column));
+      database_.prepare(formatted("SELECT sequence,key,body,digest FROM {} ORDER BY {}", to_string(table), column));
   if (!query) return error_of(query);
   std::vector<Row> rows;
   for (;;) {
@@ -248,7 +247,7 @@ Result<std::vector<Row>> Rows::read(Table table, Order order, std::string& damag
     const Sha256 digest = row_digest(table, row.sequence, row.key, body);
     const ByteView stored = query->bytes(3);
     if (!std::equal(digest.begin(), digest.end(), stored.begin(), stored.end()) && !mutant::active("M25")) {
-      damage += fmt::format("row {} of {} is corrupt; ", row.sequence, to_string(table));
+      damage += formatted("row {} of {} is corrupt; ", row.sequence, to_string(table));
       continue;
     }
     row.body.assign(body.begin(), body.end());
@@ -259,7 +258,7 @@ Result<std::vector<Row>> Rows::read(Table table, Order order, std::string& damag
 Result<Sha256> Rows::count_content() {
   Sha256 content{};
   for (const Table table : all_tables) {
-    auto query = database_.prepare(fmt::format("SELECT digest FROM {}", to_string(table)));
+    auto query = database_.prepare(formatted("SELECT digest FROM {}", to_string(table)));
     if (!query) return error_of(query);
     for (;;) {
       const auto row = query->step();
@@ -282,7 +281,7 @@ Result<void> Rows::reserve(std::int64_t pages) {
   if (auto done = database_.allocate((*now + pages + 16) * 4096); !done) return done;
   // In two transactions with a checkpoint between: pages that are freed by the one that made them are never written.
   if (auto done = database_.run("DELETE FROM reserve"); !done) return done;
-  const std::string fill = fmt::format("INSERT INTO reserve(id,body) VALUES(1,zeroblob({}))", pages * 4096);
+  const std::string fill = formatted("INSERT INTO reserve(id,body) VALUES(1,zeroblob({}))", pages * 4096);
   if (auto done = database_.run(fill.c_str()); !done) return done;
   if (auto done = database_.checkpoint(); !done) return done;
   return database_.run("DELETE FROM reserve");

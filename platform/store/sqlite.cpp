@@ -3,12 +3,13 @@
 #include "platform/store/sqlite.hpp"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <sqlite3.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <cstring>
+
+#include "core/base/format.hpp"
 
 namespace duet {
 namespace {
@@ -37,7 +38,7 @@ std::unexpected<Error> failure(sqlite3* connection) {
   const int system = sqlite3_system_errno(connection);
   const int primary = code & 0xFF;
   if (system != 0 && (primary == SQLITE_IOERR || primary == SQLITE_CANTOPEN || primary == SQLITE_READONLY)) {
-    why += fmt::format(" ({})", std::strerror(system));
+    why += formatted(" ({})", std::strerror(system));
   }
   std::string fix;
   if (primary == SQLITE_FULL) fix = "free space on the file system of the state directory";

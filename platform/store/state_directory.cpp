@@ -3,7 +3,6 @@
 #include "platform/store/state_directory.hpp"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -13,6 +12,7 @@
 #include <cstring>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet {
 namespace {
@@ -24,8 +24,8 @@ std::unexpected<Error> system_failure(const std::string& path) {
 Result<void> check_owner(const std::string& path, const struct stat& found) {
   if (found.st_uid == geteuid() && (found.st_mode & 0077U) == 0) return {};
   return fail(Errc::not_permitted, path,
-              fmt::format("owner {} and mode {:04o}: it must belong to user {} and be inaccessible to other users",
-                          found.st_uid, found.st_mode & 07777U, geteuid()),
+              formatted("owner {} and mode {:04o}: it must belong to user {} and be inaccessible to other users",
+                        found.st_uid, found.st_mode & 07777U, geteuid()),
               "find out who changed it, then: chown -R duet: and chmod 0700 (files 0600)");
 }
 

@@ -3,7 +3,6 @@
 #include "platform/store/store_file.hpp"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <linux/fs.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
@@ -14,6 +13,7 @@
 #include <cstdio>
 #include <cstring>
 
+#include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
 #include "core/codec/ledger_codec.hpp"
 #include "platform/store/record_writer.hpp"
@@ -70,7 +70,7 @@ void reserve_log(const std::string& path) {
 /// A name for a damaged file that does not overwrite an earlier one; the last of nine is overwritten.
 std::string aside_name(const std::string& path) {
   std::string name = path + ".damaged";
-  for (int i = 2; i <= 9 && exists(name); ++i) name = fmt::format("{}.damaged{}", path, i);
+  for (int i = 2; i <= 9 && exists(name); ++i) name = formatted("{}.damaged{}", path, i);
   return name;
 }
 
@@ -127,8 +127,8 @@ Result<std::string> StoreFile::open_rows() {
   const Witnessed& state = rows_->state();
   if (witnessed && (witnessed->generation > state.generation ||
                     (witnessed->generation == state.generation && witnessed->content != state.content))) {
-    damage += fmt::format("store.db is older than the last transaction (number {}, not {}); ", state.generation,
-                          witnessed->generation);
+    damage += formatted("store.db is older than the last transaction (number {}, not {}); ", state.generation,
+                        witnessed->generation);
   }
   return damage;
 }

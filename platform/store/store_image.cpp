@@ -2,12 +2,11 @@
 // Row after row, with what is damaged named.
 #include "platform/store/store_image.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <optional>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/config_codec.hpp"
 #include "core/codec/ledger_codec.hpp"
@@ -37,8 +36,8 @@ class Reader {
     if (record) {
       if (auto* const wanted = std::get_if<Record>(&*record)) return std::move(*wanted);
     }
-    damage_ += fmt::format("row {} of {} cannot be read: {}; ", row.sequence, to_string(table),
-                           record ? "another kind of record" : record.error().why);
+    damage_ += formatted("row {} of {} cannot be read: {}; ", row.sequence, to_string(table),
+                         record ? "another kind of record" : record.error().why);
     return std::nullopt;
   }
 
@@ -50,9 +49,7 @@ class Reader {
 /// Every committed entry must link to the one before it; a prepared one need not, because another may replace its
 /// predecessor. What does not fit is left out with everything committed after it.
 Result<void> read_entries(Rows& rows, Reader& reader, StoreImage& image) {
-  const auto named = [](ConfigPosition position) {
-    return fmt::format("commit {}.{}", position.epoch, position.index);
-  };
+  const auto named = [](ConfigPosition position) { return formatted("commit {}.{}", position.epoch, position.index); };
   auto stored = rows.read(Table::entries, Rows::Order::by_key, image.damaged);
   if (!stored) return std::unexpected{stored.error()};
   std::vector<PackedEntry>& good = image.older;
@@ -126,11 +123,11 @@ Result<void> read_marks(Rows& rows, Reader& reader, LoadedImage& loaded) {
 }  // namespace
 
 std::string entry_key(ConfigPosition position) {
-  return fmt::format("{:010}{}", position.epoch, entry_key_end(position));
+  return formatted("{:010}{}", position.epoch, entry_key_end(position));
 }
 
 std::string entry_key_end(ConfigPosition position) {
-  return fmt::format(".{:020}", position.index);
+  return formatted(".{:020}", position.index);
 }
 
 Result<LoadedImage> read_image(Rows& rows) {

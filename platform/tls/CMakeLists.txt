@@ -5,4 +5,4 @@ duet_library(tls LAYER 4
   SOURCES client.cpp client_hello.cpp connection.cpp context.cpp dialer.cpp endpoint.cpp identity.cpp reject_log.cpp
           server.cpp session.cpp validity.cpp
   DEPENDS base clock ipc loop net process
-  LINKS fmt::fmt OpenSSL::SSL OpenSSL::Crypto)
+  LINKS OpenSSL::SSL OpenSSL::Crypto)

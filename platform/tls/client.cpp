@@ -2,7 +2,6 @@
 // See client.hpp. What people read when a node cannot be reached is made here, where the reasons are told apart.
 #include "platform/tls/client.hpp"
 
-#include <fmt/core.h>
 #include <poll.h>
 
 #include <algorithm>
@@ -13,6 +12,7 @@
 #include <thread>
 
 #include "core/base/firewall_ports.hpp"
+#include "core/base/format.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/ipc/wait.hpp"
 #include "platform/tls/dialer.hpp"
@@ -27,11 +27,11 @@ struct Place {
   const std::string& name;
   const Endpoint& endpoint;
   [[nodiscard]] std::string no_answer(std::string_view how) const {
-    return fmt::format("{} does not answer on {} ({})", name, endpoint.to_string(), how);
+    return formatted("{} does not answer on {} ({})", name, endpoint.to_string(), how);
   }
   [[nodiscard]] std::string open_firewall() const {
-    return fmt::format("if it is running, on {}: {}", name,
-                       firewall::open_command(firewall::node_service, "tcp", endpoint.port));
+    return formatted("if it is running, on {}: {}", name,
+                     firewall::open_command(firewall::node_service, "tcp", endpoint.port));
   }
 };
 
@@ -41,16 +41,15 @@ constexpr Errc reached_ourselves = Errc::exists;
 Error connect_error(const Place& place, int error) {
   if (error == ECONNREFUSED) {
     return {Errc::not_running, place.no_answer("connection refused"), "duet-admind is not running there",
-            fmt::format("on {}: systemctl enable --now duet-admind", place.name), MessageId::connection_refused};
+            formatted("on {}: systemctl enable --now duet-admind", place.name), MessageId::connection_refused};
   }
   if (error == EHOSTUNREACH || error == EACCES || error == EPERM) {
     return {Errc::timeout, place.no_answer(std::strerror(error)),
-            fmt::format("it is powered off, or its firewall refuses tcp {}", place.endpoint.port),
-            place.open_firewall()};
+            formatted("it is powered off, or its firewall refuses tcp {}", place.endpoint.port), place.open_firewall()};
   }
   if (error == ETIMEDOUT) {
     return {Errc::timeout, place.no_answer("time-out"),
-            fmt::format("{} is off or cut off, or a firewall drops tcp {}", place.name, place.endpoint.port),
+            formatted("{} is off or cut off, or a firewall drops tcp {}", place.name, place.endpoint.port),
             place.open_firewall(), MessageId::connection_timed_out};
   }
   return {Errc::backend, place.no_answer(std::strerror(error)), "this machine cannot send to that address",
@@ -60,33 +59,33 @@ Error connect_error(const Place& place, int error) {
 /// What went wrong between connect and welcome, in words about the node.
 Error handshake_error(const Place& place, const Error& error, const Session& session, const Identity& identity) {
   if (session.peer_fingerprint() == identity.fingerprint()) {
-    return {reached_ourselves, fmt::format("{} is not {} but this machine", place.endpoint.to_string(), place.name),
+    return {reached_ourselves, formatted("{} is not {} but this machine", place.endpoint.to_string(), place.name),
             "both have this address, or one is a copy of the other with its key",
             "give each its own address; for a copy: remove /var/lib/duet-admind there, then restart duet-admind"};
   }
   if (error.code == Errc::timeout) {
     return {error.code, place.no_answer("connected, but no TLS handshake"), "duet-admind is hung or overloaded there",
-            fmt::format("on {}: systemctl restart duet-admind", place.name)};
+            formatted("on {}: systemctl restart duet-admind", place.name)};
   }
   if (error.code == Errc::disconnected && !session.peer_finished()) {
     return {error.code, place.no_answer("it closed the connection"),
             "it has too many unauthenticated connections, or it is restarting", "try again"};
   }
   if (error.code == Errc::not_permitted) {
-    return {error.code, fmt::format("{} has an unexpected key on {}", place.name, place.endpoint.to_string()),
-            fmt::format("its fingerprint is {}: it was reinstalled, or another machine answers in its place",
-                        session.peer_fingerprint()),
-            fmt::format("if it was reinstalled, pair it again: duet cluster auth {}", place.name)};
+    return {error.code, formatted("{} has an unexpected key on {}", place.name, place.endpoint.to_string()),
+            formatted("its fingerprint is {}: it was reinstalled, or another machine answers in its place",
+                      session.peer_fingerprint()),
+            formatted("if it was reinstalled, pair it again: duet cluster auth {}", place.name)};
   }
   if (session.peer_finished()) {
     return {Errc::not_permitted, place.name + " does not accept the key of this machine",
             "it is not paired with this machine, or the pairing was removed",
-            fmt::format("pair them again: duet cluster auth {}", place.name)};
+            formatted("pair them again: duet cluster auth {}", place.name)};
   }
-  return {Errc::malformed, fmt::format("the service on {} is not duet-admind", place.endpoint.to_string()),
+  return {Errc::malformed, formatted("the service on {} is not duet-admind", place.endpoint.to_string()),
           error.why.empty() ? error.what : error.why,
-          fmt::format("on {}: ss -ltnp 'sport = {}' shows the program (pcsd has the same port)", place.name,
-                      place.endpoint.port)};
+          formatted("on {}: ss -ltnp 'sport = {}' shows the program (pcsd has the same port)", place.name,
+                    place.endpoint.port)};
 }
 
 /// That of the first address, with the others named.
@@ -101,7 +100,7 @@ Error most_telling(const Target& target, const std::vector<std::optional<Error>>
     if (errors.begin() + static_cast<std::ptrdiff_t>(i) == chosen) continue;
     also += (also.empty() ? "" : ", ") + target.endpoints[i].to_string();
   }
-  if (!also.empty()) error.why += fmt::format(" (also tried: {})", also);
+  if (!also.empty()) error.why += formatted(" (also tried: {})", also);
   return error;
 }
 

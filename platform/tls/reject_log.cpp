@@ -2,7 +2,7 @@
 // See reject_log.hpp.
 #include "platform/tls/reject_log.hpp"
 
-#include <fmt/core.h>
+#include "core/base/format.hpp"
 
 namespace duet::tls {
 
@@ -12,8 +12,8 @@ void RejectLog::add(Reject kind, const std::string& source, const std::string& w
     ++state.left_out;
     return;
   }
-  const std::string more = state.left_out > 0 ? fmt::format(" ({} similar messages suppressed)", state.left_out) : "";
-  write_(fmt::format("connection from {} rejected: {}{}", source, why, more));
+  const std::string more = state.left_out > 0 ? formatted(" ({} similar messages suppressed)", state.left_out) : "";
+  write_(formatted("connection from {} rejected: {}{}", source, why, more));
   state = {.quiet_until = now + 1s, .left_out = 0};
 }
 

@@ -2,12 +2,12 @@
 // S1a: never up on two nodes. S1b: each start is justified by the may-run set as one can derive it from the trace.
 // S24: the same for promotions and the may-be-promoted set. The instances of a clone may be up on both nodes.
 // S2: after a failed stop nothing starts before there is evidence.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -25,7 +25,7 @@ class TruthOverlap final : public Checker {
     const bool twice = model_.is_up(std::string{event.get("resource")}, 3 - event.node);
     const bool lied = model_.lied_about(model_.node(1).boot) || model_.lied_about(model_.node(2).boot);
     if (model_.is_taken_over(std::string{event.get("resource")})) return;  // S26
-    if (twice && !fencing_off_ && !lied) violated(now, fmt::format("{} is up on n1 and n2", event.get("resource")));
+    if (twice && !fencing_off_ && !lied) violated(now, formatted("{} is up on n1 and n2", event.get("resource")));
   }
 
  private:
@@ -131,7 +131,7 @@ class JustifiedStart final : public Checker {
     if (action != "migrate_from" || event.kind != TraceKind::op_begin) return;
     const auto order = valid_order_.extract(here);
     if (!handed_over_[here] && (!order || order.mapped() != event.get("op"))) {
-      violated(now, fmt::format("n{} takes up {}, which the other node has not handed over", event.node, here.first));
+      violated(now, formatted("n{} takes up {}, which the other node has not handed over", event.node, here.first));
     }
     ordered(known_[event.node], event, event.node, event.boot);
   }
@@ -235,8 +235,8 @@ class JustifiedStart final : public Checker {
         const bool known_stopped = may != known_[event.node].end() && may->second.stopped == boot;
         if (!was_in || known_stopped || model_.excluded(event.node, other, boot, resource)) continue;
         return violated(
-            now, fmt::format("n{} {}s {} ({}), but boot {} of n{} may run it: neither stopped nor excluded", event.node,
-                             what_.action, resource, event.get("op"), model_.age(other, boot), other));
+            now, formatted("n{} {}s {} ({}), but boot {} of n{} may run it: neither stopped nor excluded", event.node,
+                           what_.action, resource, event.get("op"), model_.age(other, boot), other));
       }
     }
   }
@@ -284,7 +284,7 @@ class FailedStop final : public Checker {
       const bool excused =
           node == event.node ? model_.node(node).boot != boot : model_.excluded(event.node, node, boot, resource);
       if (!excused) {
-        return violated(now, fmt::format("n{} starts {} after its stop failed on n{}", event.node, resource, node));
+        return violated(now, formatted("n{} starts {} after its stop failed on n{}", event.node, resource, node));
       }
     }
   }

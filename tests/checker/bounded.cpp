@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // S22: nothing that duetd or duet-execd keeps exceeds its maximum. A slow leak would not reach one within a run, so
 // also: at rest the queues are empty, and the tables know only the resources that are there.
-#include <fmt/format.h>
 
 #include <array>
 #include <optional>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -47,20 +47,20 @@ class Bounded final : public Checker {
       for (const Limit& limit : limits) check(now, event, limit);
     }
     if (event.kind == TraceKind::exec_begin && number(event, "kept") > most_waiting) {
-      violated(now, fmt::format("duet-execd of n{} keeps {} runs", event.node, event.get("kept")));
+      violated(now, formatted("duet-execd of n{} keeps {} runs", event.node, event.get("kept")));
     }
   }
 
  private:
   void check(Duration now, const TraceEvent& event, const Limit& limit) {
     const std::uint64_t length = number(event, limit.name);
-    if (length > limit.most) violated(now, fmt::format("duetd of n{} keeps {} {}", event.node, length, limit.name));
+    if (length > limit.most) violated(now, formatted("duetd of n{} keeps {} {}", event.node, length, limit.name));
     if (!limit.resting || !event.text.contains("rest")) return;
     int& rests = too_long_[event.node][limit.name];
     rests = length > *limit.resting * number(event, "resources") ? rests + 1 : 0;
     if (rests == rests_of_a_leak) {
-      violated(now, fmt::format("duetd of n{} keeps {} {} at rest, with {} resources", event.node, length, limit.name,
-                                event.get("resources")));
+      violated(now, formatted("duetd of n{} keeps {} {} at rest, with {} resources", event.node, length, limit.name,
+                              event.get("resources")));
     }
   }
 

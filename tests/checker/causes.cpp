@@ -2,11 +2,11 @@
 // S23: between two cleanups, a resource whose stop has failed has each node fenced at most once, and is not started on
 // that node while the other one is known to be able to run it: it has started it, and nothing has befallen it since.
 // Exempt: the fencing node has lost its duetd, or its store, before the ledger had the cause.
-#include <fmt/format.h>
 
 #include <map>
 #include <set>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -79,7 +79,7 @@ class OneFencingPerResource final : public Checker {
     // A node cannot know why it was fenced until it has joined its peer again.
     if (event.get("action") == "start" && event.get("mode") == "normal" && informed_.contains(event.node) &&
         able_.contains({place.first, 3 - event.node})) {
-      violated(now, fmt::format("n{} starts {}, which had it fenced", event.node, place.first));
+      violated(now, formatted("n{} starts {}, which had it fenced", event.node, place.first));
     }
   }
 
@@ -93,7 +93,7 @@ class OneFencingPerResource final : public Checker {
       if (!charged_.contains({resource, target})) fresh.insert(resource);
     }
     if (fresh.empty() && !failed.empty()) {
-      violated(now, fmt::format("n{} is fenced a second time for {}", target, *failed.begin()));
+      violated(now, formatted("n{} is fenced a second time for {}", target, *failed.begin()));
     }
     // If several stops failed, the fencing node may have known of only one, so no resource is charged.
     if (fresh.size() == 1 && now > forgiven_until_) charged_[{*fresh.begin(), target}] = {event.node, false};

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // S3a-d: what was acknowledged is on the disks that must have it, is never lost, and there is one chain only. "Durable"
 // comes from the disks (commit_durable), never from what the core believes.
-#include <fmt/format.h>
 
 #include <tuple>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -121,8 +121,8 @@ class Acknowledged final : public Checker {
     const std::string own = disks_.hash_at(event.node, at);
     if (!in_doubt_) evaluated();
     if (own.empty() && !in_doubt_) {
-      return violated(
-          now, fmt::format("n{} acknowledges {}.{} that is not on its own disk", event.node, at.first, at.second));
+      return violated(now,
+                      formatted("n{} acknowledges {}.{} that is not on its own disk", event.node, at.first, at.second));
     }
     for (const auto& [other, node] : model_.nodes()) {
       if (other == event.node || own.empty()) continue;
@@ -130,8 +130,8 @@ class Acknowledged final : public Checker {
       if (disks_.hash_at(other, at) == own || peer_is_down(event.node, other)) continue;
       const bool in_view = model_.node(event.node).joined.contains(other);
       if (in_view == in_doubt_) continue;  // the other of the two checkers speaks
-      violated(now, fmt::format("n{} acknowledges {}.{} alone; n{} {}", event.node, at.first, at.second, other,
-                                in_view ? "is joined and has it not on its disk" : "is not joined and not excluded"));
+      violated(now, formatted("n{} acknowledges {}.{} alone; n{} {}", event.node, at.first, at.second, other,
+                              in_view ? "is joined and has it not on its disk" : "is not joined and not excluded"));
     }
   }
 
@@ -165,21 +165,21 @@ class Monotonic final : public Checker {
     if (event.kind == TraceKind::store_load && !damaged) {
       evaluated();
       if (position(event) < before) {
-        violated(now, fmt::format("n{} loads {}.{}, but {}.{} was committed there", event.node, position(event).first,
-                                  position(event).second, before.first, before.second));
+        violated(now, formatted("n{} loads {}.{}, but {}.{} was committed there", event.node, position(event).first,
+                                position(event).second, before.first, before.second));
       }
     }
     if (event.kind == TraceKind::commit_durable && event.get("step") == "committed") {
       evaluated();
       const Position at = position(event);
       if (at < before)
-        violated(now, fmt::format("n{} goes back from {}.{} to {}.{}", event.node, before.first, before.second,
-                                  at.first, at.second));
+        violated(now, formatted("n{} goes back from {}.{} to {}.{}", event.node, before.first, before.second, at.first,
+                                at.second));
       const std::string hash = disks_.hash_at(event.node, at);
       if (!acknowledged_.empty() && at >= acknowledged_at_ && !hash.empty() &&
           !disks_.is_ancestor(acknowledged_, hash)) {
-        violated(now, fmt::format("n{} commits {}.{}, which does not contain the acknowledged {}.{}", event.node,
-                                  at.first, at.second, acknowledged_at_.first, acknowledged_at_.second));
+        violated(now, formatted("n{} commits {}.{}, which does not contain the acknowledged {}.{}", event.node,
+                                at.first, at.second, acknowledged_at_.first, acknowledged_at_.second));
       }
     }
     if (is_acknowledgement(event)) acknowledge(now, event);
@@ -193,8 +193,8 @@ class Monotonic final : public Checker {
     const bool related =
         acknowledged_.empty() || disks_.is_ancestor(acknowledged_, hash) || disks_.is_ancestor(hash, acknowledged_);
     if (!related) {
-      violated(now, fmt::format("acknowledged {}.{} and {}.{} are not on one chain", position(event).first,
-                                position(event).second, acknowledged_at_.first, acknowledged_at_.second));
+      violated(now, formatted("acknowledged {}.{} and {}.{} are not on one chain", position(event).first,
+                              position(event).second, acknowledged_at_.first, acknowledged_at_.second));
     }
     if (!newer) return;
     acknowledged_ = hash;
@@ -252,13 +252,13 @@ class Fork final : public Checker {
     if (forked) {
       const bool other_branch = !before.empty() && !disks_.is_ancestor(before, hash);
       if (other_branch && !chosen)
-        violated(now, fmt::format("n{} takes over the other branch, nobody asked", event.node));
+        violated(now, formatted("n{} takes over the other branch, nobody asked", event.node));
       return;
     }
     const auto [known, added] = committed_.emplace(position(event).second, hash);
     if (!added && known->second != hash) {
-      violated(now, fmt::format("two committed entries at index {}: a fork without E6 and without loss of a disk",
-                                position(event).second));
+      violated(now, formatted("two committed entries at index {}: a fork without E6 and without loss of a disk",
+                              position(event).second));
     }
   }
 
@@ -267,7 +267,7 @@ class Fork final : public Checker {
     KnownFork& fork = forks_[event.node];
     fork.on(event);
     if (!fork.known() || event.kind != TraceKind::decision || !event.get("what").starts_with("start ")) return;
-    violated(now, fmt::format("n{} decides to {}, and knows of a fork", event.node, event.get("what")));
+    violated(now, formatted("n{} decides to {}, and knows of a fork", event.node, event.get("what")));
   }
 
   /// Who has another branch is no member before somebody has chosen.
@@ -275,8 +275,8 @@ class Fork final : public Checker {
     const std::string one = disks_.hash_at(1, disks_.committed(1));
     const std::string two = disks_.hash_at(2, disks_.committed(2));
     if (one.empty() || two.empty() || disks_.is_ancestor(one, two) || disks_.is_ancestor(two, one)) return;
-    violated(now, fmt::format("n{} counts n{} as joined, and their configurations have forked", event.node,
-                              event.get("member")));
+    violated(now, formatted("n{} counts n{} as joined, and their configurations have forked", event.node,
+                            event.get("member")));
   }
 
   const ClusterModel& model_;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // S14: begins respect groups and mandatory orders. A constraint counts only if every configuration of the last 30 s had
 // it, so that what was ordered before a change of the configuration is no violation.
-#include <fmt/format.h>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 #include "tests/checker/rule_book.hpp"
 
@@ -91,7 +91,7 @@ class RightOrder final : public Checker {
   [[nodiscard]] bool go_together(const TraceEvent& begin, const std::string& ahead, const std::string& behind) const {
     constexpr Duration one_round = 1s;  // a real node stamps each order by itself
     const auto order_of = [&](const std::string& resource) {
-      return ordered_.find(fmt::format("{} {} on {}", begin.get("action"), resource, begin.node));
+      return ordered_.find(formatted("{} {} on {}", begin.get("action"), resource, begin.node));
     };
     return order_of(ahead) != ordered_.end() && order_of(behind) != ordered_.end() &&
            order_of(ahead)->second >= order_of(behind)->second - one_round;
@@ -104,7 +104,7 @@ class RightOrder final : public Checker {
       const bool excused = died_.contains({pair.first, 1U}) || died_.contains({pair.first, 2U});
       const bool up = pair.same_node ? model_.is_up(pair.first, event.node) : model_.is_up(pair.first);
       if (!excused && !up && !(pair.in_run && go_together(event, pair.first, resource))) {
-        violated(now, fmt::format("n{} starts {} while {} is not up", event.node, resource, pair.first));
+        violated(now, formatted("n{} starts {} while {} is not up", event.node, resource, pair.first));
       }
     }
   }
@@ -122,7 +122,7 @@ class RightOrder final : public Checker {
       if (!model_.is_up(resource, event.node)) continue;  // nothing is taken away from anybody
       if (is_surplus_address(event.node, resource)) continue;
       if (model_.is_up(pair.then, event.node) && !(pair.in_run && go_together(event, pair.then, resource))) {
-        violated(now, fmt::format("n{} stops {} while {} is still up", event.node, resource, pair.then));
+        violated(now, formatted("n{} stops {} while {} is still up", event.node, resource, pair.then));
       }
     }
   }
@@ -142,7 +142,7 @@ class RightPlan final : public Checker {
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind != TraceKind::expect || event.get("what") != "plan") return;
     evaluated();
-    if (!event.get("fault").empty()) violated(now, fmt::format("in a plan of n{}, {}", event.node, event.get("fault")));
+    if (!event.get("fault").empty()) violated(now, formatted("in a plan of n{}, {}", event.node, event.get("fault")));
   }
 };
 

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // duet-check FILE...: the simulator's checkers over what real nodes have traced. Exit status: 0 fine, 11 safety, 12
 // liveness, 64 no trace.
-#include <fmt/format.h>
 
 #include <fstream>
 #include <iostream>
+#include <print>
 
+#include "core/base/format.hpp"
 #include "tests/checker/lab_trace.hpp"
 
 namespace {
@@ -18,13 +19,13 @@ int report(const Trace& trace) {
   std::string counts;
   int status = 0;
   for (const Judgement& checker : judge(trace)) {
-    counts += fmt::format(" {}={}", checker.id, checker.evaluations);
+    counts += duet::formatted(" {}={}", checker.id, checker.evaluations);
     for (const Violation& one : checker.violations) {
-      fmt::print("{} at {:.3f}: {}\n", one.invariant, static_cast<double>(one.at.count()) / 1e9, one.text);
+      std::print("{} at {:.3f}: {}\n", one.invariant, static_cast<double>(one.at.count()) / 1e9, one.text);
       if (status != status_safety) status = one.exit_status();
     }
   }
-  fmt::print("{} events, evaluations:{}\n", trace.size(), counts);
+  std::print("{} events, evaluations:{}\n", trace.size(), counts);
   return status;
 }
 

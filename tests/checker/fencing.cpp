@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // S4: only for a cause that is still true. S7: a success is a success. S8: aimed at one boot.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -115,7 +115,7 @@ class TrueCause final : public Checker {
     const NodeModel& self = model_.node(event.node);
     const std::string_view kind = event.get("cause_kind");
     const auto wrong = [&](std::string_view what) {
-      violated(now, fmt::format("n{} fences n{} ({}): {}", event.node, target, kind, what));
+      violated(now, formatted("n{} fences n{} ({}): {}", event.node, target, kind, what));
     };
     orders_for_loss_[event.node] = kind == "lost";
     const auto cause = causes_.find(cause_key(event));
@@ -172,7 +172,7 @@ class TrueCause final : public Checker {
         now - std::chrono::milliseconds{number(power_off, "took_ms") - number(power_off, "retried_ms")};
     const NodeModel& self = model_.node(killer);
     if (self.view.contains(power_off.node) && arrived > self.view_at + agent_killed_within)
-      violated(now, fmt::format("an order of n{} reaches its device after n{} has rejoined", killer, power_off.node));
+      violated(now, formatted("an order of n{} reaches its device after n{} has rejoined", killer, power_off.node));
   }
 
   void configured(Duration now, const TraceEvent& event) {
@@ -221,7 +221,7 @@ class TrueCause final : public Checker {
     if (event.get("action") != "probe") end_failed_stop(now, event);
     if (event.get("action") == "stop" && failed)
       failed_stops_[event.boot][std::string{event.get("resource")}] = std::nullopt;
-    const std::string rule = fmt::format("{}/{}", event.get("resource"), event.get("action"));
+    const std::string rule = formatted("{}/{}", event.get("resource"), event.get("action"));
     if (failed && has_rule(now, rule)) failed_by_rule_.insert(event.boot);
   }
 
@@ -282,13 +282,12 @@ class RealSuccess final : public Checker {
     const auto target = static_cast<NodeNumber>(number(event, "target"));
     const std::string boot{event.get("target_boot")};
     if (!model_.is_over(target, boot) && !model_.lied_about(boot)) {
-      violated(now,
-               fmt::format("n{} calls the fencing of n{} a success, but that boot is running", event.node, target));
+      violated(now, formatted("n{} calls the fencing of n{} a success, but that boot is running", event.node, target));
     } else if (const Try& last = tries_[event.boot]; last.cause != cause_key(event) || !last.done) {
-      violated(now, fmt::format("n{} calls the fencing of n{} a success, but no device said so", event.node, target));
+      violated(now, formatted("n{} calls the fencing of n{} a success, but no device said so", event.node, target));
     } else if (!last.verified) {
-      violated(now, fmt::format("n{} calls the fencing of n{} a success, but did not ask afterwards whether it is off",
-                                event.node, target));
+      violated(now, formatted("n{} calls the fencing of n{} a success, but did not ask afterwards whether it is off",
+                              event.node, target));
     }
   }
 
@@ -339,14 +338,14 @@ class Aimed final : public Checker {
       const auto& joined = model_.node(event.node).joined;
       const auto now_in = joined.find(target);
       if (now_in != joined.end() && now_in->second != boot) {
-        violated(now, fmt::format("n{} fences n{} for boot {}, but another boot of it is joined", event.node, target,
-                                  model_.age(target, boot)));
+        violated(now, formatted("n{} fences n{} for boot {}, but another boot of it is joined", event.node, target,
+                                model_.age(target, boot)));
       }
       const auto& greeted = model_.node(event.node).greeted;
       const auto hello = greeted.find(target);
       if (hello != greeted.end() && model_.age(target, hello->second) > model_.age(target, boot)) {
-        violated(now, fmt::format("n{} fences n{} for boot {}, and has heard a later one", event.node, target,
-                                  model_.age(target, boot)));
+        violated(now, formatted("n{} fences n{} for boot {}, and has heard a later one", event.node, target,
+                                model_.age(target, boot)));
       }
     }
     if (event.kind == TraceKind::evidence && target != event.node) check(now, event, target, boot);
@@ -378,8 +377,8 @@ class Aimed final : public Checker {
     evaluated();
     const std::string_view kind = event.get("evidence_kind");
     const auto wrong = [&](std::string_view what) {
-      violated(now, fmt::format("n{} records {} against boot {} of n{}: {}", event.node, kind, model_.age(target, boot),
-                                target, what));
+      violated(now, formatted("n{} records {} against boot {} of n{}: {}", event.node, kind, model_.age(target, boot),
+                              target, what));
     };
     if (kind == "E3" && !fenced_.contains(boot)) return wrong("no fencing of this boot has succeeded");
     if (kind == "E5" && !left_.contains(boot)) return wrong("this boot has not left cleanly since its last join");

@@ -2,10 +2,10 @@
 // L13: a fence key that is being replaced is in the end that of both nodes, or of neither; and at each moment the host
 // accepts the one that a node has. What is in force comes from the disks: commit_durable with step=key names the key of
 // a node, or all that the host accepts (node 0). When the bound is over an `expect` event says so.
-#include <fmt/format.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -25,7 +25,7 @@ class OneKey final : public Checker {
     if (event.kind != TraceKind::expect || event.get("rule") != id() || !changed_) return;
     evaluated();
     if (event.get("what") == "one_key" && keys_[1] != keys_[2]) violated(now, "the nodes have not the same fence key");
-    if (event.get("what") == "false") violated(now, fmt::format("not so: {}", event.get("why")));
+    if (event.get("what") == "false") violated(now, formatted("not so: {}", event.get("why")));
   }
 
  private:
@@ -33,7 +33,7 @@ class OneKey final : public Checker {
     if (accepted_.empty()) return;  // not known
     for (const auto& [node, key] : keys_) {
       const bool known = key.empty() || std::find(accepted_.begin(), accepted_.end(), key.front()) != accepted_.end();
-      if (!known) violated(now, fmt::format("the host does not accept the fence key of n{}", node));
+      if (!known) violated(now, formatted("the host does not accept the fence key of n{}", node));
     }
   }
 

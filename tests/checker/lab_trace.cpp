@@ -2,14 +2,13 @@
 // Reading, merging, and what nobody wrote down because it shows.
 #include "tests/checker/lab_trace.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -111,7 +110,7 @@ class Fencings {
   void tell(Duration now, TraceEvent& event) {
     const std::string target{event.get("target_boot")};
     if (event.kind == TraceKind::fence_dispatch)
-      asked_[target] = {now, fmt::format("n{}_boot_{}", event.node, event.boot)};
+      asked_[target] = {now, formatted("n{}_boot_{}", event.node, event.boot)};
     if (event.kind == TraceKind::fence_done || event.kind == TraceKind::fence_cancel) asked_.erase(target);
     const auto by = event.kind == TraceKind::power_off ? asked_.find(event.boot) : asked_.end();
     if (by != asked_.end() && now - by->second.first < order_life) event.text["why"] = "fenced_by_" + by->second.second;
@@ -137,7 +136,7 @@ Result<Trace> read_trace(std::istream& file) {
   for (std::string line; std::getline(file, line) && !file.eof();) {
     auto event = parse(line);
     ++number;
-    if (!event) return fail(Errc::malformed, fmt::format("line {} is no trace event", number), line.substr(0, 200));
+    if (!event) return fail(Errc::malformed, formatted("line {} is no trace event", number), line.substr(0, 200));
     trace.push_back(std::move(*event));
   }
   const TraceEvent* later = nullptr;

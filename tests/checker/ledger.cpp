@@ -2,12 +2,12 @@
 // S20: nothing relies on a record that is not on the disk. S3f: a damaged store is never taken for a good one. S3e: who
 // has booted and neither met the other one nor proved that the other one is down starts nothing, and a clean leave
 // outlasts that boot only by a true answer. S1b: never do both disks let their nodes start alone.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -58,7 +58,7 @@ class DurableFirst final : public Checker {
     if (event.get("step") == "failed") disk.broken = true;
     if (event.get("step") == "evidence") disk.evidence.insert(std::string{event.get("id")});
     if (event.get("step") == "join")
-      disk.joins.insert(fmt::format("{}/{}", event.get("target"), event.get("target_boot")));
+      disk.joins.insert(formatted("{}/{}", event.get("target"), event.get("target_boot")));
     if (event.get("step") == "solo") disk.solo = std::max(disk.solo, number(event, "solo_epoch"));
   }
 
@@ -70,19 +70,19 @@ class DurableFirst final : public Checker {
     if (disks_[event.node].evidence.contains(std::string{event.get("id")})) return;
     const bool hopeless = disks_[event.node].broken || now - fenced_[event.node] >= disk_patience;
     const bool waited = event.get("evidence_kind") == "E3" && hopeless;
-    if (!waited) violated(now, fmt::format("n{} relies on {} before it is durable", event.node, event.get("id")));
+    if (!waited) violated(now, formatted("n{} relies on {} before it is durable", event.node, event.get("id")));
   }
 
   void joined(Duration now, const TraceEvent& event) {
     evaluated();
-    const std::string join = fmt::format("{}/{}", event.get("member"), event.get("member_boot"));
+    const std::string join = formatted("{}/{}", event.get("member"), event.get("member_boot"));
     const NodeModel& self = model_.node(event.node);
     for (const NodeNumber node : {1U, 2U}) {
       const bool greeted = self.view.contains(node) && self.greeted.contains(node);
       const bool here = node == event.node || (greeted && !disks_[event.node].down.contains(self.greeted.at(node)));
       const bool lost_since = node != event.node && lost_joins_[node].contains(join);  // which this one cannot know
       if (here && !disks_[node].joins.contains(join) && !lost_since) {
-        violated(now, fmt::format("n{} counts {} as joined, n{} has not recorded it", event.node, join, node));
+        violated(now, formatted("n{} counts {} as joined, n{} has not recorded it", event.node, join, node));
       }
     }
   }
@@ -93,7 +93,7 @@ class DurableFirst final : public Checker {
     // What was prepared before is committed in its own, older epoch.
     if (disks_[event.node].solo == 0 || disks_[event.node].solo < number(event, "epoch")) {
       violated(now,
-               fmt::format("n{} commits alone in epoch {}, which is not on its disk", event.node, event.get("epoch")));
+               formatted("n{} commits alone in epoch {}, which is not on its disk", event.node, event.get("epoch")));
     }
   }
 
@@ -122,8 +122,7 @@ class MarkFirst final : public Checker {
     if (event.kind != TraceKind::exec_drop || says_stopped(event) || !failed_[key()]) return;
     evaluated();
     if (marked_.contains(key())) return;
-    violated(now,
-             fmt::format("n{} forgets the failed stop of {} before its mark is durable", event.node, key().second));
+    violated(now, formatted("n{} forgets the failed stop of {} before its mark is durable", event.node, key().second));
   }
 
  private:
@@ -142,8 +141,8 @@ class BrokenStore final : public Checker {
     const bool acts = event.kind == TraceKind::op_begin && event.get("action") != "probe";
     const bool fences = event.kind == TraceKind::fence_dispatch && event.get("cause_kind") != "administrator";
     if (!acts && !fences && event.kind != TraceKind::commit_ack) return;
-    violated(now, fmt::format("n{} acts ({}) by a damaged store, without the other node's copy", event.node,
-                              to_string(event.kind)));
+    violated(now, formatted("n{} acts ({}) by a damaged store, without the other node's copy", event.node,
+                            to_string(event.kind)));
   }
 
  private:
@@ -163,8 +162,8 @@ class StaleBoot final : public Checker {
     if (event.kind != TraceKind::op_begin || !acquires(event)) return;
     evaluated();
     if (entitled_[event.node] == event.boot) return;
-    violated(now, fmt::format("n{} starts {} in a boot that has not seen n{} nor proved that it is down", event.node,
-                              event.get("resource"), other));
+    violated(now, formatted("n{} starts {} in a boot that has not seen n{} nor proved that it is down", event.node,
+                            event.get("resource"), other));
   }
 
  private:
@@ -223,7 +222,7 @@ class RenewedLeave final : public Checker {
     evaluated();
     const std::string boot{event.get("target_boot")};
     if (holds_[event.node] != std::pair{std::string{event.get("question")}, boot})
-      return violated(now, fmt::format("n{} renews a leave, but another duetd or boot has followed it", event.node));
+      return violated(now, formatted("n{} renews a leave, but another duetd or boot has followed it", event.node));
     leaves_[boot].told.insert(event.boot);
   }
 
@@ -235,9 +234,9 @@ class RenewedLeave final : public Checker {
     if (leave.witnesses.contains(event.boot)) {
       leave.left = event.get("left");
     } else if (!leave.told.contains(event.boot)) {
-      violated(now, fmt::format("n{} relies on a leave from before its boot without an answer", event.node));
+      violated(now, formatted("n{} relies on a leave from before its boot without an answer", event.node));
     } else if (leave.left && *leave.left != event.get("left")) {
-      violated(now, fmt::format("n{} renews a leave, but not that it left {} running", event.node, *leave.left));
+      violated(now, formatted("n{} renews a leave, but not that it left {} running", event.node, *leave.left));
     }
   }
 

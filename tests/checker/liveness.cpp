@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // L1, L3 - L7, L10 - L12, L14: whoever drives the run (simulator, lab script) says with an `expect` event at which
 // moment a bound is over and what must be true then; the checker compares with the truth of the trace.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -30,8 +30,8 @@ class Bound final : public Checker {
     if (what == "same_config") return same_config(now);
     if (what == "quiet") return quiet(now, event);
     if (what == "idle") return idle(now);
-    if (what == "false") return violated(now, fmt::format("not so: {}", event.get("why")));
-    if (what != "true") violated(now, fmt::format("nobody knows how to check \"{}\"", what));
+    if (what == "false") return violated(now, formatted("not so: {}", event.get("why")));
+    if (what != "true") violated(now, formatted("nobody knows how to check \"{}\"", what));
   }
 
  private:
@@ -68,23 +68,22 @@ class Bound final : public Checker {
     });
     const std::uint64_t wanted = event.text.contains("instances") ? number(event, "instances") : 1;
     if (static_cast<std::uint64_t>(count) == wanted) return;
-    violated(now,
-             fmt::format("{} should run on {} of n{}, it runs on {}", resource, wanted, event.get("nodes"), count));
+    violated(now, formatted("{} should run on {} of n{}, it runs on {}", resource, wanted, event.get("nodes"), count));
   }
 
   void stopped(Duration now, const TraceEvent& event) {
     const std::string resource{event.get("resource")};
     for (const NodeNumber node : {1U, 2U}) {
       if (model_.is_up(resource, node))
-        return violated(now, fmt::format("{} should be stopped, it is up on n{}", resource, node));
+        return violated(now, formatted("{} should be stopped, it is up on n{}", resource, node));
     }
   }
 
   /// The join of one of them, the later one, is complete on both, in the view that both are in.
   void joined(Duration now) {
     for (const NodeNumber node : {1U, 2U}) {
-      if (!model_.node(node).daemon) return violated(now, fmt::format("n{} has no daemon", node));
-      if (model_.node(node).view.size() != 2) return violated(now, fmt::format("n{} is alone in its view", node));
+      if (!model_.node(node).daemon) return violated(now, formatted("n{} has no daemon", node));
+      if (model_.node(node).view.size() != 2) return violated(now, formatted("n{} is alone in its view", node));
     }
     const auto complete = [&](NodeNumber member) {
       return std::all_of(std::begin(both_), std::end(both_), [&](NodeNumber node) {
@@ -98,7 +97,7 @@ class Bound final : public Checker {
 
   void idle(Duration now) {
     if (open_.empty()) return;
-    violated(now, fmt::format("an operation of {} still runs on n{}", open_.begin()->second, open_.begin()->first));
+    violated(now, formatted("an operation of {} still runs on n{}", open_.begin()->second, open_.begin()->first));
   }
 
   void same_config(Duration now) {
@@ -110,8 +109,8 @@ class Bound final : public Checker {
   void quiet(Duration now, const TraceEvent& event) {
     const Duration since{static_cast<std::int64_t>(number(event, "since_ns"))};
     if (!change_ || change_->at < since) return;
-    violated(now, fmt::format("nothing should have happened, but {} {} n{}", change_->subject, change_->what,
-                              change_->node));
+    violated(now,
+             formatted("nothing should have happened, but {} {} n{}", change_->subject, change_->what, change_->node));
   }
 
   struct Change {
@@ -136,7 +135,7 @@ class Answered final : public Checker {
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::expect && event.get("rule") == id()) {
       evaluated();
-      if (event.get("what") == "false") violated(now, fmt::format("not so: {}", event.get("why")));
+      if (event.get("what") == "false") violated(now, formatted("not so: {}", event.get("why")));
     }
     if (event.kind == TraceKind::pause || event.kind == TraceKind::power_off) {
       std::erase_if(open_, [&](const auto& entry) { return entry.second.node == event.node; });
@@ -159,7 +158,7 @@ class Answered final : public Checker {
     }
     for (const auto& [id, question] : open_) {
       if (now > question.until)
-        return violated(now, fmt::format("no answer to \"{}\" on n{}", question.command, question.node));
+        return violated(now, formatted("no answer to \"{}\" on n{}", question.command, question.node));
     }
   }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // L2: no fence loop. Each cause gives at most one success, and there are no more of them than faults.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -21,7 +21,7 @@ class NoLoop final : public Checker {
       evaluated();
       if (spare_successes_.erase(std::string{event.get("target_boot")}) == 0) successes_.push_back(now);
       if (!succeeded_.insert(cause_key(event)).second) {
-        violated(now, fmt::format("cause {} of n{} has succeeded twice", event.get("cause"), event.node));
+        violated(now, formatted("cause {} of n{} has succeeded twice", event.get("cause"), event.node));
       }
     }
     if (event.kind == TraceKind::fence_dispatch) orders_[static_cast<NodeNumber>(number(event, "target"))] = event;
@@ -33,8 +33,8 @@ class NoLoop final : public Checker {
     // A machine that is off can be fenced again and again, and one can be switched off without anybody's success.
     const auto count = std::max(std::ranges::count_if(fenced_, recent), std::ranges::count_if(successes_, recent));
     if (count > static_cast<std::int64_t>(number(event, "count"))) {
-      violated(now, fmt::format("{} nodes were fenced since {:.3f} s, {} may be", count,
-                                static_cast<double>(since.count()) / 1e9, event.get("count")));
+      violated(now, formatted("{} nodes were fenced since {:.3f} s, {} may be", count,
+                              static_cast<double>(since.count()) / 1e9, event.get("count")));
     }
   }
 
@@ -79,7 +79,7 @@ class OnePerFault final : public Checker {
     may_fence_back_ = true;
     // Maintenance can put off the fencing for a failed operation for any time.
     if (--(is_failed_operation(event.get("cause_kind")) && expired_ > 0 ? expired_ : allowed_) < 0)
-      violated(now, fmt::format("n{} fences once more than there were faults", event.node));
+      violated(now, formatted("n{} fences once more than there were faults", event.node));
   }
 
  private:

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // S9: one operation at a time, in order, once. S10: probe first. S12: fresh decisions. S16: equal states.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <iterator>
 #include <optional>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -35,20 +35,20 @@ class OneAtATime final : public Checker {
     if (event.kind != TraceKind::exec_begin) return;
     evaluated();
     const Key key{event.node, std::string{event.get("resource")}};
-    const auto [other, free] = open_.emplace(key, fmt::format("{} {}", event.get("action"), event.get("op")));
+    const auto [other, free] = open_.emplace(key, formatted("{} {}", event.get("action"), event.get("op")));
     if (!free) {
-      return violated(now, fmt::format("n{} begins {} of {} ({}) while {} runs", event.node, event.get("action"),
-                                       key.second, event.get("op"), other->second));
+      return violated(now, formatted("n{} begins {} of {} ({}) while {} runs", event.node, event.get("action"),
+                                     key.second, event.get("op"), other->second));
     }
     const OpNumber op = OpNumber::parse(event.get("op"));
     if (!op.valid()) return;
     const Execution execution{event.node, event.boot, op};
     if (!begun_.insert(execution).second || earlier_.contains(execution)) {
-      return violated(now, fmt::format("n{} executes {} twice", event.node, event.get("op")));
+      return violated(now, formatted("n{} executes {} twice", event.node, event.get("op")));
     }
     OpNumber& newest = newest_[key];
     if (op < newest)
-      violated(now, fmt::format("n{} begins {} of {} after a later one", event.node, event.get("op"), key.second));
+      violated(now, formatted("n{} begins {} of {} after a later one", event.node, event.get("op"), key.second));
     newest = op;
   }
 
@@ -85,8 +85,8 @@ class ProbeFirst final : public Checker {
     if (!changes_resource(event)) return;
     evaluated();
     if (!probed_[event.node].contains(resource)) {
-      violated(now, fmt::format("n{} begins {} of {} before a probe since its daemon started", event.node,
-                                event.get("action"), resource));
+      violated(now, formatted("n{} begins {} of {} before a probe since its daemon started", event.node,
+                              event.get("action"), resource));
     }
   }
 
@@ -130,8 +130,8 @@ class FreshDecision final : public Checker {
     decided_[run_key(event)] = now;
     undecided_.erase({event.node, std::string{event.get("run")}});
     const auto wrong = [&](std::string_view what) {
-      violated(now, fmt::format("n{} begins start of {} ({}, {}): {}", event.node, event.get("resource"),
-                                event.get("op"), event.get("mode"), what));
+      violated(now, formatted("n{} begins start of {} ({}, {}): {}", event.node, event.get("resource"), event.get("op"),
+                              event.get("mode"), what));
     };
     if (event.get("mode") == "normal") {
       const auto order = orders_.find({event.node, std::string{event.get("op")}});
@@ -166,15 +166,15 @@ class FreshDecision final : public Checker {
       if (event.get("op").empty()) return;  // by the hand of an administrator: debug-start
       undecided_[{event.node, std::string{event.get("run")}}] = now;
     } else if (now - decision->second > fresh + order_of_days) {
-      violated(now, fmt::format("n{} executes start of {} more than 1 s after its decision", event.node,
-                                event.get("resource")));
+      violated(now, formatted("n{} executes start of {} more than 1 s after its decision", event.node,
+                              event.get("resource")));
     }
   }
   /// Two processes of a real node write down when a start was decided and when it began: a moment apart.
   void never_decided(Duration now) {
     for (const auto& [run, at] : undecided_) {
       if (now - at <= fresh) continue;
-      violated(now, fmt::format("n{} executes a start (run {}) that it never decided", run.first, run.second));
+      violated(now, formatted("n{} executes a start (run {}) that it never decided", run.first, run.second));
       undecided_.erase(run);
       return;
     }
@@ -208,7 +208,7 @@ class EqualStates final : public Checker {
       agreed_at_ = now;
     } else if (!told && !awaits_snapshot_) {
       const std::string text =
-          fmt::format("shared states differ after message {} in epoch {}", place.first, place.second);
+          formatted("shared states differ after message {} in epoch {}", place.first, place.second);
       const bool own = event.boot.starts_with(place.first.substr(0, place.first.find('.')));
       if (own && !gap_ && now - known->second.at > stall) gap_ = Seen{event.node, text, now};
       if (!own || !gap_ || gap_->node != event.node) violated(now, text);

@@ -2,12 +2,12 @@
 // S11: what is in maintenance or not managed is left alone. S18: without fencing nobody is fenced, and nothing is said
 // to be so; with fencing nothing starts before a fence device of each node has answered. What forbids something must
 // forbid it by each configuration that may be in force on that node.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 #include "tests/checker/rule_book.hpp"
 
@@ -60,7 +60,7 @@ class HandsOff final : public Checker {
       why = objection(*one, event.node, resource);
       if (why == nullptr) return;
     }
-    violated(now, fmt::format("n{} begins {} of {}: {}", event.node, action, resource, why));
+    violated(now, formatted("n{} begins {} of {}: {}", event.node, action, resource, why));
   }
   void fencing(Duration now, const TraceEvent& event) {
     const auto rules = book_.in_force(now, event.node);
@@ -69,8 +69,8 @@ class HandsOff final : public Checker {
     const bool maintenance =
         std::all_of(rules.begin(), rules.end(), [](const Rules* one) { return one->maintenance_mode; });
     if (maintenance && event.get("cause_kind") != "lost") {
-      violated(now, fmt::format("n{} fences ({}) although the cluster is in maintenance", event.node,
-                                event.get("cause_kind")));
+      violated(now, formatted("n{} fences ({}) although the cluster is in maintenance", event.node,
+                              event.get("cause_kind")));
     }
   }
 
@@ -100,8 +100,8 @@ class LooksAgain final : public Checker {
     evaluated();
     const auto probed = node.probed.find(resource);
     if (probed != node.probed.end() && probed->second >= *node.ended) return;
-    violated(now, fmt::format("n{} begins {} of {} after maintenance, and has not looked at it", event.node,
-                              event.get("action"), resource));
+    violated(now, formatted("n{} begins {} of {} after maintenance, and has not looked at it", event.node,
+                            event.get("action"), resource));
   }
 
  private:
@@ -160,11 +160,11 @@ class FencingOff final : public Checker {
     evaluated();
     const auto on = [](const Rules* one) { return one->stonith; };
     if (fences && std::none_of(rules.begin(), rules.end(), on)) {
-      violated(now, fmt::format("n{} fences n{} with stonith-enabled=false", event.node, event.get("target")));
+      violated(now, formatted("n{} fences n{} with stonith-enabled=false", event.node, event.get("target")));
     }
     if (assumed && std::all_of(rules.begin(), rules.end(), on)) {
       violated(now,
-               fmt::format("n{} takes n{} for down as if fencing were switched off", event.node, event.get("target")));
+               formatted("n{} takes n{} for down as if fencing were switched off", event.node, event.get("target")));
     }
   }
 
@@ -261,8 +261,8 @@ class ProvenFencing final : public Checker {
     }
     evaluated();
     if (without.empty()) return;
-    violated(now, fmt::format("n{} starts {}, and no fence device that covers n{} has ever answered", event.node,
-                              event.get("resource"), without));
+    violated(now, formatted("n{} starts {}, and no fence device that covers n{} has ever answered", event.node,
+                            event.get("resource"), without));
   }
 
   const ClusterModel& model_;

@@ -2,10 +2,10 @@
 // S21: what an administrator is told is true. "Done" means that this very change is committed, after everything that
 // was done before he asked; "failed" that it never is; "unchanged" is said of a configuration that has all of that.
 // Requests carry "#NUMBER" in their words, the number of the client.
-#include <fmt/format.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -23,7 +23,7 @@ std::set<std::string> requests_in(std::string_view words) {
 }
 
 std::string position_text(const TraceEvent& event) {
-  return fmt::format("{}.{}", event.get("epoch"), event.get("index"));
+  return formatted("{}.{}", event.get("epoch"), event.get("index"));
 }
 
 class Promises final : public Checker {
@@ -72,7 +72,7 @@ class Promises final : public Checker {
       case TraceKind::expect:
         if (event.get("rule") != id()) return;
         evaluated();
-        if (event.get("what") == "false") violated(now, fmt::format("not so: {}", event.get("why")));
+        if (event.get("what") == "false") violated(now, formatted("not so: {}", event.get("why")));
         return;
       default:
         return;
@@ -96,7 +96,7 @@ class Promises final : public Checker {
     for (const std::string& request : entries_[hash]) {
       committed_[request] = number(event, "index");
       if (refused_.contains(request)) {
-        violated(now, fmt::format("request {} was answered with \"failed\", and is committed now", request));
+        violated(now, formatted("request {} was answered with \"failed\", and is committed now", request));
       }
     }
   }
@@ -120,7 +120,7 @@ class Promises final : public Checker {
     const auto& [target, boot] = asked->second;
     const auto still = running_.find(target);
     if (still == running_.end() || still->second != boot || model_.lied_about(boot)) return;
-    violated(now, fmt::format("request {} is answered with \"done\", and n{} was not fenced", client, target));
+    violated(now, formatted("request {} is answered with \"done\", and n{} was not fenced", client, target));
   }
 
   void answered(Duration now, const TraceEvent& event, const std::string& client) {
@@ -130,28 +130,28 @@ class Promises final : public Checker {
     if (event.get("result") == "failed") {
       refused_.insert(client);
       if (committed_.contains(client)) {
-        violated(now, fmt::format("request {} is answered with \"failed\", and was committed", client));
+        violated(now, formatted("request {} is answered with \"failed\", and was committed", client));
       }
     }
     if (event.get("result") != "ok" || event.text.contains("local")) return;  // an emergency change is no commit (S3b)
     if (event.get("code") == "unchanged") return unchanged(now, client, number(event, "index"));
     if (!stored_.contains({client, position_text(event)})) {
-      violated(now, fmt::format("request {} is answered with \"done\", and commit {} is not that request", client,
-                                position_text(event)));
+      violated(now, formatted("request {} is answered with \"done\", and commit {} is not that request", client,
+                              position_text(event)));
     }
     if (branches_) return;
     const std::uint64_t index = number(event, "index");
     if (index <= asked_[client]) {
-      violated(now, fmt::format("request {} is commit {}, but commit {} was done before it was asked", client, index,
-                                asked_[client]));
+      violated(now, formatted("request {} is commit {}, but commit {} was done before it was asked", client, index,
+                              asked_[client]));
     }
     newest_ = std::max(newest_, index);
   }
 
   void unchanged(Duration now, const std::string& client, std::uint64_t index) {
     if (branches_ || index >= asked_[client]) return;
-    violated(now, fmt::format("request {} is \"unchanged\" by commit {}, but commit {} was done before it was asked",
-                              client, index, asked_[client]));
+    violated(now, formatted("request {} is \"unchanged\" by commit {}, but commit {} was done before it was asked",
+                            client, index, asked_[client]));
   }
 
   const ClusterModel& model_;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // S15: a message that cannot be read changes nothing. S17: nothing is done together with a duetd of another major
 // version, or of a release below the floor.
-#include <fmt/format.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -27,8 +27,8 @@ class UnreadableInput final : public Checker {
     std::erase_if(lately, [&](Duration at) { return now - at > window; });
     lately.push_back(now);
     if (lately.size() >= blocks || event.get("effect") == "none") return;
-    violated(now, fmt::format("a message of n{} that n{} could not read has changed its state", event.get("from"),
-                              event.node));
+    violated(now, formatted("a message of n{} that n{} could not read has changed its state", event.get("from"),
+                            event.node));
   }
 
  private:
@@ -55,8 +55,8 @@ class OtherVersion final : public Checker {
     const bool obeys = unreadable && event.kind == TraceKind::msg_recv && number(event, "sender") != event.node &&
                        !is_of_own_version(event);
     if (!joins && !commits && !obeys) return;
-    violated(now, fmt::format("n{} goes along with a duetd of a version that it must refuse ({})", event.node,
-                              to_string(event.kind)));
+    violated(now, formatted("n{} goes along with a duetd of a version that it must refuse ({})", event.node,
+                            to_string(event.kind)));
   }
 
  private:

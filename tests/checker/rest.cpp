@@ -6,10 +6,10 @@
 // nodes have joined, or one is alone in charge and nobody fences; no operation runs; no stop has failed. What is
 // unmanaged or under maintenance is not looked at. A resource that has died counts as up until somebody notices: an
 // operation on it begins, or its monitor ends with another code than 0.
-#include <fmt/format.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 #include "tests/checker/rule_book.hpp"
 
@@ -210,7 +210,7 @@ class AtRest final : public Checker {
 
   void ended(const TraceEvent& event, const Place& here) {
     const bool good = is_good(event);
-    if (!good) failure_[here] = fmt::format("{}/{}", here.first, event.get("action"));
+    if (!good) failure_[here] = formatted("{}/{}", here.first, event.get("action"));
     if (!event.get("interval_ms").empty()) {
       if (!good) monitor_failed(event, here);
       return;
@@ -252,7 +252,7 @@ class AtRest final : public Checker {
     had_fenced_.erase(here);
     if (book_.newest() != nullptr && !book_.newest()->banned.empty()) evaluated();
     if (book_.binds(now, here.second, [&](const RulesAtRest& rules) { return rules.banned.contains(here); })) {
-      violated(now, fmt::format("n{} starts {}, which is banned from there", here.second, here.first));
+      violated(now, formatted("n{} starts {}, which is banned from there", here.second, here.first));
     }
   }
 
@@ -394,13 +394,13 @@ class AtRest final : public Checker {
     for (const auto& [resource, node] : rules.banned) {
       if (rules.maintenance.contains(node) || held.contains(resource)) continue;
       evaluated();
-      if (is_up(resource, node)) violated(now, fmt::format("{} is at rest on n{}, it is banned there", resource, node));
+      if (is_up(resource, node)) violated(now, formatted("{} is at rest on n{}, it is banned there", resource, node));
     }
   }
 
   void report(Duration now, const std::string& resource, NodeNumber node, std::string_view rule,
               const std::string& other, std::string_view fact) {
-    violated(now, fmt::format("{} is at rest on n{}, it {} {}, {}", resource, node, rule, other, fact));
+    violated(now, formatted("{} is at rest on n{}, it {} {}, {}", resource, node, rule, other, fact));
   }
 
   const ClusterModel& model_;

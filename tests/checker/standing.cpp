@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // S6: who hears that his boot was fenced goes down within a second and begins nothing more; who has lost quorum or
 // corosync begins nothing but a restart in place.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 #include "tests/checker/rule_book.hpp"
 
@@ -24,7 +24,7 @@ class Standing final : public Checker {
     book_.on(now, event);
     for (auto& [node, told] : told_) {
       if (!told || now <= *told + goes_down_within || model_.node(node).paused) continue;
-      violated(now, fmt::format("n{} has heard that it was fenced, and goes on", node));
+      violated(now, formatted("n{} has heard that it was fenced, and goes on", node));
       told.reset();
     }
     switch (event.kind) {
@@ -56,7 +56,7 @@ class Standing final : public Checker {
         if (!may_run(event)) return;
         [[fallthrough]];
       case TraceKind::truth_up:
-        ran_.insert(fmt::format("{}/{}", event.get("resource"), event.boot));
+        ran_.insert(formatted("{}/{}", event.get("resource"), event.boot));
         return;
       default:
         return;
@@ -75,32 +75,32 @@ class Standing final : public Checker {
     const auto holder = static_cast<NodeNumber>(number(event, "member"));
     const auto& held = model_.node(holder).evidence;
     const auto record = fenced_.find({holder, event.boot});
-    const bool about_me = held.contains(fmt::format("{}/{}", event.node, event.boot)) && record != fenced_.end() &&
+    const bool about_me = held.contains(formatted("{}/{}", event.node, event.boot)) && record != fenced_.end() &&
                           record->second.said && rings_[event.node] >= record->second.ring;
     if (about_me && !told_[event.node]) told_[event.node] = now;
   }
 
   void begins(Duration now, const TraceEvent& event) {
     if (told_[event.node]) {
-      return violated(now, fmt::format("n{} begins {} of {} although it was fenced", event.node, event.get("action"),
-                                       event.get("resource")));
+      return violated(now, formatted("n{} begins {} of {} although it was fenced", event.node, event.get("action"),
+                                     event.get("resource")));
     }
     if (!acquires(event)) return;
     evaluated();
     const NodeModel& self = model_.node(event.node);
     // A start makes this boot the place of a resource, whether it succeeds or not (protocol.md 4).
-    const bool in_place = !ran_.insert(fmt::format("{}/{}", event.get("resource"), event.boot)).second;
+    const bool in_place = !ran_.insert(formatted("{}/{}", event.get("resource"), event.boot)).second;
     // With both in the view corosync is quorate, whether its other connection has told it yet or not.
     const bool stands = self.view.size() == 2 || (self.quorate && !self.view.empty());
     // Only a node with corosync and quorum may take a stateless service over (S26).
     if (stands && model_.may_take_over(event.node, std::string{event.get("resource")})) return;
     if (event.get("mode") == "inplace" && !in_place && !alone_by_evidence(event)) {
       violated(now,
-               fmt::format("n{} starts {} as if in place, but it never ran there", event.node, event.get("resource")));
+               formatted("n{} starts {} as if in place, but it never ran there", event.node, event.get("resource")));
     }
     if (event.get("mode") == "normal" && !stands && !in_place && !may_ignore_quorum(now, event.node)) {
-      violated(now, fmt::format("n{} starts {} without {}", event.node, event.get("resource"),
-                                self.view.empty() ? "corosync" : "quorum"));
+      violated(now, formatted("n{} starts {} without {}", event.node, event.get("resource"),
+                              self.view.empty() ? "corosync" : "quorum"));
     }
   }
 

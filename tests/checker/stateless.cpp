@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // S26: beside a peer that is absent without evidence, a stateless service starts only while nobody answers for its
 // addresses. ClusterModel::may_take_over() says when S1b and S2 exempt such a start.
-#include <fmt/format.h>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -55,8 +55,8 @@ class UnansweredStart final : public Checker {
       const Heard& heard = heard_[{address, node}];
       const bool is_contradicted = heard.contradicted && now - *heard.contradicted > ordered_before;
       if (heard.silent && now - *heard.silent <= silence_justifies && !is_contradicted) continue;
-      return violated(now, fmt::format("n{} starts {} without evidence, and has not just heard silence for {}", node,
-                                       resource, address));
+      return violated(now, formatted("n{} starts {} without evidence, and has not just heard silence for {}", node,
+                                     resource, address));
     }
   }
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // L9: a fencing that is due is not delayed. The exact bound holds for a first attempt that no other fault disturbs;
 // a load is no such fault. Every other wait has one coarse bound, so that the checker need not know the schedule.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 #include <optional>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -78,9 +78,9 @@ class Timely final : public Checker {
     Wait& wait = *self.wait;
     wait.waited += passed;
     if (wait.due && now > *wait.due + exact_bound) {
-      violated(now, fmt::format("n{} has not fenced its peer, due {} ms ago", id, (now - *wait.due) / 1ms));
+      violated(now, formatted("n{} has not fenced its peer, due {} ms ago", id, (now - *wait.due) / 1ms));
     } else if (wait.waited > wait.bound) {
-      violated(now, fmt::format("n{} has put off a fencing for {} s", id, wait.waited / 1s));
+      violated(now, formatted("n{} has put off a fencing for {} s", id, wait.waited / 1s));
     } else {
       return;
     }
@@ -192,7 +192,7 @@ class BackOff final : public Checker {
     times.push_back(now);
     std::erase_if(times, [now](Duration at) { return now - at > window; });
     if (times.size() > most)
-      violated(now, fmt::format("n{} has failed to fence {} times in 10 s", event.node, times.size()));
+      violated(now, formatted("n{} has failed to fence {} times in 10 s", event.node, times.size()));
   }
 
  private:

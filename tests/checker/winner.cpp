@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // S5: two boots never power each other off. The exemptions of docs/limitations.md apply only to the two power-off
 // requests that took effect: a device fault, or another request at about that time, exempts nothing.
-#include <fmt/format.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "tests/checker/checkers.hpp"
 
 namespace duet::checker {
@@ -164,7 +164,7 @@ class OneWinner final : public Checker {
     const Boot& killer = boots_[victim.killer];
     victim.fatal = order_behind(now, event, killer.orders);
     if (killer.killer == event.boot && !may_overlap(victim.fatal, killer.fatal))
-      violated(now, fmt::format("both nodes are powered off, each by the other (n{} last)", event.node));
+      violated(now, formatted("both nodes are powered off, each by the other (n{} last)", event.node));
   }
 
   const ClusterModel& model_;

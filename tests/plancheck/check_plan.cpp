@@ -2,10 +2,9 @@
 // See check_plan.hpp.
 #include "tests/plancheck/check_plan.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/text.hpp"
 #include "core/model/ties.hpp"
@@ -32,24 +31,24 @@ class PlacementCheck {
     for (std::size_t i = 0; i < placed_.size(); ++i) {
       if (!placed_[i] || is_pinned(i)) continue;
       const std::string_view ban = ban_of(i, *placed_[i]);
-      if (!ban.empty()) faults.push_back(fmt::format("{} despite {}", placed_text(i), ban));
+      if (!ban.empty()) faults.push_back(formatted("{} despite {}", placed_text(i), ban));
     }
     for (const Requirement& one : requirements_of(picture_)) {
       if (one.is_met(placed_) || is_exempt(one)) continue;
-      faults.push_back(fmt::format("{} {} {} despite {}", placed_text(one.follower),
-                                   one.kind == Requirement::Kind::apart ? "with" : "without",
-                                   picture_.resources[one.leaders.front()].name(), one.source));
+      faults.push_back(formatted("{} {} {} despite {}", placed_text(one.follower),
+                                 one.kind == Requirement::Kind::apart ? "with" : "without",
+                                 picture_.resources[one.leaders.front()].name(), one.source));
     }
     for (const PlannedOp& op : plan_.operations) {
       const auto& decisions = op.action == Action::promote ? plan_.promotion : plan_.placement;
       if (!brings_up(op) || decisions.at(op.resource).includes(op.node)) continue;
-      faults.push_back(fmt::format("{} is not placed on {}, but has a {} there", op.resource,
-                                   picture_.input.config.node_name(op.node), to_string(op.action)));
+      faults.push_back(formatted("{} is not placed on {}, but has a {} there", op.resource,
+                                 picture_.input.config.node_name(op.node), to_string(op.action)));
     }
     for (std::size_t i = 0; i < placed_.size(); ++i) {
       const std::string_view obstacle = obstacle_beside_lost_node(i);
       if (obstacle.empty()) continue;
-      faults.push_back(fmt::format("{} starts beside a lost node, but {}", picture_.resources[i].id(), obstacle));
+      faults.push_back(formatted("{} starts beside a lost node, but {}", picture_.resources[i].id(), obstacle));
     }
     return faults;
   }
@@ -84,7 +83,7 @@ class PlacementCheck {
   }
 
   [[nodiscard]] std::string placed_text(std::size_t i) const {
-    return fmt::format("{} is placed on {}", picture_.resources[i].name(), picture_.nodes[*placed_[i]].name);
+    return formatted("{} is placed on {}", picture_.resources[i].name(), picture_.nodes[*placed_[i]].name);
   }
 
   /// Whether the plan only records where resource `i` already is.

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Tries every assignment of nodes, to find what could run although the plan leaves it stopped.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
 
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "core/policy/verdict.hpp"
 #include "tests/plancheck/check_plan.hpp"
@@ -117,10 +117,10 @@ class Search {
     for (std::size_t i = 0; i < tried_.size(); ++i) {
       if (tried_[i] == planned_[i]) continue;
       std::string& list = planned_[i] ? moved : gained;
-      list += fmt::format("{}{} on {}", list.empty() ? "" : ", ", picture_.resources[i].name(),
-                          picture_.nodes[*tried_[i]].name);
+      list += formatted("{}{} on {}", list.empty() ? "" : ", ", picture_.resources[i].name(),
+                        picture_.nodes[*tried_[i]].name);
     }
-    return fmt::format("could run: {}{}{}", gained, moved.empty() ? "" : "; with ", moved);
+    return formatted("could run: {}{}{}", gained, moved.empty() ? "" : "; with ", moved);
   }
 
   const policy::Assessment& facts_;

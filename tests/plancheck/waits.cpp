@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Searches the action graph for a cycle.
-#include <fmt/core.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/model/text.hpp"
 #include "tests/plancheck/check_plan.hpp"
 
@@ -44,8 +44,8 @@ std::optional<std::string> find_wait_cycle(const policy::Picture& picture, const
     std::string text;
     for (auto at = std::ranges::find(path, path.back()); at != path.end(); ++at) {
       const policy::Vertex& one = graph[*at];
-      text += fmt::format("{}{} {} on {}", text.empty() ? "a cycle of waits: " : ", ", to_string(one.step.action),
-                          picture.resources[one.step.resource].name(), picture.nodes[one.node].name);
+      text += formatted("{}{} {} on {}", text.empty() ? "a cycle of waits: " : ", ", to_string(one.step.action),
+                        picture.resources[one.step.resource].name(), picture.nodes[one.node].name);
     }
     return text;
   }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The files of each earlier release open, and nothing in them is lost. What is expected comes from that release: its
 // bytes, and what it printed about them.
-#include <fmt/core.h>
 
 #include <cstring>
 #include <filesystem>
@@ -14,6 +13,7 @@
 #include "cli/render/history_json.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/codec/event_codec.hpp"
 #include "core/codec/handover_codec.hpp"
 #include "core/node/node_core.hpp"
@@ -320,9 +320,9 @@ TEST_CASE("releases: a node has the fencing delay that it had learnt, and the ti
                         StoreCopy{release}.open().take_image()};
     const DelayStatus delay = node.view({}, {}).delay.value();
     CHECK(node.fencing_delay() == delay.learnt_ms * 1ms);
-    CHECK(fmt::format("{} has needed up to {:.1f} s to power {} off, so Duet has raised the fencing delay to {}s\n",
-                      delay.devices, static_cast<double>(delay.took_ms) / 1000, delay.target,
-                      delay.learnt_ms / 1000) == content(release / "learnt-delay.txt"));
+    CHECK(formatted("{} has needed up to {:.1f} s to power {} off, so Duet has raised the fencing delay to {}s\n",
+                    delay.devices, static_cast<double>(delay.took_ms) / 1000, delay.target,
+                    delay.learnt_ms / 1000) == content(release / "learnt-delay.txt"));
   }
 }
 

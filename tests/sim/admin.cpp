@@ -2,11 +2,10 @@
 // Questions to the daemons and their answers.
 #include "tests/sim/admin.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/node/driver_trace.hpp"
 #include "tests/sim/requests.hpp"
@@ -51,7 +50,7 @@ void SimAdmin::random_word(int node, std::uint64_t salt) {
 
 void SimAdmin::use_newer_feature(int node, std::uint64_t salt) {
   if (world_.node(node).paused()) return;
-  const ConfigEdit edit = SetAttributes{AttributeScope::properties, {{made_up_setting, fmt::format("{}", salt)}}};
+  const ConfigEdit edit = SetAttributes{AttributeScope::properties, {{made_up_setting, formatted("{}", salt)}}};
   send(node, edit_request({edit}, "newer feature"), "edit", "");
 }
 
@@ -74,10 +73,10 @@ std::uint64_t SimAdmin::send(int node, AdminRequest request, const std::string& 
   if (duetd == nullptr) return 0;
   request.unix_ms = world_.wall(node).unix_ms;
   const std::uint64_t client = ++clients_;
-  request.command += fmt::format(" #{}", client);  // by which S21 knows what became of it
+  request.command += formatted(" #{}", client);  // by which S21 knows what became of it
   open_[client] = Open{node, what};
   TraceEvent event{TraceKind::admin_req, 0, {}, 0, {}};
-  event.text = {{"client", fmt::format("{}", client)}, {"what", what}, {"command", request.command}};
+  event.text = {{"client", formatted("{}", client)}, {"what", what}, {"command", request.command}};
   if (!target.empty()) event.text["target"] = target;
   world_.node(node).emit(std::move(event));
   duetd->ask(client, request);

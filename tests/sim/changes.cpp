@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // F52, the rest of what an administrator types: groups, constraints, bans, fence devices and levels, operations,
 // properties, histories. Drawn from a stream of its own, so that plans and draws of the first kinds stay as they were.
-#include <fmt/format.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "tests/sim/request_parts.hpp"
 
@@ -29,7 +29,7 @@ std::optional<NamedRequest> group_change(const ClusterConfig& config, Rng& rng) 
   if (group != nullptr) {
     GroupRemove remove{group->id, {chosen->id}};
     if (rng.chance(1, 6)) remove.members.clear();
-    return edit(remove, fmt::format("resource group remove {} {}", group->id, chosen->id));
+    return edit(remove, formatted("resource group remove {} {}", group->id, chosen->id));
   }
   GroupAdd add;
   const Group* present = pick(config.groups, rng);
@@ -38,7 +38,7 @@ std::optional<NamedRequest> group_change(const ClusterConfig& config, Rng& rng) 
     add.place.before = present->members.front();
   }
   add.members = {chosen->id};
-  return edit(add, fmt::format("resource group add {} {}", add.place.group, chosen->id));
+  return edit(add, formatted("resource group add {} {}", add.place.group, chosen->id));
 }
 
 OrderConstraint order(const std::string& id, const ObjectId& first, const ObjectId& then, Rng& rng) {
@@ -63,17 +63,17 @@ std::optional<NamedRequest> constraint_change(const ClusterConfig& config, Rng& 
     case 0: {
       static constexpr std::int32_t scores[] = {-Score::infinite, Score::infinite, -50, 0, 50};
       const Score score{scores[rng.below(5)]};
-      const LocationConstraint location{fmt::format("l{}", number), one, any_node(rng), score};
-      return edit(AddLocation{location}, fmt::format("constraint location l{} {}", number, one));
+      const LocationConstraint location{formatted("l{}", number), one, any_node(rng), score};
+      return edit(AddLocation{location}, formatted("constraint location l{} {}", number, one));
     }
     case 1: {
       static constexpr std::int32_t scores[] = {-Score::infinite, Score::infinite, Score::infinite, 30, -30};
-      const ColocationConstraint colocation{fmt::format("k{}", number), one, other, Score{scores[rng.below(5)]}};
-      return edit(AddColocation{colocation}, fmt::format("constraint colocation k{} {} with {}", number, one, other));
+      const ColocationConstraint colocation{formatted("k{}", number), one, other, Score{scores[rng.below(5)]}};
+      return edit(AddColocation{colocation}, formatted("constraint colocation k{} {} with {}", number, one, other));
     }
     case 2:
-      return edit(AddOrder{order(fmt::format("o{}", number), one, other, rng)},
-                  fmt::format("constraint order o{} {} then {}", number, one, other));
+      return edit(AddOrder{order(formatted("o{}", number), one, other, rng)},
+                  formatted("constraint order o{} {} then {}", number, one, other));
     default: {
       std::vector<ObjectId> ids;
       for (const auto& each : config.locations) ids.push_back(each.id);
@@ -92,7 +92,7 @@ std::optional<NamedRequest> ban_change(const ClusterConfig& config, Rng& rng) {
   const ObjectId& id = all[rng.below(all.size())];
   const NodeId node = any_node(rng);
   if (rng.chance(1, 2)) return edit(ClearResource{id, std::nullopt}, "resource clear " + id);
-  const std::string name = fmt::format("cli-ban-{}-on-n{}", id, node.get());
+  const std::string name = formatted("cli-ban-{}-on-n{}", id, node.get());
   return edit(AddLocation{LocationConstraint{name, id, node, Score::minus_infinity()}}, "resource ban " + id);
 }
 
@@ -118,10 +118,10 @@ std::optional<NamedRequest> fencing_change(const Plan& plan, const ClusterConfig
     case 3: {
       const std::vector<ObjectId> devices =
           two_supplies ? std::vector<ObjectId>{"fence-a", "fence-b"} : std::vector<ObjectId>{"fence-x"};
-      return edit(AddLevel{FenceLevel{node, 3, devices}}, fmt::format("stonith level add 3 n{}", node.get()));
+      return edit(AddLevel{FenceLevel{node, 3, devices}}, formatted("stonith level add 3 n{}", node.get()));
     }
     default:
-      return edit(DeleteLevels{node, 3, {}}, fmt::format("stonith level delete 3 n{}", node.get()));
+      return edit(DeleteLevels{node, 3, {}}, formatted("stonith level delete 3 n{}", node.get()));
   }
 }
 
@@ -153,8 +153,7 @@ std::optional<NamedRequest> property_change(const Plan& plan, Rng& rng) {
     values = {"true", "false"};
   }
   const std::string& value = values[rng.below(values.size())];
-  return edit(SetAttributes{AttributeScope::properties, {{name, value}}},
-              fmt::format("property set {}={}", name, value));
+  return edit(SetAttributes{AttributeScope::properties, {{name, value}}}, formatted("property set {}={}", name, value));
 }
 
 std::optional<NamedRequest> option_change(const ClusterConfig& config, Rng& rng) {
@@ -168,7 +167,7 @@ std::optional<NamedRequest> option_change(const ClusterConfig& config, Rng& rng)
       {"resource-stickiness", {"0", "INFINITY", ""}}};
   const auto& [name, values] = choices[rng.below(choices.size())];
   const std::string& value = values[rng.below(values.size())];
-  return edit(meta_update(chosen->id, name, value), fmt::format("resource meta {} {}={}", chosen->id, name, value));
+  return edit(meta_update(chosen->id, name, value), formatted("resource meta {} {}={}", chosen->id, name, value));
 }
 
 }  // namespace

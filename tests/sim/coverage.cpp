@@ -2,13 +2,12 @@
 // The state is read from the cores: this page judges nothing, it only counts.
 #include "tests/sim/coverage.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 #include <sstream>
 #include <vector>
 
+#include "core/base/format.hpp"
 #include "tests/sim/world.hpp"
 
 namespace duet::sim {
@@ -65,28 +64,28 @@ std::string state_of(World& world) {
 }
 
 std::string coverage_report(const Coverage& reached) {
-  std::string text = fmt::format("{:<22}", "fault");
-  for (const char* state : states) text += fmt::format("{:>14}", state);
+  std::string text = formatted("{:<22}", "fault");
+  for (const char* state : states) text += formatted("{:>14}", state);
   std::string missing;
   std::size_t pairs = 0;
   std::size_t met = 0;
   std::size_t often = 0;
   for (const FaultKind& kind : fault_kinds()) {
     if (!is_drawn(kind)) continue;
-    text += fmt::format("\n{:<22}", kind.name);
+    text += formatted("\n{:<22}", kind.name);
     for (const char* state : states) {
-      const std::string pair = fmt::format("{}/{}", kind.name, state);
+      const std::string pair = formatted("{}/{}", kind.name, state);
       const auto found = reached.find(pair);
       const std::uint64_t count = found == reached.end() ? 0 : found->second;
-      text += fmt::format("{:>14}", count);
+      text += formatted("{:>14}", count);
       ++pairs;
       if (count != 0) ++met;
       if (count >= enough) ++often;
       if (count == 0) missing += ' ' + pair;
     }
   }
-  return text + fmt::format("\n{} of {} pairs reached, {} of them {} times; never:{}\n", met, pairs, often, enough,
-                            missing.empty() ? " none" : missing);
+  return text + formatted("\n{} of {} pairs reached, {} of them {} times; never:{}\n", met, pairs, often, enough,
+                          missing.empty() ? " none" : missing);
 }
 
 Coverage read_coverage(const std::string& report) {
@@ -105,7 +104,7 @@ Coverage read_coverage(const std::string& report) {
     row >> kind;
     std::uint64_t count = 0;
     for (const std::string& state : columns) {
-      if (row >> count && count != 0) reached[fmt::format("{}/{}", kind, state)] = count;
+      if (row >> count && count != 0) reached[formatted("{}/{}", kind, state)] = count;
     }
   }
   return reached;

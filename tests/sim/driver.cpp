@@ -2,11 +2,10 @@
 // The simulated duetd: connections, events in, commands out.
 #include "tests/sim/driver.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "core/codec/handover_codec.hpp"
@@ -417,7 +416,7 @@ void Driver::trace_refusal(const MessageRefused& refused, std::uint64_t before) 
                   0,
                   {},
                   0,
-                  {{"from", fmt::format("{}", refused.sender.get())},
+                  {{"from", formatted("{}", refused.sender.get())},
                    {"why", refused.why},
                    {"unreadable", "yes"},
                    {"effect", same ? "none" : "some"}}});

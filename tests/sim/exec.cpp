@@ -2,11 +2,10 @@
 // Operations of the simulated executor: begin, effect on the truth, end, time-out.
 #include "tests/sim/exec.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/message/run_event.hpp"
 #include "core/model/node_attributes.hpp"
@@ -299,7 +298,7 @@ void SimExec::trace_run(TraceKind kind, const Run& run) {
   const RunAgent& order = run.order;
   TraceEvent event = run_event(kind, {order.run, order.op, order.resource, order.action, order.interval, run.outcome});
   event.start = starts_;
-  if (kind == TraceKind::exec_begin) event.text["kept"] = fmt::format("{}", table_.size());
+  if (kind == TraceKind::exec_begin) event.text["kept"] = formatted("{}", table_.size());
   machine_.emit(std::move(event));
 }
 

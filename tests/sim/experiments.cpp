@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The experiments of the liveness phase: one thing goes wrong in a cluster that is well, with the bound of its rule.
-#include <fmt/format.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/policy/plan.hpp"
 #include "tests/sim/request_parts.hpp"
 #include "tests/sim/requests.hpp"
@@ -24,7 +24,7 @@ void Scenario::node_dies() {
   run_for(bounds_.take_over());
   expect_resources("L1", {world_.node(1 - victim).id()});
   run_for(60s);
-  expect("L2", "fenced_at_most", {{"count", "1"}, {"since_ns", fmt::format("{}", since.count())}});
+  expect("L2", "fenced_at_most", {{"count", "1"}, {"since_ns", formatted("{}", since.count())}});
 }
 
 void Scenario::link_is_cut() {
@@ -50,7 +50,7 @@ void Scenario::link_is_cut() {
       return !view.quorate && (view.waiting_for_all || !view.corosync_connected);
     });
   }
-  expect("L2", "fenced_at_most", {{"count", "1"}, {"since_ns", fmt::format("{}", since.count())}});
+  expect("L2", "fenced_at_most", {{"count", "1"}, {"since_ns", formatted("{}", since.count())}});
 }
 
 /// From here on a split must leave one node. A pair that cannot learn of its slow device gets a quick one.
@@ -116,7 +116,7 @@ void Scenario::stop_fails() {
   run_for(bounds_.delay + bounds_.fence + bounds_.repeat + bounds_.start + bounds_.own);
   world_.node(victim).agent_faults.clear();
   expect_resources("L4", {world_.node(1 - victim).id()});
-  expect("L2", "fenced_at_most", {{"count", "1"}, {"since_ns", fmt::format("{}", since.count())}});
+  expect("L2", "fenced_at_most", {{"count", "1"}, {"since_ns", formatted("{}", since.count())}});
   run_for(10s);
   end_standby(victim);
 }
@@ -134,7 +134,7 @@ void Scenario::stop_fails_without_fencing() {
       return there == nullptr || !there->stop_failed || plan.blocked.contains(one.id);
     });
   });
-  expect("L2", "fenced_at_most", {{"count", "0"}, {"since_ns", fmt::format("{}", since.count())}});
+  expect("L2", "fenced_at_most", {{"count", "0"}, {"since_ns", formatted("{}", since.count())}});
   world_.node(victim).agent_faults.clear();
   ask_anybody(action_request(CleanupResource{}, "resource cleanup"), "cleanup");
   end_standby(victim);
@@ -160,7 +160,7 @@ void Scenario::device_returns_late() {
     expect_shown(1 - victim, "a fencing that does not succeed",
                  [](const ClusterView& view) { return !view.fencing.empty() || view.effective.primitives.empty(); });
   }
-  expect("S1a", "fenced_at_most", {{"count", "0"}, {"since_ns", fmt::format("{}", since.count())}});
+  expect("S1a", "fenced_at_most", {{"count", "0"}, {"since_ns", formatted("{}", since.count())}});
   world_.fence.repair();
   wait_for_fence_agents(1 - victim);
   if (world_.plan.option("sbd") != 0) run_for(SimSbd::fencing_time);  // F of the second level
@@ -226,7 +226,7 @@ void Scenario::leaves_cleanly() {
   run_for(bounds_.start + bounds_.own + 5s);
   expect("L11", world_.node(leaver).duetd() == nullptr ? "true" : "false", {{"why", "the daemon has ended"}});
   expect_resources("L11", {world_.node(1 - leaver).id()});
-  expect("L2", "fenced_at_most", {{"count", "0"}, {"since_ns", fmt::format("{}", since.count())}});
+  expect("L2", "fenced_at_most", {{"count", "0"}, {"since_ns", formatted("{}", since.count())}});
   world_.node(leaver).start_duetd();
 }
 
@@ -250,14 +250,14 @@ void Scenario::resource_dies() {
   run_for((told ? 0s : longest_monitor()) + bounds_.start + bounds_.own + 1s);
   if (restarts_failures()) expect_resources("L12", {NodeId{1}, NodeId{2}});
   const bool fences = has_rule("monitor", {OnFail::fence}) || has_rule("start", {OnFail::fence});
-  expect("L2", "fenced_at_most", {{"count", fences ? "1" : "0"}, {"since_ns", fmt::format("{}", since.count())}});
+  expect("L2", "fenced_at_most", {{"count", fences ? "1" : "0"}, {"since_ns", formatted("{}", since.count())}});
   ask_anybody(action_request(CleanupResource{}, "resource cleanup"), "cleanup");
 }
 
 /// No reason to restart anything, nor for a monitor to lose its time (M20).
 void Scenario::describe_resources_anew() {
   if (config() == nullptr || config()->primitives.empty()) return;
-  const std::string text = fmt::format("text {}", ++harmless_);
+  const std::string text = formatted("text {}", ++harmless_);
   std::vector<ConfigEdit> edits;
   for (const Primitive& one : config()->primitives) edits.emplace_back(meta_update(one.id, "description", text));
   ask_anybody(edit_request(std::move(edits), "resource meta"), "edit");
@@ -274,7 +274,7 @@ Duration Scenario::longest_monitor() {
 }
 
 AdminRequest Scenario::harmless_change() {
-  const std::string value = fmt::format("{}s", 100 + ++harmless_);
+  const std::string value = formatted("{}s", 100 + ++harmless_);
   return edit_request({SetAttributes{AttributeScope::properties, {{"stonith-timeout", value}}}}, "property set");
 }
 
@@ -334,7 +334,7 @@ void Scenario::survivor_cannot_store(Rng& rng) {
     run_for(longest_monitor() + bounds_.start + bounds_.own + 1s);
     expect_resources("L12", {survivor.id()});
   }
-  expect("L2", "fenced_at_most", {{"count", "0"}, {"since_ns", fmt::format("{}", since.count())}});
+  expect("L2", "fenced_at_most", {{"count", "0"}, {"since_ns", formatted("{}", since.count())}});
   heal_for_good();
   converge(true);
 }

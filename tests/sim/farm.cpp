@@ -3,7 +3,6 @@
 #include "tests/sim/farm.hpp"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <poll.h>
 #include <sys/mman.h>
 #include <sys/time.h>
@@ -18,9 +17,11 @@
 #include <cstdlib>
 #include <fstream>
 #include <new>
+#include <print>
 #include <sstream>
 #include <vector>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
 #include "tests/checker/suite.hpp"
@@ -48,8 +49,8 @@ void end_after(time_t seconds) {
 
 std::string end_text(int wait_status) {
   if (!WIFSIGNALED(wait_status)) return "ended early";
-  if (WTERMSIG(wait_status) == SIGPROF) return fmt::format("no end after {} s", hang_seconds);
-  return fmt::format("ended by signal {}", WTERMSIG(wait_status));
+  if (WTERMSIG(wait_status) == SIGPROF) return formatted("no end after {} s", hang_seconds);
+  return formatted("ended by signal {}", WTERMSIG(wait_status));
 }
 
 /// Lives in memory that parent and workers share.
@@ -88,7 +89,7 @@ class Farm {
       if (options_.ends_early && checker::Suite{}.by_name().at(id)->needs_whole_runs()) continue;
       if (!options_.has_clones && checker::Suite{}.by_name().at(id)->needs_clones()) continue;
       if (!options_.has_stateless && checker::Suite{}.by_name().at(id)->needs_stateless()) continue;
-      fmt::print("checker {} was evaluated 0 times: the run proves nothing about it\n", id);
+      std::print("checker {} was evaluated 0 times: the run proves nothing about it\n", id);
       result_.exit_status = status_checker_idle;
     }
     return result_;
@@ -154,7 +155,7 @@ class Farm {
     const bool twice = options_.self_check && seed % 20 == 0;
     const bool with_noise = options_.self_check && seed % 10 == 5;
     const Outcome outcome = twice || with_noise ? run_plan(plan) : judge_plan(plan);
-    const std::string again = fmt::format("{}--seed {}", options_.family, seed);
+    const std::string again = formatted("{}--seed {}", options_.family, seed);
     int status = outcome.exit_status();
     if (status != 0 && !options_.mutant.empty() && fails_anyway(plan)) status = 0;
     if (status != 0) {
@@ -165,21 +166,21 @@ class Farm {
       std::string text = report(plan, outcome, options_.commit, shrunk, again);
       if (shrunk && !options_.plan_directory.empty()) {
         const std::string path =
-            fmt::format("{}/{}-{}.plan", options_.plan_directory, outcome.violation->invariant, seed);
+            formatted("{}/{}-{}.plan", options_.plan_directory, outcome.violation->invariant, seed);
         std::ofstream{path} << to_text(shrunk->plan);
-        text += fmt::format("plan:     {}\n", path);
+        text += formatted("plan:     {}\n", path);
       }
-      fmt::print("{}", text);
+      std::print("{}", text);
       static_cast<void>(std::fflush(stdout));
     } else if (twice || with_noise) {
       status = check_itself(plan, outcome, twice ? SelfCheck::twice : SelfCheck::with_noise, options_.commit, again);
       if (status != 0 && !options_.keep_going) shared_->stop = true;
     }
-    std::string line = fmt::format("{} {} {} {}", seed, status, outcome.events, outcome.virtual_time.count());
-    for (const auto& [id, count] : outcome.evaluations) line += fmt::format(" {} {}", id, count);
-    for (const auto& [pair, count] : outcome.coverage) line += fmt::format(" {} {}", pair, count);
-    if (options_.self_check) line += fmt::format(" S13 {}", with_noise ? 1 : 0);
-    if (options_.canary && seed % 100 == 0) line += fmt::format(" canary {}", finds_canary(plan) ? 1 : 0);
+    std::string line = formatted("{} {} {} {}", seed, status, outcome.events, outcome.virtual_time.count());
+    for (const auto& [id, count] : outcome.evaluations) line += formatted(" {} {}", id, count);
+    for (const auto& [pair, count] : outcome.coverage) line += formatted(" {} {}", pair, count);
+    if (options_.self_check) line += formatted(" S13 {}", with_noise ? 1 : 0);
+    if (options_.canary && seed % 100 == 0) line += formatted(" canary {}", finds_canary(plan) ? 1 : 0);
     line += "\n";
     DUET_INVARIANT(write(out, line.data(), line.size()) == static_cast<ssize_t>(line.size()));
   }
@@ -236,7 +237,7 @@ class Farm {
       ++result_.canaries;
       return;
     }
-    fmt::print("SIM FAIL  seed={} commit={} class=canary  a service that ran on both nodes was not noticed\n", seed,
+    std::print("SIM FAIL  seed={} commit={} class=canary  a service that ran on both nodes was not noticed\n", seed,
                options_.commit);
     failed(seed, status_checker_idle);
   }
@@ -256,7 +257,7 @@ class Farm {
     workers_[slot] = Worker{};
     if (WIFEXITED(status) && WEXITSTATUS(status) == 0) return;
     const std::uint64_t seed = shared_->seed_of[slot];
-    fmt::print("SIM FAIL  seed={} commit={} class=crash  {}\nreplay:   duet-sim {}--seed {} --explain\n", seed,
+    std::print("SIM FAIL  seed={} commit={} class=crash  {}\nreplay:   duet-sim {}--seed {} --explain\n", seed,
                options_.commit, end_text(status), options_.family, seed);
     static_cast<void>(std::fflush(stdout));
     failed(seed, status_crash);

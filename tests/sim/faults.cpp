@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What each fault of a plan does to the world.
-#include <fmt/format.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "tests/sim/coverage.hpp"
 #include "tests/sim/world.hpp"
@@ -53,7 +53,7 @@ void World::schedule_faults() {
 void World::apply(const Fault& fault) {
   Rng rng{plan.seed + fault.salt, "fault"};
   const std::string state = state_of(*this);
-  if (finds_its_target(fault, plan)) ++coverage[fmt::format("{}/{}", fault.kind, state)];
+  if (finds_its_target(fault, plan)) ++coverage[formatted("{}/{}", fault.kind, state)];
   if (fault.kind == "admin") return admin.random_step(node_of(fault.target), fault.salt);
   if (fault.kind == "change") return admin.random_change(node_of(fault.target), fault.salt);
   if (fault.kind == "word") return admin.random_word(node_of(fault.target), fault.salt);
@@ -63,7 +63,7 @@ void World::apply(const Fault& fault) {
   if (fault.kind == "by-hand") return work_by_hand(fault);
   TraceEvent event{TraceKind::fault, 0, {}, 0, {}};
   event.text = {{"fault", fault.kind}, {"target", fault.target}};
-  event.text["length_ms"] = fmt::format("{}", longest(fault, plan) / 1ms);
+  event.text["length_ms"] = formatted("{}", longest(fault, plan) / 1ms);
   event.text["state"] = state;
   record(std::move(event));
   if (fault.kind == "false-notice") return notices.pretend(node_of(fault.target), fault.salt);
@@ -208,7 +208,7 @@ void World::apply_agent_fault(const Fault& fault, SimNode& one, Rng& rng) {
   const std::string& kind = fault.kind;
   AgentFault agent;
   agent.until = scheduler.now() + fault.length;
-  if (rng.chance(2, 3)) agent.resource = fmt::format("r{}", 1 + rng.below(6));
+  if (rng.chance(2, 3)) agent.resource = formatted("r{}", 1 + rng.below(6));
   if (kind == "kill-agent") {
     // at the first moment of the next seconds at which one runs
     for (int i = 0; i < 20; ++i) {
@@ -255,7 +255,7 @@ void World::break_agent(const Fault& fault, Rng& rng) {
   AgentFault agent;
   agent.kind = AgentFault::Kind::fails;
   agent.until = scheduler.now() + fault.length;
-  agent.resource = fmt::format("r{}", 1 + rng.below(static_cast<std::uint64_t>(plan.option("resources"))));
+  agent.resource = formatted("r{}", 1 + rng.below(static_cast<std::uint64_t>(plan.option("resources"))));
   std::vector<Action> actions{Action::stop, Action::monitor};
   if (rng.chance(1, 2)) actions.push_back(Action::start);
   if (rng.chance(1, 2)) actions.push_back(Action::probe);
@@ -345,7 +345,7 @@ void World::lose_packets(Duration until, std::uint64_t percent, Rng rng) {
 /// F53: two administrators who know nothing of each other, and the same thing.
 void World::change_on_both_sides(const Fault& fault, Rng& rng) {
   for (int i = 0; i < 6; ++i) {
-    const std::string words = fmt::format("update r1 {}", rng.below(1000));
+    const std::string words = formatted("update r1 {}", rng.below(1000));
     scheduler.after(rng.between(0ms, fault.length), [this, node = i % 2, words, healed = healed_] {
       if (healed == healed_) admin.command(node, words);
     });

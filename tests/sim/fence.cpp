@@ -2,11 +2,10 @@
 // What the fence host does with a request, and what can go wrong with it.
 #include "tests/sim/fence.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/xvm/host_mark.hpp"
 #include "tests/sim/sbd.hpp"
 
@@ -217,7 +216,7 @@ void SimFence::switch_off(const Request& request) {
                      TraceEvent{TraceKind::fault, 0, {}, 0, {{"fault", "fence-slow"}, {"target", request.device}}});
     suspect_until_ = scheduler_.now() + suspect_for;
   }
-  grid_.cut_power(request.target, fmt::format("fenced_by_n{}_boot_{}", request.requester + 1, request.requester_boot),
+  grid_.cut_power(request.target, formatted("fenced_by_n{}_boot_{}", request.requester + 1, request.requester_boot),
                   scheduler_.now() - request.asked, request.retried);
 }
 
@@ -239,10 +238,10 @@ void SimFence::answer(const Request& request, const Done& done, int code, const 
     event.boot = request.requester_boot;
     event.text = {{"device", request.device},
                   {"action", request.routine ? "monitor" : request.action},
-                  {"rc", fmt::format("{}", code)},
-                  {"target", fmt::format("{}", request.target + 1)},
-                  {"run", fmt::format("{}", request.run)},
-                  {"took_ms", fmt::format("{}", (scheduler_.now() - request.asked) / 1ms)}};
+                  {"rc", formatted("{}", code)},
+                  {"target", formatted("{}", request.target + 1)},
+                  {"run", formatted("{}", request.run)},
+                  {"took_ms", formatted("{}", (scheduler_.now() - request.asked) / 1ms)}};
     if (code == code_off && fault(request.device) == DeviceFault::lies && grid_.has_power(request.target))
       event.text["lie"] = "yes";
     if (!exact) event.text["exact"] = "no";

@@ -2,11 +2,10 @@
 // See fingerprint.hpp. What has a wire format is added as its encoded bytes.
 #include "tests/sim/fingerprint.hpp"
 
-#include <fmt/core.h>
-
 #include <fstream>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "core/codec/ipc_codec.hpp"
 #include "core/codec/ledger_codec.hpp"
@@ -101,7 +100,7 @@ void write_fingerprint(std::uint64_t seed, const std::string& plan, const Finger
   name.add(plan);
   // One short write in append mode, so the lines of several workers do not mix.
   std::ofstream{fingerprint_path(), std::ios::app}
-      << fmt::format("seed {} plan {:016x} fingerprint {:016x}\n", seed, name.value(), fingerprint.value());
+      << formatted("seed {} plan {:016x} fingerprint {:016x}\n", seed, name.value(), fingerprint.value());
 }
 
 }  // namespace duet::sim

@@ -2,8 +2,7 @@
 // Steps of a change of the fence key, and who is there to take them.
 #include "tests/sim/keys.hpp"
 
-#include <fmt/format.h>
-
+#include "core/base/format.hpp"
 #include "tests/sim/world.hpp"
 
 namespace duet::sim {
@@ -31,7 +30,7 @@ bool SimAdmind::up() const {
 }
 
 std::string SimAdmind::life() const {
-  return fmt::format("{}/{}", world_.node(index_).boot_id(), deaths_);
+  return formatted("{}/{}", world_.node(index_).boot_id(), deaths_);
 }
 
 Result<void> SimAdmind::step() {
@@ -98,7 +97,7 @@ void SimAdmind::set_running(const std::string& change) {
 
 Result<NodeReply> SimAdmind::ask(const std::string& node, const NodeRequestBody& request) {
   if (auto there = step(); !there) return std::unexpected{there.error()};
-  if (node == fmt::format("n{}", index_ + 1)) return answer(request);
+  if (node == formatted("n{}", index_ + 1)) return answer(request);
   const bool linked = world_.corosync.path(0) && world_.corosync.path(1);
   SimAdmind& other = pair_[static_cast<std::size_t>(1 - index_)];
   if (!linked || !other.up()) return gone(node);
@@ -134,7 +133,7 @@ void SimKeys::replace(int node, std::uint64_t salt) {
   if (keys_ == 0) begin();
   Rng rng{world_.plan.seed + salt, "keys"};
   const bool unfinished = !former_.empty();
-  const Offer offer{node, offers.life(), unfinished ? offers.key() : fmt::format("k{}", ++keys_)};
+  const Offer offer{node, offers.life(), unfinished ? offers.key() : formatted("k{}", ++keys_)};
   for (SimAdmind& each : nodes_) each.end_before(rng.chance(1, 2) ? 1 + rng.below(steps_max) : 0);
   world_.scheduler.after(Rng{rng}.between(1s, 20s), [this, offer, rng] { fetch(offer, rng); });
 }
@@ -173,8 +172,8 @@ void SimKeys::tell_accepted(const Offer& offer) {
   if (!reaches(offer)) return;
   SimAdmind& decides = nodes_[static_cast<std::size_t>(offer.node)];
   StageChange change;
-  change.change = fmt::format("{:032}", ++changes_);
-  change.members = {fmt::format("n{}", offer.node + 1), fmt::format("n{}", 2 - offer.node)};
+  change.change = formatted("{:032}", ++changes_);
+  change.members = {formatted("n{}", offer.node + 1), formatted("n{}", 2 - offer.node)};
   change.files.push_back({FileKind::fence_key, offer.key});
   const auto waiting = change_hosts(decides, change);
   if (!waiting || !waiting->empty() || !reaches(offer) || former_.empty()) return;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // duet-sim: runs seeds or plans of the simulator. Exit status: 0 fine, 10 crash, 11 safety, 12 liveness, 13 not
 // deterministic, 14 a checker was never evaluated, 15 a mutant survived.
-#include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -9,10 +8,12 @@
 #include <filesystem>
 #include <fstream>
 #include <iostream>
+#include <print>
 #include <sstream>
 #include <thread>
 #include <vector>
 
+#include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
 #include "tests/sim/coverage.hpp"
 #include "tests/sim/enumerate.hpp"
@@ -76,7 +77,7 @@ std::string family_of(const Arguments& arguments) {
   if (arguments.dlm) return arguments.storm ? "--dlm --storm " : "--dlm ";
   if (arguments.clones) return arguments.storm ? "--clones --storm " : "--clones ";
   if (arguments.storm) return "--storm ";
-  return arguments.enumerate == 0 ? "" : fmt::format("--enumerate {} ", arguments.enumerate);
+  return arguments.enumerate == 0 ? "" : formatted("--enumerate {} ", arguments.enumerate);
 }
 
 sim::Plan plan_of(const Arguments& arguments, std::uint64_t seed) {
@@ -98,14 +99,14 @@ int run_one(const sim::Plan& plan, const Arguments& arguments) {
   if (arguments.explain) story = [](const std::string& line) { std::cout << line << '\n'; };
   const Outcome outcome = run_plan(plan, trace, story);
   std::cout << std::flush;
-  const std::string again = arguments.plan.empty() ? fmt::format("{}--seed {}", family_of(arguments), arguments.seed)
+  const std::string again = arguments.plan.empty() ? formatted("{}--seed {}", family_of(arguments), arguments.seed)
                                                    : "--plan " + arguments.plan;
   if (outcome.violation) {
     std::optional<Shrunk> shrunk;
     if (arguments.shrink_runs != 0) shrunk = shrink(plan, outcome.violation->invariant, arguments.shrink_runs);
     std::cout << report(plan, outcome, arguments.commit, shrunk, again);
   }
-  fmt::print("seed {}: {} virtual s, {} events, trace {:016x}\n", plan.seed, outcome.virtual_time / 1s, outcome.events,
+  std::print("seed {}: {} virtual s, {} events, trace {:016x}\n", plan.seed, outcome.virtual_time / 1s, outcome.events,
              outcome.trace_hash);
   int status = outcome.exit_status();
   for (const SelfCheck check : {SelfCheck::twice, SelfCheck::with_noise}) {
@@ -118,8 +119,8 @@ void print_summary(const FarmResult& result) {
   const double virtual_hours = static_cast<double>(result.virtual_time / 1s) / 3600;
   const double real = std::max(0.001, static_cast<double>(result.real_time.count()) / 1e9);
   std::string counts;
-  for (const auto& [id, count] : result.evaluations) counts += fmt::format(" {}={}", id, count);
-  fmt::print("{} seeds, {} failed, {:.1f} virtual hours, {} events in {:.1f} s ({:.0f} x real time)\nevaluations:{}\n",
+  for (const auto& [id, count] : result.evaluations) counts += formatted(" {}={}", id, count);
+  std::print("{} seeds, {} failed, {:.1f} virtual hours, {} events in {:.1f} s ({:.0f} x real time)\nevaluations:{}\n",
              result.seeds, result.failed, virtual_hours, result.events, real, virtual_hours * 3600 / real, counts);
 }
 
@@ -143,7 +144,7 @@ int run_many(const Arguments& arguments) {
     farm.first_seed = static_cast<std::uint64_t>(std::chrono::duration_cast<std::chrono::milliseconds>(now).count()) %
                       1'000'000'000 * 1000;
     farm.time = std::chrono::seconds{std::max<std::int64_t>(1, arguments.seconds)};
-    fmt::print("fresh seeds from {}: duet-sim --seeds {}..LAST repeats them\n", farm.first_seed, farm.first_seed);
+    std::print("fresh seeds from {}: duet-sim --seeds {}..LAST repeats them\n", farm.first_seed, farm.first_seed);
   }
   farm.min_seeds = arguments.min_seeds;
   farm.jobs = arguments.jobs != 0 ? arguments.jobs : std::max(1U, std::thread::hardware_concurrency());
@@ -167,7 +168,7 @@ int run_many(const Arguments& arguments) {
     farm.last_seed = std::min(farm.last_seed.value_or(size), size);
     farm.step = arguments.step;
     farm.plan_of = [&enumeration](std::uint64_t number) { return enumeration->plan(number); };
-    fmt::print("combinations have the numbers 1 to {}\n", size);
+    std::print("combinations have the numbers 1 to {}\n", size);
   }
   const bool hunting = !arguments.mutant.empty();
   if (hunting) {
@@ -181,8 +182,8 @@ int run_many(const Arguments& arguments) {
   if (!arguments.coverage.empty()) add_coverage(arguments.coverage, result.coverage);
   if (!hunting) return result.exit_status;
   const bool killed = result.failed != 0;
-  fmt::print("mutant {} {}\n", arguments.mutant,
-             killed ? fmt::format("killed by seed {}", result.first_failed) : "SURVIVED");
+  std::print("mutant {} {}\n", arguments.mutant,
+             killed ? formatted("killed by seed {}", result.first_failed) : "SURVIVED");
   return killed ? 0 : status_survived;
 }
 
@@ -209,7 +210,7 @@ int run_corpus(const Arguments& arguments) {
       return status_usage;
     }
     const Outcome outcome = run_plan(*plan);
-    fmt::print("{} {}\n", outcome.violation ? "FAIL" : "ok  ", path.filename().string());
+    std::print("{} {}\n", outcome.violation ? "FAIL" : "ok  ", path.filename().string());
     if (!outcome.violation) continue;
     std::cout << report(*plan, outcome, arguments.commit, std::nullopt, "--plan " + path.string()) << std::flush;
     status = outcome.exit_status();

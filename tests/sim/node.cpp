@@ -2,11 +2,10 @@
 // Power, boots and processes of a simulated node.
 #include "tests/sim/node.hpp"
 
-#include <fmt/format.h>
-
 #include <utility>
 
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "tests/sim/requests.hpp"
 #include "tests/sim/world.hpp"
 
@@ -43,7 +42,7 @@ void SimNode::power_on(Duration boot_time) {
 
 void SimNode::kernel_up() {
   ++boot_number_;
-  boot_id_ = to_hex(sha256(as_bytes(fmt::format("{}/{}/{}", world_.plan.seed, index_, boot_number_))));
+  boot_id_ = to_hex(sha256(as_bytes(formatted("{}/{}/{}", world_.plan.seed, index_, boot_number_))));
   boot_at_ = world_.scheduler.now();
   clock_offset_ = rng.between(1s, 1000s);
   emit(TraceEvent{TraceKind::boot, 0, {}, 0, {}});

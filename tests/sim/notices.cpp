@@ -2,8 +2,7 @@
 // Notices on their way to the duetd of the other node. Its memory of those that were here before is taken to be gone.
 #include "tests/sim/notices.hpp"
 
-#include <fmt/format.h>
-
+#include "core/base/format.hpp"
 #include "tests/sim/world.hpp"
 
 namespace duet::sim {
@@ -34,7 +33,7 @@ void SimNotices::running(int listener, int about) {
   if (world_.plan.option("host_proof") == 0 || rng_.chance(1, 8)) return;
   const bool apart = world_.plan.option("serial_host") == 0 && about == 1;
   const bool two_hosts = world_.plan.seed % 2 == 0;
-  xvm::Notice notice{.domain = fmt::format("vm{}", about + 1), .sender = apart && two_hosts ? 2U : 1U, .sequence = 1};
+  xvm::Notice notice{.domain = formatted("vm{}", about + 1), .sender = apart && two_hosts ? 2U : 1U, .sequence = 1};
   notice.running_in_lane = apart && !two_hosts ? 2 : 1;
   deliver_after(rng_.chance(1, 8) ? rng_.between(1s, 30s) : rng_.between(0ms, 5ms), listener, notice);
   if (!rng_.chance(1, 4)) return;
@@ -45,7 +44,7 @@ void SimNotices::running(int listener, int about) {
 }
 
 void SimNotices::tell_after(Duration delay, int about, xvm::MachineEnd how) {
-  deliver_after(delay, 1 - about, {.how = how, .domain = fmt::format("vm{}", about + 1), .sender = 1, .sequence = 1});
+  deliver_after(delay, 1 - about, {.how = how, .domain = formatted("vm{}", about + 1), .sender = 1, .sequence = 1});
 }
 
 void SimNotices::deliver_after(Duration delay, int listener, const xvm::Notice& notice) {

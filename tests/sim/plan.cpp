@@ -2,13 +2,12 @@
 // Swarm options and faults from a seed, and the text form of a plan.
 #include "tests/sim/plan.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 #include <charconv>
 #include <sstream>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "tests/sim/rng.hpp"
 #include "tests/sim/versions.hpp"
@@ -407,7 +406,7 @@ const std::map<std::string, std::int64_t>& small_cluster() {
 
 std::string seconds_text(Duration duration) {
   const auto ms = duration_cast<milliseconds>(duration).count();
-  return fmt::format("{}.{:03}s", ms / 1000, ms % 1000);
+  return formatted("{}.{:03}s", ms / 1000, ms % 1000);
 }
 
 template <class Number>
@@ -602,7 +601,7 @@ void draw_clone_removal(Plan& plan) {
   Duration at = std::max<Duration>(safety_begin, plan.faults[rng.below(plan.faults.size())].at - 10s);
   const auto say = [&](const char* words) {
     at += std::chrono::floor<milliseconds>(rng.between(1ms, 10s));
-    if (at < end) plan.faults.push_back({"command", fmt::format("n{}", rng.range(1, 2)), at, 0ms, 0, words});
+    if (at < end) plan.faults.push_back({"command", formatted("n{}", rng.range(1, 2)), at, 0ms, 0, words});
   };
   const bool promotable = rng.chance(1, 2);
   if (rng.chance(3, 4)) say(promotable ? "disable db" : "meta web-clone clone-max 1");
@@ -627,18 +626,18 @@ Plan with_clones(Plan plan) {
     const Duration lead = std::chrono::floor<milliseconds>(rng.between(1ms, plan.ms("agent_ms") * 2));
     if (fault.at - lead < safety_begin) continue;
     const auto resource = rng.range(1, plan.option("resources"));  // compilers differ in the order of arguments
-    const std::string words = fmt::format("move r{} n{}", resource, rng.range(1, 2));
-    plan.faults.push_back({"command", fmt::format("n{}", rng.range(1, 2)), fault.at - lead, 0ms, 0, words});
+    const std::string words = formatted("move r{} n{}", resource, rng.range(1, 2));
+    plan.faults.push_back({"command", formatted("n{}", rng.range(1, 2)), fault.at - lead, 0ms, 0, words});
   }
   return in_order(std::move(plan));
 }
 
 std::string to_text(const Plan& plan) {
-  std::string text = fmt::format("# duet-sim plan: fault TIME KIND TARGET LENGTH SALT [WORDS]\nseed {}\n", plan.seed);
-  for (const auto& [name, value] : plan.options) text += fmt::format("option {} {}\n", name, value);
+  std::string text = formatted("# duet-sim plan: fault TIME KIND TARGET LENGTH SALT [WORDS]\nseed {}\n", plan.seed);
+  for (const auto& [name, value] : plan.options) text += formatted("option {} {}\n", name, value);
   for (const Fault& fault : plan.faults) {
-    text += fmt::format("fault {} {} {} {} {}{}{}\n", seconds_text(fault.at), fault.kind, fault.target,
-                        seconds_text(fault.length), fault.salt, fault.words.empty() ? "" : " ", fault.words);
+    text += formatted("fault {} {} {} {} {}{}{}\n", seconds_text(fault.at), fault.kind, fault.target,
+                      seconds_text(fault.length), fault.salt, fault.words.empty() ? "" : " ", fault.words);
   }
   return text;
 }
@@ -648,7 +647,7 @@ Result<Plan> parse_plan(std::string_view text) {
   std::istringstream lines{std::string{text}};
   std::string line;
   while (std::getline(lines, line)) {
-    if (!parse_line(line, plan)) return fail(Errc::invalid_argument, fmt::format("plan: cannot read \"{}\"", line));
+    if (!parse_line(line, plan)) return fail(Errc::invalid_argument, formatted("plan: cannot read \"{}\"", line));
   }
   if (plan.options.empty()) return fail(Errc::invalid_argument, "plan: it has no line \"seed N\"");
   return plan;

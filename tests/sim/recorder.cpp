@@ -2,9 +2,9 @@
 // Recording of a run: digest, checkers, JSON lines, story.
 #include "tests/sim/recorder.hpp"
 
-#include <fmt/format.h>
-
 #include <utility>
+
+#include "core/base/format.hpp"
 
 namespace duet::sim {
 
@@ -29,7 +29,7 @@ void Recorder::record(Duration now, TraceEvent event) {
   ++events_;
   if (hashes_) add_to_hashes(now, event);
   if (event.kind == TraceKind::boot) {
-    boot_names_[event.boot] = fmt::format("n{}.b{}", event.node, ++boots_[event.node]);
+    boot_names_[event.boot] = formatted("n{}.b{}", event.node, ++boots_[event.node]);
   }
   if (trace_) trace_(to_json_line(event, now.count()));
   if (story_ && event.kind != TraceKind::digest) story_(sentence(now, event));
@@ -60,7 +60,7 @@ void Recorder::add_to_hashes(Duration now, const TraceEvent& event) {
 void Recorder::log(Duration now, std::uint32_t node, const std::string& line) {
   if (!story_) return;
   const auto us = now.count() / 1000;
-  story_(fmt::format("{:>5}.{:06} n{}          log {}", us / 1000000, us % 1000000, node, shorten(line)));
+  story_(formatted("{:>5}.{:06} n{}          log {}", us / 1000000, us % 1000000, node, shorten(line)));
 }
 
 std::vector<std::string> Recorder::last() const {
@@ -82,13 +82,13 @@ std::string Recorder::shorten(const std::string& value) const {
 
 std::string Recorder::sentence(Duration now, const TraceEvent& event) const {
   const auto us = now.count() / 1000;
-  const std::string who = event.node == 0 ? "--" : fmt::format("n{}", event.node);
+  const std::string who = event.node == 0 ? "--" : formatted("n{}", event.node);
   const auto name = boot_names_.find(event.boot);
   const std::string boot = name == boot_names_.end() ? "" : name->second.substr(name->second.find('.'));
   std::string line =
-      fmt::format("{:>5}.{:06} {:<8} {:<14}", us / 1000000, us % 1000000,
-                  who + boot + (event.start == 0 ? "" : fmt::format(".{}", event.start)), to_string(event.kind));
-  for (const auto& [key, value] : event.text.by_name()) line += fmt::format(" {}={}", key, shorten(value));
+      formatted("{:>5}.{:06} {:<8} {:<14}", us / 1000000, us % 1000000,
+                who + boot + (event.start == 0 ? "" : formatted(".{}", event.start)), to_string(event.kind));
+  for (const auto& [key, value] : event.text.by_name()) line += formatted(" {}={}", key, shorten(value));
   return line;
 }
 

@@ -2,11 +2,10 @@
 // What the simulated administrator types.
 #include "tests/sim/requests.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/model/members.hpp"
@@ -28,9 +27,9 @@ Primitive primitive(const std::string& id, const Plan& plan, Rng& rng) {
   made.parameters["state"] = "/run/" + id;
   made.operations = {operation("start", 0s, 20s), operation("stop", 0s, rng.chance(1, 2) ? 10s : 20s),
                      operation("monitor", std::chrono::seconds{plan.option("monitor_s")}, 20s)};
-  if (plan.option("priority") != 0) made.meta["priority"] = fmt::format("{}", rng.below(20));
-  if (rng.chance(1, 4)) made.meta["migration-threshold"] = fmt::format("{}", rng.range(1, 3));
-  if (rng.chance(1, 4)) made.meta["failure-timeout"] = fmt::format("{}s", rng.range(10, 120));
+  if (plan.option("priority") != 0) made.meta["priority"] = formatted("{}", rng.below(20));
+  if (rng.chance(1, 4)) made.meta["migration-threshold"] = formatted("{}", rng.range(1, 3));
+  if (rng.chance(1, 4)) made.meta["failure-timeout"] = formatted("{}s", rng.range(10, 120));
   if (plan.option("on_fail") != 0) {
     static constexpr OnFail rules[] = {OnFail::fence, OnFail::block, OnFail::stop, OnFail::standby, OnFail::ignore};
     if (rng.chance(1, 2)) made.operations[0].on_fail = rules[rng.below(4)];
@@ -82,7 +81,7 @@ std::vector<ConfigEdit> devices(std::int64_t topology, bool listed, bool notices
 /// The first unit stands alone: it gets a location.
 ConfigEdit constraint(const std::vector<std::string>& units, std::size_t number, Rng& rng) {
   const std::size_t later = number % units.size();  // each unit once: the same constraint twice would be refused
-  const std::string id = fmt::format("c{}", number);
+  const std::string id = formatted("c{}", number);
   if (later == 0 || rng.chance(1, 3)) {
     const Score score = rng.chance(1, 4) ? Score::minus_infinity() : Score{rng.range(-100, 200)};
     return AddLocation{
@@ -171,7 +170,7 @@ NamedRequest wrong_request(const ClusterConfig& config, Rng& rng) {
 
 NamedRequest create_request(const ClusterConfig& config, Rng& rng) {
   Primitive made;
-  made.id = fmt::format("x{}", rng.below(4));
+  made.id = formatted("x{}", rng.below(4));
   made.agent = dummy_agent();
   made.operations = {operation("monitor", 20s, 20s)};
   CreateResource create{made, std::nullopt};
@@ -194,7 +193,7 @@ std::optional<NamedRequest> resource_request(const ClusterConfig& config, Rng& r
     case 3: {
       UpdateResource update;
       update.id = id;
-      update.parameters["fake"] = fmt::format("{}", rng.below(100));
+      update.parameters["fake"] = formatted("{}", rng.below(100));
       return edit(update, "resource update " + id);
     }
     case 4:
@@ -212,7 +211,7 @@ std::optional<NamedRequest> resource_request(const ClusterConfig& config, Rng& r
 
 NamedRequest node_request(const std::set<NodeId>& off, Rng& rng) {
   const NodeId node = any_node(rng);
-  const std::string target = fmt::format("{}", node.get());
+  const std::string target = formatted("{}", node.get());
   switch (rng.below(8)) {
     case 0:
     case 1:
@@ -223,7 +222,7 @@ NamedRequest node_request(const std::set<NodeId>& off, Rng& rng) {
       return edit(SetNodeAttributes{{node}, {{"standby", ""}}}, "node unstandby n" + target);
     case 5:
       return edit(SetAttributes{AttributeScope::resource_defaults,
-                                {{"resource-stickiness", fmt::format("{}", rng.below(3) * 100)}}},
+                                {{"resource-stickiness", formatted("{}", rng.below(3) * 100)}}},
                   "resource defaults");
     case 6:
       if (off.contains(node)) {
@@ -244,17 +243,17 @@ NamedRequest hands_off_request(const ClusterConfig& config, Rng& rng) {
   switch (rng.below(4)) {
     case 0:
       return edit(SetAttributes{AttributeScope::properties, {{"maintenance-mode", on ? "true" : ""}}},
-                  fmt::format("property set maintenance-mode={}", on));
+                  formatted("property set maintenance-mode={}", on));
     case 1:
       return edit(SetNodeAttributes{{node}, {{"maintenance", on ? "on" : ""}}},
-                  fmt::format("node {} n{}", on ? "maintenance" : "unmaintenance", node.get()));
+                  formatted("node {} n{}", on ? "maintenance" : "unmaintenance", node.get()));
     case 2:
       if (chosen == nullptr) return create_request(config, rng);
       return edit(meta_update(chosen->id, "maintenance", on ? "true" : ""), "resource meta maintenance " + chosen->id);
     default:
       if (chosen == nullptr) return create_request(config, rng);
       return edit(meta_update(chosen->id, "is-managed", on ? "false" : ""),
-                  fmt::format("resource {} {}", on ? "unmanage" : "manage", chosen->id));
+                  formatted("resource {} {}", on ? "unmanage" : "manage", chosen->id));
   }
 }
 
@@ -354,7 +353,7 @@ AdminRequest initial_configuration(const Plan& plan) {
   std::vector<ConfigEdit> edits = devices(plan.option("topology"), plan.option("listed") != 0,
                                           plan.option("notices") != 0, plan.option("sbd") != 0);
   edits.push_back(SetAttributes{AttributeScope::resource_defaults,
-                                {{"resource-stickiness", fmt::format("{}", plan.option("stickiness"))}}});
+                                {{"resource-stickiness", formatted("{}", plan.option("stickiness"))}}});
   if (plan.option("migration") != 0) {
     edits.push_back(SetAttributes{AttributeScope::resource_defaults, {{"allow-migrate", "true"}}});
   }
@@ -372,10 +371,10 @@ AdminRequest initial_configuration(const Plan& plan) {
   const std::size_t in_group =
       plan.option("group") != 0 && count >= 2 ? 1 + rng.below(std::min<std::size_t>(count, 4)) : 0;
   for (std::size_t i = 0; i < count; ++i) {
-    CreateResource create{primitive(fmt::format("r{}", i + 1), plan, rng), std::nullopt};
+    CreateResource create{primitive(formatted("r{}", i + 1), plan, rng), std::nullopt};
     if (std::cmp_less(i, plan.option("addresses"))) {
       create.primitive.agent = {"ocf", "duet", "IPaddr2"};
-      create.primitive.parameters["ip"] = fmt::format("10.0.0.{}", 100 + i);
+      create.primitive.parameters["ip"] = formatted("10.0.0.{}", 100 + i);
     }
     if (i < in_group) {
       create.place = GroupPlace{"g", std::nullopt, std::nullopt};

@@ -2,12 +2,12 @@
 // Running, shrinking and reporting.
 #include "tests/sim/run.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cstdio>
+#include <print>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "tests/sim/scenario.hpp"
 
 namespace duet::sim {
@@ -63,7 +63,7 @@ int check_itself(const Plan& plan, const Outcome& usual, SelfCheck check, const 
                  const std::string& again) {
   const bool twice = check == SelfCheck::twice;
   if (twice ? run_plan(plan).trace_hash == usual.trace_hash : needs_no_wall_clock(plan, usual)) return 0;
-  fmt::print(
+  std::print(
       "SIM FAIL  seed={} commit={} class={}\nreplay:   duet-sim {} --self-check\n", plan.seed, commit,
       twice ? "not-deterministic  two runs gave two traces" : "safety invariant=S13  another wall clock, another run",
       again);
@@ -156,20 +156,20 @@ std::string report(const Plan& plan, const Outcome& outcome, const std::string& 
                    const std::optional<Shrunk>& shrunk, const std::string& again) {
   const checker::Violation& violation = *outcome.violation;
   const auto ms = violation.at / 1ms;
-  std::string text = fmt::format(
+  std::string text = formatted(
       "SIM FAIL  seed={} commit={} class={} invariant={}  {} at t={}.{:03}s\n"
       "replay:   duet-sim {} --trace out.jsonl          story: duet-sim {} --explain\n",
       plan.seed, commit, outcome.exit_status() == checker::status_safety ? "safety" : "liveness", violation.invariant,
       violation.text, ms / 1000, ms % 1000, again, again);
   const Plan& shown = shrunk ? shrunk->plan : plan;
   if (shrunk) {
-    text += fmt::format("shrunk:   {} -> {} faults ({} runs)\n", plan.faults.size(), shown.faults.size(), shrunk->runs);
+    text += formatted("shrunk:   {} -> {} faults ({} runs)\n", plan.faults.size(), shown.faults.size(), shrunk->runs);
   }
   for (const Fault& fault : shown.faults) {
     if (!shrunk && fault.at > violation.at) break;
     const auto at = fault.at / 1ms;
-    text += fmt::format("    {:>7}.{:03}s {:<22} {:<5} {:>9.3f}s\n", at / 1000, at % 1000, fault.kind, fault.target,
-                        static_cast<double>(fault.length / 1ms) / 1000);
+    text += formatted("    {:>7}.{:03}s {:<22} {:<5} {:>9.3f}s\n", at / 1000, at % 1000, fault.kind, fault.target,
+                      static_cast<double>(fault.length / 1ms) / 1000);
   }
   text += "last decisions:\n";
   for (const std::string& line : outcome.last) text += "    " + line + "\n";

@@ -2,10 +2,9 @@
 // See sbd.hpp.
 #include "tests/sim/sbd.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "tests/sim/world.hpp"
 
 namespace duet::sim {
@@ -44,7 +43,7 @@ void SimSbd::request(int requester, int target, const std::string& action, bool 
 
 void SimSbd::send(int requester, int target, bool stays_off, const SimFence::Done& done) {
   if (!of(requester).running || of(requester).slot) return done(1, "");  // duet-execd refuses
-  of(target).slot = Message{fmt::format("fenced_by_n{}_boot_{}", requester + 1, world_.boot_of(requester)),
+  of(target).slot = Message{formatted("fenced_by_n{}_boot_{}", requester + 1, world_.boot_of(requester)),
                             world_.scheduler.now(), stays_off};
   world_.scheduler.after(msgwait, [done] { done(0, ""); });
 }
@@ -55,8 +54,8 @@ std::optional<SbdReport> SimSbd::report(int node) const {
   if (!daemon.running || daemon.ended) return SbdReport{};
   SbdReport made{true, "", "/dev/watchdog", (sbd_watchdog + sbd_loop + sbd_io_timeout) / 1s};
   for (std::size_t disk = 0; disk < SbdReport::disks_max; ++disk) {
-    made.disks.push_back({fmt::format("/dev/disk{}", disk), disk < daemon.lost_disks ? "does not answer" : "",
-                          fmt::format("uuid{}", disk), fmt::format("vm{}", node + 1), sbd_watchdog / 1s, msgwait / 1s});
+    made.disks.push_back({formatted("/dev/disk{}", disk), disk < daemon.lost_disks ? "does not answer" : "",
+                          formatted("uuid{}", disk), formatted("vm{}", node + 1), sbd_watchdog / 1s, msgwait / 1s});
   }
   return made;
 }

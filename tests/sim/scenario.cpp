@@ -2,11 +2,10 @@
 // Phases of a run, and the experiments of the liveness phase.
 #include "tests/sim/scenario.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 
+#include "core/base/format.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/policy/leaving.hpp"
 #include "core/policy/plan.hpp"
@@ -297,8 +296,8 @@ Duration Scenario::checked_delay() {
   const Duration longest = std::clamp<Duration>(reason, delay, 30s);
   const bool is_right = of_first == of_second && of_first >= delay && of_first <= longest;
   expect("S5", is_right ? "true" : "false",
-         {{"why", fmt::format("the fencing delays of {} and {} s are equal, and from 5 to {} s", of_first / 1s,
-                              of_second / 1s, longest / 1s)}});
+         {{"why", formatted("the fencing delays of {} and {} s are equal, and from 5 to {} s", of_first / 1s,
+                            of_second / 1s, longest / 1s)}});
   return of_first;
 }
 
@@ -323,10 +322,10 @@ void Scenario::expect_resources(const std::string& rule, const std::set<NodeId>&
   if (world_.recorder.tells_story()) tell_plan();
   for (const Expected& each : expectations(*present, up)) {
     std::string nodes;
-    for (const NodeId node : each.nodes) nodes += fmt::format("{}{}", nodes.empty() ? "" : ",", node.get());
+    for (const NodeId node : each.nodes) nodes += formatted("{}{}", nodes.empty() ? "" : ",", node.get());
     if (each.kind == Expected::Kind::running) {
       expect(rule, "running",
-             {{"resource", each.resource}, {"nodes", nodes}, {"instances", fmt::format("{}", each.instances)}});
+             {{"resource", each.resource}, {"nodes", nodes}, {"instances", formatted("{}", each.instances)}});
     }
     if (each.kind == Expected::Kind::stopped) expect(rule, "stopped", {{"resource", each.resource}});
   }
@@ -341,15 +340,15 @@ void Scenario::tell_plan() {
       world_.recorder.log(world_.scheduler.now(), world_.node(i).id().get(), line);
     };
     for (const auto& [id, placed] : plan.placement) {
-      tell(fmt::format("plan: {} on {}: {}", id, placed.node ? fmt::format("n{}", placed.node->get()) : "no node",
-                       placed.why.text));
+      tell(formatted("plan: {} on {}: {}", id, placed.node ? formatted("n{}", placed.node->get()) : "no node",
+                     placed.why.text));
       for (const auto& [node, verdict] : placed.verdicts) {
-        for (const Why& why : verdict.why) tell(fmt::format("plan:   {} not on n{}: {}", id, node.get(), why.text));
+        for (const Why& why : verdict.why) tell(formatted("plan:   {} not on n{}: {}", id, node.get(), why.text));
       }
     }
     for (const PlannedOp& op : plan.operations) {
-      tell(fmt::format("plan: {} {} on n{}{}", to_string(op.action), op.resource, op.node.get(),
-                       op.ready ? "" : " waits"));
+      tell(formatted("plan: {} {} on n{}{}", to_string(op.action), op.resource, op.node.get(),
+                     op.ready ? "" : " waits"));
       for (const Why& why : op.waits_for) tell("plan:   " + why.text);
     }
   }
@@ -366,14 +365,14 @@ void Scenario::expect_converged(const std::string& rule) {
 }
 
 void Scenario::expect_quiet(const std::string& rule, Duration since) {
-  expect(rule, "quiet", {{"since_ns", fmt::format("{}", since.count())}});
+  expect(rule, "quiet", {{"since_ns", formatted("{}", since.count())}});
 }
 
 int Scenario::busy_node() {
   for (int i = 0; i < 2; ++i) {
     const SimExec* exec = world_.node(i).exec();
     for (int r = 1; exec != nullptr && r <= 6; ++r) {
-      if (exec->is_up(fmt::format("r{}", r))) return i;
+      if (exec->is_up(formatted("r{}", r))) return i;
     }
   }
   return 0;

@@ -2,8 +2,6 @@
 // From trace events to sentences.
 #include "tests/sim/story.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <fstream>
 #include <iostream>
@@ -12,6 +10,7 @@
 #include <sstream>
 #include <vector>
 
+#include "core/base/format.hpp"
 #include "tests/sim/run.hpp"
 #include "tests/sim/scenario.hpp"
 
@@ -41,12 +40,11 @@ class Teller {
     std::string all = text_ + "\n";
     for (const auto& [resource, nodes] : up_) {
       std::string where;
-      for (const std::uint32_t node : nodes) where += fmt::format(" n{}", node);
-      all += fmt::format("in the end {} runs on{}\n", resource, where.empty() ? " no node" : where);
+      for (const std::uint32_t node : nodes) where += formatted(" n{}", node);
+      all += formatted("in the end {} runs on{}\n", resource, where.empty() ? " no node" : where);
     }
-    all += fmt::format("nodes fenced: {}\n", fenced_);
-    if (outcome.violation)
-      all += fmt::format("VIOLATED {}: {}\n", outcome.violation->invariant, outcome.violation->text);
+    all += formatted("nodes fenced: {}\n", fenced_);
+    if (outcome.violation) all += formatted("VIOLATED {}: {}\n", outcome.violation->invariant, outcome.violation->text);
     return all;
   }
 
@@ -58,17 +56,17 @@ class Teller {
   }
 
   [[nodiscard]] std::string fencing(const TraceEvent& event) const {
-    const std::string target = fmt::format("n{}", event.get("target"));
+    const std::string target = formatted("n{}", event.get("target"));
     switch (event.kind) {
       case TraceKind::fence_cause:
-        return fmt::format("wants to fence {}: {}", target, event.get("why"));
+        return formatted("wants to fence {}: {}", target, event.get("why"));
       case TraceKind::fence_delay:
-        return fmt::format("waits: {}", event.get("why"));
+        return formatted("waits: {}", event.get("why"));
       case TraceKind::fence_cancel:
-        return fmt::format("does not fence {}: {}", target, event.get("why"));
+        return formatted("does not fence {}: {}", target, event.get("why"));
       default:
-        if (event.get("result") == "ok") return fmt::format("has fenced {}", target);
-        return fmt::format("could not fence {}: {}", target, event.get("why"));
+        if (event.get("result") == "ok") return formatted("has fenced {}", target);
+        return formatted("could not fence {}: {}", target, event.get("why"));
     }
   }
 
@@ -79,14 +77,14 @@ class Teller {
         return "boots";
       case TraceKind::power_off:
         return event.get("why").starts_with("fenced") ? "is switched off by the other node"
-                                                      : fmt::format("goes down: {}", event.get("why"));
+                                                      : formatted("goes down: {}", event.get("why"));
       case TraceKind::pause:
         return "freezes";
       case TraceKind::resume:
         return "wakes";
       case TraceKind::proc_exit:
         if (event.get("process") != "duetd") return {};
-        return fmt::format("duetd ends: {}", event.get("why"));
+        return formatted("duetd ends: {}", event.get("why"));
       case TraceKind::fence_cause:
       case TraceKind::fence_delay:
       case TraceKind::fence_cancel:
@@ -103,16 +101,16 @@ class Teller {
       case TraceKind::op_end:
         if (event.get("action") == "probe" || event.get("status") == "voided") return {};
         if (event.get("status") == "done" && event.get("rc") == "0") return {};
-        return fmt::format("{} of {} failed", event.get("action"), resource);
+        return formatted("{} of {} failed", event.get("action"), resource);
       case TraceKind::admin_req:
         if (event.get("what") == "dlm") return {};
-        return fmt::format("is asked: {}", plain(event.get("command")));
+        return formatted("is asked: {}", plain(event.get("command")));
       case TraceKind::admin_resp:
         if (event.get("what") == "dlm") return {};
         if (event.get("result") == "ok")
-          return fmt::format("answers: done{}", event.get("local").empty() ? "" : ", here only");
-        return fmt::format("answers: {}{}{}", event.get("result"), event.get("error").empty() ? "" : ", ",
-                           event.get("error"));
+          return formatted("answers: done{}", event.get("local").empty() ? "" : ", here only");
+        return formatted("answers: {}{}{}", event.get("result"), event.get("error").empty() ? "" : ", ",
+                         event.get("error"));
       default:
         return {};
     }
@@ -120,14 +118,14 @@ class Teller {
 
   [[nodiscard]] std::string sentence(const TraceEvent& event) const {
     if (event.kind == TraceKind::fault) {
-      if (event.get("fault") == "phase") return fmt::format("-- {}", event.get("target"));
-      return fmt::format("-- {} {}", event.get("fault"), event.get("target"));
+      if (event.get("fault") == "phase") return formatted("-- {}", event.get("target"));
+      return formatted("-- {} {}", event.get("fault"), event.get("target"));
     }
     if (event.kind == TraceKind::join && event.get("step") == "joined") {
-      return event.get("member") == fmt::format("{}", event.node) ? fmt::format("n{} has joined", event.node) : "";
+      return event.get("member") == formatted("{}", event.node) ? formatted("n{} has joined", event.node) : "";
     }
     const std::string text = what(event);
-    return text.empty() ? "" : fmt::format("n{} {}", event.node, text);
+    return text.empty() ? "" : formatted("n{} {}", event.node, text);
   }
 
   Duration from_;
@@ -156,8 +154,7 @@ std::string difference(const std::string& wanted, const std::string& told) {
     const bool much = static_cast<bool>(std::getline(other, found));
     if (!more && !much) return "none";
     if (more != much || expected != found) {
-      return fmt::format("line {}: written \"{}\", told \"{}\"", line, more ? expected : "(end)",
-                         much ? found : "(end)");
+      return formatted("line {}: written \"{}\", told \"{}\"", line, more ? expected : "(end)", much ? found : "(end)");
     }
   }
 }

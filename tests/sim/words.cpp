@@ -6,12 +6,12 @@
 //   property NAME [VALUE]    cleanup            try DEVICE          fence NODE           confirm NODE
 //   leave-alone NODE         adopt              unclone CLONE       meta RESOURCE NAME [VALUE]
 // A node is n1 or n2, a device d1 or d2.
-#include <fmt/format.h>
 
 #include <functional>
 #include <map>
 #include <sstream>
 
+#include "core/base/format.hpp"
 #include "tests/sim/request_parts.hpp"
 
 namespace duet::sim {
@@ -24,7 +24,7 @@ struct Words {
   std::string rest;
   std::string last;
   [[nodiscard]] static NodeId node(const std::string& name) { return NodeId{name == "n2" ? 2U : 1U}; }
-  [[nodiscard]] std::string target() const { return fmt::format("{}", node(object).get()); }
+  [[nodiscard]] std::string target() const { return formatted("{}", node(object).get()); }
 };
 
 NamedRequest action(ClusterAction what, const Words& words, const std::string& kind, const std::string& target = "") {
@@ -113,8 +113,8 @@ AdminRequest verdict_request(Verdict verdict) {
 std::optional<NamedRequest> word_request(const Plan& plan, const ClusterView& view, Rng& rng) {
   if (!view.fencing.empty() && rng.chance(1, 2)) {
     const NodeId target = view.fencing.front().target;
-    return NamedRequest{action_request(StopFencing{target, {}}, fmt::format("stonith cancel n{}", target.get())),
-                        "word", ""};
+    return NamedRequest{action_request(StopFencing{target, {}}, formatted("stonith cancel n{}", target.get())), "word",
+                        ""};
   }
   if (view.committed.unconfirmed && rng.chance(3, 4)) {
     return NamedRequest{verdict_request(rng.chance(2, 3) ? Verdict::keep : Verdict::take_back), "edit", ""};

@@ -2,10 +2,9 @@
 // Power grid, healing, civil time.
 #include "tests/sim/world.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "tests/sim/versions.hpp"
 
 namespace duet::sim {
@@ -85,8 +84,7 @@ void World::end_blocking() {
     if (one.duetd() == nullptr) continue;
     for (const Finding& warning : one.duetd()->core().view(one.clock(), WallTime{}).warnings) {
       for (int blocked = 0; blocked < 2; ++blocked) {
-        if (warning.text.find(fmt::format("on n{}: systemctl restart duetd", blocked + 1)) == std::string::npos)
-          continue;
+        if (warning.text.find(formatted("on n{}: systemctl restart duetd", blocked + 1)) == std::string::npos) continue;
         node(blocked).stop_duetd();
         return node(blocked).start_duetd();
       }
@@ -96,7 +94,7 @@ void World::end_blocking() {
 
 void World::cut_power(int index, const std::string& why, Duration took, Duration retried) {
   node(index).power_off(why,
-                        {{"took_ms", fmt::format("{}", took / 1ms)}, {"retried_ms", fmt::format("{}", retried / 1ms)}});
+                        {{"took_ms", formatted("{}", took / 1ms)}, {"retried_ms", formatted("{}", retried / 1ms)}});
 }
 
 void World::power_up(int index, Duration boot_time) {

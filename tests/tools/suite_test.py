@@ -314,8 +314,7 @@ class InputsOfThisCheckout(unittest.TestCase):
         self.assertIn("simulator", self.voided_by("docs/tutorial.md"))
 
     def test_other_compilers_depend_on_the_sources(self):
-        builds = {modes.DEBIAN_13_BUILD, "build with the libraries of RHEL 9", "build with fmt 11",
-                  "build file by file"}
+        builds = {modes.DEBIAN_13_BUILD, "build with the libraries of RHEL 9", "build file by file"}
         self.assertLessEqual(builds, self.voided_by("proto/state.proto"))
         self.assertEqual(builds & self.voided_by("tests/e2e/test_40_power.py"), set())
 

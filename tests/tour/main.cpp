@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // duet-tour: plays the failures of docs/tutorial.md in the simulator. Only the narration is written here; the events
 // and the screens come from the cores.
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <array>
 #include <cstdio>
 #include <cstdlib>
+#include <print>
 #include <sstream>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "status/overview.hpp"
 #include "status/status_text.hpp"
 #include "status/time_text.hpp"
@@ -108,7 +109,7 @@ bool wants_color() {
 
 void wait_for_reader(const Scene& next) {
   if (::isatty(STDIN_FILENO) == 0 || ::isatty(STDOUT_FILENO) == 0 || std::feof(stdin) != 0) return;
-  fmt::print("\nNext: {}. Press Enter, or Ctrl-C to quit. ", next.title);
+  std::print("\nNext: {}. Press Enter, or Ctrl-C to quit. ", next.title);
   static_cast<void>(std::fflush(stdout));
   for (int key = 0; key != '\n' && key != EOF;) key = std::getchar();
 }
@@ -126,26 +127,26 @@ void print_wrapped(std::string line, const std::string& margin) {
   while (line.size() > tour_columns) {
     const auto blank = line.rfind(' ', tour_columns);
     if (blank == std::string::npos || blank <= margin.size()) break;
-    fmt::print("{}\n", line.substr(0, blank));
+    std::print("{}\n", line.substr(0, blank));
     line.replace(0, blank + 1, margin);
   }
-  fmt::print("{}\n", line);
+  std::print("{}\n", line);
 }
 
 void print_events(const ClusterView& view, const std::vector<ClusterEvent>& events, std::int64_t since_ms) {
-  fmt::print("\nThe events that {} recorded, each with the node that it concerns:\n", view.node_name);
+  std::print("\nThe events that {} recorded, each with the node that it concerns:\n", view.node_name);
   for (const ClusterEvent& event : events) {
     const bool on_screen = event.facts && event.facts->outage;
     if (event.unix_ms < since_ms || on_screen) continue;
-    const std::string head = fmt::format("{:>10}  {:<7}  ", "+" + cli::seconds_text(event.unix_ms - since_ms),
-                                         event.node ? view.effective.node_name(*event.node) : "");
-    print_wrapped(fmt::format("{}{}{}{}", head, event.subject, event.subject.empty() ? "" : " ", event.text),
+    const std::string head = formatted("{:>10}  {:<7}  ", "+" + cli::seconds_text(event.unix_ms - since_ms),
+                                       event.node ? view.effective.node_name(*event.node) : "");
+    print_wrapped(formatted("{}{}{}{}", head, event.subject, event.subject.empty() ? "" : " ", event.text),
                   std::string(head.size() + 2, ' '));
   }
 }
 
 void print_screen(const ClusterView& view, std::string_view command, const std::string& screen) {
-  fmt::print("\n{}# {}\n", view.node_name, command);
+  std::print("\n{}# {}\n", view.node_name, command);
   std::istringstream lines{screen};
   for (std::string line; std::getline(lines, line);) print_wrapped(line.empty() ? "|" : "| " + line, "|       ");
 }
@@ -163,11 +164,11 @@ void date_failures(StatusModel& model, const std::vector<ClusterEvent>& events) 
 int play_scenes() {
   const bool color = wants_color();
   Pair pair;
-  fmt::print("{}", introduction);
+  std::print("{}", introduction);
   for (std::size_t index = 0; index < scenes.size(); ++index) {
     const Scene& scene = scenes[index];
     wait_for_reader(scene);
-    fmt::print("\n{}== {}/{} {} (simulated) =={}\n{}\n", color ? "\033[1m" : "", index + 1, scenes.size(), scene.title,
+    std::print("\n{}== {}/{} {} (simulated) =={}\n{}\n", color ? "\033[1m" : "", index + 1, scenes.size(), scene.title,
                color ? "\033[0m" : "", scene.narration);
     const std::int64_t began_ms = pair.now_unix_ms();
     scene.play(pair);
@@ -175,7 +176,7 @@ int play_scenes() {
     pair.expect_group_on(scene.group_on);
     if (const auto failure = pair.failure()) {
       static_cast<void>(std::fflush(stdout));
-      fmt::print(stderr, "Error: {}.\nThis is a bug in Duet or its simulator; please report it.\n", *failure);
+      std::print(stderr, "Error: {}.\nThis is a bug in Duet or its simulator; please report it.\n", *failure);
       return 1;
     }
     const ClusterView view = pair.view(scene.observer);
@@ -192,7 +193,7 @@ int play_scenes() {
       print_screen(view, "duet status --compact", cli::overview_text(view, model, events, unabridged));
     }
   }
-  fmt::print("{}", conclusion);
+  std::print("{}", conclusion);
   return 0;
 }
 
@@ -201,6 +202,6 @@ int play_scenes() {
 
 int main(int argc, char** /*argv*/) {
   if (argc == 1) return duet::tour::play_scenes();
-  fmt::print(stderr, "duet-tour plays the failures of docs/tutorial.md in the simulator. It takes no arguments.\n");
+  std::print(stderr, "duet-tour plays the failures of docs/tutorial.md in the simulator. It takes no arguments.\n");
   return 2;
 }

@@ -2,10 +2,9 @@
 // See pair.hpp. The simulator's own host loses and delays its notices at random, so this file sends them instead.
 #include "tests/tour/pair.hpp"
 
-#include <fmt/format.h>
-
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "tests/sim/request_parts.hpp"
 
@@ -33,7 +32,7 @@ CreateResource group_member(const ObjectId& id, AgentRef agent, Attributes param
 }
 
 std::string plan_name(int node) {
-  return fmt::format("n{}", node + 1);
+  return formatted("n{}", node + 1);
 }
 
 }  // namespace
@@ -74,7 +73,7 @@ void Pair::submit(int node, AdminRequest request, const std::string& what, const
   request.author = "root@" + view(node).node_name;
   const auto reply = world_.admin.ask(node, std::move(request), what, target, 30s);
   if (!failure_ && (!reply || reply->error))
-    failure_ = fmt::format("'{}' failed: {}", typed, reply ? reply->error->what : "no answer");
+    failure_ = formatted("'{}' failed: {}", typed, reply ? reply->error->what : "no answer");
 }
 
 void Pair::break_resource(int node, const ObjectId& resource, const std::string& symptom) {
@@ -118,7 +117,7 @@ void Pair::set_cable(int node, bool plugged) {
 }
 
 void Pair::notify(int listener, int about, xvm::Notice notice) {
-  notice.domain = fmt::format("vm{}", about + 1);
+  notice.domain = formatted("vm{}", about + 1);
   notice.sender = notice.sequence = 1;
   sim::Driver* const duetd = world_.node(listener).duetd();
   if (duetd != nullptr && fence_host_runs_ && world_.fence.network(listener)) duetd->notice(notice);
@@ -140,15 +139,15 @@ void Pair::expect_group_on(std::optional<int> node) {
     for (const char* resource : {"VIP", "haproxy"}) {
       const bool runs = exec != nullptr && exec->is_up(resource);
       if (failure_ || runs == (node == each)) continue;
-      failure_ = fmt::format("{} {} on {}", resource, runs ? "runs" : "does not run",
-                             world_.naming.nodes.at(static_cast<std::size_t>(each)));
+      failure_ = formatted("{} {} on {}", resource, runs ? "runs" : "does not run",
+                           world_.naming.nodes.at(static_cast<std::size_t>(each)));
     }
   }
 }
 
 std::optional<std::string> Pair::failure() const {
   const auto& violation = suite_.violation();
-  if (violation) return fmt::format("invariant {} is violated: {}", violation->invariant, violation->text);
+  if (violation) return formatted("invariant {} is violated: {}", violation->invariant, violation->text);
   return failure_;
 }
 

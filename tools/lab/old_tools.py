@@ -1,10 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """The libraries and Python of RHEL 9 on a Debian 12 machine, from conda-forge.
-That has no libmicrohttpd 0.9.72. A second build has fmt 11, which the distributions after RHEL 9 ship."""
+That has no libmicrohttpd 0.9.72."""
 
 import shutil
 from pathlib import Path
-from typing import NamedTuple
 
 from . import procs
 from .build import ROOT
@@ -12,8 +11,8 @@ from .settings import LabError, as_root
 
 PREFIXES = Path(ROOT, "build/old-tools")
 # Each entry gets its own prefix, because curl brings the headers of an OpenSSL that is older than RHEL 9's.
-_WANTED = {"libraries": ["--no-deps", "libprotobuf=3.14", "fmt=8.1"], "curl": ["libcurl=7.76.1"],
-           "python": ["python=3.9"], "glibc": ["sysroot_linux-64=2.34"], "fmt": ["--no-deps", "fmt=11"]}
+_WANTED = {"libraries": ["--no-deps", "libprotobuf=3.14"], "curl": ["libcurl=7.76.1"],
+           "python": ["python=3.9"], "glibc": ["sysroot_linux-64=2.34"]}
 PYTHON = PREFIXES / "python/bin/python3"
 SYSROOT = PREFIXES / "glibc/x86_64-conda-linux-gnu/sysroot"
 # The C library's headers and libc.so.6 come from the sysroot. This machine supplies only what the sysroot lacks.
@@ -21,25 +20,13 @@ _GLIBC_COMPILE = [f"--sysroot={SYSROOT}", "-idirafter /usr/include", "-idirafter
 # Debian's shared libraries need a newer C library themselves, which is no fault of our programs.
 _GLIBC_LINK = [f"-B{SYSROOT}/usr/lib64", f"-L{SYSROOT}/usr/lib64", "-L/usr/lib/x86_64-linux-gnu",
                "-Wl,--allow-shlib-undefined"]
-
-
-class Toolset(NamedTuple):
-    """One build folder, and the options of CMake that choose its libraries."""
-    build: Path
-    options: list[str]
-
-    def configure_command(self) -> list[str]:
-        """The CMake command. Optimization is off, because only the portability of the sources is tested."""
-        return ["env", f"PKG_CONFIG_PATH={PREFIXES / 'pkgconfig'}", "cmake", "-B", str(self.build), "-G", "Ninja",
-                "-DCMAKE_BUILD_TYPE=None", "-DDUET_HARDEN=OFF", "-DCMAKE_UNITY_BUILD_BATCH_SIZE=36", *self.options]
-
-
-RHEL_9 = Toolset(Path(ROOT, "build/portability"), [
-    f"-DCMAKE_CXX_FLAGS={' '.join(['-O0', *_GLIBC_COMPILE])}",
-    f"-DCMAKE_EXE_LINKER_FLAGS={' '.join(_GLIBC_LINK)}", f"-DCMAKE_PREFIX_PATH={PREFIXES / 'libraries'}",
-    "-DCMAKE_LIBRARY_ARCHITECTURE=x86_64-linux-gnu", "-DDUET_CRYPTO_ARCHIVE="])  # RHEL has no static libcrypto
-FMT_11 = Toolset(Path(ROOT, "build/portability-fmt"), [
-    "-DCMAKE_CXX_FLAGS=-O0", f"-DCMAKE_PREFIX_PATH={PREFIXES / 'fmt'}"])
+BUILD = Path(ROOT, "build/portability")
+# Optimization is off, because only the portability of the sources is tested. RHEL has no static libcrypto.
+CONFIGURE = ["env", f"PKG_CONFIG_PATH={PREFIXES / 'pkgconfig'}", "cmake", "-B", str(BUILD), "-G", "Ninja",
+             "-DCMAKE_BUILD_TYPE=None", "-DDUET_HARDEN=OFF", "-DCMAKE_UNITY_BUILD_BATCH_SIZE=36",
+             f"-DCMAKE_CXX_FLAGS={' '.join(['-O0', *_GLIBC_COMPILE])}",
+             f"-DCMAKE_EXE_LINKER_FLAGS={' '.join(_GLIBC_LINK)}", f"-DCMAKE_PREFIX_PATH={PREFIXES / 'libraries'}",
+             "-DCMAKE_LIBRARY_ARCHITECTURE=x86_64-linux-gnu", "-DDUET_CRYPTO_ARCHIVE="]
 
 
 def ensure() -> None:

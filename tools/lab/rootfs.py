@@ -16,7 +16,7 @@ _FAILED = "mmdebstrap cannot make the nodes' file system:"
 BASE = """systemd systemd-sysv dbus udev kmod iproute2 iputils-ping procps psmisc python3-minimal
 corosync haproxy rsyslog fence-virt resource-agents curl nftables apache2-bin
 libqb100 libcpg4 libquorum5 libvotequorum8 libcmap4 libcfg7 libprotobuf-lite32 libsqlite3-0 libsystemd0
-libxml2 ?name(^libfmt[0-9]+$) libssl3 libmicrohttpd12""".split()
+libxml2 ?name(^libfmt[0-9]+$) libssl3 libmicrohttpd12""".split()  # libfmt: for the packages of 0.6.0
 
 # "host": a node on which the fence host can run, too. "vm": a machine with a kernel.
 RECIPES = {"base": BASE, "host": BASE + ["libvirt0"],

@@ -167,11 +167,6 @@ def _in_debian13(name: str, needs: Sequence[str], reads: Sequence[str], *command
                 (*reads, "tools/lab/debian13.py", "tools/toolchain"), "build/debian13/packages")
 
 
-def _old_tools_build(name: str, toolset: old_tools.Toolset) -> Part:
-    return Part(name, (), partial(parts.old_tools_build, name, toolset), (*inputs.PRODUCT, "tools/lab/old_tools.py"),
-                str(toolset.build / "cli/duet"))
-
-
 _DEBIAN_13_BUILD = _in_debian13(
     DEBIAN_13_BUILD, (), (*_PACKAGED, "tests/*.[ch]pp", "tests/*CMakeLists.txt", "tests/releases/*"),
     "cmake -B build -U BUILD_TESTING", "cmake --build build", "tools/package --build build",
@@ -179,11 +174,11 @@ _DEBIAN_13_BUILD = _in_debian13(
     "cmake -B build -D BUILD_TESTING=ON", "cmake --build build --target duet_unit_tests")
 _DEBIAN_13_UNIT = _in_debian13("unit on Debian 13", (DEBIAN_13_BUILD,), _unit_reads("debian13"),
                                "DUET_TEST_STRICT=1 ctest --test-dir build -j 2 -L unit --output-on-failure")
-_RHEL_9_BUILD = _old_tools_build("build with the libraries of RHEL 9", old_tools.RHEL_9)
+_RHEL_9_BUILD = Part("build with the libraries of RHEL 9", (), parts.old_tools_build,
+                     (*inputs.PRODUCT, "tools/lab/old_tools.py"), str(old_tools.BUILD / "cli/duet"))
 _OLD_TOOLS = [_RHEL_9_BUILD,
               Part("RPMs of that build", (_RHEL_9_BUILD.name,), parts.old_tools_rpms,
-                   (*_PACKAGED, "tools/lab/old_tools.py")),
-              _old_tools_build("build with fmt 11", old_tools.FMT_11)]
+                   (*_PACKAGED, "tools/lab/old_tools.py"))]
 
 
 def _gate(passes: Passes) -> list[Stage]:

@@ -164,22 +164,22 @@ def in_debian13(name: str, script: str) -> Count:
     return Count(passed=max(1, len(re.findall(r"^ *\d+/\d+ Test .* Passed ", ended.output, re.MULTILINE))))
 
 
-def old_tools_build(name: str, toolset: old_tools.Toolset) -> Count:
+def old_tools_build() -> Count:
     """One test: the programs build, and the command line starts."""
     try:
         old_tools.ensure()
     except LabError as failed:
         say(f"  {failed}")
         return Count(0, 1, [str(failed)])
-    return _run_steps([(f"{name} configure", toolset.configure_command(), 300),
-                       (name, ["cmake", "--build", str(toolset.build), "-j", _cores()], 10800),
-                       (f"{name} start", [str(toolset.build / "cli/duet"), "--version"], 60)])
+    return _run_steps([("old libraries configure", old_tools.CONFIGURE, 300),
+                       ("old libraries", ["cmake", "--build", str(old_tools.BUILD), "-j", _cores()], 10800),
+                       ("old libraries start", [str(old_tools.BUILD / "cli/duet"), "--version"], 60)])
 
 
 def old_tools_rpms() -> Count:
     """One test: tools/package packs that build under the old Python."""
     return _run_steps([("old RPMs", [str(old_tools.PYTHON), "tools/package", "--format=rpm", "--build",
-                                     str(old_tools.RHEL_9.build)], 900)])
+                                     str(old_tools.BUILD)], 900)])
 
 
 def linters(check):

@@ -2,8 +2,6 @@
 // Checks against the agent's metadata.
 #include "cli/change/checks/agent_check.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
@@ -15,6 +13,7 @@
 #include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/known_agents.hpp"
@@ -64,29 +63,29 @@ Outcome<void> check_trace_parameter(const ParameterCheck& check, const std::stri
   if (value.empty()) return {};
   if (!may_be_traced(check.agent)) {
     return failure({.id = "E03",
-                    .what = fmt::format("{} is not a parameter of {}", cited(name), check.agent),
+                    .what = formatted("{} is not a parameter of {}", cited(name), check.agent),
                     .why = "only OCF agents that are shell scripts can be traced",
-                    .fix = fmt::format("duet resource debug-monitor {} --full", check.id),
+                    .fix = formatted("duet resource debug-monitor {} --full", check.id),
                     .subject = check.id});
   }
   if (name != "trace_ra") {
     // The library splits a path at blanks, and ignores a file in the root directory.
     const bool has_directory = name == "trace_dir" || value.rfind('/') != 0;
     if (value.starts_with('/') && has_directory && value.find_first_of(" \t") == std::string::npos) return {};
-    return usage_failure(fmt::format("{} {} cannot be used for a trace", name, cited(value)),
+    return usage_failure(formatted("{} {} cannot be used for a trace", name, cited(value)),
                          "an absolute path without blanks, such as /root/trace");
   }
   // The library takes other spellings of true, such as y, for false.
   const bool traced = value == "1" || value == "true" || value == "yes" || value == "on";
   if (!traced && parse_bool(value) != false) {
-    return usage_failure(fmt::format("{} is not a value of trace_ra", cited(value)), "1 or 0");
+    return usage_failure(formatted("{} is not a value of trace_ra", cited(value)), "1 or 0");
   }
   if (traced) {
     found.warn(Check::parameters,
-               fmt::format("{} is traced if its agent uses ocf-shellfuncs. Traces contain secret parameters, "
-                           "so only root can read them. They are never deleted; "
-                           "their default directory is /var/lib/heartbeat/trace_ra",
-                           check.id));
+               formatted("{} is traced if its agent uses ocf-shellfuncs. Traces contain secret parameters, "
+                         "so only root can read them. They are never deleted; "
+                         "their default directory is /var/lib/heartbeat/trace_ra",
+                         check.id));
   }
   return {};
 }
@@ -94,15 +93,15 @@ Outcome<void> check_trace_parameter(const ParameterCheck& check, const std::stri
 /// A hint for a name that belongs after another keyword, or that other programs use for a parameter.
 std::string parameter_hint(const ParameterCheck& check, const std::string& name, const std::string& value) {
   const std::string word = escape_line(name + "=" + value, 200);
-  if (meta_option(name) != nullptr) return fmt::format("did you mean 'meta {}'?", word);
+  if (meta_option(name) != nullptr) return formatted("did you mean 'meta {}'?", word);
   if (std::ranges::count(known_operation_options(), name, &AttributeInfo::name) > 0)
-    return fmt::format("did you mean 'op monitor {}'?", word);
+    return formatted("did you mean 'op monitor {}'?", word);
   for (const auto& [others, own] : {std::pair{"address addr ipaddr ipaddress vip", "ip"},
                                     {"interface iface if dev device", "nic"},
                                     {"prefix subnet", "cidr_netmask"},
                                     {"label", "iflabel"}}) {
     if (std::ranges::count(split(others, ' '), name) > 0 && check.metadata.parameter(own) != nullptr)
-      return fmt::format("did you mean '{}'?", own);
+      return formatted("did you mean '{}'?", own);
   }
   return did_you_mean(name, parameter_names(check));
 }
@@ -110,14 +109,14 @@ std::string parameter_hint(const ParameterCheck& check, const std::string& name,
 /// E03
 std::unexpected<Failure> unknown_parameter(const ParameterCheck& check, const std::string& name,
                                            const std::string& value) {
-  const std::string describe = fmt::format("duet {} describe {}", check.fence ? "stonith" : "resource",
-                                           check.agent.substr(check.agent.rfind(':') + 1));
+  const std::string describe = formatted("duet {} describe {}", check.fence ? "stonith" : "resource",
+                                         check.agent.substr(check.agent.rfind(':') + 1));
   const std::string guess = parameter_hint(check, name, value);
-  std::string fix = fmt::format("all {}: {}", check.metadata.parameters.size(), describe);
-  if (check.metadata.parameters.empty()) fix = fmt::format("{} has no parameters", check.agent);
+  std::string fix = formatted("all {}: {}", check.metadata.parameters.size(), describe);
+  if (check.metadata.parameters.empty()) fix = formatted("{} has no parameters", check.agent);
   if (!guess.empty()) fix = guess + "  " + fix;
   return failure({.id = "E03",
-                  .what = fmt::format("{} is not a parameter of {}", cited(name), check.agent),
+                  .what = formatted("{} is not a parameter of {}", cited(name), check.agent),
                   .fix = fix,
                   .subject = check.id});
 }
@@ -151,13 +150,13 @@ Outcome<void> check_one(const ParameterCheck& check, const std::string& name, co
   if (check.fence && std::ranges::count(manager_parameters(), name) > 0) {
     const bool time = name.ends_with("_timeout") || name == "stonith-timeout" || name == "pcmk_delay_max";
     if (time && !value.empty() && !parse_duration(value)) {
-      return usage_failure(fmt::format("{} {} is not a time", name, cited(value)), "30s, 2min, 500ms");
+      return usage_failure(formatted("{} {} is not a time", name, cited(value)), "30s, 2min, 500ms");
     }
     // Accepted, so that a set-up of the field works unchanged; said, so that nobody relies on it.
     if (name.ends_with("_retries")) {
-      found.warn(Check::parameters, fmt::format("{} has no effect: fencing is retried until it succeeds", name));
+      found.warn(Check::parameters, formatted("{} has no effect: fencing is retried until it succeeds", name));
     } else if (name == "pcmk_action_limit") {
-      found.warn(Check::parameters, fmt::format("{} has no effect: a device runs one action at a time", name));
+      found.warn(Check::parameters, formatted("{} has no effect: a device runs one action at a time", name));
     }
     return {};
   }
@@ -168,19 +167,19 @@ Outcome<void> check_one(const ParameterCheck& check, const std::string& name, co
   if (parameter == nullptr) return unknown_parameter(check, name, value);
   if (parameter->deprecated) {
     const std::string newer = replacement(check.metadata, *parameter);
-    found.warn(Check::parameters, fmt::format("{} option '{}' is deprecated and should not be used{}",
-                                              check.fence ? "stonith" : "resource", name,
-                                              newer.empty() ? "" : fmt::format(", use '{}' instead", newer)));
+    found.warn(Check::parameters,
+               formatted("{} option '{}' is deprecated and should not be used{}", check.fence ? "stonith" : "resource",
+                         name, newer.empty() ? "" : formatted(", use '{}' instead", newer)));
   }
   if (const auto choices = undeclared_choices(check.agent, name);
       !choices.empty() && !value.empty() && std::ranges::count(choices, value) == 0) {
-    return usage_failure(fmt::format("{} is not a value of {}", cited(value), name), "one of: " + join(choices, ", "));
+    return usage_failure(formatted("{} is not a value of {}", cited(value), name), "one of: " + join(choices, ", "));
   }
   const std::string allowed = is_secret(name) ? "" : wrong_value(*parameter, value);
   if (allowed.empty()) return {};
   return failure({.code = Exit::usage,
-                  .what = fmt::format("{} is not a valid value for parameter {} of {}", cited(value), name, check.id),
-                  .why = fmt::format("the agent declares {} as {}", name, escape_line(parameter->type, 40)),
+                  .what = formatted("{} is not a valid value for parameter {} of {}", cited(value), name, check.id),
+                  .why = formatted("the agent declares {} as {}", name, escape_line(parameter->type, 40)),
                   .fix = allowed + "; to use the value anyway, add --force",
                   .subject = check.id});
 }
@@ -201,13 +200,13 @@ bool is_given(const AgentMetadata& metadata, const AgentParameter& wanted, const
 
 std::string way_to_add(const ParameterCheck& check, const std::string& missing, const Attributes& parameters) {
   if (check.origin == Origin::file) return "add it; to skip this check: --skip-check=parameters";
-  std::string words = fmt::format("{}={}", missing, missing == "ip" ? "ADDRESS" : "VALUE");
+  std::string words = formatted("{}={}", missing, missing == "ip" ? "ADDRESS" : "VALUE");
   const std::string_view group = check.fence ? "stonith" : "resource";
-  if (check.origin == Origin::update) return fmt::format("duet {} update {} {}", group, check.id, words);
+  if (check.origin == Origin::update) return formatted("duet {} update {} {}", group, check.id, words);
   for (const auto& [name, value] : parameters) words += " " + shell_word(name + "=" + (is_secret(name) ? "-" : value));
   if (missing == "ip" && check.metadata.parameter("cidr_netmask") != nullptr && !parameters.contains("cidr_netmask"))
     words += " cidr_netmask=24";
-  return fmt::format("duet {} create {} {} {}", group, check.id, check.agent, escape_line(words, 200));
+  return formatted("duet {} create {} {} {}", group, check.id, check.agent, escape_line(words, 200));
 }
 
 /// Agents refuse to look without a target: the first one of the host map, else the first node.
@@ -240,10 +239,9 @@ Objections check_parameters(const ParameterCheck& check, const Attributes& param
     const auto parts = split(ip->second, '/');
     const std::string fix =
         parts.size() == 2 && is_address(std::string{parts[0]})
-            ? fmt::format("did you mean 'ip={} cidr_netmask={}'?", parts[0], escape_line(parts[1], 40))
+            ? formatted("did you mean 'ip={} cidr_netmask={}'?", parts[0], escape_line(parts[1], 40))
             : "ip=192.168.122.100, ip=2001:db8::10";
-    found.flaw(Check::parameters,
-               usage_failure(fmt::format("ip {} is not an address", cited(ip->second)), fix).error());
+    found.flaw(Check::parameters, usage_failure(formatted("ip {} is not an address", cited(ip->second)), fix).error());
   }
   for (const auto& wanted : check.metadata.parameters) {
     const bool needed =
@@ -251,12 +249,12 @@ Objections check_parameters(const ParameterCheck& check, const Attributes& param
     if (!needed || is_given(check.metadata, wanted, parameters)) continue;
     if (wanted.default_value.empty()) {
       found.flaw(Check::parameters, {.id = "E05",
-                                     .what = fmt::format("{} needs parameter '{}'", check.id, wanted.name),
+                                     .what = formatted("{} needs parameter '{}'", check.id, wanted.name),
                                      .fix = way_to_add(check, wanted.name, parameters),
                                      .subject = check.id});
     } else {
-      found.warn(Check::parameters, fmt::format("required parameter '{}' is not set: the agent's default {} applies",
-                                                escape_line(wanted.name, 80), cited(wanted.default_value)));
+      found.warn(Check::parameters, formatted("required parameter '{}' is not set: the agent's default {} applies",
+                                              escape_line(wanted.name, 80), cited(wanted.default_value)));
     }
   }
   return found;
@@ -272,7 +270,7 @@ Objections check_with_agent(Shell& shell, const Invocation& call, const AgentRef
   Objections found = check_parameters({*metadata, fence ? agent.type : agent.text(), id, fence, origin}, parameters);
   if (!validates) return found;
   if (metadata->action("validate-all") == nullptr) {
-    found.warn(Check::agent, fmt::format("{} has no validate-all action: the values were not validated", agent.text()));
+    found.warn(Check::agent, formatted("{} has no validate-all action: the values were not validated", agent.text()));
     return found;
   }
   drop_empty(parameters);
@@ -300,7 +298,7 @@ Outcome<Objections> check_host_map(const ClusterConfig& config, const Attributes
     if (std::ranges::count(known, name) > 0) continue;
     const std::string guess = did_you_mean(name, known);
     found.warn(Check::device,
-               fmt::format("{} is not a node of this cluster{}", cited(name), guess.empty() ? "" : "; " + guess));
+               formatted("{} is not a node of this cluster{}", cited(name), guess.empty() ? "" : "; " + guess));
   }
   return found;
 }

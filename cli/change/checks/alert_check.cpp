@@ -2,7 +2,6 @@
 // See alert_check.hpp.
 #include "cli/change/checks/alert_check.hpp"
 
-#include <fmt/core.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -11,6 +10,7 @@
 #include "cli/change/checks/machine_check.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/url_text.hpp"
 #include "core/model/alerts.hpp"
@@ -23,7 +23,7 @@ namespace {
 constexpr Duration alert_question_limit = 6s;
 
 Failure alert_cannot_run(const Alert& alert, const std::string& node, const std::string& why) {
-  return {.what = fmt::format("the agent of alert {} cannot be run on {}", alert.id, node),
+  return {.what = formatted("the agent of alert {} cannot be run on {}", alert.id, node),
           .why = escape_line(why, 400),
           .fix = "install it on both nodes, executable for the user duet-alert; to skip this check: --skip-check=agent",
           .subject = alert.id};
@@ -42,8 +42,8 @@ Objections check_alert_agent(Shell& shell, const ClusterView& view, const Alert&
     const auto machine = std::ranges::find(machines, node.name, &doctor::Machine::name);
     if (machine == machines.end() || machine->facts->examined->agents.empty()) {
       found.warn(Check::agent,
-                 fmt::format("{} could not be asked whether it can run {}", node.name, escape_line(alert.path, 200)),
-                 fmt::format("on {}: duet alert test {}", node.name, alert.id));
+                 formatted("{} could not be asked whether it can run {}", node.name, escape_line(alert.path, 200)),
+                 formatted("on {}: duet alert test {}", node.name, alert.id));
     } else if (const std::string& why = machine->facts->examined->agents.front().refusal; !why.empty()) {
       found.flaw(Check::agent, alert_cannot_run(alert, node.name, why));
     }
@@ -59,7 +59,7 @@ Outcome<void> check_webhook_tokens(const ClusterConfig& before, const ClusterCon
     const auto known = stored == nullptr ? std::vector<AlertDestination>{} : destinations_of(*stored);
     for (const AlertDestination& to : destinations_of(alert)) {
       if (!exposes_token(to) || std::ranges::contains(known, to)) continue;
-      return failure({.what = fmt::format("webhook {} would send its token without TLS", to.id),
+      return failure({.what = formatted("webhook {} would send its token without TLS", to.id),
                       .why = "anyone on the network could read it",
                       .fix = "use an https:// URL, or a receiver on 127.0.0.1; or sign with secret=@FILE instead",
                       .subject = to.id});
@@ -80,13 +80,13 @@ Objections check_alert(Shell& shell, const Invocation& call, const ClusterView& 
     if (to.recipient.starts_with("http://") && !is_loopback_url(to.recipient) && !exposes_token(to)) {
       found.warn(
           Check::agent,
-          fmt::format("webhook {} does not use TLS: its URL and the notifications can be read on the network", to.id),
+          formatted("webhook {} does not use TLS: its URL and the notifications can be read on the network", to.id),
           "use an https:// URL");
     }
     const auto ca_file = to.options.find("ca-file");
     if (ca_file == to.options.end() || access(ca_file->second.c_str(), F_OK) == 0 || errno != ENOENT) continue;
     found.flaw(Check::agent,
-               {.what = fmt::format("the ca-file {} does not exist", cited(ca_file->second)),
+               {.what = formatted("the ca-file {} does not exist", cited(ca_file->second)),
                 .fix = "install it on both nodes, readable for everyone; to skip this check: --skip-check=agent",
                 .subject = to.id});
   }

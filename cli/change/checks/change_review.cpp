@@ -3,8 +3,6 @@
 // version must come to the same result there.
 #include "cli/change/checks/change_review.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <functional>
 #include <set>
@@ -16,6 +14,7 @@
 #include "cli/change/checks/unworkable.hpp"
 #include "cli/words/arguments.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/option_review.hpp"
 #include "core/model/stateless.hpp"
 
@@ -41,8 +40,8 @@ Objections check_monitors(const ClusterConfig& before, const ClusterConfig& afte
   for (const Primitive& primitive : after.primitives) {
     const Primitive* old = before.primitive(primitive.id);
     if (is_monitored(primitive) || (old != nullptr && !is_monitored(*old))) continue;
-    found.warn(Check::advice, fmt::format("{} has no recurring monitor: a failure would not be noticed", primitive.id),
-               fmt::format("duet resource op add {} monitor interval=TIME", primitive.id));
+    found.warn(Check::advice, formatted("{} has no recurring monitor: a failure would not be noticed", primitive.id),
+               formatted("duet resource op add {} monitor interval=TIME", primitive.id));
   }
   return found;
 }
@@ -53,7 +52,7 @@ Objections check_stateless_units(const ClusterConfig& before, const ClusterConfi
   for (const ObjectId& id : unknown_stateless_units(after)) {
     if (std::ranges::count(accepted, id) > 0 && before.primitive(id)->agent == after.primitive(id)->agent) continue;
     found.flaw(Check::stateless,
-               {.what = fmt::format("{} would be part of a service that starts without fencing", id),
+               {.what = formatted("{} would be part of a service that starts without fencing", id),
                 .why = "Duet does not know whether its unit keeps data, and both nodes may then run it at once",
                 .fix = "if two copies do no harm: add --force",
                 .subject = id});
@@ -101,7 +100,7 @@ void warn_of_disabled_fencing(Shell& shell, const ClusterConfig& config) {
   const std::string unit = !config.groups.empty()       ? config.groups.front().id
                            : !config.primitives.empty() ? config.primitives.front().id
                                                         : "the same resource";
-  shell.warn(fmt::format("fencing is disabled: if the nodes lose contact, both may run {}", unit), {}, "W01");
+  shell.warn(formatted("fencing is disabled: if the nodes lose contact, both may run {}", unit), {}, "W01");
 }
 
 }  // namespace duet::cli

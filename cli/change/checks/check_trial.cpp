@@ -2,12 +2,11 @@
 // See check_trial.hpp.
 #include "cli/change/checks/check_trial.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/forecast/outlook.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/health/serving.hpp"
 #include "core/message/request_traits.hpp"
 #include "core/model/service_check.hpp"
@@ -87,15 +86,15 @@ Objection objection_to_check(Shell& shell, const ClusterView& view, const Cluste
   if (!fact.tried) {
     return {Check::service,
             is_down ? Weight::warning : Weight::doubt,  // the new check may be the repair
-            {.what = fmt::format("the new check of {} could not be tried on {}: {}", id, name, reason)}};
+            {.what = formatted("the new check of {} could not be tried on {}: {}", id, name, reason)}};
   }
   const bool harms = !is_down && acts_on_failure(view, after, check);
-  const std::string effect = harms     ? fmt::format(", so {} would be restarted again and again", id)
+  const std::string effect = harms     ? formatted(", so {} would be restarted again and again", id)
                              : is_down ? ", as its present check does"
                                        : "";
   return {Check::service,
           harms ? Weight::outage : Weight::doubt,
-          {.what = fmt::format("the new check of {} fails on {}{}: {}", id, name, effect, reason),
+          {.what = formatted("the new check of {} fails on {}{}: {}", id, name, effect, reason),
            .fix = "correct the check",
            .subject = id}};
 }

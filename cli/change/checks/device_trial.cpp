@@ -2,8 +2,6 @@
 // See device_trial.hpp.
 #include "cli/change/checks/device_trial.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
@@ -14,6 +12,7 @@
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/fencing/device.hpp"
 #include "core/fencing/device_check.hpp"
@@ -72,10 +71,9 @@ Objections check_device_use(Shell& shell, const ClusterConfig& config, const Fen
   Objections found;
   for (const Finding& finding : check_fence_device(config, device, agent)) {
     const bool is_flaw = finding.is_error() && std::ranges::count(known, finding.text, &Finding::text) == 0;
-    found.push_back(
-        {Check::device,
-         is_flaw ? Weight::flaw : Weight::warning,
-         {.what = fmt::format("{}: {}", device.id, finding.text), .fix = finding.fix, .subject = device.id}});
+    found.push_back({Check::device,
+                     is_flaw ? Weight::flaw : Weight::warning,
+                     {.what = formatted("{}: {}", device.id, finding.text), .fix = finding.fix, .subject = device.id}});
   }
   return found;
 }
@@ -85,7 +83,7 @@ Outcome<std::vector<TrialFinding>> ask_nodes(Shell& shell, const Invocation& cal
   if (!view) return std::unexpected(view.error());
   auto reply =
       ask_devices(shell, call, TryDevice{device}, trial_limit((*view)->effective, device) + limits::trial_answer,
-                  fmt::format("{}: querying the power state of each machine from both nodes", device.id));
+                  formatted("{}: querying the power state of each machine from both nodes", device.id));
   if (!reply) return std::unexpected(reply.error());
   if (reply->error) return std::unexpected(to_failure(*reply->error));
   return std::move(reply->trial);
@@ -96,8 +94,8 @@ Outcome<void> trial_result(Shell& shell, const Outcome<std::vector<TrialFinding>
   if (!findings) return std::unexpected(findings.error());
   for (const TrialFinding& finding : *findings) {
     if (finding.fault != TrialFault::not_tried) continue;
-    shell.warn(fmt::format("{} was not tested on {}: {}", device.id, config.node_name(finding.node),
-                           escape_line(finding.said, 300)));
+    shell.warn(formatted("{} was not tested on {}: {}", device.id, config.node_name(finding.node),
+                         escape_line(finding.said, 300)));
   }
   auto failed = worst_of(*findings, config, device, for_commit);
   if (!failed) return {};
@@ -113,7 +111,7 @@ Objections check_by_trial(Shell& shell, const Invocation& call, const ClusterCon
   if (call.has("dry-run") && std::ranges::any_of(device.parameters, is_new_secret)) {
     return {{Check::proof,
              Weight::warning,
-             {.what = fmt::format("{} was not tested: a dry run does not store its secret on the nodes", device.id)}}};
+             {.what = formatted("{} was not tested: a dry run does not store its secret on the nodes", device.id)}}};
   }
   return as_flaw(Check::proof, trial_result(shell, ask_nodes(shell, call, device), config, device, true));
 }
@@ -133,15 +131,15 @@ void warn_unless_fencing_works(Shell& shell, const Invocation& call, const std::
     if (!device_enabled(device)) continue;
     if (!former.empty() && may_reach_duet_virtd(device)) avoid_sources(device, avoided);
     const auto tried = trial_result(shell, ask_nodes(shell, call, device), view->effective, device);
-    if (!tried) shell.warn(fmt::format("fencing fails{}: {}", without, tried.error().what), tried.error().fix);
+    if (!tried) shell.warn(formatted("fencing fails{}: {}", without, tried.error().what), tried.error().fix);
   }
 }
 
 Objections check_power_state(Shell& shell, const Invocation& call, NodeId node, const std::string& name) {
   if (is_skipped(call, Check::power_state)) return {};
-  const auto reply = ask_devices(shell, call, AskPowerState{node}, AskPowerState::limit + limits::trial_call,
-                                 fmt::format("{}: asking its fence devices for the power state, for at most {} s", name,
-                                             AskPowerState::limit / 1s));
+  const auto reply = ask_devices(
+      shell, call, AskPowerState{node}, AskPowerState::limit + limits::trial_call,
+      formatted("{}: asking its fence devices for the power state, for at most {} s", name, AskPowerState::limit / 1s));
   if (!reply) return {{Check::power_state, Weight::veto, reply.error()}};
   Objections found;
   for (const std::string& note : reply->notes) found.warn(Check::power_state, note);

@@ -2,12 +2,11 @@
 // See dlm_check.hpp.
 #include "cli/change/checks/dlm_check.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/change/commit/removal.hpp"
 #include "cli/words/lookup.hpp"
+#include "core/base/format.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/options.hpp"
 #include "core/model/ties.hpp"
@@ -45,9 +44,9 @@ Objections check_stays_ordered(const Primitive& user, const ClusterConfig& befor
     };
     if (!needs_lock_daemon(user, daemon) || !is_ordered(before) || is_ordered(after)) continue;
     found.push_back(endangers_dlm(
-        fmt::format("{} needs {}, and would no longer be ordered after it", user.id, daemon.id),
-        fmt::format("{0} cannot start without {1}, and stopping {1} first has the node fenced", user.id, daemon.id),
-        fmt::format("first add another order, or delete or disable {}; or add --force", user.id), user.id));
+        formatted("{} needs {}, and would no longer be ordered after it", user.id, daemon.id),
+        formatted("{0} cannot start without {1}, and stopping {1} first has the node fenced", user.id, daemon.id),
+        formatted("first add another order, or delete or disable {}; or add --force", user.id), user.id));
   }
   return found;
 }
@@ -69,10 +68,9 @@ Objections check_dlm_change(Shell& shell, const ClusterConfig& before, const Clu
   // An administrator may delete the DLM resource and the fence devices in one change, because Duet stops a deleted
   // resource before the new configuration takes effect.
   if (dlm_resource(after) == nullptr || can_fence_for_dlm(after) || !can_fence_for_dlm(before)) return found;
-  found.push_back(
-      endangers_dlm(fmt::format("{} still runs on {}, and needs fencing", dlm->id, node->name),
-                    "after a node has failed, DLM grants no lock until that node is fenced",
-                    fmt::format("see 'duet why {}' and wait until it has stopped, or add --force", dlm->id)));
+  found.push_back(endangers_dlm(formatted("{} still runs on {}, and needs fencing", dlm->id, node->name),
+                                "after a node has failed, DLM grants no lock until that node is fenced",
+                                formatted("see 'duet why {}' and wait until it has stopped, or add --force", dlm->id)));
   return found;
 }
 
@@ -88,7 +86,7 @@ Objections check_dlm_stops(Shell& shell, const ControlNodes& which) {
     const std::vector<ObjectId> left = left_running({config, view.state, true, {}}, node);
     if (!std::ranges::contains(left, dlm)) continue;
     found.push_back(
-        endangers_dlm(fmt::format("{} would be left running on {}", dlm, config.node_name(node)),
+        endangers_dlm(formatted("{} would be left running on {}", dlm, config.node_name(node)),
                       "dlm_controld ends with corosync, and then no node gets a lock until that node has rebooted",
                       "end the maintenance and manage all users of DLM first, or add --force"));
   }
@@ -106,15 +104,15 @@ Objections check_dlm_follows(Shell& shell, const Invocation& call, const setup::
   Objections found;
   if (renames) {
     found.push_back(
-        endangers_dlm(fmt::format("the storage that uses {} would not start under a new cluster name", dlm->id),
+        endangers_dlm(formatted("the storage that uses {} would not start under a new cluster name", dlm->id),
                       "GFS2 and shared volume groups keep the cluster's name on their disks",
                       "change the name there too, as tunegfs2(8) and lvmlockd(8) describe, and add --force"));
   }
   const Node* node = node_with_dlm(**view);
   if (!moves || node == nullptr) return found;
   found.push_back(endangers_dlm(
-      fmt::format("{} on {} uses the addresses of the first link", dlm->id, node->name), dlm_keeps_addresses,
-      fmt::format("'duet resource disable {} --wait' first, and enable it afterwards", dlm->id)));
+      formatted("{} on {} uses the addresses of the first link", dlm->id, node->name), dlm_keeps_addresses,
+      formatted("'duet resource disable {} --wait' first, and enable it afterwards", dlm->id)));
   return found;
 }
 

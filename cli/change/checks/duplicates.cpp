@@ -2,8 +2,6 @@
 // See duplicates.hpp. Each resource has a few claims, and no two resources may have the same one.
 #include "cli/change/checks/duplicates.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <map>
 #include <set>
@@ -11,6 +9,7 @@
 #include "cli/change/checks/foundations.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/known_agents.hpp"
 
@@ -35,10 +34,10 @@ std::vector<Claim> unique_claims(const Primitive& primitive, const AgentMetadata
     const std::string given = parameter_of(primitive, parameter.name);
     const std::string& value = given.empty() ? parameter.default_value : given;
     claim.by_default = claim.by_default && given.empty();
-    claim.key += fmt::format("\n{}={}", parameter.name, value);
+    claim.key += formatted("\n{}={}", parameter.name, value);
     if (value.empty()) continue;
-    claim.shown += fmt::format("{}{}={}", claim.shown.empty() ? "" : " ", parameter.name,
-                               is_secret(parameter.name) ? "<hidden>" : value);
+    claim.shown += formatted("{}{}={}", claim.shown.empty() ? "" : " ", parameter.name,
+                             is_secret(parameter.name) ? "<hidden>" : value);
   }
   std::vector<Claim> claims;
   claims.reserve(groups.size());
@@ -112,8 +111,8 @@ Objections check_duplicates(AgentCatalog& agents, const ClusterConfig& before, c
     if (is_cloned_exclusive_volume(after, changed) && (was == nullptr || !is_cloned_exclusive_volume(before, *was))) {
       found.flaw(
           Check::unique,
-          {.what = fmt::format("a clone of {} would activate the volume group {} on both nodes", changed.id,
-                               escape_line(parameter_of(changed, "vgname"), 200)),
+          {.what = formatted("a clone of {} would activate the volume group {} on both nodes", changed.id,
+                             escape_line(parameter_of(changed, "vgname"), 200)),
            .why = "its vg_access_mode has no locks, so both nodes could write to the same disk",
            .fix = "keep it out of the clone, or use lvmlockd; if each node has its own disk: --skip-check=unique",
            .subject = changed.id});
@@ -131,9 +130,9 @@ Objections check_duplicates(AgentCatalog& agents, const ClusterConfig& before, c
       found.flaw(
           Check::unique,
           {.id = "E29",
-           .what = fmt::format("{} and {} would both have {}", changed.id, other.id, escape_line(shared.front(), 200)),
+           .what = formatted("{} and {} would both have {}", changed.id, other.id, escape_line(shared.front(), 200)),
            .why = "two resources are placed independently, so it could be active on both nodes at once",
-           .fix = fmt::format("give {} its own; to skip this check: --skip-check=unique", changed.id),
+           .fix = formatted("give {} its own; to skip this check: --skip-check=unique", changed.id),
            .subject = changed.id});
       told.insert(other.id);
     }

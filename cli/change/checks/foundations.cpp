@@ -2,11 +2,10 @@
 // See foundations.hpp.
 #include "cli/change/checks/foundations.hpp"
 
-#include <fmt/core.h>
-
 #include <map>
 
 #include "core/agentapi/agent_name.hpp"
+#include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
 
 namespace duet::cli {
@@ -61,9 +60,9 @@ Objections check_foundations(Shell& shell, const ClusterConfig& before, const Cl
       continue;
     const bool is_address = node != nodes.end();
     found.flaw(is_address ? Check::address : Check::agent,
-               {.what = is_address ? fmt::format("{} is corosync's address of {}", node->first, node->second)
-                                   : fmt::format("{} is part of the cluster itself", primitive.agent.text()),
-                .why = fmt::format("a stop of {} would have a node fenced", primitive.id),
+               {.what = is_address ? formatted("{} is corosync's address of {}", node->first, node->second)
+                                   : formatted("{} is part of the cluster itself", primitive.agent.text()),
+                .why = formatted("a stop of {} would have a node fenced", primitive.id),
                 .fix = is_address ? "use another address; to skip this check: --skip-check=address"
                                   : "leave it to systemd; to skip this check: --skip-check=agent",
                 .subject = primitive.id});
@@ -83,7 +82,7 @@ Objections check_link_addresses(Shell& shell, const Invocation& call, const setu
     const std::string address = managed_address(primitive);
     if (!added.contains(address)) continue;
     found.flaw(Check::address,
-               {.what = fmt::format("{} is the address of the resource {}", address, primitive.id),
+               {.what = formatted("{} is the address of the resource {}", address, primitive.id),
                 .why = "its next move would break the link, which can have a node fenced",
                 .fix = "use an address that stays on the node; to skip this check: --skip-check=address"});
   }

@@ -2,11 +2,10 @@
 // See host_groups.hpp.
 #include "cli/change/checks/host_groups.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
 #include "core/model/virt_agent.hpp"
 
@@ -66,7 +65,7 @@ Outcome<std::string> host_domains(Shell& shell, const std::vector<HostMapEntry>&
   for (const HostMapEntry& entry : map) {
     if (std::ranges::count(described->nodes, entry.node, &NodeOutcome::node) > 0) continue;
     return failure({.code = Exit::not_found,
-                    .what = fmt::format("the map names {}, which is not a node of this cluster", cited(entry.node)),
+                    .what = formatted("the map names {}, which is not a node of this cluster", cited(entry.node)),
                     .fix = "--fence-map=\"NODE:VM;NODE2:VM2\", with the names that 'duet status' shows"});
   }
   std::vector<std::string> entries;
@@ -74,7 +73,7 @@ Outcome<std::string> host_domains(Shell& shell, const std::vector<HostMapEntry>&
     if (!node.facts) return failure(node.error ? to_failure(*node.error) : Failure{.what = node.node + " is silent"});
     for (const AddressFact& fact : node.facts->addresses) {
       const std::string address = fact.address.substr(0, fact.address.find('/'));
-      for (const auto& domain : domains_for(map, node.node)) entries.push_back(fmt::format("{}:{}", address, domain));
+      for (const auto& domain : domains_for(map, node.node)) entries.push_back(formatted("{}:{}", address, domain));
     }
   }
   return join(entries, ",");
@@ -86,8 +85,8 @@ Failure with_host_command(Shell& shell, const ClusterConfig& config, const Fence
   std::vector<HostMapEntry> map;
   add_machines(map, config, device);
   if (const auto domains = host_domains(shell, map); domains && !domains->empty()) {
-    failed.fix = fmt::format("{}; if the host has groups that lack an address or a machine of this pair, run there: {}",
-                             failed.fix, "duet-virtd setup " + on_one_line(shell_word("--domains=" + *domains)));
+    failed.fix = formatted("{}; if the host has groups that lack an address or a machine of this pair, run there: {}",
+                           failed.fix, "duet-virtd setup " + on_one_line(shell_word("--domains=" + *domains)));
   }
   return failed;
 }

@@ -2,8 +2,6 @@
 // One question to duet-admind, which asks both machines; the same facts as those of `duet doctor`.
 #include "cli/change/checks/machine_check.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
@@ -12,6 +10,7 @@
 #include "cli/words/words.hpp"
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/known_agents.hpp"
 
@@ -24,11 +23,10 @@ namespace {
 constexpr Duration patience = 8s;
 
 Failure cannot_run(const Primitive& wanted, const std::string& node, const std::string& refusal) {
-  return {
-      .what = fmt::format("{} cannot be run on {}", wanted.agent.text(), node),
-      .why = escape_line(refusal, 400),
-      .fix = fmt::format("correct that on {} ({}); to skip this check: --skip-check=agent", node, doctor::agent_rule),
-      .subject = wanted.id};
+  return {.what = formatted("{} cannot be run on {}", wanted.agent.text(), node),
+          .why = escape_line(refusal, 400),
+          .fix = formatted("correct that on {} ({}); to skip this check: --skip-check=agent", node, doctor::agent_rule),
+          .subject = wanted.id};
 }
 
 /// What this node can tell without duet-admind.
@@ -52,9 +50,9 @@ Objections check_agent_on(const std::vector<doctor::Machine>& machines, const Cl
         found.flaw(Check::agent, cannot_run(wanted, machine.name, fact.refusal));
       } else if (!fact.installed) {  // the resource may be meant for one node, or the package may follow
         found.warn(Check::agent,
-                   fmt::format("agent {} is not installed on {}: {} cannot run there", wanted.agent.text(),
-                               machine.name, wanted.id),
-                   fmt::format("install it, then: duet resource refresh {}", wanted.id));
+                   formatted("agent {} is not installed on {}: {} cannot run there", wanted.agent.text(), machine.name,
+                             wanted.id),
+                   formatted("install it, then: duet resource refresh {}", wanted.id));
       }
     }
     for (const UnitFact& unit : machine.facts->examined->units) {
@@ -66,7 +64,7 @@ Objections check_agent_on(const std::vector<doctor::Machine>& machines, const Cl
     if (check.has_passed() || check.safe || check.area != doctor::Area::services) continue;
     if (check.code == Code::unit_started_at_boot || check.code == Code::unit_activated) continue;
     found.warn(Check::agent,
-               fmt::format("on {}: {}", check.node == "both" ? "both nodes" : check.node, escape_line(check.text, 400)),
+               formatted("on {}: {}", check.node == "both" ? "both nodes" : check.node, escape_line(check.text, 400)),
                escape_line(check.fix, 400));
   }
   return found;
@@ -93,8 +91,8 @@ Objections check_address_on(const std::vector<doctor::Machine>& machines, const 
       if (is_ours || taken.address != text) continue;
       found.flaw(Check::address,
                  {.id = "E22",
-                  .what = fmt::format("{} is in use by {} (answered ARP on {})", text, escape_line(taken.hardware, 40),
-                                      machine.name),
+                  .what = formatted("{} is in use by {} (answered ARP on {})", text, escape_line(taken.hardware, 40),
+                                    machine.name),
                   .fix = "choose another address, or stop that host; to skip this check: --skip-check=address",
                   .subject = wanted.id});
     }
@@ -124,19 +122,18 @@ Objections check_service_on(const std::vector<doctor::Machine>& machines, const 
   for (const doctor::Machine& machine : machines) {
     for (const UnitFact& unit : machine.facts->examined->units) {
       if (unit.complaint.empty() || lacks_floating_address(unit.complaint, config)) continue;
-      const std::string what =
-          fmt::format(" would not start on {}: {}", machine.name, escape_line(unit.complaint, 300));
+      const std::string what = formatted(" would not start on {}: {}", machine.name, escape_line(unit.complaint, 300));
       if (unit.name != "haproxy.service") {
         found.warn(Check::service, unit.name + what,
                    "correct its configuration, then: duet resource cleanup " + wanted.id);
         continue;
       }
-      found.flaw(Check::service,
-                 {.id = "E23",
-                  .what = "haproxy" + what,
-                  .fix = fmt::format("correct its configuration on {}; to skip this check: --skip-check=service",
-                                     machine.name),
-                  .subject = wanted.id});
+      found.flaw(
+          Check::service,
+          {.id = "E23",
+           .what = "haproxy" + what,
+           .fix = formatted("correct its configuration on {}; to skip this check: --skip-check=service", machine.name),
+           .subject = wanted.id});
     }
   }
   return found;
@@ -145,7 +142,7 @@ Objections check_service_on(const std::vector<doctor::Machine>& machines, const 
 void warn_of_late(Objections& found, const std::string& subject, const std::vector<std::string>& late) {
   for (const std::string& where : late) {
     found.warn(Check::advice,
-               fmt::format("{} was not examined on {}: duet-admind did not answer in time", subject, where),
+               formatted("{} was not examined on {}: duet-admind did not answer in time", subject, where),
                "duet doctor");
   }
 }

@@ -2,8 +2,6 @@
 // See object_checks.hpp.
 #include "cli/change/checks/object_checks.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -15,6 +13,7 @@
 #include "cli/change/checks/unheld_starts.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
 
@@ -71,8 +70,8 @@ Outcome<ResolvedAgent> resolve_resource_agent(Shell& shell, std::string_view typ
   if (const auto at = unit_file_name(resolved->agent.type).find("@.");
       resolved->agent.standard == "systemd" && at != std::string::npos) {
     return usage_failure(
-        fmt::format("{} is a template unit", cited(resolved->agent.type)),
-        fmt::format("name an instance, such as systemd:{}", std::string{resolved->agent.type}.insert(at + 1, "main")));
+        formatted("{} is a template unit", cited(resolved->agent.type)),
+        formatted("name an instance, such as systemd:{}", std::string{resolved->agent.type}.insert(at + 1, "main")));
   }
   return resolved;
 }
@@ -104,7 +103,7 @@ Outcome<void> check_changed_objects(Shell& shell, const Invocation& call, const 
   for (const Primitive& wanted : asked.primitives) {
     if (const Instant now = shell.machine().now(); now - told >= check_progress_interval) {
       shell.note(
-          fmt::format("Checked {} of {} resources...\n", &wanted - asked.primitives.data(), asked.primitives.size()));
+          formatted("Checked {} of {} resources...\n", &wanted - asked.primitives.data(), asked.primitives.size()));
       told = now;
     }
     if (auto good = review_resource(shell, call, view, asked, wanted, review); !good)

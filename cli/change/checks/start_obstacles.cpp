@@ -2,8 +2,6 @@
 // See start_obstacles.hpp.
 #include "cli/change/checks/start_obstacles.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
@@ -13,6 +11,7 @@
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/agent_output.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/known_agents.hpp"
@@ -36,19 +35,19 @@ std::string address_obstacle(const NodeFacts& facts, const AddressSettings& want
     if (fitting.empty() || fact.interface == wanted.nic) fitting = fact.interface;
   }
   const std::string ip = wanted.ip->to_string();
-  const std::string hint = fitting.empty() ? "" : fmt::format("; the network of {} is on {}", ip, fitting);
+  const std::string hint = fitting.empty() ? "" : formatted("; the network of {} is on {}", ip, fitting);
   const std::vector<std::string>& all = facts.examined->interfaces;
   if (!wanted.nic.empty() && !is_in_use && std::ranges::count(all, wanted.nic) == 0 &&
       (!all.empty() || !hint.empty())) {
     // Without the list of all interfaces, only those with an address are known.
-    return fmt::format("it has no interface {}{}{}", wanted.nic, all.empty() ? " with an address" : "", hint);
+    return formatted("it has no interface {}{}{}", wanted.nic, all.empty() ? " with an address" : "", hint);
   }
   const std::string& interface = wanted.nic.empty() ? fitting : wanted.nic;
-  if (interface.empty()) return fmt::format("no interface has the network of {}", ip);
+  if (interface.empty()) return formatted("no interface has the network of {}", ip);
   if (interface != fitting && wanted.netmask.empty())
-    return fmt::format("{} has no address in the network of {}, and cidr_netmask is not set", interface, ip);
+    return formatted("{} has no address in the network of {}, and cidr_netmask is not set", interface, ip);
   if (!wanted.label.empty() && interface.size() + 1 + wanted.label.size() > interface_name_max)
-    return fmt::format("the label {}:{} has more than {} characters", interface, wanted.label, interface_name_max);
+    return formatted("the label {}:{} has more than {} characters", interface, wanted.label, interface_name_max);
   return {};
 }
 
@@ -106,13 +105,12 @@ void add_obstacles(const Primitive& primitive, const std::vector<Surveyed>& node
   for (const Surveyed& one : nodes) {
     const std::string why = obstacle_on(*one.facts, primitive);
     if (why.empty()) continue;
-    found[{primitive.id, one.node->id}] = {
-        check_of(primitive),
-        fmt::format("{} could not start on {}: {}", primitive.id, one.node->name, escape_line(why, 300))};
+    found[{primitive.id, one.node->id}] = {check_of(primitive), formatted("{} could not start on {}: {}", primitive.id,
+                                                                          one.node->name, escape_line(why, 300))};
     for (const Node* other : silent) {
       found[{primitive.id, other->id}] = {
-          check_of(primitive), fmt::format("{} was not examined on {}, and could not start on {}: {}", primitive.id,
-                                           other->name, one.node->name, escape_line(why, 300))};
+          check_of(primitive), formatted("{} was not examined on {}, and could not start on {}: {}", primitive.id,
+                                         other->name, one.node->name, escape_line(why, 300))};
     }
   }
 }
@@ -189,7 +187,7 @@ std::string agent_complaint(Shell& shell, const ClusterConfig& config, const Pri
   if (!output || output->exit_code == 0) return {};
   std::string why = exit_reason(output->text);
   if (why.empty()) why = last_error(output->text);
-  return why.empty() ? fmt::format("validate-all exited with {}", output->exit_code) : why;
+  return why.empty() ? formatted("validate-all exited with {}", output->exit_code) : why;
 }
 
 }  // namespace duet::cli

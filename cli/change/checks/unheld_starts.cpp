@@ -2,13 +2,12 @@
 // See unheld_starts.hpp.
 #include "cli/change/checks/unheld_starts.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
 #include "cli/change/checks/machine_check.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/known_agents.hpp"
 
 namespace duet::cli {
@@ -59,7 +58,7 @@ void add_objection(const Primitive& primitive, const ResourceFault& fault, const
   const std::string text = escape_line(fault.text, 300);
   if (fault.kind == ResourceFault::Kind::fstab && added.exclusive.contains(id)) {
     found.flaw(Check::agent,
-               {.what = fmt::format("{}: /etc/fstab of {} mounts {} outside the cluster", id, node, text),
+               {.what = formatted("{}: /etc/fstab of {} mounts {} outside the cluster", id, node, text),
                 .why = "a boot would mount it while the other node uses it, which can destroy the file system",
                 .fix = "on both nodes, remove that line or give it noauto alone, then: systemctl daemon-reload",
                 .subject = id});
@@ -68,20 +67,20 @@ void add_objection(const Primitive& primitive, const ResourceFault& fault, const
   if (fault.kind == ResourceFault::Kind::leftover && added.exclusive.contains(id)) {
     found.flaw(
         Check::agent,
-        {.what = fmt::format("a stop of {} would leave {} running on {}", unit, text, node),
+        {.what = formatted("a stop of {} would leave {} running on {}", unit, text, node),
          .why =
              "systemd does not stop what a target or wrapper only starts, so after a move it would run on both nodes",
-         .fix = fmt::format("on both nodes, add PartOf={} to each such unit, then: systemctl daemon-reload; or make "
-                            "those units resources instead",
-                            unit),
+         .fix = formatted("on both nodes, add PartOf={} to each such unit, then: systemctl daemon-reload; or make "
+                          "those units resources instead",
+                          unit),
          .subject = id});
   }
   if (fault.kind == ResourceFault::Kind::tie && (added.stateless.contains(id) || added.foreign.contains(fault.other))) {
     found.flaw(
         Check::stateless,
-        {.what = fmt::format("{} cannot start without fencing on {}: {}", id, node, text),
+        {.what = formatted("{} cannot start without fencing on {}: {}", id, node, text),
          .why = "the lost node may still use that, so a takeover would wait for the fencing all the same",
-         .fix = fmt::format(
+         .fix = formatted(
              "on both nodes, remove that dependency of {}, then: systemctl daemon-reload; or leave requires unset",
              unit),
          .subject = id});
@@ -115,7 +114,7 @@ Objections check_unheld_starts(Shell& shell, const Invocation& call, const Clust
   }
   for (const std::string& where : late) {
     found.warn(Check::advice,
-               fmt::format("the units and mounts were not examined on {}: duet-admind did not answer in time", where),
+               formatted("the units and mounts were not examined on {}: duet-admind did not answer in time", where),
                "duet status");
   }
   return found;

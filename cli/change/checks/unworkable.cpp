@@ -2,14 +2,13 @@
 // See unworkable.hpp.
 #include "cli/change/checks/unworkable.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/change/checks/foundations.hpp"
 #include "cli/change/checks/start_obstacles.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/base/number_text.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
@@ -37,20 +36,19 @@ std::optional<Flaw> address_flaw(const Primitive& primitive) {
     const unsigned bits = ip.max_prefix();
     const unsigned prefix = net::parse_netmask(wanted->netmask, ip.family()).value_or(0);
     if (prefix == 0) {
-      return Flaw{fmt::format("cidr_netmask {} is no prefix length for {}", cited(wanted->netmask), ip.to_string()),
-                  fmt::format("a number from 1 to {}", bits)};
+      return Flaw{formatted("cidr_netmask {} is no prefix length for {}", cited(wanted->netmask), ip.to_string()),
+                  formatted("a number from 1 to {}", bits)};
     }
     if (bits == 32 && prefix < 31 && ip == ip.with_host_bits(prefix, true)) {
-      return Flaw{fmt::format("{}/{} is the broadcast address of its network", ip.to_string(), prefix),
+      return Flaw{formatted("{}/{} is the broadcast address of its network", ip.to_string(), prefix),
                   "choose another address or prefix length"};
     }
   }
   if (wanted->nic.size() > interface_name_max || wanted->nic.find_first_of(" /") != std::string::npos)
-    return Flaw{fmt::format("nic {} cannot be the name of an interface", cited(wanted->nic)),
-                "ip link lists the names"};
+    return Flaw{formatted("nic {} cannot be the name of an interface", cited(wanted->nic)), "ip link lists the names"};
   if (!wanted->label.empty() &&
       std::max<std::size_t>(wanted->nic.size(), 1) + 1 + wanted->label.size() > interface_name_max) {
-    return Flaw{fmt::format("the label {} is too long", cited(wanted->label)),
+    return Flaw{formatted("the label {} is too long", cited(wanted->label)),
                 "at most 15 characters, including the interface's name and a colon"};
   }
   return std::nullopt;
@@ -69,7 +67,7 @@ std::vector<Flaw> added_flaws(Shell& shell, const ClusterConfig& before, const C
   // Not every agent refuses such a label.
   if (label.contains(':') && (was == nullptr || label_of(*was) != label) &&
       !agent_complaint(shell, after, primitive).empty()) {
-    flaws.push_back({fmt::format("iflabel {} must not include the interface", cited(label)),
+    flaws.push_back({formatted("iflabel {} must not include the interface", cited(label)),
                      shell_word("iflabel=" + label.substr(label.rfind(':') + 1))});
   }
   return flaws;
@@ -133,7 +131,7 @@ std::optional<std::string> shortened_timeout(const ClusterConfig& before, const 
     if (timeout >= least) continue;
     const Primitive* was = before.primitive(primitive.id);
     if (was == nullptr || operation_timeout(before, was->operations, action, interval) > timeout)
-      return fmt::format("the {} timeout of {}", action, format_duration(timeout));
+      return formatted("the {} timeout of {}", action, format_duration(timeout));
   }
   return std::nullopt;
 }
@@ -144,14 +142,14 @@ Objections check_workable(Shell& shell, const ClusterConfig& before, const Clust
     const ObjectId& id = primitive.id;
     for (const Flaw& flaw : added_flaws(shell, before, after, primitive)) {
       found.flaw(Check::values, {.code = Exit::usage,
-                                 .what = fmt::format("{}: {}", id, flaw.what),
+                                 .what = formatted("{}: {}", id, flaw.what),
                                  .fix = flaw.fix + "; to store it anyway, add --force",
                                  .subject = id});
     }
     const std::string why = cloning_fault(shell, before, after, primitive);
     if (why.empty()) continue;
     found.flaw(Check::unique,
-               {.what = fmt::format("the floating address {} would run on both nodes", id),
+               {.what = formatted("the floating address {} would run on both nodes", id),
                 .why = why,
                 .fix = "keep the address out of the clone; --on-both clones only the service: duet init --help",
                 .subject = id});

@@ -3,8 +3,6 @@
 // any more, so a resource that does not stop is not deleted.
 #include "cli/change/commit/deleting.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <iterator>
 
@@ -12,6 +10,7 @@
 #include "cli/change/commit/set_gaps.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "core/policy/failure.hpp"
 
@@ -38,8 +37,8 @@ void warn_of_unconfirmed_stops(Shell& shell, const ClusterView& view, const std:
     });
     for (const auto& [node, on] : resource.on) {
       if (!goes || !is_misconfigured(resource, on)) continue;
-      shell.warn(fmt::format("{} never started, but its agent cannot confirm that it is stopped on {}: check that node",
-                             id, view.effective.node_name(node)));
+      shell.warn(formatted("{} never started, but its agent cannot confirm that it is stopped on {}: check that node",
+                           id, view.effective.node_name(node)));
     }
   }
 }
@@ -62,7 +61,7 @@ Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted
   if (call.has("no-stop")) ids->clear();
   Change change{.body = std::move(edits)};
   if (std::ranges::none_of(*ids, [&](const ObjectId& id) { return may_run(**view, primitives_of(config, id)); })) {
-    for (const ObjectId& id : *ids) change.stdout_text += fmt::format("Deleting Resource - {}\n", id);
+    for (const ObjectId& id : *ids) change.stdout_text += formatted("Deleting Resource - {}\n", id);
   }
   return submit_removal(shell, call, change, *ids);
 }

@@ -2,8 +2,6 @@
 // See removal.hpp.
 #include "cli/change/commit/removal.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <iterator>
 
@@ -13,6 +11,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
+#include "core/base/format.hpp"
 #include "core/health/serving.hpp"
 #include "core/model/members.hpp"
 #include "core/model/ties.hpp"
@@ -92,7 +91,7 @@ Outcome<AdminReply> stop_and_commit(Shell& shell, const Invocation& call, const 
   const auto stopped = pause.stop(change.based_on);
   // Print the whole line after the wait, so that progress output cannot land in the middle of it.
   if (shell.format != Format::json)
-    shell.out(fmt::format("Attempting to stop: {}... {}\n", join(running, " "), stopped ? "Stopped" : "Failed"));
+    shell.out(formatted("Attempting to stop: {}... {}\n", join(running, " "), stopped ? "Stopped" : "Failed"));
   if (!stopped) return pause.give_up(stopped.error());
   std::vector<ObjectId> primitives;
   for (const ObjectId& id : going) std::ranges::copy(primitives_of(view.effective, id), std::back_inserter(primitives));
@@ -135,8 +134,8 @@ Outcome<void> check_that_they_stop(const ClusterView& now, const Change& stoppin
         one_stays ? active_nodes(view, {id}).size() < 2 && command_to_manage(view, id).empty() : !may_run(view, {id});
     if (stops) continue;
     const std::string manage = command_to_let_stop(view, id);
-    return failure({.what = fmt::format("{}resource '{}' would not stop, so nothing was changed",
-                                        one_stays ? "the second instance of " : "", id),
+    return failure({.what = formatted("{}resource '{}' would not stop, so nothing was changed",
+                                      one_stays ? "the second instance of " : "", id),
                     .why = "it is unmanaged, in maintenance or blocked, or waits for a resource that is",
                     .fix = manage.empty() ? "duet why " + id : manage + "; then repeat this command",
                     .subject = id});

@@ -2,12 +2,11 @@
 // See set_gaps.hpp.
 #include "cli/change/commit/set_gaps.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <optional>
 #include <tuple>
 
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 
 namespace duet::cli {
@@ -69,7 +68,7 @@ void close_set_gaps(const std::vector<Constraint>& before, std::vector<Constrain
     const ObjectId& reached = std::get<1>(ends_of(link));
     if (is_gone(reached) || reached == std::get<0>(ends_of(link)) || has(kept, link)) continue;
     const ObjectId set{without_number(link.id)};
-    for (int n = 1; std::ranges::count(kept, link.id, &Constraint::id) > 0; ++n) link.id = fmt::format("{}-{}", set, n);
+    for (int n = 1; std::ranges::count(kept, link.id, &Constraint::id) > 0; ++n) link.id = formatted("{}-{}", set, n);
     edits.emplace_back(Edit{kept.emplace_back(link)});
   }
 }

@@ -2,8 +2,6 @@
 // See temporary_stop.hpp.
 #include "cli/change/commit/temporary_stop.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <iterator>
 
@@ -12,6 +10,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "core/model/temporary_stop.hpp"
 
@@ -98,14 +97,14 @@ Outcome<AdminReply> TemporaryStop::take_back() {
 Outcome<AdminReply> TemporaryStop::resume() {
   Outcome<AdminReply> reply;
   for (Waiting wait{shell_, resume_patience, 1s}; wait.again() && !(reply = take_back());)
-    shell_.live(fmt::format("enabling {} again: {}", join(ids_, ", "), reply.error().what));
+    shell_.live(formatted("enabling {} again: {}", join(ids_, ", "), reply.error().what));
   shell_.end_live();
   if (reply) return reply;
   for (const ObjectId& id : ids_) {
     if (own_target_role(before_, id) == "Stopped") continue;
     reply.error().detail.push_back(
-        fmt::format("{0} {1} disabled now, until the cluster can commit its start. Or run: duet resource {2} {0}", id,
-                    certainty_, disabling_.goal.stopped ? "enable" : "clear"));
+        formatted("{0} {1} disabled now, until the cluster can commit its start. Or run: duet resource {2} {0}", id,
+                  certainty_, disabling_.goal.stopped ? "enable" : "clear"));
   }
   return reply;
 }

@@ -2,11 +2,10 @@
 // See undone_failures.hpp.
 #include "cli/change/commit/undone_failures.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/change/change.hpp"
+#include "core/base/format.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/service_check.hpp"
@@ -84,12 +83,12 @@ Outcome<void> clear_undone_failures(Shell& shell, const Invocation& call, const 
       const auto is_caused = [&](const FailureRecord& failed) { return is_caused_by(commits, id, failed); };
       if (on == nullptr || std::ranges::none_of(on->failures, is_caused)) continue;
       if (blocked.contains(id) || needs_a_person(**view, primitive, node.id)) {
-        shell.warn(fmt::format("the failure of {} on {} stays until you clean it up", id, node.name), "duet why " + id);
+        shell.warn(formatted("the failure of {} on {} stays until you clean it up", id, node.name), "duet why " + id);
         continue;
       }
       const auto sent = send_change(shell, call, ClusterAction{CleanupResource{id, node.id, false, true}}, false);
       if (!sent) return std::unexpected(sent.error());
-      shell.note(fmt::format("Cleaned up {} on {}\n", id, node.name));
+      shell.note(formatted("Cleaned up {} on {}\n", id, node.name));
     }
   }
   return {};

@@ -2,8 +2,6 @@
 // The file is completed with what is there, not the other way round: so whatever the file says holds as it stands.
 #include "cli/change/declared/declared.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/change/declared/others_work.hpp"
@@ -13,6 +11,7 @@
 #include "cli/words/arguments.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/fencing/device_parameters.hpp"
 #include "core/message/secret_use.hpp"
 #include "core/model/alerts.hpp"
@@ -33,7 +32,7 @@ class Secretary {
       if (now != nullptr && known != now->end()) {
         value = known->second;
       } else if (missing.empty()) {
-        const std::string what = fmt::format("{} of {}", escape_line(name, 80), escape_line(owner, 80));
+        const std::string what = formatted("{} of {}", escape_line(name, 80), escape_line(owner, 80));
         value = ask ? ask(what) : "";
         if (value.empty()) missing = what;
       }
@@ -204,8 +203,8 @@ Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig 
     if (known != nullptr && known->id == node.id) continue;
     return failure(
         {.code = Exit::data,
-         .what = fmt::format("the file belongs to a different cluster: this cluster has no node '{}' with id {}",
-                             escape_line(node.name, 80), node.id.get())});
+         .what = formatted("the file belongs to a different cluster: this cluster has no node '{}' with id {}",
+                           escape_line(node.name, 80), node.id.get())});
   }
   file.name = now.name;
   std::sort(file.nodes.begin(), file.nodes.end(), [](const Node& a, const Node& b) { return a.id < b.id; });
@@ -230,7 +229,7 @@ Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig 
   if (!secretary.missing.empty()) {
     return failure(
         {.code = Exit::data,
-         .what = fmt::format("{} is masked in the file, and the cluster has no stored value for it", secretary.missing),
+         .what = formatted("{} is masked in the file, and the cluster has no stored value for it", secretary.missing),
          .fix = "write the secret into the file (mode 0600)"});
   }
   return file;

@@ -2,13 +2,12 @@
 // See former_secrets.hpp.
 #include "cli/change/declared/former_secrets.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <filesystem>
 
 #include "cli/shell/files.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/message/secret_use.hpp"
 
 namespace duet::cli {
@@ -55,7 +54,7 @@ Outcome<void> recover_secrets(Shell& shell, const Invocation& call, const Cluste
       continue;
     }
     if (recovered.error().code != Exit::not_found) return std::unexpected(recovered.error());
-    const std::string what = fmt::format("this node does not have the former secret of {}", escape_line(place, 200));
+    const std::string what = formatted("this node does not have the former secret of {}", escape_line(place, 200));
     const char* const fix = file.empty() ? "try the other node, or create that object again with its secret"
                                          : "put the backup's cluster/duet-secrets beside the file, or write the secret "
                                            "into the file (mode 0600)";

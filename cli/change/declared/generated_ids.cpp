@@ -2,8 +2,6 @@
 // See generated_ids.hpp.
 #include "cli/change/declared/generated_ids.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <functional>
 
@@ -11,6 +9,7 @@
 #include "cli/formats/config_text.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/agentapi/secrets.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/alerts.hpp"
 #include "core/model/rule.hpp"
@@ -115,7 +114,7 @@ class IdSettler {
 
   ObjectId unused_id(const ObjectId& base) {
     for (int number = 1;; ++number) {
-      const std::string suffix = fmt::format("-{}", number);
+      const std::string suffix = formatted("-{}", number);
       ObjectId id = base.substr(0, limits::id_length - suffix.size()) + suffix;
       if (!in_cluster_.contains(id) && in_file_.insert(id).second) return id;
     }

@@ -2,12 +2,11 @@
 // See others_work.hpp.
 #include "cli/change/declared/others_work.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/model/readiness.hpp"
 
 namespace duet::cli {
@@ -21,8 +20,8 @@ void keep_ready_files(const ClusterConfig& now, ClusterConfig& file, std::vector
     if (old == nullptr || old->agent != item.agent) continue;
     const auto names = old->meta.find(ready_files_name);
     if (names == old->meta.end() || !item.meta.insert(*names).second) continue;
-    kept.push_back({fmt::format("{}={} of {}", ready_files_name, names->second, item.id),
-                    fmt::format("duet resource meta {} {}=", item.id, ready_files_name)});
+    kept.push_back({formatted("{}={} of {}", ready_files_name, names->second, item.id),
+                    formatted("duet resource meta {} {}=", item.id, ready_files_name)});
   }
 }
 
@@ -33,8 +32,8 @@ void warn_of_uncompared_files(Shell& shell, const Primitive& old, const Primitiv
   std::erase_if(names, [&](const std::string& name) { return names_file(asked.meta, name); });
   if (names.empty()) return;
   std::string text =
-      escape_line(fmt::format("the nodes no longer compare these files of {}: {}", old.id, fmt::join(names, ", ")));
-  shell.warn(text, fmt::format("unless you mean that, add them to its {} in the file", ready_files_name));
+      escape_line(formatted("the nodes no longer compare these files of {}: {}", old.id, join(names, ", ")));
+  shell.warn(text, formatted("unless you mean that, add them to its {} in the file", ready_files_name));
   shell.remarks.push_back(std::move(text));  // for a program that shows only the result in JSON
 }
 
@@ -55,7 +54,7 @@ void tell_of_others_work(Shell& shell, const ClusterConfig& now, const ClusterCo
   }
   for (const KeptState& state : after) {
     if (std::ranges::count(before, state.what, &KeptState::what) == 0)
-      shell.remark(escape_line(fmt::format("the file sets {} (to end it: {})", state.what, state.end)));
+      shell.remark(escape_line(formatted("the file sets {} (to end it: {})", state.what, state.end)));
   }
   for (const Primitive& item : asked.primitives) {
     if (const Primitive* old = now.primitive(item.id)) warn_of_uncompared_files(shell, *old, item);

@@ -2,8 +2,6 @@
 // See examination.hpp.
 #include "cli/change/guard/examination.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <iterator>
 #include <ranges>
@@ -16,6 +14,7 @@
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/split.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/ties.hpp"
@@ -86,7 +85,7 @@ std::string rejection(Shell& shell, const ClusterView& now, const ClusterConfig&
   if (now.effective.primitive(wanted.id) == nullptr) {
     const std::string complaint = agent_complaint(shell, after, wanted);
     return complaint.empty() ? ""
-                             : fmt::format("the agent of {} rejects it on {}: {}", wanted.id, now.node_name, complaint);
+                             : formatted("the agent of {} rejects it on {}: {}", wanted.id, now.node_name, complaint);
   }
   const Primitive& was = *now.effective.primitive(wanted.id);
   const auto instances = [&](const ClusterConfig& config) {
@@ -96,14 +95,14 @@ std::string rejection(Shell& shell, const ClusterView& now, const ClusterConfig&
   for (const auto& [name, value] : wanted.parameters) {
     const auto old = was.parameters.find(name);
     if (old == was.parameters.end() || old->second != value)
-      changes.push_back(is_secret(name) ? name : fmt::format("{}={}", name, value));
+      changes.push_back(is_secret(name) ? name : formatted("{}={}", name, value));
   }
   if (instances(after) > instances(now.effective)) changes.emplace_back("the clone");
   if (changes.empty() && was.parameters == wanted.parameters) return {};
   const std::string complaint = agent_complaint(shell, after, wanted);
   if (complaint.empty() || !agent_complaint(shell, now.effective, was).empty()) return {};
-  return fmt::format("the agent of {} rejects {} on {}: {}", was.id,
-                     changes.empty() ? "the change" : escape_line(join(changes, " "), 200), now.node_name, complaint);
+  return formatted("the agent of {} rejects {} on {}: {}", was.id,
+                   changes.empty() ? "the change" : escape_line(join(changes, " "), 200), now.node_name, complaint);
 }
 
 /// Whether a running resource is stopped so that the new one can start before it, with nothing else to prepare its way.
@@ -125,7 +124,7 @@ void examine_settings(Shell& shell, const Invocation& call, const ClusterView& n
       found.push_back(
           {Check::values,
            Weight::doubt,
-           {.what = fmt::format("{} may exceed {} and fail; a failed stop has its node fenced", wanted.id, *timeout)}});
+           {.what = formatted("{} may exceed {} and fail; a failed stop has its node fenced", wanted.id, *timeout)}});
     }
     const Primitive* was = now.effective.primitive(wanted.id);
     const auto is_explained = [&](const Node& node) { return obstacles.contains({wanted.id, node.id}); };
@@ -138,7 +137,7 @@ void examine_settings(Shell& shell, const Invocation& call, const ClusterView& n
       found.push_back(
           {Check::parameters,
            Weight::doubt,
-           {.what = fmt::format("with nic=lo, {} would not be announced to its clients after a move", was->id)}});
+           {.what = formatted("with nic=lo, {} would not be announced to its clients after a move", was->id)}});
     }
     if (const std::string text = rejection(shell, now, after, wanted); !text.empty()) {
       for (const Node& node : after.nodes)
@@ -235,8 +234,8 @@ Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& p
   if (!unexamined.empty() && std::ranges::any_of(outlook.steps, &Step::interrupts)) {
     found.push_back({Check::readiness,
                      Weight::doubt,
-                     {.what = fmt::format("the change was not examined on {}, because duet-admind did not answer",
-                                          join(unexamined, " and "))}});
+                     {.what = formatted("the change was not examined on {}, because duet-admind did not answer",
+                                        join(unexamined, " and "))}});
   }
   examine_settings(shell, call, now, outlook, obstacles, found);
   std::ranges::move(try_changed_checks(shell, call, now, after), std::back_inserter(found));

@@ -2,12 +2,11 @@
 // See guard.hpp.
 #include "cli/change/guard/guard.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -75,7 +74,7 @@ Outcome<void> ask(Shell& shell, const Invocation& call, const Objection& questio
     shell.warn("this needs --yes: " + question.text.what);
     return {};
   }
-  shell.note(fmt::format("{}\nType {} to continue: ", question.text.what, question.answer));
+  shell.note(formatted("{}\nType {} to continue: ", question.text.what, question.answer));
   if (shell.machine().read_line(false) == question.answer) return {};
   return failure({.code = Exit::dangerous, .what = "not confirmed, nothing was done"});
 }
@@ -94,7 +93,7 @@ Failure refusal_for(const Invocation& call, const std::vector<const Objection*>&
   const char* const way = worst.weight != Weight::outage ? "omit --safe"
                           : call.has("safe")             ? "use --force instead of --safe"
                                                          : "add --force";
-  refusal.fix += fmt::format("{}to proceed anyway, {}", refusal.fix.empty() ? "" : "; ", way);
+  refusal.fix += formatted("{}to proceed anyway, {}", refusal.fix.empty() ? "" : "; ", way);
   return refusal;
 }
 
@@ -111,8 +110,8 @@ Outcome<void> decide(Shell& shell, const Invocation& call, const Objections& obj
         shell.warn(text.what, text.fix, text.id);
         break;
       case Ruling::override:
-        shell.warn(fmt::format("{} overrides: {}{}{}", shell.force || is_forced ? "--force" : "--skip-check", text.what,
-                               text.why.empty() ? "" : ": ", text.why));
+        shell.warn(formatted("{} overrides: {}{}{}", shell.force || is_forced ? "--force" : "--skip-check", text.what,
+                             text.why.empty() ? "" : ": ", text.why));
         break;
       case Ruling::ask:
         questions.push_back(&objection);
@@ -159,7 +158,7 @@ Outcome<void> need_known_checks(const Invocation& call) {
     for (const auto& known : check_names) names.emplace_back(known.first);
     if (std::ranges::count(names, value) > 0) continue;
     const std::string guess = did_you_mean(value, names);
-    return usage_failure(fmt::format("there is no check {}", cited(value)),
+    return usage_failure(formatted("there is no check {}", cited(value)),
                          guess.empty() ? "give --skip-check once for each of: " + join(names, ", ") : guess);
   }
   return {};

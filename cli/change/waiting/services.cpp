@@ -2,12 +2,11 @@
 // See services.hpp.
 #include "cli/change/waiting/services.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/change/waiting/wait.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/clone.hpp"
@@ -105,7 +104,7 @@ Outcome<void> await_serving(Shell& shell, const Awaited& wanted, Duration limit)
     const bool is_final = (lasts && !outage->may_end) || failures[outage->resource] >= failures_to_give_up;
     if (!is_final && !is_late) continue;
     return failure({.code = is_final ? Exit::failed : Exit::timeout,
-                    .what = fmt::format("the change was made, but {} is down", outage->resource),
+                    .what = formatted("the change was made, but {} is down", outage->resource),
                     .why = escape_line(outage->why, 400),
                     .fix = "duet why " + outage->resource,
                     .subject = outage->resource});

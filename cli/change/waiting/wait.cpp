@@ -3,8 +3,6 @@
 // by the policy itself: so it knows when nothing more will happen, and need not wait for the time-out.
 #include "cli/change/waiting/wait.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <map>
 #include <utility>
@@ -13,6 +11,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/text.hpp"
@@ -38,13 +37,13 @@ std::string where_text(const ClusterView& view, const Goal& goal) {
   std::vector<std::string> names;
   for (const auto& id : goal.ids) {
     for (const auto node : goal.promoted ? promoted_nodes(view, id) : serving_nodes(view, id)) {
-      std::string name = fmt::format("'{}'", view.effective.node_name(node));
+      std::string name = formatted("'{}'", view.effective.node_name(node));
       if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(std::move(name));
     }
   }
-  if (names.empty()) return fmt::format("resource '{}' is not running on any node\n", goal.named);
-  return fmt::format("resource '{}' is {} on node{} {}\n", goal.named, goal.promoted ? "promoted" : "running",
-                     names.size() > 1 ? "s" : "", join(names, ", "));
+  if (names.empty()) return formatted("resource '{}' is not running on any node\n", goal.named);
+  return formatted("resource '{}' is {} on node{} {}\n", goal.named, goal.promoted ? "promoted" : "running",
+                   names.size() > 1 ? "s" : "", join(names, ", "));
 }
 
 /// A goal that has no step of its own under way is waiting for the steps of other resources.
@@ -67,10 +66,10 @@ class StepLog {
     const auto slow = awaited_slow_stops(view, goal_);
     std::string line = steps.empty() ? "waiting" : steps.front();
     if (!slow.empty()) line = slow.front().text();
-    if (steps.size() > 1) line += fmt::format(" (+{})", steps.size() - 1);
+    if (steps.size() > 1) line += formatted(" (+{})", steps.size() - 1);
     const auto tenths = (shell_.machine().now() - start_) / 100ms;
-    const std::string limit = limit_ == wait_default ? "" : fmt::format(" (limit {})", format_duration(limit_));
-    shell_.live(fmt::format("{} ... {}.{} s{}", line, tenths / 10, tenths % 10, limit));
+    const std::string limit = limit_ == wait_default ? "" : formatted(" (limit {})", format_duration(limit_));
+    shell_.live(formatted("{} ... {}.{} s{}", line, tenths / 10, tenths % 10, limit));
   }
 
  private:
@@ -91,18 +90,18 @@ Failure unreachable(const ClusterView& view, const Goal& goal, const std::string
   }
   what.subject = goal.named;
   if (goal.stopped) {
-    what.what = fmt::format("resource '{}' did not stop", goal.named);
+    what.what = formatted("resource '{}' did not stop", goal.named);
   } else if (goal.target) {
-    what.what = fmt::format("resource '{}' is not {} on {}", goal.named, goal.promoted ? "promoted" : "running",
-                            view.effective.node_name(*goal.target));
+    what.what = formatted("resource '{}' is not {} on {}", goal.named, goal.promoted ? "promoted" : "running",
+                          view.effective.node_name(*goal.target));
   } else if (!goal.leave.empty() || (!goal.promoted && std::ranges::none_of(goal.ids, [&](const auto& id) {
                return serving_nodes(view, id).empty();
              }))) {
-    what.what = fmt::format("resource '{}' still runs where it should stop", goal.named);
+    what.what = formatted("resource '{}' still runs where it should stop", goal.named);
   } else {
-    what.what = fmt::format("resource '{}' is not running on any node", goal.named);
+    what.what = formatted("resource '{}' is not running on any node", goal.named);
   }
-  what.fix = fmt::format("duet why {}", goal.named);
+  what.fix = formatted("duet why {}", goal.named);
   return what;
 }
 
@@ -123,12 +122,12 @@ std::vector<std::string> steps_under_way(const ClusterView& view, const Goal& go
                           : action == Action::demote  ? "demoting"
                           : action == Action::reload  ? "reloading"
                                                       : "migrating";
-      steps.push_back(fmt::format("{}: {} on {}", primitive.id, doing, node.name));
+      steps.push_back(formatted("{}: {} on {}", primitive.id, doing, node.name));
     }
   }
   for (const auto& progress : view.fencing) {
-    steps.push_back(fmt::format("{}: fencing{}{}", view.effective.node_name(progress.target),
-                                progress.step.empty() ? "" : ", ", progress.step));
+    steps.push_back(formatted("{}: fencing{}{}", view.effective.node_name(progress.target),
+                              progress.step.empty() ? "" : ", ", progress.step));
   }
   return steps;
 }
@@ -155,7 +154,7 @@ Outcome<Duration> wait_limit(const Invocation& call) {
   if (!text || text->empty()) return wait_default;
   auto parsed = parse_duration(*text);
   if (!parsed) {
-    return usage_failure(fmt::format("--wait={} is not a time", *text), "--wait, --wait=30, --wait=2min");
+    return usage_failure(formatted("--wait={} is not a time", *text), "--wait, --wait=30, --wait=2min");
   }
   return *parsed;
 }
@@ -190,7 +189,7 @@ Outcome<Exit> wait_for(Shell& shell, const Goal& goal, Duration limit) {
     const Duration left = limit - (shell.machine().now() - start);
     if (left <= Duration{0}) {
       shell.end_live();
-      Failure late{.code = Exit::timeout, .what = fmt::format("not done after {}", format_duration(limit))};
+      Failure late{.code = Exit::timeout, .what = formatted("not done after {}", format_duration(limit))};
       const auto steps = steps_under_way(**view, goal);
       if (!steps.empty()) late.why = "still " + join(steps, "; ");
       for (const SlowStop& stop : awaited_slow_stops(**view, goal)) late.detail.push_back(stop.text());

@@ -2,8 +2,6 @@
 // Orders to duet-admind: lines, errors, results.
 #include "cli/commands/cluster/administer.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <string_view>
 #include <vector>
@@ -11,6 +9,7 @@
 #include "cli/change/change.hpp"
 #include "cli/render/setup_json.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -18,15 +17,15 @@ namespace {
 
 /// Reason and way out of one of several errors.
 void add_reasons(Failure& whole, const Failure& one) {
-  if (!one.why.empty()) whole.detail.push_back(fmt::format("  Why:  {}", one.why));
-  if (!one.fix.empty()) whole.detail.push_back(fmt::format("  Fix:  {}", one.fix));
+  if (!one.why.empty()) whole.detail.push_back(formatted("  Why:  {}", one.why));
+  if (!one.fix.empty()) whole.detail.push_back(formatted("  Fix:  {}", one.fix));
 }
 
 }  // namespace
 
 void print_progress(Shell& shell, const SetupProgress& line) {
   std::string text = escape_line(line.text, longest_setup_line);
-  if (!line.node.empty()) text = fmt::format("{}: {}", escape_line(line.node, longest_setup_line), text);
+  if (!line.node.empty()) text = formatted("{}: {}", escape_line(line.node, longest_setup_line), text);
   if (line.warning) {
     shell.warn(text);
   } else if (shell.format == Format::json) {  // standard output is for the object alone
@@ -55,7 +54,7 @@ std::optional<Failure> failure_of(const SetupResult& result) {
   if (result.more.empty()) {
     for (const auto* node : failed) {
       const Failure one = failure_of(*node->error);
-      all.detail.push_back(fmt::format("{}: {}", node->node, one.what));
+      all.detail.push_back(formatted("{}: {}", node->node, one.what));
       add_reasons(all, one);
     }
     return all;

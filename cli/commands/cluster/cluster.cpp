@@ -2,8 +2,6 @@
 // cluster start, stop, kill, enable, disable, destroy: orders to the nodes through duet-admind.
 #include "cli/commands/cluster/cluster.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/change/change.hpp"
@@ -20,6 +18,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/setup/corosync_conf.hpp"
 
 namespace duet::cli {
@@ -49,7 +48,7 @@ std::string names_text(Shell& shell, const ControlNodes& which) {
 Outcome<Exit> control(Shell& shell, const Invocation& call, ClusterVerb verb, std::string_view would) {
   auto which = which_nodes(shell, call, verb);
   if (!which) return std::unexpected(which.error());
-  if (call.has("dry-run")) return only_shown(shell, fmt::format("{} on {}\n", would, names_text(shell, *which)));
+  if (call.has("dry-run")) return only_shown(shell, formatted("{} on {}\n", would, names_text(shell, *which)));
   return carry_out(shell, std::move(*which));
 }
 
@@ -85,7 +84,7 @@ Outcome<void> wait_until_joined(Shell& shell, const Invocation& call, std::vecto
     if (!view && !blind) return std::unexpected(view.error());
     std::erase_if(names, [&](const std::string& name) {
       if (!blind && !is_joined(**view, entries, name)) return false;
-      if (shell.format == Format::text && !shell.quiet) shell.say(fmt::format("{}: Started\n", name));
+      if (shell.format == Format::text && !shell.quiet) shell.say(formatted("{}: Started\n", name));
       return true;
     });
     if (!names.empty()) continue;
@@ -95,7 +94,7 @@ Outcome<void> wait_until_joined(Shell& shell, const Invocation& call, std::vecto
     return {};
   }
   return failure({.code = Exit::timeout,
-                  .what = fmt::format("{} not in the cluster after {}", join(names, ", "), format_duration(limit)),
+                  .what = formatted("{} not in the cluster after {}", join(names, ", "), format_duration(limit)),
                   .fix = "duet status; on that node: journalctl -u duetd -u corosync"});
 }
 
@@ -159,7 +158,7 @@ Outcome<Exit> cluster_start(Shell& shell, const Invocation& call) {
   auto which = which_nodes(shell, call, ClusterVerb::start);
   if (!which) return std::unexpected(which.error());
   if (call.has("dry-run")) {
-    return only_shown(shell, fmt::format("Start corosync and duetd on {}\n", names_text(shell, *which)));
+    return only_shown(shell, formatted("Start corosync and duetd on {}\n", names_text(shell, *which)));
   }
   auto result = start_nodes(shell, call, std::move(*which));
   if (!result) return std::unexpected(result.error());
@@ -177,7 +176,7 @@ Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
   };
   if (call.has("dry-run"))
     return only_shown(shell,
-                      fmt::format("{}Stop duetd and corosync on {}\n", preview("would"), names_text(shell, *which)));
+                      formatted("{}Stop duetd and corosync on {}\n", preview("would"), names_text(shell, *which)));
   if (auto good = claim_exit(shell, call, *which, *approval); !good) return std::unexpected(good.error());
   shell.note(preview("will"));
   StepNotes steps{shell};
@@ -213,12 +212,12 @@ Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
   auto approval = approve_exit(shell, call, *which);
   if (!approval) return std::unexpected(approval.error());
   const std::string names = names_text(shell, *which);
-  const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", names);
+  const std::string what = formatted("this stops the cluster on {} and removes its configuration there", names);
   if (which->all || !has_nothing_to_lose(shell)) {
     if (auto sure = confirm(shell, call, what, "destroy"); !sure) return std::unexpected(sure.error());
   }
   if (call.has("dry-run")) {
-    return only_shown(shell, fmt::format("Stop the cluster and remove its configuration on {}\n", names));
+    return only_shown(shell, formatted("Stop the cluster and remove its configuration on {}\n", names));
   }
   if (auto good = claim_exit(shell, call, *which, *approval); !good) return std::unexpected(good.error());
   return carry_out(shell, std::move(*which));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // cluster node remove, add, replace, clear: replace a lost node by another machine. The configuration always has
 // exactly two nodes; a cluster of one or three is not supported.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -16,6 +15,7 @@
 #include "cli/commands/cluster/pairing.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/sbd/judgement.hpp"
 #include "core/setup/replacement.hpp"
 
@@ -31,12 +31,11 @@ Outcome<setup::ConfEntry> need_place(Shell& shell, const Invocation& call) {
   for (const auto& node : setup::nodes_of(conf->tree)) names.push_back(node.name);
   const std::string& name = call.args[0];
   if (std::find(names.begin(), names.end(), name) != names.end()) return std::move(conf->tree);
-  return failure(
-      {.code = Exit::not_found,
-       .what = fmt::format("{} is not a node of this cluster", cited(name)),
-       .why = fmt::format("its nodes are {}; a replacement machine must take the name of the node it replaces",
-                          join(names, " and ")),
-       .fix = did_you_mean(name, names)});
+  return failure({.code = Exit::not_found,
+                  .what = formatted("{} is not a node of this cluster", cited(name)),
+                  .why = formatted("its nodes are {}; a replacement machine must take the name of the node it replaces",
+                                   join(names, " and ")),
+                  .fix = did_you_mean(name, names)});
 }
 
 /// The node's entry in corosync.conf, if no machine holds its place.
@@ -49,7 +48,7 @@ Outcome<setup::CorosyncNode> vacant_place(Shell& shell, const setup::ConfEntry& 
   for (auto view = shell.view();; view = shell.refresh(1s)) {
     if (!view) {
       Failure unknown = view.error();
-      if (unknown.why.empty()) unknown.why = fmt::format("only duetd knows whether the old {} is off", name);
+      if (unknown.why.empty()) unknown.why = formatted("only duetd knows whether the old {} is off", name);
       return failure(std::move(unknown));
     }
     if ((*view)->self == NodeId{node.id}) {
@@ -75,17 +74,16 @@ Outcome<Exit> node_remove(Shell& shell, const Invocation& call) {
   if (auto good = judge(shell, call, check_dlm_stops(shell, removal)); !good) return std::unexpected(good.error());
   auto approval = approve_exit(shell, call, removal);
   if (!approval) return std::unexpected(approval.error());
-  const std::string what = fmt::format("this stops the cluster on {} and removes its configuration there", name);
+  const std::string what = formatted("this stops the cluster on {} and removes its configuration there", name);
   if (auto sure = confirm(shell, call, what, name); !sure) return std::unexpected(sure.error());
   if (call.has("dry-run")) {
-    return only_shown(shell,
-                      fmt::format("Stop the cluster on {0}, remove its configuration there, forget {0}\n", name));
+    return only_shown(shell, formatted("Stop the cluster on {0}, remove its configuration there, forget {0}\n", name));
   }
   if (auto good = claim_exit(shell, call, removal, *approval); !good) return std::unexpected(good.error());
   auto gone = order(shell, removal);
   if (!gone) {
     Failure why = gone.error();
-    why.detail.push_back(fmt::format("If that machine is permanently lost: duet cluster node clear {}", name));
+    why.detail.push_back(formatted("If that machine is permanently lost: duet cluster node clear {}", name));
     return failure(std::move(why));
   }
   return carry_out(shell, ForgetHosts{{name}});
@@ -97,20 +95,20 @@ Outcome<Exit> node_clear(Shell& shell, const Invocation& call) {
   const Node* node = view ? (*view)->effective.node(call.args[0]) : nullptr;
   if (node != nullptr && (*view)->state.node(node->id).membership == Membership::joined) {
     const Failure member{.code = Exit::dangerous,
-                         .what = fmt::format("{} is still a member of the cluster", node->name),
+                         .what = formatted("{} is still a member of the cluster", node->name),
                          .why = "without its key, no command could reach it any longer",
                          .fix = "name a machine that is permanently lost, or add --force"};
     if (auto good = judge(shell, call, {{Check::member, Weight::flaw, member}}); !good)
       return std::unexpected(good.error());
   }
-  if (call.has("dry-run")) return only_shown(shell, fmt::format("Forget the key of {}\n", call.args[0]));
+  if (call.has("dry-run")) return only_shown(shell, formatted("Forget the key of {}\n", call.args[0]));
   return carry_out(shell, ForgetHosts{{call.args[0]}});
 }
 
 Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
   const std::string& name = call.args[0];
   if (call.args.size() > 1 && !call.args[1].starts_with("addr=")) {
-    return usage_failure(fmt::format("{} is not addr=ADDRESS", cited(call.args[1])),
+    return usage_failure(formatted("{} is not addr=ADDRESS", cited(call.args[1])),
                          "name one node: the new machine takes its name");
   }
   if (call.has("wait") && !call.has("start")) return usage_failure("'--wait' needs '--start' here");
@@ -121,10 +119,10 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
   if (!node) return std::unexpected(node.error());
   if (auto paired = pair_hosts(shell, call); !paired) return std::unexpected(paired.error());
   if (call.has("dry-run")) {
-    return only_shown(
-        shell, fmt::format("Authorize {0}, send it corosync.conf, the keys, the secrets and the covered files\n"
-                           "Stop its packaged corosync ring, and stop and disable the resources' units there\n{1}",
-                           name, call.has("start") ? "Start the cluster there\n" : ""));
+    return only_shown(shell,
+                      formatted("Authorize {0}, send it corosync.conf, the keys, the secrets and the covered files\n"
+                                "Stop its packaged corosync ring, and stop and disable the resources' units there\n{1}",
+                                name, call.has("start") ? "Start the cluster there\n" : ""));
   }
   if (auto ready = prepare_newcomer(shell, *node, setup::cluster_of(*conf)); !ready)
     return std::unexpected(ready.error());
@@ -139,7 +137,7 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
     if (!done) return std::unexpected(done.error());
   }
   if (const auto view = shell.view(); view && sbd::is_relied_on((*view)->effective)) {
-    shell.warn(fmt::format("{} starts no resource until its sbd runs", call.args[0]),
+    shell.warn(formatted("{} starts no resource until its sbd runs", call.args[0]),
                "duet stonith sbd enable device=DISK...; then start the cluster there anew");
   }
   if (call.has("start")) {

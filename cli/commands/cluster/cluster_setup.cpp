@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // cluster setup: from two machines that know each other to a cluster.
-#include <fmt/core.h>
 
 #include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"

@@ -3,8 +3,6 @@
 // request to a daemon can widen it.
 #include "cli/commands/cluster/consent.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <filesystem>
 
@@ -12,6 +10,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/render/simple_json.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "platform/listed/consent.hpp"
 #include "platform/listed/list.hpp"
 
@@ -34,8 +33,8 @@ void warn_of_no_consent(Shell& shell, const Error& error) {
 }
 
 std::string consent_text(const std::vector<std::string>& paths) {
-  return fmt::format("Roll-outs may write {} on this node.\n{} To take it back: duet consent withdraw\n",
-                     join(paths, ", "), consent_risk);
+  return formatted("Roll-outs may write {} on this node.\n{} To take it back: duet consent withdraw\n",
+                   join(paths, ", "), consent_risk);
 }
 
 Outcome<Exit> store_consent(Shell& shell, const Invocation& call, const Result<Consent>& before,
@@ -73,9 +72,9 @@ void consent_with_code(Shell& shell, const std::string& code) {
   if (!consent) return warn_of_no_consent(shell, consent.error());
   const auto offered = offer_consent(shell.machine().file_root.value_or("") + "/run/duet", code);
   if (!offered) return warn_of_no_consent(shell, offered.error());
-  shell.note(fmt::format(
-      "Once the code is used, roll-outs may write {} on this node.\n{} To refuse it: duet consent withdraw\n",
-      join(packaged_directories(etc_of(shell)), ", "), consent_risk));
+  shell.note(
+      formatted("Once the code is used, roll-outs may write {} on this node.\n{} To refuse it: duet consent withdraw\n",
+                join(packaged_directories(etc_of(shell)), ", "), consent_risk));
 }
 
 void consent_after_pairing(Shell& shell) {
@@ -108,7 +107,7 @@ Outcome<Exit> consent_give(Shell& shell, const Invocation& call) {
     if (!opened && opened.error().code != Errc::not_found)
       return failure(
           {.what = opened.error().what, .fix = "name the path that this prints: realpath " + shell_word(path)});
-    if (!opened) shell.warn(fmt::format("{} does not exist yet", cited(path)));
+    if (!opened) shell.warn(formatted("{} does not exist yet", cited(path)));
   }
   std::vector<std::string> paths = before->paths;
   for (const std::string& path : wanted) {
@@ -126,7 +125,7 @@ Outcome<Exit> consent_withdraw(Shell& shell, const Invocation& call) {
     const std::string path = typed_path(word);
     if (std::ranges::count(before->paths, path) == 0) {
       return failure({.code = Exit::not_found,
-                      .what = fmt::format("the consent has no path {}", cited(path)),
+                      .what = formatted("the consent has no path {}", cited(path)),
                       .fix = "name one that this prints: duet consent"});
     }
     std::erase(paths, path);

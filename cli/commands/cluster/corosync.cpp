@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What is changed in corosync.conf: options, links, name, key. The edit is made here on this node's file; duet-admind
 // puts the result into force on both nodes, or on none.
-#include <fmt/core.h>
 
 #include <array>
 #include <charconv>
@@ -16,6 +15,7 @@
 #include "cli/render/corosync_text.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/detection.hpp"
 #include "core/setup/setup_check.hpp"
@@ -44,7 +44,7 @@ Outcome<LinkWords> parse_link(const std::vector<std::string>& words) {
     }
     auto pair = name_value(word);
     if (!pair) {
-      return usage_failure(fmt::format("{} is not name=value", cited(word)),
+      return usage_failure(formatted("{} is not name=value", cited(word)),
                            "server1=10.1.0.11 server4=10.1.0.14 options link_priority=2");
     }
     (options ? link.options : link.addresses).push_back(std::move(*pair));
@@ -56,7 +56,7 @@ Outcome<unsigned> link_number(const std::string& word) {
   unsigned number = 0;
   const auto parsed = std::from_chars(word.data(), word.data() + word.size(), number);
   if (parsed.ec == std::errc{} && parsed.ptr == word.data() + word.size() && number < setup::links_max) return number;
-  return usage_failure(fmt::format("{} is not a link number", cited(word)), "0 to 7; duet cluster config shows them");
+  return usage_failure(formatted("{} is not a link number", cited(word)), "0 to 7; duet cluster config shows them");
 }
 
 /// 32 hexadecimal digits, as pcs makes them.
@@ -86,9 +86,9 @@ Result<void> links_changed(Shell& shell, const ConfEntry& before, ConfEntry& con
   auto done = setup::follow_links(before, conf);
   if (setup::effective_consensus(conf) > consensus) {
     shell.note(
-        fmt::format("Note: the consensus timeout becomes {} ms, so that a link that flaps fences nobody; "
-                    "link_mode=active allows a shorter one after a restart of corosync\n",
-                    setup::effective_consensus(conf)));
+        formatted("Note: the consensus timeout becomes {} ms, so that a link that flaps fences nobody; "
+                  "link_mode=active allows a shorter one after a restart of corosync\n",
+                  setup::effective_consensus(conf)));
   }
   return done;
 }
@@ -102,7 +102,7 @@ Outcome<Exit> corosync_config(Shell& shell, const Invocation& call) {
   if (shell.format == Format::json) {
     shell.out(corosync_json(model));
   } else if (shell.format == Format::cmd) {
-    shell.out(fmt::format("duet {}\n", corosync_command(model)));
+    shell.out(formatted("duet {}\n", corosync_command(model)));
   } else {
     shell.out(corosync_text(model));
   }
@@ -217,7 +217,7 @@ Outcome<Exit> corosync_show(Shell& shell, const Invocation& call) {
       return node.facts && node.facts->corosync_conf_sha256 == conf->digest;
     };
     if (result->nodes.empty() || !same(result->nodes.front())) {
-      return failure({.what = fmt::format("corosync.conf on {} differs from the one on this node", call.args[0]),
+      return failure({.what = formatted("corosync.conf on {} differs from the one on this node", call.args[0]),
                       .fix = "'duet cluster sync' copies this node's file to the other node"});
     }
   }

@@ -2,8 +2,6 @@
 // Changing corosync.conf: load, edit, into force on both nodes.
 #include "cli/commands/cluster/corosync_change.hpp"
 
-#include <fmt/core.h>
-
 #include "cli/change/change.hpp"
 #include "cli/change/checks/dlm_check.hpp"
 #include "cli/change/checks/foundations.hpp"

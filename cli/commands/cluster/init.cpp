@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // init: from two machines to a service that survives one of them. It does only what is missing, and first prints the
 // equivalent commands. So it can be repeated, to resume after a failure or to extend the cluster.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -18,6 +17,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
+#include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"
@@ -55,10 +55,10 @@ Outcome<void> check_init_options(Shell& shell, const Invocation& call) {
   if (call.has("stateless") && !has_resource) return usage_failure("'--stateless' needs '--vip' or '--service'");
   for (const auto& [option, needed] :
        {std::pair{"nic", "vip"}, {"check-url", "service"}, {"on-both", "service"}, {"fence-host", "fence-map"}}) {
-    if (call.has(option) && !call.has(needed)) return usage_failure(fmt::format("'--{}' needs '--{}'", option, needed));
+    if (call.has(option) && !call.has(needed)) return usage_failure(formatted("'--{}' needs '--{}'", option, needed));
   }
   if (const auto host = call.value("fence-host"); host && !net::parse_address(*host)) {
-    return usage_failure(fmt::format("{} is not an IP address", cited(*host)), "--fence-host=192.168.122.1");
+    return usage_failure(formatted("{} is not an IP address", cited(*host)), "--fence-host=192.168.122.1");
   }
   if (call.has("group") && !has_resource) shell.warn("--group has no effect without --vip or --service");
   return {};
@@ -90,8 +90,8 @@ Outcome<ClusterView> formed_cluster(Shell& shell, const Invocation& call) {
   }
   const Failure member{
       .code = Exit::dangerous,
-      .what = fmt::format("this node is in cluster {} with {}", config.name, peer->name),
-      .fix = fmt::format("to extend it, begin the command with: duet init {} {}", shell_word(config.name), peer->name)};
+      .what = formatted("this node is in cluster {} with {}", config.name, peer->name),
+      .fix = formatted("to extend it, begin the command with: duet init {} {}", shell_word(config.name), peer->name)};
   if (auto good = judge(shell, call, {{Check::member, Weight::flaw, member}}); !good)
     return std::unexpected(good.error());
   return ClusterView{};  // `cluster setup` then replaces the cluster
@@ -110,7 +110,7 @@ void add_fencing(std::vector<Words>& steps, const Invocation& call, const Cluste
   if (std::ranges::any_of(config.devices, is_asked)) return;
   if (config.device("vmfence") == nullptr) steps.push_back({"stonith", "key", "distribute"});
   Words device{"stonith", "create", "vmfence", agent};
-  for (const auto& [name, value] : asked) device.push_back(fmt::format("{}={}", name, value));
+  for (const auto& [name, value] : asked) device.push_back(formatted("{}={}", name, value));
   device.insert(device.end(), {"notice=yes", "op", "monitor", "interval=30s"});
   steps.push_back(std::move(device));
 }
@@ -209,7 +209,7 @@ Invocation for_the_commit(Invocation call) {
   std::erase_if(call.options, [](const auto& option) { return option.first == "wait" || option.first == "token"; });
   call.typed = "init " + join(call.args, " ");
   for (const auto& [name, value] : call.options) {
-    call.typed += " " + on_one_line(shell_word(fmt::format("--{}{}{}", name, value.empty() ? "" : "=", value)));
+    call.typed += " " + on_one_line(shell_word(formatted("--{}{}{}", name, value.empty() ? "" : "=", value)));
   }
   return call;
 }

@@ -2,14 +2,13 @@
 // See init_files.hpp.
 #include "cli/commands/cluster/init_files.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <set>
 
 #include "cli/commands/cluster/surveys.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/model/readiness.hpp"
 
 namespace duet::cli {
@@ -72,18 +71,18 @@ void plan_comparison(const std::array<NodeSurvey, 2>& nodes, const ClusterConfig
     }
   }
   if (!differing.empty()) {
-    plan.notes.push_back(fmt::format(
+    plan.notes.push_back(formatted(
         "These files of {} differ between the nodes, so they are not compared: {}.\n"
         "If that is not on purpose, roll out the right version, and repeat this command: duet rollout PATH PATH",
         service.id, join(differing, ", ")));
   }
   if (!left_out.empty()) {
-    plan.notes.push_back(fmt::format("These files of {} are not compared, for their number or their names: {}.",
-                                     service.id, join(left_out, ", ")));
+    plan.notes.push_back(formatted("These files of {} are not compared, for their number or their names: {}.",
+                                   service.id, join(left_out, ", ")));
   }
   if (names.size() == known) return;
   const std::string value = join(names, ",");
-  plan.steps.push_back({{"resource", "meta", service.id, fmt::format("{}={}", ready_files_name, value)},
+  plan.steps.push_back({{"resource", "meta", service.id, formatted("{}={}", ready_files_name, value)},
                         UpdateResource{service.id, {}, {{ready_files_name, value}}, {}}});
 }
 
@@ -110,7 +109,7 @@ void plan_files(Shell& shell, const Invocation& call, const ClusterView& view, I
     auto survey = survey_of(shell, names.at(index));
     if (!survey) {
       plan.notes.push_back(
-          fmt::format("No further files are compared until you repeat this command: {}.", survey.error().what));
+          formatted("No further files are compared until you repeat this command: {}.", survey.error().what));
       return;
     }
     nodes.at(index) = std::move(*survey);
@@ -124,9 +123,9 @@ void plan_files(Shell& shell, const Invocation& call, const ClusterView& view, I
       return home != nullptr && !home->writable;
     };
     if (std::ranges::none_of(services, lacks_consent)) continue;
-    plan.notes.push_back(fmt::format(
-        "To allow roll-outs, which let the other node run code as root, run as root on {}: duet consent give",
-        names.at(index)));
+    plan.notes.push_back(
+        formatted("To allow roll-outs, which let the other node run code as root, run as root on {}: duet consent give",
+                  names.at(index)));
   }
 }
 

@@ -2,14 +2,13 @@
 // See init_on_both.hpp.
 #include "cli/commands/cluster/init_on_both.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/change/waiting/wait.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/health/status_model.hpp"
 #include "core/model/members.hpp"
@@ -37,7 +36,7 @@ std::vector<ObjectId> ties_of_member(const ClusterConfig& config, const Group& g
 Outcome<void> check_second_start(const ClusterView& view, const Group& group, const ObjectId& service) {
   const ClusterConfig& config = view.effective;
   const auto later = [&](const std::string& why, const std::string& first) {
-    return failure({.what = fmt::format("{} cannot be started on both nodes now", service),
+    return failure({.what = formatted("{} cannot be started on both nodes now", service),
                     .why = why,
                     .fix = first + "; then repeat this command",
                     .subject = service});
@@ -82,10 +81,10 @@ std::string undoing_commands(const ClusterView& before, const ObjectId& service)
   const auto serving = active_nodes(before, {service});
   for (const Node& node : before.effective.nodes) {
     if (std::ranges::count(serving, node.id) == 0) {
-      bans += fmt::format("duet resource ban {}-clone {} --wait; ", service, node.name);
+      bans += formatted("duet resource ban {}-clone {} --wait; ", service, node.name);
     }
   }
-  return fmt::format("{}duet rollback {}; duet resource cleanup {}", bans, before.committed.position.index, service);
+  return formatted("{}duet rollback {}; duet resource cleanup {}", bans, before.committed.position.index, service);
 }
 
 }  // namespace
@@ -96,18 +95,18 @@ Outcome<void> check_only_addresses(const ClusterConfig& config, const Group& gro
     return id == service || config.primitive(id)->agent.address_parameter() != nullptr;
   });
   if (others.empty()) return {};
-  return failure({.what = fmt::format("{} cannot run on both nodes: group {} also holds {}", service, group.id,
-                                      join(others, ", ")),
-                  .why = "the service would start before these resources, and run without them on one node",
-                  .fix = "leave out --on-both; it is for a service that needs nothing but its addresses",
-                  .subject = group.id});
+  return failure(
+      {.what = formatted("{} cannot run on both nodes: group {} also holds {}", service, group.id, join(others, ", ")),
+       .why = "the service would start before these resources, and run without them on one node",
+       .fix = "leave out --on-both; it is for a service that needs nothing but its addresses",
+       .subject = group.id});
 }
 
 Outcome<void> check_conversion(const ClusterView& view, const Group& group, const ObjectId& service) {
   if (auto good = check_only_addresses(view.effective, group, service); !good) return good;
   if (const auto ties = ties_of_member(view.effective, group, service); !ties.empty()) {
-    return failure({.what = fmt::format("{} cannot run on both nodes: constraints tie it to other resources", service),
-                    .why = fmt::format("outside group {}, they would not hold for it as they do now", group.id),
+    return failure({.what = formatted("{} cannot run on both nodes: constraints tie it to other resources", service),
+                    .why = formatted("outside group {}, they would not hold for it as they do now", group.id),
                     .fix = "leave out --on-both; or, if they are not needed: duet constraint delete " + join(ties, " "),
                     .subject = group.id});
   }
@@ -118,13 +117,13 @@ Outcome<void> await_second_instance(Shell& shell, const ObjectId& service, const
   const auto not_on_both = [&](Exit code, std::string_view fact) {
     return failure(
         {.code = code,
-         .what = fmt::format("{} is a clone now, but {}, so it may not fail over", service, fact),
-         .why = fmt::format("it must be able to start without the floating address; see: duet why {}", service),
+         .what = formatted("{} is a clone now, but {}, so it may not fail over", service, fact),
+         .why = formatted("it must be able to start without the floating address; see: duet why {}", service),
          .fix = "correct the cause, or undo the change: " + undoing_commands(before, service),
          .subject = service});
   };
   shell.note(
-      fmt::format("Waiting until {} has run on both nodes for {}.\n", service, format_duration(limits::stable_after)));
+      formatted("Waiting until {} has run on both nodes for {}.\n", service, format_duration(limits::stable_after)));
   const Instant began = shell.machine().now();
   Instant last_busy = began;
   while (true) {

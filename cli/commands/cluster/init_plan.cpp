@@ -2,14 +2,13 @@
 // See init_plan.hpp.
 #include "cli/commands/cluster/init_plan.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
 #include "cli/commands/cluster/init_on_both.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
 #include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
@@ -87,12 +86,12 @@ class InitPlanner {
     if (!typed) return {};
     const auto slash = typed->find('/');
     if (slash == std::string::npos || slash == 0 || slash + 1 == typed->size()) {
-      return usage_failure(fmt::format("{} has no prefix length", cited(*typed)),
+      return usage_failure(formatted("{} has no prefix length", cited(*typed)),
                            "add that of its network, as in ADDRESS/24");
     }
     ip_ = typed->substr(0, slash);
     const auto wanted = net::parse_address(ip_);
-    if (!wanted) return usage_failure(fmt::format("{} is not an IP address", cited(ip_)), "write it as ADDRESS/PREFIX");
+    if (!wanted) return usage_failure(formatted("{} is not an IP address", cited(ip_)), "write it as ADDRESS/PREFIX");
     network_["cidr_netmask"] = typed->substr(slash + 1);
     if (const auto nic = call_.value("nic")) network_["nic"] = *nic;
     for (const Primitive& known : config_.primitives) {
@@ -108,10 +107,10 @@ class InitPlanner {
     for (const auto& [name, value] : network_) {
       const std::string now = setting_in(address_->parameters, name);
       if (now == value) continue;
-      return conflict(fmt::format("{} has {} with {} {}, not {}", address_id_, ip_, name,
-                                  now.empty() ? "unset" : cited(now), cited(value)),
-                      fmt::format("to change that, which restarts the address: duet resource update {} {}={}",
-                                  address_id_, name, shell_word(value)));
+      return conflict(formatted("{} has {} with {} {}, not {}", address_id_, ip_, name,
+                                now.empty() ? "unset" : cited(now), cited(value)),
+                      formatted("to change that, which restarts the address: duet resource update {} {}={}",
+                                address_id_, name, shell_word(value)));
     }
     return {};
   }
@@ -130,7 +129,7 @@ class InitPlanner {
     service_id_ = service_ != nullptr ? service_->id : unit_id(unit_);
     if (service_ == nullptr && unused_id(service_id_) != service_id_) {
       // It may run the same program through another agent, so another id would be no remedy.
-      return conflict(fmt::format("{} exists, and is not the unit {}", service_id_, unit_),
+      return conflict(formatted("{} exists, and is not the unit {}", service_id_, unit_),
                       "look at it with 'duet config'; 'duet resource create' takes any other id");
     }
     clone_ = config_.clone_around(service_id_);
@@ -163,16 +162,16 @@ class InitPlanner {
   [[nodiscard]] Outcome<void> check_membership(const Primitive* known) const {
     if (known == nullptr || outermost(config_, known->id) == group_) return {};
     if (const Group* group = config_.group_of(known->id)) {
-      return conflict(fmt::format("{} is in group {}, not in {}", known->id, group->id, group_),
+      return conflict(formatted("{} is in group {}, not in {}", known->id, group->id, group_),
                       "a second group needs an address and a service of its own");
     }
     if (related_primitives(config_, {known->id}).size() > 1) {
       return conflict(
-          fmt::format("{} is in no group, and init does not rearrange what constraints tie together", known->id),
+          formatted("{} is in no group, and init does not rearrange what constraints tie together", known->id),
           "change the resources themselves; see: duet help resource");
     }
-    return conflict(fmt::format("{} exists, but is in no group", known->id),
-                    fmt::format("first: duet resource group add {} {}", group_, known->id));
+    return conflict(formatted("{} exists, but is in no group", known->id),
+                    formatted("first: duet resource group add {} {}", group_, known->id));
   }
 
   [[nodiscard]] Outcome<void> check_arrangement() const {
@@ -180,20 +179,20 @@ class InitPlanner {
     for (const ObjectId& id : {group_, address_id_, service_id_}) {
       const Clone* clone = config_.clone_around(id);
       if (clone == nullptr || (id != group_ && clone->child == service_id_)) continue;
-      return conflict(fmt::format("{} belongs to the clone {}, which init cannot extend", id, clone->id),
+      return conflict(formatted("{} belongs to the clone {}, which init cannot extend", id, clone->id),
                       "use 'duet resource create' and 'duet constraint'");
     }
     if (auto good = check_membership(address_); !good) return good;
     if (auto good = check_membership(clone_ == nullptr ? service_ : nullptr); !good) return good;
     // The address may be a typing error, or be meant to replace the present one.
     if (call_.has("vip") && address_ == nullptr && has_address(group_) && !call_.has("group")) {
-      return conflict(fmt::format("{} has another address than {}", group_, ip_),
+      return conflict(formatted("{} has another address than {}", group_, ip_),
                       "to add this one, name an existing or a new group for it: --group=NAME");
     }
     const bool is_on_both = call_.has("on-both") || clone_ != nullptr;
     if ((is_on_both || call_.has("stateless")) && !call_.has("vip") && !has_address(group_)) {
       const char* const kind = is_on_both ? "service on both nodes" : "stateless service";
-      return usage_failure(fmt::format("a {} needs '--vip': {} has no address", kind, group_));
+      return usage_failure(formatted("a {} needs '--vip': {} has no address", kind, group_));
     }
     return {};
   }
@@ -205,7 +204,7 @@ class InitPlanner {
     if (call_.has("vip") && address_ == nullptr) create_address(on_both);
     if (call_.has("service") && service_ == nullptr) create_service(on_both);
     if (!call_.has("vip") && !has_address(group_) && service_ == nullptr) {
-      plan_.notes.push_back(fmt::format("Group {} has no floating address; --vip adds one.", group_));
+      plan_.notes.push_back(formatted("Group {} has no floating address; --vip adds one.", group_));
     }
     if (!on_both) return {};
     if (service_ != nullptr && clone_ == nullptr) {
@@ -228,10 +227,10 @@ class InitPlanner {
     };
     if (std::ranges::none_of(addresses, is_host)) return {};
     const std::string what =
-        fmt::format("{} is checked at a floating address, so one hang would fail both instances", service_id_);
+        formatted("{} is checked at a floating address, so one hang would fail both instances", service_id_);
     constexpr const char* fix = "repeat the command with a --check-url whose host is 127.0.0.1";
     if (!plan_.converted.empty()) return failure({.what = what, .fix = fix, .subject = service_id_});
-    plan_.notes.push_back(fmt::format("{}: {}.", what, fix));  // scripts rely on that for a new clone
+    plan_.notes.push_back(formatted("{}: {}.", what, fix));  // scripts rely on that for a new clone
     return {};
   }
 
@@ -241,9 +240,9 @@ class InitPlanner {
 
   void create_address(bool on_both) {
     std::vector<std::string> words{"resource", "create", address_id_, "ocf:duet:IPaddr2", "ip=" + ip_};
-    for (const auto& [name, value] : network_) words.push_back(fmt::format("{}={}", name, value));
+    for (const auto& [name, value] : network_) words.push_back(formatted("{}={}", name, value));
     if (on_both) words.emplace_back("drain_ms=200");
-    words.insert(words.end(), {"op", "monitor", "interval=30s", "meta", fmt::format("{}=true", tickle_name)});
+    words.insert(words.end(), {"op", "monitor", "interval=30s", "meta", formatted("{}=true", tickle_name)});
     words.push_back("--group=" + group_);
     // A service may bind to the address, so that starts first.
     const std::vector<ObjectId> members = primitives_of(config_, group_);
@@ -263,7 +262,7 @@ class InitPlanner {
 
   Outcome<void> convert() {
     const Group* group = config_.group_of(service_id_);
-    if (group == nullptr) return usage_failure(fmt::format("{} is not a group", group_));
+    if (group == nullptr) return usage_failure(formatted("{} is not a group", group_));
     if (auto good = check_conversion(view_, *group, service_id_); !good) return good;
     plan_.steps.push_back({{"resource", "group", "remove", group_, service_id_}, GroupRemove{group_, {service_id_}}});
     // The service has inherited the group's meta attributes so far.
@@ -271,7 +270,7 @@ class InitPlanner {
     for (const char* not_inherited : {"ordered", members_ordered_name, "requires", stateless_mark_name})
       meta.erase(not_inherited);
     std::vector<std::string> words{"resource", "clone", service_id_};
-    for (const auto& [name, value] : meta) words.push_back(fmt::format("{}={}", name, value));
+    for (const auto& [name, value] : meta) words.push_back(formatted("{}={}", name, value));
     plan_.steps.push_back({std::move(words), CreateClone{Clone{service_id_ + "-clone", service_id_, meta}}});
     plan_.converted = service_id_;
     for (const ObjectId& id : group->members) {
@@ -291,12 +290,12 @@ class InitPlanner {
       return outermost(config_, tie.first) == clone && outermost(config_, tie.then) == group_;
     });
     if (!colocated) {
-      const ObjectId id = fmt::format("colocation-{}-{}-INFINITY", group_, clone);
+      const ObjectId id = formatted("colocation-{}-{}-INFINITY", group_, clone);
       plan_.steps.push_back({{"constraint", "colocation", "add", group_, "with", clone},
                              AddColocation{ColocationConstraint{id, group_, clone, Score::infinity()}}});
     }
     if (!ordered) {
-      const ObjectId id = fmt::format("order-{}-{}-mandatory", clone, group_);
+      const ObjectId id = formatted("order-{}-{}-mandatory", clone, group_);
       plan_.steps.push_back(
           {{"constraint", "order", clone, "then", group_}, AddOrder{OrderConstraint{id, clone, group_}}});
     }
@@ -319,7 +318,7 @@ class InitPlanner {
     const auto url = call_.value("check-url");
     if (!url && now.empty()) {
       plan_.notes.push_back(
-          fmt::format("To have the answers of {0} checked too, repeat this command with --check-url=URL", service_id_));
+          formatted("To have the answers of {0} checked too, repeat this command with --check-url=URL", service_id_));
     }
     if (!url || service_ == nullptr || *url == now) return;
     plan_.steps.push_back({{"resource", "meta", service_id_, "check-url=" + *url},

@@ -2,13 +2,12 @@
 // See newcomer.hpp.
 #include "cli/commands/cluster/newcomer.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/maintenance.hpp"
@@ -71,17 +70,17 @@ Outcome<void> check_released(Shell& shell, const std::string& name, const NodeFa
                              const ResourceUnits& units) {
   for (const UnitFact& unit : facts.examined->units) {
     if (!units.all.contains(unit.name) || (!unit.active && !unit.enabled)) continue;
-    const std::string fix = fmt::format("on {}: systemctl disable --now {}", name, shell_word(unit.name));
+    const std::string fix = formatted("on {}: systemctl disable --now {}", name, shell_word(unit.name));
     if (!units.managed.contains(unit.name)) {
-      shell.warn(fmt::format("{} is left {} on {}: its resource is unmanaged or in maintenance", unit.name,
-                             unit.active ? "running" : "enabled", name),
+      shell.warn(formatted("{} is left {} on {}: its resource is unmanaged or in maintenance", unit.name,
+                           unit.active ? "running" : "enabled", name),
                  fix);
     } else if (unit.active) {
-      return failure({.what = fmt::format("{} still runs on {}", unit.name, name),
+      return failure({.what = formatted("{} still runs on {}", unit.name, name),
                       .why = "the cluster would find a second copy, and restart the service",
                       .fix = fix + "; then run this command again"});
     } else {
-      shell.warn(fmt::format("{} still starts at boot on {}", unit.name, name), "duet doctor services");
+      shell.warn(formatted("{} still starts at boot on {}", unit.name, name), "duet doctor services");
     }
   }
   return {};
@@ -99,8 +98,7 @@ Outcome<void> prepare_newcomer(Shell& shell, const setup::CorosyncNode& node, co
   const std::vector<std::string> released = units_to_release(*facts, units);
   if (facts->cluster_runs || !released.empty()) {
     if (facts->cluster_runs) shell.note(node.name + ": Stopping the one-node ring of corosync's package...\n");
-    if (!released.empty())
-      shell.note(fmt::format("{}: Disabling and stopping {}...\n", node.name, join(released, ", ")));
+    if (!released.empty()) shell.note(formatted("{}: Disabling and stopping {}...\n", node.name, join(released, ", ")));
     // order() is bypassed, because its line "Successfully destroyed cluster" would mislead here.
     const auto cleared = shell.setup(ControlNodes{ClusterVerb::destroy, {node.name}, false, released});
     if (!cleared) return std::unexpected(cleared.error());

@@ -2,8 +2,6 @@
 // See newcomer_files.hpp.
 #include "cli/commands/cluster/newcomer_files.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
@@ -11,6 +9,7 @@
 #include "cli/commands/cluster/surveys.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/readiness.hpp"
 #include "core/xvm/request.hpp"
 #include "platform/listed/consent.hpp"
@@ -137,29 +136,29 @@ class NewcomerSupply {
   [[nodiscard]] std::string remedy(const Lack& lack, const std::vector<std::string>& paths) const {
     if (!lack.can_roll_out) return "copy that to the same path on " + node_;
     std::string arguments;
-    for (const std::string& path : paths) arguments += fmt::format(" {0} {0}", shell_word(path));
+    for (const std::string& path : paths) arguments += formatted(" {0} {0}", shell_word(path));
     if (paths.size() > ListedContent::files_max) arguments = " PATH PATH [PATH PATH]...";
-    return fmt::format("{}once {} has joined, on this node: duet rollout{}",
-                       lack.consent.empty() ? "" : fmt::format("as root on {}: {}; ", node_, lack.consent), node_,
-                       arguments);
+    return formatted("{}once {} has joined, on this node: duet rollout{}",
+                     lack.consent.empty() ? "" : formatted("as root on {}: {}; ", node_, lack.consent), node_,
+                     arguments);
   }
 
   void report() {
     const auto listed = [](const std::vector<std::string>& paths) { return escape_line(join(paths, ", "), 2000); };
     for (const auto& [lack, paths] : lacking_)
-      shell_.warn(fmt::format("{} still lacks {}: {}", node_, listed(paths), lack.reason), remedy(lack, paths));
+      shell_.warn(formatted("{} still lacks {}: {}", node_, listed(paths), lack.reason), remedy(lack, paths));
     std::vector<std::string> extra;
     for (const auto& [path, file] : theirs_.by_path) {
       if (own_.find(path) == nullptr && is_compared(path) && !own_.is_cut) extra.push_back(path);
     }
     if (!extra.empty())
-      shell_.warn(fmt::format("only {} has {}, so the nodes differ", node_, listed(extra)), "remove that there");
+      shell_.warn(formatted("only {} has {}, so the nodes differ", node_, listed(extra)), "remove that there");
     if (own_.is_cut || theirs_.is_cut)
       shell_.warn("not all files were compared: there are more than 1,000, or 64 MiB, or a name is too long",
                   "copy the services' directories to " + node_);
     if (!closed_.empty()) {
-      shell_.note(fmt::format("On {}, only root can read {}. Change that if the service reads one as another user.\n",
-                              node_, listed(closed_)));
+      shell_.note(formatted("On {}, only root can read {}. Change that if the service reads one as another user.\n",
+                            node_, listed(closed_)));
     }
   }
 
@@ -183,8 +182,8 @@ void supply_newcomer(Shell& shell, const std::string& node) {
   if (theirs) return NewcomerSupply{shell, config, node, std::move(*own), std::move(*theirs)}.run();
   std::string files = "the services' files";
   for (const std::string& path : keys_of_devices(config)) files += ", " + escape_line(path, 200);
-  shell.warn(fmt::format("{} has got no further files: {}", node, theirs.error().what),
-             fmt::format("copy {} to {}", files, node));
+  shell.warn(formatted("{} has got no further files: {}", node, theirs.error().what),
+             formatted("copy {} to {}", files, node));
 }
 
 }  // namespace duet::cli

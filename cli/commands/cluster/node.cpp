@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // node standby, maintenance, attributes.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -12,6 +11,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/options.hpp"
 
@@ -50,7 +50,7 @@ Outcome<Exit> set_node_attributes(Shell& shell, const Invocation& call, const Cl
   for (const auto& [name, value] : values) {
     if (attribute_in_force(view.state, {AttributeKind::transient, node, name}) != nullptr) {
       shell.warn(
-          fmt::format("an agent has set {} until the next reboot, and rules use that value", escape_line(name, 80)));
+          formatted("an agent has set {} until the next reboot, and rules use that value", escape_line(name, 80)));
     }
     const AttributeKey key{AttributeKind::permanent, node, name};
     const bool is_written = attribute_in_force(view.state, key) != nullptr && !call.has("dry-run");
@@ -80,8 +80,8 @@ Outcome<Exit> show_attributes(Shell& shell, ClusterConfig config, const std::str
   shell.out("Node Attributes:\n");
   for (const auto& node : config.nodes) {
     std::string line;
-    for (const auto& [name, value] : node.attributes) line += fmt::format(" {}={}", name, escape_line(value));
-    if (!line.empty()) shell.out(fmt::format(" {}:{}\n", node.name, line));
+    for (const auto& [name, value] : node.attributes) line += formatted(" {}={}", name, escape_line(value));
+    if (!line.empty()) shell.out(formatted(" {}:{}\n", node.name, line));
   }
   return Exit::ok;
 }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // node reboot: begins a job in duet-admind, and shows its progress. The job goes on without this command.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -13,6 +12,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/health/serving.hpp"
 #include "core/setup/corosync_conf.hpp"
 
@@ -101,7 +101,7 @@ Outcome<RebootOrder> plan_reboots(const ClusterView& view, const Invocation& cal
   const std::string limit = call.value("expires-after").value_or("30min");
   const auto time = parse_duration(limit);
   if (!time || *time < 1s || *time > 24h)
-    return usage_failure(fmt::format("--expires-after={} is not a time from 1s to 24h", cited(limit)),
+    return usage_failure(formatted("--expires-after={} is not a time from 1s to 24h", cited(limit)),
                          "--expires-after=45min");
   return RebootOrder{view.effective.node_name(other),
                      view.effective.node_name(*first),
@@ -141,9 +141,9 @@ Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
   if (!begun) return std::unexpected(begun.error());
   planned->job.id = begun->id;
   shell.note(
-      fmt::format("Rebooting {}. That goes on if this command ends.\n"
-                  "To follow or end it, on either node: duet node reboot --status | --cancel\n",
-                  sequence));
+      formatted("Rebooting {}. That goes on if this command ends.\n"
+                "To follow or end it, on either node: duet node reboot --status | --cancel\n",
+                sequence));
   return follow_reboots(shell, *planned);
 }
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // cluster node rename: corosync.conf first, then one commit, then the proof of fencing. A failure undoes what was done.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -18,6 +17,7 @@
 #include "core/admin/admin.hpp"
 #include "core/admin/node_names.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/base/same_word.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/sbd/judgement.hpp"
@@ -38,7 +38,7 @@ Result<NodeId> node_to_rename(const ClusterConfig& config, const setup::ConfEntr
     if (node.name == name) return NodeId{node.id};
     names.push_back(node.name);
   }
-  return fail(Errc::not_found, fmt::format("{} is not a node of this cluster", cited(name)),
+  return fail(Errc::not_found, formatted("{} is not a node of this cluster", cited(name)),
               "its nodes are " + join(names, " and "), did_you_mean(name, names));
 }
 
@@ -79,7 +79,7 @@ class NodeRename {
       return only_shown(shell_, changes_text() + tried->preview);
     }
     const PlannedJob job{PlannedJob::Kind::corosync_change,
-                         fmt::format("rename of {} to {}", call_.args[0], call_.args[1])};
+                         formatted("rename of {} to {}", call_.args[0], call_.args[1])};
     return run_planned_job(shell_, "", job, rename_limit, [this](const std::string& id) {
       job_ = id;
       return rename();
@@ -96,7 +96,7 @@ class NodeRename {
                                               : "The rename may be incomplete: repeat the command to finish it.");
       return std::unexpected(done.error());
     }
-    shell_.note(fmt::format("{} is now called {}\n", call_.args[0], call_.args[1]));
+    shell_.note(formatted("{} is now called {}\n", call_.args[0], call_.args[1]));
     return ordered(shell_, {});
   }
 
@@ -127,7 +127,7 @@ class NodeRename {
     const auto file = ask_sbd(shell_, call_.args[new_conf_.empty() ? 1 : 0], {SbdVerb::read});
     if (!file) return std::unexpected(file.error());
     if ((' ' + sbd::parse_variables(*file)["SBD_OPTS"]).contains(" -n")) return {};
-    return failure({.what = fmt::format("sbd on {} takes the name of its slot from the host name", call_.args[0]),
+    return failure({.what = formatted("sbd on {} takes the name of its slot from the host name", call_.args[0]),
                     .why = "under another host name it would no longer read the slot that fences it",
                     .fix = "fix the slot's name first: duet stonith sbd enable device=DISK..."});
   }
@@ -139,18 +139,18 @@ class NodeRename {
       for (const auto& [parameter, value] : resource.parameters) {
         if (!mentions_node(value, name)) continue;
         shell_.warn(
-            fmt::format("the parameter {} of {} still names {}", parameter, resource.id, name),
-            fmt::format("if it means the node: duet resource update {} {}=...", resource.id, shell_word(parameter)));
+            formatted("the parameter {} of {} still names {}", parameter, resource.id, name),
+            formatted("if it means the node: duet resource update {} {}=...", resource.id, shell_word(parameter)));
       }
     }
     for (const auto& [key, attribute] : view_.state.attributes) {
       if (!mentions_node(attribute.newest.value.value_or(""), name)) continue;
-      shell_.warn(fmt::format("the attribute {}, which an agent wrote, still names {}", cited(key.name), name));
+      shell_.warn(formatted("the attribute {}, which an agent wrote, still names {}", cited(key.name), name));
     }
   }
 
   [[nodiscard]] std::string changes_text() const {
-    std::string text = fmt::format("Rename {} to {}\n", call_.args[0], call_.args[1]);
+    std::string text = formatted("Rename {} to {}\n", call_.args[0], call_.args[1]);
     if (!new_conf_.empty()) text += changed_lines(conf_.text, new_conf_);
     return text + difference_text(command_difference(view_.effective, after_));
   }
@@ -224,7 +224,7 @@ Outcome<Exit> node_rename_corosync(Shell& shell, const Invocation& call) {
     return rename_entry(conf, *node, call.args[1]);
   });
   if (done && !call.has("dry-run")) {
-    shell.note(fmt::format("Next, while both nodes run: duet cluster node rename {} {}\n", call.args[0], call.args[1]));
+    shell.note(formatted("Next, while both nodes run: duet cluster node rename {} {}\n", call.args[0], call.args[1]));
   }
   return done;
 }

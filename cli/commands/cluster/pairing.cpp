@@ -3,8 +3,6 @@
 // The password travels only to a machine whose fingerprint was confirmed.
 #include "cli/commands/cluster/pairing.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <charconv>
 
@@ -19,6 +17,7 @@
 #include "cli/words/arguments.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -29,11 +28,11 @@ Outcome<void> take_address(HostAddress& host, const std::string& typed) {
   std::string port;
   if (typed.starts_with('[')) {
     const auto end = typed.find(']');
-    if (end == std::string::npos) return usage_failure(fmt::format("{} has no ']'", cited(typed)), "[ADDRESS]:PORT");
+    if (end == std::string::npos) return usage_failure(formatted("{} has no ']'", cited(typed)), "[ADDRESS]:PORT");
     host.address = typed.substr(1, end - 1);
     port = typed.substr(end + 1);
     if (!port.empty() && !port.starts_with(':')) {
-      return usage_failure(fmt::format("{} is not an address", cited(typed)));
+      return usage_failure(formatted("{} is not an address", cited(typed)));
     }
   } else if (std::count(typed.begin(), typed.end(), ':') == 1) {
     host.address = typed.substr(0, typed.find(':'));
@@ -46,7 +45,7 @@ Outcome<void> take_address(HostAddress& host, const std::string& typed) {
   const char* end = port.data() + port.size();
   const auto parsed = std::from_chars(port.data() + 1, end, number);
   if (parsed.ec != std::errc{} || parsed.ptr != end || number == 0 || number > 65'535) {
-    return usage_failure(fmt::format("{} is not a port", cited(port.substr(1))), "1 to 65535; the default is 2224");
+    return usage_failure(formatted("{} is not a port", cited(port.substr(1))), "1 to 65535; the default is 2224");
   }
   host.port = static_cast<std::uint16_t>(number);
   return {};
@@ -58,7 +57,7 @@ Outcome<std::vector<HostAddress>> parse_hosts(const std::vector<std::string>& wo
   for (const auto& word : words) {
     const auto option = name_value(word);
     if (option && (option->first != "addr" || hosts.empty())) {
-      return usage_failure(fmt::format("{} is not a host name", cited(word)),
+      return usage_failure(formatted("{} is not a host name", cited(word)),
                            "duet host auth server4 addr=192.168.122.14");
     }
     if (option) {
@@ -108,11 +107,11 @@ std::string readable_fingerprint(std::string_view digits) {
 
 Failure unconfirmed(const NodeOutcome& node) {
   return {.code = Exit::dangerous,
-          .what = fmt::format("the key of {} is not confirmed, nothing was sent", node.node),
-          .why = fmt::format("it presents the key {}", readable_fingerprint(node.fingerprint)),
-          .fix = fmt::format("'duet token' on {} shows its key and a code: --token=CODE, --fingerprint=KEY, or the key "
-                             "as a line of /etc/duet/trusted-keys",
-                             node.node),
+          .what = formatted("the key of {} is not confirmed, nothing was sent", node.node),
+          .why = formatted("it presents the key {}", readable_fingerprint(node.fingerprint)),
+          .fix = formatted("'duet token' on {} shows its key and a code: --token=CODE, --fingerprint=KEY, or the key "
+                           "as a line of /etc/duet/trusted-keys",
+                           node.node),
           .subject = node.node};
 }
 
@@ -121,7 +120,7 @@ Outcome<void> confirm_keys(Shell& shell, const std::vector<NodeOutcome>& unpaire
   for (const auto& node : unpaired) {
     if (node.error && node.error->code == Errc::not_permitted) continue;
     if (request.first_use) {
-      shell.note(fmt::format("{}: trusting {}\n", node.node, readable_fingerprint(node.fingerprint)));
+      shell.note(formatted("{}: trusting {}\n", node.node, readable_fingerprint(node.fingerprint)));
       request.fingerprints.push_back(node.fingerprint);
       continue;
     }
@@ -129,10 +128,10 @@ Outcome<void> confirm_keys(Shell& shell, const std::vector<NodeOutcome>& unpaire
     if (std::find(known.begin(), known.end(), node.fingerprint) != known.end()) continue;
     if (!shell.machine().input_is_terminal) return failure(unconfirmed(node));
     shell.note(
-        fmt::format("{0} presents the key {1}\n"
-                    "  It must match the key that 'duet token' shows on {0}\n"
-                    "Trust it and send the password (yes/no)? ",
-                    node.node, readable_fingerprint(node.fingerprint)));
+        formatted("{0} presents the key {1}\n"
+                  "  It must match the key that 'duet token' shows on {0}\n"
+                  "Trust it and send the password (yes/no)? ",
+                  node.node, readable_fingerprint(node.fingerprint)));
     const auto answer = shell.machine().read_line(false);
     if (!answer || *answer != "yes") return failure(unconfirmed(node));
     request.fingerprints.push_back(node.fingerprint);
@@ -248,14 +247,14 @@ Outcome<Exit> cluster_auth(Shell& shell, const Invocation& call) {
   auto result = pair_hosts(shell, call, true);
   if (!result) return std::unexpected(result.error());
   if (call.has("dry-run")) {
-    return only_shown(shell, fmt::format("Authorize {}\n", call.args.empty() ? "all nodes" : join(call.args, ", ")));
+    return only_shown(shell, formatted("Authorize {}\n", call.args.empty() ? "all nodes" : join(call.args, ", ")));
   }
   return ordered(shell, *result);
 }
 
 Outcome<Exit> host_deauth(Shell& shell, const Invocation& call) {
   if (call.has("dry-run")) {
-    return only_shown(shell, fmt::format("Forget {}\n", call.args.empty() ? "all hosts" : join(call.args, ", ")));
+    return only_shown(shell, formatted("Forget {}\n", call.args.empty() ? "all hosts" : join(call.args, ", ")));
   }
   return carry_out(shell, ForgetHosts{call.args});
 }
@@ -271,11 +270,11 @@ Outcome<Exit> token(Shell& shell, const Invocation& /*call*/) {
     return Exit::ok;
   }
   shell.out(result->text + "\n");
-  shell.note(fmt::format(
+  shell.note(formatted(
       "Valid for 10 minutes and one use. On the other node, give it to 'duet init' as --token, or only pair:\n"
       "  duet cluster auth {} --token={}\n",
       shell.machine().host_name, result->text));
-  if (!fingerprint.empty()) shell.note(fmt::format("This node's key: {}\n", readable_fingerprint(fingerprint)));
+  if (!fingerprint.empty()) shell.note(formatted("This node's key: {}\n", readable_fingerprint(fingerprint)));
   return Exit::ok;
 }
 
@@ -299,11 +298,11 @@ Outcome<Exit> pcsd_status(Shell& shell, const Invocation& call) {
     return all ? Exit::ok : Exit::failed;
   }
   for (const auto& node : result->nodes) {
-    shell.out(fmt::format("  {}: {}\n", node.node, node.error ? "Offline" : "Online"));
+    shell.out(formatted("  {}: {}\n", node.node, node.error ? "Offline" : "Online"));
     if (node.error) shell.note(failure_text(failure_of(*node.error), shell.verbose));
     if (!call.has("full")) continue;
-    if (!node.fingerprint.empty()) shell.out(fmt::format("    key: {}\n", readable_fingerprint(node.fingerprint)));
-    if (node.facts) shell.out(fmt::format("    version: {}\n", escape_line(node.facts->version)));
+    if (!node.fingerprint.empty()) shell.out(formatted("    key: {}\n", readable_fingerprint(node.fingerprint)));
+    if (node.facts) shell.out(formatted("    version: {}\n", escape_line(node.facts->version)));
   }
   constexpr Exit not_authorized_in_pcs{2};
   return all ? Exit::ok : shell.machine().as_pcs ? not_authorized_in_pcs : Exit::failed;
@@ -316,7 +315,7 @@ Outcome<Exit> not_needed(Shell& shell, const Invocation& call) {
     shell.note("'cluster cib-upgrade' is not needed: every version of the CIB is read as it is\n");
     return Exit::ok;
   }
-  shell.note(fmt::format(
+  shell.note(formatted(
       "'{}' is not needed: {}\n", call.words,
       local ? "local users are identified by their system account" : "keys are pinned when nodes are authorized"));
   return Exit::ok;

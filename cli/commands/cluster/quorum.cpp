@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // quorum: options of corosync's vote counting, and the way out for a node that waits for a lost one.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -15,6 +14,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {
@@ -39,11 +39,11 @@ Outcome<Exit> quorum_config(Shell& shell, const Invocation& call) {
     for (const auto& [name, value] : options) {
       if (name != "two_node") words += " " + shell_word(name + "=" + value);
     }
-    shell.out(fmt::format("duet quorum update{}\n", words));
+    shell.out(formatted("duet quorum update{}\n", words));
     return Exit::ok;
   }
   shell.out("Options:\n");
-  for (const auto& [name, value] : options) shell.out(fmt::format("  {}: {}\n", name, escape_line(value)));
+  for (const auto& [name, value] : options) shell.out(formatted("  {}: {}\n", name, escape_line(value)));
   return Exit::ok;
 }
 
@@ -86,11 +86,11 @@ Outcome<Exit> quorum_unblock(Shell& shell, const Invocation& call) {
   for (const auto& node : (*view)->effective.nodes) {
     if (node.id != (*view)->self) other = node.name;
   }
-  const std::string risk = fmt::format(
+  const std::string risk = formatted(
       "{0} will continue without {1}. No resource starts here until {1} is fenced or you confirm that it is off",
       (*view)->node_name, other);
   if (auto sure = confirm(shell, call, risk, other); !sure) return std::unexpected(sure.error());
-  if (call.has("dry-run")) return only_shown(shell, fmt::format("Continue without {} until the next start\n", other));
+  if (call.has("dry-run")) return only_shown(shell, formatted("Continue without {} until the next start\n", other));
   auto result = order(shell, UnblockQuorum{});
   if (!result) return std::unexpected(result.error());
   if (shell.format == Format::text) shell.out("Quorum unblocked\n");
@@ -98,10 +98,10 @@ Outcome<Exit> quorum_unblock(Shell& shell, const Invocation& call) {
   const bool is_unclean =
       std::ranges::any_of((*view)->state.nodes, [](const auto& node) { return node.second.unclean; });
   if (is_unclean && options.stonith_enabled && !options.maintenance_mode) {
-    shell.note(fmt::format("{0} will be fenced in {1} unless it joins; to fence it now: duet stonith fence {0}\n",
-                           other, format_duration(options.startup_fence_wait)));
+    shell.note(formatted("{0} will be fenced in {1} unless it joins; to fence it now: duet stonith fence {0}\n", other,
+                         format_duration(options.startup_fence_wait)));
   } else if (is_unclean) {
-    shell.note(fmt::format("{0} will not be fenced automatically; next: duet why {0}\n", other));
+    shell.note(formatted("{0} will not be fenced automatically; next: duet why {0}\n", other));
   }
   return ordered(shell, *result);
 }
@@ -109,7 +109,7 @@ Outcome<Exit> quorum_unblock(Shell& shell, const Invocation& call) {
 Outcome<Exit> quorum_device(Shell& /*shell*/, const Invocation& call) {
   return failure({.code = Exit::usage,
                   .id = "E25",
-                  .what = fmt::format("'{}' is not available in this version", call.words),
+                  .what = formatted("'{}' is not available in this version", call.words),
                   .why = "duet resolves a split between the two nodes by fencing, not by a third vote",
                   .fix = "duet help two-node"});
 }

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // rollout: has duet-admind replace a service's files on both nodes.
-#include <fmt/core.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <ranges>
@@ -16,6 +14,8 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/shell/waiting.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_model.hpp"
@@ -74,7 +74,7 @@ Outcome<std::vector<std::string>> arguments_to_go_back(Shell& shell, const Outco
   const auto last = std::ranges::find(*kept, name, &ReplacedFile::name);
   if (last == kept->end()) {
     return failure({.code = Exit::not_found,
-                    .what = fmt::format("no roll-out has replaced {} on this node", cited(name)),
+                    .what = formatted("no roll-out has replaced {} on this node", cited(name)),
                     .fix = "if it was edited here in place and then rolled out, run this command on the other node"});
   }
   std::vector<std::string> arguments;
@@ -85,11 +85,10 @@ Outcome<std::vector<std::string>> arguments_to_go_back(Shell& shell, const Outco
     is_current = is_current && precedes_present(old);
   }
   if (is_current) return arguments;
-  return failure(
-      {.what = fmt::format("this node no longer has what the last roll-out of {} installed here", cited(name)),
-       .why = "going back would also undo a later change",
-       .fix = fmt::format("try the other node, or to go back anyway: duet rollout {}",
-                          fmt::join(arguments | std::views::transform(shell_word), " "))});
+  return failure({.what = formatted("this node no longer has what the last roll-out of {} installed here", cited(name)),
+                  .why = "going back would also undo a later change",
+                  .fix = formatted("try the other node, or to go back anyway: duet rollout {}",
+                                   join(arguments | std::views::transform(shell_word), " "))});
 }
 
 Outcome<std::vector<RolloutTarget>> find_targets(Shell& shell, const ClusterView& view, const Outcome<NodeSurvey>& own,
@@ -120,7 +119,7 @@ Outcome<std::vector<ListedContent>> read_drafts(const std::vector<RolloutTarget>
   for (std::size_t at = 0; at < arguments.size(); at += 2) {
     auto content = read_file(arguments[at + 1], room);
     if (!content) {
-      return failure({.what = fmt::format("{} cannot be rolled out", cited(arguments[at + 1])),
+      return failure({.what = formatted("{} cannot be rolled out", cited(arguments[at + 1])),
                       .why = content.error().what,
                       .fix = "name readable files of at most 512 KiB in all"});
     }
@@ -136,7 +135,7 @@ Objections empty_drafts(const std::vector<ListedContent>& files, const std::vect
     if (!files[index].content.view().empty()) continue;
     objections.push_back({Check::values,
                           Weight::flaw,
-                          {.what = fmt::format("{} cannot be rolled out", cited(arguments[2 * index + 1])),
+                          {.what = formatted("{} cannot be rolled out", cited(arguments[2 * index + 1])),
                            .why = "it is empty",
                            .fix = "add --force if that is intended"}});
   }

@@ -2,9 +2,6 @@
 // See rollout_targets.hpp.
 #include "cli/commands/cluster/rollout_targets.hpp"
 
-#include <fmt/core.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <set>
@@ -12,6 +9,8 @@
 #include "cli/commands/tables/table.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/model/readiness.hpp"
 #include "platform/listed/consent.hpp"
 
@@ -36,7 +35,7 @@ Outcome<std::string> path_by_base_name(const NodeSurvey& own, const std::string&
     if (paths.size() == 1) return paths.front();
     if (paths.empty()) continue;
     return failure({.code = Exit::ambiguous,
-                    .what = fmt::format("several files are called {}", cited(word)),
+                    .what = formatted("several files are called {}", cited(word)),
                     .fix = "name one by its path: " + join(paths, ", ")});
   }
   return std::string{};
@@ -49,7 +48,7 @@ Outcome<RolloutTarget> target_at(const NodeSurvey& own, const std::string& path)
     return (place.kind == PlaceKind::packaged || place.kind == PlaceKind::typed) && lies_in(path, place.path);
   };
   if (std::ranges::any_of(own.places, covers)) {
-    return failure({.what = fmt::format("{} cannot be rolled out under this name", cited(path)),
+    return failure({.what = formatted("{} cannot be rolled out under this name", cited(path)),
                     .why = "a name has up to 200 printable ASCII characters, without blanks and %",
                     .fix = "rename the file"});
   }
@@ -57,12 +56,12 @@ Outcome<RolloutTarget> target_at(const NodeSurvey& own, const std::string& path)
   for (const std::string& directory : packaged_directories("/etc")) {
     if (!lies_in(path, directory)) continue;
     return failure({.code = Exit::not_found,
-                    .what = fmt::format("this node has no directory {}", directory),
+                    .what = formatted("this node has no directory {}", directory),
                     .why = "its server is not installed here, or that name is a link",
                     .fix = "check the path, or install the server on both nodes"});
   }
   return failure({.code = Exit::not_found,
-                  .what = fmt::format("no consent covers {}", cited(path)),
+                  .what = formatted("no consent covers {}", cited(path)),
                   .why = "a roll-out lets the other node run code as root, so root chooses where it may write",
                   .fix = "as root on both nodes: duet consent give " + shell_word(path)});
 }
@@ -106,8 +105,8 @@ std::string advice_without_reader(const ClusterConfig& config, const RolloutTarg
   std::string advice =
       "if its service is no resource yet, edit the file on both nodes, then add the service: duet help init";
   if (services.empty()) return advice;
-  return fmt::format("{}; if {} reads it, add {} to that resource's ready-files", advice, join(services, " or "),
-                     target.name.substr(0, target.name.find('/')));
+  return formatted("{}; if {} reads it, add {} to that resource's ready-files", advice, join(services, " or "),
+                   target.name.substr(0, target.name.find('/')));
 }
 
 Failure unread(const ClusterConfig& config, const RolloutTarget& target) {
@@ -118,8 +117,8 @@ Failure unread(const ClusterConfig& config, const RolloutTarget& target) {
     }
   }
   return {.code = Exit::not_found,
-          .what = fmt::format("no resource has {} in its ready-files", cited(target.name)),
-          .why = known.empty() ? "" : fmt::format("they have {}", fmt::join(known, ", ")),
+          .what = formatted("no resource has {} in its ready-files", cited(target.name)),
+          .why = known.empty() ? "" : formatted("they have {}", join(known, ", ")),
           .fix = advice_without_reader(config, target)};
 }
 
@@ -146,9 +145,9 @@ Outcome<void> check_same_file(const NodeSurvey& own, const NodeSurvey& theirs, c
   std::set<std::string> others = paths_meant(theirs, target.name);
   others.erase(target.path);
   if (others.empty()) return {};
-  return failure({.what = fmt::format("on {}, this would write {} instead of {}", node,
-                                      escape_line(*others.begin(), 200), escape_line(target.path, 200)),
-                  .why = fmt::format("that is what the name {} stands for there", cited(target.name)),
+  return failure({.what = formatted("on {}, this would write {} instead of {}", node, escape_line(*others.begin(), 200),
+                                    escape_line(target.path, 200)),
+                  .why = formatted("that is what the name {} stands for there", cited(target.name)),
                   .fix = has_lines ? "if that is intended, name the line of readiness.conf: " + target.name
                                    : "give the same path in 'duet consent', or in readiness.conf, on both nodes"});
 }
@@ -171,13 +170,13 @@ void compare_added_files(Shell& shell, const NodeSurvey& before, const std::vect
         value += ',' + name;
     }
     if (value == old) continue;
-    const std::vector<std::string> words{"resource", "meta", reader.id, fmt::format("{}={}", ready_files_name, value)};
+    const std::vector<std::string> words{"resource", "meta", reader.id, formatted("{}={}", ready_files_name, value)};
     Outcome<Exit> done = Exit::ok;
     static_cast<void>(shell.record([&] {
       const auto step = parse(command_table(), words);
       done = step ? step->command->run(shell, *step) : std::unexpected(step.error());
     }));
-    if (done) shell.note(fmt::format("The nodes compare the new file from now on: duet {}\n", join(words, " ")));
+    if (done) shell.note(formatted("The nodes compare the new file from now on: duet {}\n", join(words, " ")));
     if (!done) shell.warn("the nodes do not compare the new file: " + done.error().what, "duet " + join(words, " "));
   }
 }

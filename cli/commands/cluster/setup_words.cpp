@@ -2,12 +2,11 @@
 // The language of `cluster setup`.
 #include "cli/commands/cluster/setup_words.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -29,7 +28,7 @@ class SectionReader {
     while (at_ < words_.size()) {
       section_ = words_[at_++];
       if (!is_section(section_) || (section_ == "link" && !with_links_)) {
-        return usage_failure(fmt::format("{} was not expected here", cited(section_)),
+        return usage_failure(formatted("{} was not expected here", cited(section_)),
                              "transport, compression, crypto, totem or quorum, then name=value...");
       }
       if (auto good = begin(); !good) return good;
@@ -38,7 +37,7 @@ class SectionReader {
         if (auto good = option(words_[at_++]); !good) return good;
       }
       if (at_ == before && section_ != "transport") {
-        return usage_failure(fmt::format("'{}' needs at least one name=value", section_));
+        return usage_failure(formatted("'{}' needs at least one name=value", section_));
       }
     }
     return {};
@@ -56,7 +55,7 @@ class SectionReader {
 
   Outcome<void> option(const std::string& word) {
     auto pair = name_value(word);
-    if (!pair) return usage_failure(fmt::format("{} option {} is not name=value", section_, cited(word)));
+    if (!pair) return usage_failure(formatted("{} option {} is not name=value", section_, cited(word)));
     list().push_back(std::move(*pair));
     return {};
   }
@@ -80,15 +79,15 @@ class SectionReader {
 Outcome<void> take_node(const std::string& word, std::vector<SetUpNode>& nodes) {
   if (const auto option = name_value(word)) {
     if (option->first != "addr" || nodes.empty()) {
-      return usage_failure(fmt::format("{} was not expected here", cited(word)),
-                           fmt::format("{} or server1 addr=192.168.122.11 server4 addr=192.168.122.14", example));
+      return usage_failure(formatted("{} was not expected here", cited(word)),
+                           formatted("{} or server1 addr=192.168.122.11 server4 addr=192.168.122.14", example));
     }
     nodes.back().addresses.push_back(option->second);
     return {};
   }
   const auto parts = split(word, ',');
   if (parts.empty() || parts.size() > 2) {
-    return usage_failure(fmt::format("{} is not a valid node", cited(word)), "NODE,ADDRESS");
+    return usage_failure(formatted("{} is not a valid node", cited(word)), "NODE,ADDRESS");
   }
   SetUpNode node{std::string{parts[0]}, {}};
   if (parts.size() == 2) node.addresses = {std::string{parts[0]}, std::string{parts[1]}};
@@ -123,7 +122,7 @@ Outcome<SetUpCluster> parse_setup(const Invocation& call) {
   if (request.nodes.size() != 2) {
     return failure({.code = Exit::usage,
                     .id = "E26",
-                    .what = fmt::format("a cluster has exactly two nodes; {} given", request.nodes.size()),
+                    .what = formatted("a cluster has exactly two nodes; {} given", request.nodes.size()),
                     .fix = std::string{example}});
   }
   if (auto good = parse_corosync_words(call.args_from(at), true, request); !good) return std::unexpected(good.error());

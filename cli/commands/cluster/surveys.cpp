@@ -2,9 +2,8 @@
 // See surveys.hpp.
 #include "cli/commands/cluster/surveys.hpp"
 
-#include <fmt/core.h>
-
 #include "cli/commands/cluster/administer.hpp"
+#include "core/base/format.hpp"
 #include "core/model/readiness.hpp"
 
 namespace duet::cli {
@@ -19,7 +18,7 @@ Outcome<NodeSurvey> survey_of(Shell& shell, const std::string& node) {
   if (!result) return std::unexpected(result.error());
   const bool is_examined = !result->nodes.empty() && result->nodes[0].facts && result->nodes[0].facts->examined;
   const Examination examined = is_examined ? *result->nodes[0].facts->examined : Examination{};
-  if (!examined.files_fault.empty()) return failure({.what = fmt::format("{}: {}", node, examined.files_fault)});
+  if (!examined.files_fault.empty()) return failure({.what = formatted("{}: {}", node, examined.files_fault)});
   if (!examined.files) return failure({.what = node + " has not described its files"});
   NodeSurvey survey{*examined.files};
   for (const CoveredFile& file : survey.files) survey.by_path.emplace(path_of_name(survey.places, file.name), file);

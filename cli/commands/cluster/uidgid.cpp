@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // cluster uidgid: who else may talk to corosync on this node. As with pcs each node has its own list.
-#include <fmt/core.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -14,6 +13,7 @@
 #include "cli/words/arguments.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -31,7 +31,7 @@ Outcome<CorosyncAccess> parse_access(const std::vector<std::string>& words) {
                                 c == '_' || c == '-' || c == '.';
                        });
     if ((name != "uid" && name != "gid") || !plain) {
-      return usage_failure(fmt::format("{}={} is not a valid user or group name", name, cited(value)),
+      return usage_failure(formatted("{}={} is not a valid user or group name", name, cited(value)),
                            "uid=USER gid=GROUP");
     }
     (name == "uid" ? access.uid : access.gid) = value;
@@ -42,7 +42,7 @@ Outcome<CorosyncAccess> parse_access(const std::vector<std::string>& words) {
 Outcome<void> need_root_for_access(Shell& shell, const Invocation& call) {
   if (shell.machine().root) return {};
   return failure({.code = Exit::not_permitted,
-                  .what = fmt::format("only root can write to {}", access_directory),
+                  .what = formatted("only root can write to {}", access_directory),
                   .fix = "sudo duet " + call.typed});
 }
 
@@ -64,7 +64,7 @@ Outcome<Exit> uidgid_list(Shell& shell, const Invocation& /*call*/) {
   }
   for (const auto& file : files) {
     shell.out(
-        fmt::format("UID/GID: uid={} gid={}\n", escape_line(file.access.uid, 80), escape_line(file.access.gid, 80)));
+        formatted("UID/GID: uid={} gid={}\n", escape_line(file.access.uid, 80), escape_line(file.access.gid, 80)));
   }
   if (files.empty()) shell.out("No uidgids configured\n");
   return Exit::ok;
@@ -80,7 +80,7 @@ Outcome<Exit> uidgid_add(Shell& shell, const Invocation& call) {
   if (auto root = need_root_for_access(shell, call); !root) return std::unexpected(root.error());
   if (call.has("dry-run")) {
     if (const auto text = access_text(*access); !text) return std::unexpected(text.error());
-    return would(shell, fmt::format("A file in {} would be written.", access_directory));
+    return would(shell, formatted("A file in {} would be written.", access_directory));
   }
   if (auto path = add_access(access_directory, *access); !path) return std::unexpected(path.error());
   tell_rest(shell);
@@ -95,7 +95,7 @@ Outcome<Exit> uidgid_delete(Shell& shell, const Invocation& call) {
       std::find_if(files.begin(), files.end(), [&](const AccessFile& file) { return file.access == *access; });
   if (found == files.end()) {
     return failure({.code = Exit::not_found,
-                    .what = fmt::format("no entry with uid={} gid={}", access->uid, access->gid),
+                    .what = formatted("no entry with uid={} gid={}", access->uid, access->gid),
                     .fix = "duet cluster uidgid"});
   }
   if (access->uid == "duet") {
@@ -103,10 +103,10 @@ Outcome<Exit> uidgid_delete(Shell& shell, const Invocation& call) {
   }
   if (auto root = need_root_for_access(shell, call); !root) return std::unexpected(root.error());
   if (call.has("dry-run")) {
-    return would(shell, fmt::format("{} would be deleted.", found->path));
+    return would(shell, formatted("{} would be deleted.", found->path));
   }
   if (::unlink(found->path.c_str()) != 0) {
-    return failure({.what = fmt::format("cannot delete {}", found->path), .why = std::strerror(errno)});
+    return failure({.what = formatted("cannot delete {}", found->path), .why = std::strerror(errno)});
   }
   tell_rest(shell);
   return Exit::ok;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // alert create, update, delete and config, and the same for recipients, with the syntax and the generated ids of pcs.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
@@ -16,6 +15,7 @@
 #include "core/admin/admin.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/alerts.hpp"
 
 namespace duet::cli {
@@ -47,7 +47,7 @@ Outcome<AlertWords> parse_alert_words(const std::vector<std::string>& words, con
         name == "url" || name == "format" || name == "secret" || name == "token" || name == "ca-file";
     if (section.empty() && !of_webhook && std::ranges::count(allowed, name) == 0) {
       const std::string guess = did_you_mean(name, allowed);
-      return usage_failure(fmt::format("unexpected parameter {}", cited(name)),
+      return usage_failure(formatted("unexpected parameter {}", cited(name)),
                            guess.empty() ? "expected " + join(allowed, "=, ") + "=, options or meta" : guess);
     }
     sections[section.empty() && of_webhook ? "options" : section].push_back(word);
@@ -69,7 +69,7 @@ Outcome<void> take_alert_words(Shell& shell, AlertWords words, Object& object) {
   // duetd sees only the reference, and so cannot apply its rule for the options of alerts.
   for (const auto& [name, value] : words.options) {
     if (is_utf8(value) && !value.contains('\r')) continue;
-    return usage_failure(fmt::format("the value of {} must be one line of UTF-8 text", cited(name)));
+    return usage_failure(formatted("the value of {} must be one line of UTF-8 text", cited(name)));
   }
   object.description = words.value("description", object.description);
   for (const auto& [name, value] : words.options) object.options[name] = value;
@@ -93,7 +93,7 @@ bool same_but_for_secrets(Object one, Object other) {
 std::string unused_alert_id(const ClusterConfig& config, const std::string& base) {
   std::string id = base;
   for (int number = 1; config.alert(id) != nullptr || alert_of_recipient(config, id) != nullptr; ++number) {
-    id = fmt::format("{}-{}", base, number);
+    id = formatted("{}-{}", base, number);
   }
   return id;
 }
@@ -120,7 +120,7 @@ std::unexpected<Failure> no_such_alert(const ClusterConfig& config, std::string_
   }
   const std::string guess = did_you_mean(id, known);
   return failure({.code = Exit::not_found,
-                  .what = fmt::format("no such {}: {}", kind, cited(id)),
+                  .what = formatted("no such {}: {}", kind, cited(id)),
                   .fix = guess.empty() ? "duet alert config" : guess,
                   .subject = id});
 }
@@ -128,8 +128,8 @@ std::unexpected<Failure> no_such_alert(const ClusterConfig& config, std::string_
 std::unexpected<Failure> exists_differently(const char* kind, const std::string& id) {
   return failure({.code = Exit::exists,
                   .id = "E07",
-                  .what = fmt::format("{} {} exists with other settings", kind, cited(id)),
-                  .fix = fmt::format("duet {} update {} ...", kind, id),
+                  .what = formatted("{} {} exists with other settings", kind, cited(id)),
+                  .fix = formatted("duet {} update {} ...", kind, id),
                   .subject = id});
 }
 
@@ -137,7 +137,7 @@ Outcome<void> check_alert_type(const AlertWords& words) {
   const std::string type = words.value("type");
   const bool has_path = !words.value("path").empty();
   if (!type.empty() && type != "webhook") {
-    return usage_failure(fmt::format("there is no alert type {}", cited(type)),
+    return usage_failure(formatted("there is no alert type {}", cited(type)),
                          "type=webhook, or path= with an alert agent, such as Pacemaker's alert_smtp.sh for mail");
   }
   if (has_path != type.empty())
@@ -149,7 +149,7 @@ Outcome<void> check_alert_type(const AlertWords& words) {
 Outcome<void> check_recipient_value(const Alert& alert, const std::string& value) {
   if (std::ranges::count(alert.recipients, value, &AlertRecipient::value) < 2) return {};
   return failure({.code = Exit::exists,
-                  .what = fmt::format("recipient {} in alert {} already exists", cited(value), cited(alert.id)),
+                  .what = formatted("recipient {} in alert {} already exists", cited(value), cited(alert.id)),
                   .fix = "use 'duet alert recipient update', or add it a second time with --force"});
 }
 
@@ -182,7 +182,7 @@ Outcome<Exit> alert_create(Shell& shell, const Invocation& call) {
   }
   auto done = submit_alert(shell, call, **view, alert);
   if (done && !words->main.contains("id") && !call.has("dry-run"))
-    shell.note(fmt::format("created alert '{}'\n", alert.id));
+    shell.note(formatted("created alert '{}'\n", alert.id));
   return done;
 }
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // config backup: saves the configuration without losing the last good backup.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -11,6 +10,7 @@
 #include "cli/formats/config_text.hpp"
 #include "cli/shell/files.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/finding_codes.hpp"
 #include "platform/process/read_file.hpp"
@@ -28,7 +28,7 @@ bool has_objects(const ClusterConfig& config) {
 Outcome<void> write_backup_file(const std::string& path, std::string_view text) {
   const auto written = write_named_file(path, text);
   if (written) return {};
-  return failure({.what = fmt::format("the configuration cannot be written: {}", written.error().what)});
+  return failure({.what = formatted("the configuration cannot be written: {}", written.error().what)});
 }
 
 /// Before `text` replaces the file: refuses if that would lose a good backup, or else keeps a copy of it.
@@ -38,7 +38,7 @@ Outcome<void> spare_last_backup(const std::string& path, const ClusterConfig& co
   const std::string target = std::filesystem::canonical(path, unknown);
   const auto old = read_file(target, backup_size_max);
   if (!old) {
-    return failure({.what = fmt::format("'{}' is not replaced, because it cannot be read", escape_line(path, 200)),
+    return failure({.what = formatted("'{}' is not replaced, because it cannot be read", escape_line(path, 200)),
                     .why = old.error().what,
                     .fix = "choose another file name"});
   }
@@ -46,7 +46,7 @@ Outcome<void> spare_last_backup(const std::string& path, const ClusterConfig& co
   const auto saved = parse_config_json(*old);
   if (!saved || !has_objects(*saved)) return {};
   if (has_objects(config)) return write_backup_file(target + ".duet-previous", *old);
-  return failure({.what = fmt::format("'{}' is not replaced by an empty backup", escape_line(path, 200)),
+  return failure({.what = formatted("'{}' is not replaced by an empty backup", escape_line(path, 200)),
                   .why = "the cluster has no resources, fence devices or alerts, but that file has",
                   .fix = "if the cluster has lost them: duet config restore FILE; otherwise choose another file name"});
 }
@@ -60,7 +60,7 @@ Outcome<Exit> config_backup(Shell& shell, const Invocation& call) {
   const auto damage = std::ranges::find(view.warnings, Code::store_corrupt, &Finding::code);
   if (damage != view.warnings.end()) {
     return failure({.code = Exit::not_running,
-                    .what = fmt::format("the configuration of {} may be incomplete, and is not saved", view.node_name),
+                    .what = formatted("the configuration of {} may be incomplete, and is not saved", view.node_name),
                     .why = escape_line(damage->text, 400),
                     .fix = "run the command on the other node; to see what is left here: duet export"});
   }

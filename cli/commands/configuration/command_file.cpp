@@ -2,8 +2,6 @@
 // See command_file.hpp.
 #include "cli/commands/configuration/command_file.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
@@ -18,6 +16,7 @@
 #include "cli/words/words.hpp"
 #include "core/admin/steps.hpp"
 #include "core/agentapi/secrets.hpp"
+#include "core/base/format.hpp"
 #include "core/codec/config_codec.hpp"
 #include "core/model/alerts.hpp"
 #include "core/model/options.hpp"
@@ -56,7 +55,7 @@ struct Statement {
 std::unexpected<Failure> no_configuration(const Invocation& call) {
   const std::string_view words = call.command == nullptr ? "duet" : call.command->words;
   const bool removes = words.ends_with(" delete") || words == "resource unclone" || words == "stonith level clear";
-  return failure({.what = fmt::format("'{}' does not describe the configuration", words),
+  return failure({.what = formatted("'{}' does not describe the configuration", words),
                   .fix = removes ? "remove the lines that make the object, and apply the file with --prune"
                                  : "remove the line, and run that command by itself"});
 }
@@ -78,12 +77,12 @@ Outcome<Invocation> parse_statement(std::vector<std::string> words) {
     const bool is_own = option.where == 0 && name != "no-proof" && name != "agent-validation";
     if (is_own || name == "force") continue;
     const bool is_for_apply = name != "file" && accepts(*find_command(command_table(), {"apply"}), option);
-    return failure({.what = fmt::format("--{} cannot apply to a single line", name),
+    return failure({.what = formatted("--{} cannot apply to a single line", name),
                     .why = "the whole file becomes one commit",
                     .fix = is_for_apply ? "remove it, or give it to 'duet apply'" : "remove it"});
   }
   if (call->command->words.starts_with("node ") && call->args.empty() && !call->has("all")) {
-    return failure({.what = fmt::format("'{}' needs the name of a node", call->words),
+    return failure({.what = formatted("'{}' needs the name of a node", call->words),
                     .why = "the file must mean the same on both nodes"});
   }
   return call;
@@ -195,13 +194,13 @@ class Drafter {
     const auto done = call.command->run(shell_, call);
     shell_.draft = nullptr;
     if (!done && done.error().code == Exit::exists && statement.creates() && lines_.contains(call.args[0])) {
-      return failure({.what = fmt::format("line {} already makes {}", lines_.at(call.args[0]), call.args[0]),
+      return failure({.what = formatted("line {} already makes {}", lines_.at(call.args[0]), call.args[0]),
                       .fix = "remove one of the two lines, or choose another id"});
     }
     if (!done) return std::unexpected(done.error());
     if (!draft_.edits) return no_configuration(call);
     // `create` drops an empty value, but the line has mentioned the list.
-    if (statement.creates() && std::ranges::count(call.args, fmt::format("{}=", ready_files_name)) > 0)
+    if (statement.creates() && std::ranges::count(call.args, formatted("{}=", ready_files_name)) > 0)
       end_in_cluster(UpdateResource{call.args[0], {}, {{ready_files_name, ""}}, {}});
     for (const ConfigEdit& edit : *draft_.edits) {
       if (auto good = note_generated_id(statement, edit); !good) return good;
@@ -257,7 +256,7 @@ class Drafter {
     }
     Failure refusal{.code = Exit::data, .what = finding.text, .fix = "remove one of the constraints from the file"};
     if (!kept.empty()) {
-      refusal.why = fmt::format("the cluster has {}, and what the file does not have stays", join(kept, ", "));
+      refusal.why = formatted("the cluster has {}, and what the file does not have stays", join(kept, ", "));
       refusal.fix = "apply the file with --prune, or first: duet constraint delete " + kept.front();
     }
     return last_line == 0 ? refusal : at_line(last_line, refusal);
@@ -301,8 +300,8 @@ class Drafter {
   [[nodiscard]] Outcome<void> check_id_of_clone(const Clone& clone, const std::vector<std::string>& args) const {
     const Clone* other = rest_.clone(clone.id);
     if (other == nullptr || other->child == clone.child || std::ranges::contains(args, clone.id)) return {};
-    return failure({.what = fmt::format("the cluster's {} is a clone of {}", clone.id, other->child),
-                    .fix = fmt::format("give the clone of {} an id of its own", clone.child)});
+    return failure({.what = formatted("the cluster's {} is a clone of {}", clone.id, other->child),
+                    .fix = formatted("give the clone of {} an id of its own", clone.child)});
   }
 
   void settle_ids(bool prune) {
@@ -319,8 +318,8 @@ class Drafter {
       if (lines.contains(from)) lines_[to] = lines.at(from);
       if (forced.contains(from)) shell_.forced.insert(to);
       if (prune || !settled.taken.contains(from) || !lines.contains(from)) continue;
-      shell_.remark(fmt::format("line {0} has no id and differs from {1}, so it adds {2}; to replace {1}, add id={1}",
-                                lines.at(from), from, to));
+      shell_.remark(formatted("line {0} has no id and differs from {1}, so it adds {2}; to replace {1}, add id={1}",
+                              lines.at(from), from, to));
     }
   }
 

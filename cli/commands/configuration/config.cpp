@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // config show, export, history, show, diff.
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -19,6 +17,8 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::cli {
@@ -26,8 +26,8 @@ namespace duet::cli {
 namespace {
 
 std::string commit_line(const HistoryItem& item) {
-  return fmt::format("{:>5}  {:<25}  {:<16}  {}\n", item.position.index, iso_time(item.unix_ms),
-                     escape_line(item.author, 80), escape_line(item.command, 300));
+  return formatted("{:>5}  {:<25}  {:<16}  {}\n", item.position.index, iso_time(item.unix_ms),
+                   escape_line(item.author, 80), escape_line(item.command, 300));
 }
 
 const HistoryItem* commit_before(const HistoryReply& history, const HistoryItem& commit) {
@@ -74,17 +74,17 @@ Outcome<Exit> config_show(Shell& shell, const Invocation& /*call*/) {
 Outcome<Exit> export_config(Shell& shell, const Invocation& call) {
   const std::string form = call.args.empty() ? "json" : call.args[0];
   if (form != "json" && form != "cmd") {
-    return usage_failure(fmt::format("no output format {}", cited(form)), "json or cmd");
+    return usage_failure(formatted("no output format {}", cited(form)), "json or cmd");
   }
   if (shell.format == Format::text) shell.format = form == "json" ? Format::json : Format::cmd;
   if (shell.format != Format::cmd) return config_show(shell, call);
   const auto view = view_with_known_config(shell);
   if (!view) return std::unexpected(view.error());
-  shell.out(fmt::format("{}\n{}\n", frame_begin, export_begin));
+  shell.out(formatted("{}\n{}\n", frame_begin, export_begin));
   print_commands(shell, for_export(without_leftovers((*view)->effective)));
-  shell.out(fmt::format("{}\n{}\n", export_end, frame_end));
+  shell.out(formatted("{}\n{}\n", export_end, frame_end));
   for (const KeptState& state : operating_state_of((*view)->effective))
-    shell.remark(escape_line(fmt::format("the export holds {}, so each apply of it sets that again", state.what)));
+    shell.remark(escape_line(formatted("the export holds {}, so each apply of it sets that again", state.what)));
   return Exit::ok;
 }
 
@@ -96,7 +96,7 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
     (word.starts_with(prefix) ? scope : file) = word.starts_with(prefix) ? word.substr(prefix.size()) : word;
   }
   if (!scope.empty() && std::find(cib_scopes.begin(), cib_scopes.end(), scope) == cib_scopes.end()) {
-    return usage_failure(fmt::format("no scope {}", cited(scope)), fmt::format("{}", fmt::join(cib_scopes, ", ")));
+    return usage_failure(formatted("no scope {}", cited(scope)), formatted("{}", join(cib_scopes, ", ")));
   }
   if (shell.format != Format::text) return config_show(shell, call);
   auto view = view_with_known_config(shell);
@@ -108,7 +108,7 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
   if (file.empty()) {
     shell.out(xml);
   } else if (auto written = write_named_file(file, xml); !written) {
-    return failure({.what = fmt::format("the configuration cannot be written: {}", written.error().what)});
+    return failure({.what = formatted("the configuration cannot be written: {}", written.error().what)});
   }
   return Exit::ok;
 }
@@ -119,23 +119,23 @@ Outcome<Exit> config_adopt(Shell& shell, const Invocation& call) {
   const ClusterAction request = GiveUpBranch{};
   if ((*view)->state.fork) {
     auto sure = confirm(shell, call,
-                        fmt::format("The changes made only on {0} will be discarded. Resources that exist only in its "
-                                    "configuration keep running on {0}, unmanaged",
-                                    (*view)->node_name),
+                        formatted("The changes made only on {0} will be discarded. Resources that exist only in its "
+                                  "configuration keep running on {0}, unmanaged",
+                                  (*view)->node_name),
                         (*view)->node_name);
     if (!sure) return std::unexpected(sure.error());
   }
   shell.yes = true;
   return submit(shell, call,
                 {.body = request,
-                 .stdout_text = fmt::format("{} rejoins with the other node's configuration\n", (*view)->node_name)});
+                 .stdout_text = formatted("{} rejoins with the other node's configuration\n", (*view)->node_name)});
 }
 
 Outcome<Exit> history(Shell& shell, const Invocation& call) {
   std::uint32_t count = 20;
   if (const auto text = call.value("count")) {
     const auto number = whole_number(*text);
-    if (!number || *number == 0) return usage_failure(fmt::format("-n {} is not a positive number", cited(*text)));
+    if (!number || *number == 0) return usage_failure(formatted("-n {} is not a positive number", cited(*text)));
     count = static_cast<std::uint32_t>(std::min<std::uint64_t>(*number, all_commits));
   }
   auto reply = shell.history(count, true);
@@ -161,9 +161,9 @@ Outcome<Exit> show_commit(Shell& shell, const Invocation& call) {
     shell.out(commit_json(commit, difference));
     return Exit::ok;
   }
-  shell.out(fmt::format("Commit {} (epoch {})\nTime:    {}\nBy:      {}\nCommand: {}\nHash:    {}\n",
-                        commit.position.index, commit.position.epoch, iso_time(commit.unix_ms),
-                        escape_line(commit.author, 80), escape_line(commit.command, 400), commit.hash));
+  shell.out(formatted("Commit {} (epoch {})\nTime:    {}\nBy:      {}\nCommand: {}\nHash:    {}\n",
+                      commit.position.index, commit.position.epoch, iso_time(commit.unix_ms),
+                      escape_line(commit.author, 80), escape_line(commit.command, 400), commit.hash));
   if (before != nullptr) shell.out("\n" + difference_text(difference));
   return Exit::ok;
 }

@@ -2,9 +2,8 @@
 // See known_config.hpp.
 #include "cli/commands/configuration/known_config.hpp"
 
-#include <fmt/core.h>
-
 #include "cli/shell/forming.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -34,13 +33,13 @@ Outcome<const ClusterView*> view_with_known_config(Shell& shell) {
   const ClusterView& view = **found;
   if (lacks_configuration(view)) {
     return failure({.code = Exit::not_running,
-                    .what = fmt::format("the configuration is not available on {}", view.node_name),
+                    .what = formatted("the configuration is not available on {}", view.node_name),
                     .why = "this node has stored no configuration and has not joined the cluster yet",
                     .fix = "run the command on the other node, or see what this one waits for: duet status"});
   }
   shell.warn(
-      fmt::format("{} is not in the cluster now: this is its stored commit {}, the other node may have a newer one",
-                  view.node_name, view.committed.position.index));
+      formatted("{} is not in the cluster now: this is its stored commit {}, the other node may have a newer one",
+                view.node_name, view.committed.position.index));
   return found;
 }
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // property: options of the cluster.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -15,6 +14,7 @@
 #include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/lone_start.hpp"
 #include "core/model/meta_options.hpp"
 #include "core/model/options.hpp"
@@ -45,12 +45,12 @@ std::unexpected<Failure> no_property(std::string_view name, std::string_view val
   const MetaOption* meta = guess.empty() ? meta_option(name) : nullptr;
   const bool of_resources = meta != nullptr && !meta->is_of_primitive();
   if (of_resources || may_be_operation_default(name)) {
-    guess = fmt::format("it is a default: duet resource {}defaults", of_resources ? "" : "op ");
-    if (!value.empty()) guess += " update " + on_one_line(shell_word(fmt::format("{}={}", name, value)));
+    guess = formatted("it is a default: duet resource {}defaults", of_resources ? "" : "op ");
+    if (!value.empty()) guess += " update " + on_one_line(shell_word(formatted("{}={}", name, value)));
   }
   return failure({.code = Exit::failed,
                   .id = "E04",
-                  .what = fmt::format("no property {}", cited(name)),
+                  .what = formatted("no property {}", cited(name)),
                   .fix = guess.empty() ? "all: duet property describe" : guess,
                   .subject = std::string{name.substr(0, 64)}});
 }
@@ -87,7 +87,7 @@ Outcome<Exit> change_properties(Shell& shell, const Invocation& call, Attributes
   std::erase_if(values, [&](const auto& entry) {
     const auto successor = default_instead_of(entry.first);
     if (!successor) return false;
-    shell.note(fmt::format("Note: {} is stored as the default {}\n", entry.first, successor->name));
+    shell.note(formatted("Note: {} is stored as the default {}\n", entry.first, successor->name));
     edits.emplace_back(SetAttributes{successor->scope, {{successor->name, entry.second}}});
     return true;
   });
@@ -129,7 +129,7 @@ Outcome<Exit> property_set(Shell& shell, const Invocation& call) {
     const std::string allowed = wrong_property_value(*property, value);
     if (!allowed.empty()) {
       return failure({.code = Exit::usage,
-                      .what = fmt::format("{} is not a value of {}", cited(value), property->name),
+                      .what = formatted("{} is not a value of {}", cited(value), property->name),
                       .fix = allowed,
                       .subject = std::string{property->name}});
     }
@@ -183,16 +183,16 @@ Outcome<Exit> property_show(Shell& shell, const Invocation& call) {
     const std::string name{property->name};
     const std::string value = value_of((*view)->effective, *property);
     if (!value.empty()) {
-      text += fmt::format(" {}: {}\n", name, escape_line(value));
+      text += formatted(" {}: {}\n", name, escape_line(value));
       shown.properties[name] = value;
     } else if (defaults) {
-      text += fmt::format(" {}: {} (default)\n", name, property->default_value);
+      text += formatted(" {}: {} (default)\n", name, property->default_value);
     }
     if (!value.empty() || defaults) values[name] = value.empty() ? std::string{property->default_value} : value;
   }
   for (const auto& [name, value] : (*view)->effective.properties) {
     if (tuning_property(name) == nullptr || (!call.args.empty() && std::ranges::count(call.args, name) == 0)) continue;
-    text += fmt::format(" {}: {}\n", name, escape_line(value));
+    text += formatted(" {}: {}\n", name, escape_line(value));
     values[name] = shown.properties[name] = value;
   }
   if (shell.format == Format::cmd) {
@@ -211,7 +211,7 @@ Outcome<Exit> property_defaults(Shell& shell, const Invocation& call) {
   std::string text;
   for (const auto* property : *wanted) {
     values.emplace(property->name, property->default_value);
-    text += fmt::format("{}={}\n", property->name, property->default_value);
+    text += formatted("{}={}\n", property->name, property->default_value);
   }
   shell.out(shell.format == Format::json ? names_json("duet.properties/1", "properties", values) : text);
   return Exit::ok;
@@ -225,9 +225,9 @@ Outcome<Exit> property_describe(Shell& shell, const Invocation& call) {
     return Exit::ok;
   }
   for (const auto* property : *wanted) {
-    shell.out(fmt::format("{}\n  {}\n  Allowed: {}\n  Default: {}\n", property->name, property->help, property->type,
-                          property->default_value));
-    if (!property->alias.empty()) shell.out(fmt::format("  Also: {}\n", property->alias));
+    shell.out(formatted("{}\n  {}\n  Allowed: {}\n  Default: {}\n", property->name, property->help, property->type,
+                        property->default_value));
+    if (!property->alias.empty()) shell.out(formatted("  Also: {}\n", property->alias));
   }
   return Exit::ok;
 }

@@ -2,8 +2,6 @@
 // See pushed.hpp.
 #include "cli/commands/configuration/pushed.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <filesystem>
 
@@ -12,6 +10,7 @@
 #include "core/admin/admin.hpp"
 #include "core/admin/merge.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -29,7 +28,7 @@ std::string push_source(const ClusterView& view, const std::string& path) {
   std::error_code unknown;
   if (path == "-" || !std::filesystem::is_regular_file(path, unknown)) return {};
   const std::string file = std::filesystem::canonical(path, unknown);
-  return fmt::format(" (from {}:{})", view.node_name, escape_line(file, 300));
+  return formatted(" (from {}:{})", view.node_name, escape_line(file, 300));
 }
 
 bool claims_origin(const Cib& file) {
@@ -119,11 +118,11 @@ Outcome<Pushed> pushed_config(Shell& shell, const ClusterView& view, const std::
         cib_fingerprint(*mine, part) == cib_fingerprint(base.config, part)) {
       return failure({.code = Exit::exists,
                       .what = "the push would only undo what has been changed since the file was saved",
-                      .why = fmt::format("the file is an unchanged copy of commit {}", *base.commit),
+                      .why = formatted("the file is an unchanged copy of commit {}", *base.commit),
                       .fix = "to go back to it: duet config restore FILE"});
     }
-    shell.note(fmt::format("Note: the file is a copy of commit {0}; the changes made since are kept (duet diff {0})\n",
-                           *base.commit));
+    shell.note(formatted("Note: the file is a copy of commit {0}; the changes made since are kept (duet diff {0})\n",
+                         *base.commit));
   }
   return Pushed{{std::move(*merged)}, base.was_pushed ? Asking::deletions : Asking::nothing, source};
 }

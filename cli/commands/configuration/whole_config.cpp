@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Changes of the configuration as a whole: rollback, apply, restore, cib-push. All of them name the configuration that
 // is wanted; core/admin finds the edits that lead there.
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -27,6 +25,8 @@
 #include "core/admin/admin.hpp"
 #include "core/admin/node_names.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/model/members.hpp"
 
 namespace duet::cli {
@@ -62,10 +62,10 @@ Objections plan_question(const CommandDifference& plan, const ClusterConfig& now
   const std::size_t lost = plan.removed.size();
   if (lost == 0 || asking == Asking::nothing || (!overwrites && !lacks_something(asked, now))) return {};
   const std::string what =
-      fmt::format("{} ({} {})",
-                  overwrites ? "the file is a copy of no recent commit of this cluster, and may overwrite later changes"
-                             : "this deletes configuration that is not in the file",
-                  lost, lost == 1 ? "line" : "lines");
+      formatted("{} ({} {})",
+                overwrites ? "the file is a copy of no recent commit of this cluster, and may overwrite later changes"
+                           : "this deletes configuration that is not in the file",
+                lost, lost == 1 ? "line" : "lines");
   return {{Check::confirmation, Weight::question, {.what = what}, now.name}};
 }
 
@@ -113,7 +113,7 @@ Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::st
   if (!recovered) return std::unexpected(recovered.error());
   for (const KeptState& state : wanted.kept) {
     const std::string text =
-        fmt::format("{} is kept: the file does not mention it (to end it: {})", state.what, state.end);
+        formatted("{} is kept: the file does not mention it (to end it: {})", state.what, state.end);
     shell.remark(escape_line(text));
   }
   return change_to(shell, call, std::move(wanted.config), asking, asks);
@@ -149,7 +149,7 @@ Outcome<Exit> confirm_changes(Shell& shell, const Invocation& call) {
   if (!reply) return std::unexpected(reply.error());
   if (reply->error) return failure(to_failure(*reply->error));
   if (shell.format == Format::json) shell.out(result_json({.changed = true, .dry_run = false, .reply = *reply}));
-  shell.note(fmt::format("commit {}: the change is confirmed and will not be rolled back\n", reply->position.index));
+  shell.note(formatted("commit {}: the change is confirmed and will not be rolled back\n", reply->position.index));
   return Exit::ok;
 }
 
@@ -174,7 +174,7 @@ Outcome<Exit> apply_file(Shell& shell, const Invocation& call) {
   const auto lines = std::move(wanted->lines);
   auto done = change_to_file(shell, call, *path, std::move(*wanted), prune ? Asking::deletions : Asking::nothing);
   if (const auto line = done ? lines.end() : lines.find(done.error().subject); line != lines.end())
-    done.error().detail.push_back(fmt::format("See line {} of '{}'.", line->second, escape_line(*path, 200)));
+    done.error().detail.push_back(formatted("See line {} of '{}'.", line->second, escape_line(*path, 200)));
   return done;
 }
 
@@ -185,8 +185,8 @@ Outcome<Exit> cib_push(Shell& shell, const Invocation& call) {
   const std::string& scope = words->values["scope"];
   const std::string& original = words->values["diff-against"];
   if (!scope.empty() && (std::ranges::count(cib_scopes, scope) == 0 || !original.empty())) {
-    return usage_failure(fmt::format("scope {} cannot be pushed", cited(scope)),
-                         fmt::format("without diff-against, one of: {}", fmt::join(cib_scopes, ", ")));
+    return usage_failure(formatted("scope {} cannot be pushed", cited(scope)),
+                         formatted("without diff-against, one of: {}", join(cib_scopes, ", ")));
   }
   auto view = shell.view();
   if (!view) return std::unexpected(view.error());

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // constraint order and colocation, and the deletion of any constraint.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -13,6 +12,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/ascii.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
@@ -119,12 +119,12 @@ std::string other_use_of_critical(const ClusterConfig& config, const ColocationC
 Outcome<std::vector<ConfigEdit>> influence_edits(Shell& shell, const ClusterConfig& config,
                                                  const ColocationConstraint& constraint, const std::string& value) {
   const auto wanted = parse_bool(value);
-  if (!wanted) return usage_failure(fmt::format("influence {} is neither true nor false", cited(value)));
+  if (!wanted) return usage_failure(formatted("influence {} is neither true nor false", cited(value)));
   const ObjectId& id = constraint.resource;
   std::vector<ConfigEdit> edits;
   if (!constraint.score.is_infinity()) {
-    shell.warn(fmt::format("influence has no effect unless the score is INFINITY: {} is placed as without it",
-                           constraint.with));
+    shell.warn(
+        formatted("influence has no effect unless the score is INFINITY: {} is placed as without it", constraint.with));
     return edits;
   }
   std::vector<ObjectId> differing = primitives_of(config, id);
@@ -133,18 +133,18 @@ Outcome<std::vector<ConfigEdit>> influence_edits(Shell& shell, const ClusterConf
   });
   if (differing.empty()) return edits;
   if (const std::string other = other_use_of_critical(config, constraint); !other.empty()) {
-    return failure({.what = fmt::format("influence={} would also apply to {}", *wanted, other),
-                    .why = fmt::format("duet stores it as the meta attribute critical of {}", id),
-                    .fix = fmt::format("omit it, or first: duet resource meta {} critical={}", id, *wanted),
+    return failure({.what = formatted("influence={} would also apply to {}", *wanted, other),
+                    .why = formatted("duet stores it as the meta attribute critical of {}", id),
+                    .fix = formatted("omit it, or first: duet resource meta {} critical={}", id, *wanted),
                     .subject = id});
   }
   // The primitives get the attribute, because their own values override those of a group or clone.
   const Attributes meta{{"critical", *wanted ? "true" : "false"}};
   for (const ObjectId& member : differing) edits.emplace_back(UpdateResource{member, {}, meta, {}});
   shell.warn(
-      fmt::format("influence={0} is stored as the meta attribute critical={0} of {1}. It also applies to later "
-                  "colocations, and stays if this one is deleted",
-                  *wanted, join(differing, ", ")));
+      formatted("influence={0} is stored as the meta attribute critical={0} of {1}. It also applies to later "
+                "colocations, and stays if this one is deleted",
+                *wanted, join(differing, ", ")));
   return edits;
 }
 
@@ -175,7 +175,7 @@ Outcome<Exit> order_add(Shell& shell, const Invocation& call) {
     return std::unexpected(good.error());
   }
   if (order.id.empty()) {
-    order.id = fmt::format("order-{}-{}-{}", order.first, order.then, ascii_lower(to_string(order.kind)));
+    order.id = formatted("order-{}-{}-{}", order.first, order.then, ascii_lower(to_string(order.kind)));
     const auto has_other_actions = [&](const OrderConstraint& known) {
       return known.id == order.id &&
              (known.first_action != order.first_action || known.then_action != order.then_action);
@@ -190,14 +190,14 @@ Outcome<Exit> order_add(Shell& shell, const Invocation& call) {
     if (known.id == order.id) {
       return failure({.code = Exit::exists,
                       .id = "E07",
-                      .what = fmt::format("constraint {} exists with other settings", order.id),
-                      .fix = fmt::format("first: duet constraint delete {}", order.id),
+                      .what = formatted("constraint {} exists with other settings", order.id),
+                      .fix = formatted("first: duet constraint delete {}", order.id),
                       .subject = order.id});
     }
   }
   const std::string text =
-      fmt::format("Adding {} {} (kind: {}) (Options: first-action={} then-action={})\n", order.first, order.then,
-                  to_string(order.kind), to_string(order.first_action), to_string(order.then_action));
+      formatted("Adding {} {} (kind: {}) (Options: first-action={} then-action={})\n", order.first, order.then,
+                to_string(order.kind), to_string(order.first_action), to_string(order.then_action));
   std::vector<ConfigEdit> edits{AddOrder{std::move(order)}};
   return submit(shell, call, {.body = std::move(edits), .stdout_text = text});
 }
@@ -217,7 +217,7 @@ Outcome<Exit> order_delete(Shell& shell, const Invocation& call) {
   }
   if (ids.empty()) {
     return failure({.code = Exit::not_found,
-                    .what = fmt::format("no order constraint for {}", cited(call.args[0])),
+                    .what = formatted("no order constraint for {}", cited(call.args[0])),
                     .fix = "duet constraint order --full"});
   }
   return delete_constraints(shell, call, std::move(ids));
@@ -260,7 +260,7 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
     constraint.score = *score;
   }
   if (constraint.id.empty()) {
-    constraint.id = fmt::format("colocation-{}-{}-{}", constraint.resource, constraint.with, constraint.score.text());
+    constraint.id = formatted("colocation-{}-{}-{}", constraint.resource, constraint.with, constraint.score.text());
     constraint.id = free_constraint_id(config, constraint.id);
   }
   Outcome<std::vector<ConfigEdit>> edits = std::vector<ConfigEdit>{};
@@ -292,7 +292,7 @@ Outcome<Exit> colocation_delete(Shell& shell, const Invocation& call) {
   }
   if (ids.empty()) {
     return failure({.code = Exit::not_found,
-                    .what = fmt::format("no colocation constraint for {}", cited(call.args[0])),
+                    .what = formatted("no colocation constraint for {}", cited(call.args[0])),
                     .fix = "duet constraint colocation --full"});
   }
   return delete_constraints(shell, call, std::move(ids));
@@ -310,7 +310,7 @@ Outcome<Exit> constraint_delete(Shell& shell, const Invocation& call) {
         parts.empty() ? did_you_mean(id, known)
                       : "if you mean the parts of a set or pattern: duet constraint delete " + join(parts, " ");
     return failure({.code = Exit::not_found,
-                    .what = fmt::format("no constraint {}", cited(id)),
+                    .what = formatted("no constraint {}", cited(id)),
                     .fix = guess.empty() ? "all: duet constraint --full" : guess,
                     .subject = id.substr(0, 64)});
   }

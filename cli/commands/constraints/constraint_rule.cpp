@@ -2,8 +2,6 @@
 // Location rules at the command line, and the parts that all constraint commands share.
 #include "cli/commands/constraints/constraint_rule.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/formats/constraint_text.hpp"
@@ -11,6 +9,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/patterns.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/rule.hpp"
 #include "core/model/text.hpp"
@@ -51,8 +50,7 @@ Outcome<void> set_rule_options(LocationRule& rule, Attributes options) {
       if (!role) return std::unexpected(role.error());
       rule.role = *role;
     } else {
-      return usage_failure(fmt::format("{} is not an option of a rule", cited(name)),
-                           "id, role, score, score-attribute");
+      return usage_failure(formatted("{} is not an option of a rule", cited(name)), "id, role, score, score-attribute");
     }
   }
   return {};
@@ -62,13 +60,13 @@ Outcome<void> set_rule_options(LocationRule& rule, Attributes options) {
 
 Outcome<ResourceRole> to_role(std::string_view text) {
   if (const auto role = parse_role(text)) return *role;
-  return usage_failure(fmt::format("{} is not a role", cited(text)), "Started, Promoted or Unpromoted");
+  return usage_failure(formatted("{} is not a role", cited(text)), "Started, Promoted or Unpromoted");
 }
 
 std::string free_constraint_id(const ClusterConfig& config, const std::string& base) {
   const std::vector<std::string> used = constraint_ids(config);
   std::string id = base;
-  for (int n = 1; std::ranges::count(used, id) > 0; ++n) id = fmt::format("{}-{}", base, n);
+  for (int n = 1; std::ranges::count(used, id) > 0; ++n) id = formatted("{}-{}", base, n);
   return id;
 }
 
@@ -89,8 +87,7 @@ Outcome<void> set_order_options(OrderConstraint& order, const Attributes& option
   for (const auto& [name, value] : options) {
     if (name == "kind") {
       const auto kind = enum_from_text<OrderKind>(value);
-      if (!kind)
-        return usage_failure(fmt::format("{} is not a kind", cited(value)), "Mandatory, Optional or Serialize");
+      if (!kind) return usage_failure(formatted("{} is not a kind", cited(value)), "Mandatory, Optional or Serialize");
       order.kind = *kind;
     } else if (name == "score" && !options.contains("kind")) {
       const auto score = to_score(value);
@@ -98,13 +95,13 @@ Outcome<void> set_order_options(OrderConstraint& order, const Attributes& option
       order.kind = *score == Score{0} ? OrderKind::optional : OrderKind::mandatory;
     } else if (name == "symmetrical") {
       const auto on = parse_bool(value);
-      if (!on) return usage_failure(fmt::format("symmetrical {} is neither true nor false", cited(value)));
+      if (!on) return usage_failure(formatted("symmetrical {} is neither true nor false", cited(value)));
       order.symmetrical = *on;
     } else if (name == "id") {
       if (auto good = check_id(value, "constraint"); !good) return good;
       order.id = value;
     } else {
-      return usage_failure(fmt::format("{} is not an option of an order constraint", cited(name)),
+      return usage_failure(formatted("{} is not an option of an order constraint", cited(name)),
                            "kind or score, symmetrical, id");
     }
   }
@@ -123,7 +120,7 @@ Outcome<std::vector<ObjectId>> located_resources(Shell& shell, const ClusterConf
 Outcome<bool> is_exclusive_discovery(Shell& shell, const std::string& value) {
   if (value == "always") return false;
   if (value != "never" && value != "exclusive") {
-    return usage_failure(fmt::format("{} is not a value of resource-discovery", cited(value)),
+    return usage_failure(formatted("{} is not a value of resource-discovery", cited(value)),
                          "always, never or exclusive");
   }
   shell.warn("resource-discovery: duet still probes both nodes, and missing software there is no failure");

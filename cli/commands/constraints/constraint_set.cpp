@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Resource sets in order and colocation constraints.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -10,6 +9,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/resource_sets.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {
@@ -37,7 +37,7 @@ Outcome<void> set_option_of_set(ResourceSet& set, const std::string& name, const
                     .what = "duet does not support require-all=false",
                     .fix = "order the resource after a clone: one running instance is enough"});
   } else if (name != "require-all" || !flag) {
-    return usage_failure(fmt::format("{} is not an option of this set", cited(name + "=" + value)),
+    return usage_failure(formatted("{} is not an option of this set", cited(name + "=" + value)),
                          of_order ? "sequential=true|false, action=start|stop|promote|demote"
                                   : "sequential=true|false, role=Started|Promoted|Unpromoted");
   }
@@ -73,15 +73,15 @@ Outcome<Exit> submit_pairs(Shell& shell, const Invocation& call, std::vector<Con
     return usage_failure("this set constrains nothing",
                          "give it two resources and sequential=true, or add a second set");
   }
-  shell.note(fmt::format("Note: the set is stored as {} constraint{}, with ids from {}-1\n", edits.size(),
-                         edits.size() == 1 ? "" : "s", base));
+  shell.note(formatted("Note: the set is stored as {} constraint{}, with ids from {}-1\n", edits.size(),
+                       edits.size() == 1 ? "" : "s", base));
   return submit(shell, call, {.body = std::move(edits)});
 }
 
 /// The id prefix for a set's constraints. Other sets may start with the same member, so its name alone is not unique.
 std::string base_id(const ClusterConfig& config, std::string_view kind, const SetWords& words) {
   if (const auto id = words.options.find("id"); id != words.options.end()) return id->second;
-  std::string base = fmt::format("{}-set-{}", kind, words.sets.front().members.front());
+  std::string base = formatted("{}-set-{}", kind, words.sets.front().members.front());
   while (free_constraint_id(config, base + "-1") != base + "-1") base += "-set";
   return base;
 }
@@ -98,7 +98,7 @@ Outcome<Exit> order_sets(Shell& shell, const Invocation& call, const std::vector
   const std::string base = base_id((*view)->effective, "order", *parsed);
   std::vector<ConfigEdit> edits;
   for (OrderConstraint& order : order_pairs(parsed->sets, common)) {
-    order.id = fmt::format("{}-{}", base, edits.size() + 1);
+    order.id = formatted("{}-{}", base, edits.size() + 1);
     edits.emplace_back(AddOrder{std::move(order)});
   }
   return submit_pairs(shell, call, std::move(edits), base);
@@ -113,13 +113,13 @@ Outcome<Exit> colocation_sets(Shell& shell, const Invocation& call, const std::v
   for (const auto& [name, value] : parsed->options) {
     if (name == "score") score = to_score(value);
     if (name == "score" || name == "id") continue;
-    return usage_failure(fmt::format("{} is not an option of a colocation", cited(name)), "score, id");
+    return usage_failure(formatted("{} is not an option of a colocation", cited(name)), "score, id");
   }
   if (!score) return std::unexpected(score.error());
   const std::string base = base_id((*view)->effective, "colocation", *parsed);
   std::vector<ConfigEdit> edits;
   for (ColocationConstraint& colocation : colocation_pairs(parsed->sets, {{}, {}, {}, *score})) {
-    colocation.id = fmt::format("{}-{}", base, edits.size() + 1);
+    colocation.id = formatted("{}-{}", base, edits.size() + 1);
     edits.emplace_back(AddColocation{std::move(colocation)});
   }
   return submit_pairs(shell, call, std::move(edits), base);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads about constraints. What is to be shown is picked from the configuration first, so that all forms show the same.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
@@ -10,6 +9,7 @@
 #include "cli/formats/constraint_text.hpp"
 #include "cli/render/simple_json.hpp"
 #include "cli/words/lookup.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -87,8 +87,8 @@ Outcome<Exit> constraint_ref(Shell& shell, const Invocation& call) {
     return Exit::ok;
   }
   for (const auto& id : call.args) {
-    shell.out(fmt::format("Resource: {}\n", id));
-    for (const auto& constraint : found[id]) shell.out(fmt::format("  {}\n", constraint));
+    shell.out(formatted("Resource: {}\n", id));
+    for (const auto& constraint : found[id]) shell.out(formatted("  {}\n", constraint));
   }
   return Exit::ok;
 }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // constraint location: prefers, avoids and add.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -13,6 +12,7 @@
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/crc32c.hpp"
+#include "core/base/format.hpp"
 #include "core/model/rule.hpp"
 
 namespace duet::cli {
@@ -29,7 +29,7 @@ void note_replaced(Shell& shell, const ClusterConfig& config, const std::vector<
   if (!after) return;
   for (const LocationConstraint& known : config.locations) {
     if (std::ranges::count(after->locations, known) > 0) continue;
-    shell.note(fmt::format("Note: this replaces the constraint {} (score {})\n", known.id, known.score.text()));
+    shell.note(formatted("Note: this replaces the constraint {} (score {})\n", known.id, known.score.text()));
   }
 }
 
@@ -46,8 +46,8 @@ Outcome<Exit> add_location(Shell& shell, const Invocation& call, std::vector<Loc
     if (same != known.end()) {
       return failure({.code = Exit::exists,
                       .id = "E07",
-                      .what = fmt::format("constraint {} exists with other settings", constraint.id),
-                      .fix = fmt::format("first: duet constraint delete {}", constraint.id),
+                      .what = formatted("constraint {} exists with other settings", constraint.id),
+                      .fix = formatted("first: duet constraint delete {}", constraint.id),
                       .subject = constraint.id});
     }
     edits.emplace_back(AddLocation{std::move(constraint)});
@@ -70,7 +70,7 @@ Outcome<LocationConstraint> location_of(const ClusterConfig& config, const std::
     score = *parsed;
   }
   if (avoid) score = -score;
-  const std::string id = fmt::format("location-{}-{}-{}", resource, config.node_name(*node), score.text());
+  const std::string id = formatted("location-{}-{}-{}", resource, config.node_name(*node), score.text());
   return LocationConstraint{id, resource, *node, score};
 }
 
@@ -98,7 +98,7 @@ Outcome<bool> set_location_options(Shell& shell, LocationConstraint& constraint,
 /// As in pcs, the new rule replaces an earlier one for the same pattern and node.
 void add_for_pattern(const ClusterConfig& config, const std::string& pattern, LocationConstraint one,
                      std::vector<LocationRule>& rules) {
-  one.id = fmt::format("location-{}-{}-{:08x}", one.resource, config.node_name(one.node), crc32c(as_bytes(pattern)));
+  one.id = formatted("location-{}-{}-{:08x}", one.resource, config.node_name(one.node), crc32c(as_bytes(pattern)));
   std::erase_if(rules, [&](const LocationRule& rule) { return rule.id == one.id; });
   rules.push_back(as_rule(config, one));
 }
@@ -108,8 +108,8 @@ void add_exclusive(Shell& shell, const ClusterConfig& config, const LocationCons
   const std::string node = config.node_name(one.node);
   LocationRule rule = exclusive_rule(one.id, one.resource, node);
   if (std::ranges::count(rules, rule.id, &LocationRule::id) > 0) return;
-  shell.note(fmt::format("Note: the rule {} keeps {} on {}, unless the other node is exclusive too\n", rule.id,
-                         one.resource, node));
+  shell.note(formatted("Note: the rule {} keeps {} on {}, unless the other node is exclusive too\n", rule.id,
+                       one.resource, node));
   rules.push_back(std::move(rule));
   settle_exclusive(rules);
 }
@@ -137,8 +137,8 @@ Outcome<Exit> location_set(Shell& shell, const Invocation& call) {
       if (!one) return std::unexpected(one.error());
       const std::string name = config.node_name(one->node);
       if ((one->score.is_infinity() || one->score.is_minus_infinity()) && config.device(resource) == nullptr) {
-        shell.note(fmt::format("Note: this {} {} {}; use {}=100 for a preference\n", avoid ? "keeps" : "pins", resource,
-                               (avoid ? "off " : "to ") + name, name));
+        shell.note(formatted("Note: this {} {} {}; use {}=100 for a preference\n", avoid ? "keeps" : "pins", resource,
+                             (avoid ? "off " : "to ") + name, name));
       }
       if (is_pattern_word(call.args[0])) {
         add_for_pattern(config, call.args[0], std::move(*one), rules);

@@ -2,8 +2,6 @@
 // doctor: gathers what duetd, both machines, the fence devices and the agents say, and tells what is wrong with it.
 #include "core/doctor/doctor.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
@@ -20,6 +18,7 @@
 #include "cli/render/doctor_text.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/similar.hpp"
 
@@ -49,13 +48,13 @@ Outcome<Wish> read_wish(const Invocation& call) {
     std::string all;
     for (const std::string_view name : names) all += (all.empty() ? "" : " ") + std::string{name};
     const std::string guess = duet::did_you_mean(word, names);
-    return usage_failure(fmt::format("doctor has no area '{}'", escape_line(word, 64)), guess.empty() ? all : guess);
+    return usage_failure(formatted("doctor has no area '{}'", escape_line(word, 64)), guess.empty() ? all : guess);
   }
   if (wish.areas.empty()) wish.areas.insert(doctor::areas.begin(), doctor::areas.end());
   wish.node = call.value("node").value_or("");
   const std::string fail_on = call.value("fail-on").value_or("warning");
   if (fail_on != "warning" && fail_on != "error") {
-    return usage_failure(fmt::format("--fail-on={} is not valid", escape_line(fail_on, 64)), "warning or error");
+    return usage_failure(formatted("--fail-on={} is not valid", escape_line(fail_on, 64)), "warning or error");
   }
   wish.warnings_fail = fail_on == "warning";
   return wish;
@@ -95,7 +94,7 @@ void try_devices(Shell& shell, const Invocation& call, const ClusterView& view, 
     if (findings) hosts.learn(view.effective, device, *findings);
     const Outcome<void> tried = trial_result(shell, findings, view.effective, device);
     if (tried) {
-      report.passed(Area::fence, "", fmt::format("{} answers and reports the power state of each node", device.id));
+      report.passed(Area::fence, "", formatted("{} answers and reports the power state of each node", device.id));
       continue;
     }
     const Failure& failure = tried.error();
@@ -120,10 +119,10 @@ void check_agents(Shell& shell, const doctor::Facts& facts, doctor::Report& repo
   }
   for (const AgentRef& agent : agents) {
     if (shell.agents().installed(agent)) {
-      report.passed(Area::agents, view.node_name, fmt::format("{} is installed", agent.text()));
+      report.passed(Area::agents, view.node_name, formatted("{} is installed", agent.text()));
     } else {
       report.error({Code::agent_missing, agent.text()}, Area::agents, view.node_name,
-                   fmt::format("agent {} is not installed", agent.text()), "install its package");
+                   formatted("agent {} is not installed", agent.text()), "install its package");
     }
   }
 }
@@ -192,7 +191,7 @@ Outcome<void> mend(Shell& shell, const Invocation& call, std::vector<doctor::Che
   for (doctor::Check& check : checks) {
     if (!check.safe || check.has_passed()) continue;
     if (check.node != here && check.node != "both" && check.node != shell.machine().host_name) {
-      shell.note(fmt::format("on {}: duet doctor --fix\n", check.node));
+      shell.note(formatted("on {}: duet doctor --fix\n", check.node));
       continue;
     }
     if (!confirm(shell, call, "This runs: " + check.fix, "yes")) {
@@ -202,10 +201,10 @@ Outcome<void> mend(Shell& shell, const Invocation& call, std::vector<doctor::Che
                       .fix = "add --yes to apply all fixes without confirmation"});
     }
     if (!carried_out(shell, check.fix)) {
-      shell.warn(fmt::format("'{}' had no effect", check.fix), "run it as root to see the error");
+      shell.warn(formatted("'{}' had no effect", check.fix), "run it as root to see the error");
       continue;
     }
-    shell.out(fmt::format("done: {}\n", check.fix));
+    shell.out(formatted("done: {}\n", check.fix));
     if (check.node == "both") {
       shell.note("on the other node: duet doctor --fix\n");
     } else {

@@ -2,10 +2,9 @@
 // See doctor_health.hpp.
 #include "cli/commands/diagnosis/doctor_health.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/health/status_model.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/readiness.hpp"
@@ -40,10 +39,10 @@ void compare_node_files(const ClusterView& view, const Readiness& one, const Rea
                                  : "copy the right version to the other node; ";
     report.warning(
         {Code::file_differs, file.resource}, Area::config, "",
-        fmt::format("{} of {} differs between the nodes: after a failover it may serve something else",
-                    file.name.empty() ? "the configuration" : "the file " + file.name, file.resource),
+        formatted("{} of {} differs between the nodes: after a failover it may serve something else",
+                  file.name.empty() ? "the configuration" : "the file " + file.name, file.resource),
         mend + (file.name.empty()
-                    ? fmt::format("if they must differ: duet resource meta {} {}=false", file.resource, readiness_name)
+                    ? formatted("if they must differ: duet resource meta {} {}=false", file.resource, readiness_name)
                     : "this command on each node shows what differs: find -L PATH -type f -exec sha256sum {} +"));
   }
 }
@@ -78,14 +77,14 @@ void check_health(const doctor::Facts& facts, doctor::Report& report) {
       // compare_node_files() reports a difference, and blames no node.
       if (primitive != nullptr && differing_file_of(fault).empty() && !has_unit_finding(facts, node, *primitive))
         report.warning({Code::resource_not_ready, fault.resource}, Area::services, node,
-                       fmt::format("not ready for {}: {}", fault.resource, fault.fullest_text()));
+                       formatted("not ready for {}: {}", fault.resource, fault.fullest_text()));
     }
   }
   if (reports.size() == 2) compare_node_files(view, *reports[0], *reports[1], report);
   for (const Finding& reason : status_model(view, plan_of(view)).reasons) {
     if (reason.code == Code::resource_not_ready || report.has(reason)) continue;
     return report.warning({reason.code, reason.subject}, Area::services, "",
-                          fmt::format("the health is {}: {}", to_string(health_of(reason.severity)), reason.text),
+                          formatted("the health is {}: {}", to_string(health_of(reason.severity)), reason.text),
                           reason.fix.empty() ? "duet status" : reason.fix);
   }
 }

@@ -2,8 +2,6 @@
 // events: the last incident step by step, what happened last, what happens from now on.
 #include "status/events.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <limits>
@@ -14,6 +12,7 @@
 #include "cli/shell/shell.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "status/time_text.hpp"
 
@@ -68,7 +67,7 @@ Outcome<EventKind> to_kind(const std::string& text) {
     if (kind_word(kind) == text) return kind;
     words.emplace_back(kind_word(kind));
   }
-  return usage_failure(fmt::format("unknown event kind {}", cited(text)), "one of: " + join(words, ", "));
+  return usage_failure(formatted("unknown event kind {}", cited(text)), "one of: " + join(words, ", "));
 }
 
 Outcome<void> choose_time(const Invocation& call, std::int64_t now_ms, Choice& choice) {
@@ -86,7 +85,7 @@ Outcome<Choice> choice_of(const Invocation& call, const ClusterView& view) {
   Choice choice;
   if (const auto text = call.value("count")) {
     const auto number = whole_number(*text);
-    if (!number || *number == 0) return usage_failure(fmt::format("-n {} is not a number above 0", cited(*text)));
+    if (!number || *number == 0) return usage_failure(formatted("-n {} is not a number above 0", cited(*text)));
     choice.count = *number;
   }
   if (auto done = choose_time(call, view.now_unix_ms, choice); !done) return std::unexpected(done.error());

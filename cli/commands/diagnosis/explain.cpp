@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // why, why-not, verify.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -13,6 +12,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/option_review.hpp"
 #include "core/model/options.hpp"
@@ -96,9 +96,9 @@ Outcome<Exit> verify(Shell& shell, const Invocation& call) {
   }
   for (const auto& finding : findings) {
     if (!finding.is_error() && !shell.verbose && !call.has("full")) continue;
-    shell.out(fmt::format("{}: {}\n", finding.is_error() ? "error" : "warning", escape_line(finding.text, 400)));
+    shell.out(formatted("{}: {}\n", finding.is_error() ? "error" : "warning", escape_line(finding.text, 400)));
     if (!finding.fix.empty() && (shell.verbose || call.has("full"))) {
-      shell.out(fmt::format("  fix: {}\n", escape_line(finding.fix, 400)));
+      shell.out(formatted("  fix: {}\n", escape_line(finding.fix, 400)));
     }
   }
   if (!wrong) return Exit::ok;

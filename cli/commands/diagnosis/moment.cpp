@@ -2,8 +2,6 @@
 // See moment.hpp.
 #include "cli/commands/diagnosis/moment.hpp"
 
-#include <fmt/core.h>
-
 #include <array>
 #include <cctype>
 #include <ctime>
@@ -11,6 +9,7 @@
 
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -57,7 +56,7 @@ Outcome<std::int64_t> to_moment(std::string_view option, const std::string& text
        {"%Y-%m-%dT%H:%M:%S", "%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%d", "%H:%M:%S", "%H:%M", "@%s"}) {
     if (const auto seconds = read(rest, form, false, today)) return *seconds * 1000 + fraction;
   }
-  return usage_failure(fmt::format("--{}={} is not a valid time", option, cited(text)),
+  return usage_failure(formatted("--{}={} is not a valid time", option, cited(text)),
                        "10min (ago), 15:04, 2026-11-22, \"2026-11-22 15:04:46\", or as duet events prints it");
 }
 

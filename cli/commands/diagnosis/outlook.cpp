@@ -2,10 +2,9 @@
 // See outlook.hpp.
 #include "cli/commands/diagnosis/outlook.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/text.hpp"
 
@@ -33,7 +32,7 @@ void add_steps(const Outlook& outlook, Simulation& simulation) {
     const std::string name = config.node_name(demand.target);
     // A fencing that has succeeded is no longer demanded at the end.
     if (std::ranges::count(outlook.rest.fences, demand.target, &FenceDemand::target) > 0) {
-      simulation.waits.push_back(fmt::format("{} would have to be fenced, but cannot be: {}", name, demand.why));
+      simulation.waits.push_back(formatted("{} would have to be fenced, but cannot be: {}", name, demand.why));
     } else {
       simulation.steps.push_back({"fence", "", name, demand.why});
     }
@@ -61,10 +60,10 @@ void add_end(const ClusterView& view, const Outlook& outlook, Simulation& simula
   }
   for (const PlannedOp& step : rest.operations) {
     if (step.action == Action::probe || step.waits_for.empty()) continue;
-    simulation.waits.push_back(fmt::format("{} {} {}: {}", to_string(step.action), step.resource,
-                                           config.node_name(step.node), step.waits_for.front().text));
+    simulation.waits.push_back(formatted("{} {} {}: {}", to_string(step.action), step.resource,
+                                         config.node_name(step.node), step.waits_for.front().text));
   }
-  for (const auto& [id, why] : rest.blocked) simulation.waits.push_back(fmt::format("{} is blocked: {}", id, why.text));
+  for (const auto& [id, why] : rest.blocked) simulation.waits.push_back(formatted("{} is blocked: {}", id, why.text));
 }
 
 }  // namespace
@@ -73,7 +72,7 @@ std::string place_name(const ClusterConfig& config, const ClusterState& state, c
   std::string names;
   for (const auto& [node, is_promoted] : nodes_and_promotion(config, state, id)) {
     if (config.clone_around(id) == nullptr) return node;
-    names += fmt::format("{}{}{}", names.empty() ? "" : ", ", node, is_promoted ? " (promoted)" : "");
+    names += formatted("{}{}{}", names.empty() ? "" : ", ", node, is_promoted ? " (promoted)" : "");
   }
   return names;
 }

@@ -2,13 +2,13 @@
 // See panic_device.hpp.
 #include "cli/commands/diagnosis/panic_device.hpp"
 
-#include <fmt/core.h>
 #include <sys/utsname.h>
 
 #include <algorithm>
 #include <filesystem>
 
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/xvm/panic_advice.hpp"
@@ -39,22 +39,21 @@ void check_panic_device(const QemuGuest& guest, doctor::Report& report) {
   if (guest.architecture.starts_with("ppc") || guest.architecture.starts_with("s390")) return;
   const auto hint = [&](const std::string& finding, const std::string& fix) {
     report.hint({Code::panic_unreported, guest.node}, doctor::Area::fence,
-                fmt::format("{}: {}", finding, xvm::unreported_crash_text), fix + "; run doctor on the other node too");
+                formatted("{}: {}", finding, xvm::unreported_crash_text), fix + "; run doctor on the other node too");
   };
   const std::filesystem::path driver = panic_driver_directory(guest.sysfs);
   if (std::error_code error; driver.empty()) {
-    hint(fmt::format("domain {} of {} has no panic device", guest.domain, guest.node),
-         fmt::format("on its host: {}; then {}",
-                     xvm::add_panic_device_command(shell_word(guest.domain), guest.architecture),
-                     xvm::power_cycle_text));
+    hint(formatted("domain {} of {} has no panic device", guest.domain, guest.node),
+         formatted("on its host: {}; then {}",
+                   xvm::add_panic_device_command(shell_word(guest.domain), guest.architecture), xvm::power_cycle_text));
   } else if (!std::filesystem::exists(driver, error)) {
-    hint(fmt::format("the panic device of {} has no driver", guest.node),
-         fmt::format("modprobe {}, also at boot", driver.filename().string()));
+    hint(formatted("the panic device of {} has no driver", guest.node),
+         formatted("modprobe {}, also at boot", driver.filename().string()));
   } else {
     report.passed(doctor::Area::fence, guest.node, "has a panic device");
   }
   if (read_file(guest.sysfs + "/kernel/kexec_crash_loaded").value_or("").starts_with('1')) {
-    hint(fmt::format("kdump keeps {} running after a panic", guest.node),
+    hint(formatted("kdump keeps {} running after a panic", guest.node),
          "disable kdump, or see /usr/share/doc/duet/kernel-crashes.md");
   }
 }

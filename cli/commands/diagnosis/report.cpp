@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // report: what somebody needs who looks into a problem from elsewhere, in one file without secrets. Made of what the
 // commands print that an administrator would type, and of the journal.
-#include <fmt/core.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -22,6 +21,7 @@
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "status/time_text.hpp"
 
@@ -108,8 +108,8 @@ std::string journal(Shell& shell, const Span& span, const std::vector<std::strin
                                    "--no-pager",
                                    "--reverse",
                                    "--output=short-iso-precise",
-                                   fmt::format("--since=@{}", span.from_ms / 1000),
-                                   fmt::format("--until=@{}", span.to_ms / 1000 + 1)};
+                                   formatted("--since=@{}", span.from_ms / 1000),
+                                   formatted("--until=@{}", span.to_ms / 1000 + 1)};
   command.insert(command.end(), selection.begin(), selection.end());
   return oldest_first(output_of(shell, std::move(command)));
 }
@@ -118,7 +118,7 @@ std::string own_journal(Shell& shell, const Span& span) {
   std::vector<std::string> selection{journal_lines};
   for (const char* unit :
        {"corosync", "duetd", "duetd-leave", "duet-execd", "duet-admind", "duet-alertd", "duet-virtd"}) {
-    selection.emplace_back(fmt::format("--unit={}.service", unit));
+    selection.emplace_back(formatted("--unit={}.service", unit));
   }
   return journal(shell, span, selection);
 }
@@ -141,7 +141,7 @@ std::string service_journals(Shell& shell, const Span& span) {
   }
   std::string text;
   for (const std::string& source : sources)
-    text += fmt::format("==== journalctl {}\n{}\n", source, journal(shell, span, {service_lines, source}));
+    text += formatted("==== journalctl {}\n{}\n", source, journal(shell, span, {service_lines, source}));
   return text;
 }
 
@@ -182,7 +182,7 @@ void learn_logged_commands(std::string_view log, PrivateValues& values) {
 }
 
 std::string read_me(const Span& span, const std::string& host) {
-  return fmt::format(
+  return formatted(
       "Duet report, created on {}.\n"
       "Journal from {} to {}. Times are those of this node.\n"
       "{}\nNames, addresses and what services have logged about themselves are not.\n",
@@ -231,7 +231,7 @@ Outcome<std::vector<ArchiveFile>> report_of(Shell& shell, const std::string& nod
 
 void add_folder(std::vector<ArchiveFile>& archive, const std::string& node, std::vector<ArchiveFile> files) {
   for (ArchiveFile& file : files)
-    archive.push_back({fmt::format("duet-report/{:.64}/{}", node, file.name), std::move(file.content)});
+    archive.push_back({formatted("duet-report/{:.64}/{}", node, file.name), std::move(file.content)});
 }
 
 /// The journal has the public part of the private logs' lines. A command that has failed has printed only its error.
@@ -271,7 +271,7 @@ std::string file_name(const Invocation& call, const std::string& host, std::int6
   if (call.args.empty()) {
     std::string time = iso_time(now_ms).substr(0, 19);
     std::erase_if(time, [](char c) { return c == ':' || c == '-'; });
-    return fmt::format("duet-report-{}-{}.tar.gz", host, time);
+    return formatted("duet-report-{}-{}.tar.gz", host, time);
   }
   return call.args[0];
 }
@@ -280,7 +280,7 @@ Outcome<void> write_packed(Shell& shell, const std::string& path, std::string ar
   const auto packed = through_gzip(shell, "--no-name", std::move(archive));
   if (!packed) return std::unexpected(packed.error());
   if (auto written = write_named_file(path, *packed); !written) {
-    return failure({.what = fmt::format("the report cannot be written: {}", written.error().what)});
+    return failure({.what = formatted("the report cannot be written: {}", written.error().what)});
   }
   return {};
 }
@@ -295,7 +295,7 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
   const std::string path = file_name(call, host, now_ms);
   if (::access(path.c_str(), F_OK) == 0 && !call.has("overwrite")) {
     return failure({.code = Exit::exists,
-                    .what = fmt::format("{} already exists", cited(path)),
+                    .what = formatted("{} already exists", cited(path)),
                     .fix = "choose another name, or add --overwrite"});
   }
   // Before and after the parts are made, because the configuration may change meanwhile, or duetd may end.
@@ -303,7 +303,7 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
   const bool are_known = learn_values(shell, values);
   std::vector<ArchiveFile> files{{"README.txt", read_me(*span, host)}};
   for (const Part& part : own_parts()) {
-    shell.live(fmt::format("duet {}", join(part.words, " ")));
+    shell.live(formatted("duet {}", join(part.words, " ")));
     // A failure is part of what the report tells.
     files.push_back({part.file, shell.record([&] { static_cast<void>(run(shell, part.words)); })});
   }
@@ -322,8 +322,8 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
     auto theirs = report_of(shell, nodes[i], {span->from_ms, call.has("to") ? span->to_ms : 0});
     shell.end_live();
     if (!theirs) {
-      const std::string why = fmt::format("{} is not included: {}", nodes[i], theirs.error().what);
-      shell.warn(why, fmt::format("run 'duet report' on {}, too", nodes[i]));
+      const std::string why = formatted("{} is not included: {}", nodes[i], theirs.error().what);
+      shell.warn(why, formatted("run 'duet report' on {}, too", nodes[i]));
       theirs = std::vector<ArchiveFile>{{"MISSING.txt", why + "\n"}};
     }
     if (!are_known && !has_hidden_values(*theirs)) leave_out_quotations(*theirs);

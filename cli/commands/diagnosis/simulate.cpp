@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // simulate: applies hypothetical events to a copy of the cluster state, and runs duetd's policy on it.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -13,6 +12,7 @@
 #include "cli/render/preview.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/admin/admin.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -38,8 +38,8 @@ void assume_working_devices(ClusterConfig& config, Simulation& simulation) {
   for (FenceDevice& device : config.devices) {
     if (device.agent.starts_with("fence_")) continue;
     simulation.notes.push_back(
-        fmt::format("duet cannot use the stonith plug-in {} of {}; the prediction assumes a fence agent in its place",
-                    device.agent, device.id));
+        formatted("duet cannot use the stonith plug-in {} of {}; the prediction assumes a fence agent in its place",
+                  device.agent, device.id));
     device.agent = "fence_assumed";
   }
   // Pacemaker sets it when sbd runs. Fencing by the watchdog alone has a property of its own, which stays unsupported.
@@ -65,7 +65,7 @@ Outcome<bool> enter_cib(Shell& shell, const std::string& path, Simulation& simul
     return false;
   }
   if (const std::size_t count = cib->texts(Fate::no_effect).size(); count > 0) {
-    simulation.notes.push_back(fmt::format("settings without effect: {}; 'duet import' lists them", count));
+    simulation.notes.push_back(formatted("settings without effect: {}; 'duet import' lists them", count));
   }
   shell.connect_to(fixed_connection(cib_view(*root, *cib, now, simulation)));
   return true;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // status and what belongs to it.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -15,6 +14,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "status/events.hpp"
 #include "status/overview.hpp"
@@ -108,7 +108,7 @@ Outcome<Exit> status(Shell& shell, const Invocation& call) {
   auto model = get_model(shell);
   if (!model) {
     if (!call.has("check")) return std::unexpected(model.error());
-    shell.out(fmt::format("DUET UNKNOWN - {}\n", model.error().what));
+    shell.out(formatted("DUET UNKNOWN - {}\n", model.error().what));
     return static_cast<Exit>(3);
   }
   if (call.has("check")) {
@@ -135,7 +135,7 @@ Outcome<Exit> status_nodes(Shell& shell, const Invocation& call) {
   }
   const std::string kind = call.args.empty() ? "" : call.args[0];
   if (!kind.empty() && kind != "corosync" && kind != "both" && kind != "config") {
-    return usage_failure(fmt::format("unknown node list {}", cited(kind)), "corosync, both or config");
+    return usage_failure(formatted("unknown node list {}", cited(kind)), "corosync, both or config");
   }
   std::string online;
   std::string offline;
@@ -149,8 +149,8 @@ Outcome<Exit> status_nodes(Shell& shell, const Invocation& call) {
     all += " " + node.name;
   }
   if (kind == "corosync" || kind == "both")
-    shell.out(fmt::format("Corosync Nodes:\n Online:{}\n Offline:{}\n", online, offline));
-  if (kind == "config") shell.out(fmt::format("Corosync Nodes:\n{}\nPacemaker Nodes:\n{}\n", all, all));
+    shell.out(formatted("Corosync Nodes:\n Online:{}\n Offline:{}\n", online, offline));
+  if (kind == "config") shell.out(formatted("Corosync Nodes:\n{}\nPacemaker Nodes:\n{}\n", all, all));
   if (kind.empty() || kind == "both") shell.out(nodes_by_state_text(*model));
   return Exit::ok;
 }
@@ -166,7 +166,7 @@ Outcome<Exit> status_cluster(Shell& shell, const Invocation& call) {
   std::string text = "Cluster Status:\n";
   const std::string body = health_text(*model, options.color) + summary_text(*model, options) + "Node List:\n" +
                            node_list_text(*model, options);
-  for (const auto line : split(body, '\n')) text += fmt::format(" {}\n", line);
+  for (const auto line : split(body, '\n')) text += formatted(" {}\n", line);
   shell.out(text);
   return Exit::ok;
 }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // `status ID`: one object with its reason and what happened to it last.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "cli/commands/configuration/show.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "status/events.hpp"
 #include "status/quotes.hpp"
@@ -35,8 +35,8 @@ Outcome<std::vector<ClusterEvent>> events_of(Shell& shell, const ClusterConfig& 
 }
 
 std::string node_text(const NodeStatus& node, bool color) {
-  std::string text = fmt::format("  * Node {}: {}\n", node.name, styled(to_string(node.state), color));
-  if (!node.why.empty()) text += fmt::format("    {}\n", escape_line(node.why));
+  std::string text = formatted("  * Node {}: {}\n", node.name, styled(to_string(node.state), color));
+  if (!node.why.empty()) text += formatted("    {}\n", escape_line(node.why));
   return text;
 }
 
@@ -47,9 +47,9 @@ std::string items_text(const StatusModel& model, bool color) {
   std::string failures;
   for (const auto& group : model.resources) {
     for (const auto& item : group.items) {
-      if (!item.reason.empty()) text += fmt::format("    {}: {}\n", item.id, escape_line(item.reason));
+      if (!item.reason.empty()) text += formatted("    {}: {}\n", item.id, escape_line(item.reason));
       for (const auto& action : model.failed_actions) {
-        if (item.id == action.resource) failures += fmt::format("  * {}\n", failed_action_text(action));
+        if (item.id == action.resource) failures += formatted("  * {}\n", failed_action_text(action));
       }
     }
   }

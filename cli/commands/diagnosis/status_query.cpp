@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // status query resource: the questions of pcs 0.12 about one resource, for scripts.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <array>
@@ -13,6 +12,7 @@
 #include "cli/shell/shell.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/health/status_model.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
@@ -57,7 +57,7 @@ Outcome<const QueriedState*> find_state(const std::string& name) {
   names.reserve(queried_states.size());
   for (const QueriedState& state : queried_states) names.emplace_back(state.name);
   const std::string guess = did_you_mean(name, names);
-  return usage_failure(fmt::format("unknown state {}", cited(name)),
+  return usage_failure(formatted("unknown state {}", cited(name)),
                        guess.empty() ? "one of: " + join(names, ", ") : guess);
 }
 
@@ -69,17 +69,17 @@ Outcome<Attributes> read_qualifiers(const ClusterConfig& config, const std::stri
   for (; !words.empty(); words = words.subspan(2)) {
     const std::string& key = words[0];
     if (key != "on-node" && key != "members" && key != "instances")
-      return usage_failure(fmt::format("unexpected word {}", cited(key)), form);
-    if (words.size() < 2) return usage_failure(fmt::format("'{}' needs a value", key), form);
+      return usage_failure(formatted("unexpected word {}", cited(key)), form);
+    if (words.size() < 2) return usage_failure(formatted("'{}' needs a value", key), form);
     const std::string& value = words[1];
-    if (!given.emplace(key, value).second) return usage_failure(fmt::format("'{}' is given twice", key), form);
+    if (!given.emplace(key, value).second) return usage_failure(formatted("'{}' is given twice", key), form);
     if (key != "on-node" && value != "all" && value != "any" && value != "none")
-      return usage_failure(fmt::format("{} is not a value of '{}'", cited(value), key), "all, any or none");
+      return usage_failure(formatted("{} is not a value of '{}'", cited(value), key), "all, any or none");
   }
   if (given.contains("members") && config.group(clone != nullptr ? clone->child : id) == nullptr)
-    return usage_failure(fmt::format("{} has no members", id), "omit 'members'");
+    return usage_failure(formatted("{} has no members", id), "omit 'members'");
   if (given.contains("instances") && config.clone_around(id) == nullptr)
-    return usage_failure(fmt::format("{} is not cloned", id), "omit 'instances'");
+    return usage_failure(formatted("{} is not cloned", id), "omit 'instances'");
   return given;
 }
 
@@ -119,14 +119,14 @@ Outcome<bool> is_in_state(const ClusterConfig& config, const StatusModel& model,
 Outcome<bool> is_of_type(const ClusterConfig& config, const std::string& id, QueryWords words) {
   const std::vector<std::string> types{"primitive", "group", "clone", "stonith", "bundle"};
   if (std::ranges::count(types, words.front()) == 0)
-    return usage_failure(fmt::format("unknown type {}", cited(words.front())), "one of: " + join(types, ", "));
+    return usage_failure(formatted("unknown type {}", cited(words.front())), "one of: " + join(types, ", "));
   bool yes = words.front() == (config.clone(id) != nullptr    ? "clone"
                                : config.group(id) != nullptr  ? "group"
                                : config.device(id) != nullptr ? "stonith"
                                                               : "primitive");
   for (const std::string& word : words.subspan(1)) {
     if (words.front() != "clone" || (word != "promotable" && word != "unique"))
-      return usage_failure(fmt::format("unexpected word {}", cited(word)), "is-type clone [promotable] [unique]");
+      return usage_failure(formatted("unexpected word {}", cited(word)), "is-type clone [promotable] [unique]");
     yes = yes && word == "promotable" && is_promotable(config, id);
   }
   return yes;
@@ -136,8 +136,8 @@ std::unexpected<Failure> bad_query(const std::string& query) {
   const std::vector<std::string> queries{"exists",      "is-type",      "is-state",          "is-in-group",
                                          "is-in-clone", "is-in-bundle", "is-stonith",        "get-type",
                                          "get-members", "get-nodes",    "get-index-in-group"};
-  return usage_failure(std::ranges::count(queries, query) == 0 ? fmt::format("unknown query {}", cited(query))
-                                                               : fmt::format("wrong number of words after '{}'", query),
+  return usage_failure(std::ranges::count(queries, query) == 0 ? formatted("unknown query {}", cited(query))
+                                                               : formatted("wrong number of words after '{}'", query),
                        "exists, is-stonith, is-type TYPE, is-state STATE [on-node NODE], is-in-group [GROUP], "
                        "is-in-clone [CLONE], get-type, get-members, get-nodes, get-index-in-group");
 }
@@ -145,7 +145,7 @@ std::unexpected<Failure> bad_query(const std::string& query) {
 Outcome<void> need_queried(const ClusterConfig& config, const std::string& id) {
   if (!primitives_of(config, id).empty() || config.device(id) != nullptr) return {};
   if (auto found = need(config, id, Wanted::resource_or_device); !found) return std::unexpected(found.error());
-  return failure({.code = Exit::not_found, .what = fmt::format("no resource {}", cited(id))});
+  return failure({.code = Exit::not_found, .what = formatted("no resource {}", cited(id))});
 }
 
 /// The nodes that the status shows for any member or instance, sorted by name.
@@ -177,12 +177,12 @@ Outcome<std::vector<std::string>> queried_values(const ClusterView& view, const 
   if (query == "get-members") {
     if (clone != nullptr) return one_value(clone->child);
     if (group != nullptr) return group->members;
-    return failure({.what = fmt::format("{} has no members", id), .fix = "name a group or a clone", .subject = id});
+    return failure({.what = formatted("{} has no members", id), .fix = "name a group or a clone", .subject = id});
   }
   if (query != "get-index-in-group") return bad_query(query);
   const Group* owner = config.group_of(id);
   if (owner == nullptr) {
-    return failure({.what = fmt::format("{} is not in a group", id), .fix = "duet resource group", .subject = id});
+    return failure({.what = formatted("{} is not in a group", id), .fix = "duet resource group", .subject = id});
   }
   return one_value(std::to_string(std::ranges::find(owner->members, id) - owner->members.begin()));
 }

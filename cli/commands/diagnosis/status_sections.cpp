@@ -2,14 +2,13 @@
 // See status_sections.hpp.
 #include "cli/commands/diagnosis/status_sections.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
 #include "cli/formats/cib/status_xml.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/xml/xpath.hpp"
 #include "status/status_json.hpp"
 
@@ -43,7 +42,7 @@ Outcome<void> choose_section(Shell& shell, std::string_view word, bool shown, St
                                                            {"fencing-succeeded", "fencing"}};
   if (const auto part = parts.find(word); part != parts.end()) {
     if (shown) options.sections[part->second] = true;
-    if (!shown) shell.warn(fmt::format("{} can be left out only with all of {}", word, part->second));
+    if (!shown) shell.warn(formatted("{} can be left out only with all of {}", word, part->second));
     return {};
   }
   std::vector<std::string> names;
@@ -93,7 +92,7 @@ Outcome<std::string> selected_status(Shell& shell, const Invocation& call, Statu
   if (options.by_node) shell.warn("the XML is not grouped by node: each resource names its nodes");
   std::string hidden = "/*[false()]";
   for (const auto& [name, element] : status_sections) {
-    if (!options.shows(name, true)) hidden += fmt::format(" | /*/{}", element);
+    if (!options.shows(name, true)) hidden += formatted(" | /*/{}", element);
   }
   return xml_without(status_xml(**view, model), hidden).transform_error(to_failure);
 }

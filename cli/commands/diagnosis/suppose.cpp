@@ -2,13 +2,12 @@
 // See suppose.hpp. Whether a node can be fenced, and which one of two is, comes from the code that duetd runs.
 #include "cli/commands/diagnosis/suppose.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/base/join.hpp"
 #include "core/model/stateless.hpp"
 #include "core/policy/favoured.hpp"
@@ -86,7 +85,7 @@ class Supposition {
       if (!lost_with_host_.try_emplace(*node, lost.all).second) continue;
       for (const ObjectId& id : lost.all) {
         const char* unless = lost.controllers.contains(id) ? ", unless it has a power supply of its own" : "";
-        simulation_.notes.push_back(fmt::format("{} cannot fence {} without that host{}", id, value, unless));
+        simulation_.notes.push_back(formatted("{} cannot fence {} without that host{}", id, value, unless));
       }
     }
     const doctor::NodeHosts hosts =
@@ -117,8 +116,8 @@ class Supposition {
       not_fenced_.insert(node.id);
       if (silent_.empty()) continue;
       simulation_.notes.push_back(
-          fmt::format("{} could not be fenced: if it then failed, {} fail over", node.name,
-                      has_stateless_marks(config_) ? "only stateless services would" : "its resources would not"));
+          formatted("{} could not be fenced: if it then failed, {} fail over", node.name,
+                    has_stateless_marks(config_) ? "only stateless services would" : "its resources would not"));
     }
     return {};
   }
@@ -126,15 +125,15 @@ class Supposition {
   /// "VIP@server1": it must run there.
   Outcome<void> fail_one(const std::string& what) {
     const auto at = what.find('@');
-    if (at == std::string::npos) return usage_failure(fmt::format("{} names no node", cited(what)), "--fail=ID@NODE");
+    if (at == std::string::npos) return usage_failure(formatted("{} names no node", cited(what)), "--fail=ID@NODE");
     const std::string id = what.substr(0, at);
     if (auto found = need(config_, id, Wanted::primitive); !found) return found;
     auto node = find_node(config_, what.substr(at + 1));
     if (!node) return std::unexpected(node.error());
     const ResourceOnNode* place = view_.state.find(id, *node);
     if (place == nullptr || place->activity != Activity::running) {
-      return failure({.what = fmt::format("{} is not running on {}", id, config_.node_name(*node)),
-                      .fix = fmt::format("duet status {}", id)});
+      return failure({.what = formatted("{} is not running on {}", id, config_.node_name(*node)),
+                      .fix = formatted("duet status {}", id)});
     }
     kill_resource(config_, state_, id, *node);
     return {};
@@ -145,7 +144,7 @@ class Supposition {
     if (!node) return std::unexpected(node.error());
     for (const ObjectId& id : option == "standby" ? std::set<ObjectId>{} : failing(*node)) {
       if (lost_with_host_[*node].contains(id)) continue;
-      simulation_.notes.push_back(fmt::format("{} cannot fence {}, because it fails its check", id, name));
+      simulation_.notes.push_back(formatted("{} cannot fence {}, because it fails its check", id, name));
     }
     if (option == "standby") {
       for (auto& item : config_.nodes) {
@@ -156,12 +155,12 @@ class Supposition {
         simulation_.steps.push_back({"fence", "", name, "it is unreachable"});
     } else if (const auto freed = suppose_silence(config_, state_, *node); !freed.empty()) {
       simulation_.notes.push_back(
-          fmt::format("{} is unreachable and cannot be fenced: only its stateless services fail over ({}), once "
-                      "nobody answers for their addresses",
-                      name, join(freed, ", ")));
+          formatted("{} is unreachable and cannot be fenced: only its stateless services fail over ({}), once "
+                    "nobody answers for their addresses",
+                    name, join(freed, ", ")));
     } else {
       simulation_.waits.push_back(
-          fmt::format("{} is unreachable and cannot be fenced: its resources do not fail over", name));
+          formatted("{} is unreachable and cannot be fenced: its resources do not fail over", name));
     }
     return {};
   }
@@ -187,7 +186,7 @@ class Supposition {
       if (option != "down-link") continue;
       const auto number = whole_number(value);
       if (value != "all" && !number)
-        return usage_failure(fmt::format("{} is not a link number", cited(value)), "0 to 7, or all");
+        return usage_failure(formatted("{} is not a link number", cited(value)), "0 to 7, or all");
       if (value == "all") {
         left.clear();
       } else if (!links->contains(static_cast<unsigned>(*number))) {
@@ -201,7 +200,7 @@ class Supposition {
       simulation_.notes.emplace_back("only one node is in the cluster: losing a link has no effect");
     } else if (!left.empty()) {
       simulation_.notes.push_back(
-          fmt::format("the nodes still reach each other over link {}: the cluster does not split", *left.begin()));
+          formatted("the nodes still reach each other over link {}: the cluster does not split", *left.begin()));
     } else {
       part(together[0], together[1]);
     }
@@ -223,7 +222,7 @@ class Supposition {
       state_ = std::move(after);
       const std::string why = loser == second
                                   ? first.why.text
-                                  : fmt::format("{} cannot be fenced and keeps running", config_.node_name(second));
+                                  : formatted("{} cannot be fenced and keeps running", config_.node_name(second));
       simulation_.steps.push_back({"fence", "", config_.node_name(loser), "the nodes lose contact; " + why});
       return;
     }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // watch: the status and the latest events on the whole terminal. It outlasts duetd, because that is when it is needed.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -9,6 +8,7 @@
 #include "cli/shell/screen.hpp"
 #include "cli/shell/shell.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "status/events.hpp"
 #include "status/moves.hpp"
 #include "status/overview.hpp"
@@ -28,7 +28,7 @@ std::string fitted_event(const std::string& head, const ClusterEvent& event, std
   std::string line = escape_line(head + event.text, std::string::npos);
   if (const auto move = move_in(event); line.size() > columns && move) {
     const char* verb = move->started ? "moved to" : "failed to start on";
-    line = escape_line(fmt::format("{}{} {}: {}", head, verb, move->to, move->reason.text), std::string::npos);
+    line = escape_line(formatted("{}{} {}: {}", head, verb, move->to, move->reason.text), std::string::npos);
   }
   return line.size() <= columns ? line : abridge_line(line, std::max<std::size_t>(columns, 20) - 3);
 }
@@ -49,14 +49,14 @@ class Watched {
       generation_ = 0;  // a restarted duetd counts generations from the start
       return fetched;
     }
-    seen_ = fmt::format("{} on {}", iso_time((*view)->now_unix_ms), (*view)->node_name);
+    seen_ = formatted("{} on {}", iso_time((*view)->now_unix_ms), (*view)->node_name);
     text_ = render(**view, size);
     return {};
   }
 
   [[nodiscard]] std::string headline() const {
     if (outage_.empty()) return "LIVE  " + seen_;
-    return text_.empty() ? "WAITING: " + outage_ : fmt::format("STALE: {}. Last status: {}", outage_, seen_);
+    return text_.empty() ? "WAITING: " + outage_ : formatted("STALE: {}. Last status: {}", outage_, seen_);
   }
   [[nodiscard]] bool stale() const { return !outage_.empty(); }
   [[nodiscard]] const std::string& text() const { return text_; }
@@ -92,9 +92,9 @@ class Watched {
     for (std::size_t age = 0; age < std::min(events_.size(), fits ? size.rows - used : watched_events); ++age) {
       const ClusterEvent& event = ordered[ordered.size() - 1 - age];
       const std::string clock = iso_time(time_of_event(event));
-      const std::string head = fmt::format("  {}  {}{}", clock.size() < 19 ? clock : clock.substr(11, 8),
-                                           event.node ? view.effective.node_name(*event.node) + "  " : "",
-                                           event.subject.empty() ? "" : event.subject + "  ");
+      const std::string head = formatted("  {}  {}{}", clock.size() < 19 ? clock : clock.substr(11, 8),
+                                         event.node ? view.effective.node_name(*event.node) + "  " : "",
+                                         event.subject.empty() ? "" : event.subject + "  ");
       text += (fits ? fitted_event(head, event, size.columns) : escape_line(head + event.text)) + '\n';
     }
     return text;
@@ -125,7 +125,7 @@ class Viewport {
     std::vector<std::string> lines = wrap_lines(watched.headline(), size.columns);
     for (std::string& line : lines) {
       line.resize(std::max(line.size(), size.columns), ' ');
-      if (color) line = fmt::format("\033[{}m{}\033[0m", watched.stale() ? "1;37;41" : "7", line);
+      if (color) line = formatted("\033[{}m{}\033[0m", watched.stale() ? "1;37;41" : "7", line);
     }
     const std::vector<std::string> body = wrap_lines(watched.text(), size.columns);
     height_ = size.rows - std::min(size.rows, lines.size() + 1);
@@ -133,8 +133,8 @@ class Viewport {
     top_ = std::min(top_, last_top_);
     for (std::size_t row = top_; row < top_ + height_; ++row) lines.push_back(row < body.size() ? body[row] : "");
     lines.push_back(last_top_ == 0 ? "q: quit"
-                                   : fmt::format("q: quit   arrows, PgUp, PgDn: scroll   lines {}-{} of {}", top_ + 1,
-                                                 top_ + height_, body.size()));
+                                   : formatted("q: quit   arrows, PgUp, PgDn: scroll   lines {}-{} of {}", top_ + 1,
+                                               top_ + height_, body.size()));
     lines.resize(size.rows);
     return lines;
   }

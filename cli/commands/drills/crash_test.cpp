@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // crash-test: harms one node of a healthy pair on purpose and tells what came of it, as the other node saw it.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -19,6 +18,7 @@
 #include "cli/shell/waiting.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/fencing/off_time.hpp"
 #include "core/fencing/race.hpp"
 #include "status/time_text.hpp"
@@ -56,7 +56,7 @@ Outcome<DrillWish> drill_wish(const Invocation& call) {
   if (!method) return usage_failure("--method is missing", "one of: " + method_names());
   wish.method = find_drill_method(*method);
   if (wish.method == nullptr) {
-    return usage_failure(fmt::format("unknown method {}", cited(*method)), "one of: " + method_names());
+    return usage_failure(formatted("unknown method {}", cited(*method)), "one of: " + method_names());
   }
   wish.resource = call.value("resource").value_or("");
   if ((wish.method->fault == DrillFault::resource) == wish.resource.empty()) {
@@ -69,7 +69,7 @@ Outcome<DrillWish> drill_wish(const Invocation& call) {
   if (const auto text = call.value("repeat")) {
     const auto rounds = whole_number(*text);
     if (!rounds || *rounds == 0 || *rounds > rounds_max) {
-      return usage_failure(fmt::format("--repeat={} is not a number from 1 to {}", *text, rounds_max));
+      return usage_failure(formatted("--repeat={} is not a number from 1 to {}", *text, rounds_max));
     }
     wish.rounds = *rounds;
   }
@@ -126,7 +126,7 @@ Outcome<std::int64_t> cause_fault(Shell& shell, const DrillWish& wish, const Clu
   auto refused = result ? failure_of(*result) : std::optional{result.error()};
   if (!refused) return shell.machine().unix_ms();
   if (!only_check && refused->code == Exit::unknown_result) {
-    shell.warn(fmt::format("{} did not answer: it is not yet known whether the fault was injected", wish.target));
+    shell.warn(formatted("{} did not answer: it is not yet known whether the fault was injected", wish.target));
     return ordered_ms;
   }
   if (result) refused->code = Exit::dangerous;
@@ -136,7 +136,7 @@ Outcome<std::int64_t> cause_fault(Shell& shell, const DrillWish& wish, const Clu
 /// "its kernel panics"
 std::string effect_of(const DrillWish& wish) {
   if (wish.resource.empty()) return std::string{wish.method->effect};
-  return fmt::format("{} is killed there, or its address removed", wish.resource);
+  return formatted("{} is killed there, or its address removed", wish.resource);
 }
 
 std::string announcement(const ClusterView& view, const DrillWish& wish) {
@@ -144,10 +144,10 @@ std::string announcement(const ClusterView& view, const DrillWish& wish) {
   std::string outcome = "nothing should be interrupted";
   if (!wish.resource.empty()) outcome = "it should be started again";
   if (wish.method->fenced) {
-    outcome = fmt::format("{} should fence it{}", view.node_name, running.empty() ? "" : " and take over");
+    outcome = formatted("{} should fence it{}", view.node_name, running.empty() ? "" : " and take over");
   }
-  return fmt::format("{} runs {}. Now {}; {}.{}", wish.target, running.empty() ? "nothing" : join(running, ", "),
-                     effect_of(wish), outcome, wish.rounds > 1 ? fmt::format(" {} times.", wish.rounds) : "");
+  return formatted("{} runs {}. Now {}; {}.{}", wish.target, running.empty() ? "nothing" : join(running, ", "),
+                   effect_of(wish), outcome, wish.rounds > 1 ? formatted(" {} times.", wish.rounds) : "");
 }
 
 Outcome<std::unique_ptr<Probe>> begin_probe(Shell& shell, const std::string& url) {
@@ -186,7 +186,7 @@ void add_off_time(Shell& shell, const DrillWish& wish, DrillReport& report) {
   const LevelOffTime& slowest = recorded && recorded->took > measured->took ? *recorded : *measured;
   report.power_off = slowest.text();
   if (slowest.took > measured->took) {
-    report.power_off += fmt::format(" (this test's power-off took {:.1f} s)", measured->took / 1.0s);
+    report.power_off += formatted(" (this test's power-off took {:.1f} s)", measured->took / 1.0s);
   }
   report.power_off_ms = measured->took / 1ms;
   report.safe_delay_ms = shortest_safe_delay(slowest.took) / 1ms;
@@ -212,7 +212,7 @@ Outcome<DrillReport> carry_out(Shell& shell, const DrillWish& wish) {
   if (!agreed_ms) return std::unexpected(agreed_ms.error());
   const std::int64_t began_ms = *agreed_ms + clocks_apart + fault_pause / 1ms;
   watch.begins(began_ms);
-  if (shell.format == Format::text) shell.say(fmt::format("{:>11}  {}: {}\n", "0.000 s", wish.target, effect_of(wish)));
+  if (shell.format == Format::text) shell.say(formatted("{:>11}  {}: {}\n", "0.000 s", wish.target, effect_of(wish)));
 
   const Instant begin = shell.machine().now();
   Instant not_whole = begin;  // last seen then
@@ -232,7 +232,7 @@ Outcome<void> move_back(Shell& shell, const DrillReport& last) {
     const std::string said = shell.record([&] {
       code = run(shell, {"resource", "move", id, last.target, "--wait=5min"});
     });
-    if (code != 0) return failure({.what = fmt::format("{} did not move back to {}", id, last.target), .why = said});
+    if (code != 0) return failure({.what = formatted("{} did not move back to {}", id, last.target), .why = said});
   }
   return {};
 }
@@ -240,10 +240,10 @@ Outcome<void> move_back(Shell& shell, const DrillReport& last) {
 void keep(Shell& shell, const DrillReport& first, const std::string& json) {
   std::string time = iso_time(first.began_ms).substr(0, 19);
   std::erase_if(time, [](char c) { return c == ':' || c == '-'; });
-  const std::string name = fmt::format("{}-{}-{}.json", time, first.target, first.method);
+  const std::string name = formatted("{}-{}-{}.json", time, first.target, first.method);
   const auto path = keep_drill(shell.machine().state_directory, name, json);
-  if (path) return shell.note(fmt::format("Report: {}\n", *path));
-  shell.warn(fmt::format("the report could not be saved: {}", path.error().what), "run the command as root to save it");
+  if (path) return shell.note(formatted("Report: {}\n", *path));
+  shell.warn(formatted("the report could not be saved: {}", path.error().what), "run the command as root to save it");
 }
 
 Outcome<Exit> repeat(Shell& shell, const DrillWish& wish) {
@@ -252,7 +252,7 @@ Outcome<Exit> repeat(Shell& shell, const DrillWish& wish) {
   for (std::uint64_t round = 1; round <= wish.rounds && good; ++round) {
     if (round > 1) good = move_back(shell, reports.back());
     if (!good) break;
-    if (wish.rounds > 1 && shell.format == Format::text) shell.say(fmt::format("{} of {}\n", round, wish.rounds));
+    if (wish.rounds > 1 && shell.format == Format::text) shell.say(formatted("{} of {}\n", round, wish.rounds));
     auto report = carry_out(shell, wish);
     if (!report) {
       good = std::unexpected(report.error());
@@ -315,7 +315,7 @@ Outcome<Exit> crash_test(Shell& shell, const Invocation& call) {
   if (call.has("dry-run")) return would(shell, what);
   if (shell.yes) shell.note(what + "\n");
   const PlannedJob job{PlannedJob::Kind::crash_test,
-                       fmt::format("crash test of {} ({})", wish->target, wish->method->name)};
+                       formatted("crash test of {} ({})", wish->target, wish->method->name)};
   return run_planned_job(shell, *observer == Observer::this_node ? "" : view.node_name, job,
                          static_cast<int>(wish->rounds) * round_limit,
                          [&](const std::string&) { return repeat(shell, *wish); });

@@ -2,10 +2,9 @@
 // See drill.hpp.
 #include "cli/commands/drills/drill.hpp"
 
-#include <fmt/core.h>
-
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "status/event_json.hpp"
 #include "status/json_text.hpp"
 #include "status/time_text.hpp"
@@ -17,7 +16,7 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 std::string seconds(std::int64_t ms) {
-  return fmt::format("{:.3f} s", static_cast<double>(ms) / 1000);
+  return formatted("{:.3f} s", static_cast<double>(ms) / 1000);
 }
 
 Json report_json(const DrillReport& report, const ClusterConfig& config) {
@@ -82,28 +81,28 @@ Json drills_in(const std::vector<std::string>& texts) {
 std::string drill_line(const ClusterEvent& event, const ClusterConfig& config, std::int64_t began_ms) {
   const std::string node = event.node ? config.node_name(*event.node) + ": " : "";
   const std::string subject = event.subject.empty() ? "" : event.subject + " ";
-  return fmt::format("{:>11}  {}{}{}\n", seconds(event.unix_ms - began_ms), node, subject, escape_line(event.text));
+  return formatted("{:>11}  {}{}{}\n", seconds(event.unix_ms - began_ms), node, subject, escape_line(event.text));
 }
 
 std::string verdict_text(const DrillReport& report) {
   std::string text;
   for (const std::string& complaint : report.complaints) {
-    text += fmt::format("{}  {}\n", text.empty() ? "FAIL" : "    ", escape_line(complaint, 400));
+    text += formatted("{}  {}\n", text.empty() ? "FAIL" : "    ", escape_line(complaint, 400));
   }
   std::vector<std::string> facts;
   if (report.stopped.empty()) facts.emplace_back("nothing had to be started");
-  if (report.served_ms) facts.push_back(fmt::format("service back after {}", seconds(*report.served_ms)));
+  if (report.served_ms) facts.push_back(formatted("service back after {}", seconds(*report.served_ms)));
   if (!report.probed.empty()) {
-    facts.push_back(fmt::format("longest outage seen by clients {}", seconds(report.probe.longest_ms)));
+    facts.push_back(formatted("longest outage seen by clients {}", seconds(report.probe.longest_ms)));
   }
   if (!report.fenced.empty()) facts.push_back("fenced: " + join(report.fenced, ", "));
-  if (report.twice.empty()) facts.push_back(fmt::format("never active on both nodes ({} samples)", report.looks));
-  if (report.whole_ms) facts.push_back(fmt::format("both nodes online after {}", seconds(*report.whole_ms)));
-  text += fmt::format("{}  {}\n", text.empty() ? "PASS" : "    ", join(facts, "; "));
+  if (report.twice.empty()) facts.push_back(formatted("never active on both nodes ({} samples)", report.looks));
+  if (report.whole_ms) facts.push_back(formatted("both nodes online after {}", seconds(*report.whole_ms)));
+  text += formatted("{}  {}\n", text.empty() ? "PASS" : "    ", join(facts, "; "));
   if (report.power_off.empty()) return text;
-  return text + fmt::format("      {}; shortest safe priority-fencing-delay: {}s{}\n", report.power_off,
-                            report.safe_delay_ms / 1000,
-                            report.delay_is_too_short ? ", which is more than the present one (see duet doctor)" : "");
+  return text + formatted("      {}; shortest safe priority-fencing-delay: {}s{}\n", report.power_off,
+                          report.safe_delay_ms / 1000,
+                          report.delay_is_too_short ? ", which is more than the present one (see duet doctor)" : "");
 }
 
 std::string drills_json(const std::vector<std::string>& drills) {
@@ -118,7 +117,7 @@ std::string drills_json(const std::vector<DrillReport>& reports, const ClusterCo
 
 std::string drills_text(const std::vector<std::string>& drills) {
   std::string text = "Methods:\n";
-  for (const DrillMethod& method : drill_methods()) text += fmt::format("  {:<9} {}\n", method.name, method.effect);
+  for (const DrillMethod& method : drill_methods()) text += formatted("  {:<9} {}\n", method.name, method.effect);
   const Json all = drills_in(drills);
   if (!all.empty()) text += "Crash tests run from this machine:\n";
   for (const Json& drill : all) {
@@ -127,10 +126,10 @@ std::string drills_text(const std::vector<std::string>& drills) {
       return found.is_string() ? escape_line(found.get<std::string>(), 80) : std::string{"?"};
     };
     const Json& served = part(drill, "served_after_ms");
-    text += fmt::format(
-        "  {}  {} {}  {}{}\n", word("began"), word("target"), word("method"),
-        word("verdict") == "pass" ? "PASS" : "FAIL",
-        part(drill, "served") == true && served.is_number() ? "  service back after " + seconds(served) : "");
+    text +=
+        formatted("  {}  {} {}  {}{}\n", word("began"), word("target"), word("method"),
+                  word("verdict") == "pass" ? "PASS" : "FAIL",
+                  part(drill, "served") == true && served.is_number() ? "  service back after " + seconds(served) : "");
   }
   return text;
 }

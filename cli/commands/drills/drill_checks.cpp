@@ -2,11 +2,10 @@
 // See drill_checks.hpp.
 #include "cli/commands/drills/drill_checks.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/commands/diagnosis/outlook.hpp"
+#include "core/base/format.hpp"
 #include "core/health/status_model.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/policy/forecast.hpp"
@@ -41,7 +40,7 @@ Outcome<void> check_take_over(const ClusterView& view, const Node& target) {
   add_outlook(view, foresee(view, {.lost = {target.id}}), after);
   if (off && after.all_served()) return {};
   Failure alone{.code = Exit::dangerous,
-                .what = fmt::format("{} could not take over everything from {}", view.node_name, target.name),
+                .what = formatted("{} could not take over everything from {}", view.node_name, target.name),
                 .fix = "duet simulate --down=" + target.name};
   for (const Simulation::Place& place : after.places) {
     if (!place.before.empty() && place.after.empty()) alone.detail.push_back("  " + place.resource + ": " + place.why);
@@ -56,13 +55,13 @@ Outcome<void> check_pair(const ClusterView& view, NodeId target) {
   if (view.self == target) {
     return failure(
         {.code = Exit::dangerous,
-         .what = fmt::format("{} is this node: a crash test must be observed from the surviving node", node.name),
+         .what = formatted("{} is this node: a crash test must be observed from the surviving node", node.name),
          .fix = "run the command on the other node"});
   }
   if (auto well = check_health(view); !well) return well;
   if (!can_fence(view, node)) {
     return failure({.code = Exit::dangerous,
-                    .what = fmt::format("{} has not yet verified that it can fence {}", view.node_name, node.name),
+                    .what = formatted("{} has not yet verified that it can fence {}", view.node_name, node.name),
                     .fix = "duet stonith status"});
   }
   return check_take_over(view, node);

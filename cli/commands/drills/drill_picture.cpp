@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The picture of a drill: a line for each thing that was away, from the fault until the pair was whole.
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "cli/commands/drills/drill.hpp"
+#include "core/base/format.hpp"
 #include "core/message/ipc_compat.hpp"
 
 namespace duet::cli {
@@ -69,8 +69,8 @@ std::string drill_picture(const DrillReport& report) {
   for (const Row& row : all) {
     std::int64_t sum = 0;
     for (const Absence& absence : row.away) sum += absence.until - absence.from;
-    text += fmt::format("  {:<{}}  {}  down {:.3f} s\n", row.what, width, bar(row.away, end),
-                        static_cast<double>(sum) / 1000);
+    text += formatted("  {:<{}}  {}  down {:.3f} s\n", row.what, width, bar(row.away, end),
+                      static_cast<double>(sum) / 1000);
   }
   return text;
 }

@@ -2,11 +2,10 @@
 // See drill_watch.hpp.
 #include "cli/commands/drills/drill_watch.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
+#include "core/base/format.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/status_model.hpp"
 #include "core/message/ipc_compat.hpp"
@@ -154,28 +153,28 @@ bool DrillWatch::saw(EventAction action, EventResult result) const {
 void DrillWatch::judge_fencing() {
   const auto times = std::count(report_.fenced.begin(), report_.fenced.end(), report_.target);
   const auto others = static_cast<std::ptrdiff_t>(report_.fenced.size()) - times;
-  if (others > 0) report_.complaints.push_back(fmt::format("{} was fenced", report_.observer));
+  if (others > 0) report_.complaints.push_back(formatted("{} was fenced", report_.observer));
   if (method_.fenced && times == 0) {
-    report_.complaints.push_back(fmt::format("{} was not fenced", report_.target));
+    report_.complaints.push_back(formatted("{} was not fenced", report_.target));
     if (saw(EventAction::fence, EventResult::cancelled) && saw(EventAction::boot, EventResult::ok)) {
       report_.complaints.push_back(
-          fmt::format("{} rebooted before the fence device had confirmed, so no takeover was tested; delay the start "
-                      "of corosync at its boot (with sbd, by msgwait), and repeat the test",
-                      report_.target));
+          formatted("{} rebooted before the fence device had confirmed, so no takeover was tested; delay the start "
+                    "of corosync at its boot (with sbd, by msgwait), and repeat the test",
+                    report_.target));
     }
   }
   if (!method_.fenced && times > 0) {
     report_.complaints.push_back(
-        fmt::format("{} was fenced, although this fault should not cause fencing", report_.target));
+        formatted("{} was fenced, although this fault should not cause fencing", report_.target));
   }
   if (method_.fenced && times > 1) {
-    report_.complaints.push_back(fmt::format("{} was fenced {} times", report_.target, times));
+    report_.complaints.push_back(formatted("{} was fenced {} times", report_.target, times));
   }
 }
 
 void DrillWatch::judge_service() {
-  for (const ObjectId& id : report_.twice) report_.complaints.push_back(fmt::format("{} ran on both nodes", id));
-  for (const ObjectId& id : down_) report_.complaints.push_back(fmt::format("{} has not started again", id));
+  for (const ObjectId& id : report_.twice) report_.complaints.push_back(formatted("{} ran on both nodes", id));
+  for (const ObjectId& id : down_) report_.complaints.push_back(formatted("{} has not started again", id));
   if (more_interruptions_ > 0) {
     report_.complaints.emplace_back(report_.stopped.empty() ? "a resource that should have kept running was interrupted"
                                     : moved_back_

@@ -2,8 +2,6 @@
 // stonith sbd enable and disable: on both nodes, through duet-admind.
 #include "cli/commands/fencing/sbd.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <map>
 
@@ -13,6 +11,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/sbd/judgement.hpp"
 #include "core/sbd/preparation.hpp"
@@ -33,7 +32,7 @@ Outcome<SbdWish> read_sbd_wish(const Invocation& call, const std::vector<SbdNode
   SbdWish wish;
   for (const std::string& word : call.args) {
     const auto pair = name_value(word);
-    if (!pair) return usage_failure(fmt::format("{} is not NAME=VALUE", cited(word)), "device=/dev/disk/by-id/NAME");
+    if (!pair) return usage_failure(formatted("{} is not NAME=VALUE", cited(word)), "device=/dev/disk/by-id/NAME");
     const auto& [name, value] = *pair;
     if (name == "SBD_DEVICE" || name == "SBD_WATCHDOG_DEV" || name == "SBD_OPTS") {
       return usage_failure(name + " is set by this command", "use device=PATH and watchdog=PATH");
@@ -45,7 +44,7 @@ Outcome<SbdWish> read_sbd_wish(const Invocation& call, const std::vector<SbdNode
     const std::size_t at = value.rfind('@');
     const std::string node = at == std::string::npos ? "" : value.substr(at + 1);
     if (at != std::string::npos && std::ranges::count(nodes, node, &SbdNode::name) == 0) {
-      return failure({.code = Exit::not_found, .what = fmt::format("{} is not a node of this cluster", cited(node))});
+      return failure({.code = Exit::not_found, .what = formatted("{} is not a node of this cluster", cited(node))});
     }
     (name == "device" ? wish.disks : wish.watchdogs)[node].push_back(value.substr(0, at));
   }
@@ -71,7 +70,7 @@ std::string sbd_slot_of(Shell& shell, const std::string& name) {
 Outcome<Attributes> sbd_variables_for(SbdWish wish, const std::string& node, const std::string& slot) {
   const auto& disks = wish.disks[wish.disks.contains(node) ? node : ""];
   const auto& watchdogs = wish.watchdogs[wish.watchdogs.contains(node) ? node : ""];
-  if (watchdogs.size() > 1) return usage_failure(fmt::format("{} is given more than one watchdog", node));
+  if (watchdogs.size() > 1) return usage_failure(formatted("{} is given more than one watchdog", node));
   if (auto good = sbd::check_disk_paths(disks); !good) return failure(to_failure(good.error()));
   Attributes variables = wish.options;
   variables["SBD_DEVICE"] = join(disks, ";");
@@ -88,7 +87,7 @@ Outcome<void> check_sbd_keeps_disks(Shell& shell, const std::string& name, const
   if (node == nullptr || !sbd::is_relied_on((*view)->effective)) return {};
   const auto running = sbd::disk_paths((*view)->state.node(node->id).fitness.sbd.value_or(SbdReport{}));
   if (running.empty() || std::ranges::is_permutation(running, sbd::split_disks(disks, ';'))) return {};
-  return failure({.what = fmt::format("sbd runs with other disks on {}, and a fence device relies on it", name),
+  return failure({.what = formatted("sbd runs with other disks on {}, and a fence device relies on it", name),
                   .why = "nothing starts while the nodes and the device do not have the same disks",
                   .fix = "see 'Changing the disks' in /usr/share/doc/duet/sbd.md; to go on anyway: --force",
                   .subject = name});
@@ -99,8 +98,8 @@ Outcome<Exit> change_sbd(Shell& shell, const Invocation& call, const std::map<st
   if (call.has("dry-run")) {
     std::string preview;
     for (const auto& [node, control] : orders) {
-      preview += fmt::format("{}: {} sbd\n", node, verb);
-      for (const auto& [name, value] : control.variables) preview += fmt::format("  {}={}\n", name, value);
+      preview += formatted("{}: {} sbd\n", node, verb);
+      for (const auto& [name, value] : control.variables) preview += formatted("  {}={}\n", name, value);
     }
     return only_shown(shell, preview);
   }
@@ -110,7 +109,7 @@ Outcome<Exit> change_sbd(Shell& shell, const Invocation& call, const std::map<st
           "The nodes may differ now: repeat this command before the cluster is restarted.");
       return std::unexpected(done.error());
     }
-    shell.note(fmt::format("{}: sbd {}d\n", node, verb));
+    shell.note(formatted("{}: sbd {}d\n", node, verb));
   }
   shell.warn("this takes effect when the cluster is restarted",
              "on one node after the other, which moves its services: duet cluster stop && duet cluster start");
@@ -135,7 +134,7 @@ Outcome<std::vector<SbdNode>> sbd_nodes(Shell& shell, bool all) {
 Outcome<std::string> ask_sbd(Shell& shell, const std::string& node, ControlSbd control) {
   auto result = order(shell, ControlSbdOn{node, std::move(control)});
   if (result) return result->text;
-  result.error().what = fmt::format("{}: {}", node, result.error().what);
+  result.error().what = formatted("{}: {}", node, result.error().what);
   result.error().subject = node;
   return std::unexpected(result.error());
 }
@@ -148,7 +147,7 @@ Outcome<std::string> run_sbd(Shell& shell, std::vector<std::string> arguments, D
     return std::unexpected(said.error());
   }
   if (said->exit_code == 0) return said->text;
-  Failure failed{.what = fmt::format("'{}' has failed", escape_line(join(arguments, " "), 400)),
+  Failure failed{.what = formatted("'{}' has failed", escape_line(join(arguments, " "), 400)),
                  .fix = "journalctl -t sbd"};
   for (const auto line : split(said->text, '\n')) failed.detail.push_back(escape_line(line, 300));
   return failure(std::move(failed));
@@ -185,9 +184,9 @@ Outcome<Exit> sbd_enable(Shell& shell, const Invocation& call) {
 Outcome<Exit> sbd_disable(Shell& shell, const Invocation& call) {
   if (const auto view = shell.view(); view && sbd::is_configured((*view)->effective)) {
     const ObjectId& id = std::ranges::find_if((*view)->effective.devices, sbd::is_sbd_device)->id;
-    const Failure needed{.what = fmt::format("fence device {} needs sbd", id),
+    const Failure needed{.what = formatted("fence device {} needs sbd", id),
                          .why = "without it, neither node would start a resource",
-                         .fix = fmt::format("first: duet stonith delete {}; to go on anyway: --force", id),
+                         .fix = formatted("first: duet stonith delete {}; to go on anyway: --force", id),
                          .subject = id};
     if (auto good = judge(shell, call, {{Check::sbd, Weight::flaw, needed}}); !good)
       return std::unexpected(good.error());

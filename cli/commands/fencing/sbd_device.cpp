@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith sbd device: writes to disks from this machine, as root.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <array>
@@ -13,6 +12,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/sbd/margin.hpp"
 #include "core/sbd/preparation.hpp"
 #include "platform/process/block_device.hpp"
@@ -47,9 +47,9 @@ Outcome<void> inherit_sbd_timeouts(Shell& shell, SbdLayout& layout) {
        {std::pair{"watchdog-timeout", kept->watchdog_s}, std::pair{"msgwait-timeout", kept->msgwait_s}}) {
     const std::uint32_t given = std::exchange(layout.seconds[name], in_use);
     if (given == 0 || given == in_use) continue;
-    return failure({.what = fmt::format("the other disks of the running sbd have {}={}", name, in_use),
+    return failure({.what = formatted("the other disks of the running sbd have {}={}", name, in_use),
                     .why = "with disks that differ, neither node might start a resource",
-                    .fix = fmt::format("omit {}; to change it on all disks, first: duet cluster stop --all", name)});
+                    .fix = formatted("omit {}; to change it on all disks, first: duet cluster stop --all", name)});
   }
   return {};
 }
@@ -64,12 +64,12 @@ Outcome<SbdLayout> read_sbd_layout(Shell& shell, const Invocation& call) {
     }
     if (!pair || !layout.seconds.contains(pair->first)) {
       return usage_failure(
-          fmt::format("{} is not valid here", cited(word)),
+          formatted("{} is not valid here", cited(word)),
           "device=PATH, watchdog-timeout=, allocate-timeout=, loop-timeout= or msgwait-timeout=SECONDS");
     }
     const std::uint64_t number = whole_number(pair->second).value_or(0);
     if (number == 0 || number > longest_sbd_timeout) {
-      return usage_failure(fmt::format("{} is not a number of seconds from 1 to {}", cited(word), longest_sbd_timeout));
+      return usage_failure(formatted("{} is not a number of seconds from 1 to {}", cited(word), longest_sbd_timeout));
     }
     layout.seconds[pair->first] = static_cast<std::uint32_t>(number);
   }
@@ -94,14 +94,14 @@ Outcome<void> check_sbd_disk_is_idle(Shell& shell, const std::string& path, cons
     const Node* known = view ? (*view)->effective.node(node.name) : nullptr;
     const auto report = known == nullptr ? std::nullopt : (*view)->state.node(known->id).fitness.sbd;
     if (!report && !node.unit) {
-      return failure({.what = fmt::format("{} does not answer, and its sbd may be using {}", node.name, path),
+      return failure({.what = formatted("{} does not answer, and its sbd may be using {}", node.name, path),
                       .why = "a node resets when the headers of its disks change",
-                      .fix = fmt::format("duet pcsd status; if that node is off: blkdiscard --force --zeroout {}",
-                                         shell_word(path))});
+                      .fix = formatted("duet pcsd status; if that node is off: blkdiscard --force --zeroout {}",
+                                       shell_word(path))});
     }
     const bool uses = report ? std::ranges::count(report->disks, uuid, &SbdDisk::uuid) > 0 : node.unit->active;
     if (!uses) continue;
-    return failure({.what = fmt::format("sbd runs on {} and may be using {}", node.name, path),
+    return failure({.what = formatted("sbd runs on {} and may be using {}", node.name, path),
                     .why = "a node resets when the headers of its disks change",
                     .fix = "first: duet cluster stop --all"});
   }
@@ -121,7 +121,7 @@ Outcome<bool> check_disk_for_sbd(Shell& shell, const std::string& path) {
   return failure(
       {.what = path + " holds data; nothing was initialised",
        .why = "sbd would overwrite it",
-       .fix = fmt::format("see what it is: wipefs {0}; if it is not needed: blkdiscard --force --zeroout {0}", path)});
+       .fix = formatted("see what it is: wipefs {0}; if it is not needed: blkdiscard --force --zeroout {0}", path)});
 }
 
 }  // namespace
@@ -139,8 +139,8 @@ Outcome<Exit> sbd_device_setup(Shell& shell, const Invocation& call) {
   }
   const auto seconds = [&](const char* name) { return std::to_string(layout->seconds[name]); };
   const std::string what =
-      fmt::format("{} with a watchdog timeout of {} s and a msgwait of {} s", join(layout->disks, ", "),
-                  seconds("watchdog-timeout"), seconds("msgwait-timeout"));
+      formatted("{} with a watchdog timeout of {} s and a msgwait of {} s", join(layout->disks, ", "),
+                seconds("watchdog-timeout"), seconds("msgwait-timeout"));
   if (!initialised.empty()) {
     const std::string risk =
         join(initialised, ", ") + ": initialised for sbd already; another cluster that uses it would reset";
@@ -160,7 +160,7 @@ Outcome<Exit> sbd_device_message(Shell& shell, const Invocation& call) {
   const std::string& node = call.args[1];
   const std::string& type = call.args[2];
   if (std::ranges::count(types, type) == 0) {
-    return usage_failure(fmt::format("{} is not a message of sbd", cited(type)),
+    return usage_failure(formatted("{} is not a message of sbd", cited(type)),
                          "test, reset, off, crashdump, exit or clear");
   }
   if (auto good = sbd::check_disk_paths({path}); !good) return failure(to_failure(good.error()));
@@ -170,10 +170,10 @@ Outcome<Exit> sbd_device_message(Shell& shell, const Invocation& call) {
   if (!content) return failure({.what = path + " " + content.error().what});
   if (content->slot_of(node) == nullptr) {
     return failure({.code = Exit::not_found,
-                    .what = fmt::format("{} has no slot for {}", path, cited(node)),
+                    .what = formatted("{} has no slot for {}", path, cited(node)),
                     .fix = "duet stonith sbd status --full"});
   }
-  if (call.has("dry-run")) return only_shown(shell, fmt::format("Write '{}' for {} to {}", type, cited(node), path));
+  if (call.has("dry-run")) return only_shown(shell, formatted("Write '{}' for {} to {}", type, cited(node), path));
   if (auto sent = run_sbd(shell, {"-d", path, "--", "message", node, type}, content->msgwait_s * 1s + 30s); !sent) {
     return std::unexpected(sent.error());
   }

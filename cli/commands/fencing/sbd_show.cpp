@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith sbd status and config. Their first lines have the layout of pcs.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
@@ -11,6 +10,7 @@
 #include "cli/grammar/parse.hpp"
 #include "cli/render/simple_json.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/sbd/settings.hpp"
 
 namespace duet::cli {
@@ -18,10 +18,10 @@ namespace duet::cli {
 namespace {
 
 std::string sbd_unit_line(const SbdNode& node) {
-  if (!node.unit) return fmt::format("{}: N/A | N/A | N/A\n", node.name);
+  if (!node.unit) return formatted("{}: N/A | N/A | N/A\n", node.name);
   const auto word = [](bool yes) { return yes ? "YES" : " NO"; };
-  return fmt::format("{}: {} | {} | {}\n", node.name, word(node.unit->installed), word(node.unit->enabled),
-                     word(node.unit->active));
+  return formatted("{}: {} | {} | {}\n", node.name, word(node.unit->installed), word(node.unit->enabled),
+                   word(node.unit->active));
 }
 
 std::string sbd_units_json(const std::vector<SbdNode>& nodes) {
@@ -38,18 +38,18 @@ std::string sbd_units_json(const std::vector<SbdNode>& nodes) {
 
 std::string sbd_report_lines(const std::string& node, const Fitness& fitness) {
   const SbdReport& report = *fitness.sbd;
-  std::string text = fmt::format("\n{}:\n", node);
-  const auto add = [&](const std::string& line) { text += fmt::format("  {}\n", escape_line(line, 600)); };
+  std::string text = formatted("\n{}:\n", node);
+  const auto add = [&](const std::string& line) { text += formatted("  {}\n", escape_line(line, 600)); };
   if (const Impairment* lack = fitness.lack_of(Ability::use_sbd)) {
     add("Starts no resource: " + lack->why);
   } else if (!report.fault.empty()) {
     add("Cannot be used: " + report.fault);
   }
   if (!report.watchdog.empty())
-    add(fmt::format("Watchdog {}: resets the node within {} s of a message", report.watchdog, report.reset_s));
+    add(formatted("Watchdog {}: resets the node within {} s of a message", report.watchdog, report.reset_s));
   for (const SbdDisk& disk : report.disks) {
-    add(disk.fault.empty() ? fmt::format("Disk {}: ok, slot {}, msgwait {} s", disk.path, disk.slot, disk.msgwait_s)
-                           : fmt::format("Disk {}: FAILED, {}", disk.path, disk.fault));
+    add(disk.fault.empty() ? formatted("Disk {}: ok, slot {}, msgwait {} s", disk.path, disk.slot, disk.msgwait_s)
+                           : formatted("Disk {}: FAILED, {}", disk.path, disk.fault));
   }
   return text;
 }
@@ -63,7 +63,7 @@ Outcome<void> show_own_sbd_disks(Shell& shell) {
       const auto said = run_sbd(shell, {"-d", path, command}, 10s);
       if (!said) shell.warn(said.error().what, said.error().fix);
       if (!said) break;
-      shell.out(fmt::format("\n{} on device '{}':\n{}", title, escape_line(path, 200), *said));
+      shell.out(formatted("\n{} on device '{}':\n{}", title, escape_line(path, 200), *said));
     }
   }
   return {};
@@ -108,12 +108,12 @@ Outcome<Exit> sbd_config(Shell& shell, const Invocation& /*call*/) {
     if (!file) continue;
     Attributes variables = sbd::parse_variables(*file);
     answers[node.name] = variables;
-    watchdogs += fmt::format("  {}: {}\n", node.name, escape_line(variables["SBD_WATCHDOG_DEV"]));
-    disks += fmt::format("  {}: \"{}\"\n", node.name, escape_line(variables["SBD_DEVICE"]));
+    watchdogs += formatted("  {}: {}\n", node.name, escape_line(variables["SBD_WATCHDOG_DEV"]));
+    disks += formatted("  {}: \"{}\"\n", node.name, escape_line(variables["SBD_DEVICE"]));
     for (const auto& [name, value] : variables) {
       const bool is_shown =
           name == "SBD_WATCHDOG_DEV" || name == "SBD_DEVICE" || (name == "SBD_OPTS" && value == "-n " + node.name);
-      if (!is_shown) options[escape_line(fmt::format("{}={}", name, value))].insert(node.name);
+      if (!is_shown) options[escape_line(formatted("{}={}", name, value))].insert(node.name);
     }
   }
   if (answers.empty()) return failure({.what = "the settings of sbd could not be read on any node"});
@@ -122,9 +122,9 @@ Outcome<Exit> sbd_config(Shell& shell, const Invocation& /*call*/) {
     return Exit::ok;
   }
   for (const auto& [line, where] : options) {
-    shell.out(where.size() == answers.size() ? line + "\n" : fmt::format("{} (on {})\n", line, *where.begin()));
+    shell.out(where.size() == answers.size() ? line + "\n" : formatted("{} (on {})\n", line, *where.begin()));
   }
-  shell.out(fmt::format("\nWatchdogs:\n{}\nDevices:\n{}", watchdogs, disks));
+  shell.out(formatted("\nWatchdogs:\n{}\nDevices:\n{}", watchdogs, disks));
   return Exit::ok;
 }
 

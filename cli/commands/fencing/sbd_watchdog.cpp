@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith sbd watchdog list and test: the watchdogs of this machine.
-#include <fmt/core.h>
 #include <unistd.h>
 
 #include <filesystem>
@@ -13,6 +12,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/render/simple_json.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "platform/process/own_kernel.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -43,7 +43,7 @@ Outcome<std::string> watchdog_to_test(const Invocation& call) {
   std::string path = call.args.empty() ? first_watchdog_alias : call.args[0];
   if (found.contains(path == first_watchdog_alias ? first_watchdog : path)) return path;
   return failure({.code = Exit::not_found,
-                  .what = fmt::format("there is no watchdog {}", cited(path)),
+                  .what = formatted("there is no watchdog {}", cited(path)),
                   .fix = "load its driver; then: duet stonith sbd watchdog list"});
 }
 
@@ -51,7 +51,7 @@ Outcome<void> check_node_may_reset(Machine& machine) {
   if (!machine.root) return failure({.code = Exit::not_permitted, .what = "only root can test a watchdog"});
   for (const char* unit : {"duetd.service", "corosync.service", sbd_unit}) {
     if (!machine.unit_active(unit)) continue;
-    return failure({.what = fmt::format("{} is running on this node", unit),
+    return failure({.what = formatted("{} is running on this node", unit),
                     .why = "the test resets the node without stopping its resources, and needs the watchdog for itself",
                     .fix = "first: duet cluster stop"});
   }
@@ -66,11 +66,11 @@ Outcome<Exit> sbd_watchdog_list(Shell& shell, const Invocation& /*call*/) {
     if (path == first_watchdog) devices.emplace_back(first_watchdog_alias);
     devices.push_back(path);
     if (identity.starts_with("Software Watchdog")) {
-      shell.note(fmt::format("{} is softdog, which does not fire in a kernel that hangs.\n", path));
+      shell.note(formatted("{} is softdog, which does not fire in a kernel that hangs.\n", path));
     }
   }
   std::string text = devices.empty() ? "No available watchdog\n" : "Available watchdog(s):\n";
-  for (const std::string& device : devices) text += fmt::format("  {}\n", device);
+  for (const std::string& device : devices) text += formatted("  {}\n", device);
   shell.out(shell.format == Format::json ? list_json("duet.watchdogs/1", "watchdogs", devices) : text);
   return Exit::ok;
 }
@@ -84,15 +84,15 @@ Outcome<Exit> sbd_watchdog_test(Shell& shell, const Invocation& call) {
         {.what = own.error().what, .why = own.error().why, .fix = "use sbd only on physical or virtual machines"});
   }
   const std::string& node = shell.machine().host_name;
-  if (auto sure = confirm(shell, call, fmt::format("this resets {} without a shutdown", node), node); !sure) {
+  if (auto sure = confirm(shell, call, formatted("this resets {} without a shutdown", node), node); !sure) {
     return std::unexpected(sure.error());
   }
-  if (call.has("dry-run")) return only_shown(shell, fmt::format("Reset {} through {}", node, *path));
+  if (call.has("dry-run")) return only_shown(shell, formatted("Reset {} through {}", node, *path));
   sync();
-  shell.note(fmt::format("If {} works, it resets {} in 5 s...\n", *path, node));
+  shell.note(formatted("If {} works, it resets {} in 5 s...\n", *path, node));
   const auto said = run_sbd(shell, {"-w", *path, "-1", "5", "test-watchdog"}, 1min);
   Failure failed = said ? Failure{} : said.error();
-  failed.why = std::exchange(failed.what, fmt::format("{} has not reset {}", *path, node));
+  failed.why = std::exchange(failed.what, formatted("{} has not reset {}", *path, node));
   if (!failed.detail.empty()) failed.fix = "reboot, because it may still fire; under libvirt, give it action='reset'";
   return failure(std::move(failed));
 }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith: fence devices as objects. Fencing itself is in stonith_fence.cpp.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -21,6 +20,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/fencing/device_parameters.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/fence_cover.hpp"
@@ -77,7 +77,7 @@ Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const Cluster
   if (now == nullptr) {
     return failure({.code = Exit::exists,
                     .id = "E07",
-                    .what = fmt::format("{} is already the id of a resource", wanted.id),
+                    .what = formatted("{} is already the id of a resource", wanted.id),
                     .fix = "choose another id",
                     .subject = wanted.id});
   }
@@ -87,7 +87,7 @@ Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const Cluster
   for (const auto& word : changed_parameters(now->parameters, wanted.parameters)) fix += " " + shell_word(word);
   return failure({.code = Exit::exists,
                   .id = "E07",
-                  .what = fmt::format("{} exists with other settings", wanted.id),
+                  .what = formatted("{} exists with other settings", wanted.id),
                   .detail = std::move(lines),
                   .fix = escape_line(fix, 300),
                   .subject = wanted.id});
@@ -105,16 +105,16 @@ void await_proof(Shell& shell, const std::string& id) {
     if (waiting.empty() && !(proof.proven.empty() && proof.failing.empty())) {
       shell.end_live();
       if (proof.failing.empty()) return;
-      shell.warn(fmt::format("{}: the device check failed on {}: {}", id, join(proof.failing, ", "),
-                             escape_line(proof.detail, 300)),
+      shell.warn(formatted("{}: the device check failed on {}: {}", id, join(proof.failing, ", "),
+                           escape_line(proof.detail, 300)),
                  "duet stonith status; the check is repeated at each monitor interval");
       return;
     }
-    shell.live(fmt::format("{}: waiting for the first answer", id));
+    shell.live(formatted("{}: waiting for the first answer", id));
   }
   shell.end_live();
   const std::string where = waiting.empty() ? "" : " from " + join(waiting, ", ");
-  shell.warn(fmt::format("{}: no answer yet{}", id, where), "duet stonith status");
+  shell.warn(formatted("{}: no answer yet{}", id, where), "duet stonith status");
 }
 
 Outcome<Exit> submit_device(Shell& shell, const Invocation& call, ConfigEdit edit, bool is_to_prove) {
@@ -148,8 +148,8 @@ Outcome<Exit> stonith_create(Shell& shell, const Invocation& call) {
     return std::unexpected(good.error());
   for (const Node& node : config.nodes) {
     if (!device_covers(*device, node) || !levels_leave_out(config, *device, node)) continue;
-    shell.warn(fmt::format("{} is not used for {} until it is in one of that node's fencing levels", id, node.name),
-               fmt::format("duet stonith level add N {} {}", node.name, id));
+    shell.warn(formatted("{} is not used for {} until it is in one of that node's fencing levels", id, node.name),
+               formatted("duet stonith level add N {} {}", node.name, id));
   }
   return submit_device(shell, call, CreateDevice{*device}, device_enabled(*device));
 }
@@ -238,7 +238,7 @@ Outcome<Exit> stonith_status(Shell& shell, const Invocation& call) {
   for (const auto& group : model.resources) {
     for (const auto& item : group.items) {
       if (!item.reason.empty() && item.agent.starts_with("stonith:")) {
-        shell.out(fmt::format("    {}: {}\n", item.id, escape_line(item.reason, 400)));
+        shell.out(formatted("    {}: {}\n", item.id, escape_line(item.reason, 400)));
       }
     }
   }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith fence, confirm, history, level: what is done with fence devices.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <set>
@@ -20,6 +19,7 @@
 #include "cli/words/patterns.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/fencing/device.hpp"
 #include "core/message/cut_off.hpp"
 #include "core/model/fence_cover.hpp"
@@ -36,7 +36,7 @@ constexpr Duration fence_margin = 1min;  // beyond the time for which duetd keep
 
 /// All attempts of one fencing share an event, so its id does not tell a new outcome from an earlier failure.
 std::string outcome_key(const FenceEvent& event) {
-  return fmt::format("{} {} {} {}", event.id, event.attempts, event.unix_ms, event.outcome == FenceOutcome::succeeded);
+  return formatted("{} {} {} {}", event.id, event.attempts, event.unix_ms, event.outcome == FenceOutcome::succeeded);
 }
 
 /// The outcomes about the target that were there before the request.
@@ -55,8 +55,8 @@ class FenceNotes {
   void operator()(const ClusterView& view) {
     for (const auto& progress : view.fencing) {
       if (progress.target != target_) continue;
-      std::string step = fmt::format("{}: {}", name_, escape_line(progress.step, 200));
-      if (!progress.last_error.empty()) step += fmt::format("; last: {}", escape_line(progress.last_error, 200));
+      std::string step = formatted("{}: {}", name_, escape_line(progress.step, 200));
+      if (!progress.last_error.empty()) step += formatted("; last: {}", escape_line(progress.last_error, 200));
       if (step == last_) continue;
       shell_.note(step + "\n");
       last_ = std::move(step);
@@ -82,17 +82,17 @@ Outcome<Exit> outcome_of(Shell& shell, NodeId target, const std::string& name, c
       const auto took = seconds_text((shell.machine().now() - start) / 1ms);
       if (event.outcome == FenceOutcome::succeeded) {
         const bool verified = event.verified != Verified::nothing;
-        shell.note(fmt::format("{}: {}{} after {}\n", name, verified ? "off, verified" : "fenced, as reported",
-                               event.device.empty() ? "" : " through " + escape_line(event.device, 80), took));
+        shell.note(formatted("{}: {}{} after {}\n", name, verified ? "off, verified" : "fenced, as reported",
+                             event.device.empty() ? "" : " through " + escape_line(event.device, 80), took));
         const bool json = shell.format == Format::json;
         shell.out(json ? result_json({.changed = true, .dry_run = false, .reply = {}})
-                       : fmt::format("Node: {} fenced\n", name));
+                       : formatted("Node: {} fenced\n", name));
         return Exit::ok;
       }
       const Finding* own = cut_off(**view);
       return failure({.code = Exit::failed,
                       .id = "E17",
-                      .what = fmt::format("fencing {} failed after {}", name, took),
+                      .what = formatted("fencing {} failed after {}", name, took),
                       .why = escape_line(event.detail, 300),
                       .fix = own != nullptr
                                  ? own->text_with_fix()
@@ -101,15 +101,15 @@ Outcome<Exit> outcome_of(Shell& shell, NodeId target, const std::string& name, c
     }
   }
   return failure({.code = Exit::timeout,
-                  .what = fmt::format("{} is not fenced yet", name),
-                  .fix = fmt::format("fencing is retried until it succeeds; duet why {}", name)});
+                  .what = formatted("{} is not fenced yet", name),
+                  .fix = formatted("fencing is retried until it succeeds; duet why {}", name)});
 }
 
 /// corosync withholds quorum from a node that has started alone, even when its peer is known to be off.
 void stop_waiting_for(Shell& shell, const std::string& name) {
   const auto result = order(shell, UnblockQuorum{});
-  if (result) return shell.note(fmt::format("Quorum unblocked: this node no longer waits for {}\n", name));
-  shell.warn(fmt::format("nothing starts yet, because corosync still waits for {}: {}", name, result.error().what),
+  if (result) return shell.note(formatted("Quorum unblocked: this node no longer waits for {}\n", name));
+  shell.warn(formatted("nothing starts yet, because corosync still waits for {}: {}", name, result.error().what),
              (result.error().fix.empty() ? "" : result.error().fix + "; then: ") + "duet quorum unblock");
 }
 
@@ -130,12 +130,12 @@ Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
   };
   if (std::ranges::none_of(devices, is_used)) {
     return failure({.code = Exit::failed,
-                    .what = fmt::format("no fence device can fence {}", name),
+                    .what = formatted("no fence device can fence {}", name),
                     .fix = devices.empty() ? "duet stonith create --help" : cover_fix((*view)->effective, *target),
                     .subject = name});
   }
   for (const auto& device : devices) {
-    if (is_used(device)) shell.note(fmt::format("{}: device {} ({})\n", name, device.id, device.agent));
+    if (is_used(device)) shell.note(formatted("{}: device {} ({})\n", name, device.id, device.agent));
   }
   const auto before = known_events(**view, *target);
   const FenceAction action = call.has("off") ? FenceAction::off : FenceAction::reboot;
@@ -163,23 +163,23 @@ Outcome<Exit> stonith_confirm(Shell& shell, const Invocation& call) {
   const std::string& name = call.args[0];
   if (*target == (*view)->self) {
     return failure({.code = Exit::failed,
-                    .what = fmt::format("{} is this node: it is not off", name),
+                    .what = formatted("{} is this node: it is not off", name),
                     .fix = "name the node that is off",
                     .subject = name});
   }
-  if (const Finding* own = cut_off(**view)) shell.warn(fmt::format("{} may be running, because {}", name, own->text));
+  if (const Finding* own = cut_off(**view)) shell.warn(formatted("{} may be running, because {}", name, own->text));
   const ClusterAction request = ConfirmFenced{*target};
   if (auto off = judge(shell, call, check_power_state(shell, call, *target, name)); !off)
     return std::unexpected(off.error());
   auto sure = confirm(shell, call,
-                      fmt::format("If node '{}' is not powered off or it does have access to shared resources, data "
-                                  "corruption and/or cluster failure may occur",
-                                  name),
+                      formatted("If node '{}' is not powered off or it does have access to shared resources, data "
+                                "corruption and/or cluster failure may occur",
+                                name),
                       name);
   if (!sure) return std::unexpected(sure.error());
   if (call.has("dry-run")) return submit(shell, call, {.body = request});
   shell.yes = true;
-  const Change change{.body = request, .stdout_text = fmt::format("Node: {} confirmed fenced\n", name)};
+  const Change change{.body = request, .stdout_text = formatted("Node: {} confirmed fenced\n", name)};
   if (!(*view)->waiting_for_all) return submit(shell, call, change);
   const auto limit = wait_limit(call);
   if (!limit) return std::unexpected(limit.error());
@@ -197,7 +197,7 @@ Outcome<Exit> stonith_cancel(Shell& shell, const Invocation& call) {
   auto target = find_node((*view)->effective, name);
   if (!target) return std::unexpected(target.error());
   const ClusterAction request = StopFencing{*target, {}};
-  return submit(shell, call, {.body = request, .stdout_text = fmt::format("Node: {} fencing cancelled\n", name)});
+  return submit(shell, call, {.body = request, .stdout_text = formatted("Node: {} fencing cancelled\n", name)});
 }
 
 Outcome<Exit> stonith_history(Shell& shell, const Invocation& call) {
@@ -226,7 +226,7 @@ Outcome<Exit> stonith_history_cleanup(Shell& shell, const Invocation& call) {
     action.target = *target;
   }
   const std::string text =
-      fmt::format("cleaning up fencing-history for node {}\n", call.args.empty() ? "*" : call.args[0]);
+      formatted("cleaning up fencing-history for node {}\n", call.args.empty() ? "*" : call.args[0]);
   const ClusterAction request = action;
   return submit(shell, call, {.body = request, .stdout_text = text});
 }
@@ -235,7 +235,7 @@ namespace {
 
 Outcome<std::uint32_t> level_number(const std::string& text) {
   if (text.size() == 1 && text[0] >= '1' && text[0] <= '9') return static_cast<std::uint32_t>(text[0] - '0');
-  return usage_failure(fmt::format("{} is not a level", cited(text)), "1 to 9");
+  return usage_failure(formatted("{} is not a level", cited(text)), "1 to 9");
 }
 
 /// Device ids, also with commas between (pcs 0.9).
@@ -305,8 +305,8 @@ Outcome<Exit> level_add(Shell& shell, const Invocation& call) {
       device.meta.erase("target-role");
       if (device_covers(device, node)) continue;
       found.flaw(Check::device,
-                 {.what = fmt::format("{} cannot fence {}, so this level would never be used", id, node.name),
-                  .fix = fmt::format("add {} to the pcmk_host_map or pcmk_host_list of {}", node.name, id),
+                 {.what = formatted("{} cannot fence {}, so this level would never be used", id, node.name),
+                  .fix = formatted("add {} to the pcmk_host_map or pcmk_host_list of {}", node.name, id),
                   .subject = id});
     }
     const FenceLevel wanted{target, *level, *devices};
@@ -349,8 +349,8 @@ Outcome<Exit> level_verify(Shell& shell, const Invocation& /*call*/) {
       if (node != nullptr && device != nullptr && device_covers(*device, *node)) continue;
       const std::string target = config.node_name(level.target);
       findings.push_back({Code::config_invalid, Severity::error, id, "",
-                          fmt::format("level {} of {}: {}", level.level, target, id),
-                          fmt::format("duet stonith level delete {} {} {}", level.level, target, id)});
+                          formatted("level {} of {}: {}", level.level, target, id),
+                          formatted("duet stonith level delete {} {} {}", level.level, target, id)});
     }
   }
   if (shell.format == Format::json) {

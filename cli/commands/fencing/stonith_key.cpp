@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith key: the file that fence_xvm and its host share. Needs no daemon, and prints no key.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -17,6 +16,7 @@
 #include "cli/shell/shell.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/virt_agent.hpp"
 #include "core/xvm/request.hpp"
 #include "status/json_text.hpp"
@@ -28,8 +28,8 @@ namespace {
 Outcome<std::string> key_path(const Invocation& call) {
   std::string path = call.args.empty() ? std::string{xvm::default_key_file} : call.args[0];
   if (path.empty() || path.back() == '/' || path.find('\0') != std::string::npos) {
-    return usage_failure(fmt::format("'{}' is not a valid file name", escape_line(path, 200)),
-                         fmt::format("give a path, or omit it to use {}", xvm::default_key_file));
+    return usage_failure(formatted("'{}' is not a valid file name", escape_line(path, 200)),
+                         formatted("give a path, or omit it to use {}", xvm::default_key_file));
   }
   return path;
 }
@@ -39,7 +39,7 @@ void show(Shell& shell, const std::string& path, const KeyFacts& facts) {
     shell.out(fence_key_json(path, facts.bytes, facts.fingerprint));
     return;
   }
-  shell.out(fmt::format("{}: {} bytes, fingerprint {}\n", escape_line(path, 200), facts.bytes, facts.fingerprint));
+  shell.out(formatted("{}: {} bytes, fingerprint {}\n", escape_line(path, 200), facts.bytes, facts.fingerprint));
 }
 
 }  // namespace
@@ -50,8 +50,8 @@ Outcome<Exit> stonith_key_generate(Shell& shell, const Invocation& call) {
   if (call.has("dry-run")) {
     if (auto good = check_key_path(*path, shell.force); !good) return std::unexpected(good.error());
     AdminReply shown;
-    shown.preview = fmt::format("Write {} random bytes to {}, mode 0600{}\n", new_key_bytes, escape_line(*path, 200),
-                                shell.force ? ", replacing any existing file" : "");
+    shown.preview = formatted("Write {} random bytes to {}, mode 0600{}\n", new_key_bytes, escape_line(*path, 200),
+                              shell.force ? ", replacing any existing file" : "");
     const bool json = shell.format == Format::json;
     shell.out(json ? result_json({.changed = false, .dry_run = true, .reply = shown}) : shown.preview);
     return Exit::ok;
@@ -60,11 +60,11 @@ Outcome<Exit> stonith_key_generate(Shell& shell, const Invocation& call) {
   if (!facts) return std::unexpected(facts.error());
   show(shell, *path, *facts);
   shell.note(
-      fmt::format("The other node and the fence host need the same key:\n"
-                  "  duet stonith key distribute FENCE-HOST\n"
-                  "or copy it manually to the key_file named in the host's fence_virt.conf:\n"
-                  "  scp -p {0} root@FENCE-HOST:{0}\n",
-                  shell_word(*path)));
+      formatted("The other node and the fence host need the same key:\n"
+                "  duet stonith key distribute FENCE-HOST\n"
+                "or copy it manually to the key_file named in the host's fence_virt.conf:\n"
+                "  scp -p {0} root@FENCE-HOST:{0}\n",
+                shell_word(*path)));
   return Exit::ok;
 }
 
@@ -82,10 +82,10 @@ namespace {
 Outcome<void> check_host_names(const std::vector<std::string>& hosts) {
   if (hosts.size() < 2) return {};
   if (hosts[0] == hosts[1])
-    return usage_failure(fmt::format("{} is named twice", cited(hosts[0])), "name each host once");
+    return usage_failure(formatted("{} is named twice", cited(hosts[0])), "name each host once");
   for (const std::string& host : hosts) {
     if (host.empty() || host.find_first_of(" \t\n") != std::string::npos) {
-      return usage_failure(fmt::format("{} is not a host name", cited(host)));
+      return usage_failure(formatted("{} is not a host name", cited(host)));
     }
   }
   return {};
@@ -164,10 +164,10 @@ Outcome<Exit> offer_key(Shell& shell, const Invocation& call, bool renew) {
   nlohmann::ordered_json offers = nlohmann::ordered_json::array();
   std::string text;
   for (std::size_t i = 0; i < hosts.size(); ++i) {
-    const std::string command = fmt::format("duet-virtd setup --from={} --token={}", shell_word(from),
-                                            several ? codes[i] : std::string_view{offered->text});
+    const std::string command = formatted("duet-virtd setup --from={} --token={}", shell_word(from),
+                                          several ? codes[i] : std::string_view{offered->text});
     offers.push_back({{"host", hosts[i]}, {"command", command}});
-    text += several ? fmt::format("{}  # on {}\n", command, escape_line(hosts[i], 64)) : command + "\n";
+    text += several ? formatted("{}  # on {}\n", command, escape_line(hosts[i], 64)) : command + "\n";
   }
   if (shell.format == Format::json) {
     shell.out(json_text({{"schema", "duet.fencekey-offer/1"}, {"offer", offers.front()}, {"offers", offers}}));
@@ -175,7 +175,7 @@ Outcome<Exit> offer_key(Shell& shell, const Invocation& call, bool renew) {
   }
   shell.out(text);
   const std::string run = several ? "these commands in this order" : "this command on " + escape_line(hosts[0], 64);
-  shell.note(fmt::format("Run {} as root within 10 minutes. {}\n", run, after_offer(renew, several)));
+  shell.note(formatted("Run {} as root within 10 minutes. {}\n", run, after_offer(renew, several)));
   if (domains->empty()) {
     shell.note(
         "A host without a configuration must also know the pair's virtual machines: add --domains=NODE:VM,NODE2:VM2 "
@@ -193,7 +193,7 @@ Outcome<Exit> stonith_key_distribute(Shell& shell, const Invocation& call) {
   }
   if (call.has("dry-run")) {
     const std::string others = call.args.empty() ? "" : " and " + escape_line(join(call.args, ", "), 130);
-    return only_shown(shell, fmt::format("Copy {} to the other node{}\n", xvm::default_key_file, others));
+    return only_shown(shell, formatted("Copy {} to the other node{}\n", xvm::default_key_file, others));
   }
   if (!call.args.empty()) return offer_key(shell, call, false);
   return carry_out(shell, DistributeFenceKey{});
@@ -205,8 +205,8 @@ Outcome<Exit> stonith_key_rotate(Shell& shell, const Invocation& call) {
     return std::unexpected(good.error());
   }
   if (call.has("dry-run")) {
-    return only_shown(shell, fmt::format("Replace {} on {} and both nodes\n", xvm::default_key_file,
-                                         escape_line(join(call.args, ", "), 130)));
+    return only_shown(shell, formatted("Replace {} on {} and both nodes\n", xvm::default_key_file,
+                                       escape_line(join(call.args, ", "), 130)));
   }
   return offer_key(shell, call, true);
 }

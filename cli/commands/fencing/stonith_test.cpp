@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith test: the whole way of fencing but the last step, from both nodes, with times. No power is switched.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -11,6 +10,7 @@
 #include "cli/render/device_failure.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/fencing/trial.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/virt_agent.hpp"
@@ -30,7 +30,7 @@ struct Tried {
 
 /// fence_xvm's monitor is heard by a host and called back by one that has the key.
 std::string in_words(const TrialStep& step, const std::string& agent) {
-  if (step.question == "status") return fmt::format("{} {}", escape_line(step.plug, 64), step.off ? "off" : "on");
+  if (step.question == "status") return formatted("{} {}", escape_line(step.plug, 64), step.off ? "off" : "on");
   if (step.question == "list") return "list of machines";
   return is_virt_agent(agent) ? "host and key" : "answer";
 }
@@ -40,7 +40,7 @@ std::string line_of(const TrialFinding& finding, const std::string& agent) {
   if (finding.fault != TrialFault::none) return "FAILED";
   std::string line;
   for (const TrialStep& step : trial_steps(finding)) {
-    line += fmt::format("{}{} {} ms", line.empty() ? "" : ", ", in_words(step, agent), step.took_ms);
+    line += formatted("{}{} {} ms", line.empty() ? "" : ", ", in_words(step, agent), step.took_ms);
   }
   return line.empty() ? "works" : line;
 }
@@ -48,9 +48,9 @@ std::string line_of(const TrialFinding& finding, const std::string& agent) {
 std::string in_text(const std::vector<Tried>& all, const ClusterConfig& config) {
   std::string text;
   for (const Tried& tried : all) {
-    text += fmt::format("{} ({})\n", tried.device.id, escape_line(tried.device.agent, 64));
+    text += formatted("{} ({})\n", tried.device.id, escape_line(tried.device.agent, 64));
     for (const TrialFinding& finding : tried.findings) {
-      text += fmt::format("  {}: {}\n", config.node_name(finding.node), line_of(finding, tried.device.agent));
+      text += formatted("  {}: {}\n", config.node_name(finding.node), line_of(finding, tried.device.agent));
     }
   }
   return text;
@@ -101,7 +101,7 @@ Outcome<std::vector<const FenceDevice*>> devices_to_try(const ClusterConfig& con
   }
   if (!devices.empty()) return devices;
   return failure(
-      {.what = node == nullptr ? "there is no fence device" : fmt::format("no fence device can fence {}", node->name),
+      {.what = node == nullptr ? "there is no fence device" : formatted("no fence device can fence {}", node->name),
        .fix = "duet stonith create --help; duet stonith config"});
 }
 

@@ -3,7 +3,6 @@
 // node sets nor string values, so //*/following::* passes it for minutes. A child process tries the query first.
 #include "cli/commands/pacemaker/bounded_xpath.hpp"
 
-#include <fmt/core.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -14,6 +13,7 @@
 #include <optional>
 
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/xml/xpath.hpp"
 #include "platform/loop/unique_fd.hpp"
 
@@ -51,8 +51,8 @@ Result<std::vector<std::string>> bounded_xml_matches(std::string_view document, 
   const auto in_time = xpath_ends_in_time(document, path);
   if (!in_time) return fail(Errc::backend, "cannot start a process for the query", std::strerror(errno), "try again");
   if (*in_time) return xml_matches(document, path);
-  return fail(Errc::limit, fmt::format("the XPath {} takes too much work", cited(path)),
-              fmt::format("a query is limited to {} s of processor time", xpath_seconds),
+  return fail(Errc::limit, formatted("the XPath {} takes too much work", cited(path)),
+              formatted("a query is limited to {} s of processor time", xpath_seconds),
               "name the elements, and avoid '//' inside conditions; for example: //primitive[@id='VIP']");
 }
 

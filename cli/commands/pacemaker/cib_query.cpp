@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // cluster cib-query: what `cibadmin --query` answers.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -11,13 +10,14 @@
 #include "cli/grammar/parse.hpp"
 #include "cli/render/simple_json.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/xml/xpath.hpp"
 
 namespace duet::cli {
 
 Outcome<Exit> cluster_cib_query(Shell& shell, const Invocation& call) {
   std::string path = call.args.empty() ? "/cib" : call.args[0];
-  if (path == "status" || std::ranges::count(cib_scopes, path) > 0) path = fmt::format("/cib/{0} | /cib/*/{0}", path);
+  if (path == "status" || std::ranges::count(cib_scopes, path) > 0) path = formatted("/cib/{0} | /cib/*/{0}", path);
   const auto view = view_with_known_config(shell);
   if (!view) return std::unexpected(view.error());
   const bool is_typed = !call.args.empty() && path == call.args[0];

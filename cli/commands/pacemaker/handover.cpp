@@ -3,13 +3,12 @@
 // "KIND,NODE,NAME,VALUE" with each text in hexadecimal, for an agent's value may have any byte.
 #include "cli/commands/pacemaker/handover.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 
 #include "cli/words/words.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/base/number_text.hpp"
 #include "core/model/agent_calls.hpp"
 #include "core/model/node_attributes.hpp"
@@ -38,13 +37,13 @@ std::string handover_text(std::string_view field) {
 
 AgentValue handover_record(const Handover& handover) {
   std::string line = "1";
-  if (handover.admin_epoch) line += fmt::format(" epoch,{}", *handover.admin_epoch);
+  if (handover.admin_epoch) line += formatted(" epoch,{}", *handover.admin_epoch);
   for (const std::string& node : handover.nodes_at_boot) line += " boot" + handover_field(node);
   for (const AgentValue& value : handover.values) {
     for (const auto& [word, kind] : handover_kinds) {
       if (kind != value.kind) continue;
-      line += fmt::format(" {}{}{}{}", word, handover_field(value.node), handover_field(value.name),
-                          handover_field(value.value));
+      line += formatted(" {}{}{}{}", word, handover_field(value.node), handover_field(value.name),
+                        handover_field(value.value));
     }
   }
   return {AttributeKind::cluster, "", handover_property, line};

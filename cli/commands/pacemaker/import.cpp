@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // import: shows the Duet configuration that a Pacemaker CIB converts to.
-#include <fmt/core.h>
 
 #include <array>
 
@@ -14,6 +13,7 @@
 #include "cli/shell/config_file.hpp"
 #include "cli/shell/files.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -26,8 +26,8 @@ std::string import_text(const Cib& cib) {
   std::string text;
   for (const auto& [fate, title] : titles) {
     const std::vector<std::string> lines = cib.texts(fate);
-    text += fmt::format("{}:{}\n", title, lines.empty() ? " nothing" : "");
-    for (const std::string& line : lines) text += fmt::format("  {}\n", line);
+    text += formatted("{}:{}\n", title, lines.empty() ? " nothing" : "");
+    for (const std::string& line : lines) text += formatted("  {}\n", line);
   }
   return text;
 }
@@ -38,7 +38,7 @@ void note_refused_objects(Shell& shell, Cib& cib) {
     if (checked) return;
     const Failure& failed = checked.error();
     const std::string text =
-        fmt::format("{}{}{}{} ({})", subject, failed.what, failed.why.empty() ? "" : ": ", failed.why, failed.fix);
+        formatted("{}{}{}{} ({})", subject, failed.what, failed.why.empty() ? "" : ": ", failed.why, failed.fix);
     cib.notes.push_back({Fate::unsupported, escape_line(text, 500)});
   };
   for (const Primitive& primitive : cib.config.primitives) note(primitive.id + ": ", check_usable(primitive.agent));
@@ -63,7 +63,7 @@ Outcome<Exit> import_cib(Shell& shell, const Invocation& call) {
     if (is_same_file(call.args[0], call.args[1]))
       return usage_failure("the CIB would be overwritten", "name another file");
     if (auto written = write_named_file(call.args[1], config_json(cib->config, Secrets::shown)); !written) {
-      return failure({.what = fmt::format("the configuration cannot be written: {}", written.error().what)});
+      return failure({.what = formatted("the configuration cannot be written: {}", written.error().what)});
     }
   }
   shell.out(shell.format == Format::json ? import_json(*cib) : import_text(*cib));

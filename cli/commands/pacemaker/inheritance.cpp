@@ -2,7 +2,6 @@
 // See inheritance.hpp.
 #include "cli/commands/pacemaker/inheritance.hpp"
 
-#include <fmt/core.h>
 #include <pwd.h>
 #include <sys/stat.h>
 
@@ -11,6 +10,7 @@
 #include "cli/commands/pacemaker/inherited_sbd.hpp"
 #include "cli/formats/cib/status.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/corosync_crypto.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/options.hpp"
@@ -54,7 +54,7 @@ Outcome<void> check_encrypted(Shell& shell, const ClusterConfig& config) {
   const auto totem = shell.machine().run({.command = {"/usr/sbin/corosync-cmapctl", "totem."}});
   if (!totem || totem->exit_code != 0) return {};
   const auto value_of = [&](const char* key) -> std::optional<std::string> {
-    const std::string lead = fmt::format("{} (str) = ", key);
+    const std::string lead = formatted("{} (str) = ", key);
     for (const std::string_view line : split(totem->text, '\n')) {
       if (line.starts_with(lead)) return std::string{line.substr(lead.size())};
     }
@@ -80,7 +80,7 @@ Objections check_alert_files(const ClusterConfig& config) {
       const mode_t needed = file.st_uid == user->pw_uid ? S_IWUSR : file.st_gid == user->pw_gid ? S_IWGRP : S_IWOTH;
       if (!S_ISREG(file.st_mode) || (file.st_mode & needed) != 0) continue;
       found.flaw(Check::agent,
-                 {.what = fmt::format("alert {} could not write to {}", alert.id, escape_line(recipient.value, 200)),
+                 {.what = formatted("alert {} could not write to {}", alert.id, escape_line(recipient.value, 200)),
                   .why = "duet runs alert agents as duet-alert, not as hacluster",
                   .fix = "on both nodes: chgrp duet-alert FILE && chmod g+w FILE; to skip this check: --force",
                   .subject = alert.id});
@@ -96,7 +96,7 @@ Outcome<void> check_at_rest(const ClusterView& view, const ClusterConfig& config
   std::vector<std::string> steps;
   steps.reserve(simulation.steps.size() + simulation.waits.size());
   for (const Simulation::Step& step : simulation.steps) {
-    steps.push_back(escape_line(fmt::format("{} {} on {}: {}", step.action, step.resource, step.node, step.why), 400));
+    steps.push_back(escape_line(formatted("{} {} on {}: {}", step.action, step.resource, step.node, step.why), 400));
   }
   for (const std::string& wait : simulation.waits) steps.push_back(escape_line(wait, 400));
   if (steps.empty()) return {};

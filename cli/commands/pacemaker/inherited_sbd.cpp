@@ -2,11 +2,10 @@
 // See inherited_sbd.hpp.
 #include "cli/commands/pacemaker/inherited_sbd.hpp"
 
-#include <fmt/core.h>
-
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/shell/waiting.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "core/sbd/judgement.hpp"
 
@@ -26,8 +25,8 @@ Outcome<SbdReport> running_sbd(Shell& shell, const std::string& node) {
     if (const auto* fitness = std::get_if<Fitness>(&*reply); fitness != nullptr && fitness->sbd) return *fitness->sbd;
   }
   return failure({.code = Exit::timeout,
-                  .what = fmt::format("{} does not report on its sbd", node),
-                  .fix = fmt::format("on {}: journalctl -u duet-execd", node)});
+                  .what = formatted("{} does not report on its sbd", node),
+                  .fix = formatted("on {}: journalctl -u duet-execd", node)});
 }
 
 }  // namespace
@@ -36,7 +35,7 @@ Outcome<void> judge_inherited_sbd(const ClusterConfig& config, const std::map<No
   for (const Node& node : config.nodes) {
     const SbdReport& report = reports.at(node.id);
     if (const auto lost = sbd::lost_disks(report); lost && !lost->imminent) {
-      return failure({.what = fmt::format("{} would reset when Pacemaker stops", node.name),
+      return failure({.what = formatted("{} would reset when Pacemaker stops", node.name),
                       .why = "without Pacemaker, sbd needs most of its disks: " + escape_line(lost->why, 600),
                       .fix = "repair the disks first",
                       .subject = node.name});

@@ -2,13 +2,12 @@
 // See other_names.hpp.
 #include "cli/commands/pacemaker/other_names.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <span>
 
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -120,9 +119,9 @@ class Translation {
  private:
   [[nodiscard]] std::unexpected<Failure> unsupported(std::string_view word) const {
     std::vector<std::string> names;
-    for (const ForeignOption& option : program_.options) names.push_back(fmt::format("--{}", option.name));
-    return usage_failure(word.empty() ? fmt::format("{} needs an option", program_.name)
-                                      : fmt::format("duet's {} does not support {}", program_.name, cited(word)),
+    for (const ForeignOption& option : program_.options) names.push_back(formatted("--{}", option.name));
+    return usage_failure(word.empty() ? formatted("{} needs an option", program_.name)
+                                      : formatted("duet's {} does not support {}", program_.name, cited(word)),
                          "it has " + join(names, ", "));
   }
 
@@ -131,7 +130,7 @@ class Translation {
     if (takes_value(option) && value.empty() && next_ < arguments_.size()) value = arguments_[next_++];
     const bool is_all = value == "*" && option.name != "history";
     if (takes_value(option) == value.empty() || value.starts_with('-') || is_all) {
-      return usage_failure(fmt::format("--{} needs {} value", option.name, takes_value(option) ? "one" : "no"));
+      return usage_failure(formatted("--{} needs {} value", option.name, takes_value(option) ? "one" : "no"));
     }
     if (!option.command.empty() && !command_.empty()) return usage_failure("give only one action");
     append_words(command_, option.command, value);

@@ -2,8 +2,6 @@
 // See pacemaker.hpp.
 #include "cli/commands/pacemaker/pacemaker.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/commands/cluster/administer.hpp"
@@ -12,6 +10,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {
@@ -55,7 +54,7 @@ Outcome<std::vector<Managers>> managers_now(Shell& shell) {
         {node.node, fact_of_unit(*node.facts, "pacemaker.service"), fact_of_unit(*node.facts, "duetd.service")});
   }
   if (found.size() == 2) return found;
-  return failure({.what = fmt::format("a cluster of duet has two nodes, and corosync.conf names {}", found.size())});
+  return failure({.what = formatted("a cluster of duet has two nodes, and corosync.conf names {}", found.size())});
 }
 
 }  // namespace
@@ -94,7 +93,7 @@ Outcome<std::string> Pacemaker::run(ProgramCall call) {
   auto output = shell_.machine().run(call);
   if (!output) return std::unexpected(output.error());
   if (output->exit_code == 0) return std::move(output->text);
-  return failure({.what = fmt::format("Pacemaker's {} failed with exit code {}", program, output->exit_code),
+  return failure({.what = formatted("Pacemaker's {} failed with exit code {}", program, output->exit_code),
                   .why = call.with_errors ? escape_line(output->text, 400) : "",
                   .fix = "crm_mon -1; journalctl -u pacemaker"});
 }
@@ -151,7 +150,7 @@ Outcome<void> Pacemaker::store(const AgentValue& property) {
 }
 
 Outcome<void> Pacemaker::store_admin_epoch(std::uint64_t admin_epoch) {
-  const std::string element = fmt::format("<cib admin_epoch=\"{}\"/>", admin_epoch);
+  const std::string element = formatted("<cib admin_epoch=\"{}\"/>", admin_epoch);
   return run_for_effect({.command = {"cibadmin", "--modify", "--xml-text", element}, .environment = {cib_on_disk}});
 }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // cluster take-over: a running Pacemaker pair becomes a Duet pair. The resources are left alone throughout: Pacemaker
 // is in maintenance before it stops, and Duet until its probes agree with what Pacemaker knew.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -17,6 +16,7 @@
 #include "cli/shell/waiting.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/fence_cover.hpp"
 
 namespace duet::cli {
@@ -62,9 +62,8 @@ class Takeover {
     managers_ = std::move(*found);
     for (const Managers& one : managers_) {
       if (one.has_only_pacemaker()) continue;
-      return failure({.what = fmt::format(
-                          fmt::runtime(one.duetd.active ? "duetd already runs on {}" : "Pacemaker does not run on {}"),
-                          escape_line(one.node, 80)),
+      return failure({.what = (one.duetd.active ? "duetd already runs on " : "Pacemaker does not run on ") +
+                              escape_line(one.node, 80),
                       .why = "a takeover begins with Pacemaker on both nodes and duetd on neither",
                       .fix = "on both nodes: systemctl status pacemaker duetd"});
     }
@@ -100,7 +99,7 @@ class Takeover {
     std::string text;
     for (const Primitive& primitive : config().primitives) {
       const std::string place = place_name(config(), inherited_.view.state, primitive.id);
-      text += fmt::format("{} stays {}\n", primitive.id, place.empty() ? "stopped" : "on " + place);
+      text += formatted("{} stays {}\n", primitive.id, place.empty() ? "stopped" : "on " + place);
     }
     return text + "Stop Pacemaker and start duetd on all nodes\nTest the fence devices, and probe the resources\n";
   }
@@ -176,9 +175,9 @@ class Takeover {
       const std::string expected = place_name(config(), inherited_.view.state, primitive.id);
       const std::string actual = place_name(config(), view.state, primitive.id);
       if (actual == expected) continue;
-      return failure({.what = fmt::format("{} is not where Pacemaker had it", primitive.id),
-                      .why = fmt::format("Pacemaker: {}; duet's probes: {}", expected.empty() ? "stopped" : expected,
-                                         actual.empty() ? "stopped" : actual),
+      return failure({.what = formatted("{} is not where Pacemaker had it", primitive.id),
+                      .why = formatted("Pacemaker: {}; duet's probes: {}", expected.empty() ? "stopped" : expected,
+                                       actual.empty() ? "stopped" : actual),
                       .subject = primitive.id});
     }
     return check_at_rest(view, config(), {});

@@ -2,8 +2,6 @@
 // Agents: list, describe.
 #include "cli/commands/resources/agent_show.hpp"
 
-#include <fmt/core.h>
-
 #include "cli/agents/catalog.hpp"
 #include "cli/agents/values.hpp"
 #include "cli/render/agent_json.hpp"
@@ -11,6 +9,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -34,25 +33,25 @@ std::string parameter_text(const AgentMetadata& metadata, const AgentParameter& 
   if (parameter.deprecated) head += " (deprecated)";
   std::string text = head + "\n";
   const std::string newer = parameter.deprecated ? replacement(metadata, parameter) : "";
-  if (!newer.empty()) text += fmt::format("    Use instead: {}\n", escape_line(newer, 200));
+  if (!newer.empty()) text += formatted("    Use instead: {}\n", escape_line(newer, 200));
   std::string description =
       parameter.long_description.empty() ? parameter.short_description : parameter.long_description;
   if (!full && description.size() > 400) description = parameter.short_description;
   text += paragraph(description, "    ");
   std::string type = parameter.type;
   if (!parameter.options.empty()) type += ": " + join(parameter.options, ", ");
-  text += fmt::format("    Type: {}\n", escape_line(type, 400));
-  if (!parameter.default_value.empty()) text += fmt::format("    Default: {}\n", escape_line(parameter.default_value));
+  text += formatted("    Type: {}\n", escape_line(type, 400));
+  if (!parameter.default_value.empty()) text += formatted("    Default: {}\n", escape_line(parameter.default_value));
   return text;
 }
 
 std::string action_text(const AgentAction& action) {
-  std::string text = fmt::format("  {}:", escape_line(action.name, 100));
-  if (!action.interval.empty()) text += fmt::format(" interval={}", escape_line(action.interval, 40));
-  if (!action.timeout.empty()) text += fmt::format(" timeout={}", escape_line(action.timeout, 40));
-  if (!action.role.empty()) text += fmt::format(" role={}", escape_line(action.role, 40));
+  std::string text = formatted("  {}:", escape_line(action.name, 100));
+  if (!action.interval.empty()) text += formatted(" interval={}", escape_line(action.interval, 40));
+  if (!action.timeout.empty()) text += formatted(" timeout={}", escape_line(action.timeout, 40));
+  if (!action.role.empty()) text += formatted(" role={}", escape_line(action.role, 40));
   if (!action.depth.empty() && action.depth != "0")
-    text += fmt::format(" OCF_CHECK_LEVEL={}", escape_line(action.depth, 40));
+    text += formatted(" OCF_CHECK_LEVEL={}", escape_line(action.depth, 40));
   return text + "\n";
 }
 
@@ -82,7 +81,7 @@ Outcome<Exit> list_agents(Shell& shell, const Invocation& call, bool fence, cons
   if (count > 0) return Exit::ok;
   return failure({.code = Exit::not_found,
                   .what = filter.empty() ? std::string{"no agents are installed"}
-                                         : fmt::format("no agent's name contains {}", cited(filter)),
+                                         : formatted("no agent's name contains {}", cited(filter)),
                   .fix = fence ? "packages: fence-agents, fence-virt" : "package: resource-agents"});
 }
 

@@ -2,8 +2,6 @@
 // resource clone, promotable, master and unclone.
 #include "cli/commands/resources/clone.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
@@ -15,6 +13,7 @@
 #include "cli/words/tags.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/option_tables.hpp"
@@ -37,7 +36,7 @@ Outcome<Exit> clone_existing(Shell& shell, const Invocation& call, const std::st
   auto parsed = parse_resource_words(words);
   if (!parsed) return std::unexpected(parsed.error());
   if (!parsed->operations.empty() || !parsed->parameters.empty() || parsed->group) {
-    return usage_failure("a clone has meta attributes only", fmt::format("duet resource update {} ...", child));
+    return usage_failure("a clone has meta attributes only", formatted("duet resource update {} ...", child));
   }
   auto clone = clone_from(*parsed->clone, child, parsed->meta);
   if (!clone) return std::unexpected(clone.error());
@@ -109,8 +108,8 @@ Objections check_promotable(const Primitive& primitive, const AgentMetadata& met
   if (can || primitive.agent.standard != "ocf" || !clone_options(ClusterConfig{}, clone).promotable) return {};
   return {{Check::agent,
            Weight::flaw,
-           {.what = fmt::format("{} cannot be promoted", primitive.id),
-            .why = fmt::format("{} has no action promote", primitive.agent.text()),
+           {.what = formatted("{} cannot be promoted", primitive.id),
+            .why = formatted("{} has no action promote", primitive.agent.text()),
             .fix = "make it a plain clone, or use --force",
             .subject = primitive.id}}};
 }
@@ -124,7 +123,7 @@ Outcome<Exit> resource_create_by_syntax(Shell& shell, const Invocation& call) {
   bool is_name = false;
   for (const std::string& word : call.args_from(2)) {
     if (in_clone && (word == "op" || word == "group" || word == "params")) {
-      return usage_failure(fmt::format("with --future, '{}' cannot follow 'clone' or 'promotable'", word),
+      return usage_failure(formatted("with --future, '{}' cannot follow 'clone' or 'promotable'", word),
                            "put the clone and its meta attributes last");
     }
     if (!in_clone || word != "meta") translated.args.push_back(word);
@@ -158,7 +157,7 @@ Outcome<Exit> resource_unclone(Shell& shell, const Invocation& call) {
   const std::string& id = call.args[0];
   if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
   const Clone* clone = config.clone_around(id);
-  if (clone == nullptr) return failure({.what = fmt::format("{} is not cloned", id), .subject = id});
+  if (clone == nullptr) return failure({.what = formatted("{} is not cloned", id), .subject = id});
   const std::vector<ConfigEdit> removal{RemoveClone{clone->id}};
   Goal goal = goal_of_clone(config, clone->child, clone->child);
   if (clone_options(config, *clone).promotable || active_nodes(**view, goal.ids).size() < 2) {
@@ -178,7 +177,7 @@ Outcome<Exit> resource_unclone(Shell& shell, const Invocation& call) {
   if (auto done = wait_for(shell, {.ids = goal.ids, .named = clone->id}, approval->wait_limit); !done) {
     // wait_for() also fails if the clone's remaining instance has failed, but the clone can still be removed then.
     if (view = shell.view(); !view || active_nodes(**view, goal.ids).size() > 1) {
-      shell.warn(fmt::format("{} is still a clone, now with clone-max=1", clone->id),
+      shell.warn(formatted("{} is still a clone, now with clone-max=1", clone->id),
                  "repeat this command once one instance has stopped");
       return done;
     }

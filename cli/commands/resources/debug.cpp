@@ -2,7 +2,6 @@
 // resource debug-start, debug-stop, debug-monitor: an agent's action by hand on this node, with all that it says. The
 // cluster must not be in charge of the resource meanwhile, and a start needs the same proofs as one by the cluster
 // (S1).
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -16,6 +15,7 @@
 #include "core/agentapi/ocf_call.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
@@ -36,10 +36,10 @@ Outcome<void> needs_free_hand(const ClusterView& view, const Primitive& primitiv
   const bool free = !options.managed || options.maintenance || cluster_options(config).maintenance_mode ||
                     (!start && self != nullptr && node_options(*self).maintenance);
   if (free) return {};
-  return failure({.what = fmt::format("the cluster manages {}", primitive.id),
+  return failure({.what = formatted("the cluster manages {}", primitive.id),
                   .why = start ? "the cluster may start it on the other node at the same time"
                                : "the cluster would start it again",
-                  .fix = fmt::format("duet resource unmanage {0}; when done: duet resource manage {0}", primitive.id),
+                  .fix = formatted("duet resource unmanage {0}; when done: duet resource manage {0}", primitive.id),
                   .subject = primitive.id});
 }
 
@@ -75,7 +75,7 @@ Plan plan_for_here(const ClusterView& view, const Primitive& primitive) {
 
 Outcome<void> may_start_here(const ClusterView& view, const Primitive& primitive) {
   const std::string here = view.effective.node_name(view.self);
-  std::string why = fmt::format("it is already running or starting on {}", here);
+  std::string why = formatted("it is already running or starting on {}", here);
   const Plan plan = plan_for_here(view, primitive);
   for (const PlannedOp& step : plan.operations) {
     if (step.action != Action::start || step.node != view.self) continue;
@@ -84,9 +84,9 @@ Outcome<void> may_start_here(const ClusterView& view, const Primitive& primitive
   }
   const auto placed = plan.placement.find(primitive.id);
   if (placed != plan.placement.end() && placed->second.node != view.self) why = placed->second.why.text;
-  return failure({.what = fmt::format("{} must not be started on {} now", primitive.id, here),
+  return failure({.what = formatted("{} must not be started on {} now", primitive.id, here),
                   .why = escape_line(why, 400),
-                  .fix = fmt::format("duet status {0}; duet resource refresh {0}", primitive.id),
+                  .fix = formatted("duet status {0}; duet resource refresh {0}", primitive.id),
                   .subject = primitive.id});
 }
 
@@ -117,14 +117,14 @@ void show_environment(Shell& shell, const OcfCall& call) {
     const std::string name = entry.substr(0, entry.find('='));
     constexpr std::string_view prefix = "OCF_RESKEY_";
     const bool hidden = name.starts_with(prefix) && is_secret(name.substr(prefix.size()));
-    shell.out(fmt::format("  {}\n", hidden ? name + "=<hidden>" : escape_line(entry, 1000)));
+    shell.out(formatted("  {}\n", hidden ? name + "=<hidden>" : escape_line(entry, 1000)));
   }
 }
 
 std::string operation_text(const OperationResult& result) {
-  std::string text = fmt::format("Operation {} for {} ({}) returned: '{}' ({})\n", result.action, result.resource,
-                                 result.agent, result.meaning, result.exit_code);
-  for (const auto& line : result.output) text += fmt::format("  {}\n", line);
+  std::string text = formatted("Operation {} for {} ({}) returned: '{}' ({})\n", result.action, result.resource,
+                               result.agent, result.meaning, result.exit_code);
+  for (const auto& line : result.output) text += formatted("  {}\n", line);
   return text;
 }
 
@@ -132,8 +132,8 @@ std::string operation_text(const OperationResult& result) {
 void let_cluster_look(Shell& shell, const Invocation& call, const ObjectId& id, NodeId self) {
   const ClusterAction look = CleanupResource{id, self, true, true};
   if (auto told = send_change(shell, call, look, false); !told) {
-    shell.warn(fmt::format("duetd was not notified of the manual operation on {}: {}", id, told.error().what),
-               fmt::format("before it is managed again: duet resource refresh {}", id));
+    shell.warn(formatted("duetd was not notified of the manual operation on {}: {}", id, told.error().what),
+               formatted("before it is managed again: duet resource refresh {}", id));
   }
 }
 
@@ -152,7 +152,7 @@ Outcome<Exit> by_hand(Shell& shell, const Invocation& call, const std::string& a
     if (auto safe = may_start_here(view, primitive); !safe) return std::unexpected(safe.error());
   }
   if (call.has("dry-run")) {
-    return would(shell, fmt::format("The {} of {} would run on {}.", action, id, view.node_name));
+    return would(shell, formatted("The {} of {} would run on {}.", action, id, view.node_name));
   }
   if (!shell.machine().root) {
     return failure({.code = Exit::not_permitted, .what = "agents run as root", .fix = "sudo duet " + call.typed});

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Defaults of all resources and of all operations: shown without values, changed with them.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -10,6 +9,7 @@
 #include "cli/render/simple_json.hpp"
 #include "cli/words/arguments.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -29,7 +29,7 @@ Outcome<Exit> show_defaults(Shell& shell, const ClusterConfig& config, Attribute
     return Exit::ok;
   }
   std::string text;
-  for (const auto& [name, value] : now) text += fmt::format("  {}={}\n", name, escape_line(value));
+  for (const auto& [name, value] : now) text += formatted("  {}={}\n", name, escape_line(value));
   shell.out(text.empty() ? "No defaults set\n" : text);
   return Exit::ok;
 }

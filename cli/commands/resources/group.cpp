@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // resource group add, delete, list.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -10,6 +9,7 @@
 #include "cli/formats/config_text.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -24,11 +24,11 @@ Outcome<void> need_member(const ClusterConfig& config, const std::string& group,
   std::string fix = did_you_mean(id, names);
   if (fix.empty()) {
     fix = is_group ? "a group cannot be a member of a group"
-                   : fmt::format("create it first: duet resource create {} ...", id);
+                   : formatted("create it first: duet resource create {} ...", id);
   }
   return failure({.code = Exit::not_found,
                   .id = "E06",
-                  .what = fmt::format("cannot add {} to group {}: no such resource", cited(id), group),
+                  .what = formatted("cannot add {} to group {}: no such resource", cited(id), group),
                   .fix = fix,
                   .subject = id});
 }
@@ -37,12 +37,12 @@ Outcome<void> check_members(const ClusterConfig& config, const std::string& grou
                             const std::vector<std::string>& ids) {
   for (const auto& id : ids) {
     if (auto found = need_member(config, group, id); !found) return found;
-    if (std::count(ids.begin(), ids.end(), id) > 1) return usage_failure(fmt::format("{} is named twice", cited(id)));
+    if (std::count(ids.begin(), ids.end(), id) > 1) return usage_failure(formatted("{} is named twice", cited(id)));
     const Group* owner = config.group_of(id);
     if (owner == nullptr || owner->id == group) continue;
     return failure({.code = Exit::failed,
-                    .what = fmt::format("cannot add '{}' to group {}: it is in group {}", id, group, owner->id),
-                    .fix = fmt::format("duet resource group delete {} {}", owner->id, id),
+                    .what = formatted("cannot add '{}' to group {}: it is in group {}", id, group, owner->id),
+                    .fix = formatted("duet resource group delete {} {}", owner->id, id),
                     .subject = id});
   }
   return {};
@@ -65,7 +65,7 @@ Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
   if (config.primitive(id) != nullptr || config.device(id) != nullptr) {
     return failure(
         {.code = Exit::exists,
-         .what = fmt::format("'{}' is the id of a {}", id, config.device(id) != nullptr ? "fence device" : "resource"),
+         .what = formatted("'{}' is the id of a {}", id, config.device(id) != nullptr ? "fence device" : "resource"),
          .fix = "choose another id for the group",
          .subject = id});
   }
@@ -79,7 +79,7 @@ Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
     const bool there =
         group != nullptr && std::find(group->members.begin(), group->members.end(), *neighbour) != group->members.end();
     if (!there) {
-      return failure({.code = Exit::not_found, .what = fmt::format("{} is not in group {}", cited(*neighbour), id)});
+      return failure({.code = Exit::not_found, .what = formatted("{} is not in group {}", cited(*neighbour), id)});
     }
   }
   if (group != nullptr && !placed && contains_in_order(*group, edit.members)) return unchanged_config(shell, call);
@@ -87,7 +87,7 @@ Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
     for (const auto& member : edit.members) {
       if (std::find(group->members.begin(), group->members.end(), member) == group->members.end()) continue;
       return failure({.code = Exit::exists,
-                      .what = fmt::format("'{}' is in group {} already", member, id),
+                      .what = formatted("'{}' is in group {} already", member, id),
                       .fix = "to change the order: --before ID or --after ID",
                       .subject = member});
     }
@@ -112,7 +112,7 @@ Outcome<Exit> group_delete(Shell& shell, const Invocation& call) {
   for (const auto& member : edit.members) {
     if (std::find(group->members.begin(), group->members.end(), member) != group->members.end()) continue;
     return failure({.code = Exit::not_found,
-                    .what = fmt::format("{} is not in group {}", cited(member), id),
+                    .what = formatted("{} is not in group {}", cited(member), id),
                     .fix = did_you_mean(member, group->members),
                     .subject = id});
   }
@@ -134,7 +134,7 @@ Outcome<Exit> group_list(Shell& shell, const Invocation& /*call*/) {
     return Exit::ok;
   }
   for (const auto& group : (*view)->effective.groups) {
-    shell.out(fmt::format("{}: {}\n", group.id, join(group.members, " ")));
+    shell.out(formatted("{}: {}\n", group.id, join(group.members, " ")));
   }
   if ((*view)->effective.groups.empty()) shell.note("No groups configured\n");
   return Exit::ok;

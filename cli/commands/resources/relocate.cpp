@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // resource relocate: moves resources to where the policy would place them if nothing kept them where they are, which
 // stickiness and moves by hand do.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -13,6 +12,7 @@
 #include "cli/render/result_json.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "core/policy/plan.hpp"
 
@@ -73,7 +73,7 @@ Outcome<void> send_all(Shell& shell, const Invocation& call, const std::vector<M
     auto reply = send_change(shell, call, action, false);
     if (!reply) return std::unexpected(reply.error());
     last = std::move(*reply);
-    shell.note(fmt::format("{}: to {}\n", move.id, config.node_name(move.target)));
+    shell.note(formatted("{}: to {}\n", move.id, config.node_name(move.target)));
   }
   if (shell.format == Format::json) shell.out(result_json({.changed = true, .dry_run = false, .reply = last}));
   return {};

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Changes of resources that exist: delete, enable, disable, move, ban, clear, manage, cleanup.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -15,6 +14,7 @@
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/health/clones.hpp"
 #include "core/model/agent_calls.hpp"
 #include "core/model/clone.hpp"
@@ -71,8 +71,8 @@ void warn_if_overridden(Shell& shell, const Invocation& call, const ClusterConfi
       source = primitive.meta.contains(name) ? id : by_group ? group->id : clone->id;
       command = "duet resource meta " + source;
     }
-    shell.warn(fmt::format("this has no effect on {}: {} is set in {}", id, name, source),
-               fmt::format("{} {}=", command, name));
+    shell.warn(formatted("this has no effect on {}: {} is set in {}", id, name, source),
+               formatted("{} {}=", command, name));
   }
 }
 
@@ -106,7 +106,7 @@ std::vector<NodeId> places_of(const ClusterView& view, const std::string& id, bo
 Outcome<ResourceRole> role_asked(const ClusterConfig& config, const Invocation& call, const std::string& id) {
   if (!call.has("promoted")) return ResourceRole::started;
   if (is_promotable(config, id)) return ResourceRole::promoted;
-  return usage_failure(fmt::format("{} is not a promotable clone", id), "omit --promoted");
+  return usage_failure(formatted("{} is not a promotable clone", id), "omit --promoted");
 }
 
 /// What a move moves: the promoted role, or the only instance.
@@ -115,8 +115,8 @@ Outcome<bool> moves_role(const ClusterConfig& config, const Invocation& call, co
   const CloneOptions clone = clone_options(config, id).value_or(CloneOptions{.max = 1});
   if (clone.max < 2 || (clone.promotable && clone.promoted_max < 2)) return clone.promotable;
   return failure({.code = Exit::failed,
-                  .what = fmt::format("{} cannot be moved: it is a clone for both nodes", id),
-                  .fix = fmt::format("to stop it on one: duet resource ban {} NODE", id),
+                  .what = formatted("{} cannot be moved: it is a clone for both nodes", id),
+                  .fix = formatted("to stop it on one: duet resource ban {} NODE", id),
                   .subject = id});
 }
 
@@ -126,7 +126,7 @@ Outcome<NodeId> where_it_runs(const ClusterView& view, const std::string& id, bo
   if (nodes.size() == 1) return nodes.front();
   const char* nowhere = promoted ? "is not promoted" : "is not running";
   return failure({.code = Exit::failed,
-                  .what = fmt::format("{} {}", id, nodes.empty() ? nowhere : "runs on more than one node"),
+                  .what = formatted("{} {}", id, nodes.empty() ? nowhere : "runs on more than one node"),
                   .fix = "name the node",
                   .subject = id});
 }
@@ -171,17 +171,17 @@ Outcome<Exit> submit_location(Shell& shell, const Invocation& call, const Cluste
     change.after_commit = [&shell, constraint](const ClusterView& before) {
       const std::string node = before.effective.node_name(constraint.node);
       const Duration lifetime = constraint.lifetime;
-      shell.warn(fmt::format("{} will not {} on {} any more, not even if it is the last node; {}", constraint.resource,
-                             constraint.role == ResourceRole::promoted ? "be promoted" : "run", node,
-                             lifetime == Duration{0} ? "this is permanent" : "for " + format_duration(lifetime)),
-                 fmt::format("duet resource clear {} {}", constraint.resource, node));
+      shell.warn(formatted("{} will not {} on {} any more, not even if it is the last node; {}", constraint.resource,
+                           constraint.role == ResourceRole::promoted ? "be promoted" : "run", node,
+                           lifetime == Duration{0} ? "this is permanent" : "for " + format_duration(lifetime)),
+                 formatted("duet resource clear {} {}", constraint.resource, node));
       return Outcome<void>{};
     };
   }
   const LocationConstraint* same = find_location(config, constraint.id);
   if (same != nullptr && *same == constraint && constraint.lifetime > Duration{0} && !shell.is_file()) {
     if (const auto limit = wait_limit(call); !limit) return std::unexpected(limit.error());
-    if (call.has("dry-run")) return would(shell, fmt::format("The lifetime of {} would begin again", constraint.id));
+    if (call.has("dry-run")) return would(shell, formatted("The lifetime of {} would begin again", constraint.id));
     constraint.lifetime += 1s;
     const auto sent = send_change(shell, call, put_in_place(config, std::move(constraint)), false);
     if (!sent) return std::unexpected(sent.error());
@@ -206,8 +206,8 @@ Outcome<Exit> resource_enable(Shell& shell, const Invocation& call) {
     if (group == nullptr) continue;
     if (std::find(call.args.begin(), call.args.end(), group->id) != call.args.end()) continue;
     if (is_disabled(*group)) {
-      shell.warn(fmt::format("its group {} is disabled, so {} stays stopped", group->id, id),
-                 fmt::format("duet resource enable {}", group->id));
+      shell.warn(formatted("its group {} is disabled, so {} stays stopped", group->id, id),
+                 formatted("duet resource enable {}", group->id));
     }
   }
   return set_meta(shell, with_tagged(shell, call), "target-role", "");
@@ -241,7 +241,7 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
   }
   const std::string id = outermost(config, typed);
   if (config.group(id) != nullptr && id != typed)
-    shell.note(fmt::format("Note: {} moves with its group {}\n", typed, id));
+    shell.note(formatted("Note: {} moves with its group {}\n", typed, id));
   const auto promoted = moves_role(config, call, id);
   if (!promoted) return std::unexpected(promoted.error());
   const auto running = places_of(**view, id, *promoted);
@@ -272,7 +272,7 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
   const auto is_there = [&](const ObjectId& member) { return active_nodes(**view, {member}) == running; };
   const bool has_arrived = *promoted || std::ranges::all_of(goal.ids, is_there) || !obstacle;
   if (running == std::vector{*target} && stays && has_arrived) {
-    const std::string text = fmt::format("{} is on {} already", typed, config.node_name(*target));
+    const std::string text = formatted("{} is on {} already", typed, config.node_name(*target));
     if (call.has("dry-run")) return would(shell, text);
     shell.note(text + "\n");
     return Exit::ok;
@@ -306,7 +306,7 @@ Outcome<Exit> resource_move_with_constraint(Shell& shell, const Invocation& call
   if (!promoted) return std::unexpected(promoted.error());
   goal.target = *node;
   goal.promoted = *promoted;
-  LocationConstraint constraint{fmt::format("cli-prefer-{}", id),
+  LocationConstraint constraint{formatted("cli-prefer-{}", id),
                                 id,
                                 *node,
                                 Score::infinity(),
@@ -361,7 +361,7 @@ Outcome<Exit> resource_clear(Shell& shell, const Invocation& call) {
     if (!is_ban_or_move(location.id) || location.resource != id || (edit.node && *edit.node != location.node)) continue;
     if (*role == ResourceRole::promoted && location.role != *role) continue;
     of_role.ids.push_back(location.id);
-    text += fmt::format("Removing constraint: {}\n", location.id);
+    text += formatted("Removing constraint: {}\n", location.id);
   }
   // --expired: what has expired is gone already, the coordinator has committed that.
   if (text.empty() || call.has("expired")) return unchanged_config(shell, call);
@@ -403,7 +403,7 @@ std::string cleaned_text(const ClusterView& view, const CleanupResource& action)
   for (const auto& id : action.strict ? primitives_of(config, *action.id) : with_its_group(config, *action.id)) {
     for (const auto& node : config.nodes) {
       if (action.node && *action.node != node.id) continue;
-      text += fmt::format("Cleaned up {} on {}\n", id, node.name);
+      text += formatted("Cleaned up {} on {}\n", id, node.name);
     }
   }
   return text;
@@ -450,8 +450,8 @@ Outcome<Exit> clean(Shell& shell, const Invocation& call, bool refresh) {
     if (auto found = need(config, *action.id, Wanted::resource_or_device); !found)
       return std::unexpected(found.error());
     if (config.device(*action.id) != nullptr) {  // the daemon keeps no failures of devices, and knows them not here
-      shell.note(fmt::format("Note: {} has no failure history to clean up: only its latest monitor result counts\n",
-                             *action.id));
+      shell.note(formatted("Note: {} has no failure history to clean up: only its latest monitor result counts\n",
+                           *action.id));
       return unchanged(shell);
     }
   }

@@ -2,8 +2,6 @@
 // resource create, update, meta, op, defaults: everything that describes a resource.
 #include "cli/commands/resources/resource_create.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/agents/catalog.hpp"
@@ -22,6 +20,7 @@
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
@@ -61,10 +60,9 @@ void warn_if_alone(Shell& shell, const ClusterConfig& config, const Primitive& c
     if (other.id == id || outermost(config, other.id) != other.id || bound(config, other.id, id)) continue;
     // Members start in their order, and a service may bind to the address.
     const bool goes_first = created.agent.address_parameter() != nullptr && other.agent.address_parameter() == nullptr;
-    shell.warn(
-        fmt::format("{} and {} have no common group or constraint: they may run on different nodes", other.id, id),
-        fmt::format("duet resource group add GROUP {} {}", goes_first ? id : other.id, goes_first ? other.id : id),
-        "W03");
+    shell.warn(formatted("{} and {} have no common group or constraint: they may run on different nodes", other.id, id),
+               formatted("duet resource group add GROUP {} {}", goes_first ? id : other.id, goes_first ? other.id : id),
+               "W03");
     return;
   }
 }
@@ -74,7 +72,7 @@ std::string way_to_change(const Primitive& now, const Primitive& wanted) {
   std::string words;
   for (const auto& word : changed_parameters(now.parameters, wanted.parameters)) words += " " + shell_word(word);
   if (words.empty()) return "see how to change it: duet resource --help";
-  return fmt::format("change it, which restarts it: duet resource update {}{}", now.id, words);
+  return formatted("change it, which restarts it: duet resource update {}{}", now.id, words);
 }
 
 /// Same id again: the same resource is no change, another one is E07.
@@ -85,19 +83,19 @@ Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const Cluster
     const bool group = config.group(wanted.id) != nullptr;
     return failure({.code = Exit::exists,
                     .id = "E07",
-                    .what = fmt::format("{} is already the id of a {}", wanted.id, group ? "group" : "fence device"),
+                    .what = formatted("{} is already the id of a {}", wanted.id, group ? "group" : "fence device"),
                     .fix = "choose another id",
                     .subject = wanted.id});
   }
   auto lines = difference(*now, wanted);
   const Group* group = config.group_of(wanted.id);
   if (place && (group == nullptr || group->id != place->group)) {
-    lines.push_back(fmt::format("group: {} (now)  {} (asked)", group == nullptr ? "-" : group->id, place->group));
+    lines.push_back(formatted("group: {} (now)  {} (asked)", group == nullptr ? "-" : group->id, place->group));
   }
   if (lines.empty()) return unchanged_config(shell, call);
   return failure({.code = Exit::exists,
                   .id = "E07",
-                  .what = fmt::format("{} exists with other settings", wanted.id),
+                  .what = formatted("{} exists with other settings", wanted.id),
                   .detail = std::move(lines),
                   .fix = escape_line("choose another id; or " + way_to_change(*now, wanted)),
                   .subject = wanted.id});
@@ -121,7 +119,7 @@ Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const C
   primitive.id = call.args[0];
   primitive.agent = resolved->agent;
   if (resolved->assumed) {
-    shell.note(fmt::format("Assumed agent name '{}' (deduced from '{}')\n", primitive.agent.text(), call.args[1]));
+    shell.note(formatted("Assumed agent name '{}' (deduced from '{}')\n", primitive.agent.text(), call.args[1]));
   }
   if (auto secrets = read_secrets(shell, words.parameters); !secrets) return std::unexpected(secrets.error());
   // The default operations need the metadata, even if the parameters are not to be checked.
@@ -264,12 +262,12 @@ Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
 Outcome<UpdateWords> parse_update_words(Shell& shell, const std::vector<std::string>& typed, std::string_view command) {
   auto words = parse_resource_words(typed);
   if (!words) return std::unexpected(words.error());
-  if (words->clone) return usage_failure(fmt::format("'{}' does not clone", command), "duet resource clone ID");
+  if (words->clone) return usage_failure(formatted("'{}' does not clone", command), "duet resource clone ID");
   auto operations = typed_operations(words->operations);
   if (!operations) return std::unexpected(operations.error());
   if (auto secrets = read_secrets(shell, words->parameters); !secrets) return std::unexpected(secrets.error());
   if (words->parameters.empty() && words->meta.empty() && operations->empty()) {
-    return usage_failure("no changes were specified", fmt::format("duet {} --help", command));
+    return usage_failure("no changes were specified", formatted("duet {} --help", command));
   }
   return UpdateWords{std::move(*words), std::move(*operations)};
 }
@@ -289,8 +287,8 @@ Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
   const Primitive* primitive = config.primitive(id);
   if (primitive == nullptr && (!words.parameters.empty() || !update->operations.empty())) {
     return usage_failure(
-        fmt::format("{} {} has no parameters or operations", config.group(id) != nullptr ? "group" : "clone", id),
-        fmt::format("for a meta attribute: duet resource meta {} NAME=VALUE; else name one of its members", id));
+        formatted("{} {} has no parameters or operations", config.group(id) != nullptr ? "group" : "clone", id),
+        formatted("for a meta attribute: duet resource meta {} NAME=VALUE; else name one of its members", id));
   }
   if (primitive != nullptr && !words.parameters.empty()) {
     Primitive changed = *primitive;
@@ -371,9 +369,9 @@ Outcome<Exit> resource_op_add(Shell& shell, const Invocation& call) {
   if (same != existing.end()) {
     if (*same == *operation) return unchanged_config(shell, call);
     return failure({.code = Exit::exists,
-                    .what = fmt::format("{} already has a {} with interval {}", id, operation->action,
-                                        format_duration(operation->interval)),
-                    .fix = fmt::format("duet resource update {} op {} ...", id, operation->action),
+                    .what = formatted("{} already has a {} with interval {}", id, operation->action,
+                                      format_duration(operation->interval)),
+                    .fix = formatted("duet resource update {} op {} ...", id, operation->action),
                     .subject = id});
   }
   std::vector<ConfigEdit> edits{UpdateResource{id, {}, {}, {std::move(*operation)}}};
@@ -400,9 +398,9 @@ Outcome<Exit> resource_op_delete(Shell& shell, const Invocation& call) {
   }
   if (edits.empty()) {
     return failure({.code = Exit::not_found,
-                    .what = fmt::format("{} has no operation {} with {}", id, action,
-                                        escape_line(join(call.args_from(2), " "), 200)),
-                    .fix = fmt::format("duet resource config {}", id),
+                    .what = formatted("{} has no operation {} with {}", id, action,
+                                      escape_line(join(call.args_from(2), " "), 200)),
+                    .fix = formatted("duet resource config {}", id),
                     .subject = id});
   }
   return submit(shell, call, {.body = std::move(edits)});

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads about resources and agents: status, config, fail counts, list, describe.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
@@ -19,6 +18,7 @@
 #include "cli/words/tags.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "core/model/text.hpp"
 #include "status/status_json.hpp"
@@ -32,7 +32,7 @@ namespace {
 /// `key` names the schema, too: duet.standards/1, duet.providers/1, duet.agents/1.
 void print_names(Shell& shell, std::string_view key, const std::vector<std::string>& names) {
   if (shell.format == Format::json) {
-    shell.out(list_json(fmt::format("duet.{}/1", key), key, names));
+    shell.out(list_json(formatted("duet.{}/1", key), key, names));
     return;
   }
   for (const auto& name : names) shell.out(name + "\n");
@@ -101,15 +101,15 @@ Outcome<Exit> resource_failcount(Shell& shell, const Invocation& call) {
     for (const auto& each : config.nodes) {
       const ResourceOnNode* on = (*view)->state.find(primitive.id, each.id);
       if (!named || on == nullptr || on->fail_count() == 0 || (!node.empty() && each.name != node)) continue;
-      lines += fmt::format("  {}: {}\n", each.name, count_text(on->fail_count()));
+      lines += formatted("  {}: {}\n", each.name, count_text(on->fail_count()));
       counts[primitive.id][each.name] = on->fail_count();
       for (const auto& record : on->failures) {
         if (!call.has("full")) break;
-        lines += fmt::format("    {} {}: {}\n", to_string(record.action), operation_time(record.interval),
-                             count_text(record.count));
+        lines += formatted("    {} {}: {}\n", to_string(record.action), operation_time(record.interval),
+                           count_text(record.count));
       }
     }
-    if (!lines.empty()) text += fmt::format("Failcounts for resource '{}'\n{}", primitive.id, lines);
+    if (!lines.empty()) text += formatted("Failcounts for resource '{}'\n{}", primitive.id, lines);
   }
   if (shell.format == Format::json) {
     shell.out(failcounts_json(counts));
@@ -151,7 +151,7 @@ Outcome<Exit> resource_agents(Shell& shell, const Invocation& call) {
   }
   if (types.empty()) {
     return failure({.code = Exit::not_found,
-                    .what = fmt::format("no agents of {}", cited(wanted)),
+                    .what = formatted("no agents of {}", cited(wanted)),
                     .fix = "duet resource standards, duet resource providers"});
   }
   print_names(shell, "agents", {types.begin(), types.end()});
@@ -176,27 +176,26 @@ Outcome<Exit> resource_relations(Shell& shell, const Invocation& call) {
   }
   shell.out(id + "\n");
   if (const Group* group = config.group_of(id)) {
-    shell.out(fmt::format("|- inner resource of group {} ({})\n", group->id, join(group->members, " ")));
+    shell.out(formatted("|- inner resource of group {} ({})\n", group->id, join(group->members, " ")));
   }
-  if (const Group* group = config.group(id)) shell.out(fmt::format("|- members: {}\n", join(group->members, " ")));
+  if (const Group* group = config.group(id)) shell.out(formatted("|- members: {}\n", join(group->members, " ")));
   if (const Clone* clone = config.clone_around(id)) {
-    shell.out(clone->id == id ? fmt::format("|- clone of {}\n", clone->child)
-                              : fmt::format("|- inner resource of clone {}\n", clone->id));
+    shell.out(clone->id == id ? formatted("|- clone of {}\n", clone->child)
+                              : formatted("|- inner resource of clone {}\n", clone->id));
   }
   const ClusterConfig related = constraints_of(config, id);
   for (const auto& item : related.locations) {
-    shell.out(
-        fmt::format("|- location: {} on {} ({})\n", item.resource, config.node_name(item.node), item.score.text()));
+    shell.out(formatted("|- location: {} on {} ({})\n", item.resource, config.node_name(item.node), item.score.text()));
   }
   for (const auto& item : related.rules) {
-    shell.out(fmt::format("|- location: {} where {}\n", item.resource, escape_line(item.expression)));
+    shell.out(formatted("|- location: {} where {}\n", item.resource, escape_line(item.expression)));
   }
   for (const auto& order : related.orders) {
-    shell.out(fmt::format("|- order: {} {} then {} {} ({})\n", to_string(order.first_action), order.first,
-                          to_string(order.then_action), order.then, to_string(order.kind)));
+    shell.out(formatted("|- order: {} {} then {} {} ({})\n", to_string(order.first_action), order.first,
+                        to_string(order.then_action), order.then, to_string(order.kind)));
   }
   for (const auto& item : related.colocations) {
-    shell.out(fmt::format("|- colocation: {} with {} ({})\n", item.resource, item.with, item.score.text()));
+    shell.out(formatted("|- colocation: {} with {} ({})\n", item.resource, item.with, item.score.text()));
   }
   return Exit::ok;
 }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // resource restart.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -11,6 +10,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/render/result_json.hpp"
 #include "cli/words/lookup.hpp"
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
 
@@ -29,8 +29,8 @@ Outcome<std::optional<NodeId>> instance_to_restart(const ClusterView& view, cons
     return has_other_instance ? std::optional{*node} : std::nullopt;
   }
   return failure({.code = Exit::failed,
-                  .what = fmt::format("{} is not running on {}", args[0], args[1]),
-                  .fix = fmt::format("duet resource restart {}", args[0]),
+                  .what = formatted("{} is not running on {}", args[0], args[1]),
+                  .fix = formatted("duet resource restart {}", args[0]),
                   .subject = args[0]});
 }
 
@@ -38,8 +38,8 @@ Outcome<void> check_enabled(const ClusterConfig& config, const ObjectId& id, std
   for (const auto& member : primitives_of(config, id)) {
     if (!resource_options(config, *config.primitive(member)).stopped) continue;
     return failure({.code = Exit::failed,
-                    .what = fmt::format("{} {}", member, complaint),
-                    .fix = fmt::format("duet resource enable {}", member),
+                    .what = formatted("{} {}", member, complaint),
+                    .fix = formatted("duet resource enable {}", member),
                     .subject = member});
   }
   return {};
@@ -54,7 +54,7 @@ void warn_of_new_failures(Shell& shell, const ClusterState& before, const std::v
       const ResourceOnNode* then = before.find(id, node.id);
       const ResourceOnNode* now = (*view)->state.find(id, node.id);
       if (then != nullptr && now != nullptr && now->fail_count() > then->fail_count())
-        shell.warn(fmt::format("{} has failed on {} during the restart", id, node.name), "duet why " + id);
+        shell.warn(formatted("{} has failed on {} during the restart", id, node.name), "duet why " + id);
     }
   }
 }
@@ -97,7 +97,7 @@ Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
     if (!served) return std::unexpected(served.error());
     warn_of_new_failures(shell, before.state, stopping.goal.ids);
     shell.out(shell.format == Format::json ? result_json({.changed = true, .dry_run = false, .reply = *started})
-                                           : fmt::format("{} successfully restarted\n", id));
+                                           : formatted("{} successfully restarted\n", id));
   }
   return up;
 }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // tag config, create, update and delete.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -11,6 +10,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/tags.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli {
 
@@ -54,7 +54,7 @@ Outcome<Exit> store_tags(Shell& shell, const Invocation& call, const Tags& wante
 
 std::unexpected<Failure> not_in_tag(const std::string& id, const std::string& tag) {
   return failure({.code = Exit::not_found,
-                  .what = fmt::format("{} is not in the tag {}", cited(id), tag),
+                  .what = formatted("{} is not in the tag {}", cited(id), tag),
                   .fix = "duet tag config " + tag});
 }
 
@@ -68,7 +68,7 @@ Outcome<Exit> tag_config(Shell& shell, const Invocation& call) {
     return Exit::ok;
   }
   if (tags->empty()) shell.note("No tags defined\n");
-  for (const auto& [tag, members] : *tags) shell.out(fmt::format("{}\n  {}\n", tag, join(members, "\n  ")));
+  for (const auto& [tag, members] : *tags) shell.out(formatted("{}\n  {}\n", tag, join(members, "\n  ")));
   return Exit::ok;
 }
 
@@ -83,8 +83,8 @@ Outcome<Exit> tag_create(Shell& shell, const Invocation& call) {
   }
   if (const Tags known = tags_of((*view)->effective); known.contains(tag) && known.at(tag) != call.args_from(1)) {
     return failure({.code = Exit::exists,
-                    .what = fmt::format("the tag {} already exists with other members", tag),
-                    .fix = fmt::format("duet tag update {} add ID... remove ID...", tag)});
+                    .what = formatted("the tag {} already exists with other members", tag),
+                    .fix = formatted("duet tag update {} add ID... remove ID...", tag)});
   }
   return store_tags(shell, call, {{tag, call.args_from(1)}});
 }
@@ -101,7 +101,7 @@ Outcome<Exit> tag_update(Shell& shell, const Invocation& call) {
     if (word == "add" || word == "remove") {
       verb = word;
     } else if (verb.empty()) {
-      return usage_failure("'add' or 'remove' is missing", fmt::format("duet tag update {} add ID", tag));
+      return usage_failure("'add' or 'remove' is missing", formatted("duet tag update {} add ID", tag));
     } else if (verb == "remove") {
       if (std::erase(members, word) == 0) return not_in_tag(word, tag);
     } else if (neighbour || std::ranges::count(members, word) == 0) {

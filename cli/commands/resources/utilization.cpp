@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What resources need of a node and what nodes have: noted for people and for scripts written for pcs. Nothing is
 // placed by it. Kept among the meta attributes of a resource and the attributes of a node, as "utilization.cpu".
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <cctype>
@@ -14,6 +13,7 @@
 #include "cli/words/arguments.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/model/agent_calls.hpp"
 
 namespace duet::cli {
@@ -38,12 +38,12 @@ Outcome<Exit> show(Shell& shell, std::string_view kind, const std::map<std::stri
     return Exit::ok;
   }
   const bool commands = shell.format == Format::cmd;
-  if (!commands) shell.out(fmt::format("{} Utilization:\n", kind == "node" ? "Node" : "Resource"));
+  if (!commands) shell.out(formatted("{} Utilization:\n", kind == "node" ? "Node" : "Resource"));
   for (const auto& [owner, amounts] : owners) {
     std::string words;
-    for (const auto& [name, value] : amounts) words += fmt::format(" {}={}", name, value);
-    shell.out(commands ? fmt::format("duet {} utilization {}{}\n", kind, owner, words)
-                       : fmt::format(" {}:{}\n", owner, words));
+    for (const auto& [name, value] : amounts) words += formatted(" {}={}", name, value);
+    shell.out(commands ? formatted("duet {} utilization {}{}\n", kind, owner, words)
+                       : formatted(" {}:{}\n", owner, words));
   }
   return Exit::ok;
 }
@@ -59,11 +59,11 @@ Outcome<Attributes> parse_amounts(const std::vector<std::string>& words) {
     const bool whole =
         digits.size() <= 18 && std::all_of(digits.begin(), digits.end(), [](char c) { return c >= '0' && c <= '9'; });
     if (!whole || (digits.empty() && !value.empty())) {
-      return usage_failure(fmt::format("{}={} is not a whole number", name, cited(value)), name + "=2");
+      return usage_failure(formatted("{}={} is not a whole number", name, cited(value)), name + "=2");
     }
     const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || std::strchr("_.:-", c) != nullptr; };
     if (!std::ranges::all_of(name, is_plain)) {
-      return usage_failure(fmt::format("{} is not a valid utilization attribute name", cited(name)),
+      return usage_failure(formatted("{} is not a valid utilization attribute name", cited(name)),
                            "letters, digits, '_', '-' and '.'");
     }
     amounts[std::string{utilization_prefix} + name] = value;

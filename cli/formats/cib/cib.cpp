@@ -2,9 +2,6 @@
 // Reads the top level of a CIB and its nodes section.
 #include "cli/formats/cib/cib.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <limits>
 
@@ -15,6 +12,8 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/model/option_review.hpp"
 
 namespace duet::cli {
@@ -39,7 +38,7 @@ void read_cib_nodes(CibReading& reading, const XmlElement& section, const Cluste
   for (const XmlElement* element : section.all("node")) {
     const std::string& type = (*element)["type"];
     if (type == "remote" || type == "ping") {
-      reading.note(Fate::unsupported, *element, fmt::format("duet has no {} nodes", type));
+      reading.note(Fate::unsupported, *element, formatted("duet has no {} nodes", type));
       continue;
     }
     if (!reading.may_add(100)) return;
@@ -131,21 +130,21 @@ void list_cib_objects(Cib& cib) {
   const ClusterConfig& config = cib.config;
   const auto add = [&](const std::string& text) { cib.notes.push_back({Fate::carried_over, escape_line(text, 500)}); };
   const auto add_names = [&](std::string_view what, const Attributes& values) {
-    for (const auto& [name, value] : values) add(fmt::format("{} {}", what, name));
+    for (const auto& [name, value] : values) add(formatted("{} {}", what, name));
   };
   const auto add_ids = [&](std::string_view what, const auto& objects) {
-    for (const auto& object : objects) add(fmt::format("{} {}", what, object.id));
+    for (const auto& object : objects) add(formatted("{} {}", what, object.id));
   };
   for (const Node& node : config.nodes) add("node " + node.name);
   add_names("property", config.properties);
   add_names("resource default", config.resource_defaults);
   add_names("operation default", config.operation_defaults);
-  for (const Primitive& item : config.primitives) add(fmt::format("resource {} ({})", item.id, item.agent.text()));
-  for (const Group& item : config.groups) add(fmt::format("group {} ({})", item.id, fmt::join(item.members, " ")));
-  for (const Clone& item : config.clones) add(fmt::format("clone {} ({})", item.id, item.child));
-  for (const FenceDevice& item : config.devices) add(fmt::format("fence device {} ({})", item.id, item.agent));
+  for (const Primitive& item : config.primitives) add(formatted("resource {} ({})", item.id, item.agent.text()));
+  for (const Group& item : config.groups) add(formatted("group {} ({})", item.id, join(item.members, " ")));
+  for (const Clone& item : config.clones) add(formatted("clone {} ({})", item.id, item.child));
+  for (const FenceDevice& item : config.devices) add(formatted("fence device {} ({})", item.id, item.agent));
   for (const FenceLevel& item : config.levels) {
-    add(fmt::format("fencing level {} of {}", item.level, config.node_name(item.target)));
+    add(formatted("fencing level {} of {}", item.level, config.node_name(item.target)));
   }
   add_ids("location", config.locations);
   add_ids("location rule", config.rules);
@@ -188,8 +187,8 @@ Outcome<Cib> read_cib(const XmlElement& root, const CibContext& context) {
   std::string scope = context.scope == "configuration" ? "" : context.scope;
   if (configuration.name != "configuration" || (is_section && !scope.empty() && scope != root.name)) {
     return failure({.code = Exit::data,
-                    .what = fmt::format("the file has no <{}>", scope.empty() ? "configuration" : scope),
-                    .why = fmt::format("its root element is {}", cited(root.name)),
+                    .what = formatted("the file has no <{}>", scope.empty() ? "configuration" : scope),
+                    .why = formatted("its root element is {}", cited(root.name)),
                     .fix = "save the CIB: pcs cluster cib FILE"});
   }
   if (is_section) scope = root.name;

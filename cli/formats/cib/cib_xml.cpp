@@ -2,9 +2,6 @@
 // See cib_xml.hpp. Names, order and forms as in the schema pacemaker-3.9; ids as pcs makes them.
 #include "cli/formats/cib/cib_xml.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <set>
 
@@ -15,6 +12,8 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/model/alerts.hpp"
 #include "core/model/members.hpp"
 #include "core/model/rule.hpp"
@@ -34,7 +33,7 @@ class CibWriter {
     const bool whole = scope_.empty() || scope_ == "configuration";
     if (whole) out_.open("configuration");
     // Without <cib> around it, this tells cib-push of which commit the file is a copy.
-    if (scope_ == "configuration") out_.comment(fmt::format("duet commit {} {}", position_.epoch, position_.index));
+    if (scope_ == "configuration") out_.comment(formatted("duet commit {} {}", position_.epoch, position_.index));
     const std::array<std::pair<std::string_view, void (CibWriter::*)()>, 7> parts{
         {{"crm_config", &CibWriter::properties},
          {"nodes", &CibWriter::nodes},
@@ -62,7 +61,7 @@ class CibWriter {
     out_.open(element, {{"id", id}});
     for (const auto& [name, value] : values) {
       out_.leaf("nvpair",
-                {{"id", fmt::format("{}-{}", id, name)},
+                {{"id", formatted("{}-{}", id, name)},
                  {"name", name},
                  {"value", secrets_ == Secrets::hidden && is_secret(name) ? std::string{hidden_secret} : value}});
     }
@@ -88,7 +87,7 @@ class CibWriter {
     for (const Operation& operation : operations) {
       const auto options =
           operation_options(operation);  // the first is the interval; the attributes refer to the names
-      const std::string key = fmt::format("{}-{}-interval-{}", id, operation.action, options.front().second);
+      const std::string key = formatted("{}-{}-interval-{}", id, operation.action, options.front().second);
       XmlAttributes attributes{{"id", key}, {"name", operation.action}};
       Attributes instance;
       for (const auto& [name, value] : options) {
@@ -145,7 +144,7 @@ class CibWriter {
     out_.open("rule", attributes);
     std::size_t count = 0;
     for (const Rule& part : whole.parts.empty() ? std::vector{whole} : whole.parts) {
-      XmlAttributes own{{"id", fmt::format("{}-{}", id, ++count)}};
+      XmlAttributes own{{"id", formatted("{}-{}", id, ++count)}};
       if (!part.parts.empty()) {
         own.emplace_back("score", "0");
         rule(part, std::move(own));
@@ -185,7 +184,7 @@ class CibWriter {
   void constraints() {
     for (const LocationConstraint& location : config_.locations) {
       if (location.lifetime != Duration{0}) {
-        out_.comment(fmt::format("{} ends {} after it was made", location.id, format_duration(location.lifetime)));
+        out_.comment(formatted("{} ends {} after it was made", location.id, format_duration(location.lifetime)));
       }
       out_.leaf("rsc_location", with_role({{"id", location.id},
                                            {"rsc", location.resource},
@@ -216,10 +215,10 @@ class CibWriter {
   void levels() {
     for (const FenceLevel& level : config_.levels) {
       const std::string target = config_.node_name(level.target);
-      out_.leaf("fencing-level", {{"id", fmt::format("fl-{}-{}", target, level.level)},
+      out_.leaf("fencing-level", {{"id", formatted("fl-{}-{}", target, level.level)},
                                   {"target", target},
                                   {"index", std::to_string(level.level)},
-                                  {"devices", fmt::format("{}", fmt::join(level.devices, ","))}});
+                                  {"devices", formatted("{}", join(level.devices, ","))}});
     }
   }
 
@@ -272,7 +271,7 @@ void open_cib_element(const ClusterView& view, CibWriter& writer) {
 std::string cib_xml(const ClusterView& view, std::string_view scope, Secrets secrets, std::string_view fingerprint) {
   CibWriter writer{view, scope, secrets};
   if (scope.empty()) open_cib_element(view, writer);
-  if (!fingerprint.empty()) writer.out().comment(fmt::format("duet_copy {}", fingerprint));
+  if (!fingerprint.empty()) writer.out().comment(formatted("duet_copy {}", fingerprint));
   writer.configuration();
   if (scope.empty()) {
     writer.out().leaf("status", {});
@@ -287,7 +286,7 @@ std::string cib_fingerprint(ClusterConfig config, std::string_view scope) {
   view.effective.alerts = exported_alerts(std::move(view.effective.alerts));
   QuickDigest digest;
   digest.add(cib_xml(view, scope.empty() ? "configuration" : scope));
-  return fmt::format("{:016x}", digest.value());
+  return formatted("{:016x}", digest.value());
 }
 
 std::string with_old_role_names(std::string xml) {

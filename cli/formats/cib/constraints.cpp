@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The order and colocation constraints of a CIB. Sets, tags and templates become constraints between pairs.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <array>
@@ -8,6 +7,7 @@
 #include "cli/formats/cib/reading.hpp"
 #include "cli/words/resource_sets.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/model/constraint_id.hpp"
 #include "core/model/members.hpp"
 #include "core/model/text.hpp"
@@ -28,7 +28,7 @@ std::vector<ObjectId> cib_members(CibReading& reading, const XmlElement& constra
   std::vector<ObjectId> ids = constrained_by(reading, constraint, id);
   std::erase_if(ids, [&](const ObjectId& member) {
     if (reading.cib.config.device(member) == nullptr) return false;
-    reading.note(Fate::no_effect, constraint, fmt::format("the fence device {} is left out of it", member));
+    reading.note(Fate::no_effect, constraint, formatted("the fence device {} is left out of it", member));
     return true;
   });
   return ids;
@@ -70,8 +70,7 @@ bool may_pair(CibReading& reading, const std::vector<ResourceSet>& sets) {
 
 void note_pairs(CibReading& reading, const XmlElement& element, std::size_t count) {
   if (count == 0) reading.note(Fate::no_effect, element, "it constrains nothing, and is left out");
-  if (count > 1)
-    reading.note(Fate::carried_over, element, fmt::format("it becomes {} constraints between pairs", count));
+  if (count > 1) reading.note(Fate::carried_over, element, formatted("it becomes {} constraints between pairs", count));
 }
 
 void add_cib_order(CibReading& reading, const XmlElement& element, OrderConstraint order) {
@@ -88,10 +87,10 @@ void add_cib_order(CibReading& reading, const XmlElement& element, OrderConstrai
     }
     if (known.symmetrical != order.symmetrical ||
         (known.kind == OrderKind::serialize) != (order.kind == OrderKind::serialize)) {
-      return reading.note(Fate::unsupported, element, fmt::format("{} orders the same steps in another way", known.id));
+      return reading.note(Fate::unsupported, element, formatted("{} orders the same steps in another way", known.id));
     }
     known.kind = std::min(known.kind, order.kind);
-    return reading.note(Fate::carried_over, element, fmt::format("it is merged with {}", known.id));
+    return reading.note(Fate::carried_over, element, formatted("it is merged with {}", known.id));
   }
   order.id = cib_constraint_id(reading, order.id);
   reading.cib.config.orders.push_back(std::move(order));
@@ -133,7 +132,7 @@ void add_cib_colocation(CibReading& reading, const XmlElement& element, Colocati
       continue;
     }
     known.score = known.score + colocation.score;
-    return reading.note(Fate::carried_over, element, fmt::format("its score is added to that of {}", known.id));
+    return reading.note(Fate::carried_over, element, formatted("its score is added to that of {}", known.id));
   }
   colocation.id = cib_constraint_id(reading, colocation.id);
   reading.cib.config.colocations.push_back(std::move(colocation));
@@ -179,9 +178,9 @@ std::vector<ObjectId> constrained_by(CibReading& reading, const XmlElement& cons
   const ClusterConfig& config = reading.cib.config;
   if (!primitives_of(config, id).empty() || config.device(id) != nullptr) return {id};
   if (reading.with_id(id) != nullptr) {
-    reading.note(Fate::unsupported, constraint, fmt::format("it names {}, which is not carried over", cited(id)));
+    reading.note(Fate::unsupported, constraint, formatted("it names {}, which is not carried over", cited(id)));
   } else {
-    reading.note(Fate::no_effect, constraint, fmt::format("there is no resource {}", cited(id)));
+    reading.note(Fate::no_effect, constraint, formatted("there is no resource {}", cited(id)));
   }
   return {};
 }
@@ -200,7 +199,7 @@ ObjectId cib_constraint_id(CibReading& reading, std::string wanted) {
   std::size_t& uses = reading.constraint_ids[wanted];
   if (uses++ == 0) return wanted;
   for (;; ++uses) {
-    ObjectId id = fmt::format("{}-{}", wanted.substr(0, constraint_id_length - room_for_number), uses);
+    ObjectId id = formatted("{}-{}", wanted.substr(0, constraint_id_length - room_for_number), uses);
     if (reading.with_id(id) == nullptr && reading.constraint_ids.emplace(id, 1).second) return id;
   }
 }

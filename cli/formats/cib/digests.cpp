@@ -2,12 +2,11 @@
 // See digests.hpp. A digest is the MD5 of the parameters as the sorted attributes of one XML element.
 #include "cli/formats/cib/digests.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/words/words.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {
@@ -29,7 +28,7 @@ std::string as_attribute_value(std::string_view value) {
 std::string digest_of(const Attributes& parameters) {
   std::string text = " <parameters";
   for (const auto& [name, value] : parameters) {
-    if (name != "id") text += fmt::format(" {}=\"{}\"", name, as_attribute_value(value));
+    if (name != "id") text += formatted(" {}=\"{}\"", name, as_attribute_value(value));
   }
   return md5_hex(as_bytes(text + "/>\n"));
 }

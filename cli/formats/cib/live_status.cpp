@@ -2,8 +2,7 @@
 // See live_status.hpp.
 #include "cli/formats/cib/live_status.hpp"
 
-#include <fmt/core.h>
-
+#include "core/base/format.hpp"
 #include "core/model/agent_calls.hpp"
 
 namespace duet::cli {
@@ -21,7 +20,7 @@ Attributes status_attributes(const ClusterView& view, NodeId node) {
     if (place == nullptr) continue;
     for (const FailureRecord& failed : place->failures) {
       const std::string_view action = failed.action == Action::probe ? "monitor" : to_string(failed.action);
-      const std::string operation = fmt::format("{}#{}_{}", id, action, failed.interval / 1ms);
+      const std::string operation = formatted("{}#{}_{}", id, action, failed.interval / 1ms);
       values["fail-count-" + operation] = Score{failed.count}.text();
       values["last-failure-" + operation] = std::to_string(failed.last.unix_ms / 1000);
     }
@@ -34,7 +33,7 @@ void write_transient_attributes(const std::string& id, const Attributes& values,
   out.open("transient_attributes", {{"id", id}});
   out.open("instance_attributes", {{"id", "status-" + id}});
   for (const auto& [name, value] : values)
-    out.leaf("nvpair", {{"id", fmt::format("status-{}-{}", id, name)}, {"name", name}, {"value", value}});
+    out.leaf("nvpair", {{"id", formatted("status-{}-{}", id, name)}, {"name", name}, {"value", value}});
   out.close();
   out.close();
 }
@@ -47,12 +46,12 @@ void write_last_operation(const Primitive& primitive, const ResourceOnNode& plac
   const bool healthy = place.activity == Activity::running && place.promotion != Promotion::failed;
   const char* operation = !healthy ? "monitor" : promoted ? "promote" : "start";
   const char* code = healthy ? "0" : promoted ? "9" : place.activity == Activity::stopped ? "7" : "1";
-  const std::string key = fmt::format("1:1:{}:00000000-0000-0000-0000-000000000000", healthy ? 0 : 7);
+  const std::string key = formatted("1:1:{}:00000000-0000-0000-0000-000000000000", healthy ? 0 : 7);
   out.leaf("lrm_rsc_op", {{"id", primitive.id + "_last_0"},
-                          {"operation_key", fmt::format("{}_{}_0", primitive.id, operation)},
+                          {"operation_key", formatted("{}_{}_0", primitive.id, operation)},
                           {"operation", operation},
                           {"transition-key", key},
-                          {"transition-magic", fmt::format("0:{};{}", code, key)},
+                          {"transition-magic", formatted("0:{};{}", code, key)},
                           {"on_node", node.name},
                           {"call-id", "1"},
                           {"rc-code", code},

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The location constraints of a CIB, and their rules.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <ctime>
@@ -9,6 +8,7 @@
 #include "cli/words/exclusive.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "core/model/operating_state.hpp"
 #include "core/model/rule.hpp"
@@ -68,7 +68,7 @@ void add_cib_location(CibReading& reading, const XmlElement& element, const std:
     return reading.note(Fate::unsupported, element, "it names a node, and the file has no nodes");
   const auto node = std::ranges::find_if(config.nodes, [&](const Node& each) { return is_node_name(each, node_name); });
   if (node == config.nodes.end()) {
-    return reading.note(Fate::no_effect, element, fmt::format("there is no node {}; left out", cited(node_name)));
+    return reading.note(Fate::no_effect, element, formatted("there is no node {}; left out", cited(node_name)));
   }
   constraint.node = node->id;
   for (LocationConstraint& known : config.locations) {
@@ -77,7 +77,7 @@ void add_cib_location(CibReading& reading, const XmlElement& element, const std:
       continue;
     }
     known.score = known.score + constraint.score;
-    return reading.note(Fate::carried_over, element, fmt::format("its score is added to that of {}", known.id));
+    return reading.note(Fate::carried_over, element, formatted("its score is added to that of {}", known.id));
   }
   constraint.id = cib_constraint_id(reading, constraint.id);
   config.locations.push_back(std::move(constraint));
@@ -123,7 +123,7 @@ void add_cib_location_rule(CibReading& reading, const XmlElement& element, const
                                known.score, known.score_attribute, known.role};
     if (renamed != item || !item.score_attribute.empty()) continue;
     known.score = known.score + item.score;
-    return reading.note(Fate::carried_over, element, fmt::format("its score is added to that of {}", known.id));
+    return reading.note(Fate::carried_over, element, formatted("its score is added to that of {}", known.id));
   }
   item.id = cib_constraint_id(reading, item.id);
   reading.cib.config.rules.push_back(std::move(item));
@@ -139,8 +139,8 @@ std::vector<ObjectId> matching_resources(CibReading& reading, const XmlElement& 
   }
   std::vector<ObjectId> ids = std::move(*found);
   reading.note(ids.empty() ? Fate::no_effect : Fate::carried_over, element,
-               fmt::format("it becomes a constraint for each of the {} resources that match now, and for no later one",
-                           ids.size()));
+               formatted("it becomes a constraint for each of the {} resources that match now, and for no later one",
+                         ids.size()));
   return ids;
 }
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The cluster properties, fencing levels and alerts of a CIB.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <array>
@@ -9,6 +8,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/old_properties.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/model/options.hpp"
 #include "core/model/without_effect.hpp"
 
@@ -30,20 +30,20 @@ void read_cib_property(CibReading& reading, const XmlElement& section, const std
   } else if (const auto successor = default_instead_of(name)) {
     const bool of_operations = successor->scope == AttributeScope::operation_defaults;
     (of_operations ? config.operation_defaults : config.resource_defaults).emplace(successor->name, value);
-    reading.note(Fate::carried_over, section, fmt::format("{} becomes the default {}", name, successor->name));
+    reading.note(Fate::carried_over, section, formatted("{} becomes the default {}", name, successor->name));
   } else if (name == "cluster-name") {
     if (config.name.empty()) config.name = value;
     reading.note(Fate::no_effect, section, "cluster-name is left out: corosync.conf has the name");
   } else if (std::ranges::count(records, name) > 0) {
-    reading.note(Fate::no_effect, section, fmt::format("{} is Pacemaker's own record, and is left out", name));
+    reading.note(Fate::no_effect, section, formatted("{} is Pacemaker's own record, and is left out", name));
   } else if (is_agents_property(name)) {
     reading.note(Fate::unsupported, section,
-                 fmt::format("{} was written by an agent, and such values are not part of duet's configuration; set it "
-                             "with /usr/libexec/duet/tools/crm_attribute --type crm_config",
-                             cited(name)));
+                 formatted("{} was written by an agent, and such values are not part of duet's configuration; set it "
+                           "with /usr/libexec/duet/tools/crm_attribute --type crm_config",
+                           cited(name)));
   } else {
     reading.note(Fate::no_effect, section,
-                 fmt::format("{} is left out: duet knows no cluster property of that name", cited(name)));
+                 formatted("{} is left out: duet knows no cluster property of that name", cited(name)));
   }
 }
 

@@ -2,13 +2,12 @@
 // See reading.hpp.
 #include "cli/formats/cib/reading.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/words/words.hpp"
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/without_effect.hpp"
@@ -39,7 +38,7 @@ void CibReading::index(const XmlElement& element) {
 void CibReading::note(Fate fate, const XmlElement& about, std::string_view text) {
   if (is_too_large()) return;
   const std::string& id = about["id"];
-  std::string line = escape_line(fmt::format("{}{}{}: {}", about.name, id.empty() ? "" : " ", id, text), 500);
+  std::string line = escape_line(formatted("{}{}{}: {}", about.name, id.empty() ? "" : " ", id, text), 500);
   if (noted_.insert(line).second) cib.notes.push_back({fate, std::move(line)});
 }
 
@@ -47,12 +46,12 @@ bool CibReading::only(const XmlElement& element, Names attributes, Names childre
   bool complete = true;
   for (const auto& [name, value] : element.attributes) {
     if (name == "id" || name == "description" || std::ranges::count(attributes, name) > 0) continue;
-    note(Fate::unsupported, element, fmt::format("duet does not support {}={}", name, cited(value)));
+    note(Fate::unsupported, element, formatted("duet does not support {}={}", name, cited(value)));
     complete = false;
   }
   for (const XmlElement& child : element.children) {
     if (std::ranges::count(children, child.name) > 0) continue;
-    note(Fate::unsupported, child, fmt::format("duet does not support this element in <{}>", element.name));
+    note(Fate::unsupported, child, formatted("duet does not support this element in <{}>", element.name));
     complete = false;
   }
   return complete;
@@ -67,7 +66,7 @@ const XmlElement& CibReading::resolved(const XmlElement& element) {
   static const XmlElement nothing;
   const XmlElement* target = element.attributes.contains("id-ref") ? with_id(element["id-ref"]) : &element;
   if (target != nullptr) return *target;
-  note(Fate::unsupported, element, fmt::format("id-ref {} names nothing", cited(element["id-ref"])));
+  note(Fate::unsupported, element, formatted("id-ref {} names nothing", cited(element["id-ref"])));
   return nothing;
 }
 
@@ -103,11 +102,11 @@ void CibReading::add_values(const XmlElement& set, Attributes& values) {
     if (!may_copy(pair.attributes)) return;
     const std::string& name = written->attributes.contains("name") ? (*written)["name"] : pair["name"];
     if (pair["value"].empty() || (pair["value"] == "#default" && is_foreign())) {
-      note(Fate::no_effect, pair, fmt::format("{} has no value, and is left out", cited(name)));
+      note(Fate::no_effect, pair, formatted("{} has no value, and is left out", cited(name)));
     } else if (pair["value"] == "lrm://" && is_foreign()) {
-      note(Fate::unsupported, pair, fmt::format("cibsecret has the value of {}; write it into the file", cited(name)));
+      note(Fate::unsupported, pair, formatted("cibsecret has the value of {}; write it into the file", cited(name)));
     } else if (!values.emplace(name, pair["value"]).second && values[name] != pair["value"]) {
-      note(Fate::no_effect, pair, fmt::format("another value of {} takes precedence", cited(name)));
+      note(Fate::no_effect, pair, formatted("another value of {} takes precedence", cited(name)));
     }
   }
 }
@@ -137,14 +136,14 @@ bool CibReading::is_too_large() const {
 
 std::optional<Score> cib_score(CibReading& reading, const XmlElement& element) {
   if (const auto score = Score::parse(element["score"])) return *score;
-  reading.note(Fate::unsupported, element, fmt::format("{} is not a score", cited(element["score"])));
+  reading.note(Fate::unsupported, element, formatted("{} is not a score", cited(element["score"])));
   return std::nullopt;
 }
 
 std::optional<ResourceRole> cib_role(CibReading& reading, const XmlElement& element, const std::string& attribute) {
   const std::string& text = element[attribute];
   const auto role = text.empty() ? ResourceRole::started : parse_role(text);
-  if (!role) reading.note(Fate::unsupported, element, fmt::format("duet does not support the role {}", cited(text)));
+  if (!role) reading.note(Fate::unsupported, element, formatted("duet does not support the role {}", cited(text)));
   return role;
 }
 

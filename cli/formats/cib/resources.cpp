@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The primitives, fence devices, templates, groups, clones and tags of a CIB.
-#include <fmt/core.h>
 
 #include <algorithm>
 
@@ -8,6 +7,7 @@
 #include "cli/words/arguments.hpp"
 #include "cli/words/tags.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/group_order.hpp"
 #include "core/model/known_agents.hpp"
@@ -30,7 +30,7 @@ bool is_same_operation(const Operation& a, const Operation& b) {
 std::optional<Operation> read_cib_operation(CibReading& reading, const XmlElement& element) {
   OperationWords words{element["name"], element.attributes};
   if (!to_operation({words.action, {}})) {
-    reading.note(Fate::no_effect, element, fmt::format("nobody runs the action {}; left out", cited(words.action)));
+    reading.note(Fate::no_effect, element, formatted("nobody runs the action {}; left out", cited(words.action)));
     return std::nullopt;
   }
   reading.only({element.name, {{"id", element["id"]}}, element.children}, {},
@@ -53,7 +53,7 @@ std::optional<Operation> read_cib_operation(CibReading& reading, const XmlElemen
     if (words.options.erase(name) == 0) continue;
     reading.note(
         Fate::no_effect, element,
-        fmt::format("{} is left out; a depth needs OCF_CHECK_LEVEL, and tracing is a parameter of the resource", name));
+        formatted("{} is left out; a depth needs OCF_CHECK_LEVEL, and tracing is a parameter of the resource", name));
   }
   std::erase_if(words.options, [&](const auto& option) {
     const auto alone = to_operation({words.action, {option}});
@@ -97,7 +97,7 @@ Attributes cib_meta(CibReading& reading, const XmlElement& element) {
   if (meta.contains("priority") && meta["priority"].ends_with(".0"))
     meta["priority"].resize(meta["priority"].size() - 2);
   const auto refuse = [&](const std::string& name, std::string_view why) {
-    reading.note(Fate::unsupported, element, fmt::format("{}={}: {}", name, cited(meta[name]), why));
+    reading.note(Fate::unsupported, element, formatted("{}={}: {}", name, cited(meta[name]), why));
   };
   if (meta.contains("remote-node")) refuse("remote-node", "duet has no guest nodes");
   if (meta.contains("container")) refuse("container", "the failure of one resource cannot restart another");
@@ -141,7 +141,7 @@ bool read_cib_primitive(CibReading& reading, const XmlElement& element, Attribut
       fill_primitive(reading, *pattern, primitive);
       reading.stands_for[name].push_back(primitive.id);
     } else {
-      reading.note(Fate::unsupported, element, fmt::format("there is no template {}", cited(name)));
+      reading.note(Fate::unsupported, element, formatted("there is no template {}", cited(name)));
     }
   }
   if (!reading.may_add(resource_cost + inherited.size()) || !reading.may_copy(inherited)) return true;
@@ -203,7 +203,7 @@ bool read_cib_container(CibReading& reading, const XmlElement& element, Attribut
   const std::size_t devices = config.devices.size();
   std::vector<ObjectId> children = read_cib_children(reading, element, parameters);
   for (std::size_t i = devices; i < config.devices.size(); ++i) {
-    reading.note(Fate::no_effect, element, fmt::format("the fence device {} is taken out of it", config.devices[i].id));
+    reading.note(Fate::no_effect, element, formatted("the fence device {} is taken out of it", config.devices[i].id));
     if (meta.contains("target-role")) config.devices[i].meta.emplace("target-role", meta["target-role"]);
     if (children.empty()) reading.stands_for[element["id"]].push_back(config.devices[i].id);
   }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // sbd with disks in a CIB: the plug-in external/sbd, and the property that Pacemaker sets while the daemon runs.
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "cli/formats/cib/reading.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/model/options.hpp"
 #include "core/sbd/judgement.hpp"
 #include "core/sbd/settings.hpp"
@@ -16,7 +16,7 @@ void replace_sbd_plugin(CibReading& reading, const XmlElement& element, FenceDev
   reading.note(Fate::carried_over, element, "external/sbd becomes fence_sbd");
   Attributes& parameters = device.parameters;
   if (const auto disks = parameters.extract("sbd_device"); disks && !disks.mapped().empty()) {
-    parameters["devices"] = fmt::format("{}", fmt::join(sbd::split_disks(disks.mapped(), ';'), ","));
+    parameters["devices"] = formatted("{}", join(sbd::split_disks(disks.mapped(), ';'), ","));
   }
   if (const auto dump = parameters.extract("crashdump"); dump && parse_bool(dump.mapped()).value_or(true)) {
     reading.note(Fate::unsupported, element, "fence_sbd resets a node without a crash dump");

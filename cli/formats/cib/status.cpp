@@ -2,12 +2,11 @@
 // The nodes of the status section, and their attributes. history.cpp has their resources.
 #include "cli/formats/cib/status.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/formats/cib/history.hpp"
 #include "cli/words/lookup.hpp"
+#include "core/base/format.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/policy/forecast.hpp"
 
@@ -79,11 +78,9 @@ void take_away(ClusterView& view, const Node& node, CibPresence presence, Simula
     ClusterConfig without_devices = view.effective;
     without_devices.devices.clear();
     if (lose_node(without_devices, view.state, node.id)) return;
-    simulation.waits.push_back(
-        fmt::format("{} is lost, and is not fenced without quorum or in maintenance", node.name));
+    simulation.waits.push_back(formatted("{} is lost, and is not fenced without quorum or in maintenance", node.name));
   } else if (!lose_node(view.effective, view.state, node.id)) {
-    simulation.waits.push_back(
-        fmt::format("{} is lost and cannot be fenced: its resources do not fail over", node.name));
+    simulation.waits.push_back(formatted("{} is lost and cannot be fenced: its resources do not fail over", node.name));
   } else if (cluster_options(view.effective).stonith_enabled) {
     simulation.steps.push_back({"fence", "", node.name, "it has not left the cluster cleanly"});
   }

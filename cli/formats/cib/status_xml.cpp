@@ -2,8 +2,6 @@
 // See status_xml.hpp. Names, order and forms as in Pacemaker's schema of its tools' results.
 #include "cli/formats/cib/status_xml.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <utility>
 
@@ -11,6 +9,7 @@
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/health/clones.hpp"
 #include "core/model/node_health.hpp"
 #include "core/model/options.hpp"
@@ -156,7 +155,7 @@ void add_clone(const StatusModel& model, std::span<const GroupStatus> instances,
                      {"disabled", yes(first.disabled)},
                      {"failed", yes(std::ranges::any_of(instances, has_failed))},
                      {"failure_ignored", "false"}});
-  for (std::size_t i = 0; i < instances.size(); ++i) add_entry(model, instances[i], fmt::format(":{}", i), out);
+  for (std::size_t i = 0; i < instances.size(); ++i) add_entry(model, instances[i], formatted(":{}", i), out);
   out.close();
 }
 
@@ -211,7 +210,7 @@ void add_failures(const StatusModel& model, XmlWriter& out) {
     const bool done = outcome.status == OpStatus::done;
     const std::int32_t code = done ? outcome.exit_code : 1;
     const std::string interval = std::to_string(action.interval / 1ms);
-    out.leaf("failure", {{"op_key", fmt::format("{}_{}_{}", action.resource, action.action, interval)},
+    out.leaf("failure", {{"op_key", formatted("{}_{}_{}", action.resource, action.action, interval)},
                          {"node", action.node},
                          {"exitstatus", std::string{exit_code_text(code).value_or("error")}},
                          {"exitreason", outcome.reason},

@@ -2,13 +2,12 @@
 // See xml_writer.hpp.
 #include "cli/formats/cib/xml_writer.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "cli/formats/cib/xml_tree.hpp"
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 
 namespace duet::cli {
@@ -25,7 +24,7 @@ std::string attribute_text(const std::string& value) {
   // A parser would turn these into spaces.
   std::string text;
   for (const char c : escape_xml(fits_xml(value) ? value : escape_reversibly(value))) {
-    text += is_blank(c) ? fmt::format("&#{};", static_cast<int>(c)) : std::string{c};
+    text += is_blank(c) ? formatted("&#{};", static_cast<int>(c)) : std::string{c};
   }
   return text;
 }
@@ -40,7 +39,7 @@ void XmlWriter::open(std::string_view name, const XmlAttributes& attributes) {
 void XmlWriter::close() {
   const std::string name = std::move(open_.back());
   open_.pop_back();
-  text_ += fmt::format("{:{}}</{}>\n", "", 2 * open_.size(), name);
+  text_ += formatted("{:{}}</{}>\n", "", 2 * open_.size(), name);
 }
 
 void XmlWriter::leaf(std::string_view name, const XmlAttributes& attributes) {
@@ -50,7 +49,7 @@ void XmlWriter::leaf(std::string_view name, const XmlAttributes& attributes) {
 void XmlWriter::comment(std::string_view text) {
   std::string words = escape_line(text, limits::text_length);
   std::replace(words.begin(), words.end(), '-', '_');  // "--" would end it
-  text_ += fmt::format("{:{}}<!-- {} -->\n", "", 2 * open_.size(), words);
+  text_ += formatted("{:{}}<!-- {} -->\n", "", 2 * open_.size(), words);
 }
 
 std::string XmlWriter::take() {
@@ -59,13 +58,13 @@ std::string XmlWriter::take() {
 
 void XmlWriter::element(std::string_view name, const XmlAttributes& attributes, std::string_view end) {
   for (const auto& [key, value] : attributes) {
-    if (!fits_xml(value)) text_ += fmt::format("{:{}}<?{} {}?>\n", "", 2 * open_.size(), escaped_attribute_mark, key);
+    if (!fits_xml(value)) text_ += formatted("{:{}}<?{} {}?>\n", "", 2 * open_.size(), escaped_attribute_mark, key);
   }
-  text_ += fmt::format("{:{}}<{}", "", 2 * open_.size(), name);
+  text_ += formatted("{:{}}<{}", "", 2 * open_.size(), name);
   for (const auto& [key, value] : attributes) {
-    text_ += fmt::format(" {}=\"{}\"", key, attribute_text(value));
+    text_ += formatted(" {}=\"{}\"", key, attribute_text(value));
   }
-  text_ += fmt::format("{}\n", end);
+  text_ += formatted("{}\n", end);
 }
 
 }  // namespace duet::cli

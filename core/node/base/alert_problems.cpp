@@ -2,11 +2,10 @@
 // See alert_problems.hpp.
 #include "core/node/base/alert_problems.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 
 namespace duet {
@@ -15,7 +14,7 @@ bool AlertProblems::set_own(std::vector<std::string> problems) {
   if (problems.size() > limits::alert_problems) {
     const std::size_t more = problems.size() - limits::alert_problems + 1;
     problems.resize(limits::alert_problems);
-    problems.back() = fmt::format("{} more alerts fail; to list them: duet alert test", more);
+    problems.back() = formatted("{} more alerts fail; to list them: duet alert test", more);
   }
   return std::exchange(own_, problems) != problems;
 }

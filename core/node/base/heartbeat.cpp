@@ -2,11 +2,10 @@
 // See heartbeat.hpp.
 #include "core/node/base/heartbeat.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
@@ -150,7 +149,7 @@ std::string Heartbeat::describe_stall() const {
   if (!other || !view_.in_group(*other) || channel_.is_solo()) return {};
   const bool here = unanswered_ && now() - unanswered_->sent > lasting_stall;
   if (here || (peer_is_stalled() && now() - peer_position_.first > lasting_stall)) {
-    return fmt::format(
+    return formatted(
         "corosync's ring is stalled: no message reaches {}, so nothing can be changed or recovered; if both nodes are "
         "running, check whether the network between them loses large packets (MTU)",
         name_of(here ? self() : *other));
@@ -158,7 +157,7 @@ std::string Heartbeat::describe_stall() const {
   const auto heard = peer_.last_heard(*other);
   if (!heard || last_delivery_ - std::max({*heard, stalled_until_, view_.group_changed_at()}) < lasting_silence)
     return {};
-  return fmt::format("duetd on {} does not answer: failures there are not noticed", name_of(*other));
+  return formatted("duetd on {} does not answer: failures there are not noticed", name_of(*other));
 }
 
 void Heartbeat::report_stall() {
@@ -176,7 +175,7 @@ void Heartbeat::compare_digests(NodeId sender, const Tick& tick) {
     return named.sender == tick.digest_sender && named.number == tick.digest_number;
   });
   if (own == ticks_.end() || own->digest == tick.digest) return;
-  step_.log(Level::error, fmt::format("the shared state differs from {}'s", name_of(sender)));
+  step_.log(Level::error, formatted("the shared state differs from {}'s", name_of(sender)));
   step_.trace(TraceKind::assert_fail, {{"what", "state digests differ"}, {"with", std::to_string(sender.get())}});
   forget_ticks();
   if (acting_coordinator(state_) == self()) return;

@@ -2,14 +2,13 @@
 // See learnt_delay.hpp.
 #include "core/node/base/learnt_delay.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <charconv>
 #include <utility>
 #include <vector>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
 #include "core/fencing/outlet_times.hpp"
@@ -127,7 +126,7 @@ void LearntDelay::poll() {
 void LearntDelay::use(Duration delay) {
   if (delay == delay_) return;
   if (delay == Duration{0} && wanted_ == Duration{0}) {
-    step_.log(Level::notice, fmt::format("the learnt fencing delay of {} no longer applies", format_duration(delay_)));
+    step_.log(Level::notice, formatted("the learnt fencing delay of {} no longer applies", format_duration(delay_)));
   }
   delay_ = delay;
   is_offered_ = is_withdrawn_ = false;
@@ -144,8 +143,7 @@ void LearntDelay::settle_agreement(const NodeState& peer) {
   step_.status_changed();
   const auto slowest = slow_level();
   if (was_agreed || !slowest || config_.options().priority_fencing_delay) return;
-  step_.log(Level::notice,
-            fmt::format("the fencing delay is {}, because {}", format_duration(delay_), slowest->text()));
+  step_.log(Level::notice, formatted("the fencing delay is {}, because {}", format_duration(delay_), slowest->text()));
 }
 
 /// The write is not queued: a disk that refuses it must not hold up the records that a takeover needs.
@@ -156,8 +154,8 @@ void LearntDelay::store() {
   const OutletTimes times = slow_level() ? times_ : OutletTimes{};
   std::set<ObjectId> present;
   for (const auto& [outlet, took] : times)
-    present.insert(fmt::format("{}{:016x}-{}", off_time_prefix, outlet, took / 1ms));
-  if (delay_ > Duration{0}) present.insert(fmt::format("{}{}", delay_prefix, delay_ / 1s));
+    present.insert(formatted("{}{:016x}-{}", off_time_prefix, outlet, took / 1ms));
+  if (delay_ > Duration{0}) present.insert(formatted("{}{}", delay_prefix, delay_ / 1s));
   records_.insert(present.begin(), present.end());
   if (records_.empty()) return;
   std::vector<StoreRecord> records;

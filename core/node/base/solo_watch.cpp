@@ -2,8 +2,7 @@
 // See solo_watch.hpp.
 #include "core/node/base/solo_watch.hpp"
 
-#include <fmt/core.h>
-
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 
 namespace duet::node {
@@ -36,8 +35,7 @@ void SoloWatch::poll() {
   if (!member_since_) member_since_ = now();
   const Duration usual = view_.transport().gives_up_after;
   if (usual == Duration{0} || now() - *member_since_ < 2 * usual + ring_forming + view_.transport().vote_wait) return;
-  step_.end_process(
-      fmt::format("{} is still a corosync member although it was fenced: joining again", name_of(*other)));
+  step_.end_process(formatted("{} is still a corosync member although it was fenced: joining again", name_of(*other)));
 }
 
 }  // namespace duet::node

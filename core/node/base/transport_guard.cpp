@@ -2,10 +2,9 @@
 // See transport_guard.hpp. What is acceptable also depends on the configuration and on who has joined.
 #include "core/node/base/transport_guard.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/model/finding_codes.hpp"
 
 namespace duet::node {
@@ -25,10 +24,10 @@ void TransportGuard::poll() {
     const std::string name = name_of(*other);
     found.push_back(
         {Code::corosync_no_wait_for_all, Severity::error, "corosync", "",
-         fmt::format("Resource start-up disabled until {} has joined, since corosync has wait_for_all: 0", name),
-         fmt::format("remove wait_for_all: 0 from corosync.conf of both nodes; if {0} is really off: duet stonith "
-                     "confirm {0}",
-                     name)});
+         formatted("Resource start-up disabled until {} has joined, since corosync has wait_for_all: 0", name),
+         formatted("remove wait_for_all: 0 from corosync.conf of both nodes; if {0} is really off: duet stonith "
+                   "confirm {0}",
+                   name)});
   }
   if (std::ranges::equal(found, findings_, {}, &Finding::text, &Finding::text)) return;
   for (const Finding& finding : found) step_.log(Level::error, finding.text + ": " + finding.fix);

@@ -2,11 +2,10 @@
 // See abandoned_stops.hpp. Only the node on which a command ran can see its process die, so it proposes that commit.
 #include "core/node/config/abandoned_stops.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::node {
 
@@ -53,8 +52,8 @@ void AbandonedStops::poll() {
   for (const std::uint32_t pid : running) step_.emit(LookForProcess{pid});
   std::vector<ConfigEdit> edits = end_of_temporary_stops(config_.committed(), abandoned);
   if (edits.empty()) return;
-  requests_.propose_unattended(fmt::format("resource enable {}{} (the command that had stopped it has ended)",
-                                           abandoned.front(), abandoned.size() > 1 ? " and others" : ""),
+  requests_.propose_unattended(formatted("resource enable {}{} (the command that had stopped it has ended)",
+                                         abandoned.front(), abandoned.size() > 1 ? " and others" : ""),
                                std::move(edits), Verdict::none);
 }
 

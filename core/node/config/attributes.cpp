@@ -2,11 +2,10 @@
 // See attributes.hpp.
 #include "core/node/config/attributes.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
@@ -41,18 +40,18 @@ std::optional<Error> AttributeStore::refusal(const WriteAttribute& request) cons
   const AttributeKey& key = request.key;
   const std::string name = escape_line(key.name, 80);
   if (key.kind != AttributeKind::cluster && config_.effective().node(key.node) == nullptr) {
-    return Error{Errc::not_found, fmt::format("no such node: {}", key.node.get()), {}, "duet status nodes"};
+    return Error{Errc::not_found, formatted("no such node: {}", key.node.get()), {}, "duet status nodes"};
   }
   const auto known = registers_.find(key);
   const bool is_lock = key.kind == AttributeKind::cluster && key.name.starts_with(promotion_lock_name(""));
   if (is_lock && request.value && known != registers_.end() &&
       known->second.write.value.value_or(*request.value) != *request.value) {
-    return Error{Errc::refused, fmt::format("{} already names another node", name), "the data on this one is outdated",
+    return Error{Errc::refused, formatted("{} already names another node", name), "the data on this one is outdated",
                  "wait for the resynchronisation, or delete the attribute"};
   }
   if (request.value && !registers_.contains(key) && registers_.size() >= limits::attributes) {
-    return Error{Errc::limit, fmt::format("the attribute {} cannot be added", name),
-                 fmt::format("agents have already written {} different ones", limits::attributes),
+    return Error{Errc::limit, formatted("the attribute {} cannot be added", name),
+                 formatted("agents have already written {} different ones", limits::attributes),
                  "find the agent that keeps using new names: duet status --full"};
   }
   return std::nullopt;
@@ -79,8 +78,8 @@ void AttributeStore::write_anew(const WriteAttribute& request, const BootId& boo
       std::max(config_.chain().solo_base().epoch, is_known ? known->second.write.stamp.epoch : 0);
   adopt({key, request.value, {epoch, clock_ + 1, self()}, boot, request.delay});
   step_.log(Level::info,
-            fmt::format("attribute {}{} ", escape_line(key.name, 80),
-                        key.kind == AttributeKind::cluster ? "" : " of " + name_of(key.node)),
+            formatted("attribute {}{} ", escape_line(key.name, 80),
+                      key.kind == AttributeKind::cluster ? "" : " of " + name_of(key.node)),
             request.value ? "is now " + escape_line(*request.value, 200) : "is deleted");
   step_.status_changed();
 }

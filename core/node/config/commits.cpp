@@ -2,11 +2,10 @@
 // See commits.hpp.
 #include "core/node/config/commits.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
+#include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
 #include "core/base/url_text.hpp"
 #include "core/model/clone.hpp"
@@ -41,11 +40,11 @@ std::optional<Error> ConfigReplicator::running_obstacle(const ClusterConfig& aft
   const ObjectId& id = running.front();
   for (const auto& [node, on] : state_.resources.at(id).on) {
     if (!prevents_deletion(state_.resources.at(id), on)) continue;
-    const std::string what = fmt::format("'{}' may be running on {}", id, name_of(node));
+    const std::string what = formatted("'{}' may be running on {}", id, name_of(node));
     if (on.stop_failed) {
-      return Error{Errc::refused, what, "its stop failed there", fmt::format("duet resource cleanup {}", id)};
+      return Error{Errc::refused, what, "its stop failed there", formatted("duet resource cleanup {}", id)};
     }
-    return Error{Errc::refused, what, "it must be stopped first", fmt::format("duet resource disable {} --wait", id)};
+    return Error{Errc::refused, what, "it must be stopped first", formatted("duet resource disable {} --wait", id)};
   }
   return std::nullopt;
 }
@@ -145,7 +144,7 @@ void ConfigReplicator::apply(StateWriter& writer, NodeId sender, const Prepared&
   if (prepared.removed) return requests_.entry_removed(sender, prepared.hash);
   if (!state_.prepared || state_.prepared->entry.hash != prepared.hash) return;
   if (!prepared.error.empty()) {
-    return withdraw_prepared(writer, fmt::format("{} could not store it: {}", name_of(sender), prepared.error));
+    return withdraw_prepared(writer, formatted("{} could not store it: {}", name_of(sender), prepared.error));
   }
   writer.acknowledge_prepared(sender);
 }
@@ -278,7 +277,7 @@ void ConfigReplicator::state_replaced(StateWriter& writer) {
 
 std::optional<std::string> ConfigReplicator::warning() const {
   if (!state_.prepared || !tail_.retry()) return std::nullopt;
-  return fmt::format(
+  return formatted(
       "{} cannot store commit {} ({}): no change is possible until it can; free disk space there, the write is retried "
       "every second",
       step_.identity().name, state_.prepared->entry.position.index, tail_.retry()->error);

@@ -2,9 +2,8 @@
 // See lifetimes.hpp.
 #include "core/node/config/lifetimes.hpp"
 
-#include <fmt/core.h>
-
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::node {
 
@@ -23,8 +22,8 @@ void ConstraintLifetimes::poll() {
     Instant due = known != due_.end() ? known->second : now() + item.lifetime;
     if (now() >= due) {
       if (requests_.may_propose_unattended()) {
-        requests_.propose_unattended(fmt::format("resource clear {} {} (its lifetime of {} has expired)", item.resource,
-                                                 name_of(item.node), format_duration(item.lifetime)),
+        requests_.propose_unattended(formatted("resource clear {} {} (its lifetime of {} has expired)", item.resource,
+                                               name_of(item.node), format_duration(item.lifetime)),
                                      {DeleteConstraints{{item.id}}}, Verdict::none);
       }
       due = now() + deletion_retry;

@@ -2,8 +2,7 @@
 // See local_resources.hpp.
 #include "core/node/config/local_resources.hpp"
 
-#include <fmt/core.h>
-
+#include "core/base/format.hpp"
 #include "core/model/finding_codes.hpp"
 
 namespace duet::node {
@@ -23,7 +22,7 @@ void LocalResources::find_orphans(const ClusterState& adopted) {
 }
 
 std::string LocalResources::orphan_text() const {
-  return fmt::format("was deleted while {} was offline and still runs there: stop it manually", step_.identity().name);
+  return formatted("was deleted while {} was offline and still runs there: stop it manually", step_.identity().name);
 }
 
 std::vector<Finding> LocalResources::warnings() const {
@@ -31,7 +30,7 @@ std::vector<Finding> LocalResources::warnings() const {
   all.reserve(orphans_.size());
   for (const ObjectId& id : orphans_) {
     all.push_back({Code::resource_orphaned, Severity::warning, id, "",
-                   fmt::format("{} {}, then: duet resource refresh", id, orphan_text())});
+                   formatted("{} {}, then: duet resource refresh", id, orphan_text())});
   }
   return all;
 }

@@ -2,11 +2,10 @@
 // See overrides.hpp.
 #include "core/node/config/overrides.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "core/replica/membership.hpp"
@@ -34,7 +33,7 @@ bool is_emergency(const ConfigEdit& edit, const ClusterConfig& config, NodeId se
 }
 
 std::string given_alone_on(const std::string& node) {
-  return fmt::format(" (given on {} while the other node was lost)", node);
+  return formatted(" (given on {} while the other node was lost)", node);
 }
 
 /// The edits of all of them, under their own words. One commit: what was ordered and taken back must move nothing.
@@ -145,7 +144,7 @@ void OverrideCommitter::poll() {
       config = std::move(*edited);
     } else if (edited.error().code != Errc::unchanged) {  // a commit is atomic: the others would fail with it
       step_.log(Level::error, "",
-                fmt::format("the emergency change '{}' is dropped: {}", request.command, edited.error().what));
+                formatted("the emergency change '{}' is dropped: {}", request.command, edited.error().what));
       continue;
     }
     fitting.push_back(request);

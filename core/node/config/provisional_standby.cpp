@@ -2,9 +2,9 @@
 // See provisional_standby.hpp.
 #include "core/node/config/provisional_standby.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
+
+#include "core/base/format.hpp"
 
 namespace duet::node {
 
@@ -64,8 +64,8 @@ void ProvisionalStandby::apply(StateWriter& writer, NodeId origin, const Propose
   AdminReply reply = new_reply();
   reply.emergency = true;
   reply.notes.push_back(
-      fmt::format("in effect, but not saved until {} can store changes; a restart of duetd before that may undo it",
-                  name_of(*member_without_store(state_))));
+      formatted("in effect, but not saved until {} can store changes; a restart of duetd before that may undo it",
+                name_of(*member_without_store(state_))));
   requests_.finish(proposal.request, std::move(reply));
 }
 
@@ -98,7 +98,7 @@ void ProvisionalStandby::poll() {
     if (member_without_store(state_) || !requests_.may_propose_unattended()) return;
     const bool standby = *node.provisional_standby;
     requests_.propose_unattended(
-        fmt::format("node {} {} (given while it could not be stored)", standby ? "standby" : "unstandby", name_of(id)),
+        formatted("node {} {} (given while it could not be stored)", standby ? "standby" : "unstandby", name_of(id)),
         {SetNodeAttributes{{id}, {{"standby", standby ? "on" : ""}}}}, Verdict::none);
     next_proposal_ = now() + standby_commit_retry;
   }

@@ -2,9 +2,8 @@
 // See request_table.hpp.
 #include "core/node/config/request_table.hpp"
 
-#include <fmt/core.h>
-
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/node/config/large_proposals.hpp"
 #include "core/node/config/provisional_standby.hpp"
@@ -35,7 +34,7 @@ bool RequestTable::may_propose_unattended() const {
 
 void RequestTable::propose_unattended(std::string command, std::vector<ConfigEdit> edits, Verdict verdict) {
   AdminRequest request;
-  request.author = fmt::format("duetd@{}", step_.identity().name);
+  request.author = formatted("duetd@{}", step_.identity().name);
   request.command = std::move(command);
   request.unix_ms = step_.wall().unix_ms;
   request.body = std::move(edits);
@@ -64,7 +63,7 @@ void RequestTable::poll() {
 bool RequestTable::advance(std::uint64_t number, Waiting& waiting) {
   const bool under_way = waiting.sent || waiting.accepted;
   if (now() >= waiting.deadline) {
-    step_.log(Level::warning, fmt::format("request {} was not answered in time", number));
+    step_.log(Level::warning, formatted("request {} was not answered in time", number));
     answer_error(waiting.client,
                  under_way ? unknown_result("the other node did not confirm it in time")
                            : Error{Errc::timeout, "the change could not be sent in time, nothing was changed", {}, {}});
@@ -129,7 +128,7 @@ void RequestTable::entry_removed(NodeId node, const std::string& hash) {
 void RequestTable::fencing_ended(const FenceEvent& event) {
   AdminReply reply;
   if (event.outcome == FenceOutcome::failed) {
-    reply.error = Error{Errc::refused, fmt::format("fencing {} failed", name_of(event.target)), event.detail,
+    reply.error = Error{Errc::refused, formatted("fencing {} failed", name_of(event.target)), event.detail,
                         "fencing of an unreachable node is retried until it succeeds; see: duet stonith history"};
   }
   std::erase_if(waiting_, [&](const auto& item) {

@@ -2,9 +2,8 @@
 // See unconfirmed.hpp.
 #include "core/node/config/unconfirmed.hpp"
 
-#include <fmt/core.h>
-
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/node/config/commits.hpp"
 
 namespace duet::node {
@@ -29,7 +28,7 @@ void TrialRollback::poll() {
 /// As before any deletion, resources that run and did not exist before are stopped first.
 void TrialRollback::take_back(const Unconfirmed& change) {
   const std::string reason =
-      fmt::format("commit {} was not confirmed within {}", change.since.index, format_duration(change.within));
+      formatted("commit {} was not confirmed within {}", change.since.index, format_duration(change.within));
   const std::vector<ObjectId> running = running_without(config_.committed(), state_, change.before);
   if (running.empty()) return requests_.propose_unattended("rolled back: " + reason, {}, Verdict::take_back);
   std::vector<ConfigEdit> stops;
@@ -41,7 +40,7 @@ void TrialRollback::take_back(const Unconfirmed& change) {
     names += ' ' + id;
   }
   if (stops.empty()) return;
-  requests_.propose_unattended(fmt::format("resource disable{} ({})", names, reason), std::move(stops), {});
+  requests_.propose_unattended(formatted("resource disable{} ({})", names, reason), std::move(stops), {});
 }
 
 }  // namespace duet::node

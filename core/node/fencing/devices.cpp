@@ -2,10 +2,9 @@
 // See devices.hpp.
 #include "core/node/fencing/devices.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/fencing/device.hpp"
@@ -133,8 +132,8 @@ void DeviceMonitor::note_order(const FencerNote& result) {
   Device& device = found->second;
   if (result.ok && result.step == "off") device.order_fault.clear();
   if (!result.device_failed) return;
-  device.order_fault = fmt::format("the power-off of {} {}: {}", result.request.target_name,
-                                   result.step == "off" ? "failed" : "was not confirmed", result.text);
+  device.order_fault = formatted("the power-off of {} {}: {}", result.request.target_name,
+                                 result.step == "off" ? "failed" : "was not confirmed", result.text);
   device.checked = now();
   device.due = std::min(device.due, now() + check_again_first);
 }
@@ -167,7 +166,7 @@ void DeviceMonitor::update_verdicts() {
     if (verdict.fault.empty()) verdict.fault = device.order_fault;
     if (verdict == device.verdict) continue;
     if (!verdict.fault.empty() && device.verdict.fault.empty() && device.order_fault.empty()) {
-      step_.log(Level::error, fmt::format("fence device {} is not usable: ", id), verdict.fault);
+      step_.log(Level::error, formatted("fence device {} is not usable: ", id), verdict.fault);
     }
     device.verdict = std::move(verdict);
     device.reported = false;
@@ -205,7 +204,7 @@ void DeviceMonitor::on_fence_agent_ended(const RunEnded& ended) {
 /// A device that answers may still be unusable.
 std::optional<std::string> DeviceMonitor::fault_of(const FenceDevice& config, const OpOutcome& monitor) const {
   if (const auto flaw = device_flaw(config_.effective(), config, find_agent(fencer_.agents(), config.agent))) {
-    return fmt::format("{}; {}", flaw->text, flaw->fix);
+    return formatted("{}; {}", flaw->text, flaw->fix);
   }
   if (const std::string error = unfencer_.error_of(config.id); !error.empty()) {
     return "unfencing failed, so no resource starts on this node: " + error;
@@ -229,7 +228,7 @@ void DeviceMonitor::check_ended(const FenceDevice& config, Device& device, const
   device.due = now() + (healthy ? interval : std::min(device.retry, interval));
   if (device.health.known && device.health.healthy != healthy) {
     step_.log(healthy ? Level::notice : Level::error,
-              fmt::format("fence device {} is {}", id, healthy ? "healthy again" : "not usable: "), fault.value_or(""));
+              formatted("fence device {} is {}", id, healthy ? "healthy again" : "not usable: "), fault.value_or(""));
   }
   const bool changed = !device.health.known || device.health.healthy != healthy;
   device.health = DeviceHealth{id, self(), true, healthy, fault.value_or(""), 0};
@@ -268,8 +267,8 @@ void DeviceMonitor::list_ended(const FenceDevice& config, Device& device, const 
     if (std::ranges::all_of(steps, [&](const DeviceStep& step) { return lists(targets, step.plug); })) {
       device.listed->insert(node.id);
     } else if (first) {
-      step_.log(Level::warning, fmt::format("fence device {} does not list {}: it is not used for {}", config.id,
-                                            steps.front().plug, node.name));
+      step_.log(Level::warning, formatted("fence device {} does not list {}: it is not used for {}", config.id,
+                                          steps.front().plug, node.name));
     }
   }
 }
@@ -303,7 +302,7 @@ void DeviceMonitor::apply(StateWriter& writer, NodeId sender, const DeviceReport
   reports_[{report.device, sender}] = {now() - report.age_ms * 1ms, {report.awaits_status, report.fault}};
   if (report.seen.listed) plugs_.read_levels();
   if (!report.seen.healthy || !writer.verify_device(report.device)) return;
-  step_.log(Level::notice, fmt::format("fence device {} has answered {}", report.device, name_of(sender)));
+  step_.log(Level::notice, formatted("fence device {} has answered {}", report.device, name_of(sender)));
 }
 
 /// "At least once" holds over restarts too: a fence host that is away when both nodes boot stops nothing.

@@ -2,9 +2,8 @@
 // See dlm_requests.hpp.
 #include "core/node/fencing/dlm_requests.hpp"
 
-#include <fmt/core.h>
-
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/options.hpp"
 #include "core/model/validate_parts.hpp"
@@ -29,7 +28,7 @@ void DlmRequests::ask(ClientId client, NodeId target) {
                                  "duet resource create dlm ocf:pacemaker:controld clone"});
   }
   if (config_.peer() != target)
-    return answer_error(client, {Errc::not_found, fmt::format("{} is not the other node's id", target.get())});
+    return answer_error(client, {Errc::not_found, formatted("{} is not the other node's id", target.get())});
   poll();
   const NodeState& peer = state_.node(target);
   const BootId boot = ran_dlm_.value_or(peer.incarnation.boot);
@@ -38,7 +37,7 @@ void DlmRequests::ask(ClientId client, NodeId target) {
     withdraw();
     // After a pause, a start of DLM on the peer's new boot may still be waiting in the stream.
     if (is_member && !heartbeat_.is_fresh()) return answer_error(client, {Errc::busy, "this node was paused"});
-    step_.log(Level::notice, fmt::format("DLM may recover the locks of {}", name_of(target)));
+    step_.log(Level::notice, formatted("DLM may recover the locks of {}", name_of(target)));
     ran_dlm_.reset();
     return answer(client, new_reply());
   }
@@ -50,9 +49,9 @@ void DlmRequests::ask(ClientId client, NodeId target) {
   }
   if (!report_ && asked_ && now() - asked_->first >= dlm_request_proof) {
     report_ = DlmRequest{boot, !turns_.race_against(target).peer_was_favoured.value_or(false)};
-    step_.log(Level::warning, fmt::format("DLM grants no lock until {} is fenced", name_of(target)));
+    step_.log(Level::warning, formatted("DLM grants no lock until {} is fenced", name_of(target)));
   }
-  answer_error(client, {Errc::refused, fmt::format("{} is not confirmed to be off", name_of(target))});
+  answer_error(client, {Errc::refused, formatted("{} is not confirmed to be off", name_of(target))});
 }
 
 void DlmRequests::poll() {
@@ -75,14 +74,14 @@ std::vector<std::string> DlmRequests::warnings() const {
   std::vector<std::string> found;
   validation::Findings findings;
   validation::check_dlm(config, findings);
-  for (const Finding& finding : findings) found.push_back(fmt::format("{}; {}", finding.text, finding.fix));
+  for (const Finding& finding : findings) found.push_back(formatted("{}; {}", finding.text, finding.fix));
   for (const Primitive& one : config.primitives) {
     if (!has_lockspace(one.agent, one.parameters)) continue;
     for (const Operation& operation : one.operations) {
       if (!operation.is_recurring_monitor() || !operation.enabled) continue;
       const Duration timeout = operation_timeout(config, one.operations, "monitor", operation.interval);
       if (timeout >= needed) continue;
-      found.push_back(fmt::format(
+      found.push_back(formatted(
           "a node's failure can stop {} on the other node too: its monitor with interval={} has timeout={}, but can "
           "hang until corosync has noticed the failure; raise that timeout to {}",
           one.id, format_duration(operation.interval), format_duration(timeout), format_duration(needed)));

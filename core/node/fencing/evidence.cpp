@@ -2,10 +2,9 @@
 // See evidence.hpp.
 #include "core/node/fencing/evidence.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
+#include "core/base/join.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
 #include "core/model/outcome_text.hpp"
@@ -15,7 +14,7 @@ namespace duet::node {
 namespace {
 
 std::string kind_text(EvidenceKind kind) {
-  return kind == EvidenceKind::fencing_disabled ? "off" : fmt::format("E{}", static_cast<int>(kind));
+  return kind == EvidenceKind::fencing_disabled ? "off" : formatted("E{}", static_cast<int>(kind));
 }
 
 }  // namespace
@@ -41,7 +40,7 @@ void EvidenceLog::on_boot_known() {
   if (loaded_solo_.boot != boot || evidence->id != loaded_solo_.evidence) return;
   writer_.set_solo(true);
   peer_.note_common_join();
-  step_.log(Level::info, fmt::format("this node now accepts changes on its own: {} is down ", name_of(*other)),
+  step_.log(Level::info, formatted("this node now accepts changes on its own: {} is down ", name_of(*other)),
             "(" + evidence->detail + ")");
 }
 
@@ -49,7 +48,7 @@ Evidence EvidenceLog::create(EvidenceKind kind, NodeId node, const BootId& boot,
   const Incarnation& own = step_.incarnation();
   RecordAuthor author = RecordAuthor::of(self(), own.boot);
   // The codec reads the author back from this form (core/codec/facts_in_text.hpp).
-  std::string id = fmt::format("{}-{}-{}-{}-{}", kind_text(kind), self().get(), author.boot, own.start, ++serial_);
+  std::string id = formatted("{}-{}-{}-{}-{}", kind_text(kind), self().get(), author.boot, own.start, ++serial_);
   return {kind, node, boot, std::move(id), std::move(detail), {}, std::move(author)};
 }
 
@@ -175,7 +174,7 @@ bool EvidenceLog::apply(const Evidence& evidence) {
   if (state_.node(evidence.node).incarnation.boot != evidence.boot) return false;
   trace(evidence);
   turns_.claim_first_slot();
-  step_.log(Level::notice, fmt::format("{} is down: {} ", name_of(evidence.node), evidence_words(evidence.kind)),
+  step_.log(Level::notice, formatted("{} is down: {} ", name_of(evidence.node), evidence_words(evidence.kind)),
             "(" + evidence.detail + ")");
   events_.evidence(evidence);
   // While corosync still has the dead node, or forms its ring anew, this node does not wait for it. A node
@@ -243,7 +242,7 @@ void EvidenceLog::trace(const Evidence& evidence) {
                                     {"evidence_kind", kind_text(evidence.kind)},
                                     {"target", std::to_string(evidence.node.get())},
                                     {"target_boot", evidence.boot.get()},
-                                    {"left", fmt::format("{}", fmt::join(evidence.left_running, ","))}});
+                                    {"left", formatted("{}", join(evidence.left_running, ","))}});
 }
 
 void EvidenceLog::check() const {

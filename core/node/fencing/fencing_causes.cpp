@@ -2,8 +2,7 @@
 // See fencing_causes.hpp.
 #include "core/node/fencing/fencing_causes.hpp"
 
-#include <fmt/core.h>
-
+#include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
 #include "core/policy/plan.hpp"
 
@@ -21,8 +20,8 @@ void FencingCauses::mark(StateWriter& writer, NodeId node) {
   for (const ObjectId& id : causes_of_fencing(planner_.input(), node)) {
     writer.mark_caused_fencing(id, node);
     step_.log(Level::warning,
-              fmt::format("{} had {} fenced and stays banned from it until a cleanup, unless it can run nowhere else",
-                          id, name_of(node)));
+              formatted("{} had {} fenced and stays banned from it until a cleanup, unless it can run nowhere else", id,
+                        name_of(node)));
   }
 }
 

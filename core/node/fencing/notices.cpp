@@ -2,10 +2,9 @@
 // See notices.hpp.
 #include "core/node/fencing/notices.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
 #include "core/base/same_word.hpp"
@@ -56,7 +55,7 @@ void PowerStateCheck::noticed(const xvm::Notice& notice) {
   if (config == nullptr) return;
   auto steps = noticed_steps(*config, notice);
   if (steps.empty()) return;
-  const std::string text = fmt::format("{}, reported by its host", xvm::to_string(notice.how));
+  const std::string text = formatted("{}, reported by its host", xvm::to_string(notice.how));
   next_ = Suspicion{*target, state_.node(*target).incarnation.boot, text, now(), std::move(steps)};
 }
 
@@ -123,7 +122,7 @@ void PowerStateCheck::on_fence_agent_ended(const RunEnded& ended) {
   check_->steps.erase(check_->steps.begin());
   if (!check_->steps.empty()) return;
   refuted_.said_off({check_->boot, check_->off});
-  step_.log(Level::warning, fmt::format("{} {}", name_of(check_->target), check_->text));
+  step_.log(Level::warning, formatted("{} {}", name_of(check_->target), check_->text));
   events_.reported_off(check_->target, now() - check_->since, check_->text);
   check_->since = now();
 }
@@ -144,9 +143,8 @@ void PowerStateCheck::own_tick_delivered(std::uint64_t number) {
 
 void PowerStateCheck::dismiss(const std::string& why) {
   const std::string name = name_of(check_->target);
-  step_.log(Level::notice, check_->by_silence
-                               ? fmt::format("the heartbeat of {} was overdue, but {}", name, why)
-                               : fmt::format("ignoring a notice that {} {}: {}", name, check_->text, why));
+  step_.log(Level::notice, check_->by_silence ? formatted("the heartbeat of {} was overdue, but {}", name, why)
+                                              : formatted("ignoring a notice that {} {}: {}", name, check_->text, why));
   end_check();
 }
 

@@ -2,11 +2,10 @@
 // See plug_check.hpp.
 #include "core/node/fencing/plug_check.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/fencing/answer.hpp"
 
 namespace duet::node {
@@ -120,8 +119,8 @@ void PlugCheck::read(Outlet& outlet, const OpOutcome& outcome) {
   if (on) refuted_.said_on(outlet.step, boot_);
   if (!off) return outlet.off.reset();
   if (!outlet.off) {
-    step_.log(Level::warning, fmt::format("fence device {} reports the plug '{}' of {} as off", outlet.step.device,
-                                          escape_line(outlet.step.plug, 64), peer_name_));
+    step_.log(Level::warning, formatted("fence device {} reports the plug '{}' of {} as off", outlet.step.device,
+                                        escape_line(outlet.step.plug, 64), peer_name_));
   }
   outlet.off = OffSpan{outlet.off ? outlet.off->first : now(), now()};
   for (const DeviceLevel& level : levels_) {
@@ -170,7 +169,7 @@ PlugVerdict PlugCheck::verdict(const ObjectId& device) const {
   bool any_off = false;
   for (const auto& [id, outlet] : outlets_) {
     if (id.first != device) continue;
-    if (!outlet.error.empty()) return {false, fmt::format("no power state of {}: {}", peer_name_, outlet.error)};
+    if (!outlet.error.empty()) return {false, formatted("no power state of {}: {}", peer_name_, outlet.error)};
     found.awaits_status = found.awaits_status || !outlet.ended;
     any_off = any_off || outlet.off;
   }

@@ -2,11 +2,10 @@
 // See power_inquiry.hpp.
 #include "core/node/fencing/power_inquiry.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/fencing/device_use.hpp"
@@ -26,15 +25,14 @@ bool tells_power_state(const FenceDevice& device, const FenceAgent* agent) {
 }
 
 std::string no_state_text(const DeviceStep& step, const std::string& why) {
-  return fmt::format("{} gave no power state of {}: {}", step.device, escape_line(step.plug, 64),
-                     escape_line(why, 200));
+  return formatted("{} gave no power state of {}: {}", step.device, escape_line(step.plug, 64), escape_line(why, 200));
 }
 
 Error running_error(const DeviceStep& step, const std::string& name) {
   return {Errc::dangerous,
-          fmt::format("{} is not off: {} says that {} is running", name, step.device, escape_line(step.plug, 64)),
+          formatted("{} is not off: {} says that {} is running", name, step.device, escape_line(step.plug, 64)),
           "its resources would be started here while they are still running there",
-          fmt::format("duet stonith fence {}; if the device is wrong: --skip-check=power-state", name)};
+          formatted("duet stonith fence {}; if the device is wrong: --skip-check=power-state", name)};
 }
 
 }  // namespace
@@ -65,7 +63,7 @@ void PowerInquiry::poll() {
 bool PowerInquiry::advance(Inquiry& inquiry) {
   std::erase_if(inquiry.devices, [](const Device& device) { return device.steps.empty(); });
   if (inquiry.reply.error || inquiry.devices.empty() || now() >= inquiry.deadline) {
-    const std::string why = fmt::format("no answer within {} s", AskPowerState::limit / 1s);
+    const std::string why = formatted("no answer within {} s", AskPowerState::limit / 1s);
     for (const Device& device : inquiry.devices) {
       if (device.run != 0) step_.execute(CancelRun{device.run});
       inquiry.reply.notes.push_back(no_state_text(device.steps.front(), why));

@@ -2,11 +2,10 @@
 // See refuted_devices.hpp.
 #include "core/node/fencing/refuted_devices.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <charconv>
 
+#include "core/base/format.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
 
@@ -18,11 +17,11 @@ constexpr std::string_view refuted_prefix = "refuted-off-";
 constexpr std::string_view stale_prefix = "stale-plug-";
 
 ObjectId stale_record(std::uint64_t outlet, std::uint64_t boot) {
-  return fmt::format("{}{:016x}-{:016x}", stale_prefix, outlet, boot);
+  return formatted("{}{:016x}-{:016x}", stale_prefix, outlet, boot);
 }
 
 ObjectId refuted_record(std::uint64_t digest) {
-  return fmt::format("{}{:016x}", refuted_prefix, digest);
+  return formatted("{}{:016x}", refuted_prefix, digest);
 }
 
 void read_stale_record(std::string_view id, StaleOutlets& stale) {
@@ -151,7 +150,7 @@ void RefutedDevices::store(StaleOutlets stale) {
 void RefutedDevices::refute(const ObjectId& device) {
   const FenceDevice* config = config_.effective().device(device);
   if (config == nullptr || contains(device)) return;
-  step_.log(Level::error, fmt::format("fence device {}: it has reported a running node as off", device));
+  step_.log(Level::error, formatted("fence device {}: it has reported a running node as off", device));
   records_.insert(record_of(*config));
   writes_.enqueue({StoreDevice{record_of(*config), true}});
   on_config_changed();
@@ -185,10 +184,10 @@ std::vector<Finding> RefutedDevices::warnings() const {
   for (const ObjectId& device : devices_) {
     all.push_back(
         {Code::fence_device_refuted, Severity::warning, device, "",
-         fmt::format("fence device {0} has reported a running node as off: a service can run on both nodes, and the "
-                     "device is no longer asked early. Correct its parameters, or after a repair: duet stonith disable "
-                     "{0} --yes; duet stonith enable {0}",
-                     device)});
+         formatted("fence device {0} has reported a running node as off: a service can run on both nodes, and the "
+                   "device is no longer asked early. Correct its parameters, or after a repair: duet stonith disable "
+                   "{0} --yes; duet stonith enable {0}",
+                   device)});
   }
   return all;
 }

@@ -2,8 +2,7 @@
 // See sbd_guard.hpp.
 #include "core/node/fencing/sbd_guard.hpp"
 
-#include <fmt/core.h>
-
+#include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
 #include "core/policy/leaving.hpp"
 #include "core/replica/membership.hpp"
@@ -93,10 +92,10 @@ std::string SbdGuard::reported_flaw(NodeId target) const {
 std::string SbdGuard::obstacle(NodeId target) const {
   if (mutant::active("PM35")) return {};
   const NodeState& node = state_.node(target);
-  if (!node.fitness.sbd) return fmt::format("sbd is not known to run on {}", name_of(target));
+  if (!node.fitness.sbd) return formatted("sbd is not known to run on {}", name_of(target));
   // sbd is stopped together with corosync, and only duetd would have stopped the resources first.
   if (peer_left_group_ && !node.in_corosync) {
-    return fmt::format("sbd may have been stopped on {}: its corosync ended after its duetd", name_of(target));
+    return formatted("sbd may have been stopped on {}: its corosync ended after its duetd", name_of(target));
   }
   if (std::string why = reported_flaw(target); !why.empty()) return why;
   if (std::string why = flaw_of(self(), own_.value_or(SbdReport{})); !why.empty()) {

@@ -2,10 +2,9 @@
 // See trials.hpp.
 #include "core/node/fencing/trials.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/fence_cover.hpp"
 
@@ -79,7 +78,7 @@ bool DeviceTester::advance(Trial& trial) {
   // A slow device gets all of its timeouts; a missing duet-execd does not.
   const Duration limit = executor_.is_connected() ? trial.limit : std::min(trial.limit, limits::trial_total);
   if (now() >= trial.began + limit) {
-    trial.machine.give_up(TrialFault::no_answer, fmt::format("its agents did not finish within {} s", limit / 1s));
+    trial.machine.give_up(TrialFault::no_answer, formatted("its agents did not finish within {} s", limit / 1s));
   }
   if (const auto& finding = trial.machine.finding(); finding) {
     if (trial.run != 0) step_.execute(CancelRun{trial.run});
@@ -125,7 +124,7 @@ bool DeviceTester::advance(Asked& asked) {
       asked.findings[node] = TrialFinding{node, TrialFault::not_tried, {}, {}, "it has left the cluster"};
     } else if (now() >= asked.began + limit) {
       asked.findings[node] =
-          TrialFinding{node, TrialFault::no_answer, {}, {}, fmt::format("it did not report within {} s", limit / 1s)};
+          TrialFinding{node, TrialFault::no_answer, {}, {}, formatted("it did not report within {} s", limit / 1s)};
     }
   }
   if (!std::ranges::all_of(asked.awaited, [&](NodeId node) { return asked.findings.contains(node); })) {

@@ -2,10 +2,9 @@
 // See unfencing.hpp.
 #include "core/node/fencing/unfencing.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/replica/membership.hpp"
@@ -61,7 +60,7 @@ void UnfenceController::poll(NodeId other) {
   const auto levels = device_levels(config, *config.node(self()), {}, state_, fencer_.agents());
   const auto cut =
       std::ranges::find_if(levels, [this](const DeviceLevel& level) { return unfencer_.is_cut_by(level); });
-  if (cut != levels.end()) self_fence_.begin(fmt::format("it has been cut off through {}", cut->steps.back().device));
+  if (cut != levels.end()) self_fence_.begin(formatted("it has been cut off through {}", cut->steps.back().device));
 }
 
 /// Until an agent has returned its metadata it may turn out to be a fabric agent.

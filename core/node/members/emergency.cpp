@@ -2,8 +2,7 @@
 // See emergency.hpp.
 #include "core/node/members/emergency.hpp"
 
-#include <fmt/core.h>
-
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 
 namespace duet::node {
@@ -13,7 +12,7 @@ namespace {
 /// What ends the fencing of a node that is not lost. Empty: it ends by itself, because a request is not repeated.
 std::string way_out(CauseKind cause, const std::string& name) {
   if (cause == CauseKind::administrator) return {};
-  if (cause == CauseKind::silent) return fmt::format("on {}: systemctl restart duetd", name);
+  if (cause == CauseKind::silent) return formatted("on {}: systemctl restart duetd", name);
   return "duet property set maintenance-mode=true";
 }
 
@@ -40,18 +39,18 @@ void EmergencyCommands::confirm_fenced(ClientId client, NodeId target) {
   const std::string name = name_of(target);
   if (is_responding(target)) {
     return answer_error(
-        client, {Errc::refused, fmt::format("{} is in the cluster and responding, so it is not off", name), {}, {}});
+        client, {Errc::refused, formatted("{} is in the cluster and responding, so it is not off", name), {}, {}});
   }
   // Beside other evidence a confirmation still opens a solo epoch, covers what a clean leave left running, ends a
   // fork, or answers a fencing request of DLM.
   const bool dlm_waits = state_.node(self()).fitness.dlm.has_value();
   if (node.evidence && state_.solo && node.evidence->left_running.empty() && !state_.fork && !dlm_waits)
-    return answer_error(client, {Errc::unchanged, fmt::format("{} is known to be down", name), {}, {}});
+    return answer_error(client, {Errc::unchanged, formatted("{} is known to be down", name), {}, {}});
   if (evidence_.is_pending())
     return answer_error(client, {Errc::busy, "the node is already being recorded as down", {}, "try again"});
   fencer_.target_is_down();  // now, because no cause holds while the disk writes, and the request is cancelled
   Evidence evidence = evidence_.create(EvidenceKind::administrator, target, node.incarnation.boot,
-                                       fmt::format("confirmed on {}", step_.identity().name));
+                                       formatted("confirmed on {}", step_.identity().name));
   evidence_.publish_with_evidence({.id = evidence.id,
                                    .target = target,
                                    .by = self(),
@@ -71,25 +70,25 @@ void EmergencyCommands::confirm_fenced(ClientId client, NodeId target) {
 void EmergencyCommands::cancel_fencing(ClientId client, AdminRequest request, NodeId target) {
   const std::string name = name_of(target);
   if (config_.fencing_is_cancelled(target)) {
-    return answer_error(client, {Errc::unchanged, fmt::format("fencing of {} is already cancelled", name), {}, {}});
+    return answer_error(client, {Errc::unchanged, formatted("fencing of {} is already cancelled", name), {}, {}});
   }
   auto progress = fencer_.progress(now());
   if (!progress) progress = facts_.startup_wait(now());
   if (!progress || progress->target != target) {
-    return answer_error(client, {Errc::refused, fmt::format("{} is not being fenced", name), {}, "duet status"});
+    return answer_error(client, {Errc::refused, formatted("{} is not being fenced", name), {}, "duet status"});
   }
   if (!config_.commit_obstacle()) {  // OverrideCommitter would forget it at once, as for a node that is back
     const auto cause = facts_.cause();
     return answer_error(
         client, {Errc::refused,
-                 fmt::format("{} is still reachable: its fencing cannot be cancelled while the cause persists", name),
+                 formatted("{} is still reachable: its fencing cannot be cancelled while the cause persists", name),
                  cause ? cause->why : "", way_out(progress->cause, name)});
   }
   request.body = ClusterAction{StopFencing{target, state_.node(target).incarnation.boot}};
   writes_.write_once({StoreOverride{request}}, [this, client, request, target](bool ok, const std::string& error) {
     if (!ok) return answer_error(client, not_stored(error));
     config_.add_override(request);
-    step_.log(Level::warning, fmt::format("fencing of {} was cancelled by {}", name_of(target), request.author));
+    step_.log(Level::warning, formatted("fencing of {} was cancelled by {}", name_of(target), request.author));
     events_.request(config_.committed(), self(), request);
     answer(client, new_reply());
   });
@@ -106,19 +105,19 @@ void EmergencyCommands::give_up_branch(ClientId client, const AdminRequest& requ
   const std::string name = name_of(*other);
   if (!view_.in_group(*other)) {
     return answer_error(client, {Errc::refused,
-                                 fmt::format("cannot adopt the configuration of {}: it is not in the cluster", name),
+                                 formatted("cannot adopt the configuration of {}: it is not in the cluster", name),
                                  {},
-                                 fmt::format("on {}: systemctl start duetd", name)});
+                                 formatted("on {}: systemctl start duetd", name)});
   }
   // The fork was found in an earlier view, and the peer may have given up its branch since.
   if (channel_.is_merging()) {
     return answer_error(
-        client, {Errc::busy, fmt::format("{} has not reported its configuration yet", name),
+        client, {Errc::busy, formatted("{} has not reported its configuration yet", name),
                  "if it has discarded its own configuration, the one on this node is the only copy", "duet status"});
   }
   const auto end = [this, client, name] {
     answer(client, AdminReply{});
-    step_.end_process(fmt::format("joining again, with the configuration of {}", name));
+    step_.end_process(formatted("joining again, with the configuration of {}", name));
   };
   const std::vector<StoreRecord> mark{StoreClearOverrides{}, StoreOverride{request}};
   writes_.write_once(mark, [this, client, mark, end](bool ok, const std::string& error) {

@@ -2,11 +2,10 @@
 // See fencing.hpp. The decision itself is in core/fencing/decision.cpp.
 #include "core/node/members/fencing.hpp"
 
-#include <fmt/core.h>
-
 #include <utility>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/sbd/margin.hpp"
@@ -70,7 +69,7 @@ void FenceController::record_evidence(NodeId target) {
 FenceEvent FenceController::history_event(const FencerNote& note, FenceOutcome outcome) const {
   const Incarnation& own = step_.incarnation();
   const Verified off = note.at_fabric ? Verified::fabric_off : Verified::power_off;
-  return {.id = fmt::format("{}-{}-{}-{}", self().get(), own.boot.get().substr(0, 8), own.start, note.request_id),
+  return {.id = formatted("{}-{}-{}-{}", self().get(), own.boot.get().substr(0, 8), own.start, note.request_id),
           .target = note.request.target,
           .by = self(),
           .boot = note.request.boot,
@@ -104,7 +103,7 @@ void FenceController::report(const FencerNote& note) {
       if (note.asked > 0 && !note.trusts_off) text["trusts_off"] = "no";
       return step_.trace(TraceKind::fence_cause, text);
     case FencerNote::Kind::delay:
-      step_.log(Level::notice, fmt::format("fencing {}: {}", target, note.text));
+      step_.log(Level::notice, formatted("fencing {}: {}", target, note.text));
       text["delay_ms"] = std::to_string(note.delay / 1ms);
       if (note.slot_wait > Duration{0}) {
         text["slot_ms"] = std::to_string(note.slot_wait / 1ms);
@@ -112,7 +111,7 @@ void FenceController::report(const FencerNote& note) {
       }
       return step_.trace(TraceKind::fence_delay, text);
     case FencerNote::Kind::dispatch:
-      step_.log(Level::notice, fmt::format("fencing {} through {}, try {}", target, note.device, note.attempt));
+      step_.log(Level::notice, formatted("fencing {} through {}, try {}", target, note.device, note.attempt));
       text["action"] = "off";
       text["run"] = std::to_string(runs_.counter() - 1);
       step_.trace(TraceKind::fence_dispatch, text);
@@ -124,7 +123,7 @@ void FenceController::report(const FencerNote& note) {
       devices_.note_order(note);
       note_off_time(note);
       return step_.log(note.ok ? Level::info : Level::warning,
-                       fmt::format("{} {} of {}: ", note.device, note.step, target), note.text);
+                       formatted("{} {} of {}: ", note.device, note.step, target), note.text);
     case FencerNote::Kind::done:
       text["result"] = "ok";
       text["verified"] = note.verified ? "yes" : "no";
@@ -132,15 +131,15 @@ void FenceController::report(const FencerNote& note) {
       evidence_.publish_with_evidence(history_event(note, FenceOutcome::succeeded));
       return devices_.check_unverified_now();
     case FencerNote::Kind::failed:
-      step_.log(Level::error, fmt::format("fencing {} failed: ", target), note.text);
+      step_.log(Level::error, formatted("fencing {} failed: ", target), note.text);
       text["result"] = "failed";
       step_.trace(TraceKind::fence_done, text);
       return history_.publish(history_event(note, FenceOutcome::failed));
     case FencerNote::Kind::cancelled:
-      step_.log(Level::notice, fmt::format("fencing {} is cancelled: {}", target, note.text));
+      step_.log(Level::notice, formatted("fencing {} is cancelled: {}", target, note.text));
       return step_.trace(TraceKind::fence_cancel, text);
     case FencerNote::Kind::switched_on:
-      return step_.log(note.ok ? Level::info : Level::error, fmt::format("powering {} on again: ", target), note.text);
+      return step_.log(note.ok ? Level::info : Level::error, formatted("powering {} on again: ", target), note.text);
   }
 }
 
@@ -149,8 +148,8 @@ void FenceController::note_off_time(const FencerNote& note) {
   const Duration limit = longest_fence_delay(config_.options());
   if (limit == Duration{0} || 2 * note.off_time <= limit) return;
   step_.log(Level::warning,
-            fmt::format("{} needed more than half of the fencing delay of {} to power {} off; see duet doctor",
-                        note.device, format_duration(delay_.value()), note.request.target_name));
+            formatted("{} needed more than half of the fencing delay of {} to power {} off; see duet doctor",
+                      note.device, format_duration(delay_.value()), note.request.target_name));
 }
 
 void FenceController::on_fence_agent_ended(const RunEnded& ended) {
@@ -159,9 +158,9 @@ void FenceController::on_fence_agent_ended(const RunEnded& ended) {
     const bool waits = report && exited_with(ended.outcome, 0) && !mutant::active("SB1");
     const Duration margin = waits ? sbd::missing_margin(*report) : Duration{0};
     if (margin > Duration{0}) {
-      step_.log(Level::notice, fmt::format("fencing {}: waiting {} beyond sbd's msgwait, for a watchdog that resets at "
-                                           "its second expiry",
-                                           name_of(*target), format_duration(margin)));
+      step_.log(Level::notice, formatted("fencing {}: waiting {} beyond sbd's msgwait, for a watchdog that resets at "
+                                         "its second expiry",
+                                         name_of(*target), format_duration(margin)));
     }
     sbd_wait_ = SbdWait{ended, now() + margin};
     return end_sbd_wait(*target);

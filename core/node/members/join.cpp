@@ -2,10 +2,9 @@
 // See join.hpp.
 #include "core/node/members/join.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
 
@@ -84,7 +83,7 @@ std::optional<VersionRefusal> JoinProtocol::apply(StateWriter& writer, const Str
     const auto& evidence = hello.evidence_against_you;
     if (evidence && evidence->kind == EvidenceKind::fenced && evidence->boot == step_.incarnation().boot &&
         !mutant::active("M28")) {
-      self_fence_.begin(fmt::format("{} recorded this node as fenced, but it is still running", name_of(sender)));
+      self_fence_.begin(formatted("{} recorded this node as fenced, but it is still running", name_of(sender)));
       return std::nullopt;
     }
   }
@@ -132,7 +131,7 @@ std::uint16_t JoinProtocol::common_level() const {
 void JoinProtocol::become_joiner(StateWriter& writer, NodeId donor) {
   reporter_.keep_own_knowledge();
   turns_.forget_favoured();
-  step_.log(Level::info, fmt::format("joining: receiving the cluster state from {}", name_of(donor)));
+  step_.log(Level::info, formatted("joining: receiving the cluster state from {}", name_of(donor)));
   snapshots_.expect(donor, hellos_.at(donor).hello.committed.position.index > 0);
   // The donor's boot may have run things while this node was away, so E7 does not hold for it.
   const Incarnation& incarnation = hellos_.at(donor).incarnation;
@@ -172,8 +171,8 @@ void JoinProtocol::welcome(StateWriter& writer, NodeId node, const Greeting& gre
   const auto& evidence = state_.node(node).evidence;
   if (evidence && evidence->kind == EvidenceKind::fenced && evidence->boot == incarnation.boot) {
     step_.log(Level::error,
-              fmt::format("{} is alive although it is recorded as fenced: the fence device reported a false success",
-                          name_of(node)));
+              formatted("{} is alive although it is recorded as fenced: the fence device reported a false success",
+                        name_of(node)));
     writer.withdraw_evidence(node);
   }
   if (state_.node(node).incarnation.boot != incarnation.boot) causes_.mark(writer, node);

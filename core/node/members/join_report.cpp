@@ -2,10 +2,9 @@
 // See join_report.hpp.
 #include "core/node/members/join_report.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -144,7 +143,7 @@ void JoinReporter::apply(StateWriter& writer, NodeId sender, const JoinRecorded&
   if (state_.joined().size() > 1) peer_.note_common_join();
   channel_.epoch_changed();
   trace_join(step_, recorded.member, recorded.incarnation.boot, "joined");
-  step_.log(Level::notice, fmt::format("{} has joined", name_of(recorded.member)));
+  step_.log(Level::notice, formatted("{} has joined", name_of(recorded.member)));
   events_.joined(recorded.member, state_.joined());
 }
 

@@ -2,12 +2,11 @@
 // See leave.hpp.
 #include "core/node/members/leave.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
+#include "core/base/join.hpp"
 #include "core/base/mutant.hpp"
 #include "core/policy/leaving.hpp"
 #include "core/replica/membership.hpp"
@@ -90,7 +89,7 @@ void ShutdownProtocol::send_clean_leave() {
     step_.trace(TraceKind::clean_leave, {});  // before the message, which may be the last thing that this process does
     clean_leave_sent_ = channel_.send(CleanLeave{step_.incarnation(), left});
     if (!clean_leave_sent_) return;
-    if (!left.empty()) step_.log(Level::notice, fmt::format("left running, not managed: {}", fmt::join(left, ", ")));
+    if (!left.empty()) step_.log(Level::notice, formatted("left running, not managed: {}", join(left, ", ")));
     deadline_ = now() + leave_answer;
   }
   if (present_nodes(state_).size() == 1) step_.end_process("");
@@ -119,10 +118,10 @@ void ShutdownProtocol::apply(NodeId sender, const CleanLeave& leave) {
 }
 
 void ShutdownProtocol::record_leave(NodeId node, const CleanLeave& leave) {
-  Evidence evidence = evidence_.create(EvidenceKind::clean_leave, node, leave.incarnation.boot,
-                                       leave.left_running.empty() ? "it stopped everything and left"
-                                                                  : fmt::format("it left; still running there: {}",
-                                                                                fmt::join(leave.left_running, ", ")));
+  Evidence evidence = evidence_.create(
+      EvidenceKind::clean_leave, node, leave.incarnation.boot,
+      leave.left_running.empty() ? "it stopped everything and left"
+                                 : formatted("it left; still running there: {}", join(leave.left_running, ", ")));
   evidence.left_running = leave.left_running;
   recording_ = evidence.id;
   const StoreSolo solo = config_.chain().solo_record(step_.incarnation().boot, evidence.id);

@@ -2,10 +2,9 @@
 // See leave_inquiry.hpp.
 #include "core/node/members/leave_inquiry.hpp"
 
-#include <fmt/core.h>
-
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
 
 namespace duet::node {
@@ -60,7 +59,7 @@ void LeaveInquiry::answered(const FarewellAnswered& answer) {
   if (answer.farewell == leaver_ || mutant::active("CL2")) return renew();
   if (std::exchange(has_told_refusal_, true)) return;
   step_.log(Level::notice,
-            fmt::format("{} had left cleanly, but does not confirm that it has stayed out: ", name_of(leave_->node)),
+            formatted("{} had left cleanly, but does not confirm that it has stayed out: ", name_of(leave_->node)),
             answer.farewell ? "another duetd has run there" : answer.farewell.error().what);
 }
 
@@ -68,7 +67,7 @@ void LeaveInquiry::renew() {
   step_.trace(
       TraceKind::decision,
       {{"rule", "farewell_heard"}, {"question", std::to_string(questions_)}, {"target_boot", leaver_.boot.get()}});
-  step_.log(Level::notice, fmt::format("{} confirms that no duetd has run there since it left", name_of(leave_->node)));
+  step_.log(Level::notice, formatted("{} confirms that no duetd has run there since it left", name_of(leave_->node)));
   Evidence renewed = evidence_.create(EvidenceKind::clean_leave, leave_->node, leave_->boot, leave_->detail);
   if (!mutant::active("CL3")) renewed.left_running = leave_->left_running;
   evidence_.record(std::move(renewed));

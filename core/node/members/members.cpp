@@ -2,10 +2,9 @@
 // See members.hpp.
 #include "core/node/members/members.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
 
 namespace duet::node {
@@ -83,7 +82,7 @@ void MembershipChanges::node_left(StateWriter& writer, NodeId node, LeaveReason 
                                                        : "its duetd is gone; the machine is still there";
   // A duetd leaves on purpose when its executor stays away, and the fencing that follows needs that explanation.
   const Impairment* lack = state_.node(node).fitness.lack_of(Ability::execute);
-  if (!machine && lack != nullptr) why += fmt::format(" (its last report: {})", lack->why);
+  if (!machine && lack != nullptr) why += formatted(" (its last report: {})", lack->why);
   writer.mark_lost(node, machine, why);
   filter_.sender_left(node);
   if (machine) {
@@ -93,7 +92,7 @@ void MembershipChanges::node_left(StateWriter& writer, NodeId node, LeaveReason 
   }
   peer_.daemon_left();
   if (state_.node(node).evidence) return;
-  step_.log(Level::warning, fmt::format("{}: {}", name_of(node), why));
+  step_.log(Level::warning, formatted("{}: {}", name_of(node), why));
   if (!view_.is_open()) return;
   machine ? events_.machine_lost(node, heartbeat_.silence_of(node)) : events_.daemon_lost(node, why);
 }
@@ -144,9 +143,9 @@ void MembershipChanges::stream_closed(StateWriter& writer) {
 /// The peer is told while it is still a member, because it may understand this node.
 void MembershipChanges::block(StateWriter& writer, NodeId sender, const std::string& why) {
   if (view_.in_group(sender) && !channel_.is_solo()) channel_.send(JoinRefused{sender, why, true});
-  part_from(writer, sender,
-            {self(),
-             fmt::format("{0} is blocked: three of its messages could not be understood, the last one because of {1}; "
+  part_from(
+      writer, sender,
+      {self(), formatted("{0} is blocked: three of its messages could not be understood, the last one because of {1}; "
                          "install the same version of duet on both nodes, then on {0}: systemctl restart duetd",
                          name_of(sender), why)});
 }
@@ -163,10 +162,10 @@ void MembershipChanges::blocked_by(StateWriter& writer, NodeId sender, const std
   // It was sent before the sender saw this view, which is a new chance, so it was meant for an earlier duetd.
   if (channel_.awaits_hellos() && !join_.has_hello_of(sender)) return;
   part_from(writer, sender,
-            {sender, fmt::format("{} has blocked this node: it could not understand three of its messages, the "
-                                 "last one because of {}; install the same version of duet on both nodes, then "
-                                 "on {}: systemctl restart duetd",
-                                 name_of(sender), why, step_.identity().name)});
+            {sender, formatted("{} has blocked this node: it could not understand three of its messages, the "
+                               "last one because of {}; install the same version of duet on both nodes, then "
+                               "on {}: systemctl restart duetd",
+                               name_of(sender), why, step_.identity().name)});
 }
 
 /// As if its process had left the group: it may still run what it ran, nothing is decided with it, and it is not

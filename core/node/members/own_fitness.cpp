@@ -2,10 +2,9 @@
 // See own_fitness.hpp. The node is polled twice a second, so these times need no timers.
 #include "core/node/members/own_fitness.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/policy/leaving.hpp"
 #include "core/policy/unfit_nodes.hpp"
 #include "core/replica/membership.hpp"
@@ -94,7 +93,7 @@ void OwnFitness::judge_devices(Fitness& fitness) const {
   for (const FenceDevice& device : config.devices) {
     any_fails = any_fails || fails(device);
     if (const std::string error = unfencer_.error_of(device.id); !error.empty()) {
-      fitness.add({Ability::unfence, fmt::format("{}: {}", device.id, error)});
+      fitness.add({Ability::unfence, formatted("{}: {}", device.id, error)});
     }
   }
   const auto other = config_.peer();
@@ -106,7 +105,7 @@ void OwnFitness::judge_devices(Fitness& fitness) const {
     if (step == level.steps.end()) return;
     failing = step->device;
   }
-  if (!failing.empty()) fitness.add({Ability::fence, fmt::format("{} fails, and no other device works", failing)});
+  if (!failing.empty()) fitness.add({Ability::fence, formatted("{} fails, and no other device works", failing)});
 }
 
 bool OwnFitness::fails(const FenceDevice& device) const {
@@ -126,9 +125,9 @@ void OwnFitness::log_changes(const Fitness& before, const Fitness& after) {
     if (std::ranges::count(known, fault) == 0)
       step_.log(Level::warning, unready_text(name_of(self()), {fault.resource}), fault.text);
   }
-  if (found.empty() && !known.empty()) step_.log(Level::notice, fmt::format("{} is ready again", name_of(self())));
+  if (found.empty() && !known.empty()) step_.log(Level::notice, formatted("{} is ready again", name_of(self())));
   if (after.impairments.empty() && !before.impairments.empty()) {
-    step_.log(Level::notice, fmt::format("{} is fit again", name_of(self())));
+    step_.log(Level::notice, formatted("{} is fit again", name_of(self())));
   }
 }
 

@@ -2,11 +2,10 @@
 // See snapshots.hpp.
 #include "core/node/members/snapshots.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/snapshot_codec.hpp"
 #include "core/node/members/join_report.hpp"
@@ -24,10 +23,9 @@ void SnapshotTransfer::send(StateWriter& writer, NodeId joiner, const Hello& hel
   if (state_.prepared && state_.prepared->entry.hash == hello.committed.hash) commits_.commit_prepared(writer);
   const ConfigChain& chain = config_.chain();
   if (hello.committed.position.index > 0 && chain.relation_to(hello.committed) == ChainRelation::fork) {
-    const std::string text =
-        fmt::format("the configurations of {} (commit {}.{}) and {} (commit {}.{}) have forked", step_.identity().name,
-                    chain.link().position.epoch, chain.link().position.index, name_of(joiner),
-                    hello.committed.position.epoch, hello.committed.position.index);
+    const std::string text = formatted("the configurations of {} (commit {}.{}) and {} (commit {}.{}) have forked",
+                                       step_.identity().name, chain.link().position.epoch, chain.link().position.index,
+                                       name_of(joiner), hello.committed.position.epoch, hello.committed.position.index);
     note_fork(writer, text);
     channel_.send(JoinRefused{joiner, text});
     return;

@@ -2,8 +2,7 @@
 // See succession.hpp.
 #include "core/node/members/succession.hpp"
 
-#include <fmt/core.h>
-
+#include "core/base/format.hpp"
 #include "core/model/maintenance.hpp"
 #include "core/replica/membership.hpp"
 
@@ -59,8 +58,8 @@ void Succession::inherit(StateWriter& writer, Handover handover) {
   if (handover.had_common_join) peer_.note_common_join();
   if (handover.machine_lost && handover.turn.lost_at && *handover.turn.lost_at <= now()) {
     peer_.inherit_loss(*handover.turn.lost_at);
-    step_.log(Level::notice, fmt::format("{} was lost {}s ago, before duetd restarted", name_of(*other),
-                                         (now() - *handover.turn.lost_at) / 1s));
+    step_.log(Level::notice, formatted("{} was lost {}s ago, before duetd restarted", name_of(*other),
+                                       (now() - *handover.turn.lost_at) / 1s));
   }
 }
 

@@ -2,11 +2,10 @@
 // See incident_log.hpp.
 #include "core/node/resources/incident_log.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/message/ipc_compat.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/lost_carrier.hpp"
@@ -372,12 +371,12 @@ IncidentLog::Origin IncidentLog::new_origin(const ServiceMember& member, MemberS
   if (state == MemberState::mute) {
     const ServiceCheck check = parse_check(check_settings(member.primitive.meta)).value_or(ServiceCheck{});
     return origin(check.interval * check.failures,
-                  {MoveCause::failure, fmt::format("the check of {} failed on {}", id, node)});
+                  {MoveCause::failure, formatted("the check of {} failed on {}", id, node)});
   }
   const ClusterEvent* trigger = events_.recent_trigger(id);
   if (trigger != nullptr && is_failure(*trigger)) {
     const std::string text =
-        fmt::format("{} on {}: {}", trigger->subject, name_of(trigger->node.value_or(self())), trigger->text);
+        formatted("{} on {}: {}", trigger->subject, name_of(trigger->node.value_or(self())), trigger->text);
     const Duration ago = trigger->subject == id ? time_to_notice(member.primitive, *trigger) : Duration{0};
     return origin(ago, {MoveCause::failure, text});
   }
@@ -385,11 +384,11 @@ IncidentLog::Origin IncidentLog::new_origin(const ServiceMember& member, MemberS
   const ResourceOnNode* on = state_.find(id, *track.node);
   const bool is_ordered = on != nullptr && on->pending;
   if (!is_ordered && on != nullptr && state_.node(*track.node).membership == Membership::joined) {
-    Origin found = origin({}, {MoveCause::failure, fmt::format("{} was found stopped on {}", id, node)});
+    Origin found = origin({}, {MoveCause::failure, formatted("{} was found stopped on {}", id, node)});
     found.is_unseen = true;
     return found;
   }
-  const std::string why = is_ordered ? on->pending->why : fmt::format("{} stopped on {}", id, node);
+  const std::string why = is_ordered ? on->pending->why : formatted("{} stopped on {}", id, node);
   return origin({}, reason_to_stop(why, state_.node(*track.node), trigger));
 }
 
@@ -429,7 +428,7 @@ void IncidentLog::explain(Order& order, const Plan& plan) const {
       reason_to_leave(config, state_, plan, order.resource, *track.node, events_.recent_trigger(order.resource));
   // The agent of a failed primary withdraws its score, and the plan knows only that.
   if (reason.cause == MoveCause::rule && track.open && track.open->record.cause.cause == MoveCause::failure)
-    reason = {MoveCause::failure, fmt::format("{}; {}", track.open->record.cause.text, reason.text)};
+    reason = {MoveCause::failure, formatted("{}; {}", track.open->record.cause.text, reason.text)};
   order.move = bounded(std::move(reason));
 }
 

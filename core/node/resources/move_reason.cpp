@@ -2,10 +2,9 @@
 // See move_reason.hpp.
 #include "core/node/resources/move_reason.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "core/model/ties.hpp"
 #include "core/policy/trouble.hpp"
@@ -78,7 +77,7 @@ std::optional<MoveReason> after_command(const std::string& why, const ClusterEve
   const EventFacts& facts = *trigger->facts;
   if (facts.action != EventAction::commit && facts.action != EventAction::request) return std::nullopt;
   return MoveReason{MoveCause::command,
-                    fmt::format("{}after '{}' by {}", why.empty() ? "" : why + ", ", facts.detail, facts.author)};
+                    formatted("{}after '{}' by {}", why.empty() ? "" : why + ", ", facts.detail, facts.author)};
 }
 
 }  // namespace
@@ -95,8 +94,8 @@ MoveReason reason_to_leave(const ClusterConfig& config, const ClusterState& stat
   const MoveCause cause = cause_of_reason(why.reason, state.node(from));
   const ResourceOnNode* on = state.find(subject, from);
   if (why.reason == Reason::migration_threshold && on != nullptr && !on->failures.empty())
-    return {cause, fmt::format("{}: {}; {}", subject, why.text, policy::describe(on->failures.back()))};
-  if (cause == MoveCause::failure) return {cause, fmt::format("{}: {}", subject, why.text)};
+    return {cause, formatted("{}: {}; {}", subject, why.text, policy::describe(on->failures.back()))};
+  if (cause == MoveCause::failure) return {cause, formatted("{}: {}", subject, why.text)};
   // No event reports a new promotion score, so the last trigger would be unrelated.
   const bool has_trigger = trigger != nullptr && trigger->facts && why.reason != Reason::promotion_score;
   if (!has_trigger || (cause != MoveCause::command && cause != MoveCause::rule)) return {cause, why.text};
@@ -106,8 +105,8 @@ MoveReason reason_to_leave(const ClusterConfig& config, const ClusterState& stat
   const std::string node = trigger->node ? config.node_name(*trigger->node) : "";
   const bool has_failed = is_operation(facts.action) && facts.result == EventResult::failed && trigger->node == from;
   return {has_failed ? MoveCause::failure : cause,
-          fmt::format("{}; just before, {}{}: {}", why.text, trigger->subject.empty() ? "" : trigger->subject + " on ",
-                      node, facts.action == EventAction::check ? facts.detail : trigger->text)};
+          formatted("{}; just before, {}{}: {}", why.text, trigger->subject.empty() ? "" : trigger->subject + " on ",
+                    node, facts.action == EventAction::check ? facts.detail : trigger->text)};
 }
 
 MoveReason reason_to_stop(const std::string& why, const NodeState& node, const ClusterEvent* trigger) {

@@ -2,12 +2,11 @@
 // See operations.hpp.
 #include "core/node/resources/operations.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/agentapi/ocf_batch.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/message/run_event.hpp"
@@ -125,15 +124,15 @@ void OperationRunner::apply(StateWriter& writer, NodeId sender, const OpResult& 
     if (effects->meaning.failure || effects->meaning.unavailable) {
       const OpOutcome& outcome = result.outcome;
       step_.log(Level::warning,
-                fmt::format("{} {} on {}: {} ({}) ", result.resource, to_string(result.action), name_of(sender),
-                            op_status_words(outcome.status), outcome.exit_code),
+                formatted("{} {} on {}: {} ({}) ", result.resource, to_string(result.action), name_of(sender),
+                          op_status_words(outcome.status), outcome.exit_code),
                 outcome.reason);
     }
   }
   if (result.action == Action::notify && result.outcome.status != OpStatus::voided && !exited_with(result.outcome, 0)) {
     step_.log(Level::warning,
-              fmt::format("{} notify on {} failed, which is ignored: {} ({}) ", result.resource, name_of(sender),
-                          op_status_words(result.outcome.status), result.outcome.exit_code),
+              formatted("{} notify on {} failed, which is ignored: {} ({}) ", result.resource, name_of(sender),
+                        op_status_words(result.outcome.status), result.outcome.exit_code),
               result.outcome.reason);
   }
   // With a corrupt store the resource is unknown, but its stop has failed all the same (S2).

@@ -2,8 +2,7 @@
 // See orders.hpp.
 #include "core/node/resources/orders.hpp"
 
-#include <fmt/core.h>
-
+#include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
 #include "core/policy/starting.hpp"
@@ -45,7 +44,7 @@ void OrderDispatcher::give(const PlannedOp& op) {
   step_.trace(TraceKind::decision,
               {{"rule", std::string{to_string(op.why.reason)}},
                {"why", op.why.text},
-               {"what", fmt::format("{} {} on {}", to_string(op.action), op.resource, op.node.get())}});
+               {"what", formatted("{} {} on {}", to_string(op.action), op.resource, op.node.get())}});
 }
 
 const char* OrderDispatcher::obstacle_to_start(const Order& order) {

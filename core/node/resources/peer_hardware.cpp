@@ -2,11 +2,10 @@
 // See peer_hardware.hpp.
 #include "core/node/resources/peer_hardware.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/fencing/device_use.hpp"
 
 namespace duet::node {
@@ -46,7 +45,9 @@ std::string PeerHardware::harmless_for(const ObjectId& resource, NodeId peer, co
   const ResourceOnNode* there = state.find(resource, peer);
   if ((there != nullptr && there->may_run) || node.fitness.lacks(Ability::keep_stopped)) return {};
   if (node.evidence && !shows_addresses_gone(*node.evidence, config, state, agents)) return {};
-  return fmt::format("{:012x}", fmt::join(known_, " "));
+  std::string text;
+  for (const auto address : known_) text += formatted("{}{:012x}", text.empty() ? "" : " ", address);
+  return text;
 }
 
 }  // namespace duet::node

@@ -2,11 +2,10 @@
 // See role_flaps.hpp.
 #include "core/node/resources/role_flaps.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/model/finding_codes.hpp"
 
 namespace duet::node {
@@ -50,8 +49,8 @@ std::vector<Finding> RoleFlaps::warnings() const {
     if (role.changes.size() < role_changes_to_warn) continue;
     all.push_back(
         {Code::role_flapping, Severity::warning, id, "",
-         fmt::format("the promoted role of {} keeps changing sides: {} times within {} minutes; see duet events", id,
-                     role_changes_to_warn, role_change_window / 1min)});
+         formatted("the promoted role of {} keeps changing sides: {} times within {} minutes; see duet events", id,
+                   role_changes_to_warn, role_change_window / 1min)});
   }
   return all;
 }

@@ -3,11 +3,10 @@
 // starts an address again.
 #include "core/node/resources/stateless_takeover.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <iterator>
 
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
 
@@ -200,7 +199,7 @@ void StatelessTakeover::heard(const AddressesHeard& reply) {
     if (std::exchange(heard.hearing, one.hearing) != one.hearing) {
       heard.since = now();
       const std::string what = one.hearing == Hearing::silent ? "nobody answers for its address" : one.detail;
-      step_.log(Level::notice, fmt::format("{}: {}", one.resource, what));  // no agent's words, so none is hidden
+      step_.log(Level::notice, formatted("{}: {}", one.resource, what));  // no agent's words, so none is hidden
     }
     if (one.hearing == Hearing::silent && now() < heard.since + quick_while_silent)
       next_question_ = now() + quick_pause;
@@ -212,7 +211,7 @@ void StatelessTakeover::heard(const AddressesHeard& reply) {
 void StatelessTakeover::note_ties(const std::vector<ResourceFault>& ties) {
   for (const ResourceFault& tie : ties) {
     if (!ties_ || !std::ranges::contains(*ties_, tie.resource, &ResourceFault::resource))
-      step_.log(Level::warning, fmt::format("{}: {}", tie.resource, tie_text(tie.text)));  // it names only units
+      step_.log(Level::warning, formatted("{}: {}", tie.resource, tie_text(tie.text)));  // it names only units
   }
   ties_ = ties;
 }

@@ -2,11 +2,10 @@
 // See local_config.hpp.
 #include "core/node/services/local_config.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
+#include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
 #include "core/model/dlm.hpp"
 #include "core/replica/membership.hpp"
@@ -89,37 +88,36 @@ std::optional<Error> LocalConfig::commit_obstacle() const {
     if (stuck == nullptr || node.membership != Membership::present || (state_.solo && !node.in_ledger)) continue;
     const std::string name = effective_.node_name(id);
     return Error{Errc::storage, impairment_text(name, *stuck), "a change must be stored on both nodes",
-                 fmt::format("repair its disk, or take it out of the cluster: duet cluster stop {}", name)};
+                 formatted("repair its disk, or take it out of the cluster: duet cluster stop {}", name)};
   }
   if ((state_.solo && !state_.joined().empty()) || mutant::active("M10")) return std::nullopt;
   for (const auto& [id, node] : state_.nodes) {
     if (node.membership == Membership::joined) continue;
     const std::string name = effective_.node_name(id);
     if (node.membership == Membership::present) {
-      return Error{Errc::busy, fmt::format("{} is still joining", name), node.why, "try again in a moment"};
+      return Error{Errc::busy, formatted("{} is still joining", name), node.why, "try again in a moment"};
     }
     if (node.evidence && node.evidence->kind == EvidenceKind::fenced) {
-      return Error{
-          Errc::no_quorum, fmt::format("{} is fenced, but this node accepts no changes on its own", name),
-          "it may lack the latest configuration, or has not stored the fencing",
-          fmt::format("start {0}, or continue with this node's configuration: duet stonith confirm {0}", name)};
+      return Error{Errc::no_quorum, formatted("{} is fenced, but this node accepts no changes on its own", name),
+                   "it may lack the latest configuration, or has not stored the fencing",
+                   formatted("start {0}, or continue with this node's configuration: duet stonith confirm {0}", name)};
     }
     const std::string why = "a change saved on one node only could be lost or conflict with a change on the other";
-    const std::string what = fmt::format("{} is unreachable and not confirmed to be off", name);
+    const std::string what = formatted("{} is unreachable and not confirmed to be off", name);
     const bool is_assumed = node.evidence && node.evidence->kind == EvidenceKind::fencing_disabled;
     // Its machine is up, or has never been a member: to confirm it as off is no remedy.
     if (!node.unclean && !(is_assumed && has_had_a_boot(node))) {
       return Error{Errc::no_quorum, has_had_a_boot(node) ? what : name + " has not joined the cluster yet", why,
-                   fmt::format("start it: duet cluster start {}; if it does not join: duet status", name)};
+                   formatted("start it: duet cluster start {}; if it does not join: duet status", name)};
     }
     const std::string first =
-        is_assumed ? fmt::format("start {},", name)
+        is_assumed ? formatted("start {},", name)
         : options_.maintenance_mode
-            ? fmt::format("bring {0} back, or fence it, which maintenance mode does not do: duet stonith fence {0};",
-                          name)
-            : fmt::format("start {}, restore fencing,", name);
+            ? formatted("bring {0} back, or fence it, which maintenance mode does not do: duet stonith fence {0};",
+                        name)
+            : formatted("start {}, restore fencing,", name);
     return Error{Errc::no_quorum, what, why,
-                 fmt::format("{0} or if {1} is really off: duet stonith confirm {1}", first, name)};
+                 formatted("{0} or if {1} is really off: duet stonith confirm {1}", first, name)};
   }
   return std::nullopt;
 }

@@ -2,11 +2,10 @@
 // See story.hpp.
 #include "core/node/services/story.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/ties.hpp"
 
 namespace duet::node {
@@ -53,7 +52,7 @@ EventFacts job_facts(const PlannedJob& job) {
   if (job.state == PlannedJob::State::succeeded) std::tie(facts.result, end) = std::pair{EventResult::ok, "succeeded"};
   if (job.state == PlannedJob::State::failed) std::tie(facts.result, end) = std::pair{EventResult::failed, "failed"};
   const std::string& more = job.error ? job.error->what : job.summary;
-  facts.detail = fmt::format("{} {}{}{}", job.title, end, more.empty() ? "" : ": ", more);
+  facts.detail = formatted("{} {}{}{}", job.title, end, more.empty() ? "" : ": ", more);
   if (job.kind == PlannedJob::Kind::reboot && job.error && !job.error->why.empty())
     facts.detail += ": " + escape_line(job.error->why, 200);
   return facts;

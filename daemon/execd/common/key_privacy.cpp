@@ -3,7 +3,6 @@
 #include "daemon/execd/common/key_privacy.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -14,6 +13,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/wipe.hpp"
 #include "core/message/machine.hpp"
 #include "core/model/virt_agent.hpp"
@@ -56,8 +56,8 @@ void close_if_open(const std::filesystem::path& path, const std::optional<Sha256
   const std::string result =
       closed ? "now only root can read it. If another user may have read it: duet stonith key rotate HOST"
              : "it cannot be closed: " + std::generic_category().message(errno);
-  lines.push_back(fmt::format("the fence key {} had mode {:04o} and owner {}; {}", escape_line(path.string(), 200),
-                              found.st_mode & ALLPERMS, found.st_uid, result));
+  lines.push_back(formatted("the fence key {} had mode {:04o} and owner {}; {}", escape_line(path.string(), 200),
+                            found.st_mode & ALLPERMS, found.st_uid, result));
 }
 
 /// Whether a success of the call shows that a host has the same key.
@@ -66,7 +66,7 @@ bool proves_key(const RunFenceAgent& order) {
     const auto found = order.parameters.find(name);
     return found == order.parameters.end() ? std::string{} : found->second;
   };
-  const std::string input = fmt::format("action={}\nauth={}\nhash={}\n", order.action, value("auth"), value("hash"));
+  const std::string input = formatted("action={}\nauth={}\nhash={}\n", order.action, value("auth"), value("hash"));
   const xvm::AgentOptions options = xvm::read_stdin(input).options;
   return may_reach_duet_virtd({"", order.agent, order.parameters, {}, {}}) && options.needs_key() &&
          xvm::operation_of(options.action);

@@ -3,11 +3,12 @@
 #include "daemon/execd/common/own_space.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
+
+#include "core/base/format.hpp"
 // This header must come after sys/mount.h: the reverse order does not compile before glibc 2.36.
 #include <linux/mount.h>
 
@@ -82,10 +83,10 @@ Result<void> give_agents_own_space() {
       own.st_dev != parent.st_dev || !std::filesystem::is_empty(directory, error))
     return {};
   const std::string options =
-      fmt::format("size={},mode={:o},uid={},gid={}", own_space_size, own.st_mode & 07777U, own.st_uid, own.st_gid);
+      formatted("size={},mode={:o},uid={},gid={}", own_space_size, own.st_mode & 07777U, own.st_uid, own.st_gid);
   if (mount("tmpfs", directory, "tmpfs", MS_NOSUID | MS_NODEV, options.c_str()) == 0) return {};
   return fail(Errc::storage,
-              fmt::format("cannot mount a tmpfs on {}: {}", directory, std::generic_category().message(errno)));
+              formatted("cannot mount a tmpfs on {}: {}", directory, std::generic_category().message(errno)));
 }
 
 }  // namespace duet::execd

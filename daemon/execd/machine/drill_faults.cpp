@@ -3,7 +3,6 @@
 #include "daemon/execd/machine/drill_faults.hpp"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <sys/reboot.h>
 #include <unistd.h>
 
@@ -13,6 +12,7 @@
 #include <cstring>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "daemon/execd/common/boot.hpp"
 #include "platform/log/log.hpp"
 #include "platform/loop/worker_pool.hpp"
@@ -39,7 +39,7 @@ WorkerPool& drill_worker() {
 /// ends the cut: it needs nobody who lifts it.
 std::string cut_rules() {
   const auto seconds = fault_limit / 1s;
-  return fmt::format(
+  return formatted(
       "table inet duet_drill {{\n"
       "  set cut {{ typeof meta nfproto; flags timeout; elements = {{ ipv4 timeout {0}s, ipv6 timeout {0}s }} }}\n"
       "  chain in {{ type filter hook input priority -300; iifname != \"lo\" meta nfproto @cut drop; }}\n"
@@ -176,7 +176,7 @@ void DrillFaults::answer(const CauseFault& order, const Result<void>& result, co
 
 void DrillFaults::begin() {
   const CauseFault order = *order_;
-  log::write(log::Level::warning, fmt::format("crash test: {} {}", fault_name(order.fault), order.resource));
+  log::write(log::Level::warning, formatted("crash test: {} {}", fault_name(order.fault), order.resource));
   undo_.arm_in(order.fault == DrillFault::duetd || order.fault == DrillFault::resource ? Duration{1s} : fault_limit);
   if (ends_machine(order.fault)) {
     static_cast<void>(drill_worker().run([order, trigger = settings_.sysrq_trigger] { end_machine(order, trigger); }));
@@ -230,7 +230,7 @@ void DrillFaults::undo_left_over() {
   const int number = note && note->size() == 1 ? note->front() - '0' : -1;
   if (number < 0 || number > static_cast<int>(DrillFault::resource)) return;
   order_ = CauseFault{static_cast<DrillFault>(number), {}};
-  log::write(log::Level::warning, fmt::format("crash test: {}: undone after a restart", fault_name(order_->fault)));
+  log::write(log::Level::warning, formatted("crash test: {}: undone after a restart", fault_name(order_->fault)));
   undo();
 }
 

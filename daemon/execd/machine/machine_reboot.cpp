@@ -2,8 +2,6 @@
 // See machine_reboot.hpp.
 #include "daemon/execd/machine/machine_reboot.hpp"
 
-#include <fmt/core.h>
-
 #include "daemon/execd/common/boot.hpp"
 #include "platform/loop/worker_pool.hpp"
 #include "platform/process/unit_files.hpp"

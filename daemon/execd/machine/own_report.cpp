@@ -2,8 +2,7 @@
 // See own_report.hpp.
 #include "daemon/execd/machine/own_report.hpp"
 
-#include <fmt/core.h>
-
+#include "core/base/format.hpp"
 #include "daemon/execd/readiness/service_test.hpp"
 #include "platform/process/durable_directory.hpp"
 
@@ -16,9 +15,9 @@ Result<FileState> read_own_report(const ReadReport& order, const Settings& setti
   if (!directory) return std::unexpected{directory.error()};
   if (order.offset == 0) {
     ServiceTest call{.command = {"/usr/bin/duet", "report", "--this-node", "--overwrite",
-                                 directory->path() + '/' + name, fmt::format("--from=@{}", order.from_ms / 1000)},
+                                 directory->path() + '/' + name, formatted("--from=@{}", order.from_ms / 1000)},
                      .limit = 2min};
-    if (order.to_ms != 0) call.command.push_back(fmt::format("--to=@{}", order.to_ms / 1000 + 1));
+    if (order.to_ms != 0) call.command.push_back(formatted("--to=@{}", order.to_ms / 1000 + 1));
     if (const auto made = run_service_test(call, [](std::string_view) { return false; }); !made)
       return std::unexpected{made.error()};
   }

@@ -3,7 +3,6 @@
 #include "daemon/execd/readiness/confinement.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <sched.h>
@@ -26,6 +25,7 @@
 #include <span>
 #include <sstream>
 
+#include "core/base/format.hpp"
 #include "daemon/execd/readiness/storage.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/loop/start_thread.hpp"
@@ -42,7 +42,7 @@ constexpr std::size_t copied_entries_max = 2000;
 
 std::unexpected<Error> unconfined(std::string_view step) {
   const std::string reason = std::generic_category().message(errno);
-  return fail(Errc::refused, fmt::format("the test cannot {}: {}", step, reason));
+  return fail(Errc::refused, formatted("the test cannot {}: {}", step, reason));
 }
 
 /// Needs Linux 5.12. glibc declares mount_setattr() only from 2.36 on.
@@ -118,7 +118,7 @@ bool bind_path(const fs::path& from, const fs::path& to) {
 /// read-only original. An overlay file system would instead copy each log that the test opens, however large.
 bool copy_to_memory(const fs::path& directory, const PathSet& written) {
   const UniqueFd covered{open(directory.c_str(), O_PATH | O_CLOEXEC)};
-  const fs::path original = fmt::format("/proc/self/fd/{}", covered.get());
+  const fs::path original = formatted("/proc/self/fd/{}", covered.get());
   if (!covered || mount("tmpfs", directory.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, "size=64m") != 0) return false;
   std::size_t count = 0;
   std::error_code error;

@@ -2,11 +2,10 @@
 // See dlm.hpp.
 #include "daemon/execd/readiness/dlm.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "core/agentapi/dlm_settings.hpp"
+#include "core/base/format.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "platform/process/dlm_daemon.hpp"
 #include "platform/process/read_file.hpp"
@@ -37,9 +36,9 @@ std::string lockspace_fault(const ReadinessMachine& machine) {
   if (!port) return {};
   const auto is_stalled = is_dlm_stalled(*port, machine);
   if (!is_stalled)
-    return fmt::format("DLM's connection cannot be checked: {}; try modprobe tcp_diag", is_stalled.error().what);
+    return formatted("DLM's connection cannot be checked: {}; try modprobe tcp_diag", is_stalled.error().what);
   if (!*is_stalled) return {};
-  return fmt::format(
+  return formatted(
       "DLM's locks hang: the other node does not answer on TCP port {}; check the firewalls and corosync's first link",
       *port);
 }

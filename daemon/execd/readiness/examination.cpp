@@ -3,13 +3,12 @@
 // fault: the node's fitness already reports the cause.
 #include "daemon/execd/readiness/examination.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <set>
 
 #include "core/base/digest.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/known_agents.hpp"
@@ -53,15 +52,15 @@ ServiceNote address_fault(const ReadinessSubject& subject, const net::Network& n
     if (!address || text.starts_with("127.")) return {};
     const auto connection = net::find_connection(network, *address);
     if (!connection && subject.follows) return {};
-    if (!connection) return {subject.resource, fmt::format("no interface that is up has the network of {}", text)};
+    if (!connection) return {subject.resource, formatted("no interface that is up has the network of {}", text)};
     link = connection->link;
   }
   if (subject.follows && (link == nullptr || !link->up)) return {};
-  if (link == nullptr) return {subject.resource, fmt::format("the interface {} does not exist", name)};
+  if (link == nullptr) return {subject.resource, formatted("the interface {} does not exist", name)};
   if (link->usable() || !is_switched_on(subject, check_carrier_name)) return {};
   // The agents bring up an interface that is down.
   return {subject.resource,
-          fmt::format("the interface {} {}", link->name, link->up ? "has no carrier" : "is down"),
+          formatted("the interface {} {}", link->name, link->up ? "has no carrier" : "is down"),
           {},
           !link->up};
 }
@@ -167,7 +166,7 @@ class Examiner {
 
   void add_digest(const ReadinessSubject& subject, const std::string& name, const std::string& content) {
     if (found_.files.size() >= Readiness::files_max) {
-      if (!name.empty()) doubt(subject, fmt::format("the file {} is not compared: at most 64 are", name));
+      if (!name.empty()) doubt(subject, formatted("the file {} is not compared: at most 64 are", name));
       return;
     }
     found_.files.push_back({subject.resource, name, to_hex(sha256(as_bytes(content)))});
@@ -178,9 +177,9 @@ class Examiner {
     if (unit != nullptr && unit->load_state != "loaded" && unit->load_state != "not-found" &&
         subject.agent.may_be_unit()) {
       return fault(subject, unit->load_state == "masked"
-                                ? fmt::format("{} is masked; systemctl unmask {}", unit_name_of(subject),
-                                              shell_word(unit_name_of(subject)))
-                                : fmt::format("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state));
+                                ? formatted("{} is masked; systemctl unmask {}", unit_name_of(subject),
+                                            shell_word(unit_name_of(subject)))
+                                : formatted("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state));
     }
     if (!subject.may_start_at_boot()) examine_boot(subject);
     examine_started_units(subject);
@@ -214,7 +213,7 @@ class Examiner {
       // One that does not run may be a disabled resource, which is no subject.
       if (const auto& unit = describe(name); unit && unit->active_state == "active")
         return doubt(subject,
-                     fmt::format("its stop leaves {0} running; add PartOf={1} to {0}", name, unit_name_of(subject)));
+                     formatted("its stop leaves {0} running; add PartOf={1} to {0}", name, unit_name_of(subject)));
     }
   }
 
@@ -225,7 +224,7 @@ class Examiner {
         !line.empty()) {
       return doubt(
           subject,
-          fmt::format("/etc/fstab mounts {} outside the cluster; remove that line, or give it noauto alone", line));
+          formatted("/etc/fstab mounts {} outside the cluster; remove that line, or give it noauto alone", line));
     }
     std::vector<std::string> names = packaged_units(subject.agent, subject.parameters);
     if (!unit_name_of(subject).empty()) names.push_back(unit_name_of(subject));
@@ -233,18 +232,18 @@ class Examiner {
       const auto& unit = describe(name);
       if (!unit || unit->load_state != "loaded") continue;
       if (const AgentTraits& traits = traits_of(subject.agent); traits.shares_pid_file) {
-        return doubt(subject, fmt::format("a restart of {} would break the cluster's {}; systemctl mask {}", name,
-                                          subject.agent.type, traits.units));
+        return doubt(subject, formatted("a restart of {} would break the cluster's {}; systemctl mask {}", name,
+                                        subject.agent.type, traits.units));
       }
       const std::string by_hand = std::string{"/run/duet/"} + open_gate_file;
       if (units::is_gated(*unit) && !is_missing(by_hand, {}, machine_.root_directory))
-        return doubt(subject, fmt::format("{} can start outside the cluster; rm {}", name, by_hand));
+        return doubt(subject, formatted("{} can start outside the cluster; rm {}", name, by_hand));
       const auto cause = units::boot_cause(*unit, [this](const std::string& other) { return describe(other); });
       if (!cause) continue;
       return doubt(subject, cause->empty()
-                                ? fmt::format("{} starts at boot, outside the cluster; systemctl disable {}", name,
-                                              shell_word(name))
-                                : fmt::format("{} is started at boot by {}, outside the cluster", name, *cause));
+                                ? formatted("{} starts at boot, outside the cluster; systemctl disable {}", name,
+                                            shell_word(name))
+                                : formatted("{} is started at boot by {}, outside the cluster", name, *cause));
     }
   }
 
@@ -284,10 +283,9 @@ class Examiner {
     auto config = config_test(subject, now.later);
     if (config && occasion == Occasion::routine && subject.active && subject.follows && !subject.on_both) {
       const std::string provider = value_in(subject.settings, "starts-after");
-      config =
-          fail(Errc::busy, fmt::format("it runs here after {}, which may provide storage that a routine test would "
-                                       "keep busy; this needs no repair, and a roll-out tests it here too",
-                                       provider.empty() ? "another resource" : provider));
+      config = fail(Errc::busy, formatted("it runs here after {}, which may provide storage that a routine test would "
+                                          "keep busy; this needs no repair, and a roll-out tests it here too",
+                                          provider.empty() ? "another resource" : provider));
     }
     if (!config) return {subject.resource, TestOutcome::untested, config.error().what, software_of(subject, unit)};
     TestSurroundings& around = config->test.surroundings;
@@ -303,7 +301,7 @@ class Examiner {
     const ConfigTest config = config_test(subject, later_).value_or(ConfigTest{});
     for (const std::string& file : config.files) {
       if (is_missing(file, later_, machine_.root_directory))
-        return fmt::format("its configuration {} does not exist", file);
+        return formatted("its configuration {} does not exist", file);
     }
     return "its configuration fails the test";
   }
@@ -344,8 +342,7 @@ class Examiner {
     for (const net::Listener& listener : machine_.listeners) {
       const auto collides = [&](const std::string& wanted) { return endpoints_collide(wanted, listener.endpoint); };
       if (managed_cgroups_.contains(listener.cgroup) || std::ranges::none_of(subject.listeners, collides)) continue;
-      return fault(subject,
-                   fmt::format("its TCP port {0} is taken; ss -ltnp sport = :{0} shows by whom", listener.port));
+      return fault(subject, formatted("its TCP port {0} is taken; ss -ltnp sport = :{0} shows by whom", listener.port));
     }
   }
 
@@ -357,14 +354,14 @@ class Examiner {
   Result<std::vector<std::string>> listed_test(const std::string& name) {
     if (!list()) return std::unexpected{list().error()};
     if (list()->tests.contains(name)) return list()->tests.at(name);
-    return fail(Errc::not_found, fmt::format("{} has no line 'test {} PROGRAM'", readiness_list_path, name));
+    return fail(Errc::not_found, formatted("{} has no line 'test {} PROGRAM'", readiness_list_path, name));
   }
 
   Result<std::string> listed_file(const ReadinessSubject& subject, const std::string& name) {
     if (!list()) return std::unexpected{list().error()};
     if (list()->files.contains(name)) return list()->files.at(name);
     if (std::string path = path_of_ready_file(list()->places, subject.agent, name); !path.empty()) return path;
-    return fail(Errc::not_found, fmt::format("{} has no line 'file {} PATH'", readiness_list_path, name));
+    return fail(Errc::not_found, formatted("{} has no line 'file {} PATH'", readiness_list_path, name));
   }
 
   TestVerdict run_listed_test(const ReadinessSubject& subject, const std::string& name) {
@@ -373,12 +370,12 @@ class Examiner {
     if (!command) return {id, TestOutcome::failed, command.error().what};
     // The test may need the service to be stopped, but a clone has no idle node.
     if (subject.active && !subject.on_both && !subject.runs_on_peer)
-      return {id, TestOutcome::untested, fmt::format("the test {} runs only on the idle node", name)};
+      return {id, TestOutcome::untested, formatted("the test {} runs only on the idle node", name)};
     if (later_.contain(command->front()))
-      return {id, TestOutcome::untested, fmt::format("the test {} is below /run or on the cluster's storage", name)};
+      return {id, TestOutcome::untested, formatted("the test {} is below /run or on the cluster's storage", name)};
     const auto tested = machine_.test({Software::other, *command}, [](std::string_view) { return false; });
     if (tested) return {id, TestOutcome::passed, command->front()};
-    return {id, TestOutcome::failed, fmt::format("the test {} fails: {}", name, tested.error().what)};
+    return {id, TestOutcome::failed, formatted("the test {} fails: {}", name, tested.error().what)};
   }
 
   std::vector<TestVerdict> run_listed_tests(const ReadinessSubject& subject) {
@@ -410,8 +407,8 @@ class Examiner {
                                     &ReadinessSubject::settings);
     for (const ReadinessSubject& subject : subjects_) {
       if (!names_file(subject.settings, name) && std::ranges::count(readers, subject.resource) == 0) continue;
-      doubt(subject, fmt::format("the roll-out of {} is unfinished; it ends by itself once both nodes answer",
-                                 name.substr(name.rfind('/') + 1)));
+      doubt(subject, formatted("the roll-out of {} is unfinished; it ends by itself once both nodes answer",
+                               name.substr(name.rfind('/') + 1)));
     }
   }
 
@@ -454,7 +451,7 @@ bool can_bind_address(const net::IpAddress& address, const net::Network& network
   const char* const family = address.family() == net::Family::ipv4 ? "ipv4" : "ipv6";
   return std::ranges::any_of(network.addresses, [&](const auto& own) { return own.address == address; }) ||
          std::ranges::any_of(subjects, is_floating) || address.to_string().starts_with("127.") ||
-         read_file(fmt::format("/proc/sys/net/{}/ip_nonlocal_bind", family)) != "0\n";
+         read_file(formatted("/proc/sys/net/{}/ip_nonlocal_bind", family)) != "0\n";
 }
 
 TestVerdict test_unit(const std::vector<ReadinessSubject>& subjects, const std::string& unit,

@@ -2,14 +2,13 @@
 // See haproxy_binds.hpp.
 #include "daemon/execd/readiness/haproxy_binds.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <optional>
 #include <set>
 #include <sstream>
 
+#include "core/base/format.hpp"
 #include "core/base/split.hpp"
 #include "core/model/readiness.hpp"
 
@@ -89,11 +88,11 @@ std::string new_bind_fault(const std::string& before, const std::string& after,
     const std::string endpoint =
         (bind.first.family() == net::Family::ipv6 ? "[" + host + "]:" : host + ":") + bind.second;
     if (!bind.first.is_unspecified() && !can_bind(bind.first))
-      return fmt::format("bind {}: that is neither an address of this node nor a floating one", endpoint);
+      return formatted("bind {}: that is neither an address of this node nor a floating one", endpoint);
     const auto collides = [&](const net::Listener& one) { return endpoints_collide(endpoint, one.endpoint); };
     // haproxy itself may hold a port of the old file.
     if (std::ranges::count(old, bind.second, &Bind::second) == 0 && std::ranges::any_of(listeners, collides))
-      return fmt::format("bind {0}: the port is taken; ss -ltnp sport = :{1} shows by whom", endpoint, bind.second);
+      return formatted("bind {0}: the port is taken; ss -ltnp sport = :{1} shows by whom", endpoint, bind.second);
   }
   return {};
 }

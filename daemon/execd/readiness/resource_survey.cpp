@@ -2,13 +2,13 @@
 // See resource_survey.hpp.
 #include "daemon/execd/readiness/resource_survey.hpp"
 
-#include <fmt/core.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/join.hpp"
 #include "core/model/known_agents.hpp"
 #include "daemon/execd/readiness/resource_units.hpp"
@@ -75,7 +75,7 @@ class NeedsSurvey {
     for (const std::string& id : listed_names(setting->second)) {
       const auto later = std::ranges::find(order_.subjects, id, &ReadinessSubject::resource);
       if (later != order_.subjects.end() && provides(*later, path))
-        return fmt::format("{} is provided by {}, which starts after it", path, id);
+        return formatted("{} is provided by {}, which starts after it", path, id);
     }
     return {};
   }
@@ -87,7 +87,7 @@ class NeedsSurvey {
       const std::string volume = storage.parameter("lvname");
       const std::string mapped = mapper_path(group, volume);
       if (volume.empty() ? path.starts_with(mapped) && !path.starts_with(mapped + '-') : path == mapped) return true;
-      paths.add(fmt::format("/dev/{}/{}", group, volume));
+      paths.add(formatted("/dev/{}/{}", group, volume));
     }
     return paths.contain(path);
   }

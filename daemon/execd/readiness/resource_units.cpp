@@ -2,12 +2,11 @@
 // See resource_units.hpp.
 #include "daemon/execd/readiness/resource_units.hpp"
 
-#include <fmt/core.h>
-
 #include <filesystem>
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/message/gated_units.hpp"
 #include "core/model/known_agents.hpp"
 #include "platform/units/started_units.hpp"
@@ -106,8 +105,8 @@ std::optional<ResourceFault> ResourceUnits::tie_of(const ReadinessSubject& subje
   if (reached.unit.empty() && (reached.is_complete || !doubts_count)) return std::nullopt;
   tie.text = reached.unit.empty() ? "it is not known which units systemd would start with it"
              : tie.other.empty()
-                 ? fmt::format("systemd would also start {}", reached.unit)
-                 : fmt::format("systemd would also start {}, which is the resource {}", reached.unit, tie.other);
+                 ? formatted("systemd would also start {}", reached.unit)
+                 : formatted("systemd would also start {}, which is the resource {}", reached.unit, tie.other);
   tie.text = escape_line(tie.text, ServiceNote::text_length - 3);  // "..." may follow
   return tie;
 }

@@ -2,7 +2,6 @@
 // See server_processes.hpp.
 #include "daemon/execd/readiness/server_processes.hpp"
 
-#include <fmt/core.h>
 #include <linux/magic.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -17,6 +16,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/format.hpp"
 #include "core/base/time.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -40,7 +40,7 @@ std::vector<pid_t> processes_below(const std::string& cgroup) {
 }
 
 std::filesystem::path process_directory(pid_t pid) {
-  return fmt::format("/proc/{}", pid);
+  return formatted("/proc/{}", pid);
 }
 
 struct TaskStatus {
@@ -85,7 +85,7 @@ bool holds_one_of(pid_t pid, const std::set<std::uint32_t>& sockets) {
        entry.increment(error)) {
     std::error_code closed;
     const std::string target = std::filesystem::read_symlink(entry->path(), closed);
-    if (std::ranges::any_of(sockets, [&](std::uint32_t one) { return target == fmt::format("socket:[{}]", one); }))
+    if (std::ranges::any_of(sockets, [&](std::uint32_t one) { return target == formatted("socket:[{}]", one); }))
       return true;
   }
   return false;

@@ -2,13 +2,12 @@
 // Opened like an agent: only what belongs to root and nobody else can write is executed.
 #include "daemon/execd/readiness/service_test.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <map>
 #include <mutex>
 
+#include "core/base/format.hpp"
 #include "daemon/execd/readiness/confinement.hpp"
 #include "platform/process/agent_file.hpp"
 #include "platform/process/run.hpp"
@@ -30,7 +29,7 @@ std::vector<std::string> lines_of_output(Software software, std::string_view out
     const std::string_view line = output.substr(0, output.find('\n'));
     output.remove_prefix(std::min(output.size(), line.size() + 1));
     if (software == Software::apache && !lines.empty() && lines.back().ends_with(':')) {
-      lines.back() += fmt::format(" {}", line);
+      lines.back() += formatted(" {}", line);
     } else if (!line.empty()) {
       lines.emplace_back(line);
     }
@@ -75,7 +74,7 @@ std::string shortened(Software software, std::string_view line) {
   const std::size_t close = line.find("] : ", open == std::string_view::npos ? 0 : open);
   if (open != std::string_view::npos && close != std::string_view::npos) {
     const std::string_view place = line.substr(open + 9, close - open - 9);
-    return fmt::format("{}: {}", place.substr(place.rfind('/') + 1), line.substr(close + 4));
+    return formatted("{}: {}", place.substr(place.rfind('/') + 1), line.substr(close + 4));
   }
   const std::size_t colon = line.find(" : ");
   return std::string{line.substr(colon == std::string_view::npos ? 0 : colon + 3)};
@@ -128,20 +127,20 @@ std::string place_of_complaint(Software software, std::string_view complaint) {
   }
   file = file.substr(0, file.find(':'));
   line = line.substr(0, line.find_first_not_of("0123456789"));
-  return file.empty() || line.empty() ? "" : fmt::format("{}:{}", file, line);
+  return file.empty() || line.empty() ? "" : formatted("{}:{}", file, line);
 }
 
 Result<ProgramEnd> run_test_program(const ServiceTest& test) {
   static auto* const undead = new UndeadTests;  // never taken down, as the threads that use it
   const std::filesystem::path path = test.command.front();
   const auto timed_out = [&] {
-    return fail(Errc::timeout, fmt::format("{} has not ended within {} s", path.string(), test.limit / 1s));
+    return fail(Errc::timeout, formatted("{} has not ended within {} s", path.string(), test.limit / 1s));
   };
   if (undead->has(test.command)) return timed_out();
   const auto program = open_agent(path.parent_path(), path.filename());
   if (!program) return std::unexpected{program.error()};
   std::vector<std::string> environment{"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C"};
-  for (const auto& [name, value] : test.variables) environment.push_back(fmt::format("{}={}", name, value));
+  for (const auto& [name, value] : test.variables) environment.push_back(formatted("{}={}", name, value));
   auto ran = run_to_end({.program = program->path,
                          .command = test.command,
                          .environment = environment,

@@ -2,13 +2,12 @@
 // See software.hpp.
 #include "daemon/execd/readiness/software.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <filesystem>
 #include <fstream>
 
+#include "core/base/format.hpp"
 #include "core/base/split.hpp"
 #include "core/model/known_agents.hpp"
 #include "daemon/execd/readiness/unit_process.hpp"
@@ -144,10 +143,10 @@ Result<ConfigTest> config_test_of(const ReadinessSubject& subject, const std::st
     const std::filesystem::path chosen = subject.parameter(parameter);
     if (!chosen.empty() &&
         (chosen.parent_path() != program_directory || !has_word(agent.programs, chosen.filename().string())))
-      return no_test(fmt::format("its parameter {} names another program than the packaged one", parameter));
+      return no_test(formatted("its parameter {} names another program than the packaged one", parameter));
   }
   for (const std::string& name : split_at_blanks(agent.programs)) {
-    const std::string program = fmt::format("{}/{}", program_directory, name);
+    const std::string program = formatted("{}/{}", program_directory, name);
     const KnownProgram* known = known_program(name);
     if (std::error_code error; known == nullptr || !std::filesystem::exists(program, error)) continue;
     std::string file = subject.parameter(agent.parameter);

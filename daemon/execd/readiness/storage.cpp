@@ -2,8 +2,6 @@
 // See storage.hpp.
 #include "daemon/execd/readiness/storage.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -11,6 +9,8 @@
 #include <ranges>
 #include <set>
 #include <sstream>
+
+#include "core/base/format.hpp"
 
 namespace duet::execd {
 
@@ -37,7 +37,7 @@ std::string device_path(std::string_view device) {
     if (!device.starts_with(prefix)) continue;
     std::string name{device.substr(prefix.size())};
     std::erase_if(name, [](char letter) { return letter == '"' || letter == '\''; });
-    return fmt::format("/dev/disk/by-{}/{}", folder, name.erase(0, name.find_first_not_of(" =")));
+    return formatted("/dev/disk/by-{}/{}", folder, name.erase(0, name.find_first_not_of(" =")));
   }
   return std::string{device};
 }
@@ -155,7 +155,7 @@ std::string mapper_path(std::string_view group, std::string_view volume) {
     for (const char letter : name) escaped.append(letter == '-' ? 2 : 1, letter);
     return escaped;
   };
-  return fmt::format("/dev/mapper/{}-{}", with_doubled_dashes(group), with_doubled_dashes(volume));
+  return formatted("/dev/mapper/{}-{}", with_doubled_dashes(group), with_doubled_dashes(volume));
 }
 
 std::vector<Mount> unmanaged_mounts(const std::vector<Mount>& managed, const std::string& root) {
@@ -175,7 +175,7 @@ std::string renamed_device_fault(const Mount& configured, const std::string& roo
   // system is still mounted.
   const auto is_configured = [&](const Mount& mount) { return share_device_or_directory(mount, configured); };
   if (std::ranges::none_of(read_mount_table(root + "/proc/mounts"), is_configured)) return {};
-  return fmt::format(
+  return formatted(
       "the device {} no longer exists, so the next mount would fail; restore that name, or update the resource",
       configured.device);
 }
@@ -199,7 +199,7 @@ std::string device_fault(const std::string& device, const LaterPaths& later) {
   std::error_code error;
   if (!path.is_absolute() || device.starts_with("//") || later.contain(path)) return {};
   if (path != device && !fs::exists("/dev/disk", error)) return {};
-  return fs::exists(path, error) ? "" : fmt::format("the device {} does not exist", device);
+  return fs::exists(path, error) ? "" : formatted("the device {} does not exist", device);
 }
 
 bool is_missing(const std::string& path, const LaterPaths& later, const std::string& root) {

@@ -2,7 +2,6 @@
 // See unit_needs.hpp.
 #include "daemon/execd/readiness/unit_needs.hpp"
 
-#include <fmt/core.h>
 #include <grp.h>
 #include <pwd.h>
 #include <unistd.h>
@@ -10,6 +9,8 @@
 #include <algorithm>
 #include <array>
 #include <set>
+
+#include "core/base/format.hpp"
 
 namespace duet::execd {
 
@@ -34,18 +35,18 @@ std::string unusable_unit(std::string_view verb, const std::vector<std::string>&
   for (const std::string& name : names) {
     const auto other = around.unit(name);
     if (!other || other->load_state == "loaded") continue;
-    if (other->load_state == "masked") return fmt::format("it {} {}, which is masked", verb, name);
-    if (other->load_state != "not-found") return fmt::format("it {} {}, which systemd cannot load", verb, name);
+    if (other->load_state == "masked") return formatted("it {} {}, which is masked", verb, name);
+    if (other->load_state != "not-found") return formatted("it {} {}, which systemd cannot load", verb, name);
     if (!around.has_storage_elsewhere && !around.follows_provider)
-      return fmt::format("it {} {}, which is not installed", verb, name);
+      return formatted("it {} {}, which is not installed", verb, name);
   }
   return {};
 }
 
 std::string unmet_need_of_process(const units::UnitDescription& unit, const UnitSurroundings& around) {
   if (!unit.has_dynamic_user) {
-    if (lacks_account(unit.user, getpwnam_r)) return fmt::format("its user {} does not exist", unit.user);
-    if (lacks_account(unit.group, getgrnam_r)) return fmt::format("its group {} does not exist", unit.group);
+    if (lacks_account(unit.user, getpwnam_r)) return formatted("its user {} does not exist", unit.user);
+    if (lacks_account(unit.group, getgrnam_r)) return formatted("its group {} does not exist", unit.group);
   }
   if (unit.programs.empty() || !unit.root_directory.empty() || !unit.root_image.empty()) return {};
   const std::string& program = unit.programs.front();
@@ -57,7 +58,7 @@ std::string unmet_need_of_process(const units::UnitDescription& unit, const Unit
   }
   const std::string& directory = unit.working_directory;
   if (directory.starts_with('/') && lacks_path(around, directory) && !starts_helpers(unit, around.unit))
-    return fmt::format("its WorkingDirectory {} does not exist", directory);
+    return formatted("its WorkingDirectory {} does not exist", directory);
   return {};
 }
 
@@ -72,11 +73,11 @@ bool is_unmet(const units::UnitCondition& condition, const UnitSurroundings& aro
 std::string unmet_need_of_files(const units::UnitDescription& unit, const UnitSurroundings& around) {
   for (const std::string& file : unit.environment_files) {
     if (file.starts_with("/etc/") && !file.contains('*') && lacks_path(around, file))
-      return fmt::format("its EnvironmentFile {} does not exist", file);
+      return formatted("its EnvironmentFile {} does not exist", file);
   }
   for (const units::UnitCondition& condition : unit.conditions) {
     if (is_unmet(condition, around))
-      return fmt::format("its {}={}{} is not met", condition.name, condition.is_negated ? "!" : "", condition.value);
+      return formatted("its {}={}{} is not met", condition.name, condition.is_negated ? "!" : "", condition.value);
   }
   return {};
 }

@@ -2,12 +2,11 @@
 // See volume_group.hpp.
 #include "daemon/execd/readiness/volume_group.hpp"
 
-#include <fmt/core.h>
-
 #include <filesystem>
 #include <optional>
 #include <sstream>
 
+#include "core/base/format.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -50,7 +49,7 @@ class VolumeGroup {
  private:
   std::string start_fault() {
     if (const auto file = lvm_value(*report_, "Failed to load config file"))
-      return fmt::format("LVM cannot load {}; lvmconfig shows the error", *file);
+      return formatted("LVM cannot load {}; lvmconfig shows the error", *file);
     if (std::string wrong = visibility_fault(); !wrong.empty()) return wrong;
     if (std::string wrong = read_only_disk_fault(); !wrong.empty()) return wrong;
     return has_system_id() ? system_id_fault() : "";
@@ -69,7 +68,7 @@ class VolumeGroup {
   [[nodiscard]] std::string mount_fault(const std::vector<Mount>& managed) const {
     for (const Mount& mount : unmanaged_mounts(managed, machine_.root_directory)) {
       if (!activates(mount.device)) continue;
-      return fmt::format(
+      return formatted(
           "{} is mounted on {} outside the cluster; unmount it, or the stop fails and the node can be fenced",
           mount.device, mount.directory);
     }
@@ -82,7 +81,7 @@ class VolumeGroup {
     for (std::filesystem::directory_iterator entry{machine_.root_directory + "/dev/mapper", error}, end;
          !error && entry != end; entry.increment(error)) {
       if (const std::string device = "/dev/mapper/" + entry->path().filename().string(); activates(device))
-        return fmt::format("{0} is active on both nodes; unmount it here, and run dmsetup remove {0}", device);
+        return formatted("{0} is active on both nodes; unmount it here, and run dmsetup remove {0}", device);
     }
     return {};
   }
@@ -90,12 +89,12 @@ class VolumeGroup {
   [[nodiscard]] std::string visibility_fault() const {
     if (subject_.follows) return {};
     if (field("NAME") != name_) {
-      return fmt::format(
+      return formatted(
           "this node does not see the volume group {}; check its name, its disk, and LVM's filter or devices file",
           name_);
     }
     if (field("PARTIAL") != "1") return {};
-    return fmt::format("this node does not see all disks of the volume group {}; see pvs --foreign --shared", name_);
+    return formatted("this node does not see all disks of the volume group {}; see pvs --foreign --shared", name_);
   }
 
   [[nodiscard]] std::string read_only_disk_fault() const {
@@ -106,10 +105,8 @@ class VolumeGroup {
       if (!disk) continue;
       std::error_code error;
       const std::string kernel_name = std::filesystem::weakly_canonical(*disk, error).filename();
-      if (read_file(fmt::format("{}/sys/class/block/{}/ro", machine_.root_directory, kernel_name)).value_or("") ==
-          "1\n")
-        return fmt::format("the disk {} of the volume group {} is read-only; attach it with write access", *disk,
-                           name_);
+      if (read_file(formatted("{}/sys/class/block/{}/ro", machine_.root_directory, kernel_name)).value_or("") == "1\n")
+        return formatted("the disk {} of the volume group {} is read-only; attach it with write access", *disk, name_);
     }
     return {};
   }
@@ -122,9 +119,9 @@ class VolumeGroup {
     }
     if (!own) return {};
     if (field("SYSTEMID") == "")
-      return fmt::format("the volume group {0} has no system ID; vgchange --systemid {1} {0}", name_, *own);
+      return formatted("the volume group {0} has no system ID; vgchange --systemid {1} {0}", name_, *own);
     if (!subject_.runs_on_peer || subject_.active || field("SYSTEMID") != own) return {};
-    return fmt::format(
+    return formatted(
         "the volume group {} is active on the other node, but has this node's system ID {}; give each "
         "node its own with system_id_source = \"uname\"",
         name_, *own);
@@ -146,23 +143,21 @@ class VolumeGroup {
       return false;
     };
     if (!lists_group("volume_list="))
-      return fmt::format("volume_list in /etc/lvm/lvm.conf does not let this node activate {}", name_);
+      return formatted("volume_list in /etc/lvm/lvm.conf does not let this node activate {}", name_);
     if (lvm_value(*settings, "read_only_volume_list=") && lists_group("read_only_volume_list="))
-      return fmt::format("read_only_volume_list in /etc/lvm/lvm.conf does not let this node write to {}", name_);
+      return formatted("read_only_volume_list in /etc/lvm/lvm.conf does not let this node write to {}", name_);
     if (field("AUTOACTIVATION") == "0" || !lists_group("auto_activation_volume_list=")) return {};
     const std::string volumes = vgs("lv_autoactivation").value_or("");
-    const auto has_volume_with = [&](char flag) {
-      return volumes.contains(fmt::format("LV_AUTOACTIVATION='{}'", flag));
-    };
+    const auto has_volume_with = [&](char flag) { return volumes.contains(formatted("LV_AUTOACTIVATION='{}'", flag)); };
     if (has_volume_with('0') && !has_volume_with('1')) return {};
-    return fmt::format(
+    return formatted(
         "the volume group {0} activates itself at boot; leave it out of auto_activation_volume_list, or "
         "run on its owner: vgchange --setautoactivation n {0}",
         name_);
   }
 
   [[nodiscard]] std::optional<std::string> field(std::string_view name) const {
-    return lvm_value(*report_, fmt::format("LVM2_VG_{}=", name));
+    return lvm_value(*report_, formatted("LVM2_VG_{}=", name));
   }
 
   /// Runs vgs for this volume group. With --readonly, vgs takes no lock and delays no LVM command of the other node.

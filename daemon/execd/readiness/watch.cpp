@@ -2,13 +2,13 @@
 // See watch.hpp.
 #include "daemon/execd/readiness/watch.hpp"
 
-#include <fmt/core.h>
 #include <sched.h>
 #include <sys/stat.h>
 
 #include <algorithm>
 #include <mutex>
 
+#include "core/base/format.hpp"
 #include "core/message/planned_work.hpp"
 #include "daemon/execd/readiness/examination.hpp"
 #include "platform/clock/clock.hpp"
@@ -40,7 +40,7 @@ bool corosync_rejects_its_files(const ReadinessMachine& machine) {
   for (const char* name : {"/corosync/corosync.conf", "/corosync/authkey"}) {
     struct stat file {};
     if (stat((machine.etc_directory + name).c_str(), &file) != 0) file = {};
-    versions += fmt::format("{} {}.{} ", file.st_ino, file.st_ctim.tv_sec, file.st_ctim.tv_nsec);
+    versions += formatted("{} {}.{} ", file.st_ino, file.st_ctim.tv_sec, file.st_ctim.tv_nsec);
   }
   if (versions == passed) return false;
   const TestOutcome verdict = test_unit({}, "corosync.service", machine).verdict;

@@ -2,12 +2,11 @@
 // See file_steps.hpp.
 #include "daemon/execd/rollout/file_steps.hpp"
 
-#include <fmt/core.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
 #include "core/base/digest.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "daemon/execd/rollout/file_swap.hpp"
 #include "daemon/execd/rollout/file_targets.hpp"
 #include "platform/process/durable_directory.hpp"
@@ -51,7 +50,7 @@ Result<std::string> write_target(const std::string& path, const std::optional<Se
 }
 
 std::string record_name(const char* stage, std::size_t index) {
-  return index == 0 ? stage : fmt::format("rollout-part-{}", index);
+  return index == 0 ? stage : formatted("rollout-part-{}", index);
 }
 
 Result<void> remove_records(const std::string& lib_directory, const char* stage) {
@@ -115,7 +114,7 @@ Result<StepReport> FileSteps::step(const ChangeFile& order, const ReadinessList&
     const std::filesystem::path directory = std::filesystem::path{list.files.at(file.name)}.parent_path();
     if (auto good = check_target(list, file); !good) return std::unexpected{good.error()};
     if (!open_without_links(directory)) {
-      return fail(Errc::not_found, fmt::format("the directory {} does not exist", directory.string()),
+      return fail(Errc::not_found, formatted("the directory {} does not exist", directory.string()),
                   "a roll-out adds only files", "create it on both nodes");
     }
   }
@@ -142,8 +141,8 @@ Result<StepReport> FileSteps::install(const ChangeFile& order, const ReadinessLi
   for (std::size_t index = files.size(); done && index-- > 0;) {
     const ListedContent& file = files[index];
     const std::optional<SecretText>& old = olds[index];
-    std::string head = fmt::format("{}\n{}{}\n{}\n{}\n", order.change, content_digest(file.content.view()),
-                                   old ? "" : added_mark, file.name, list.files.at(file.name));
+    std::string head = formatted("{}\n{}{}\n{}\n{}\n", order.change, content_digest(file.content.view()),
+                                 old ? "" : added_mark, file.name, list.files.at(file.name));
     const SecretText record{std::move(head.append(old ? old->view() : ""))};
     done = directory->write(record_name(stage_trying, index), record.view(), 0600);
   }
@@ -156,7 +155,7 @@ Result<StepReport> FileSteps::install(const ChangeFile& order, const ReadinessLi
   if (report) report = unless_doubted(std::move(*report), order.guarded);
   if (report) {
     done = order.step == FileStep::install_first ? directory->rename(stage_trying, stage_tried) : keep(stage_trying);
-    if (done) return StepReport{fmt::format("{}{}", fmt::join(words, ", "), report->words), report->doubts};
+    if (done) return StepReport{formatted("{}{}", join(words, ", "), report->words), report->doubts};
     report = std::unexpected{done.error()};
   }
   if (const auto undone = undo(stage_trying); !undone) {
@@ -238,7 +237,7 @@ std::string FileSteps::unfinished() const {
     const Records records = records_of(stage);
     if (records.empty()) continue;
     std::string marker = records.front().change;
-    for (const Record& record : records) marker += fmt::format(" {} {}", record.sha256, record.name);
+    for (const Record& record : records) marker += formatted(" {} {}", record.sha256, record.name);
     return marker;
   }
   return {};

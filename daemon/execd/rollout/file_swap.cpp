@@ -3,7 +3,6 @@
 #include "daemon/execd/rollout/file_swap.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <linux/limits.h>
 #include <sched.h>
 #include <sys/mount.h>
@@ -15,6 +14,7 @@
 #include <filesystem>
 #include <system_error>
 
+#include "core/base/format.hpp"
 #include "daemon/execd/readiness/confinement.hpp"
 #include "platform/listed/list.hpp"
 #include "platform/loop/start_thread.hpp"
@@ -28,12 +28,12 @@ constexpr const char* swap_name = ".duet-rollout";
 
 std::unexpected<Error> swap_error(const char* verb, const std::string& path) {
   const std::string reason = std::generic_category().message(errno);
-  return fail(Errc::storage, fmt::format("cannot {} {}: {}", verb, path, reason));
+  return fail(Errc::storage, formatted("cannot {} {}: {}", verb, path, reason));
 }
 
 /// A path for the calls that take no O_PATH descriptor.
 std::string path_of_descriptor(const UniqueFd& fd) {
-  return fmt::format("/proc/self/fd/{}", fd.get());
+  return formatted("/proc/self/fd/{}", fd.get());
 }
 
 bool copy_attributes(const UniqueFd& from, int to) {

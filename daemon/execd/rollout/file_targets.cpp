@@ -2,10 +2,9 @@
 // See file_targets.hpp.
 #include "daemon/execd/rollout/file_targets.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
 #include "platform/listed/consent.hpp"
 #include "platform/listed/survey.hpp"
@@ -40,8 +39,8 @@ Result<void> check_permission(const ReadinessList& list, const std::string& list
   const auto line = std::ranges::find_if(
       list.places, [&](const FilePlace& place) { return place.kind == PlaceKind::line && place.path == path; });
   if (line != list.places.end()) {
-    return fail(Errc::refused, fmt::format("{} does not allow the file {} to be replaced", list_path, line->name), "",
-                fmt::format("it needs this line on both nodes: file {} {} replaceable", line->name, path));
+    return fail(Errc::refused, formatted("{} does not allow the file {} to be replaced", list_path, line->name), "",
+                formatted("it needs this line on both nodes: file {} {} replaceable", line->name, path));
   }
   const FilePlace* consent = consent_for(list.places, path);
   if (consent != nullptr && (with_keys || consent->kind != PlaceKind::keys)) return {};
@@ -74,7 +73,7 @@ Result<ReadinessList> list_allowing(const std::string& list_path, const std::vec
     std::string path = path_of_name(list->places, name);
     if (path.empty() && !name.contains('/')) path = path_of_base_name(list->places, name);
     if (path.empty()) {
-      return fail(Errc::refused, fmt::format("neither a consent nor {} covers the file {}", list_path, name), "",
+      return fail(Errc::refused, formatted("neither a consent nor {} covers the file {}", list_path, name), "",
                   "install the service on that node, or as root there: duet consent give PATH");
     }
     add_target(*list, name, path);

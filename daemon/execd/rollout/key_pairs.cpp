@@ -2,12 +2,13 @@
 // See key_pairs.hpp.
 #include "daemon/execd/rollout/key_pairs.hpp"
 
-#include <fmt/core.h>
 #include <openssl/err.h>
 #include <openssl/pem.h>
 
 #include <algorithm>
 #include <memory>
+
+#include "core/base/format.hpp"
 
 namespace duet::execd {
 
@@ -61,7 +62,7 @@ bool is_cut_off(std::string_view text) {
     next = text.find(begin, at + 1);
     if (at > 0 && text[at - 1] != '\n') continue;
     const std::string_view block = text.substr(0, next).substr(at + begin.size());
-    const std::string end = fmt::format("-----END {}-----", block.substr(0, block.find('-')));
+    const std::string end = formatted("-----END {}-----", block.substr(0, block.find('-')));
     if (!block.contains(end)) return true;
   }
   return false;
@@ -132,7 +133,7 @@ Result<void> check_key_pairs(const ReadinessList& list, const std::vector<Listed
   std::vector<std::filesystem::path> directories;
   for (const ListedContent& wanted : files) {
     if (is_cut_off(wanted.content.view())) {
-      return fail(Errc::invalid_config, fmt::format("the new {} is cut off", wanted.name),
+      return fail(Errc::invalid_config, formatted("the new {} is cut off", wanted.name),
                   "a certificate or key in it has no END line", "get the whole file, and roll it out again");
     }
     const std::filesystem::path path = list.files.at(wanted.name);
@@ -155,19 +156,19 @@ Result<void> check_key_pairs(const ReadinessList& list, const std::vector<Listed
   const auto gets_certificate = changing(&PemKeys::secret, &PemKeys::leaf);
   if (gets_key != files.end() && gets_certificate != files.end()) {
     return fail(Errc::invalid_config,
-                fmt::format("{} would get a key, and {} a certificate", gets_key->name, gets_certificate->name),
+                formatted("{} would get a key, and {} a certificate", gets_key->name, gets_certificate->name),
                 "the service could not start", "swap the two files in the command");
   }
   for (const ListedContent& wanted : files) {
     const PemFile& file = all.at(list.files.at(wanted.name));
     if (brings_foreign_key(file, all))
-      return pair_fault(fmt::format("the key in the new {} does not match the certificate", wanted.name), true);
+      return pair_fault(formatted("the key in the new {} does not match the certificate", wanted.name), true);
     if (const auto key = lost_counterpart(file, all, &PemKeys::leaf, &PemKeys::secret); !key.empty()) {
-      return pair_fault(fmt::format("the first certificate in {} would no longer match a key in {}", wanted.name, key),
+      return pair_fault(formatted("the first certificate in {} would no longer match a key in {}", wanted.name, key),
                         key != list.files.at(wanted.name) && all.at(key).is_rolled_out);
     }
     if (const auto leaf = lost_counterpart(file, all, &PemKeys::secret, &PemKeys::leaf); !leaf.empty()) {
-      return pair_fault(fmt::format("{} would no longer have the key of the certificate in {}", wanted.name, leaf),
+      return pair_fault(formatted("{} would no longer have the key of the certificate in {}", wanted.name, leaf),
                         leaf != list.files.at(wanted.name) && all.at(leaf).is_rolled_out);
     }
   }

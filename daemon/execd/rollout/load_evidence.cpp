@@ -2,7 +2,6 @@
 // See load_evidence.hpp.
 #include "daemon/execd/rollout/load_evidence.hpp"
 
-#include <fmt/core.h>
 #include <sys/inotify.h>
 #include <unistd.h>
 
@@ -11,6 +10,7 @@
 #include <set>
 #include <sstream>
 
+#include "core/base/format.hpp"
 #include "core/base/split.hpp"
 #include "daemon/execd/readiness/server_processes.hpp"
 #include "platform/process/read_file.hpp"
@@ -61,7 +61,7 @@ std::string process_with_mount_of(const std::string& path, bool only_replaced) {
                      std::filesystem::read_symlink(process / "root", gone))
             .second &&
         has_mount_of(process, path, only_replaced))
-      return fmt::format("{} (process {})", program_of_process(process), process.filename().native());
+      return formatted("{} (process {})", program_of_process(process), process.filename().native());
   }
   return {};
 }

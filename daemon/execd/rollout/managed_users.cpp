@@ -2,8 +2,6 @@
 // See managed_users.hpp.
 #include "daemon/execd/rollout/managed_users.hpp"
 
-#include <fmt/core.h>
-#include <fmt/ranges.h>
 #include <sys/stat.h>
 
 #include <algorithm>
@@ -11,6 +9,8 @@
 #include <thread>
 
 #include "core/agentapi/agent_name.hpp"
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/base/shell_word.hpp"
 #include "daemon/execd/readiness/examination.hpp"
 #include "daemon/execd/readiness/haproxy_binds.hpp"
@@ -95,10 +95,9 @@ Result<ServiceTest> reload_command(const ReadinessList& list, const std::string&
   }
   const std::string base = name.substr(name.rfind('/') + 1);
   const std::string line =
-      list.replaceable.contains(name) ? "" : fmt::format("'file {} {} replaceable', and ", base, list.files.at(name));
-  return fail(
-      Errc::refused, user.resource + " is no unit that systemd can reload", "",
-      fmt::format("add to {} on both nodes: {}reload {} PROGRAM [ARGUMENT...]", readiness_list_path, line, base));
+      list.replaceable.contains(name) ? "" : formatted("'file {} {} replaceable', and ", base, list.files.at(name));
+  return fail(Errc::refused, user.resource + " is no unit that systemd can reload", "",
+              formatted("add to {} on both nodes: {}reload {} PROGRAM [ARGUMENT...]", readiness_list_path, line, base));
 }
 
 /// Runs each different reload of the user's files once.
@@ -121,7 +120,7 @@ std::set<pid_t> workers_of(const FileUser& user) {
   const bool is_server = software_of(user, unit ? &*unit : nullptr) != Software::other;
   if (!unit || unit->cgroup.empty()) return server_processes(user.agent_cgroup, is_server);
   for (const char* hierarchy : {"", "/unified", "/systemd"}) {
-    auto workers = server_processes(fmt::format("/sys/fs/cgroup{}{}", hierarchy, unit->cgroup), is_server);
+    auto workers = server_processes(formatted("/sys/fs/cgroup{}{}", hierarchy, unit->cgroup), is_server);
     if (!workers.empty()) return workers;
   }
   return {};
@@ -186,7 +185,7 @@ std::string trial_by_unit(const ReadinessSubject& user) {
 Result<void> refuse_mount_of(const std::string& path, bool only_replaced) {
   const std::string process = process_with_mount_of(path, only_replaced);
   if (process.empty()) return {};
-  return fail(Errc::refused, fmt::format("{} has a mount of the single file {}", process, path),
+  return fail(Errc::refused, formatted("{} has a mount of the single file {}", process, path),
               "such a mount keeps showing the old file",
               "mount the file's directory instead, and restart that service");
 }
@@ -215,13 +214,13 @@ Result<void> try_user(const ReadinessList& list, const FileUser& user, StepRepor
   // A new 4xx is only a doubt, because a page may be closed or removed on purpose.
   if (const std::string answer = had_success ? trial_by_check(*success, 0s) : ""; !answer.empty()) {
     report.doubts.push_back(
-        user.doubt(fmt::format("the check URL of {} answered with 2xx or 3xx before the reload, and no longer does: {}",
-                               user.resource, answer)));
+        user.doubt(formatted("the check URL of {} answered with 2xx or 3xx before the reload, and no longer does: {}",
+                             user.resource, answer)));
   }
   for (const std::string& path : readers.unopened())
     report.doubts.push_back(user.doubt(
-        fmt::format("{} was not seen to open {} at its reload, so the trial has not tested it", user.resource, path)));
-  report.words += fmt::format("; reloaded {}, {}", user.resource, check ? "whose check passes" : "which has no check");
+        formatted("{} was not seen to open {} at its reload, so the trial has not tested it", user.resource, path)));
+  report.words += formatted("; reloaded {}, {}", user.resource, check ? "whose check passes" : "which has no check");
   return {};
 }
 
@@ -229,7 +228,7 @@ Result<void> try_user(const ReadinessList& list, const FileUser& user, StepRepor
 Result<void> check_recovery(const FileUser& user) {
   if (!user.settings.contains("is-managed")) return {};  // it is only ever set to false
   const auto stays = [&](const char* state, const std::string& start) {
-    return fail(Errc::backend, fmt::format("{} {}, because nothing manages it now", user.resource, state), "",
+    return fail(Errc::backend, formatted("{} {}, because nothing manages it now", user.resource, state), "",
                 "see the cause in the service's log on that node, and start it there: " + start);
   };
   std::this_thread::sleep_for(trial_time);  // for the reload, or for the unit's own Restart=
@@ -251,7 +250,7 @@ Result<void> check_triable(const ReadinessList& list, const FileUser& user) {
   }
   if (!user.active || user.agent.may_be_unit() || has_check(user.settings)) return {};
   return fail(Errc::refused, user.resource + " has no check that could show whether it works with the file", "",
-              fmt::format("duet resource meta {} check-url=URL", user.resource));
+              formatted("duet resource meta {} check-url=URL", user.resource));
 }
 
 /// The files and directories that a haproxy is started with; empty for another server, or if they are not known.
@@ -276,8 +275,8 @@ void doubt_unnamed_files(const ReadinessList& list, const FileUser& user,
     };
     if (may_name_file(content_of_configuration(arguments), path) || std::ranges::any_of(drafts, names_it)) continue;
     report.doubts.push_back(user.doubt(
-        fmt::format("{} does not exist, and nothing would read it: the configuration of {} ({}) does not name it", path,
-                    user.resource, fmt::join(arguments, ", "))));
+        formatted("{} does not exist, and nothing would read it: the configuration of {} ({}) does not name it", path,
+                  user.resource, join(arguments, ", "))));
   }
 }
 
@@ -351,15 +350,15 @@ void report_tests(const FileUser& user, const std::vector<TestVerdict>& verdicts
     if (one.verdict == TestOutcome::untested) reason = one.text;
   }
   const std::string words = passed.empty()
-                                ? fmt::format("the file is not tested for {}, because {}", user.resource, reason)
-                                : fmt::format("the file passes the test by {}", fmt::join(passed, ", "));
+                                ? formatted("the file is not tested for {}, because {}", user.resource, reason)
+                                : formatted("the file passes the test by {}", join(passed, ", "));
   report.words += (report.words.empty() ? "" : "; ") + words;
   if (passed.empty() && lacks_file && !user.active) {
     // The other node's trial does not show that this node will have the file.
-    report.doubts.push_back(user.doubt(fmt::format("{} is not tested here, because {}", user.resource, reason)));
+    report.doubts.push_back(user.doubt(formatted("{} is not tested here, because {}", user.resource, reason)));
   } else if (passed.empty() && workers_of(user).empty()) {
     report.doubts.push_back(user.doubt(
-        fmt::format("nothing tests whether {} can start with the file; give it a ready-test", user.resource), true));
+        formatted("nothing tests whether {} can start with the file; give it a ready-test", user.resource), true));
   } else if (!user.active && !user.runs_on_peer && has_check(user.settings)) {
     // The other node has no doubt of its own while it believes that the service runs here.
     report.doubts.push_back(
@@ -417,14 +416,14 @@ Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::ve
   for (const FileUser& user : *users) {
     // A reload line may restart a unit that the trial has ended.
     if (!user.active && !(user.has_ended && user.resource == failed)) {
-      if (user.has_ended) report.words += fmt::format("; {} is down here, and was not reloaded", user.resource);
+      if (user.has_ended) report.words += formatted("; {} is down here, and was not reloaded", user.resource);
       if (ran_at_test_.contains(user.resource))
         report.doubts.push_back(
             user.doubt(user.resource + " has stopped here meanwhile, so no trial has tested the file here"));
     } else if (checked) {
       if (const auto tried = try_user(list, user, report); !tried) {
         if (current_().moves.has_met(user.resource, began)) {
-          return fail(Errc::busy, fmt::format("the cluster has moved or stopped {} during its trial", user.resource),
+          return fail(Errc::busy, formatted("the cluster has moved or stopped {} during its trial", user.resource),
                       "the trial says nothing about the file", "roll it out again once the service runs: duet status");
         }
         failed_trial_ = user.resource;
@@ -434,7 +433,7 @@ Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::ve
       // If the bad file has ended the service instead, the cluster starts it with the old one.
       const auto recovered = user.resource == failed ? check_recovery(user) : Result<void>{};
       if (!recovered) return std::unexpected{recovered.error()};
-      return fail(Errc::backend, fmt::format("the reload of {} with the old file has failed", user.resource),
+      return fail(Errc::backend, formatted("the reload of {} with the old file has failed", user.resource),
                   reloaded.error().what);
     }
   }

@@ -2,7 +2,6 @@
 // See agent_command.hpp.
 #include "daemon/execd/runs/agent_command.hpp"
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -18,6 +17,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/outcome_text.hpp"
@@ -90,23 +90,23 @@ OpOutcome forced_outcome(const RunResult& result, std::string_view subject, std:
       break;
     case How::signalled:
       outcome.status = OpStatus::error;
-      outcome.reason = fmt::format("{} was interrupted by signal {} ({})", action, result.code, strsignal(result.code));
+      outcome.reason = formatted("{} was interrupted by signal {} ({})", action, result.code, strsignal(result.code));
       break;
     case How::timed_out:
       outcome.status = OpStatus::timed_out;
-      outcome.reason = fmt::format("{} did not complete within {}", subject, format_duration(timeout));
+      outcome.reason = formatted("{} did not complete within {}", subject, format_duration(timeout));
       break;
     case How::cancelled:
       outcome.status = OpStatus::cancelled;
       break;
     case How::too_many:
       outcome.status = OpStatus::error;
-      outcome.reason = fmt::format("{} had more than {} processes and was killed", subject, result.code);
+      outcome.reason = formatted("{} had more than {} processes and was killed", subject, result.code);
       break;
     case How::not_executed:
       outcome.exit_code = exec_failure_code(result.code);
       outcome.status = outcome.exit_code == code(OcfExit::installed) ? OpStatus::not_installed : OpStatus::error;
-      outcome.reason = fmt::format("{} could not be executed: {}", subject, std::strerror(result.code));
+      outcome.reason = formatted("{} could not be executed: {}", subject, std::strerror(result.code));
       break;
   }
   if (result.survivors) outcome.reason += "; some of its processes cannot be killed";

@@ -2,12 +2,11 @@
 // See agent_log.hpp.
 #include "daemon/execd/runs/agent_log.hpp"
 
-#include <fmt/format.h>
-
 #include <utility>
 #include <vector>
 
 #include "core/agentapi/agent_output.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::execd {
 
@@ -59,13 +58,13 @@ void AgentLog::write(const Call& call, std::string_view output, Instant now) {
   const auto put = [&](log::Level level, std::string_view text) {
     const auto left_out = limit_.admit(call.subject + (call.failed ? "!" : ""), now);
     if (!left_out) return;
-    sink_(level, fmt::format("{} {}: {}{}", call.subject, call.action, text.substr(0, logged_line_length),
-                             *left_out == 0 ? "" : fmt::format(" [{} earlier lines suppressed]", *left_out)));
+    sink_(level, formatted("{} {}: {}{}", call.subject, call.action, text.substr(0, logged_line_length),
+                           *left_out == 0 ? "" : formatted(" [{} earlier lines suppressed]", *left_out)));
   };
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (i == first_lines_logged && lines.size() - i > last_lines_logged) {
       i = lines.size() - last_lines_logged;
-      put(log::Level::info, fmt::format("[{} lines omitted]", i - first_lines_logged));
+      put(log::Level::info, formatted("[{} lines omitted]", i - first_lines_logged));
     }
     put(level_of_line(lines[i], call.failed), lines[i].text);
   }

@@ -4,12 +4,12 @@
 #include "daemon/execd/runs/batch.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 
 #include <sstream>
 
 #include "core/agentapi/ocf_batch.hpp"
 #include "core/agentapi/ocf_call.hpp"
+#include "core/base/format.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -40,7 +40,7 @@ Result<void> Batch::start(const std::string& supervisor, AgentCommand command, s
   members_ = std::move(members);
   is_reported_.resize(members_.size());
   std::string list;
-  for (const Member& member : members_) list += fmt::format("{} {}\n", member.run, member.place);
+  for (const Member& member : members_) list += formatted("{} {}\n", member.run, member.place);
   if (auto written = replace_file(AT_FDCWD, place_.directory + members_file, list); !written) return written;
   command.arguments = {"batch", command.arguments.front(), place_.directory + results_file};
   command.environment = plain_environment();

@@ -4,7 +4,6 @@
 #include "daemon/execd/runs/operations.hpp"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,6 +11,7 @@
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/codec/exec_codec.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/stop_time.hpp"
@@ -77,7 +77,7 @@ UnitOperation::Journal journal_reader(Loop& loop) {
 }
 
 std::string title(const RunAgent& order) {
-  return fmt::format("{} of {} ({}, run {})", to_string(order.action), order.resource, order.agent.text(), order.run);
+  return formatted("{} of {} ({}, run {})", to_string(order.action), order.resource, order.agent.text(), order.run);
 }
 
 void log_end(const RunAgent& order, const OpOutcome& outcome) {
@@ -85,8 +85,8 @@ void log_end(const RunAgent& order, const OpOutcome& outcome) {
   // A probe is repeated only for a fault that has been logged.
   const bool quiet = (expected || order.action == Action::probe) && order.interval > Duration{0};
   log_with_reason(quiet ? log::Level::debug : (expected ? log::Level::info : log::Level::warning),
-                  fmt::format("{}: {}, exit code {}, {} ms", title(order), op_status_words(outcome.status),
-                              outcome.exit_code, outcome.took_ms),
+                  formatted("{}: {}, exit code {}, {} ms", title(order), op_status_words(outcome.status),
+                            outcome.exit_code, outcome.took_ms),
                   outcome.reason, {order.resource, order.agent.type});
 }
 
@@ -402,7 +402,7 @@ std::string Operations::doubt(const Operation& operation, const OpOutcome& outco
   const bool probe = order.action == Action::probe && operation.carrier != Carrier::unit;
   if (!probe || !unseen || starts_.find(order.resource) == nullptr) return {};
   return "it was started here, but its agent cannot check its state: " +
-         (outcome.reason.empty() ? fmt::format("exit code {}", outcome.exit_code) : outcome.reason);
+         (outcome.reason.empty() ? formatted("exit code {}", outcome.exit_code) : outcome.reason);
 }
 
 void Operations::conclude(Operation& operation, OpOutcome outcome) {

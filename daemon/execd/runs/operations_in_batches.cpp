@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of Operations that runs addresses in batches. Each operation keeps its own place, order and result; only the
 // process is shared. An operation that a batch cannot carry out runs alone, like that of any other agent.
-#include <fmt/core.h>
 #include <unistd.h>
 
 #include <algorithm>
 
 #include "core/agentapi/ocf_batch.hpp"
+#include "core/base/format.hpp"
 #include "core/model/outcome_text.hpp"
 #include "daemon/execd/runs/operations.hpp"
 #include "daemon/execd/runs/run_protocol.hpp"
@@ -30,16 +30,16 @@ bool Operations::may_share_process(const RunAgent& order) const {
 
 void Operations::gather(const Operation& operation, bool alone) {
   const RunAgent order = starts_.in_force(operation.order);
-  std::string kind = fmt::format("{} {} {} {}", agent_action(order.action), order.timeout.count(),
-                                 alone ? order.run : 0, entry_of(order.parameters, "network_namespace"));
+  std::string kind = formatted("{} {} {} {}", agent_action(order.action), order.timeout.count(), alone ? order.run : 0,
+                               entry_of(order.parameters, "network_namespace"));
   if (only_looks(order)) return queue_.add({order.run, {}, {}, std::move(kind)});
   queue_.add({order.run, order.resource, entry_of(order.meta, follows_address_name), std::move(kind)});
 }
 
 void Operations::skip(Operation& operation) {
   const std::string first = entry_of(operation.order.meta, follows_address_name);
-  conclude(operation, voided_outcome(fmt::format("the {} of {}, which comes first, has not succeeded",
-                                                 to_string(operation.order.action), first)));
+  conclude(operation, voided_outcome(formatted("the {} of {}, which comes first, has not succeeded",
+                                               to_string(operation.order.action), first)));
 }
 
 void Operations::launch_alone(Operation& operation) {

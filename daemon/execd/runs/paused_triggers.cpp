@@ -3,23 +3,23 @@
 #include "daemon/execd/runs/paused_triggers.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <filesystem>
 
+#include "core/base/format.hpp"
 #include "platform/log/log.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
 
 void PausedTriggers::add(const std::string& trigger, const std::string& unit) const {
-  log::write(log::Level::notice, fmt::format("{} is stopped until {} starts here again", trigger, unit));
+  log::write(log::Level::notice, formatted("{} is stopped until {} starts here again", trigger, unit));
   mkdir(directory_.c_str(), 0700);
   if (const auto written = replace_file(AT_FDCWD, directory_ + trigger, unit); !written) {
     log::write(log::Level::warning,
-               fmt::format("{} will have to be started manually: {}", trigger, written.error().what));
+               formatted("{} will have to be started manually: {}", trigger, written.error().what));
   }
 }
 
@@ -39,7 +39,7 @@ void PausedTriggers::resume(units::UnitManager& units, const std::string& unit,
     const std::string trigger = file->path().filename().string();
     const auto take_job = [self = *this, &units, unit, trigger, done](const Result<std::string>& job) {
       if (!job && job.error().code == Errc::try_again) return done(std::unexpected{job.error()});
-      if (!job) log::write(log::Level::warning, fmt::format("cannot start {} again: {}", trigger, job.error().what));
+      if (!job) log::write(log::Level::warning, formatted("cannot start {} again: {}", trigger, job.error().what));
       self.remove(trigger);
       // A record that cannot be removed would be found again without end.
       if (self.contains(trigger)) return done({});

@@ -3,7 +3,6 @@
 #include "daemon/execd/runs/supervised.hpp"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <sys/file.h>
 #include <unistd.h>
 
@@ -13,6 +12,7 @@
 #include <csignal>
 #include <cstring>
 
+#include "core/base/format.hpp"
 #include "daemon/execd/runs/agent_limits.hpp"
 #include "daemon/execd/runs/run_protocol.hpp"
 #include "platform/process/cgroup.hpp"
@@ -73,7 +73,7 @@ std::vector<std::string> supervisor_arguments(const std::string& supervisor, con
                                      std::to_string(std::max<std::int64_t>(timeout, 1)),
                                      std::to_string(command.output_limit),
                                      command.keep_children ? "1" : "0",
-                                     fmt::format("{:o}", command.mask),
+                                     formatted("{:o}", command.mask),
                                      std::to_string(command.bounded ? agent_limits::memory : 0),
                                      std::to_string(command.bounded ? agent_limits::tasks : 0),
                                      command.file.script ? "path" : "fd",

@@ -2,12 +2,11 @@
 // See transient.hpp.
 #include "daemon/execd/runs/transient.hpp"
 
-#include <fmt/format.h>
-
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/outcome_text.hpp"
 #include "platform/clock/clock.hpp"
@@ -21,9 +20,9 @@ namespace {
 std::string plain_metadata(const std::string& name, const std::string& description) {
   std::string actions;
   for (const char* action : {"start", "stop", "status"}) {
-    actions += fmt::format("    <action name=\"{}\" timeout=\"100s\"/>\n", action);
+    actions += formatted("    <action name=\"{}\" timeout=\"100s\"/>\n", action);
   }
-  return fmt::format(
+  return formatted(
       "<?xml version=\"1.0\"?>\n<resource-agent name=\"{0}\">\n  <version>1.1</version>\n"
       "  <longdesc lang=\"en\">{1}</longdesc>\n  <shortdesc lang=\"en\">{1}</shortdesc>\n  <parameters/>\n"
       "  <actions>\n{2}    <action name=\"monitor\" timeout=\"100s\" interval=\"60s\"/>\n  </actions>\n"
@@ -126,8 +125,8 @@ void TransientRuns::take_result(std::uint64_t id, std::optional<RunResult> resul
 }
 
 void TransientRuns::run(const RunFenceAgent& order) {
-  log::write(log::Level::info, fmt::format("{} {} begins (run {})", escape_line(order.agent, 64),
-                                           escape_line(order.action, 32), order.run));
+  log::write(log::Level::info, formatted("{} {} begins (run {})", escape_line(order.agent, 64),
+                                         escape_line(order.action, 32), order.run));
   // Not the parameters: only its secrets are still needed, to take them out of what the agent says.
   RunFenceAgent kept = order;
   kept.parameters.clear();
@@ -137,8 +136,8 @@ void TransientRuns::run(const RunFenceAgent& order) {
     agent_log_.write({kept.agent, kept.action, kept.action == "monitor", !outcome.reason.empty()},
                      hide_secrets(result.err, secrets), boot_now());
     log_with_reason(log::Level::info,
-                    fmt::format("{} {}: {}, exit code {}, {} ms", kept.agent, kept.action,
-                                op_status_words(outcome.status), outcome.exit_code, outcome.took_ms),
+                    formatted("{} {}: {}, exit code {}, {} ms", kept.agent, kept.action,
+                              op_status_words(outcome.status), outcome.exit_code, outcome.took_ms),
                     outcome.reason, {kept.agent});
     return outcome;
   });

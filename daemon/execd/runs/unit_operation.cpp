@@ -7,7 +7,6 @@
 #include "daemon/execd/runs/unit_operation.hpp"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <glob.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -21,6 +20,7 @@
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/model/stop_time.hpp"
@@ -89,12 +89,11 @@ Result<DropIn> write_drop_in(const Settings& settings, const std::string& unit) 
 
 /// The state does not show whether the process exited or a condition kept it from starting, so both are named.
 std::string why_down_after_start(const std::string& unit, const units::UnitState& state) {
-  if (!state.has_file()) return fmt::format("{} has no usable unit file and is {}", unit, state.active_state);
+  if (!state.has_file()) return formatted("{} has no usable unit file and is {}", unit, state.active_state);
   if (state.active_state != "inactive" || !unit.ends_with(".service")) {
-    return fmt::format("{} is {} right after starting; see journalctl -u {}", unit, state.active_state,
-                       shell_word(unit));
+    return formatted("{} is {} right after starting; see journalctl -u {}", unit, state.active_state, shell_word(unit));
   }
-  return fmt::format(
+  return formatted(
       "{} is inactive right after starting: it exited (a oneshot unit needs RemainAfterExit=yes), or a condition of "
       "the unit is not met",
       unit);
@@ -289,7 +288,7 @@ void UnitOperation::take_family_for_probe(const Result<UnitFamily>& family) {
     }
     if (!member.is_gone() && std::ranges::count(own.triggers, member.name) > 0) {
       return finish(OpStatus::done, code(OcfExit::generic),
-                    fmt::format("{} is {}, but {} still runs", unit_, own.active_state, member.name));
+                    formatted("{} is {}, but {} still runs", unit_, own.active_state, member.name));
     }
   }
   if (own.load_state == "masked")
@@ -384,7 +383,7 @@ void UnitOperation::check_requirement() {
         if (boot_now() - began_ < std::min(required_wait, order_.timeout / 2)) return again_.arm_in(retry_pause);
         finish(
             OpStatus::done, code(OcfExit::generic),
-            fmt::format(
+            formatted(
                 "{} requires {}, which Duet has not started on this node; put its resource earlier in the same group",
                 unit_, name));
       }));
@@ -421,7 +420,7 @@ void UnitOperation::take_end_of_job(const std::string& result) {
   }
   if (result == "timeout") return finish(OpStatus::timed_out, code(OcfExit::generic), "systemd: job timed out");
   finish_with_journal(code(OcfExit::generic), began_wall_, unit_ + " failed to start",
-                      fmt::format(" (systemd: {}); see journalctl -u {}", result, shell_word(unit_)));
+                      formatted(" (systemd: {}); see journalctl -u {}", result, shell_word(unit_)));
 }
 
 /// The result is settled; only its reason is open. `advice` takes the place of what the journal does not say in time.
@@ -444,8 +443,8 @@ void UnitOperation::time_out() {
   if (!job_.empty()) units_.cancel_job(job_);
   const std::string obstacle = stop_ ? stop_->obstacle() : obstacle_;
   finish(OpStatus::timed_out, code(OcfExit::generic),
-         fmt::format("systemd unit {} did not complete within {}{}{}", unit_, format_duration(timeout_),
-                     obstacle.empty() ? "" : "; ", obstacle));
+         formatted("systemd unit {} did not complete within {}{}{}", unit_, format_duration(timeout_),
+                   obstacle.empty() ? "" : "; ", obstacle));
 }
 
 void UnitOperation::cancel() {

@@ -2,11 +2,10 @@
 // See sbd_calls.hpp. Given a lost disk, the agent fails its monitor and delays a message by many seconds.
 #include "daemon/execd/sbd/sbd_calls.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/sbd/judgement.hpp"
 #include "daemon/execd/runs/agent_command.hpp"
 #include "platform/clock/clock.hpp"
@@ -33,7 +32,7 @@ RunEnded sbd_refusal(std::uint64_t run, std::string why) {
 }
 
 void use_sbd_disks(RunFenceAgent& order, const std::vector<std::string>& paths) {
-  order.parameters["devices"] = fmt::format("{}", fmt::join(paths, ","));
+  order.parameters["devices"] = formatted("{}", join(paths, ","));
 }
 
 }  // namespace
@@ -126,7 +125,7 @@ std::optional<RunEnded> SbdCalls::prepare(Call& call) {
     return std::nullopt;
   if (!enough) {
     return sbd_refusal(call.order.run,
-                       fmt::format("only {} of sbd's {} disks can be read", readable.size(), call.report.disks.size()));
+                       formatted("only {} of sbd's {} disks can be read", readable.size(), call.report.disks.size()));
   }
   use_sbd_disks(call.order, readable);
   call.launched = true;

@@ -2,10 +2,10 @@
 // See sbd_disk_reader.hpp.
 #include "daemon/execd/sbd/sbd_disk_reader.hpp"
 
-#include <fmt/core.h>
 #include <poll.h>
 #include <unistd.h>
 
+#include "core/base/format.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/process/agent_file.hpp"
 
@@ -31,7 +31,7 @@ Result<void> SbdDiskReader::begin() {
   auto output = memory_file("");
   if (!output) return std::unexpected{output.error()};
   auto child = spawn({program->path,
-                      {"dd", "if=" + path_, "iflag=direct", fmt::format("bs={}", sbd::disk_front), "count=1"},
+                      {"dd", "if=" + path_, "iflag=direct", formatted("bs={}", sbd::disk_front), "count=1"},
                       {"LC_ALL=C"},
                       {{1, output->get()}}});
   if (!child) return std::unexpected{child.error()};

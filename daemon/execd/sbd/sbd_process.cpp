@@ -3,11 +3,11 @@
 #include "daemon/execd/sbd/sbd_process.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 
 #include <filesystem>
 #include <sstream>
 
+#include "core/base/format.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -21,14 +21,14 @@ std::uint32_t number_in_file(const std::string& path) {
 }
 
 std::string process_title(const Settings& settings, std::uint32_t pid) {
-  const std::string line = read_file(fmt::format("{}/{}/cmdline", settings.proc_directory, pid)).value_or("");
+  const std::string line = read_file(formatted("{}/{}/cmdline", settings.proc_directory, pid)).value_or("");
   return line.substr(0, line.find('\0'));
 }
 
 void find_open_watchdog(const Settings& settings, std::uint32_t pid, SbdProcess& process) {
   constexpr std::string_view plain = "/dev/watchdog";
   std::error_code error;
-  std::filesystem::directory_iterator entry{fmt::format("{}/{}/fd", settings.proc_directory, pid), error};
+  std::filesystem::directory_iterator entry{formatted("{}/{}/fd", settings.proc_directory, pid), error};
   for (; !error && entry != std::filesystem::directory_iterator{}; entry.increment(error)) {
     std::error_code closed;
     const std::string target = std::filesystem::read_symlink(entry->path(), closed).string();
@@ -36,7 +36,7 @@ void find_open_watchdog(const Settings& settings, std::uint32_t pid, SbdProcess&
       continue;
     process.watchdog = target;
     const std::string number = target == plain ? "0" : target.substr(plain.size());
-    process.watchdog_s = number_in_file(fmt::format("{}/watchdog{}/timeout", settings.watchdog_directory, number));
+    process.watchdog_s = number_in_file(formatted("{}/watchdog{}/timeout", settings.watchdog_directory, number));
   }
 }
 
@@ -47,10 +47,10 @@ std::optional<SbdProcess> find_sbd(const Settings& settings) {
   if (pid == 0 || !process_title(settings, pid).starts_with("sbd: inquisitor")) return std::nullopt;
   std::error_code error;
   const auto started = std::filesystem::last_write_time(settings.sbd_pid_file, error);
-  SbdProcess process{fmt::format("{} {}", pid, started.time_since_epoch().count())};
+  SbdProcess process{formatted("{} {}", pid, started.time_since_epoch().count())};
   find_open_watchdog(settings, pid, process);
   std::istringstream children{
-      read_file(fmt::format("{0}/{1}/task/{1}/children", settings.proc_directory, pid)).value_or("")};
+      read_file(formatted("{0}/{1}/task/{1}/children", settings.proc_directory, pid)).value_or("")};
   for (std::uint32_t child = 0; children >> child;) {
     const std::string title = process_title(settings, child);
     if (auto watcher = sbd::parse_watcher(title)) process.watchers.push_back(std::move(*watcher));
@@ -70,7 +70,7 @@ std::optional<std::string> sbd_settings_at_start(const Settings& settings, const
   const std::string copy = settings.run_directory + "/sbd-settings";
   const std::string heading = "# " + process.identity + "\n";
   if (const auto kept = read_file(copy); kept && kept->starts_with(heading)) return *kept;
-  const std::string file = fmt::format("{}/{}/sbd", settings.etc_directory, sbd_settings_directory(settings));
+  const std::string file = formatted("{}/{}/sbd", settings.etc_directory, sbd_settings_directory(settings));
   std::string text = heading + read_file(file).value_or("");
   std::error_code error;
   const auto written = std::filesystem::last_write_time(file, error);

@@ -2,13 +2,12 @@
 // See sbd_setup.hpp. corosync does not start without an enabled sbd, so nothing is enabled that could not run.
 #include "daemon/execd/sbd/sbd_setup.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <set>
 
+#include "core/base/format.hpp"
+#include "core/base/join.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/model/sbd_report.hpp"
@@ -49,7 +48,7 @@ Duration sbd_start_timeout() {
 /// A start delay that is already in sbd's file stays in effect unless `variables` replace it. sbd takes msgwait from
 /// its first disk.
 Result<void> check_sbd_start(const Settings& settings, Attributes variables) {
-  const std::string file = fmt::format("{}/{}/sbd", settings.etc_directory, sbd_settings_directory(settings));
+  const std::string file = formatted("{}/{}/sbd", settings.etc_directory, sbd_settings_directory(settings));
   variables.merge(sbd::parse_variables(read_file(file, sbd_file_max).value_or("")));
   const auto disk = usable_sbd_disk(sbd::split_disks(variables["SBD_DEVICE"], ';').front());
   return sbd::check_start_delay(variables["SBD_DELAY_START"], disk ? disk->msgwait_s : 0, sbd_start_timeout());
@@ -77,11 +76,11 @@ Result<std::string> check_sbd_setup(const Settings& settings, ControlSbd order) 
     if (timeout.empty()) timeout = std::to_string(content->watchdog_s);
     if (timeout == std::to_string(content->watchdog_s)) continue;
     return fail(Errc::refused,
-                fmt::format("{} has a watchdog timeout of {} s, not {} s", path, content->watchdog_s, timeout),
+                formatted("{} has a watchdog timeout of {} s, not {} s", path, content->watchdog_s, timeout),
                 "sbd takes it from the disks, which must agree",
                 "omit SBD_WATCHDOG_TIMEOUT, or: duet stonith sbd device setup device=PATH watchdog-timeout=SECONDS");
   }
-  return fmt::format("{}", fmt::join(uuids, "\n"));
+  return formatted("{}", join(uuids, "\n"));
 }
 
 }  // namespace

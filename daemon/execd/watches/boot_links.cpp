@@ -2,11 +2,10 @@
 // See boot_links.hpp.
 #include "daemon/execd/watches/boot_links.hpp"
 
-#include <fmt/core.h>
-
 #include <optional>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/message/gated_units.hpp"
 #include "platform/process/durable_directory.hpp"
 #include "platform/process/unit_files.hpp"
@@ -45,7 +44,7 @@ RemovedLinks remove_boot_links(const std::string& etc_directory, const UnitOwner
   const auto note = [&](const ObjectId& resource, const std::filesystem::path& link, const Result<void>& done) {
     const std::string path = escape_line(link.string(), 1000);
     if (done) return links.removed.push_back({resource, path});
-    links.failure = fmt::format("cannot remove {}: {}: {}", path, done.error().what, done.error().why);
+    links.failure = formatted("cannot remove {}: {}: {}", path, done.error().what, done.error().why);
   };
   // A managed unit loses its own links, so no boot goes through it.
   const units::UnitLookup unmanaged = [&](const std::string& unit) {

@@ -3,7 +3,6 @@
 #include "daemon/execd/watches/checker.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
 #include <unistd.h>
 
 #include <array>
@@ -11,6 +10,7 @@
 #include <cstring>
 
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "core/model/readiness.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/listed/list.hpp"
@@ -32,7 +32,7 @@ Result<std::vector<std::string>> check_command(const std::string& program, const
   const auto list = read_readiness_list(readiness_list_path);
   if (!list && list.error().code != Errc::not_found) return std::unexpected{list.error()};
   if (!list || !list->tests.contains(check->script))
-    return fail(Errc::not_found, fmt::format("{} has no line 'test {} PROGRAM'", readiness_list_path, check->script));
+    return fail(Errc::not_found, formatted("{} has no line 'test {} PROGRAM'", readiness_list_path, check->script));
   const std::vector<std::string>& script = list->tests.at(check->script);
   command.emplace_back("--");
   command.insert(command.end(), script.begin(), script.end());
@@ -53,10 +53,10 @@ void CheckTally::take(const CheckReport& report) {
     return;
   }
   if (unanswered_ < limit_) ++unanswered_;
-  if (!has_passed_ && not_ready_.empty()) not_ready_ = fmt::format("{}: {}", escape_line(subject_, 120), report.why);
+  if (!has_passed_ && not_ready_.empty()) not_ready_ = formatted("{}: {}", escape_line(subject_, 120), report.why);
   if ((has_passed_ || report.began >= counts_from_) && failure_.empty() && ++in_a_row_ >= limit_) {
-    failure_ = fmt::format("check of {} failed{}: {}", escape_line(subject_, 120),
-                           limit_ > 1 ? fmt::format(" {} times", limit_) : "", report.why);
+    failure_ = formatted("check of {} failed{}: {}", escape_line(subject_, 120),
+                         limit_ > 1 ? formatted(" {} times", limit_) : "", report.why);
   }
 }
 

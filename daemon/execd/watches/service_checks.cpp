@@ -2,13 +2,12 @@
 // See service_checks.hpp.
 #include "daemon/execd/watches/service_checks.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <csignal>
 
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/format.hpp"
 #include "daemon/execd/runs/agent_command.hpp"
 #include "daemon/execd/runs/agent_log.hpp"
 #include "platform/log/log.hpp"
@@ -81,7 +80,7 @@ void ServiceChecks::report_warnings() {
   Fitness fitness;
   const auto add = [&](Ability ability, const ObjectId& resource, std::string_view what, const std::string& why) {
     if (why.empty()) return;
-    fitness.add({ability, escape_line(fmt::format("the check of {} {}: {}", resource, what, why),
+    fitness.add({ability, escape_line(formatted("the check of {} {}: {}", resource, what, why),
                                       Fitness::why_length - cut_mark)});
   };
   for (const auto& [resource, checker] : checkers_) {

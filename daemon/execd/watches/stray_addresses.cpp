@@ -2,7 +2,7 @@
 // See stray_addresses.hpp.
 #include "daemon/execd/watches/stray_addresses.hpp"
 
-#include <fmt/core.h>
+#include "core/base/format.hpp"
 
 namespace duet::execd {
 
@@ -38,8 +38,8 @@ std::string StrayAddresses::find() const {
       const net::Link* link = present.address == watched.address ? network.find_link(present.link_index) : nullptr;
       // The real servers of a load balancer have its address on a loopback or dummy interface.
       if (link == nullptr || (link->name != watched.nic && (link->loopback || !link->resolves))) continue;
-      return fmt::format("{} of {} was added to {} outside the cluster", watched.address.to_string(), resource,
-                         link->name);
+      return formatted("{} of {} was added to {} outside the cluster", watched.address.to_string(), resource,
+                       link->name);
     }
   }
   return {};

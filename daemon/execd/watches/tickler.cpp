@@ -2,12 +2,11 @@
 // See tickler.hpp.
 #include "daemon/execd/watches/tickler.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <array>
 #include <thread>
 
+#include "core/base/format.hpp"
 #include "core/model/tickle.hpp"
 #include "daemon/execd/runs/agent_command.hpp"
 #include "platform/clock/clock.hpp"
@@ -48,7 +47,7 @@ void tickle_in_background(Loop& loop, const ClientList& clients) {
     const auto socket = net::TickleSocket::open(address);
     if (!socket) {
       const std::string line =
-          fmt::format("cannot tickle the clients of {}: {}", address.to_string(), socket.error().what);
+          formatted("cannot tickle the clients of {}: {}", address.to_string(), socket.error().what);
       return loop.post([line] { log::write(log::Level::warning, line); });
     }
     std::size_t sent = 0;
@@ -95,7 +94,7 @@ Result<void> Tickler::take(ClientList clients) {
     if (takeover.address != net::IpAddress::from_bytes(as_bytes(clients.address))) continue;
     if (takeover.started && boot_now() - *takeover.started > takeover_counts) continue;
     log::write(log::Level::info,
-               fmt::format("{}: resetting {} connections of the address's last holder", resource, clients.count()));
+               formatted("{}: resetting {} connections of the address's last holder", resource, clients.count()));
     takeover.clients = std::move(clients);
     if (std::exchange(takeover.round, 0) > 0) takeover.due = boot_now() + round_pauses.front();
     send_due();

@@ -158,7 +158,6 @@ class Borders:
         ({"core/policy/x.cpp": '#include "proto/state.pb.h"\n'}, "proto/state.pb.h is for core/codec only"),
         ({"daemon/x.cpp": "#include <sqlite3.h>\n"}, "sqlite3.h is for platform/store only"),
         ({"platform/net/x.cpp": "#include <corosync/cpg.h>\n"}, "corosync/cpg.h is for platform/corosync only"),
-        ({"cli/x.cpp": "#include <fmt/format.h>\nauto x = fmt::join(a, b);\n"}, "needs <fmt/ranges.h>"),
         ({"tests/unit/x_test.cpp": "#include <catch2/catch.hpp>\n"}, "x_test.cpp: include tests/catch.hpp"),
     ]
     GOOD = [
@@ -181,9 +180,6 @@ class Borders:
                 if path.startswith("core/") and (path, header) not in cls.ALLOWED and (
                         cls.IMPURE.search(header) or header in ("cstdio", "cstdlib")):
                     found.append(f"{place}: <{header}> is not for core")
-        for path in tree.select(*CPP, under=(*PRODUCT, "tests")):
-            if "fmt::join" in tree.text(path) and "<fmt/ranges.h>" not in tree.text(path):
-                found.append(f"{path}: from fmt 11 on, fmt::join needs <fmt/ranges.h>")
         for path in tree.select(*CPP, under=("tests",)):
             if path != "tests/catch.hpp" and "<catch2/" in tree.text(path):
                 found.append(f"{path}: include tests/catch.hpp, the one place that knows the version of Catch2")

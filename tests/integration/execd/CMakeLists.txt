@@ -16,5 +16,4 @@ add_library(slow_disk MODULE EXCLUDE_FROM_ALL "${slow_disk}")
 target_compile_options(slow_disk PRIVATE -w -fPIC)
 
 add_executable(duet-exec-client EXCLUDE_FROM_ALL exec_client.cpp)
-target_link_libraries(duet-exec-client PRIVATE duet_warnings duet_codec duet_ipc duet_process duet_clock duet_message
-  fmt::fmt)
+target_link_libraries(duet-exec-client PRIVATE duet_warnings duet_codec duet_ipc duet_process duet_clock duet_message)

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Addresses in batches: the real duet-execd and the real agent, in a network namespace of their own.
-#include <fmt/core.h>
 
 #include <algorithm>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
 
+#include "core/base/format.hpp"
 #include "platform/net/network.hpp"
 #include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"
@@ -34,17 +34,16 @@ struct BatchLab {
   }
   void install_agent(const std::string& first) const {
     executor.install("ocf/duet", "IPaddr2",
-                     fmt::format("echo $PPID > {}; echo $1 >> {}\n{}\n{}exec {} \"$@\"", executor.scratch("supervisor"),
-                                 executor.scratch("calls"), first, before_agent, DUET_IPADDR2));
+                     formatted("echo $PPID > {}; echo $1 >> {}\n{}\n{}exec {} \"$@\"", executor.scratch("supervisor"),
+                               executor.scratch("calls"), first, before_agent, DUET_IPADDR2));
   }
   [[nodiscard]] std::string address(std::uint64_t run) const { return prefix + std::to_string(100 + run % 100); }
   [[nodiscard]] RunAgent job(std::uint64_t run, Action action) const {
     RunAgent made = order(run, "IPaddr2", action);
     made.agent.provider = "duet";
-    made.resource = fmt::format("a{}", run % 100);
+    made.resource = formatted("a{}", run % 100);
     made.parameters = {{"ip", address(run)}};
-    if (is_ordered)
-      made.meta["follows_address"] = fmt::format("a{}", (action == Action::stop ? run + 1 : run - 1) % 100);
+    if (is_ordered) made.meta["follows_address"] = formatted("a{}", (action == Action::stop ? run + 1 : run - 1) % 100);
     return made;
   }
   /// duet-execd is held meanwhile, so that the load of this machine does not split the batch.
@@ -179,7 +178,7 @@ TEST_CASE_METHOD(BatchLab, "batch: a cancelled operation takes no other with it"
 }
 
 TEST_CASE_METHOD(BatchLab, "batch: if its process is lost, the operations run alone", "[execd][batch]") {
-  install_agent(fmt::format("[ $1 != batch ] || {}", GENERATE("exit 3", "kill -9 $$", "{ kill -9 $PPID; sleep 60; }")));
+  install_agent(formatted("[ $1 != batch ] || {}", GENERATE("exit 3", "kill -9 $$", "{ kill -9 $PPID; sleep 60; }")));
   send(jobs(1, 3, Action::start));
   CHECK(results(1, 3) == "0 0 0");
   send(jobs(101, 103, Action::stop));

@@ -8,7 +8,6 @@
 //     forget AGENT
 //     reboot REASON                        only in a container
 //     bench AGENT COUNT                    times of a monitor, from order to result
-#include <fmt/core.h>
 #include <poll.h>
 #include <unistd.h>
 
@@ -16,6 +15,7 @@
 #include <charconv>
 #include <cstdio>
 #include <cstdlib>
+#include <print>
 #include <vector>
 
 #include "core/codec/exec_codec.hpp"
@@ -29,22 +29,22 @@ namespace {
 using namespace duet;
 
 [[noreturn]] void die(const std::string& text) {
-  fmt::print(stderr, "{}\n", text);
+  std::print(stderr, "{}\n", text);
   std::exit(1);
 }
 
 void print(const ExecReply& reply) {
   const std::int64_t now = wall_now().unix_ms;
   if (const auto* welcome = std::get_if<ExecWelcome>(&reply)) {
-    fmt::print("{} welcome boot={} start={} kept={}\n", now, welcome->boot.get(), welcome->duetd_start,
+    std::print("{} welcome boot={} start={} kept={}\n", now, welcome->boot.get(), welcome->duetd_start,
                welcome->runs.size());
   } else if (const auto* ended = std::get_if<RunEnded>(&reply)) {
-    fmt::print("{} ended {} code={} took={}ms reason={}\n{}", now, to_string(ended->outcome.status),
+    std::print("{} ended {} code={} took={}ms reason={}\n{}", now, to_string(ended->outcome.status),
                ended->outcome.exit_code, ended->outcome.took_ms, ended->outcome.reason, ended->output);
   } else if (const auto* hint = std::get_if<ResourceHint>(&reply)) {
-    fmt::print("{} hint {}: {}\n", now, hint->resource, hint->what);
+    std::print("{} hint {}: {}\n", now, hint->resource, hint->what);
   } else {
-    fmt::print("{} begun\n", now);
+    std::print("{} begun\n", now);
   }
   std::fflush(stdout);
 }
@@ -83,7 +83,7 @@ class Connection {
 
 void tell(const char* what, std::vector<double> times) {
   std::sort(times.begin(), times.end());
-  fmt::print("{}: median {:.2f} ms, 90 % {:.2f} ms, worst {:.2f} ms\n", what, times[times.size() / 2],
+  std::print("{}: median {:.2f} ms, 90 % {:.2f} ms, worst {:.2f} ms\n", what, times[times.size() / 2],
              times[times.size() * 9 / 10], times.back());
 }
 

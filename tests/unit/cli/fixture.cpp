@@ -3,8 +3,6 @@
 // real daemon judges it.
 #include "tests/unit/cli/fixture.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <cstdlib>
 #include <ctime>
@@ -15,6 +13,7 @@
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/agentapi/kept_secrets.hpp"
+#include "core/base/format.hpp"
 
 namespace duet::cli::test {
 
@@ -111,7 +110,7 @@ class FakeSetup final : public Setup {
       if (!secret->reference.empty()) return keep_by_reference(*secret);
       const auto found = std::find(known.begin(), known.end(), secret->value.view());
       SetupResult kept;
-      kept.text = secret_reference(fmt::format("{:032x}", found - known.begin()));
+      kept.text = secret_reference(formatted("{:032x}", found - known.begin()));
       if (found == known.end()) known.emplace_back(secret->value.view());
       return kept;
     }

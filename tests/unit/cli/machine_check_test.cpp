@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // E21, E22, E23: what the machines say to a resource before it is committed.
-#include <fmt/core.h>
 
+#include "core/base/format.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 #include "tests/unit/cli/plan_file.hpp"
@@ -83,8 +83,8 @@ TEST_CASE("machines: one question covers all new addresses of a file", "[cli]") 
   };
   std::string resources;
   for (int i = 101; i <= 200; ++i) {
-    resources += fmt::format(R"({}{{"id": "ip{}", "agent": "ocf:heartbeat:IPaddr2", "parameters": {{"ip": "{}{}"}}}})",
-                             i == 101 ? "" : ",", i, "192.168.122.", i);
+    resources += formatted(R"({}{{"id": "ip{}", "agent": "ocf:heartbeat:IPaddr2", "parameters": {{"ip": "{}{}"}}}})",
+                           i == 101 ? "" : ",", i, "192.168.122.", i);
   }
   const PlanFile file{R"({"schema": "duet.config/1", "resources": [)" + resources + "]}"};
   machines.occupied = {{"192.168.122.199", "52:54:00:ab:cd:ef"}};

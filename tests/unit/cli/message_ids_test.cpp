@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The ids of messages are stable: scripts and people look for them. Each is provoked once, with its text.
-#include <fmt/core.h>
 
 #include <set>
 
 #include "cli/commands/cluster/administer.hpp"
+#include "core/base/format.hpp"
 #include "core/setup/pairing.hpp"
 #include "core/setup/set_up_addresses.hpp"
 #include "core/setup/setup_check.hpp"
@@ -146,7 +146,7 @@ TEST_CASE("messages: every id, with the words of the reference", "[cli][messages
     seen.insert(row.id);
   }
   seen.insert({"E18", "E19", "E27"});  // of the connection: connection_test.cpp
-  for (int number = 1; number <= 29; ++number) CHECK(seen.contains(fmt::format("E{:02}", number)));
+  for (int number = 1; number <= 29; ++number) CHECK(seen.contains(formatted("E{:02}", number)));
 }
 
 TEST_CASE("messages: the id is the typed one, whatever the text says", "[cli][messages]") {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Each option that a command accepts makes a difference, or tests/golden/cli/options.txt says why it need not.
-#include <fmt/core.h>
 
 #include <map>
 #include <set>
@@ -8,6 +7,7 @@
 #include "cli/commands/tables/table.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/format.hpp"
 #include "core/codec/ipc_codec.hpp"
 #include "core/codec/setup_codec.hpp"
 #include "tests/catch.hpp"
@@ -120,7 +120,7 @@ class OptionTrials {
     words.append_range(more);
     Printed printed = duet(daemon, words, call_);
     printed.out +=
-        fmt::format("{} {} {} {}", printed.code, daemon.questions, daemon.tried.size(), daemon.programs.size());
+        formatted("{} {} {} {}", printed.code, daemon.questions, daemon.tried.size(), daemon.programs.size());
     const auto add = [&](const Bytes& bytes) { printed.out.append(bytes.begin(), bytes.end()); };
     for (AdminRequest& request : daemon.requests) {
       request.command.clear();
@@ -136,7 +136,7 @@ class OptionTrials {
     if ((option.name == "safe" || option.name == "no-strict") && !std::ranges::contains(line.words, "--safe"))
       return transcript(line, {"--no-strict", "--yes"}).err.contains("--no-strict has no effect without --safe");
     if (option.name == "brief") line.words.emplace_back("--dry-run");
-    const std::string name = fmt::format("--{}", option.name);
+    const std::string name = formatted("--{}", option.name);
     std::vector<std::string> given{name};
     if (const auto value = values_.find(option.name); value != values_.end()) given[0] += '=' + value->second;
     const auto typed =
@@ -173,12 +173,12 @@ TEST_CASE("options: no command accepts one that promises an effect and has none"
       for (const OptionInfo& option : all_options()) {
         std::string fault = accepts(command, option) ? trials.fault_of(command, option) : "";
         if (!accepts(command, option) && (option.name == "yes" || option.name == "force")) fault = "it is refused";
-        if (!fault.empty()) faults += fmt::format("{} --{}: {}\n", command.words, option.name, fault);
+        if (!fault.empty()) faults += formatted("{} --{}: {}\n", command.words, option.name, fault);
       }
     }
   }
   for (const auto& [command, option] : trials.unused_rows())
-    faults += fmt::format("{} --{}: it is listed, but not accepted\n", command, option);
+    faults += formatted("{} --{}: it is listed, but not accepted\n", command, option);
   INFO(faults);
   CHECK(faults.empty());
 }

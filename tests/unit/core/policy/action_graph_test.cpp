@@ -2,8 +2,7 @@
 // Groups and constraints add edges between the same vertices.
 #include "core/policy/action_graph.hpp"
 
-#include <fmt/core.h>
-
+#include "core/base/format.hpp"
 #include "core/policy/edges.hpp"
 #include "tests/unit/core/policy/helpers.hpp"
 
@@ -14,7 +13,7 @@ std::vector<std::string> graph_edges(const std::string& text) {
   const duet::test::Scene scene{text};
   const auto placed = duet::policy::place_all(scene.facts);
   const auto name = [&](duet::policy::Step step) {
-    return fmt::format("{} {}", to_string(step.action), scene.picture.resources[step.resource].id());
+    return duet::formatted("{} {}", to_string(step.action), scene.picture.resources[step.resource].id());
   };
   auto graph = build_graph(scene.facts, placed, find_needs(scene.facts, placed));
   add_serialization(scene.facts, graph);

@@ -3,13 +3,12 @@
 // and stopped.
 #include "tests/unit/core/policy/case_file.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <sstream>
 #include <vector>
 
 #include "core/base/duration_text.hpp"
+#include "core/base/format.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/forecast.hpp"
@@ -318,9 +317,9 @@ std::string name_of(const ClusterConfig& config, std::optional<NodeId> node) {
 void print_forecast(const PolicyCase& input, std::string& out) {
   const Forecast result = forecast({input.config, input.state, input.quorate, {}});
   for (std::size_t i = 0; i < result.rounds.size(); ++i) {
-    out += fmt::format("then {}:", i + 1);
+    out += formatted("then {}:", i + 1);
     for (const PlannedOp& step : result.rounds[i]) {
-      out += fmt::format(" {} {} {};", to_string(step.action), step.resource, input.config.node_name(step.node));
+      out += formatted(" {} {} {};", to_string(step.action), step.resource, input.config.node_name(step.node));
     }
     out.back() = '\n';
   }
@@ -330,7 +329,7 @@ void print_forecast(const PolicyCase& input, std::string& out) {
       const ResourceOnNode* place = result.end.find(primitive.id, node.id);
       const bool active = place != nullptr && result.end.nodes.at(node.id).membership != Membership::absent &&
                           (place->activity == Activity::running || place->activity == Activity::failed);
-      if (active) out += fmt::format(" {} {} {};", primitive.id, to_string(place->activity), node.name);
+      if (active) out += formatted(" {} {} {};", primitive.id, to_string(place->activity), node.name);
     }
   }
   out += result.settled ? "\n" : " NOT SETTLED\n";
@@ -371,26 +370,26 @@ std::string print_plan(const PolicyCase& input) {
   std::string out;
   for (const Primitive& primitive : config.primitives) {
     const PlacementDecision& decision = plan.placement.at(primitive.id);
-    out += fmt::format("place {} {} ({}) {}\n", primitive.id, name_of(config, decision.node),
-                       to_string(decision.why.reason), decision.why.text);
+    out += formatted("place {} {} ({}) {}\n", primitive.id, name_of(config, decision.node),
+                     to_string(decision.why.reason), decision.why.text);
     for (const auto& [node, verdict] : decision.verdicts) {
       for (std::size_t i = 0; i < verdict.why.size(); ++i) {
-        out += fmt::format("  not {} ({}) {}\n", config.node_name(node), to_string(verdict.why[i].reason),
-                           verdict.why[i].text);
+        out += formatted("  not {} ({}) {}\n", config.node_name(node), to_string(verdict.why[i].reason),
+                         verdict.why[i].text);
       }
-      for (const std::string& fix : verdict.fix) out += fmt::format("  fix {}\n", fix);
+      for (const std::string& fix : verdict.fix) out += formatted("  fix {}\n", fix);
     }
   }
   for (const auto& [id, why] : plan.blocked)
-    out += fmt::format("blocked {} ({}) {}\n", id, to_string(why.reason), why.text);
+    out += formatted("blocked {} ({}) {}\n", id, to_string(why.reason), why.text);
   for (const FenceDemand& demand : plan.fences) {
-    out += fmt::format("fence {} {} for {}: {}\n", config.node_name(demand.target), to_string(demand.cause),
-                       demand.resource, demand.why);
+    out += formatted("fence {} {} for {}: {}\n", config.node_name(demand.target), to_string(demand.cause),
+                     demand.resource, demand.why);
   }
   for (const PlannedOp& step : plan.operations) {
-    out += fmt::format("{} {} {} {} ({}) {}\n", step.ready ? "now " : "wait", to_string(step.action), step.resource,
-                       config.node_name(step.node), to_string(step.why.reason), step.why.text);
-    for (const Why& why : step.waits_for) out += fmt::format("  for ({}) {}\n", to_string(why.reason), why.text);
+    out += formatted("{} {} {} {} ({}) {}\n", step.ready ? "now " : "wait", to_string(step.action), step.resource,
+                     config.node_name(step.node), to_string(step.why.reason), step.why.text);
+    for (const Why& why : step.waits_for) out += formatted("  for ({}) {}\n", to_string(why.reason), why.text);
   }
   if (input.run) print_forecast(input, out);
   return out;

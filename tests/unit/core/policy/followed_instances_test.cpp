@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // An address that is colocated with a clone goes where an instance answers.
-#include <fmt/core.h>
 
+#include "core/base/format.hpp"
 #include "tests/unit/core/policy/helpers.hpp"
 
 namespace duet::test {
@@ -16,8 +16,8 @@ std::string proxied(const std::string& score, const std::string& first, const st
       score + "\n";
   for (const auto& [node, words] : {std::pair{"server1", first}, {"server4", second}}) {
     const std::size_t blank = words.find(' ');
-    text += fmt::format("check P {0} {1}\non P {0} {2}\n", node, words.substr(0, blank),
-                        blank == std::string::npos ? "running" : words.substr(blank));
+    text += formatted("check P {0} {1}\non P {0} {2}\n", node, words.substr(0, blank),
+                      blank == std::string::npos ? "running" : words.substr(blank));
   }
   return text;
 }

@@ -2,11 +2,10 @@
 // The forecast comes to rest, and at rest nothing is left to do.
 #include "core/policy/forecast.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <random>
 
+#include "core/base/format.hpp"
 #include "tests/unit/core/policy/helpers.hpp"
 
 using namespace duet;
@@ -20,22 +19,21 @@ std::string random_wishes(std::mt19937& random) {
   const auto one_of = [&](const std::vector<std::string>& words) { return words[below(words.size())]; };
   std::string text = "defaults resource-stickiness=" + one_of({"0", "1", "100"}) + "\n";
   const std::size_t count = 3 + below(3);
-  for (std::size_t i = 1; i <= count; ++i) text += fmt::format("primitive r{} op monitor interval=10s\n", i);
+  for (std::size_t i = 1; i <= count; ++i) text += formatted("primitive r{} op monitor interval=10s\n", i);
   const bool group = below(2) == 0;
   if (group) text += "group g r1 r2\n";
   const auto unit = [&] {
     const std::size_t i = 1 + below(count);
-    return group && i < 3 ? std::string{"g"} : fmt::format("r{}", i);
+    return group && i < 3 ? std::string{"g"} : formatted("r{}", i);
   };
   for (std::size_t i = below(3); i > 0; --i) {
-    text +=
-        fmt::format("location l{} {} {} {}\n", i, unit(), one_of({"server1", "server4"}), one_of({"50", "INFINITY"}));
+    text += formatted("location l{} {} {} {}\n", i, unit(), one_of({"server1", "server4"}), one_of({"50", "INFINITY"}));
   }
   for (std::size_t i = below(3); i > 0; --i) {
-    text += fmt::format("colocation c{} {} with {} {}\n", i, unit(), unit(), one_of({"50", "INFINITY", "-50", "-200"}));
+    text += formatted("colocation c{} {} with {} {}\n", i, unit(), unit(), one_of({"50", "INFINITY", "-50", "-200"}));
   }
   for (std::size_t i = below(3); i > 0; --i) {
-    text += fmt::format("order o{} {} then {} kind={}\n", i, unit(), unit(), one_of({"mandatory", "optional"}));
+    text += formatted("order o{} {} then {} kind={}\n", i, unit(), unit(), one_of({"mandatory", "optional"}));
   }
   return text;
 }

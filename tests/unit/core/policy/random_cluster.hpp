@@ -2,11 +2,10 @@
 // Random cases of up to six primitives with groups, clones, roles, migrations and every kind of constraint.
 #pragma once
 
-#include <fmt/core.h>
-
 #include <string>
 #include <vector>
 
+#include "core/base/format.hpp"
 #include "tests/unit/core/policy/random.hpp"
 
 namespace duet::test {
@@ -49,14 +48,14 @@ class RandomCluster {
     std::string id;
     std::string members;
     for (std::size_t k = 0; k < size; ++k) {
-      id = fmt::format("R{}", primitives_++);
+      id = formatted("R{}", primitives_++);
       members += " " + id;
       text_ += "primitive " + id;
       if (random_.chance(4)) text_ += one_of({" allow-migrate=true", " critical=false", " priority=5"});
       if (has_trouble_ && random_.chance(5)) text_ += one_of({" is-managed=false", " target-role=Stopped"});
       text_ += "\n";
       for (const char* each : {"server1", "server4"}) {
-        if (promotable) text_ += fmt::format("node {} master-{}={}\n", each, id, one_of({"5", "5", "10", "-1"}));
+        if (promotable) text_ += formatted("node {} master-{}={}\n", each, id, one_of({"5", "5", "10", "-1"}));
         if (cloned || each == node) add_state(id, each, promotable && each == node);
       }
       if (!cloned) names_.push_back({id});
@@ -67,8 +66,8 @@ class RandomCluster {
       if (!cloned) names_.push_back({id});
     }
     if (!cloned) return;
-    text_ += fmt::format("clone C{0} {0} promotable={1} {2}\n", id, promotable,
-                         one_of({"", "", "interleave=true", "ordered=true", "notify=true", "clone-max=1"}));
+    text_ += formatted("clone C{0} {0} promotable={1} {2}\n", id, promotable,
+                       one_of({"", "", "interleave=true", "ordered=true", "notify=true", "clone-max=1"}));
     names_.push_back({"C" + id, promotable});
   }
 
@@ -77,7 +76,7 @@ class RandomCluster {
     std::string state = promoted ? "running promoted" : "running";
     if (random_.chance(6)) state = "failed needs-stop";
     if (has_trouble_ && random_.chance(6)) state = one_of({"unknown unprobed", "stopped pending=start may-run"});
-    text_ += fmt::format("on {} {} {}\n", id, node, state);
+    text_ += formatted("on {} {} {}\n", id, node, state);
   }
 
   std::string side_of_order(const Name& name) {
@@ -90,16 +89,16 @@ class RandomCluster {
     const Name one = random_.pick(names_);
     const Name other = random_.pick(names_);
     if (one.id == other.id || random_.chance(8)) {
-      text_ += fmt::format("location l{} {} {} ", k, one.id, server());
+      text_ += formatted("location l{} {} {} ", k, one.id, server());
       text_ += one_of({"-INFINITY", "-INFINITY", "50", "200", "-50"});
     } else if (random_.chance(2)) {
-      text_ += fmt::format("colocation c{} {} with {} ", k, one.id, other.id);
+      text_ += formatted("colocation c{} {} with {} ", k, one.id, other.id);
       text_ += one_of({"INFINITY", "INFINITY", "INFINITY", "-INFINITY", "-INFINITY", "50", "-50"});
       if (one.promotable && random_.chance(2)) text_ += " role=Promoted";
       if (other.promotable)
         text_ += one_of({"", " with-role=Promoted", " with-role=Promoted", " with-role=Unpromoted"});
     } else {
-      text_ += fmt::format("order o{} {} then ", k, side_of_order(one));
+      text_ += formatted("order o{} {} then ", k, side_of_order(one));
       text_ += side_of_order(other);
       text_ += one_of({"", "", "", " kind=Optional", " kind=Serialize", " symmetrical=false"});
     }

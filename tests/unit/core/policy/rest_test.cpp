@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // S14 where the policy comes to rest, over small random cases that are dense with what seeds seldom bring together:
 // groups in constraints, and members that people have taken out of its hands.
-#include <fmt/core.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/model/members.hpp"
 #include "core/policy/forecast.hpp"
 #include "tests/catch.hpp"
@@ -26,9 +26,9 @@ std::string random_resource(Random& random, const std::string& id) {
   if (random.chance(12)) text += " target-role=Stopped";
   if (random.chance(8)) text += " critical=false";
   text += " op monitor interval=10s on-fail=block\n";
-  const std::string place = fmt::format("on {} {} ", id, random.pick(servers));
+  const std::string place = formatted("on {} {} ", id, random.pick(servers));
   if (!unmanaged && random.chance(10)) return text + place + "stopped fail=monitor:10s:1:7\n";
-  if (random.chance(12)) return text + fmt::format("on {0} server1 running\non {0} server4 running\n", id);
+  if (random.chance(12)) return text + formatted("on {0} server1 running\non {0} server4 running\n", id);
   return random.chance(3) ? text : text + place + "running\n";
 }
 
@@ -39,26 +39,26 @@ std::string random_case(Random& random) {
   for (std::size_t u = 0; u < units.size(); ++u) {
     std::string members;
     for (std::size_t m = 1 + random.below(3); m > 0; --m) {
-      units[u].push_back(fmt::format("R{}{}", u, units[u].size()));
+      units[u].push_back(formatted("R{}{}", u, units[u].size()));
       text += random_resource(random, units[u].back());
       members += " " + units[u].back();
     }
     if (units[u].size() > 1) {
-      text += fmt::format("group G{}{}\n", u, members);
-      units[u].insert(units[u].end(), 3, fmt::format("G{}", u));
+      text += formatted("group G{}{}\n", u, members);
+      units[u].insert(units[u].end(), 3, formatted("G{}", u));
     }
-    if (random.chance(6)) text += fmt::format("location l{} {} server1 -INFINITY\n", u, random.pick(units[u]));
+    if (random.chance(6)) text += formatted("location l{} {} server1 -INFINITY\n", u, random.pick(units[u]));
     if (random.chance(2)) {
       const std::string wish = random.pick(servers) + " " + random.pick(Words{"-150", "-50", "50"});
-      text += fmt::format("location w{} {} {}\n", u, random.pick(units[u]), wish);
+      text += formatted("location w{} {} {}\n", u, random.pick(units[u]), wish);
     }
     if (u == 0) continue;
     const std::string own = random.pick(units[u]);
     const std::string score = random.pick(Words{"INFINITY", "-INFINITY"});
-    text += fmt::format("colocation c{} {} with {} {}\n", u, own, random.pick(units[random.below(u)]), score);
-    if (random.chance(2)) text += fmt::format("order o{} {} then {}\n", u, random.pick(units[random.below(u)]), own);
+    text += formatted("colocation c{} {} with {} {}\n", u, own, random.pick(units[random.below(u)]), score);
+    if (random.chance(2)) text += formatted("order o{} {} then {}\n", u, random.pick(units[random.below(u)]), own);
     if (random.chance(2)) {
-      text += fmt::format("order p{} {} then {} kind=Optional\n", u, random.pick(units[random.below(u)]), own);
+      text += formatted("order p{} {} then {} kind=Optional\n", u, random.pick(units[random.below(u)]), own);
     }
   }
   return random.chance(3) ? text + "node server4 " + random.pick(Words{"standby", "maintenance"}) + "=on\n" : text;

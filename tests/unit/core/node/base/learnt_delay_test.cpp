@@ -2,10 +2,9 @@
 // The fencing delay grows with a slow device, and no node relies on it before the other one has it.
 #include "core/node/base/learnt_delay.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "tests/unit/core/node/pair.hpp"
 
 namespace duet::test {
@@ -157,7 +156,7 @@ TEST_CASE_METHOD(SlowDevicePair, "learnt delay: a time that 0.6.0 has stored cou
   separate();
   for (const NodeId id : {n1, n4}) {
     for (const std::uint64_t key : exact_keys())
-      node(id).disk.verified_devices.push_back(fmt::format("learnt-off-time-{:016x}-8000", key));
+      node(id).disk.verified_devices.push_back(formatted("learnt-off-time-{:016x}-8000", key));
     node(id).disk.verified_devices.emplace_back("learnt-delay-16");
     boot(id, "upgraded " + std::to_string(id.get()));
   }

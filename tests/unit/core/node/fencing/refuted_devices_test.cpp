@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which devices' "off" is believed before a power-off, and what follows when it turns out to be wrong (S4(g), S5).
-#include <fmt/core.h>
 
 #include <algorithm>
 
+#include "core/base/format.hpp"
 #include "core/fencing/device.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/node/pair.hpp"
@@ -131,7 +131,7 @@ TEST_CASE("false off: a device stays refuted after a rename and a restart, also 
     pair.advance(3s);
   };
   const std::uint64_t fingerprint = device_fingerprint(config, *config.device("console"));
-  pair.node(n1).disk.verified_devices.push_back(fmt::format("refuted-off-{:016x}", fingerprint));
+  pair.node(n1).disk.verified_devices.push_back(formatted("refuted-off-{:016x}", fingerprint));
   restart_both();
   REQUIRE(pair.warns(n1));
   config.nodes[1].name = "beta";

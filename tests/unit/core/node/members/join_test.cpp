@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Joins: who is donor, what is adopted, what is refused.
-#include <fmt/core.h>
 
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "core/model/finding_codes.hpp"
@@ -290,7 +290,7 @@ TEST_CASE("join: the report of a node with 1,000 resources fits into messages wh
     KeptRun kept;
     kept.run = i + 1;
     kept.op = OpId{7, static_cast<std::uint32_t>(i + 1), n1};
-    kept.resource = fmt::format("{:a>60}{:04}", "", i);
+    kept.resource = formatted("{:a>60}{:04}", "", i);
     kept.action = Action::stop;
     kept.outcome = OpOutcome{OpStatus::done, 1, std::string(limits::reason_length, 'x'), 1'700'000'000'000, 20'000};
     welcome.runs.push_back(kept);
