@@ -166,13 +166,12 @@ ConnectionOptions sockets_for(const std::vector<std::string>& arguments, Duratio
 }
 
 Outcome<AgentOutput> run_agent(const AgentCall& call) {
-  auto output = run_program({.command = call.command,
-                             .environment = call.environment,
-                             .input = call.input,
-                             .timeout = call.timeout,
-                             .with_errors = call.with_errors});
-  if (!output) return std::unexpected(output.error());
-  return AgentOutput{output->exit_code, std::move(output->text)};
+  auto output = DUET_TRY(run_program({.command = call.command,
+                                      .environment = call.environment,
+                                      .input = call.input,
+                                      .timeout = call.timeout,
+                                      .with_errors = call.with_errors}));
+  return AgentOutput{output.exit_code, std::move(output.text)};
 }
 
 /// An agent may call the links of duet-pcs by their paths. The agents' own program reports a refusal in the health; it

@@ -25,7 +25,7 @@ OcfResult<void> check_running(const net::Network& network, const Parameters& par
   const auto holdings = find_holdings(network, parameters.target);
   if (holdings.empty()) return ocf_fail(OcfExit::not_running, {});
   for (const Holding& holding : holdings) {
-    if (auto reachable = check_reachable(holding, parameters.needs_carrier); !reachable) return reachable;
+    DUET_TRY(check_reachable(holding, parameters.needs_carrier));
   }
   return {};
 }
@@ -59,14 +59,12 @@ void monitor(Calls calls) {
 }
 
 OcfResult<void> validate(const OcfEnvironment& environment) {
-  const auto parameters = parse_parameters(environment);
-  if (!parameters) return std::unexpected{parameters.error()};
+  const auto parameters = DUET_TRY(parse_parameters(environment));
   if (environment.check_level() < 10) return {};
-  if (auto entered = enter_namespace(parameters->target); !entered) return entered;
+  DUET_TRY(enter_namespace(parameters.target));
   const auto network = net::read_network();
   if (!network) return failed(network.error());
-  const auto place = choose_place(*network, *parameters);
-  if (!place) return std::unexpected{place.error()};
+  DUET_TRY(choose_place(*network, parameters));
   return {};
 }
 

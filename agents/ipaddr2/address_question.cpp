@@ -10,14 +10,13 @@ namespace duet::ipaddr2 {
 namespace {
 
 Result<net::LinkAddress> place_of_question(const net::Network& network, const AddressQuestion& question) {
-  const auto address = net::IpAddress::parse(question.address);
-  if (!address) return std::unexpected{address.error()};
+  const auto address = DUET_TRY(net::IpAddress::parse(question.address));
   const net::Link* link = network.find_link(std::string_view{question.nic});
-  if (question.nic.empty()) link = net::find_connection(network, *address).value_or(net::Connection{}).link;
+  if (question.nic.empty()) link = net::find_connection(network, address).value_or(net::Connection{}).link;
   if (link == nullptr) return fail(Errc::not_found, "this node has no interface for it");
   if (!link->usable()) return fail(Errc::backend, link->name + (link->up ? " has no carrier" : " is down"));
   if (!net::can_announce(*link)) return fail(Errc::backend, link->name + " uses neither ARP nor neighbour discovery");
-  return net::LinkAddress{*link, *address};
+  return net::LinkAddress{*link, address};
 }
 
 std::string unsent_line(const AddressQuestion& question, const Error& error) {

@@ -109,15 +109,12 @@ OcfResult<void> read_broadcast(const OcfEnvironment& environment, Parameters& pa
 }
 
 OcfResult<void> read_announcements(const OcfEnvironment& environment, Parameters& parameters) {
-  const auto count = number_of(environment, "arp_count", {1, arp_count_max});
-  if (!count) return std::unexpected{count.error()};
-  const auto refresh = number_of(environment, "arp_count_refresh", {0, arp_count_max});
-  if (!refresh) return std::unexpected{refresh.error()};
-  const auto interval = number_of(environment, "arp_interval", {1, arp_interval_max_ms});
-  if (!interval) return std::unexpected{interval.error()};
-  parameters.arp_count = *count;
-  parameters.arp_count_refresh = *refresh;
-  parameters.arp_interval = std::chrono::milliseconds{*interval};
+  const auto count = DUET_TRY(number_of(environment, "arp_count", {1, arp_count_max}));
+  const auto refresh = DUET_TRY(number_of(environment, "arp_count_refresh", {0, arp_count_max}));
+  const auto interval = DUET_TRY(number_of(environment, "arp_interval", {1, arp_interval_max_ms}));
+  parameters.arp_count = count;
+  parameters.arp_count_refresh = refresh;
+  parameters.arp_interval = std::chrono::milliseconds{interval};
   static constexpr std::array<std::string_view, 5> senders{"", "send_arp", "ipoibarping", "iputils_arping",
                                                            "libnet_arping"};
   const std::string_view sender = text_of(environment, "arp_sender");
@@ -137,9 +134,7 @@ OcfResult<void> read_switches(const OcfEnvironment& environment, Parameters& par
        {Switch{"arp_bg", parameters.background}, Switch{"nodad", parameters.nodad},
         Switch{"noprefixroute", parameters.noprefixroute}, Switch{"flush_routes", parameters.flush_routes},
         Switch{"run_arping", run_arping}, Switch{"duplicate_check", parameters.duplicate_check}}) {
-    const auto value = boolean_of(environment, entry.name);
-    if (!value) return std::unexpected{value.error()};
-    entry.value = *value;
+    entry.value = DUET_TRY(boolean_of(environment, entry.name));
   }
   parameters.duplicate_check = parameters.duplicate_check || run_arping;
   parameters.needs_carrier =
@@ -158,9 +153,7 @@ OcfResult<void> read_lifetime(const OcfEnvironment& environment, Parameters& par
 
 OcfResult<void> refuse_what_is_not_offered(const OcfEnvironment& environment) {
   for (const std::string_view name : {"lvs_support", "lvs_ipv6_addrlabel", "unique_clone_address"}) {
-    const auto value = boolean_of(environment, name);
-    if (!value) return std::unexpected{value.error()};
-    if (*value) return not_offered(name, text_of(environment, name));
+    if (DUET_TRY(boolean_of(environment, name))) return not_offered(name, text_of(environment, name));
   }
   for (const std::string_view name : {"mac", "clusterip_hash"}) {
     const auto value = environment.parameter(name);
@@ -199,17 +192,16 @@ OcfResult<unsigned> parse_drain_ms(const OcfEnvironment& environment) {
 }
 
 OcfResult<Parameters> parse_parameters(const OcfEnvironment& environment) {
-  auto target = parse_target(environment);
-  if (!target) return std::unexpected{target.error()};
-  if (auto refused = refuse_what_is_not_offered(environment); !refused) return std::unexpected{refused.error()};
-  if (target->ip.family() == net::Family::ipv6 && target->ip.is_link_local() && target->nic.empty()) {
+  auto target = DUET_TRY(parse_target(environment));
+  DUET_TRY(refuse_what_is_not_offered(environment));
+  if (target.ip.family() == net::Family::ipv6 && target.ip.is_link_local() && target.nic.empty()) {
     return ocf_fail(OcfExit::configured,
                     "parameter nic is required for a link-local address: every interface has that network");
   }
-  if (const auto drain = parse_drain_ms(environment); !drain) return std::unexpected{drain.error()};
-  Parameters parameters{.target = std::move(*target)};
+  DUET_TRY(parse_drain_ms(environment));
+  Parameters parameters{.target = std::move(target)};
   for (const auto read : {read_prefix, read_label, read_broadcast, read_announcements, read_switches, read_lifetime}) {
-    if (auto done = read(environment, parameters); !done) return std::unexpected{done.error()};
+    DUET_TRY(read(environment, parameters));
   }
   return parameters;
 }

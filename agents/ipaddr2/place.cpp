@@ -47,9 +47,8 @@ OcfResult<Place> choose_place(const net::Network& network, const Parameters& par
     link = network.find_link(std::string_view{target.nic});
     if (link == nullptr) return ocf_fail(OcfExit::installed, "this node has no interface " + target.nic);
   }
-  const auto prefix = choose_prefix(network, parameters, *link);
-  if (!prefix) return std::unexpected{prefix.error()};
-  Place place{link, *prefix, {}};
+  const auto prefix = DUET_TRY(choose_prefix(network, parameters, *link));
+  Place place{link, prefix, {}};
   if (!parameters.label.empty() && target.ip.family() == net::Family::ipv4) {
     place.label = link->name + ":" + parameters.label;
     if (place.label.size() > label_length) {

@@ -65,9 +65,9 @@ class Starter {
   OcfResult<void> run() {
     while (true) {
       pause_ = round_pause;
-      if (auto read = read_network(); !read) return read;
+      DUET_TRY(read_network());
       add_addresses();
-      if (auto read = read_network(); !read) return read;
+      DUET_TRY(read_network());
       announce_usable();
       for (Start& start : starts_) start.call->skip_after_failure();
       std::erase_if(starts_, [](const Start& start) { return start.is_announced || start.call->is_finished(); });
@@ -117,15 +117,12 @@ class Starter {
   /// The link that the address is to be added to. Null if it is there already, or the link is still coming up.
   OcfResult<const net::Link*> prepare(Start& start) {
     const Parameters& parameters = start.parameters;
-    const auto up = is_up(parameters);
-    if (!up) return std::unexpected{up.error()};
-    if (*up) {
+    if (DUET_TRY(is_up(parameters))) {
       mark_added(start);
       return nullptr;
     }
-    const auto place = choose_place(network_, parameters);
-    if (!place) return std::unexpected{place.error()};
-    const net::Link& link = *place->link;
+    const auto place = DUET_TRY(choose_place(network_, parameters));
+    const net::Link& link = *place.link;
     // A dedicated interface is set up. On others it is left to check_link() to complain.
     if (!link.up && !parameters.target.nic.empty() && is_dedicated(network_, link, parameters.target) &&
         carrier_due_.try_emplace(link.index, boot_now() + carrier_patience).second) {
@@ -133,9 +130,8 @@ class Starter {
     }
     const auto due = carrier_due_.find(link.index);
     if (!link.usable() && due != carrier_due_.end() && boot_now() < due->second) return nullptr;
-    if (auto single = refuse_elsewhere(network_, parameters.target, link); !single)
-      return std::unexpected{single.error()};
-    if (auto works = check_link(link, parameters.needs_carrier); !works) return std::unexpected{works.error()};
+    DUET_TRY(refuse_elsewhere(network_, parameters.target, link));
+    DUET_TRY(check_link(link, parameters.needs_carrier));
     return &link;
   }
 
@@ -144,8 +140,7 @@ class Starter {
     bool right = false;
     for (const Holding& holding : find_holdings(network_, parameters.target)) {
       const bool fits = !parameters.prefix || *parameters.prefix == holding.address->prefix;
-      const auto done = fits ? check_reachable(holding, parameters.needs_carrier) : remove_entry(netlink_, holding);
-      if (!done) return std::unexpected{done.error()};
+      DUET_TRY(fits ? check_reachable(holding, parameters.needs_carrier) : remove_entry(netlink_, holding));
       right = right || fits;
     }
     if (right) return true;
@@ -250,8 +245,8 @@ class Starter {
 
 OcfResult<void> start_all(std::vector<Start> starts) {
   if (starts.empty()) return {};
-  if (auto root = require_root(); !root) return root;
-  if (auto entered = enter_namespace(starts.front().parameters.target); !entered) return entered;
+  DUET_TRY(require_root());
+  DUET_TRY(enter_namespace(starts.front().parameters.target));
   auto netlink = net::NetlinkSocket::open();
   if (!netlink) return failed(netlink.error());
   return Starter{std::move(*netlink), std::move(starts)}.run();

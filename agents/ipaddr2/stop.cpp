@@ -49,7 +49,7 @@ std::vector<UniqueFd> begin_draining(const net::Network& network, std::vector<St
 
 OcfResult<void> take_down(net::NetlinkSocket& netlink, const net::Network& network, const Stop& stop) {
   for (const Holding& holding : find_holdings(network, stop.target)) {
-    if (auto removed = remove_entry(netlink, holding); !removed) return removed;
+    DUET_TRY(remove_entry(netlink, holding));
     stop.call->note("removed " + stop.target.ip.to_string() + " from " + holding.link->name);
   }
   if (parse_ocf_boolean(stop.call->environment().parameter("flush_routes").value_or("")).value_or(false))
@@ -91,7 +91,7 @@ OcfResult<void> remove_drained(net::NetlinkSocket& netlink, const std::vector<St
 /// The result is that of all calls that are not finished.
 OcfResult<void> stop_all(std::vector<Stop> stops) {
   if (stops.empty()) return {};
-  if (auto root = require_root(); !root) return root;
+  DUET_TRY(require_root());
   if (auto entered = enter_namespace(stops.front().target); !entered) {
     if (entered.error().code == OcfExit::installed) return {};  // without their namespace the addresses are gone too
     return entered;
@@ -103,7 +103,7 @@ OcfResult<void> stop_all(std::vector<Stop> stops) {
   const std::vector<UniqueFd> filters = begin_draining(*network, stops);
   for (bool pauses = !filters.empty(); !stops.empty(); pauses = true) {
     if (pauses) pause_for(drain_pause);
-    if (auto done = remove_drained(*netlink, stops); !done) return done;
+    DUET_TRY(remove_drained(*netlink, stops));
     for (const Stop& stop : stops) stop.call->skip_after_failure();
     std::erase_if(stops, [](const Stop& stop) { return stop.call->is_finished(); });
   }

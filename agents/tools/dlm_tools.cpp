@@ -79,13 +79,13 @@ class DlmAgent {
   }
 
   OcfResult<void> start() {
-    if (auto valid = validate(); !valid) return valid;
+    DUET_TRY(validate());
     DlmSettings settings = read_dlm_settings(read_file(call_.root + dlm_conf_path).value_or(""), parameter("args"));
     if (!settings.fault.empty()) return ocf_fail(OcfExit::args, settings.fault);
     if (run({"corosync-cmapctl", "-g", "quorum.device.model"}).out.starts_with("quorum.device.model"))
       return ocf_fail(OcfExit::args, dlm_quorum_device_fault);
     if (const DlmDaemon daemon = find_dlm_daemon(call_.root); daemon.pid.empty() || is_to_be_replaced(daemon)) {
-      if (auto stopped = stop(); !stopped) return stopped;
+      DUET_TRY(stop());
       if (run({"modprobe", "dlm"}).exit_code != 0) return ocf_fail(OcfExit::installed, "this kernel has no module dlm");
       if (run({"mountpoint", "-q", "/sys/kernel/config"}).exit_code != 0)
         run({"mount", "-t", "configfs", "configfs", "/sys/kernel/config"});

@@ -53,9 +53,8 @@ Result<ipc::Client> connect_to_leaver() {
 class LocalCluster : public tools::Cluster {
  public:
   Result<ClusterView> view(std::uint64_t newer_than) override {
-    auto reply = ask(GetCluster{newer_than, newer_than == 0 ? 0U : 1000U});
-    if (!reply) return std::unexpected{reply.error()};
-    if (auto* view = std::get_if<ClusterView>(&*reply)) return std::move(*view);
+    auto reply = DUET_TRY(ask(GetCluster{newer_than, newer_than == 0 ? 0U : 1000U}));
+    if (auto* view = std::get_if<ClusterView>(&reply)) return std::move(*view);
     return fail(Errc::malformed, "duetd has sent the wrong kind of answer");
   }
 
@@ -92,9 +91,8 @@ class LocalCluster : public tools::Cluster {
   Result<AdminReply> act(ClusterAction action) {
     AdminRequest request;
     request.body = std::move(action);
-    const auto reply = ask(std::move(request));
-    if (!reply) return std::unexpected{reply.error()};
-    if (const auto* answer = std::get_if<AdminReply>(&*reply)) return *answer;
+    const auto reply = DUET_TRY(ask(std::move(request)));
+    if (const auto* answer = std::get_if<AdminReply>(&reply)) return *answer;
     return fail(Errc::malformed, "duetd has sent the wrong kind of answer");
   }
 
@@ -119,15 +117,14 @@ class LocalCluster : public tools::Cluster {
       if (!connected) return std::unexpected{connected.error()};
       client_.emplace(std::move(*connected));
     }
-    if (auto sent = client_->send(request, deadline); !sent) return std::unexpected{sent.error()};
-    const auto frame = receive(deadline);
-    auto reply = frame ? decode_ipc_reply(*frame) : std::unexpected{frame.error()};
-    if (!reply) return std::unexpected{reply.error()};
-    const auto* answer = std::get_if<AdminReply>(&reply->body);
+    DUET_TRY(client_->send(request, deadline));
+    const auto frame = DUET_TRY(receive(deadline));
+    auto reply = DUET_TRY(decode_ipc_reply(frame));
+    const auto* answer = std::get_if<AdminReply>(&reply.body);
     if (answer != nullptr && answer->error) return std::unexpected{*answer->error};
-    const auto* view = std::get_if<ClusterView>(&reply->body);
+    const auto* view = std::get_if<ClusterView>(&reply.body);
     if (view != nullptr && view->effective.nodes.empty()) return fail(Errc::not_running, "duetd is still starting");
-    return std::move(reply->body);
+    return std::move(reply.body);
   }
 
   Result<Bytes> receive(Instant deadline) {

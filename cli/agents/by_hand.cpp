@@ -40,10 +40,9 @@ Outcome<std::string> trusted(const std::string& directory, const std::string& na
 
 Outcome<AgentOutput> run_script(const AgentPaths& paths, const AgentRunner& runner, const AgentRef& agent,
                                 const OcfCall& call) {
-  auto path = trusted(paths.init_d, agent.type);
-  if (!path) return std::unexpected(path.error());
+  auto path = DUET_TRY(trusted(paths.init_d, agent.type));
   const std::string action = call.action == "monitor" ? "status" : call.action;
-  auto output = runner({.command = {*path, action},
+  auto output = runner({.command = {path, action},
                         .environment = plain_environment(),
                         .input = {},
                         .with_errors = true,
@@ -61,11 +60,10 @@ std::vector<std::string> with_private_traces(std::vector<std::string> environmen
 
 Outcome<AgentOutput> run_ocf(const AgentPaths& paths, const AgentRunner& runner, const AgentRef& agent,
                              const OcfCall& call) {
-  const auto path = trusted(paths.ocf, ocf_agent_file(paths.ocf, agent.provider, agent.type));
-  if (!path) return std::unexpected(path.error());
+  const auto path = DUET_TRY(trusted(paths.ocf, ocf_agent_file(paths.ocf, agent.provider, agent.type)));
   auto environment = ocf_environment(call);
   if (!environment) return failure(to_failure(environment.error()));
-  auto output = runner({.command = {*path, call.action},
+  auto output = runner({.command = {path, call.action},
                         .environment = with_private_traces(std::move(*environment)),
                         .input = {},
                         .with_errors = true,

@@ -167,9 +167,8 @@ class DirectoryCatalog final : public AgentCatalog {
       call.environment.emplace_back("OCF_RA_VERSION_MAJOR=1");
       call.environment.emplace_back("OCF_RA_VERSION_MINOR=1");
     }
-    auto output = runner_(call);
-    if (!output) return std::unexpected(output.error());
-    auto parsed = parse_agent_metadata(output->text);
+    auto output = DUET_TRY(runner_(call));
+    auto parsed = parse_agent_metadata(output.text);
     if (!parsed) {
       return failure({.what = formatted("{}: {}", agent.text(), parsed.error().what),
                       .fix = "to check the agent, run: " + join(call.command, " ")});
@@ -182,12 +181,11 @@ class DirectoryCatalog final : public AgentCatalog {
     auto call = agent.standard == "ocf" ? ocf_validation(agent, id, revealed(parameters))
                                         : fence_validation(agent, revealed(parameters));
     if (!call) return std::unexpected(to_failure(call.error()));
-    auto output = runner_(*call);
-    if (!output) return std::unexpected(output.error());
-    if (output->exit_code == 0) return {};
-    std::string why = exit_reason(output->text);
+    auto output = DUET_TRY(runner_(*call));
+    if (output.exit_code == 0) return {};
+    std::string why = exit_reason(output.text);
     if (why.empty()) {
-      why = formatted("its validate-all action exited with {}: {}", output->exit_code, said(output->text));
+      why = formatted("its validate-all action exited with {}: {}", output.exit_code, said(output.text));
     }
     return failure({.code = Exit::failed,
                     .what = formatted("{}: {} rejects these values", id, agent.text()),
@@ -221,15 +219,13 @@ class DirectoryCatalog final : public AgentCatalog {
     ocf.timeout = 20s;
     ocf.parameters = parameters;
     ocf.parameters.erase("trace_ra");  // the caller need not be root, and a trace would have the secrets
-    auto environment = ocf_environment(ocf);
-    if (!environment) return std::unexpected(environment.error());
-    return AgentCall{{ocf_path(agent), "validate-all"}, std::move(*environment), {}, true};
+    auto environment = DUET_TRY(ocf_environment(ocf));
+    return AgentCall{{ocf_path(agent), "validate-all"}, std::move(environment), {}, true};
   }
 
   [[nodiscard]] Result<AgentCall> fence_validation(const AgentRef& agent, const Attributes& parameters) const {
-    auto input = stonith_input("validate-all", parameters);
-    if (!input) return std::unexpected(input.error());
-    return AgentCall{{fence_path(agent.type)}, plain_environment(), std::move(*input), true};
+    auto input = DUET_TRY(stonith_input("validate-all", parameters));
+    return AgentCall{{fence_path(agent.type)}, plain_environment(), std::move(input), true};
   }
 
   [[nodiscard]] std::string ocf_path(const AgentRef& agent) const {

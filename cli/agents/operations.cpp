@@ -42,9 +42,8 @@ Operation default_monitor() {
 Outcome<std::vector<Operation>> typed_operations(const std::vector<OperationWords>& typed) {
   std::vector<Operation> operations;
   for (const auto& words : typed) {
-    auto operation = to_operation(words);
-    if (!operation) return std::unexpected(operation.error());
-    if (auto added = add_operation(operations, std::move(*operation)); !added) return std::unexpected(added.error());
+    auto operation = DUET_TRY(to_operation(words));
+    DUET_TRY(add_operation(operations, std::move(operation)));
   }
   return operations;
 }

@@ -113,15 +113,14 @@ void report(Shell& shell, const Invocation& call, const Change& change, const Ad
 Outcome<void> review_edits(Shell& shell, const Invocation& call, const Change& change) {
   const auto* edits = std::get_if<std::vector<ConfigEdit>>(&change.body);
   if (edits == nullptr || change.reviewed) return {};
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const auto after = apply_edits((*view)->effective, *edits, true);
-  if (const auto& trial = (*view)->committed.unconfirmed; trial && after) {
+  auto view = DUET_TRY(shell.view());
+  const auto after = apply_edits(view->effective, *edits, true);
+  if (const auto& trial = view->committed.unconfirmed; trial && after) {
     const auto alone = apply_edits(trial->before, *edits, true);
     if (!alone && alone.error().code != Errc::unchanged)
       warn_of_trial(shell, *trial, "the part of this change that needs it");
   }
-  return after ? review_result(shell, call, **view, *after) : Outcome<void>{};
+  return after ? review_result(shell, call, *view, *after) : Outcome<void>{};
 }
 
 /// Absent for the actions that only clean up, fence, or repair the cluster itself.
@@ -140,17 +139,14 @@ std::optional<Proposal> proposal_of(const Change& change) {
 /// The approval that a command has before anything is examined.
 Outcome<Approval> begin_approval(Shell& shell, const Invocation& call) {
   if (shell.format == Format::cmd) return no_commands_of_change();  // of a command that can show, too
-  const auto limit = wait_limit(call);
-  if (!limit) return std::unexpected(limit.error());
+  const auto limit = DUET_TRY(wait_limit(call));
   if (call.has("brief") && !call.has("dry-run")) shell.warn("--brief has no effect without --dry-run");
   if (call.has("no-strict") && !call.has("safe")) shell.warn("--no-strict has no effect without --safe");
-  return Approval{.wait_limit = *limit};
+  return Approval{.wait_limit = limit};
 }
 
 Outcome<void> add_outlook(Shell& shell, const Invocation& call, const Proposal& proposal, Approval& approval) {
-  auto outlook = examine(shell, call, proposal);
-  if (!outlook) return std::unexpected(outlook.error());
-  approval.outlook = std::move(*outlook);
+  approval.outlook = DUET_TRY(examine(shell, call, proposal));
   return shell.view().transform([&](const ClusterView* view) { approval.before = *view; });
 }
 
@@ -192,12 +188,11 @@ Outcome<AdminReply> send_change(Shell& shell, const Invocation& call,
                                 std::variant<std::vector<ConfigEdit>, ClusterAction> body, bool dry_run,
                                 const CallOptions& waiting, const std::optional<ConfigPosition>& based_on) {
   if (const auto* action = std::get_if<ClusterAction>(&body); action != nullptr && dry_run) {
-    auto view = shell.view();
-    if (!view) return std::unexpected(view.error());
-    if (const auto obstacle = action_obstacle(**view, *action)) return failure(to_failure(*obstacle));
+    auto view = DUET_TRY(shell.view());
+    if (const auto obstacle = action_obstacle(*view, *action)) return failure(to_failure(*obstacle));
     AdminReply reply;
-    reply.position = (*view)->committed.position;
-    reply.preview = action_preview(**view, *action);
+    reply.position = view->committed.position;
+    reply.preview = action_preview(*view, *action);
     return reply;
   }
   AdminRequest request;
@@ -206,11 +201,10 @@ Outcome<AdminReply> send_change(Shell& shell, const Invocation& call,
   request.confirmed = true;  // the guard has asked
   request.body = std::move(body);
   request.based_on = based_on;
-  auto reply = shell.change(std::move(request), waiting);
-  if (!reply) return std::unexpected(reply.error());
-  for (const auto& note : reply->notes) shell.warn(note);
-  if (reply->error && reply->error->code != Errc::unchanged) return failure(to_failure(*reply->error));
-  return std::move(*reply);
+  auto reply = DUET_TRY(shell.change(std::move(request), waiting));
+  for (const auto& note : reply.notes) shell.warn(note);
+  if (reply.error && reply.error->code != Errc::unchanged) return failure(to_failure(*reply.error));
+  return reply;
 }
 
 std::unexpected<Failure> no_commands_of_change() {
@@ -247,29 +241,27 @@ Outcome<Exit> unchanged(Shell& shell) {
 }
 
 Outcome<Exit> unchanged_config(Shell& shell, const Invocation& call) {
-  const auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  if (const auto& trial = (*view)->committed.unconfirmed) warn_of_trial(shell, *trial, "whatever it has brought");
-  if (!shell.is_file() && may_be_behind(**view) && !call.has("dry-run")) {
-    const auto reply = send_change(shell, call, std::vector<ConfigEdit>{}, false, {}, (*view)->committed.position);
-    if (!reply) return std::unexpected(reply.error());
+  const auto view = DUET_TRY(shell.view());
+  if (const auto& trial = view->committed.unconfirmed) warn_of_trial(shell, *trial, "whatever it has brought");
+  if (!shell.is_file() && may_be_behind(*view) && !call.has("dry-run")) {
+    DUET_TRY(send_change(shell, call, std::vector<ConfigEdit>{}, false, {}, view->committed.position));
   }
   return unchanged(shell);
 }
 
 Outcome<void> review_result(Shell& shell, const Invocation& call, const ClusterView& view, const ClusterConfig& after) {
-  if (auto good = judge(shell, call, check_sbd_change(shell, call, view, after)); !good) return good;
-  if (auto good = judge(shell, call, check_unheld_starts(shell, call, view, after)); !good) return good;
+  DUET_TRY(judge(shell, call, check_sbd_change(shell, call, view, after)));
+  DUET_TRY(judge(shell, call, check_unheld_starts(shell, call, view, after)));
   return review_change(shell, call, view.effective, after);
 }
 
 Outcome<Approval> approve(Shell& shell, const Invocation& call, const Change& change) {
   auto approval = begin_approval(shell, call);
   if (!approval) return approval;
-  if (auto good = review_edits(shell, call, change); !good) return std::unexpected(good.error());
+  DUET_TRY(review_edits(shell, call, change));
   Objections& objections = approval->outlook.objections;
   if (const auto proposal = proposal_of(change)) {
-    if (auto good = add_outlook(shell, call, *proposal, *approval); !good) return std::unexpected(good.error());
+    DUET_TRY(add_outlook(shell, call, *proposal, *approval));
   } else if (const auto view = shell.view()) {  // some actions are meant for a duetd that has no configuration
     approval->before = **view;
     if (call.has("wait")) approval->outlook.to_serve = foresee(**view, {.goal = change.goal}).to_serve;
@@ -277,15 +269,13 @@ Outcome<Approval> approve(Shell& shell, const Invocation& call, const Change& ch
   const auto refuses = [&](const Objection& one) { return would_refuse(shell, call, one.check, one.weight); };
   // duetd's own refusal comes first, because no option overrides it.
   if (call.has("dry-run") || std::ranges::any_of(objections, refuses)) {
-    auto tried = send_change(shell, call, change.body, true, {}, change.based_on);
-    if (!tried) return std::unexpected(tried.error());
-    approval->tried = std::move(*tried);
+    approval->tried = DUET_TRY(send_change(shell, call, change.body, true, {}, change.based_on));
   }
   for (Objection& objection : objections) {
     if (approval->tried.emergency && objection.weight == Weight::outage) objection.weight = Weight::doubt;
   }
   objections.insert(objections.end(), change.questions.begin(), change.questions.end());
-  if (auto good = judge(shell, call, objections); !good) return std::unexpected(good.error());
+  DUET_TRY(judge(shell, call, objections));
   return approval;
 }
 
@@ -294,7 +284,7 @@ Outcome<Approval> approve(Shell& shell, const Invocation& call, const Proposal& 
   if (!approval) return approval;
   auto good = add_outlook(shell, call, proposal, *approval);
   if (good) good = judge(shell, call, approval->outlook.objections);
-  if (!good) return std::unexpected(good.error());
+  DUET_TRY(good);
   return approval;
 }
 
@@ -310,13 +300,12 @@ Outcome<std::optional<Approval>> approve_exit(Shell& shell, const Invocation& ca
     view = shell.view();
   }
   if (!view) return std::nullopt;
-  auto nodes = find_nodes(**view, which.names, which.all);
-  if (!nodes) return std::unexpected(nodes.error());
-  Proposal proposal{.asks = is_forced ? Asks::at_any_cost : nodes->size() > 1 ? Asks::everything : Asks::by_name};
-  if (nodes->size() == 1) proposal.goal = goal_of_node(**view, *nodes);
-  std::erase_if(*nodes, [&](NodeId node) { return (*view)->state.node(node).membership == Membership::absent; });
-  if (nodes->empty()) return std::nullopt;
-  (is_forced ? proposal.lost : proposal.leaving) = std::move(*nodes);
+  auto nodes = DUET_TRY(find_nodes(**view, which.names, which.all));
+  Proposal proposal{.asks = is_forced ? Asks::at_any_cost : nodes.size() > 1 ? Asks::everything : Asks::by_name};
+  if (nodes.size() == 1) proposal.goal = goal_of_node(**view, nodes);
+  std::erase_if(nodes, [&](NodeId node) { return (*view)->state.node(node).membership == Membership::absent; });
+  if (nodes.empty()) return std::nullopt;
+  (is_forced ? proposal.lost : proposal.leaving) = std::move(nodes);
   return approve(shell, call, proposal).transform([](Approval approval) { return std::optional{std::move(approval)}; });
 }
 
@@ -327,13 +316,11 @@ Outcome<void> claim_exit(Shell& shell, const Invocation& call, const ControlNode
     const auto nodes = find_nodes(before, which.names, which.all);
     if (!nodes || nodes->size() != 1 || staying_nodes(before).size() < 2 || before.state.level < leave_claim_minor)
       break;
-    if (auto claimed = await_claim(shell, call, nodes->front()); !claimed) return claimed;
+    DUET_TRY(await_claim(shell, call, nodes->front()));
     shell.forget_view();
     const auto view = shell.view();
     if (!view || (staying_nodes(**view).size() == 2 && (*view)->effective == before.effective)) break;
-    auto renewed = approve_exit(shell, call, which);
-    if (!renewed) return std::unexpected(renewed.error());
-    approval = std::move(*renewed);
+    approval = DUET_TRY(approve_exit(shell, call, which));
   }
   return {};
 }
@@ -372,18 +359,16 @@ Outcome<Exit> submit(Shell& shell, const Invocation& call, const Change& change)
     return Exit::ok;
   }
   for (int attempt = 1;; ++attempt) {
-    const auto approval = approve(shell, call, change);
-    if (!approval) return std::unexpected(approval.error());
+    const auto approval = DUET_TRY(approve(shell, call, change));
     if (call.has("dry-run")) {
       // Without a delay, an agent may still bring what the goal lacks.
-      const bool is_held_up = call.has("wait") && !approval->outlook.delays.empty();
-      if (auto good = is_held_up ? check_reachable(approval->outlook, change.goal) : Outcome<void>{}; !good)
-        return std::unexpected(good.error());
-      return show_preview(shell, call, *approval);
+      const bool is_held_up = call.has("wait") && !approval.outlook.delays.empty();
+      DUET_TRY(is_held_up ? check_reachable(approval.outlook, change.goal) : Outcome<void>{});
+      return show_preview(shell, call, approval);
     }
-    const auto basis = basis_of(change, approval->before);
+    const auto basis = basis_of(change, approval.before);
     auto reply = send_change(shell, call, change.body, false, change.waiting, basis);
-    if (reply) return conclude(shell, call, change, *approval, std::move(*reply));
+    if (reply) return conclude(shell, call, change, approval, std::move(*reply));
     if (basis == change.based_on || reply.error().code != Exit::failed || attempt == attempts_max)
       return std::unexpected(reply.error());
     const auto view = shell.refresh(1s);

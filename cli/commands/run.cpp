@@ -121,9 +121,8 @@ Outcome<void> use_file(Shell& shell, const Invocation& call) {
   const std::string path = *call.value("file");
   const bool may_create =
       call.command->words.ends_with(" create") && (shell.machine().as_pcs || path.ends_with(".xml"));
-  auto file = file_connection(path, config_context(shell), may_create);
-  if (!file) return std::unexpected(file.error());
-  shell.connect_to(std::move(*file));
+  auto file = DUET_TRY(file_connection(path, config_context(shell), may_create));
+  shell.connect_to(std::move(file));
   return {};
 }
 
@@ -155,9 +154,7 @@ Outcome<void> apply_options(Shell& shell, const Invocation& call) {
   shell.yes = call.has("yes");
   shell.force = call.has("force");
   if (const auto within = call.value("confirm-within")) {
-    auto time = to_duration("--confirm-within", *within);
-    if (!time) return std::unexpected(time.error());
-    shell.confirm_within = *time;
+    shell.confirm_within = DUET_TRY(to_duration("--confirm-within", *within));
   }
   if (const auto text = call.value("request-timeout")) {
     const auto seconds = whole_number(*text);
@@ -167,16 +164,14 @@ Outcome<void> apply_options(Shell& shell, const Invocation& call) {
     }
   }
   if (const auto format = call.value("output-format")) {
-    auto parsed = parse_format(*format);
-    if (!parsed) return std::unexpected(parsed.error());
-    shell.format = *parsed;
+    shell.format = DUET_TRY(parse_format(*format));
   }
   if (call.words == "status xml") shell.format = Format::xml;
   if (call.command != nullptr && call.command->kind != Kind::later && !call.has("help")) {
-    if (auto good = check_format(shell, call); !good) return good;
+    DUET_TRY(check_format(shell, call));
   }
-  if (auto limit = wait_limit(call); !limit) return std::unexpected(limit.error());
-  if (auto known = need_known_checks(call); !known) return known;
+  DUET_TRY(wait_limit(call));
+  DUET_TRY(need_known_checks(call));
   if (call.has("corosync_conf") && !works_on_corosync_conf(call)) {
     return usage_failure(formatted("'{}' does not work on a corosync.conf", call.words),
                          "--corosync_conf is for 'cluster config', 'cluster link', 'cluster rename' and 'quorum'");

@@ -110,8 +110,7 @@ class WordSplitter {
     }
     goes_on_ = false;
     for (rest_ = line; !rest_.empty();) {
-      auto good = quote_ == '\'' ? in_single_quotes() : quote_ == '"' ? in_double_quotes() : outside_of_quotes();
-      if (!good) return good;
+      DUET_TRY(quote_ == '\'' ? in_single_quotes() : quote_ == '"' ? in_double_quotes() : outside_of_quotes());
     }
     if (goes_on_) return {};
     if (quote_ != 0) {
@@ -253,8 +252,7 @@ Failure at_line(std::size_t number, Failure what) {
 }
 
 Outcome<std::vector<CommandLine>> read_command_lines(std::string_view text, Ends ends) {
-  const auto plain = without_byte_order_mark(text);
-  if (!plain) return std::unexpected(plain.error());
+  const auto plain = DUET_TRY(without_byte_order_mark(text));
   std::vector<CommandLine> commands;
   WordSplitter splitter;
   bool has_frame = false;
@@ -269,7 +267,7 @@ Outcome<std::vector<CommandLine>> read_command_lines(std::string_view text, Ends
   std::size_t number = 0;
   std::size_t first = 0;
   std::size_t quote_line = 0;  // where the open quote began
-  const std::vector<std::string_view> lines = physical_lines(*plain);
+  const std::vector<std::string_view> lines = physical_lines(plain);
   const auto open_quote = [&] {
     const std::string remark = look_alike_remark(lines[quote_line - 1], 1);
     return failure(at_line(quote_line, {.what = formatted("the quote {} is not closed{}", splitter.quote(), remark)}));

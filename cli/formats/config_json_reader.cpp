@@ -306,9 +306,7 @@ Outcome<ClusterConfig> parse_config_json(std::string_view text, const ConfigCont
   const auto bad = [](const std::string& what) {
     return failure({.code = Exit::data, .what = what, .fix = "compare it with the output of: duet export"});
   };
-  const auto parsed = parse_json_input(text);
-  if (!parsed) return std::unexpected(parsed.error());
-  const Json& json = *parsed;
+  const Json json = DUET_TRY(parse_json_input(text));
   if (!json.is_object()) return bad("it is not a JSON object");
   Reader reader;
   const std::string schema = reader.text(json, "schema");

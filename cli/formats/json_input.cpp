@@ -103,7 +103,7 @@ Outcome<nlohmann::json> parse_json_input(std::string_view text) {
   if (text.substr(0, 4).contains('\0')) {
     return failure({.code = Exit::data, .what = "it is UTF-16 text or binary data", .fix = "save it as UTF-8"});
   }
-  if (auto fits = check_json_size(text); !fits) return std::unexpected(fits.error());
+  DUET_TRY(check_json_size(text));
   nlohmann::json root;
   JsonTreeBuilder builder{text, root};
   if (nlohmann::json::sax_parse(text, &builder)) return Outcome<nlohmann::json>(std::in_place, std::move(root));

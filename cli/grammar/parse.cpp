@@ -92,9 +92,8 @@ Outcome<Split> split_options(const std::vector<std::string>& arguments) {
       out.words.push_back(word);
     } else if (word == "--") {
       only_words = true;
-    } else if (auto taken = take_option(arguments, i, out); !taken) {
-      return std::unexpected(taken.error());
-    }
+    } else
+      DUET_TRY(take_option(arguments, i, out));
   }
   return out;
 }
@@ -230,10 +229,9 @@ std::vector<std::string> next_words(CommandTable table, std::string_view prefix,
 }
 
 Outcome<Invocation> parse(CommandTable table, const std::vector<std::string>& arguments) {
-  auto parts = split_options(arguments);
-  if (!parts) return std::unexpected(parts.error());
+  auto parts = DUET_TRY(split_options(arguments));
   Invocation call;
-  call.options = std::move(parts->options);
+  call.options = std::move(parts.options);
   std::vector<std::string> typed;
   for (const auto& argument : arguments) {
     // This text goes into the history.
@@ -245,7 +243,7 @@ Outcome<Invocation> parse(CommandTable table, const std::vector<std::string>& ar
                     (word.size() > longest_argument ? "..." : ""));
   }
   call.typed = hide_webhook_paths(join(typed, " "));
-  const auto& words = parts->words;
+  const auto& words = parts.words;
   if (words.empty()) return call;
   const bool help = call.has("help");
   const Match found = longest_match(table, words);
@@ -259,7 +257,7 @@ Outcome<Invocation> parse(CommandTable table, const std::vector<std::string>& ar
   call.words = found.spelling;
   call.args.assign(words.begin() + static_cast<std::ptrdiff_t>(found.length), words.end());
   if (help || call.has("version")) return call;
-  if (auto good = check(table, call, words); !good) return std::unexpected(good.error());
+  DUET_TRY(check(table, call, words));
   return call;
 }
 

@@ -45,7 +45,7 @@ class SocketConnection final : public Connection {
 
   Outcome<IpcReplyBody> call(IpcRequestBody body, const CallOptions& options) override {
     const bool change = std::holds_alternative<AdminRequest>(body);
-    if (auto open = connect(change); !open) return std::unexpected(open.error());
+    DUET_TRY(connect(change));
     Duration timeout = options.timeout.value_or(options_.timeout);
     if (const auto* cluster = std::get_if<GetCluster>(&body)) timeout += std::chrono::milliseconds{cluster->wait_ms};
     const Instant begin = boot_now();
@@ -99,9 +99,8 @@ class SocketConnection final : public Connection {
   }
 
   Result<IpcReply> receive(Instant deadline) {
-    auto frame = client_->receive(deadline);
-    if (!frame) return std::unexpected(frame.error());
-    return decode_ipc_reply(*frame);
+    auto frame = DUET_TRY(client_->receive(deadline));
+    return decode_ipc_reply(frame);
   }
 
   /// duetd answers each request when it can: a question about the view overtakes a change that takes its time.

@@ -52,9 +52,8 @@ class FileConnection final : public Connection {
     if (!config) {
       reply.error = config.error();
     } else if (!change->dry_run) {
-      const auto text = is_xml_ ? as_cib(*config) : config_json(*config, Secrets::shown);
-      if (!text) return std::unexpected(text.error());
-      if (auto written = write_named_file(path_, *text); !written) {
+      const auto text = DUET_TRY(is_xml_ ? as_cib(*config) : config_json(*config, Secrets::shown));
+      if (auto written = write_named_file(path_, text); !written) {
         return failure({.what = formatted("the configuration cannot be written: {}", written.error().what)});
       }
       show(std::move(*config));
@@ -110,9 +109,8 @@ std::optional<ObjectId> id_inside_itself(const ClusterConfig& config) {
 
 Outcome<Cib> parse_cib_text(std::string_view text, const ConfigContext& context, CibContext cib_context) {
   if (cib_context.base.nodes.empty()) cib_context.base.nodes = context.nodes;
-  const auto root = parse_xml(text);
-  if (!root) return std::unexpected(root.error());
-  auto cib = read_cib(*root, cib_context);
+  const auto root = DUET_TRY(parse_xml(text));
+  auto cib = read_cib(root, cib_context);
   if (!cib) return cib;
   if (auto lost = cib->texts(Fate::unsupported); !lost.empty()) {
     return failure({.code = Exit::data,
@@ -160,17 +158,15 @@ std::unexpected<Failure> in_file(const std::string& path, Failure what) {
 }
 
 Outcome<XmlElement> read_xml_file(const std::string& path) {
-  const auto text = text_of_file(path);
-  if (!text) return std::unexpected(text.error());
-  auto root = parse_xml(*text);
+  const auto text = DUET_TRY(text_of_file(path));
+  auto root = parse_xml(text);
   return root ? std::move(root) : in_file(path, root.error());
 }
 
 Outcome<Cib> read_config_file(const std::string& path, const ConfigContext& context, const ClusterConfig& base,
                               const std::string& scope) {
-  const auto text = text_of_file(path);
-  if (!text) return std::unexpected(text.error());
-  return parse_config_file(path, *text, context, base, scope);
+  const auto text = DUET_TRY(text_of_file(path));
+  return parse_config_file(path, text, context, base, scope);
 }
 
 Outcome<Cib> parse_config_file(const std::string& path, std::string_view text, const ConfigContext& context,
@@ -184,25 +180,23 @@ Outcome<Cib> parse_config_file(const std::string& path, std::string_view text, c
 Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path, const ConfigContext& context,
                                                      bool may_create) {
   const bool is_new = may_create && ::access(path.c_str(), F_OK) != 0 && errno == ENOENT;
-  const auto text = is_new ? Outcome<std::string>{"<configuration/>"} : text_of_file(path);
-  if (!text) return std::unexpected(text.error());
-  auto file = parse_either(path, *text, context, {.unix_ms = context.unix_ms});
-  if (!file) return std::unexpected(file.error());
-  if (file->is_partial) {
+  const auto text = DUET_TRY(is_new ? Outcome<std::string>{"<configuration/>"} : text_of_file(path));
+  auto file = DUET_TRY(parse_either(path, text, context, {.unix_ms = context.unix_ms}));
+  if (file.is_partial) {
     return failure({.code = Exit::data,
                     .what = formatted("'{}' holds only one section of a CIB", escape_line(path, 200)),
                     .fix = "save all of it: duet cluster cib FILE"});
   }
-  if (const auto id = id_inside_itself(file->config)) {
+  if (const auto id = id_inside_itself(file.config)) {
     return in_file(path, {.code = Exit::data,
                           .what = formatted("'{}' is used as the id of two objects, or nested in the wrong kind",
                                             escape_line(*id, 80))});
   }
   ClusterView view;
-  view.committed.position = file->commit.value_or(ConfigPosition{});
-  view.effective = view.committed.config = std::move(file->config);
+  view.committed.position = file.commit.value_or(ConfigPosition{});
+  view.effective = view.committed.config = std::move(file.config);
   return std::unique_ptr<Connection>{std::make_unique<FileConnection>(
-      path == "-" ? "" : path, std::move(view), looks_like_xml(*text), context.as_pcs, file->origin.fingerprint)};
+      path == "-" ? "" : path, std::move(view), looks_like_xml(text), context.as_pcs, file.origin.fingerprint)};
 }
 
 std::unique_ptr<Connection> fixed_connection(ClusterView view) {

@@ -117,9 +117,8 @@ Outcome<std::unique_ptr<Probe>> http_probe(const std::string& url) {
 }
 
 Outcome<std::unique_ptr<Probe>> probe_with(const std::string& program, const std::string& url) {
-  const auto target = with_port_number(url);
-  if (!target) return std::unexpected(target.error());
-  if (const auto check = parse_check({{check_url_name, *target}}); !check) {
+  const auto target = DUET_TRY(with_port_number(url));
+  if (const auto check = parse_check({{check_url_name, target}}); !check) {
     return usage_failure(formatted("--probe={} is not a valid URL", url), check.error().fix);
   }
   std::array<int, 2> ends{};
@@ -127,7 +126,7 @@ Outcome<std::unique_ptr<Probe>> probe_with(const std::string& program, const std
     return failure({.what = "cannot probe " + url, .why = std::strerror(errno)});
   UniqueFd output{ends[0]};
   auto checker = spawn({program,
-                        {program, "--overlap", "check-url=" + *target, "check-status=200-499",
+                        {program, "--overlap", "check-url=" + target, "check-status=200-499",
                          "check-interval=" + format_duration(every), "check-verify=false"},
                         {},
                         {{1, ends[1]}, {2, ends[1]}}});

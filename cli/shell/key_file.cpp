@@ -100,9 +100,9 @@ Outcome<void> check_key_path(const std::string& path, bool replace) {
 }
 
 Outcome<KeyFacts> make_key_file(const std::string& path, bool replace) {
-  if (auto good = check_key_path(path, replace); !good) return std::unexpected(good.error());
+  DUET_TRY(check_key_path(path, replace));
   const std::string directory = directory_of(path);
-  if (auto made = make_directory(directory); !made) return std::unexpected(made.error());
+  DUET_TRY(make_directory(directory));
   KeyBytes key;
   fill_random(key.bytes);
   const auto error =

@@ -15,10 +15,9 @@ class RemoteConnection final : public Connection {
 
   Outcome<IpcReplyBody> call(IpcRequestBody body, const CallOptions& /*options*/) override {
     const Bytes question = encode(IpcRequest{++number_, std::move(body)});
-    const auto result = setup_.call(AskDuetdOn{node_, {std::string{question.begin(), question.end()}}}, {});
-    if (!result) return std::unexpected(result.error());
-    if (result->error) return failure(failure_of(*result->error));
-    auto reply = decode_ipc_reply(as_bytes(result->answer));
+    const auto result = DUET_TRY(setup_.call(AskDuetdOn{node_, {std::string{question.begin(), question.end()}}}, {}));
+    if (result.error) return failure(failure_of(*result.error));
+    auto reply = decode_ipc_reply(as_bytes(result.answer));
     if (!reply) return failure(to_failure(reply.error()));
     if (const auto* refusal = std::get_if<AdminReply>(&reply->body); refusal != nullptr && refusal->error) {
       return failure(to_failure(*refusal->error));

@@ -16,7 +16,7 @@ namespace {
 Outcome<std::string> secret_in(Shell& shell, std::string_view name, std::string_view text, const std::string& source) {
   if (constexpr std::string_view mark = "\uFEFF"; text.starts_with(mark)) text.remove_prefix(mark.size());
   text = text.substr(0, text.find_first_of("\r\n"));
-  if (auto good = check_storable(name, text); !good) return std::unexpected(good.error());
+  DUET_TRY(check_storable(name, text));
   if (text.find_first_not_of(" \t") != std::string_view::npos) return std::string{text};
   const std::string what = formatted("no {} was given: {} is empty", name, source);
   if (!shell.force) {
@@ -47,9 +47,8 @@ Outcome<std::string> read_secret(Shell& shell, std::string_view prompt, const st
     return secret_in(shell, prompt, *line, "the line on standard input");
   }
   if (typed.starts_with('@')) {
-    const auto text = read_small_file(typed.substr(1));
-    if (!text) return std::unexpected(text.error());
-    return secret_in(shell, prompt, *text, formatted("the first line of '{}'", escape_line(typed.substr(1), 200)));
+    const auto text = DUET_TRY(read_small_file(typed.substr(1)));
+    return secret_in(shell, prompt, text, formatted("the first line of '{}'", escape_line(typed.substr(1), 200)));
   }
   if (shell.machine().as_pcs) return literal_secret(shell, typed, forms);
   return failure({.code = Exit::failed,
@@ -62,10 +61,9 @@ Outcome<std::string> read_secret(Shell& shell, std::string_view prompt, const st
 Outcome<void> read_secrets(Shell& shell, Attributes& parameters) {
   for (auto& [name, value] : parameters) {
     if (!is_secret(name) || value.empty()) continue;
-    auto secret = read_secret(shell, name, value, formatted("{0}=@/root/fence.pw  or  {0}=-", name));
-    if (!secret) return std::unexpected(secret.error());
-    if (auto good = check_storable(name, *secret); !good) return good;  // a literal one, also in a dry run
-    value = std::move(*secret);
+    auto secret = DUET_TRY(read_secret(shell, name, value, formatted("{0}=@/root/fence.pw  or  {0}=-", name)));
+    DUET_TRY(check_storable(name, secret));  // a literal one, also in a dry run
+    value = std::move(secret);
   }
   return {};
 }

@@ -15,10 +15,8 @@ Outcome<void> replace_secrets(AdminRequest& request, const SecretReferences& in_
     for (auto& [name, value] : *parameters) {
       const bool refers = is_secret_reference(value);
       if (refers ? in_use.contains(value) : value.empty() || !is_secret(name)) continue;
-      if (auto good = check_storable(name, value); !good) return good;
-      auto reference = keep(refers ? KeepSecret{{}, value} : KeepSecret{value});
-      if (!reference) return std::unexpected(reference.error());
-      value = std::move(*reference);
+      DUET_TRY(check_storable(name, value));
+      value = DUET_TRY(keep(refers ? KeepSecret{{}, value} : KeepSecret{value}));
     }
   }
   return {};

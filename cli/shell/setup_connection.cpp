@@ -45,7 +45,7 @@ class SetupSocket final : public Setup {
   explicit SetupSocket(ConnectionOptions options) : options_{std::move(options)} {}
 
   Outcome<SetupResult> call(SetupRequestBody body, const SetupWaiting& waiting) override {
-    if (auto open = connect(); !open) return std::unexpected(open.error());
+    DUET_TRY(connect());
     const Duration limit = command_traits(body).limit;
     const Duration usual = limit > short_request ? std::max(options_.timeout, limit) : options_.timeout;
     const Duration silence = waiting.limit.value_or(usual);

@@ -148,7 +148,7 @@ Outcome<const ClusterView*> Shell::view() {
   if (draft != nullptr) return &draft->view;
   if (!view_) {
     for (Waiting wait{*this, first_contact_limit}; wait.again();) {
-      if (auto fresh = refresh(wait.left()); !fresh) return fresh;
+      DUET_TRY(refresh(wait.left()));
       if (is_file_ || !view_->effective.nodes.empty()) break;
     }
   }
@@ -168,16 +168,13 @@ Outcome<const ClusterView*> Shell::refresh(Duration wait) {
     request.newer_than = view_->generation;
     request.wait_ms = static_cast<std::uint32_t>(std::min<std::int64_t>(wait / 1ms, 30'000));
   }
-  auto view = fetch_view(request);
-  if (!view) return std::unexpected(view.error());
-  view_ = std::move(*view);
+  view_ = DUET_TRY(fetch_view(request));
   return &*view_;
 }
 
 Outcome<ClusterView> Shell::fetch_view(const GetCluster& request) {
-  auto reply = call(request);
-  if (!reply) return std::unexpected(reply.error());
-  auto* view = std::get_if<ClusterView>(&*reply);
+  auto reply = DUET_TRY(call(request));
+  auto* view = std::get_if<ClusterView>(&reply);
   if (view == nullptr) return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
   return std::move(*view);
 }
@@ -185,34 +182,31 @@ Outcome<ClusterView> Shell::fetch_view(const GetCluster& request) {
 Outcome<HistoryReply> Shell::history(std::uint32_t count, bool brief) {
   HistoryReply all{{}, true};
   while (all.more) {
-    auto reply = call(GetHistory{count - static_cast<std::uint32_t>(all.items.size()),
-                                 all.items.empty() ? 0 : all.items.front().position.index, brief});
-    if (!reply) return std::unexpected(reply.error());
-    auto* page = std::get_if<HistoryReply>(&*reply);
+    auto reply = DUET_TRY(call(GetHistory{count - static_cast<std::uint32_t>(all.items.size()),
+                                          all.items.empty() ? 0 : all.items.front().position.index, brief}));
+    auto* page = std::get_if<HistoryReply>(&reply);
     if (page == nullptr) return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
     std::ranges::move(all.items, std::back_inserter(page->items));
     all = std::move(*page);
   }
   if (all.items.empty()) {  // a configuration has at least one commit
-    if (auto known = view(); !known) return std::unexpected(known.error());
+    DUET_TRY(view());
   }
   return all;
 }
 
 Outcome<std::vector<ClusterEvent>> Shell::events(std::uint64_t newer_than) {
-  auto reply = call(GetEvents{newer_than});
-  if (!reply) return std::unexpected(reply.error());
-  if (auto* events = std::get_if<EventsReply>(&*reply)) return std::move(events->items);
+  auto reply = DUET_TRY(call(GetEvents{newer_than}));
+  if (auto* events = std::get_if<EventsReply>(&reply)) return std::move(events->items);
   return failure({.code = Exit::internal, .what = "duetd sent an unexpected reply"});
 }
 
 Outcome<std::string> Shell::keep_secret(KeepSecret secret) {
   const SetupWaiting waiting{
       .progress = [this](const SetupProgress& line) { warn(escape_line(line.node + ": " + line.text, 400)); }};
-  auto result = setup_->call(std::move(secret), waiting);
-  if (!result) return std::unexpected(result.error());
-  if (result->error) return failure(to_failure(*result->error));
-  return std::move(result->text);
+  auto result = DUET_TRY(setup_->call(std::move(secret), waiting));
+  if (result.error) return failure(to_failure(*result.error));
+  return std::move(result.text);
 }
 
 Outcome<AdminReply> Shell::change(AdminRequest request, const CallOptions& options) {
@@ -225,9 +219,8 @@ Outcome<AdminReply> Shell::change(AdminRequest request, const CallOptions& optio
     return cannot_be_taken_back();
   }
   if (!request.dry_run && !is_file_) {  // a preview goes no further than the duetd of this node
-    auto replaced = replace_secrets(request, view_ ? references_of(view_->effective) : SecretReferences{},
-                                    [this](KeepSecret secret) { return keep_secret(std::move(secret)); });
-    if (!replaced) return std::unexpected(replaced.error());
+    DUET_TRY(replace_secrets(request, view_ ? references_of(view_->effective) : SecretReferences{},
+                             [this](KeepSecret secret) { return keep_secret(std::move(secret)); }));
   }
   auto reply = call(request, options);
   // The peer has begun to join since the command looked at the cluster. Nothing was changed.

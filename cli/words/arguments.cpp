@@ -87,7 +87,7 @@ class WordReader {
       } else {
         good = add_attribute(out_.parameters, word, "argument");
       }
-      if (!good) return std::unexpected(good.error());
+      DUET_TRY(good);
     }
     return std::move(out_);
   }
@@ -98,7 +98,7 @@ class WordReader {
   Outcome<void> attributes(Attributes& into, std::string_view what) {
     const std::size_t before = at_;
     while (more()) {
-      if (auto good = add_attribute(into, words_[at_], what); !good) return good;
+      DUET_TRY(add_attribute(into, words_[at_], what));
       ++at_;
     }
     if (at_ == before) return usage_failure(formatted("'{}' needs at least one name=value", words_[before - 1]));
@@ -116,7 +116,7 @@ class WordReader {
       }
       OperationWords operation{action, {}};
       while (more() && words_[at_].find('=') != std::string::npos) {
-        if (auto good = add_attribute(operation.options, words_[at_], "operation option"); !good) return good;
+        DUET_TRY(add_attribute(operation.options, words_[at_], "operation option"));
         ++at_;
       }
       if (operation.options.empty()) {
@@ -171,11 +171,10 @@ Outcome<void> set_operation_role(Operation& operation, const std::string& value)
 
 Outcome<void> set_option(Operation& operation, const std::string& name, const std::string& value) {
   if (name == "interval" || name == "timeout" || name == "start-delay") {
-    auto time = to_duration(name, value);
-    if (!time) return std::unexpected(time.error());
-    if (name == "interval") operation.interval = *time;
-    if (name == "timeout") operation.timeout = *time;
-    if (name == "start-delay") operation.start_delay = *time;
+    auto time = DUET_TRY(to_duration(name, value));
+    if (name == "interval") operation.interval = time;
+    if (name == "timeout") operation.timeout = time;
+    if (name == "start-delay") operation.start_delay = time;
   } else if (name == "on-fail") {
     operation.on_fail = enum_from_text<OnFail>(ascii_lower(value) == "migrate" ? "ban" : value);
     if (!operation.on_fail) return bad_on_fail(value);
@@ -214,7 +213,7 @@ Outcome<ResourceWords> parse_resource_words(const std::vector<std::string>& word
 Outcome<Attributes> parse_attributes(const std::vector<std::string>& words, bool may_be_empty) {
   Attributes attributes;
   for (const auto& word : words) {
-    if (auto good = add_attribute(attributes, word, "argument"); !good) return std::unexpected(good.error());
+    DUET_TRY(add_attribute(attributes, word, "argument"));
   }
   if (attributes.empty() && !may_be_empty) return usage_failure("at least one name=value is needed");
   return attributes;
@@ -229,7 +228,7 @@ Outcome<Operation> to_operation(const OperationWords& words) {
   Operation operation;
   operation.action = words.action;
   for (const auto& [name, value] : words.options) {
-    if (auto good = set_option(operation, name, value); !good) return std::unexpected(good.error());
+    DUET_TRY(set_option(operation, name, value));
   }
   if (words.action == "monitor" && !words.options.contains("interval")) operation.interval = 60s;
   if (words.action != "monitor" && words.action != "status" && operation.interval.count() != 0) {

@@ -66,7 +66,7 @@ Outcome<std::vector<NodeId>> find_nodes(const ClusterView& view, const std::vect
   for (const auto& name : names) {
     auto node = find_node(view.effective, name);
     if (!node && (name == "all" || name == "both")) node.error().fix = "did you mean '--all'?";
-    if (!node) return std::unexpected(node.error());
+    DUET_TRY(node);
     if (std::find(found.begin(), found.end(), *node) == found.end()) found.push_back(*node);
   }
   return found;

@@ -62,15 +62,14 @@ Result<Attributes> renamed_parameters(FenceDevice before, const std::vector<Node
   for (auto& [name, value] : after.parameters) {
     if (name == "pcmk_host_list" || name == "pcmk_delay_base") value = with_word_replaced(value, was.name, now.name);
   }
-  auto map = parse_host_map(device_parameter(before, "pcmk_host_map"));
-  if (!map) return std::unexpected{map.error()};
-  if (std::erase_if(*map, [&](const HostMapEntry& entry) { return entry.node == now.name; }) > 0) {
-    store_host_map(after, *map);
+  auto map = DUET_TRY(parse_host_map(device_parameter(before, "pcmk_host_map")));
+  if (std::erase_if(map, [&](const HostMapEntry& entry) { return entry.node == now.name; }) > 0) {
+    store_host_map(after, map);
   }
-  for (HostMapEntry& entry : *map) {
+  for (HostMapEntry& entry : map) {
     if (entry.node != was.name) continue;
     entry.node = now.name;
-    store_host_map(after, *map);
+    store_host_map(after, map);
   }
   const auto former = [&](const Node& node) { return node.id == was.id ? was : node; };
   const auto acts_alike = [&](const Node& node) {
@@ -80,8 +79,8 @@ Result<Attributes> renamed_parameters(FenceDevice before, const std::vector<Node
   };
   const auto pin_plugs = [&](const Node& node) {
     if (acts_alike(node) || !device_covers(before, former(node))) return;
-    map->push_back({node.name, device_plugs(before, former(node))});
-    store_host_map(after, *map);
+    map.push_back({node.name, device_plugs(before, former(node))});
+    store_host_map(after, map);
     // Adding the first host map must not disable the check that the device knows the machine.
     if (asks_for_targets(before) && !asks_for_targets(after)) after.parameters["pcmk_host_check"] = "dynamic-list";
   };
@@ -119,16 +118,13 @@ Result<ClusterConfig> with_node_name(ClusterConfig config, NodeId node, const st
     if (location.node == node) rename_in_id(config, location, was, *now);
   }
   for (LocationRule& location : config.rules) {
-    const auto rule = parse_rule(location.expression);
-    if (!rule) return std::unexpected{rule.error()};
-    Rule renamed = *rule;
+    const auto rule = DUET_TRY(parse_rule(location.expression));
+    Rule renamed = rule;
     rename_in_rule(renamed, was, *now);
-    if (renamed != *rule) location.expression = rule_text(renamed);
+    if (renamed != rule) location.expression = rule_text(renamed);
   }
   for (FenceDevice& device : config.devices) {
-    auto parameters = renamed_parameters(device, config.nodes, was, *now);
-    if (!parameters) return std::unexpected{parameters.error()};
-    device.parameters = std::move(*parameters);
+    device.parameters = DUET_TRY(renamed_parameters(device, config.nodes, was, *now));
   }
   return config;
 }

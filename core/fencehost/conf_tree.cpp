@@ -27,7 +27,7 @@ class Reader {
 
   Result<ConfNode> file() {
     ConfNode root;
-    if (auto read = items(root, 0); !read) return std::unexpected{read.error()};
+    DUET_TRY(items(root, 0));
     if (root.nodes.empty() && root.values.empty()) {
       return fail(Errc::malformed, "the configuration is empty", "there is no section in it");
     }
@@ -51,7 +51,7 @@ class Reader {
         ++pos_;
         return {};
       }
-      if (auto read = item(into, depth); !read) return read;
+      DUET_TRY(item(into, depth));
     }
   }
 
@@ -63,9 +63,7 @@ class Reader {
     std::string value;
     if (peek() == '=') {
       ++pos_;
-      auto text = quoted();
-      if (!text) return std::unexpected{text.error()};
-      value = *text;
+      value = DUET_TRY(quoted());
       skip();
       if (peek() == ';') {
         ++pos_;
@@ -80,7 +78,7 @@ class Reader {
     node.name = key;
     node.value = value;
     node.line = began;
-    if (auto read = items(node, depth + 1); !read) return read;
+    DUET_TRY(items(node, depth + 1));
     into.nodes.push_back(std::move(node));
     return {};
   }

@@ -74,8 +74,8 @@ Result<void> read_port(const ConfNode& from, HostConfig& config) {
 /// What both listeners have.
 Result<void> read_listener(const ConfNode& from, HostConfig& config) {
   if (const std::string* key_file = from.find_value("key_file")) config.key_file = *key_file;
-  if (auto read = read_hash(from, "hash", config.least_hash, config); !read) return read;
-  if (auto read = read_hash(from, "auth", config.auth, config); !read) return read;
+  DUET_TRY(read_hash(from, "hash", config.least_hash, config));
+  DUET_TRY(read_hash(from, "auth", config.auth, config));
   if (const std::string* family = from.find_value("family")) {
     if (!same_word(*family, "ipv4") && !same_word(*family, "ipv6")) {
       return std::unexpected{bad_value(listener_key(config, "family"), *family, "ipv4, ipv6")};
@@ -141,7 +141,7 @@ Result<void> read_pause_hold(const ConfNode& from, Duration& into) {
 }
 
 Result<void> read_libvirt(const ConfNode& from, HostConfig& config) {
-  if (auto read = read_pause_hold(from, config.pause_hold); !read) return read;
+  DUET_TRY(read_pause_hold(from, config.pause_hold));
   for (std::size_t number = 0; number <= uris_max; ++number) {
     const std::string key = number == 0 ? "uri" : "uri" + std::to_string(number);
     const std::string* uri = from.find_value(key);
@@ -255,10 +255,8 @@ Result<HostConfig> read_host_config(const ConfNode& root) {
     return fail(Errc::invalid_config, "there is no section fence_virtd",
                 root.nodes.empty() ? "" : "the first section is " + shown_setting(root.nodes.front().name));
   }
-  if (auto chosen = choose(*daemon, "listener", {"multicast", "tcp"}, "|serial|vsock|"); !chosen) {
-    return std::unexpected{chosen.error()};
-  }
-  if (auto chosen = choose(*daemon, "backend", {"libvirt"}, "|cpg|"); !chosen) return std::unexpected{chosen.error()};
+  DUET_TRY(choose(*daemon, "listener", {"multicast", "tcp"}, "|serial|vsock|"));
+  DUET_TRY(choose(*daemon, "backend", {"libvirt"}, "|cpg|"));
   HostConfig config;
   warn_of_repeats(root, "", config.warnings);
   config.foreground = leading_number(daemon->find_value("foreground")) != 0;
@@ -267,13 +265,9 @@ Result<HostConfig> read_host_config(const ConfNode& root) {
   config.debug = leading_number(daemon->find_value("debug"));
   config.listener = *parse_listener(*daemon->find_value("listener"));
   const ConfNode& listener = section(section(root, "listeners"), to_string(config.listener));
-  if (auto read = read_listener(listener, config); !read) return std::unexpected{read.error()};
-  if (auto read = (config.listener == Listener::tcp ? read_tcp : read_multicast)(listener, config); !read) {
-    return std::unexpected{read.error()};
-  }
-  if (auto read = read_libvirt(section(section(root, "backends"), "libvirt"), config); !read) {
-    return std::unexpected{read.error()};
-  }
+  DUET_TRY(read_listener(listener, config));
+  DUET_TRY((config.listener == Listener::tcp ? read_tcp : read_multicast)(listener, config));
+  DUET_TRY(read_libvirt(section(section(root, "backends"), "libvirt"), config));
   read_groups(root, config);
   return config;
 }

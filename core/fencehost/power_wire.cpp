@@ -167,7 +167,7 @@ Result<Order> decode_order(ByteView bytes) {
   order.issued = Instant{Duration{static_cast<std::int64_t>(in.number<std::uint64_t>())}};
   order.uuid = in.text(xvm::domain_length_max);
   order.before_off = in.one_of(false, true);
-  if (auto end = in.end(what); !end) return std::unexpected{end.error()};
+  DUET_TRY(in.end(what));
   return order;
 }
 
@@ -260,7 +260,7 @@ Result<PowerReply> decode_power_reply(ByteView bytes) {
     default:
       return fail(Errc::malformed, what, "it has an unknown message type");
   }
-  if (auto end = in.end(what); !end) return std::unexpected{end.error()};
+  DUET_TRY(in.end(what));
   return reply;
 }
 

@@ -159,8 +159,8 @@ std::partial_ordering compare_with_rule(const std::string& value, const Rule& ru
 }  // namespace
 
 Result<Rule> parse_rule(std::string_view text) {
-  auto tokens = rule_tokens(text);
-  return tokens ? RuleParser{std::move(*tokens)}.run() : std::unexpected{tokens.error()};
+  auto tokens = DUET_TRY(rule_tokens(text));
+  return RuleParser{std::move(tokens)}.run();
 }
 
 std::string_view to_string(Rule::Kind kind) {

@@ -88,7 +88,7 @@ Result<void> check_cluster_name(std::string_view name) {
 }
 
 Result<void> rename_cluster(ConfEntry& conf, std::string_view name) {
-  if (auto good = check_cluster_name(name); !good) return good;
+  DUET_TRY(check_cluster_name(name));
   const std::string now = cluster_name_of(conf);
   if (now == name) return fail(Errc::unchanged, formatted("the cluster is named {}", name));
   const std::string before = value_of(conf, former_names);
@@ -100,12 +100,11 @@ Result<void> rename_cluster(ConfEntry& conf, std::string_view name) {
 Result<void> update_options(ConfEntry& conf, OptionGroup group, const OptionPairs& pairs) {
   ConfEntry changed = conf;
   for (const auto& [name, value] : pairs) {
-    const auto option = check_option(group, name, value);
-    if (!option) return std::unexpected{option.error()};
+    const auto option = DUET_TRY(check_option(group, name, value));
     if (value.empty()) {
-      remove_option(changed, path_of(**option));
+      remove_option(changed, path_of(*option));
     } else {
-      set_option(changed, path_of(**option), value);
+      set_option(changed, path_of(*option), value);
     }
   }
   if (changed == conf) return fail(Errc::unchanged, "corosync.conf has these options already");

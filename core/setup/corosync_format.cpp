@@ -39,7 +39,7 @@ Result<void> check_in_cluster(std::string_view machine, std::optional<std::strin
   if (!text) return fail(Errc::not_found, what, "it has no corosync.conf", init_advice);
   const auto conf = read_conf(*text);
   if (!conf) return {};
-  if (auto usable = check_conf_format(*conf); !usable) return usable;
+  DUET_TRY(check_conf_format(*conf));
   if (!cluster_of(*conf).empty() || nodes_of(*conf).size() > 1) return {};
   return fail(Errc::not_found, what, "its corosync.conf names no other machine",
               formatted("{}; if the file was overwritten, on the other node: duet cluster sync", init_advice));

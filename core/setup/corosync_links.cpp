@@ -113,9 +113,9 @@ Result<void> check_links(const ConfEntry& conf) {
 /// Applied to a copy: a link is changed as a whole or not at all.
 Result<void> change_link(ConfEntry& conf, unsigned number, const LinkAddresses& addresses, const OptionPairs& options) {
   ConfEntry changed = conf;
-  if (auto set = set_addresses(changed, number, addresses); !set) return set;
-  if (auto set = set_link_options(changed, number, options); !set) return set;
-  if (auto good = check_links(changed); !good) return good;
+  DUET_TRY(set_addresses(changed, number, addresses));
+  DUET_TRY(set_link_options(changed, number, options));
+  DUET_TRY(check_links(changed));
   if (changed == conf) return fail(Errc::unchanged, formatted("link {} already has these settings", number));
   conf = std::move(changed);
   return {};
@@ -141,13 +141,12 @@ const std::string* find_link_option(const ConfEntry& conf, unsigned number, std:
 
 Result<void> set_link_options(ConfEntry& conf, unsigned number, const OptionPairs& options) {
   for (const auto& [name, value] : options) {
-    const auto option = check_option(OptionGroup::link, name, value);
-    if (!option) return std::unexpected{option.error()};
-    if ((*option)->name == "linknumber") continue;
+    const auto option = DUET_TRY(check_option(OptionGroup::link, name, value));
+    if (option->name == "linknumber") continue;
     if (!value.empty()) {
-      set_option(make_interface(conf, number), (*option)->key, value);
+      set_option(make_interface(conf, number), option->key, value);
     } else if (ConfEntry* section = interface_of(conf, number)) {
-      remove_option(*section, (*option)->key);
+      remove_option(*section, option->key);
     }
   }
   return {};
@@ -164,7 +163,7 @@ Result<unsigned> add_link(ConfEntry& conf, const LinkAddresses& addresses, const
   while (links.count(number) != 0) ++number;
   for (const auto& [name, value] : options) {
     if (name != "linknumber") continue;
-    if (const auto good = check_option(OptionGroup::link, name, value); !good) return std::unexpected{good.error()};
+    DUET_TRY(check_option(OptionGroup::link, name, value));
     if (!value.empty()) number = static_cast<unsigned>(value.front() - '0');
   }
   if (links.count(number) != 0) {
@@ -173,14 +172,14 @@ Result<unsigned> add_link(ConfEntry& conf, const LinkAddresses& addresses, const
   }
   if (number >= links_max) return fail(Errc::limit, "there are already 8 links", "knet supports at most 8");
   if (addresses.empty()) return fail(Errc::invalid_argument, "a link needs an address for each node");
-  if (auto changed = change_link(conf, number, addresses, options); !changed) return std::unexpected{changed.error()};
+  DUET_TRY(change_link(conf, number, addresses, options));
   return number;
 }
 
 Result<void> remove_links(ConfEntry& conf, const std::vector<unsigned>& numbers) {
   auto left = links_of(conf);
   for (const unsigned number : numbers) {
-    if (auto exists = check_link_exists(conf, number); !exists) return exists;
+    DUET_TRY(check_link_exists(conf, number));
     left.erase(number);
   }
   if (left.empty()) {
@@ -196,7 +195,7 @@ Result<void> remove_links(ConfEntry& conf, const std::vector<unsigned>& numbers)
 }
 
 Result<void> update_link(ConfEntry& conf, unsigned number, const LinkAddresses& addresses, const OptionPairs& options) {
-  if (auto exists = check_link_exists(conf, number); !exists) return exists;
+  DUET_TRY(check_link_exists(conf, number));
   return change_link(conf, number, addresses, options);
 }
 

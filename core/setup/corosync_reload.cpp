@@ -134,10 +134,9 @@ Result<std::vector<ConfEntry>> reload_steps(const ConfEntry& before, const ConfE
   if (!moved.empty()) drop_spare_link(now);
   if (now != before) steps.push_back(now);
   for (const unsigned link : moved) {
-    const auto spare = spare_number(now);
-    if (!spare) return std::unexpected{spare.error()};
-    set_option(now, spare_mark, formatted("{} {}", *spare, link));
-    go_to(with_link(now, after, link, *spare));
+    const auto spare = DUET_TRY(spare_number(now));
+    set_option(now, spare_mark, formatted("{} {}", spare, link));
+    go_to(with_link(now, after, link, spare));
     go_to(without_link(now, link));
     go_to(with_link(now, after, link, link));
   }

@@ -44,14 +44,13 @@ class Reader {
   /// Entries up to the end of the file, or up to and including the closing brace. `path` is that of `into`.
   Result<void> entries(ConfEntry& into, const std::string& path) {
     while (!rest_.empty()) {
-      auto line = next_line();
-      if (!line) return std::unexpected{line.error()};
-      if (line->empty()) continue;
-      if (*line == "}") {
+      auto line = DUET_TRY(next_line());
+      if (line.empty()) continue;
+      if (line == "}") {
         if (path.empty()) return error("this closing brace has no matching section");
         return {};
       }
-      if (auto read = entry(*line, into, path); !read) return read;
+      DUET_TRY(entry(line, into, path));
     }
     if (path.empty()) return {};
     return error(
@@ -133,7 +132,7 @@ Result<void> write_entries(const ConfEntry& section, std::size_t depth, std::str
       put_line(out, depth, entry.value.empty() ? tight : entry.name + ": " + entry.value, tight);
     } else {
       put_line(out, depth, entry.name + " {", entry.name + "{");
-      if (auto written = write_entries(entry, depth + 1, out); !written) return written;
+      DUET_TRY(write_entries(entry, depth + 1, out));
       put_line(out, depth, "}", "}");
       if (depth == 0) out += "\n";
     }
@@ -194,16 +193,16 @@ ConfEntry& first_section(ConfEntry& root, std::string_view path) {
 }  // namespace
 
 Result<ConfEntry> read_conf(std::string_view text) {
-  if (auto size = check_size(text); !size) return std::unexpected{size.error()};
+  DUET_TRY(check_size(text));
   ConfEntry root;
-  if (auto read = Reader{text}.entries(root, ""); !read) return std::unexpected{read.error()};
+  DUET_TRY(Reader{text}.entries(root, ""));
   return root;
 }
 
 Result<std::string> write_conf(const ConfEntry& root) {
   std::string out;
-  if (auto written = write_entries(root, 0, out); !written) return std::unexpected{written.error()};
-  if (auto size = check_size(out); !size) return std::unexpected{size.error()};
+  DUET_TRY(write_entries(root, 0, out));
+  DUET_TRY(check_size(out));
   return out;
 }
 

@@ -58,11 +58,11 @@ Result<void> stage_change(ChangeHost& host, const StageChange& change) {
   ChangeRecord record = host.record();
   if (record.switched == change.change) return fail(Errc::exists, "this change has taken effect already");
   if (record.staged && record.staged->change != change.change) {
-    if (auto room = make_room(host, *record.staged, change); !room) return room;
+    DUET_TRY(make_room(host, *record.staged, change));
     record = host.record();
   }
   // Files first: if the machine dies now they belong to no change, and the next one replaces them.
-  if (auto staged = host.order(StageFiles{change.change, change.files}); !staged) return staged;
+  DUET_TRY(host.order(StageFiles{change.change, change.files}));
   record.staged = change;
   record.destroyed = false;
   for (NodeFile& file : record.staged->files) file.content = {};
@@ -76,13 +76,13 @@ Result<void> switch_change(ChangeHost& host, const std::string& change) {
     return fail(Errc::not_found, "this change is not staged here", "another change has replaced it");
   }
   if (record.staged->overwrite && !record.destroyed) {
-    if (auto destroyed = host.order(ControlCluster{ClusterVerb::destroy}); !destroyed) return destroyed;
+    DUET_TRY(host.order(ControlCluster{ClusterVerb::destroy}));
     record.destroyed = true;  // once more after the switch, it would remove the new cluster
-    if (auto saved = host.save(record); !saved) return saved;
+    DUET_TRY(host.save(record));
   }
-  if (auto switched = host.order(SwitchFiles{change}); !switched) return switched;
+  DUET_TRY(host.order(SwitchFiles{change}));
   if (!record.staged->nodes.empty()) {
-    if (auto trusted = host.trust(record.staged->nodes); !trusted) return trusted;
+    DUET_TRY(host.trust(record.staged->nodes));
   }
   return host.save(ChangeRecord{.switched = change});
 }
@@ -91,7 +91,7 @@ Result<void> drop_change(ChangeHost& host, const std::string& change) {
   ChangeRecord record = host.record();
   if (record.switched == change) return fail(Errc::refused, "this change has taken effect already");
   if (!record.staged || record.staged->change != change) return {};
-  if (auto dropped = host.order(DropFiles{change}); !dropped) return dropped;
+  DUET_TRY(host.order(DropFiles{change}));
   record.staged.reset();
   return host.save(record);
 }
@@ -101,9 +101,8 @@ Result<void> settle_staged(ChangeHost& host) {
   if (!record.staged) return {};
   const std::string& change = record.staged->change;
   const std::string& decides = record.staged->members.front();
-  const auto reply = ask(host, decides, AskChange{change});
-  if (!reply) return std::unexpected{reply.error()};
-  const ChangeFate* fate = std::get_if<ChangeFate>(&reply->body);
+  const auto reply = DUET_TRY(ask(host, decides, AskChange{change}));
+  const ChangeFate* fate = std::get_if<ChangeFate>(&reply.body);
   if (fate == nullptr) return fail(Errc::malformed, formatted("{} sent an unexpected reply", decides));
   switch (*fate) {
     case ChangeFate::unknown:

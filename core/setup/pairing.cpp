@@ -79,11 +79,10 @@ std::string pairing_code(const PairingRandom& random) {
 }
 
 Result<PairingKey> pairing_key(std::string_view code) {
-  const auto digits = digits_of(code);
-  if (!digits) return std::unexpected{digits.error()};
+  const auto digits = DUET_TRY(digits_of(code));
   std::array<std::uint8_t, 18> bytes{};
   for (std::size_t bit = 0; bit < 5 * code_digits; ++bit) {
-    const unsigned set = (*digits)[bit / 5] >> (4 - bit % 5) & 1U;
+    const unsigned set = digits[bit / 5] >> (4 - bit % 5) & 1U;
     bytes[bit / 8] = static_cast<std::uint8_t>(bytes[bit / 8] | set << (7 - bit % 8));
   }
   PairingRandom random{};

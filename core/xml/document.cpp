@@ -224,8 +224,8 @@ Result<XmlElement> read_xml(std::string_view text, XmlKind kind, const XmlQuotas
   // A shell's here-document often begins with an empty line, which XML forbids before its declaration.
   text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
   TreeBuilder builder{.kind = kind, .text = text, .quotas = quotas};
-  if (auto counted = run_parser(text, counting, builder); !counted) return std::unexpected{counted.error()};
-  if (auto built = run_parser(text, handler, builder); !built) return std::unexpected{built.error()};
+  DUET_TRY(run_parser(text, counting, builder));
+  DUET_TRY(run_parser(text, handler, builder));
   if (builder.open.size() != 1 || builder.open.front().children.empty()) {
     return fail(Errc::malformed, "it has no complete XML element");
   }

@@ -54,20 +54,18 @@ std::string element_text(xmlNode* element) {
 }  // namespace
 
 Result<std::vector<std::string>> xml_matches(std::string_view document, const std::string& path) {
-  const auto found = select_elements(document, path);
-  if (!found) return std::unexpected{found.error()};
+  const auto found = DUET_TRY(select_elements(document, path));
   std::vector<std::string> texts;
-  for (xmlNode* element : found->elements) texts.push_back(element_text(element));
+  for (xmlNode* element : found.elements) texts.push_back(element_text(element));
   return texts;
 }
 
 Result<std::string> xml_without(std::string_view document, const std::string& path) {
-  const auto found = select_elements(document, path);
-  if (!found) return std::unexpected{found.error()};
+  const auto found = DUET_TRY(select_elements(document, path));
   // Unlink all matches before freeing any, because one match may contain another.
-  for (xmlNode* element : found->elements) xmlUnlinkNode(element);
-  for (xmlNode* element : found->elements) xmlFreeNode(element);
-  return element_text(xmlDocGetRootElement(found->document.get()));
+  for (xmlNode* element : found.elements) xmlUnlinkNode(element);
+  for (xmlNode* element : found.elements) xmlFreeNode(element);
+  return element_text(xmlDocGetRootElement(found.document.get()));
 }
 
 }  // namespace duet

@@ -16,15 +16,14 @@ namespace {
 
 /// A key of this machine, to be given to the others.
 Result<NodeFile> own_key(const Tools& tools, FileKind kind) {
-  auto file = tools.machine.order(ReadKey{kind}, file_limit);
-  if (!file) return std::unexpected{file.error()};
-  if (!file->exists) {
+  auto file = DUET_TRY(tools.machine.order(ReadKey{kind}, file_limit));
+  if (!file.exists) {
     const bool fence = kind == FileKind::fence_key;
     return fail(Errc::not_found, tools.nodes.self() + (fence ? " has no fence key" : " has no corosync key"), "",
                 fence ? "run this command on the other node; only if that has none either: duet stonith key generate"
                       : "duet cluster authkey corosync");
   }
-  return NodeFile{kind, std::move(file->content)};
+  return NodeFile{kind, std::move(file.content)};
 }
 
 /// It has none, or is new to the cluster, so that the one that it has was not made for it.

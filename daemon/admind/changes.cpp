@@ -19,10 +19,9 @@ std::unexpected<Error> under_way() {
 
 Result<void> check_base(Machine& machine, const Nodes& nodes, const StageChange& change) {
   if (change.based_on.empty()) return {};
-  const auto file = machine.order(ReadFile{FileKind::corosync_conf}, file_limit);
-  if (!file) return std::unexpected{file.error()};
-  const auto is_in_force = [&](const NodeFile& wanted) { return wanted.content.view() == file->content.view(); };
-  if (!file->exists || file->sha256 == change.based_on || std::ranges::any_of(change.files, is_in_force)) return {};
+  const auto file = DUET_TRY(machine.order(ReadFile{FileKind::corosync_conf}, file_limit));
+  const auto is_in_force = [&](const NodeFile& wanted) { return wanted.content.view() == file.content.view(); };
+  if (!file.exists || file.sha256 == change.based_on || std::ranges::any_of(change.files, is_in_force)) return {};
   return fail(Errc::refused, "corosync.conf on " + nodes.self() + " is not the file that this change was made from",
               "the change would overwrite what differs there",
               "compare 'duet cluster corosync' on both nodes; on the one with the right file: duet cluster sync");
@@ -35,17 +34,15 @@ class Changes::Host final : public setup::ChangeHost {
   Host(Changes& changes, Nodes& nodes) : changes_{changes}, nodes_{nodes} {}
 
   Result<void> order(const MachineOrderBody& order) override {
-    const auto done = changes_.machine_.order(order, order_traits(order).limit);
-    if (!done) return std::unexpected{done.error()};
+    DUET_TRY(changes_.machine_.order(order, order_traits(order).limit));
     return {};
   }
   Result<void> trust(const std::vector<KnownNode>& nodes) override {
     return changes_.memory_.update([&](AdmindState& state) { state.nodes = nodes; });
   }
   Result<NodeReply> ask(const std::string& node, const NodeRequestBody& request) override {
-    auto answer = nodes_.ask(node, request, node_traits(request).limit);
-    if (!answer) return std::unexpected{answer.error()};
-    return NodeReply{0, {}, std::move(*answer)};
+    auto answer = DUET_TRY(nodes_.ask(node, request, node_traits(request).limit));
+    return NodeReply{0, {}, std::move(answer)};
   }
 
   ChangeRecord record() override { return changes_.memory_.state().record; }

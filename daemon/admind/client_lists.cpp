@@ -32,23 +32,21 @@ Result<std::vector<ClientList>> ClientLists::read_lists(const std::string& tickl
   std::vector<ClientList> lists;
   if (records.empty()) return lists;
   std::size_t count = 0;
-  const auto read = kernel_.connections([&](const net::IpAddress& local, const net::Client& client) {
+  DUET_TRY(kernel_.connections([&](const net::IpAddress& local, const net::Client& client) {
     const auto list = records.find(local);
     const bool is_remote = client.address != local && !held_before_.contains(client.address);
     if (list != records.end() && is_remote && count++ < ClientList::connections_max)
       net::append_client(list->second, client);
-  });
-  if (!read) return std::unexpected{read.error()};
+  }));
   for (auto& [address, connections] : records)
     lists.push_back({{address.bytes().begin(), address.bytes().end()}, std::move(connections)});
   return lists;
 }
 
 Result<void> ClientLists::share(Nodes& nodes, const std::string& tickled) {
-  auto lists = read_lists(tickled);
-  if (!lists) return std::unexpected{lists.error()};
-  if (!is_due_.exchange(false) && *lists == sent_) return {};
-  sent_ = std::move(*lists);
+  auto lists = DUET_TRY(read_lists(tickled));
+  if (!is_due_.exchange(false) && lists == sent_) return {};
+  sent_ = std::move(lists);
   if (sent_.empty()) return {};
   const auto peer = peer_of(nodes);
   const auto sent = peer ? nodes.ask(*peer, ShareClients{sent_}, client_list_limit) : std::unexpected{peer.error()};

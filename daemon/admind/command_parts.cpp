@@ -24,10 +24,9 @@ Result<FileState> own_corosync_conf(Nodes& nodes) {
 }
 
 Result<std::vector<std::string>> names_in(const Nodes& nodes, std::string_view text) {
-  const auto conf = setup::read_conf(text);
-  if (!conf) return std::unexpected{conf.error()};
+  const auto conf = DUET_TRY(setup::read_conf(text));
   std::vector<std::string> names;
-  for (const setup::CorosyncNode& node : setup::nodes_of(*conf))
+  for (const setup::CorosyncNode& node : setup::nodes_of(conf))
     names.push_back(node.named ? node.name : nodes.name_at(node.name));
   return names;
 }
@@ -35,9 +34,8 @@ Result<std::vector<std::string>> names_in(const Nodes& nodes, std::string_view t
 Result<std::vector<std::string>> names_or_cluster(Nodes& nodes, const std::vector<std::string>& names, bool all) {
   if (!names.empty()) return names;
   if (!all) return std::vector{nodes.self()};
-  const auto file = own_corosync_conf(nodes);
-  if (!file) return std::unexpected{file.error()};
-  return names_in(nodes, file->content.view());
+  const auto file = DUET_TRY(own_corosync_conf(nodes));
+  return names_in(nodes, file.content.view());
 }
 
 Result<void> check_paired(const Tools& tools, const std::vector<std::string>& names) {
@@ -48,10 +46,9 @@ Result<void> check_paired(const Tools& tools, const std::vector<std::string>& na
 }
 
 Result<std::string> peer_of(Nodes& nodes) {
-  const auto names = names_or_cluster(nodes, {}, true);
-  if (!names) return std::unexpected{names.error()};
-  const auto peer = std::ranges::find_if(*names, [&](const std::string& name) { return !nodes.is_self(name); });
-  if (peer == names->end()) return fail(Errc::refused, "the cluster has no second node");
+  const auto names = DUET_TRY(names_or_cluster(nodes, {}, true));
+  const auto peer = std::ranges::find_if(names, [&](const std::string& name) { return !nodes.is_self(name); });
+  if (peer == names.end()) return fail(Errc::refused, "the cluster has no second node");
   return *peer;
 }
 

@@ -49,13 +49,12 @@ Result<std::unique_ptr<CommandService>> CommandService::create(Loop& loop, Uniqu
   std::unique_ptr<CommandService> service{new CommandService{loop, parts}};
   CommandService* const self = service.get();
   // An idle connection may hold a planned job.
-  auto server = ipc::Server::create(
+  auto server = DUET_TRY(ipc::Server::create(
       loop, std::move(listener), ipc::ServerOptions{.idle = Duration{0}},
       {[self](ipc::ConnectionId, const ipc::PeerCredentials& peer) { return self->admit(peer); },
        [self](ipc::ConnectionId connection, Bytes bytes) { self->frame(connection, std::move(bytes)); },
-       [self](ipc::ConnectionId connection, const std::string&) { self->closed(connection); }});
-  if (!server) return std::unexpected{server.error()};
-  service->server_ = std::move(*server);
+       [self](ipc::ConnectionId connection, const std::string&) { self->closed(connection); }}));
+  service->server_ = std::move(server);
   return service;
 }
 

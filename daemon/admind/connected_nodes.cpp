@@ -68,14 +68,13 @@ NodeAnswer ConnectedNodes::ask_other(const KnownNode& node, const NodeRequestBod
   tls::Target target{node.name, {}, {node.fingerprint}};
   for (const std::string& address : node.addresses) target.endpoints.push_back({address, node.port});
   const Instant now = boot_now();
-  auto client = tls::Client::connect(identity_, target, now + std::min(limit, connect_limit));
-  if (!client) return std::unexpected{client.error()};
-  if (!client->trusted()) {
+  auto client = DUET_TRY(tls::Client::connect(identity_, target, now + std::min(limit, connect_limit)));
+  if (!client.trusted()) {
     return fail(Errc::not_permitted, node.name + " no longer trusts this node", "", "duet cluster auth " + node.name);
   }
   // Only now: a slow connect must not use up the time for which this node is spared.
   if (const auto* cause = std::get_if<CauseFault>(&request); cause != nullptr && !cause->only_check) local_.spare();
-  auto answer = exchange(*client, {1, author_, request}, now + limit);
+  auto answer = exchange(client, {1, author_, request}, now + limit);
   const bool lost =
       !answer && (answer.error().code == Errc::unknown_result || answer.error().code == Errc::disconnected);
   if (lost) answer.error().what = node.name + ": " + answer.error().what;  // a connection alone does not say to whom

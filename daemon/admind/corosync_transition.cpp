@@ -112,18 +112,17 @@ class Transition {
     const bool renames = !std::ranges::equal(nodes_of(confs_.front()), nodes_of(confs_.back()), {}, name, name);
     const bool deletes = !std::ranges::includes(links_of(confs_.back()), links_of(confs_.front()));
     if (!renames && !deletes && moved_.empty()) return {};
-    if (auto asked = ask_machines(); !asked) return asked;
+    DUET_TRY(ask_machines());
     live_ = std::ranges::all_of(machines_, &NodeFacts::cluster_runs);
     if (!moved_.empty() && !live_ && std::ranges::any_of(machines_, &NodeFacts::cluster_runs)) {
       return fail(Errc::refused, "the link cannot be changed while the cluster runs on only one node",
                   "the new link could not be tested", "duet cluster start --all, or: duet cluster stop --all");
     }
-    if (auto good = check_addresses(); !good) return good;
+    DUET_TRY(check_addresses());
     if (live_) {
-      const auto steps = setup::reload_steps(confs_.front(), confs_.back());
-      if (!steps) return std::unexpected{steps.error()};
+      const auto steps = DUET_TRY(setup::reload_steps(confs_.front(), confs_.back()));
       confs_.resize(1);
-      confs_.insert(confs_.end(), steps->begin(), steps->end());
+      confs_.insert(confs_.end(), steps.begin(), steps.end());
     }
     return live_ || moved_.empty() ? check_own_entries() : Result<void>{};
   }
@@ -179,9 +178,7 @@ class Transition {
     }
     const auto answers = ask_all(tools_.nodes, names_, DescribeNode{{words.begin(), words.end()}}, question_limit);
     for (std::size_t i = 0; i < names_.size(); ++i) {
-      auto facts = part_of<NodeFacts>(answers[i], names_[i]);
-      if (!facts) return std::unexpected{facts.error()};
-      machines_.push_back(std::move(*facts));
+      machines_.push_back(DUET_TRY(part_of<NodeFacts>(answers[i], names_[i])));
     }
     return {};
   }
@@ -309,14 +306,11 @@ void expect_addresses(const Tools& tools, std::string_view conf) {
 
 Result<void> check_reloadable(Nodes& nodes) {
   if (call_within(question_limit, corosync::is_running) != true) return {};  // the reload reports this error
-  const auto file = own_corosync_conf(nodes);
-  if (!file) return std::unexpected{file.error()};
-  const auto conf = setup::read_conf(file->content.view());
-  if (!conf) return std::unexpected{conf.error()};
-  if (auto good = setup::check_startable(*conf); !good) return good;
-  const auto names = names_in(nodes, file->content.view());
-  if (!names) return std::unexpected{names.error()};
-  return check_against_ring(nodes, *names, *conf);
+  const auto file = DUET_TRY(own_corosync_conf(nodes));
+  const auto conf = DUET_TRY(setup::read_conf(file.content.view()));
+  DUET_TRY(setup::check_startable(conf));
+  const auto names = DUET_TRY(names_in(nodes, file.content.view()));
+  return check_against_ring(nodes, names, conf);
 }
 
 void reload_shared_files(Nodes& nodes) {

@@ -55,14 +55,11 @@ constexpr Duration supply_retry_after_refusal = 30s;
 }  // namespace
 
 Result<std::unique_ptr<Daemon>> Daemon::create(const Options& options) {
-  auto loop = Loop::create();
-  if (!loop) return std::unexpected{loop.error()};
-  auto identity = tls::Identity::open(options.state_directory);
-  if (!identity) return std::unexpected{identity.error()};
-  auto memory = Memory::open(options.state_directory);
-  if (!memory) return std::unexpected{memory.error()};
-  std::unique_ptr<Daemon> daemon{new Daemon{std::move(*loop), options, std::move(*identity), std::move(*memory)}};
-  if (auto done = daemon->open(); !done) return std::unexpected{done.error()};
+  auto loop = DUET_TRY(Loop::create());
+  auto identity = DUET_TRY(tls::Identity::open(options.state_directory));
+  auto memory = DUET_TRY(Memory::open(options.state_directory));
+  std::unique_ptr<Daemon> daemon{new Daemon{std::move(loop), options, std::move(identity), std::move(memory)}};
+  DUET_TRY(daemon->open());
   return daemon;
 }
 
@@ -111,50 +108,42 @@ ConnectedNodes Daemon::own_nodes() {
 }
 
 Result<void> Daemon::open() {
-  if (auto done = watch_signals(); !done) return done;
-  auto listener = options_.socket.empty() ? ipc::listen_from_systemd() : ipc::listen_on_path(options_.socket, 0660);
-  if (!listener) return std::unexpected{listener.error()};
-  auto peers =
-      PeerService::create(*loop_, {identity_, *memory_, local_, desk_, introducer_, machine_, changes_, keys_});
-  if (!peers) return std::unexpected{peers.error()};
-  peers_ = std::move(*peers);
+  DUET_TRY(watch_signals());
+  auto listener =
+      DUET_TRY(options_.socket.empty() ? ipc::listen_from_systemd() : ipc::listen_on_path(options_.socket, 0660));
+  auto peers = DUET_TRY(
+      PeerService::create(*loop_, {identity_, *memory_, local_, desk_, introducer_, machine_, changes_, keys_}));
+  peers_ = std::move(peers);
   memory_->on_distrust([this](const std::string& fingerprint) {
     desk_.withdraw(fingerprint);
     loop_->post([this, fingerprint] { peers_->close_peer(fingerprint); });
   });
-  auto commands = CommandService::create(*loop_, std::move(*listener),
-                                         {identity_, *memory_, machine_, changes_, local_, desk_, introducer_, keys_});
-  if (!commands) return std::unexpected{commands.error()};
-  commands_ = std::move(*commands);
+  auto commands = DUET_TRY(CommandService::create(
+      *loop_, std::move(listener), {identity_, *memory_, machine_, changes_, local_, desk_, introducer_, keys_}));
+  commands_ = std::move(commands);
   return watch_addresses();
 }
 
 Result<void> Daemon::watch_signals() {
   for (const int number : {SIGTERM, SIGINT}) {
-    auto watch = loop_->watch_signal(number, [this] {
+    auto watch = DUET_TRY(loop_->watch_signal(number, [this] {
       notifier_.stopping();
       loop_->stop();
-    });
-    if (!watch) return std::unexpected{watch.error()};
-    signals_.push_back(std::move(*watch));
+    }));
+    signals_.push_back(std::move(watch));
   }
-  auto watch = loop_->watch_signal(SIGHUP, [this] { listen_again(); });
-  if (!watch) return std::unexpected{watch.error()};
-  signals_.push_back(std::move(*watch));
+  signals_.push_back(DUET_TRY(loop_->watch_signal(SIGHUP, [this] { listen_again(); })));
   return {};
 }
 
 Result<void> Daemon::watch_addresses() {
-  auto addresses = net::AddressWatch::open();
-  if (!addresses) return std::unexpected{addresses.error()};
-  addresses_ = std::move(*addresses);
-  auto ready = loop_->watch(addresses_->fd(), POLLIN, [this](short) {
+  addresses_ = DUET_TRY(net::AddressWatch::open());
+  auto ready = DUET_TRY(loop_->watch(addresses_->fd(), POLLIN, [this](short) {
     if (addresses_->read_events()) return addresses_changed();
     log::write(log::Level::error, "cannot monitor this machine's addresses any longer");
     addresses_ready_.reset();
-  });
-  if (!ready) return std::unexpected{ready.error()};
-  addresses_ready_ = std::move(*ready);
+  }));
+  addresses_ready_ = std::move(ready);
   return {};
 }
 

@@ -19,35 +19,32 @@ Result<Bytes> call_duetd(const std::string& socket, const IpcRequest& request, D
   const Instant deadline = boot_now() + limit;
   auto client = ipc::Client::connect(socket, {0, geteuid()});
   if (!client) return fail(client.error().code, "duetd", client.error().what, "duet cluster start");
-  if (auto sent = client->send(encode(request), deadline); !sent) return std::unexpected{sent.error()};
+  DUET_TRY(client->send(encode(request), deadline));
   return client->receive(deadline, ipc_reply_max);
 }
 
 }  // namespace
 
 Result<void> tell_duetd(const std::string& socket, const IpcRequestBody& request, Duration limit) {
-  const auto answer = call_duetd(socket, {1, request}, limit);
-  const auto reply = answer ? decode_ipc_reply(*answer) : std::unexpected{answer.error()};
-  if (!reply) return std::unexpected{reply.error()};
-  const auto* const done = std::get_if<AdminReply>(&reply->body);
+  const auto answer = DUET_TRY(call_duetd(socket, {1, request}, limit));
+  const auto reply = DUET_TRY(decode_ipc_reply(answer));
+  const auto* const done = std::get_if<AdminReply>(&reply.body);
   return done != nullptr && done->error ? std::unexpected{*done->error} : Result<void>{};
 }
 
 Result<DuetdAnswer> ask_duetd(const std::string& socket, const AskDuetd& ask) {
-  const auto request = decode_ipc_request(as_bytes(ask.question));
-  if (!request) return std::unexpected{request.error()};
-  if (std::holds_alternative<AdminRequest>(request->body) || std::holds_alternative<JobList>(request->body)) {
+  const auto request = DUET_TRY(decode_ipc_request(as_bytes(ask.question)));
+  if (std::holds_alternative<AdminRequest>(request.body) || std::holds_alternative<JobList>(request.body)) {
     return fail(Errc::refused, "duetd accepts only read-only requests from other machines", "",
                 "run the command on that node");
   }
   // Encoded anew: nothing but what was understood goes on. The limit ends before whoever asked gives up.
-  const auto answer = call_duetd(socket, *request, duetd_limit - 1s);
-  if (!answer) return std::unexpected{answer.error()};
-  if (answer->size() > duetd_answer_max) {
+  const auto answer = DUET_TRY(call_duetd(socket, request, duetd_limit - 1s));
+  if (answer.size() > duetd_answer_max) {
     return fail(Errc::limit, "duetd's answer is too large to send to another machine", "",
                 "run the command on that node");
   }
-  return DuetdAnswer{{answer->begin(), answer->end()}};
+  return DuetdAnswer{{answer.begin(), answer.end()}};
 }
 
 bool asks_for_farewell(const AskDuetd& ask) {

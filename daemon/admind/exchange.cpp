@@ -20,15 +20,14 @@ NodeAnswer exchange(tls::Client& client, const NodeRequest& request, Instant dea
   Bytes bytes = encode(request);
   const auto sent = client.send(bytes, deadline);
   wipe(bytes);
-  if (!sent) return std::unexpected{sent.error()};
+  DUET_TRY(sent);
   const auto answer = client.receive(deadline, node_body_max);
   if (!answer) {
     return fail(Errc::unknown_result, answer.error().what, answer.error().why,
                 "the request may have been carried out; check that node's log: journalctl -u duet-admind");
   }
-  auto reply = decode_node_reply(*answer);
-  if (!reply) return std::unexpected{reply.error()};
-  return answer_in(std::move(*reply));
+  auto reply = DUET_TRY(decode_node_reply(*answer));
+  return answer_in(std::move(reply));
 }
 
 }  // namespace duet::admind

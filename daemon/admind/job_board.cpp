@@ -83,7 +83,7 @@ Result<void> JobBoard::check(Nodes& nodes, const std::string& id) {
 Result<PlannedJob> JobBoard::begin(Nodes& nodes, PlannedJob job, Duration limit) {
   job = {job.kind,       job.title,         job.id.empty() ? new_id() : job.id,
          nodes.author(), JobState::running, wall_now().unix_ms};
-  if (const auto idle = check(nodes, job.id); !idle) return std::unexpected{idle.error()};
+  DUET_TRY(check(nodes, job.id));
   std::unique_lock lock{mutex_};
   for (const KeptJob& kept : jobs_) {
     if (kept.is_own && kept.job.is_running()) return job_in_progress(kept.job);

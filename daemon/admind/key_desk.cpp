@@ -43,13 +43,12 @@ Result<FenceKey> KeyDesk::give(const FetchFenceKey& request, const setup::Pairin
     return fail(Errc::refused, machine_ + " has no host map to give",
                 "a new host limits the key to the pair's machines", "add --domains=NODE:VM,NODE2:VM2 to this command");
   }
-  auto proof = code->offer.accept(boot_now(), session, request.proof);
-  if (!proof) return std::unexpected{proof.error()};
+  auto proof = DUET_TRY(code->offer.accept(boot_now(), session, request.proof));
   if (request.accepted) std::erase(awaited_, code->host);
   if (request.accepted && !awaited_.empty()) {
     return fail(Errc::try_again, "the nodes keep their old key until " + awaited_.front() + " accepts the new one");
   }
-  return FenceKey{std::move(*proof), key_, domains_};
+  return FenceKey{std::move(proof), key_, domains_};
 }
 
 }  // namespace duet::admind

@@ -70,9 +70,8 @@ void LocalNode::spare() {
 }
 
 NodeAnswer LocalNode::serve(const DescribeNode& request) {
-  const auto conf = parts_.machine.order(ReadFile{FileKind::corosync_conf}, file_limit);
-  if (!conf) return std::unexpected{conf.error()};
-  NodeFacts facts = describe_machine(request.names, *conf, parts_.state_directory);
+  const auto conf = DUET_TRY(parts_.machine.order(ReadFile{FileKind::corosync_conf}, file_limit));
+  NodeFacts facts = describe_machine(request.names, conf, parts_.state_directory);
   if (request.examine) facts.examined = examine(*request.examine, parts_.machine);
   return facts;
 }
@@ -90,8 +89,7 @@ NodeAnswer LocalNode::serve(const AddSecrets& request) {
 }
 
 NodeAnswer LocalNode::serve(const ControlCluster& request) {
-  const auto ended = parts_.machine.order(request, limit_of(request.verb));
-  if (!ended) return std::unexpected{ended.error()};
+  DUET_TRY(parts_.machine.order(request, limit_of(request.verb)));
   return NodeReplyBody{};
 }
 
@@ -100,8 +98,7 @@ NodeAnswer LocalNode::serve(const CauseFault& request) {
     return fail(Errc::busy, "a crash test has just started on the other node", "this node must stay up to take over",
                 "when it has finished: duet crash-test");
   }
-  const auto taken = parts_.machine.order(request, question_limit);
-  if (!taken) return std::unexpected{taken.error()};
+  DUET_TRY(parts_.machine.order(request, question_limit));
   return NodeReplyBody{};
 }
 

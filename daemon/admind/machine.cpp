@@ -19,17 +19,16 @@ Result<FileState> ExecdMachine::order(const MachineOrderBody& order, Duration li
   Bytes bytes = encode(MachineOrder{1, order});
   const auto sent = client->send(bytes, deadline);
   wipe(bytes);
-  if (!sent) return std::unexpected{sent.error()};
+  DUET_TRY(sent);
   const auto answer = client->receive(deadline, machine_body_max);
   if (!answer) {
     return fail(Errc::unknown_result, "duet-execd did not answer",
                 answer.error().what + (answer.error().why.empty() ? "" : ": " + answer.error().why),
                 "journalctl -u duet-execd");
   }
-  auto reply = decode_machine_reply(*answer);
-  if (!reply) return std::unexpected{reply.error()};
-  if (reply->error) return std::unexpected{std::move(*reply->error)};
-  return reply->file.value_or(FileState{});
+  auto reply = DUET_TRY(decode_machine_reply(*answer));
+  if (reply.error) return std::unexpected{std::move(*reply.error)};
+  return reply.file.value_or(FileState{});
 }
 
 }  // namespace duet::admind

@@ -17,9 +17,8 @@ constexpr const char* file_before = "state.previous";
 constexpr std::size_t digest_size = 32;
 
 Result<AdmindState> load(const DurableDirectory& directory, const char* name) {
-  const auto content = directory.read(name, node_body_max + digest_size);
-  if (!content) return std::unexpected{content.error()};
-  const ByteView bytes = as_bytes(*content);
+  const auto content = DUET_TRY(directory.read(name, node_body_max + digest_size));
+  const ByteView bytes = as_bytes(content);
   const std::size_t size = bytes.size() < digest_size ? 0 : bytes.size() - digest_size;
   const Sha256 digest = sha256(bytes.first(size));
   if (!std::equal(digest.begin(), digest.end(), bytes.begin() + static_cast<std::ptrdiff_t>(size), bytes.end())) {
@@ -34,7 +33,7 @@ Result<void> save(const DurableDirectory& directory, const AdmindState& state) {
   const Sha256 digest = sha256(bytes);
   std::string content{bytes.begin(), bytes.end()};
   content.append(digest.begin(), digest.end());
-  if (auto kept = directory.keep(state_file, file_before); !kept) return kept;
+  DUET_TRY(directory.keep(state_file, file_before));
   return directory.write(state_file, content, 0600);
 }
 
@@ -46,19 +45,18 @@ bool has_key(const std::vector<KnownNode>& nodes, const std::string& fingerprint
 }  // namespace
 
 Result<std::unique_ptr<Memory>> Memory::open(const std::string& directory) {
-  auto opened = DurableDirectory::open(directory, ".");
-  if (!opened) return std::unexpected{opened.error()};
-  Result<AdmindState> state = load(*opened, state_file);
-  if (!state && (state.error().code == Errc::malformed || opened->has(file_before))) {
-    if (auto before = load(*opened, file_before)) {
+  auto opened = DUET_TRY(DurableDirectory::open(directory, "."));
+  Result<AdmindState> state = load(opened, state_file);
+  if (!state && (state.error().code == Errc::malformed || opened.has(file_before))) {
+    if (auto before = load(opened, file_before)) {
       state = std::move(*before);
       // Else the next save would keep the damaged file in the place of this one. A disk that refuses this refuses the
       // save, too.
-      static_cast<void>(opened->keep(file_before, state_file));
+      static_cast<void>(opened.keep(file_before, state_file));
     }
   }
   if (!state && state.error().code != Errc::not_found) return std::unexpected{state.error()};
-  return std::unique_ptr<Memory>{new Memory{std::move(*opened), state ? std::move(*state) : AdmindState{}}};
+  return std::unique_ptr<Memory>{new Memory{std::move(opened), state ? std::move(*state) : AdmindState{}}};
 }
 
 AdmindState Memory::state() const {

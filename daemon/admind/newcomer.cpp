@@ -26,12 +26,11 @@ enum class Standing : std::uint8_t {
 };
 
 Result<Standing> standing_of(Nodes& nodes, const std::string& name) {
-  const auto key = digest_on(nodes, name, FileKind::corosync_key);
-  if (!key) return std::unexpected{key.error()};
-  const bool same_key = digest_on(nodes, nodes.self(), FileKind::corosync_key) == *key;
-  if (!key->empty() && same_key) return Standing::established;
+  const auto key = DUET_TRY(digest_on(nodes, name, FileKind::corosync_key));
+  const bool same_key = digest_on(nodes, nodes.self(), FileKind::corosync_key) == key;
+  if (!key.empty() && same_key) return Standing::established;
   if (cluster_name_on(nodes, name) != cluster_name_on(nodes, nodes.self())) return Standing::newcomer;
-  return key->empty() && !same_key ? Standing::keyless : Standing::established;
+  return key.empty() && !same_key ? Standing::keyless : Standing::established;
 }
 
 /// Refuses while the old node may still run. Passes without duetd or a former member, as for a first `cluster sync`.
@@ -41,9 +40,8 @@ Result<void> check_predecessor(Nodes& nodes, Standing standing) {
   const auto answer = part_of<DuetdAnswer>(nodes.ask(nodes.self(), ask, duetd_limit), nodes.self());
   if (!answer && answer.error().code == Errc::timeout) return std::unexpected{answer.error()};
   if (!answer) return {};
-  const auto reply = decode_ipc_reply(as_bytes(answer->answer));
-  if (!reply) return std::unexpected{reply.error()};
-  const auto* view = std::get_if<ClusterView>(&reply->body);
+  const auto reply = DUET_TRY(decode_ipc_reply(as_bytes(answer->answer)));
+  const auto* view = std::get_if<ClusterView>(&reply.body);
   if (view == nullptr) return {};
   for (const auto& [id, node] : view->state.nodes) {
     if (id == view->self || (standing == Standing::keyless && node.in_corosync)) continue;
@@ -60,10 +58,9 @@ Result<void> admit_newcomer(const Tools& tools, const std::vector<std::string>& 
   const auto peer = std::ranges::find_if_not(names, is_self);
   const auto known = peer == names.end() ? std::nullopt : tools.memory.find(*peer);
   if (self == names.end() || !known) return {};  // change_files() reports these errors
-  const auto standing = standing_of(tools.nodes, *peer);
-  if (!standing) return std::unexpected{standing.error()};
-  if (*standing == Standing::established) return {};
-  if (auto vacant = check_predecessor(tools.nodes, *standing); !vacant) return vacant;
+  const auto standing = DUET_TRY(standing_of(tools.nodes, *peer));
+  if (standing == Standing::established) return {};
+  DUET_TRY(check_predecessor(tools.nodes, standing));
   change.nodes = {tools.introducer.self(), *known};
   change.nodes.front().name = *self;
   return {};

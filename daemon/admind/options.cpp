@@ -59,15 +59,12 @@ Result<void> take(Options& options, int found) {
       options.exec_socket = optarg;
       break;
     case Option::port: {
-      const auto number = parse_port(optarg);
-      if (!number) return std::unexpected{number.error()};
-      options.listen.port = *number;
+      options.listen.port = DUET_TRY(parse_port(optarg));
       break;
     }
     case Option::listen: {
-      const auto address = net::IpAddress::parse(optarg);
-      if (!address) return std::unexpected{address.error()};
-      options.listen.addresses.push_back(address->to_string());
+      const auto address = DUET_TRY(net::IpAddress::parse(optarg));
+      options.listen.addresses.push_back(address.to_string());
       break;
     }
     default:
@@ -83,7 +80,7 @@ Result<Options> parse_options(int argc, char** argv) {
   optind = 0;
   opterr = 0;
   for (int found = 0; (found = getopt_long(argc, argv, "fdh", known.data(), nullptr)) != -1;) {
-    if (auto taken = take(options, found); !taken) return std::unexpected{taken.error()};
+    DUET_TRY(take(options, found));
   }
   if (optind < argc) return fail(Errc::invalid_argument, argv[optind], "is not a valid option", "duet-admind --help");
   return options;

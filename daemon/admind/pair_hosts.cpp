@@ -37,8 +37,7 @@ class Pairing {
     if (known(host.name, self.fingerprint)) return already(host);
     // Whoever may ask us is an administrator here. A password is checked all the same: a wrong one is to show now.
     if (!wanted_.password.empty()) {
-      const auto right = tools_.machine.order(CheckPassword{wanted_.user, wanted_.password}, pairing_limit);
-      if (!right) return std::unexpected{right.error()};
+      DUET_TRY(tools_.machine.order(CheckPassword{wanted_.user, wanted_.password}, pairing_limit));
     } else if (!key_) {
       return fail(Errc::not_permitted, host.name + " is not authorized yet", "",
                   "give the password, or a code: duet token");
@@ -47,9 +46,8 @@ class Pairing {
   }
 
   Result<void> with_other(const HostAddress& host) {
-    auto met = tools_.introducer.meet(host);
-    if (!met) return std::unexpected{met.error()};
-    Introduction& other = **met;
+    auto met = DUET_TRY(tools_.introducer.meet(host));
+    Introduction& other = *met;
     const setup::PairingSession session = other.session();
     outcome_.fingerprint = session.answerer;
     if (session.answerer == session.caller) {
@@ -66,29 +64,27 @@ class Pairing {
       });
       return stored ? already(host) : stored;
     }
-    auto node = key_ ? by_code(other, session) : by_password(host, other, session);
-    if (!node) return std::unexpected{node.error()};
-    if (node->fingerprint != session.answerer) {
+    auto node = DUET_TRY(key_ ? by_code(other, session) : by_password(host, other, session));
+    if (node.fingerprint != session.answerer) {
       return fail(Errc::malformed, host.name + " claims a key that differs from the key of its connection");
     }
-    node->name = host.name;
-    node->port = other.port();
-    std::erase(node->addresses, other.address());
-    node->addresses.insert(node->addresses.begin(), other.address());
-    return remember(host, *node);
+    node.name = host.name;
+    node.port = other.port();
+    std::erase(node.addresses, other.address());
+    node.addresses.insert(node.addresses.begin(), other.address());
+    return remember(host, node);
   }
 
   Result<KnownNode> by_code(Introduction& other, const setup::PairingSession& session) {
     const PairByCode request{tools_.introducer.self(),
                              setup::pairing_proof(*key_, setup::PairingSide::caller, session)};
-    auto answer = part_of<PairByCode>(other.ask(request, pairing_limit), outcome_.node);
-    if (!answer) return std::unexpected{answer.error()};
-    if (!setup::same_proof(answer->proof, setup::pairing_proof(*key_, setup::PairingSide::answerer, session))) {
+    auto answer = DUET_TRY(part_of<PairByCode>(other.ask(request, pairing_limit), outcome_.node));
+    if (!setup::same_proof(answer.proof, setup::pairing_proof(*key_, setup::PairingSide::answerer, session))) {
       return fail(Errc::not_permitted,
                   outcome_.node + " does not know the code: another machine may be answering in its place", "",
                   "check the address and the network path to it");
     }
-    return std::move(answer->self);
+    return std::move(answer.self);
   }
 
   Result<KnownNode> by_password(const HostAddress& host, Introduction& other, const setup::PairingSession& session) {
@@ -111,7 +107,7 @@ class Pairing {
   }
 
   Result<void> remember(const HostAddress& host, const KnownNode& node) {
-    if (auto stored = tools_.memory.trust(node); !stored) return stored;
+    DUET_TRY(tools_.memory.trust(node));
     tools_.progress.say({host.name, "Authorized"});
     return {};
   }
@@ -123,12 +119,10 @@ class Pairing {
 };
 
 Result<std::vector<HostAddress>> hosts_of_cluster(Nodes& nodes) {
-  const auto file = own_corosync_conf(nodes);
-  if (!file) return std::unexpected{file.error()};
-  const auto conf = setup::read_conf(file->content.view());
-  if (!conf) return std::unexpected{conf.error()};
+  const auto file = DUET_TRY(own_corosync_conf(nodes));
+  const auto conf = DUET_TRY(setup::read_conf(file.content.view()));
   std::vector<HostAddress> hosts;
-  for (const setup::CorosyncNode& node : setup::nodes_of(*conf)) {
+  for (const setup::CorosyncNode& node : setup::nodes_of(conf)) {
     const std::string name = node.named ? node.name : nodes.name_at(node.name);
     hosts.push_back({name, node.addresses.empty() ? std::string{} : node.addresses.begin()->second, 0});
   }

@@ -35,22 +35,21 @@ void PairingDesk::withdraw(const std::string& fingerprint) {
 Result<PairByCode> PairingDesk::pair(const PairByCode& request, const setup::PairingSession& session,
                                      const KnownNode& self, const std::string& source) {
   AcceptConsent consent;
-  Result<std::string> proof = [&] {
+  std::string proof = DUET_TRY([&] {
     const std::lock_guard lock{mutex_};
     consent.code_sha256 = code_sha256_;
     return offer_.accept(boot_now(), session, request.proof);
-  }();
-  if (!proof) return std::unexpected{proof.error()};
-  if (auto stored = remember(request.self, session, self, source); !stored) return std::unexpected{stored.error()};
+  }());
+  DUET_TRY(remember(request.self, session, self, source));
   static_cast<void>(machine_.order(consent, order_traits(consent).limit));  // `init` tells of a consent that is missing
-  return PairByCode{self, std::move(*proof)};
+  return PairByCode{self, std::move(proof)};
 }
 
 Result<KnownNode> PairingDesk::pair(const PairByPassword& request, const setup::PairingSession& session,
                                     const KnownNode& self, const std::string& source) {
   {
     const std::lock_guard lock{mutex_};
-    if (auto admitted = attempts_.begin(source, boot_now()); !admitted) return std::unexpected{admitted.error()};
+    DUET_TRY(attempts_.begin(source, boot_now()));
   }
   constexpr Duration pam_limit{12s};  // duet-execd gives PAM 10 s
   const auto right = machine_.order(CheckPassword{request.user, request.password}, pam_limit);
@@ -65,7 +64,7 @@ Result<KnownNode> PairingDesk::pair(const PairByPassword& request, const setup::
     const std::lock_guard lock{mutex_};
     attempts_.succeeded(source);
   }
-  if (auto stored = remember(request.self, session, self, source); !stored) return std::unexpected{stored.error()};
+  DUET_TRY(remember(request.self, session, self, source));
   return self;
 }
 

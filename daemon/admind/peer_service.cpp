@@ -45,14 +45,13 @@ PeerService::PeerService(Loop& loop, Parts parts) : loop_{loop}, parts_{parts}, 
 Result<std::unique_ptr<PeerService>> PeerService::create(Loop& loop, Parts parts) {
   std::unique_ptr<PeerService> service{new PeerService{loop, parts}};
   PeerService* const self = service.get();
-  auto server = tls::Server::create(
+  auto server = DUET_TRY(tls::Server::create(
       loop, parts.identity, tls::ServerOptions{},
       {.connected = [self](tls::ConnectionId, const tls::Peer& peer) { return self->judge(peer); },
        .frame = [self](tls::ConnectionId connection, Bytes bytes) { self->frame(connection, std::move(bytes)); },
        .closed = [](tls::ConnectionId, const std::string&) {},
-       .rejected = note_refused});
-  if (!server) return std::unexpected{server.error()};
-  service->server_ = std::move(*server);
+       .rejected = note_refused}));
+  service->server_ = std::move(server);
   return service;
 }
 
@@ -112,8 +111,7 @@ NodeAnswer PeerService::carry_out(const Caller& caller, Nodes& nodes, const Node
   // It may have waited for minutes, and its node may have been removed meanwhile (F57).
   if (!parts_.memory.owner_of(caller.peer.fingerprint)) return unknown_to_us();
   if (const auto* change = std::get_if<StageChange>(&request)) {
-    const auto allowed = check_own_place(*change, local_node_name(), parts_.identity.fingerprint());
-    if (!allowed) return std::unexpected{allowed.error()};
+    DUET_TRY(check_own_place(*change, local_node_name(), parts_.identity.fingerprint()));
   }
   return parts_.local.answer(nodes, request);
 }
@@ -127,13 +125,11 @@ void PeerService::pair(const Caller& caller, NodeRequest request) {
     const auto answer = [&]() -> NodeAnswer {
       if (const auto* fetch = std::get_if<FetchFenceKey>(&request.body)) return give_key(*fetch, session);
       if (const auto* by_code = std::get_if<PairByCode>(&request.body)) {
-        auto paired = parts_.desk.pair(*by_code, session, self, caller.peer.source.address);
-        if (!paired) return std::unexpected{paired.error()};
-        return std::move(*paired);
+        return DUET_TRY(parts_.desk.pair(*by_code, session, self, caller.peer.source.address));
       }
-      auto paired = parts_.desk.pair(std::get<PairByPassword>(request.body), session, self, caller.peer.source.address);
-      if (!paired) return std::unexpected{paired.error()};
-      return std::move(*paired);
+      auto paired =
+          DUET_TRY(parts_.desk.pair(std::get<PairByPassword>(request.body), session, self, caller.peer.source.address));
+      return paired;
     }();
     const std::string what{node_traits(request.body).text};
     if (!answer) return refuse_later(caller, log::outcome_line(what, &answer.error()).whole, answer.error());
@@ -146,18 +142,17 @@ void PeerService::pair(const Caller& caller, NodeRequest request) {
 
 /// From a worker's thread. The caller has no more rights than before: this alone is answered to it.
 NodeAnswer PeerService::give_key(const FetchFenceKey& fetch, const setup::PairingSession& session) const {
-  auto given = parts_.keys.give(fetch, session);
-  if (!given) return std::unexpected{given.error()};
-  if (!fetch.accepted) return std::move(*given);
+  auto given = DUET_TRY(parts_.keys.give(fetch, session));
+  if (!fetch.accepted) return given;
   struct Silence final : Progress {
     void say(const SetupProgress&) override {}
   } silence;
   ConnectedNodes nodes{parts_.identity, parts_.memory, parts_.local, "fence host " + fetch.host};
   const Tools tools{nodes,         silence,        parts_.introducer, parts_.machine,
                     parts_.memory, parts_.changes, parts_.keys,       parts_.local.secrets()};
-  const SetupResult used = use_fence_key(tools, std::move(given->key));
+  const SetupResult used = use_fence_key(tools, std::move(given.key));
   if (used.error) return std::unexpected{*used.error};
-  return FenceKey{std::move(given->proof), {}};
+  return FenceKey{std::move(given.proof), {}};
 }
 
 /// From a worker's thread.

@@ -41,7 +41,7 @@ Result<RebootJob> RebootDesk::control(Nodes& nodes, const ControlReboot& request
     const auto idle = board_.control(nodes, {ControlJob::Verb::check});
     done = idle ? run(nodes, request.job, true) : std::unexpected{idle.error()};
   }
-  if (!done) return std::unexpected{done.error()};
+  DUET_TRY(done);
   const auto newest = board_.newest(PlannedJob::Kind::reboot);
   const std::lock_guard lock{mutex_};
   if (request.verb == RebootVerb::cancel) is_cancelled_ = true;
@@ -56,9 +56,8 @@ Result<void> RebootDesk::begin(Nodes& nodes, RebootJob job) {
   job.state = RebootState::running;
   const std::string title = "reboot of " + nodes.peer() + (job.both ? " (" + nodes.self() + " follows)" : "");
   // A leave that has begun is awaited beyond the job's own time.
-  const auto begun = board_.control(
-      nodes, {ControlJob::Verb::begin, {PlannedJob::Kind::reboot, title, job.id}, job.time_left + stop_limit});
-  if (!begun) return std::unexpected{begun.error()};
+  DUET_TRY(board_.control(
+      nodes, {ControlJob::Verb::begin, {PlannedJob::Kind::reboot, title, job.id}, job.time_left + stop_limit}));
   update([&](RebootJob& own) {
     own = job;
     is_cancelled_ = false;
@@ -91,8 +90,7 @@ RebootJob RebootDesk::update(const std::function<void(RebootJob&)>& edit) {
 
 Result<void> RebootDesk::run(Nodes& nodes, const RebootJob& job, bool only_check) {
   const Instant deadline = boot_now() + job.time_left;
-  const auto target = peer_of(nodes);
-  if (!target) return std::unexpected{target.error()};
+  const auto target = DUET_TRY(peer_of(nodes));
   const auto say = [this](const std::string& line) {
     log_("node reboot: " + line);
     update([&](RebootJob& own) {
@@ -111,23 +109,22 @@ Result<void> RebootDesk::run(Nodes& nodes, const RebootJob& job, bool only_check
   };
   RebootRun steps{
       nodes,
-      *target,
+      target,
       job,
       {boot_now, [](Duration time) { std::this_thread::sleep_for(time); }, say, is_cancelled, renew_readiness}};
   if (only_check) return steps.check();
-  const auto boot = steps.run();
-  if (!boot) return std::unexpected{boot.error()};
+  const auto boot = DUET_TRY(steps.run());
   if (!job.both) return {};
   // From here on this node accepts its own reboot.
   RebootJob rest = update([](RebootJob& own) { own.state = RebootState::handed_over; });
-  rest.target_boot = std::exchange(rest.runner_boot, *boot);
+  rest.target_boot = std::exchange(rest.runner_boot, boot);
   rest.both = false;
   rest.time_left = std::max(deadline - boot_now(), Duration{0});
   if (is_cancelled())
     return fail(Errc::refused, nodes.self() + " is not rebooted", "an administrator has cancelled the job");
-  const auto taken = ask_node(nodes, *target, ControlReboot{RebootVerb::begin, rest});
+  const auto taken = ask_node(nodes, target, ControlReboot{RebootVerb::begin, rest});
   if (taken) return {};
-  return fail(taken.error().code, *target + " has rebooted, but has not confirmed that it goes on with " + nodes.self(),
+  return fail(taken.error().code, target + " has rebooted, but has not confirmed that it goes on with " + nodes.self(),
               taken.error().what, "duet status; duet node reboot --status");
 }
 

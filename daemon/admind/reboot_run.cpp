@@ -128,13 +128,11 @@ Result<void> RebootRun::reason_to_end(const ClusterView& view) const {
 
 Result<void> RebootRun::await(const Condition& condition, int looks) {
   for (int held = 0;; hooks_.sleep(look_again)) {
-    const auto view = own_view();
-    if (!view) return std::unexpected{view.error()};
-    if (auto goes_on = reason_to_end(*view); !goes_on) return goes_on;
-    const auto awaited = condition(*view);
-    if (!awaited) return std::unexpected{awaited.error()};
-    if (hooks_.now() >= deadline_) return fail(Errc::timeout, "the job has expired", *awaited);
-    held = awaited->empty() ? held + 1 : 0;
+    const auto view = DUET_TRY(own_view());
+    DUET_TRY(reason_to_end(view));
+    const auto awaited = DUET_TRY(condition(view));
+    if (hooks_.now() >= deadline_) return fail(Errc::timeout, "the job has expired", awaited);
+    held = awaited.empty() ? held + 1 : 0;
     if (held == looks) return {};
   }
 }
@@ -160,8 +158,7 @@ Result<void> RebootRun::check_pair(const ClusterView& view) {
 
 /// Has both nodes examine their readiness, and waits for the results.
 Result<void> RebootRun::renew_reports() {
-  const auto before = own_view();
-  if (!before) return std::unexpected{before.error()};
+  const auto before = DUET_TRY(own_view());
   if (const auto asked = hooks_.renew_readiness(); !asked) {
     const Error& error = asked.error();
     return fail(error.code, formatted("duetd of {} has not renewed the readiness", self_),
@@ -170,7 +167,7 @@ Result<void> RebootRun::renew_reports() {
   const Instant began = hooks_.now();
   const auto has_reports = [&](const ClusterView& view) -> Result<std::string> {
     for (const auto& [id, node] : view.state.nodes) {
-      const auto& old = before->state.node(id).fitness.readiness;
+      const auto& old = before.state.node(id).fitness.readiness;
       if (!old || (node.fitness.readiness && node.fitness.readiness->round != old->round)) continue;
       std::string lack = view.effective.node_name(id) + " has not finished examining its readiness";
       if (hooks_.now() - began > fresh_report_limit) return fail(Errc::refused, lack);
@@ -251,11 +248,11 @@ std::unexpected<Error> RebootRun::bring_back(const Error& reason) {
 }
 
 Result<BootId> RebootRun::run() {
-  if (const auto good = check(); !good) return std::unexpected{good.error()};
+  DUET_TRY(check());
   if (const auto fresh = renew_reports(); !fresh)
     return standing(fresh.error(), target_ + " is not rebooted", "duet why");
-  if (const auto good = check(); !good) return std::unexpected{good.error()};
-  if (const auto moved = move_services(); !moved) return std::unexpected{moved.error()};
+  DUET_TRY(check());
+  DUET_TRY(move_services());
   hooks_.say(formatted("{}: rebooting; {} has recorded the leave and is serving", target_, self_));
   const Instant began = hooks_.now();
   // The shutdown may cut off the reply.

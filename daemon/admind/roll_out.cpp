@@ -79,12 +79,11 @@ class RolloutRun {
       }
     }
     const auto first = take(rollout_.first, FileStep::test);
-    const auto last = first ? take(rollout_.last, FileStep::test) : first;
-    if (!last) return std::unexpected{last.error()};
-    is_copy_ = first->digests == rollout_.digests || last->digests == rollout_.digests;
-    tell_doubts(rollout_.first, *first, *last);
-    tell_doubts(rollout_.last, *last, *first);
-    tell_differences(first->digests, last->digests);
+    const auto last = DUET_TRY(first ? take(rollout_.last, FileStep::test) : first);
+    is_copy_ = first->digests == rollout_.digests || last.digests == rollout_.digests;
+    tell_doubts(rollout_.first, *first, last);
+    tell_doubts(rollout_.last, last, *first);
+    tell_differences(first->digests, last.digests);
     return may_go_on();
   }
 
@@ -203,9 +202,8 @@ SetupResult roll_out(Nodes& nodes, Progress& progress, const RollOutFile& wanted
 }
 
 Result<void> finish_rollout(Nodes& nodes, const std::string& marker) {
-  const auto peer = peer_of(nodes);
-  if (!peer) return std::unexpected{peer.error()};
-  Rollout rollout{nodes, nodes.self(), *peer};
+  const auto peer = DUET_TRY(peer_of(nodes));
+  Rollout rollout{nodes, nodes.self(), peer};
   std::istringstream words{marker};
   words >> rollout.change;
   for (std::string digest, name; words >> digest >> name;) {

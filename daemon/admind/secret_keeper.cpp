@@ -12,19 +12,17 @@ Result<std::string> SecretKeeper::keep(std::uint64_t client, const KeepSecret& w
     return fail(Errc::invalid_argument, "the secret cannot be stored", "its reference is malformed");
   }
   const std::lock_guard file_lock{file_mutex_};
-  const auto kept = machine_.order(ReadKey{FileKind::agent_secrets}, file_limit);
-  if (!kept) return std::unexpected{kept.error()};
+  const auto kept = DUET_TRY(machine_.order(ReadKey{FileKind::agent_secrets}, file_limit));
   std::string reference = wanted.reference;
-  if (reference.empty()) reference = reference_to(kept->content.view(), wanted.value.view());
+  if (reference.empty()) reference = reference_to(kept.content.view(), wanted.value.view());
   if (reference.empty()) reference = secret_reference(new_id());
-  if (secret_value(kept->content.view(), reference).empty()) {
+  if (secret_value(kept.content.view(), reference).empty()) {
     if (!wanted.reference.empty() && wanted.value.empty()) {
       return fail(Errc::not_found, "this node does not have " + reference,
                   "a value of this form refers to a line of /etc/cluster/duet-secrets", "give the secret itself");
     }
-    auto line = secret_line(reference, wanted.value.view());
-    if (!line) return std::unexpected{line.error()};
-    if (const auto added = add({std::move(*line)}); !added) return std::unexpected{added.error()};
+    auto line = DUET_TRY(secret_line(reference, wanted.value.view()));
+    DUET_TRY(add({std::move(line)}));
   }
   const std::lock_guard held_lock{held_mutex_};
   held_[client].insert(reference);
@@ -43,10 +41,9 @@ Result<void> SecretKeeper::receive(AddSecrets offered) {
 
 Result<AddSecrets> SecretKeeper::offer() {
   SecretReferences needed = held();  // first: whatever is released from now on has been committed before the reading
-  const auto kept = machine_.order(ReadKey{FileKind::agent_secrets}, file_limit);
-  if (!kept) return std::unexpected{kept.error()};
-  needed.merge(references_in(kept->in_use));
-  return AddSecrets{secrets_named(kept->content.view(), needed), kept->content};
+  const auto kept = DUET_TRY(machine_.order(ReadKey{FileKind::agent_secrets}, file_limit));
+  needed.merge(references_in(kept.in_use));
+  return AddSecrets{secrets_named(kept.content.view(), needed), kept.content};
 }
 
 SecretReferences SecretKeeper::held() {

@@ -58,9 +58,8 @@ Result<std::unique_ptr<Introduction>> TlsIntroducer::meet(const HostAddress& hos
     return fail(Errc::not_found, host.name + " cannot be resolved to an address on this node", "",
                 "add it to /etc/hosts, or: duet host auth " + host.name + " addr=ADDRESS");
   }
-  auto client = tls::Client::connect(identity_, target, boot_now() + connect_limit);
-  if (!client) return std::unexpected{client.error()};
-  return std::make_unique<TlsIntroduction>(std::move(*client), identity_.fingerprint());
+  auto client = DUET_TRY(tls::Client::connect(identity_, target, boot_now() + connect_limit));
+  return std::make_unique<TlsIntroduction>(std::move(client), identity_.fingerprint());
 }
 
 KnownNode TlsIntroducer::self() const {

@@ -51,19 +51,12 @@ Result<void> ChildRun::start(Loop& loop, const Call& call) {
   pipe_ = UniqueFd{ends[0]};
   const UniqueFd sink{ends[1]};
   fcntl(pipe_.get(), F_SETFL, O_NONBLOCK);
-  const auto input = memory_file(call.input);
-  if (!input) return std::unexpected{input.error()};
-  SpawnRequest request{call.program, {call.program}, {}, {{0, input->get()}, {1, sink.get()}, {2, sink.get()}}, true};
+  const auto input = DUET_TRY(memory_file(call.input));
+  SpawnRequest request{call.program, {call.program}, {}, {{0, input.get()}, {1, sink.get()}, {2, sink.get()}}, true};
   for (const auto& [name, value] : call.environment) request.environment.push_back(formatted("{}={}", name, value));
-  auto child = spawn(request);
-  if (!child) return std::unexpected{child.error()};
-  child_ = std::move(*child);
-  auto of_exit = loop.watch(child_.pidfd.get(), POLLIN, [this](short) { exited(); });
-  if (!of_exit) return std::unexpected{of_exit.error()};
-  exit_watch_ = std::move(*of_exit);
-  auto of_pipe = loop.watch(pipe_.get(), POLLIN, [this](short) { read_output(); });
-  if (!of_pipe) return std::unexpected{of_pipe.error()};
-  pipe_watch_ = std::move(*of_pipe);
+  child_ = DUET_TRY(spawn(request));
+  exit_watch_ = DUET_TRY(loop.watch(child_.pidfd.get(), POLLIN, [this](short) { exited(); }));
+  pipe_watch_ = DUET_TRY(loop.watch(pipe_.get(), POLLIN, [this](short) { read_output(); }));
   return {};
 }
 

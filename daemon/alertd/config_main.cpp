@@ -19,14 +19,11 @@ using namespace duet;
 
 Result<void> write_setup() {
   const Instant deadline = boot_now() + 5s;
-  auto duetd = ipc::Client::connect("/run/duet/duetd.sock", {0});
-  if (!duetd) return std::unexpected{duetd.error()};
-  if (auto sent = duetd->send(encode(IpcRequest{1, GetCluster{}}), deadline); !sent) return sent;
-  const auto frame = duetd->receive(deadline, ipc_reply_max);
-  if (!frame) return std::unexpected{frame.error()};
-  const auto reply = decode_ipc_reply(*frame);
-  if (!reply) return std::unexpected{reply.error()};
-  const auto* view = std::get_if<ClusterView>(&reply->body);
+  auto duetd = DUET_TRY(ipc::Client::connect("/run/duet/duetd.sock", {0}));
+  DUET_TRY(duetd.send(encode(IpcRequest{1, GetCluster{}}), deadline));
+  const auto frame = DUET_TRY(duetd.receive(deadline, ipc_reply_max));
+  const auto reply = DUET_TRY(decode_ipc_reply(frame));
+  const auto* view = std::get_if<ClusterView>(&reply.body);
   if (view == nullptr) return fail(Errc::refused, "duetd refused the request");
   const std::string text = to_text(alertd::alert_setup(*view, read_file("/etc/cluster/duet-secrets").value_or("")));
   const Bytes out = ipc::make_frame(as_bytes(text));

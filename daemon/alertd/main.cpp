@@ -13,19 +13,16 @@ namespace {
 using namespace duet;
 
 Result<alertd::AlertSetup> fetch_from_helper() {
-  auto client = ipc::Client::connect("/run/duet/alert-config.sock", {0});
-  if (!client) return std::unexpected{client.error()};
-  const auto frame = client->receive(boot_now() + 8s);
-  if (!frame) return std::unexpected{frame.error()};
-  return alertd::parse_setup(std::string{frame->begin(), frame->end()});
+  auto client = DUET_TRY(ipc::Client::connect("/run/duet/alert-config.sock", {0}));
+  const auto frame = DUET_TRY(client.receive(boot_now() + 8s));
+  return alertd::parse_setup(std::string{frame.begin(), frame.end()});
 }
 
 Result<void> serve(Loop& loop, UniqueFd listener, const std::function<void()>& run) {
   alertd::Settings settings{
       .trusted = alertd::root_and({"duet"}), .admin_group = group_id("haclient"), .fetch_setup = fetch_from_helper};
   settings.webhook_environment = alertd::proxy_settings();
-  const auto service = alertd::Service::create(loop, std::move(listener), std::move(settings));
-  if (!service) return std::unexpected{service.error()};
+  const auto service = DUET_TRY(alertd::Service::create(loop, std::move(listener), std::move(settings)));
   run();
   return {};
 }

@@ -20,15 +20,12 @@ namespace duet::alertd {
 namespace {
 
 Result<void> run_body(const ProgramBody& body) {
-  auto made = Loop::create();
-  if (!made) return std::unexpected{made.error()};
-  Loop& loop = **made;
-  const auto terminate = loop.watch_signal(SIGTERM, [&loop] { loop.stop(); });
-  if (!terminate) return std::unexpected{terminate.error()};
-  auto listener = ipc::listen_from_systemd();
-  if (!listener) return std::unexpected{listener.error()};
+  auto made = DUET_TRY(Loop::create());
+  Loop& loop = *made;
+  const auto terminate = DUET_TRY(loop.watch_signal(SIGTERM, [&loop] { loop.stop(); }));
+  auto listener = DUET_TRY(ipc::listen_from_systemd());
   Notifier notifier{loop};
-  return body(loop, std::move(*listener), [&] {
+  return body(loop, std::move(listener), [&] {
     notifier.ready();
     loop.run();
   });

@@ -14,16 +14,16 @@ using namespace duet;
 constexpr Duration idle_time = 2min;
 
 Result<void> serve(Loop& loop, UniqueFd listener, const std::function<void()>& run) {
-  const auto runner = alertd::Runner::create(loop, std::move(listener), alertd::root_and({"duet", "duet-alertd"}),
-                                             {{"PATH", "/usr/libexec/duet/alert-bin:" + std::string{agent_search_path}},
-                                              {"HOME", "/var/lib/duet-alert"},
-                                              {"LC_ALL", "C"}});
-  if (!runner) return std::unexpected{runner.error()};
+  const auto runner =
+      DUET_TRY(alertd::Runner::create(loop, std::move(listener), alertd::root_and({"duet", "duet-alertd"}),
+                                      {{"PATH", "/usr/libexec/duet/alert-bin:" + std::string{agent_search_path}},
+                                       {"HOME", "/var/lib/duet-alert"},
+                                       {"LC_ALL", "C"}}));
   std::uint64_t requests = 0;
   bool was_idle = true;
   Timer check{loop, [&] {
-                const bool unused = std::exchange(requests, (*runner)->requests()) == (*runner)->requests();
-                const bool idle = (*runner)->is_idle();
+                const bool unused = std::exchange(requests, runner->requests()) == runner->requests();
+                const bool idle = runner->is_idle();
                 if (std::exchange(was_idle, idle) && idle && unused) loop.stop();
                 check.arm_in(idle_time);
               }};

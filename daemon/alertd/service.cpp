@@ -49,11 +49,10 @@ Service::Service(Loop& loop, Settings settings, DurableDirectory directory)
                  [](const std::string& why) { log::write(log::Level::info, "duetd is not reachable: " + why); }}} {}
 
 Result<std::unique_ptr<Service>> Service::create(Loop& loop, UniqueFd listener, Settings settings) {
-  auto directory = DurableDirectory::open(settings.state_directory, ".");
-  if (!directory) return std::unexpected{directory.error()};
-  std::unique_ptr<Service> service{new Service{loop, std::move(settings), std::move(*directory)}};
+  auto directory = DUET_TRY(DurableDirectory::open(settings.state_directory, "."));
+  std::unique_ptr<Service> service{new Service{loop, std::move(settings), std::move(directory)}};
   Service* const self = service.get();
-  auto server =
+  auto server = DUET_TRY(
       ipc::Server::create(loop, std::move(listener), {.idle = 0s, .unanswered = 0},
                           {[self](ipc::ConnectionId, const ipc::PeerCredentials& peer) {
                              const bool admin = std::ranges::count(self->settings_.trusted, peer.uid) > 0 ||
@@ -64,9 +63,8 @@ Result<std::unique_ptr<Service>> Service::create(Loop& loop, UniqueFd listener, 
                            [self](ipc::ConnectionId client, const std::string&) {
                              self->watchers_.erase(client);
                              self->tests_.erase(client);
-                           }});
-  if (!server) return std::unexpected{server.error()};
-  service->server_ = std::move(*server);
+                           }}));
+  service->server_ = std::move(server);
   service->load();
   service->tick_.arm_in(self->settings_.tick);
   return service;

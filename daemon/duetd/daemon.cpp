@@ -42,29 +42,27 @@ bool Daemon::has_unfinished_stop(const DuetdOptions& options) {
 
 Result<std::unique_ptr<Daemon>> Daemon::create(const DuetdOptions& options) {
   if (options.socket.empty() && !options.finish_stop) wait_while_read_only(options.state_directory);
-  auto loop = Loop::create();
-  if (!loop) return std::unexpected{loop.error()};
-  std::unique_ptr<Daemon> daemon{new Daemon{std::move(*loop)}};
-  if (auto done = daemon->open(options); !done) return std::unexpected{done.error()};
+  auto loop = DUET_TRY(Loop::create());
+  std::unique_ptr<Daemon> daemon{new Daemon{std::move(loop)}};
+  DUET_TRY(daemon->open(options));
   return daemon;
 }
 
 Result<void> Daemon::open(const DuetdOptions& options) {
-  if (auto done = watch_signals(); !done) return done;
+  DUET_TRY(watch_signals());
   std::optional<Tracer> trace;
   if (!options.trace_file.empty()) {
-    auto opened = TraceFile::open(options.trace_file);
-    if (!opened) return std::unexpected{opened.error()};
-    trace.emplace(std::move(*opened));
+    auto opened = DUET_TRY(TraceFile::open(options.trace_file));
+    trace.emplace(std::move(opened));
   }
   finishes_stop_ = options.finish_stop;
-  auto listener = finishes_stop_           ? Result<UniqueFd>{}
-                  : options.socket.empty() ? ipc::listen_from_systemd("duetd")
-                                           : ipc::listen_on_path(options.socket, 0660);
-  if (!listener) return std::unexpected{listener.error()};
-  auto store = Store::open(*loop_, options.state_directory,
-                           [this](std::uint64_t token, const std::string& error) { driver_->persisted(token, error); });
-  if (!store) return std::unexpected{store.error()};
+  auto listener = DUET_TRY(finishes_stop_           ? Result<UniqueFd>{}
+                           : options.socket.empty() ? ipc::listen_from_systemd("duetd")
+                                                    : ipc::listen_on_path(options.socket, 0660));
+  auto store =
+      DUET_TRY(Store::open(*loop_, options.state_directory, [this](std::uint64_t token, const std::string& error) {
+        driver_->persisted(token, error);
+      }));
   driver_ = std::make_unique<Driver>(
       *loop_, options, std::move(trace),
       Driver::Handlers{[this](std::uint64_t client, const AdminReply& reply) {
@@ -79,30 +77,23 @@ Result<void> Daemon::open(const DuetdOptions& options) {
                        [this](const std::string& reason, int status) { ended(reason, status); }});
   if (finishes_stop_) {
     admit_agents(options);
-  } else if (auto done = admit_clients(options, std::move(*listener)); !done) {
-    return done;
-  }
-  auto member = RunRecord::open(options.run_directory, member_record);
-  if (!member) return std::unexpected{member.error()};
-  member_ = std::move(*member);
+  } else
+    DUET_TRY(admit_clients(options, std::move(listener)));
+  member_ = DUET_TRY(RunRecord::open(options.run_directory, member_record));
   ByteWriter pid;
   pid.put_le(static_cast<std::uint32_t>(getpid()));
   member_.store(pid.bytes());
   // A duetd that was started by hand inherits nothing, but outdates what the last one has left.
   if (options.run_directory.empty() && options.exec_socket == DuetdOptions{}.exec_socket) unlink(handover_path);
-  auto handover = RunRecord::open(options.run_directory, "handover");
-  if (!handover) return std::unexpected{handover.error()};
-  auto attempts = RunRecord::open(options.run_directory, "attempts");
-  if (!attempts) return std::unexpected{attempts.error()};
+  auto handover = DUET_TRY(RunRecord::open(options.run_directory, "handover"));
+  auto attempts = DUET_TRY(RunRecord::open(options.run_directory, "attempts"));
   if (options.socket.empty()) entry_patience_ = entry_limit;  // only systemd is known to start duet-execd and corosync
-  driver_->start(std::move(*store), std::move(*handover), std::move(*attempts));
+  driver_->start(std::move(store), std::move(handover), std::move(attempts));
   return {};
 }
 
 Result<void> Daemon::admit_clients(const DuetdOptions& options, UniqueFd listener) {
-  auto ipc = IpcService::create(*loop_, std::move(listener), *driver_, Role::admin);
-  if (!ipc) return std::unexpected{ipc.error()};
-  ipc_ = std::move(*ipc);
+  ipc_ = DUET_TRY(IpcService::create(*loop_, std::move(listener), *driver_, Role::admin));
   // Monitoring is no reason to keep a node out of its cluster.
   if (const auto done = admit_readers(options); !done) {
     log::write(log::Level::warning, "the read-only socket is not served: " + done.error().what);
@@ -122,12 +113,9 @@ void Daemon::admit_agents(const DuetdOptions& options) {
 
 Result<void> Daemon::admit_readers(const DuetdOptions& options) {
   if (options.read_socket.empty() && !options.socket.empty()) return {};  // not started by systemd
-  auto listener = options.read_socket.empty() ? ipc::listen_from_systemd("duetd-read")
-                                              : ipc::listen_on_path(options.read_socket, 0660);
-  if (!listener) return std::unexpected{listener.error()};
-  auto readers = IpcService::create(*loop_, std::move(*listener), *driver_, Role::reader);
-  if (!readers) return std::unexpected{readers.error()};
-  readers_ = std::move(*readers);
+  auto listener = DUET_TRY(options.read_socket.empty() ? ipc::listen_from_systemd("duetd-read")
+                                                       : ipc::listen_on_path(options.read_socket, 0660));
+  readers_ = DUET_TRY(IpcService::create(*loop_, std::move(listener), *driver_, Role::reader));
   return {};
 }
 
@@ -137,9 +125,7 @@ Result<void> Daemon::watch_signals() {
                                                           {SIGHUP, [this] { make_way(); }},
                                                           {SIGUSR1, [] { log::dump_blackbox(); }}};
   for (const auto& [number, action] : wanted) {
-    auto watch = loop_->watch_signal(number, action);
-    if (!watch) return std::unexpected{watch.error()};
-    signals_.push_back(std::move(*watch));
+    signals_.push_back(DUET_TRY(loop_->watch_signal(number, action)));
   }
   return {};
 }

@@ -72,13 +72,12 @@ ClusterView IpcService::view(Caller caller) const {
 Result<std::unique_ptr<IpcService>> IpcService::create(Loop& loop, UniqueFd listener, Driver& driver, Role role) {
   std::unique_ptr<IpcService> service{new IpcService{loop, driver, role}};
   IpcService* const self = service.get();
-  auto server = ipc::Server::create(
+  auto server = DUET_TRY(ipc::Server::create(
       loop, std::move(listener), role == Role::admin ? ipc::ServerOptions{} : reader_bounds,
       {[self](ipc::ConnectionId connection, const ipc::PeerCredentials& peer) { return self->admit(connection, peer); },
        [self](ipc::ConnectionId connection, const Bytes& bytes) { self->frame(connection, bytes); },
-       [self](ipc::ConnectionId connection, const std::string&) { self->forget(connection); }});
-  if (!server) return std::unexpected{server.error()};
-  service->server_ = std::move(*server);
+       [self](ipc::ConnectionId connection, const std::string&) { self->forget(connection); }}));
+  service->server_ = std::move(server);
   return service;
 }
 

@@ -112,7 +112,7 @@ Result<std::unique_ptr<MachineService>> MachineService::create(Loop& loop, const
   if (auto finished = service->files_.finish(); !finished) {
     log::write(log::Level::error, "cannot complete an interrupted file change: " + in_words(finished.error()));
   }
-  if (auto listening = service->listen(); !listening) return std::unexpected{listening.error()};
+  DUET_TRY(service->listen());
   return service;
 }
 
@@ -158,18 +158,16 @@ MachineService::MachineService(Loop& loop, const Settings& settings, Service& ex
 }
 
 Result<void> MachineService::listen() {
-  auto listener = settings_.admin_socket.empty() ? ipc::listen_from_systemd("execd-admin")
-                                                 : ipc::listen_on_path(settings_.admin_socket, 0660);
-  if (!listener) return std::unexpected{listener.error()};
+  auto listener = DUET_TRY(settings_.admin_socket.empty() ? ipc::listen_from_systemd("execd-admin")
+                                                          : ipc::listen_on_path(settings_.admin_socket, 0660));
   ipc::ServerOptions options;
   options.idle = Duration{0};
-  auto server = ipc::Server::create(
-      loop_, std::move(*listener), options,
+  auto server = DUET_TRY(ipc::Server::create(
+      loop_, std::move(listener), options,
       {.connected = [this](ipc::ConnectionId, const ipc::PeerCredentials& peer) { return admit(peer); },
        .frame = [this](ipc::ConnectionId client, Bytes frame) { take_frame(client, std::move(frame)); },
-       .closed = [](ipc::ConnectionId, const std::string&) {}});
-  if (!server) return std::unexpected{server.error()};
-  server_ = std::move(*server);
+       .closed = [](ipc::ConnectionId, const std::string&) {}}));
+  server_ = std::move(server);
   return {};
 }
 

@@ -36,21 +36,19 @@ WorkerPool& key_reader() {
 }  // namespace
 
 Result<std::unique_ptr<Service>> Service::create(Loop& loop, const Settings& settings) {
-  auto boot = read_boot_id();
-  if (!boot) return std::unexpected{boot.error()};
-  auto places = Places::open(loop, settings);
-  if (!places) return std::unexpected{places.error()};
-  if (const auto hierarchy = (*places)->cgroups()) {
+  auto boot = DUET_TRY(read_boot_id());
+  auto places = DUET_TRY(Places::open(loop, settings));
+  if (const auto hierarchy = places->cgroups()) {
     log::write(log::Level::info, "agents run in cgroups of the hierarchy " + *hierarchy);
   } else {
     log::write(log::Level::warning,
                "cannot create child cgroups: agents run in separate sessions, and their leftover processes can be "
                "tracked only while their supervisor is running");
   }
-  std::unique_ptr<Service> service{new Service{loop, settings, std::move(*places), std::move(*boot)}};
+  std::unique_ptr<Service> service{new Service{loop, settings, std::move(places), std::move(boot)}};
   service->adopt();
-  if (auto traces = service->open_trace(); !traces) return std::unexpected{traces.error()};
-  if (auto listening = service->listen(); !listening) return std::unexpected{listening.error()};
+  DUET_TRY(service->open_trace());
+  DUET_TRY(service->listen());
   return service;
 }
 
@@ -138,27 +136,24 @@ void Service::adopt() {
 
 Result<void> Service::open_trace() {
   if (settings_.trace.empty()) return {};
-  auto file = TraceFile::open(settings_.trace);
-  if (!file) return std::unexpected{file.error()};
-  trace_.emplace(std::move(*file), boot_).adopt(operations_->kept());
+  auto file = DUET_TRY(TraceFile::open(settings_.trace));
+  trace_.emplace(std::move(file), boot_).adopt(operations_->kept());
   return {};
 }
 
 Result<void> Service::listen() {
-  auto listener =
-      settings_.socket.empty() ? ipc::listen_from_systemd("execd") : ipc::listen_on_path(settings_.socket, 0660);
-  if (!listener) return std::unexpected{listener.error()};
+  auto listener = DUET_TRY(settings_.socket.empty() ? ipc::listen_from_systemd("execd")
+                                                    : ipc::listen_on_path(settings_.socket, 0660));
   ipc::ServerOptions options;
   options.queue = reply_queue;
   options.idle = Duration{0};
   options.unanswered = 0;
-  auto server = ipc::Server::create(
-      loop_, std::move(*listener), options,
+  auto server = DUET_TRY(ipc::Server::create(
+      loop_, std::move(listener), options,
       {.connected = [this](ipc::ConnectionId id, const ipc::PeerCredentials& peer) { return admit(id, peer); },
        .frame = [this](ipc::ConnectionId, const Bytes& frame) { take_frame(frame); },
-       .closed = [this](ipc::ConnectionId, const std::string& why) { disconnected(why); }});
-  if (!server) return std::unexpected{server.error()};
-  server_ = std::move(*server);
+       .closed = [this](ipc::ConnectionId, const std::string& why) { disconnected(why); }}));
+  server_ = std::move(server);
   return {};
 }
 

@@ -42,7 +42,7 @@ log::Level level_of(Weight weight) {
 Result<std::unique_ptr<Host>> Host::create(Loop& loop, HostParts parts, const fencehost::HostRules& rules,
                                            const fencehost::Permissions& permissions) {
   std::unique_ptr<Host> host{new Host{loop, std::move(parts), rules, permissions}};
-  if (auto opened = host->open(); !opened) return std::unexpected{opened.error()};
+  DUET_TRY(host->open());
   return host;
 }
 
@@ -59,27 +59,23 @@ Host::Host(Loop& loop, HostParts parts, const fencehost::HostRules& rules, const
 Result<void> Host::open() {
   parts_.replay.start();
   const auto watch = [this](int fd, FdWatch& into, void (Host::*ready)()) -> Result<void> {
-    auto made = loop_.watch(fd, POLLIN, [this, ready](short) { (this->*ready)(); });
-    if (!made) return std::unexpected{made.error()};
-    into = std::move(*made);
+    into = DUET_TRY(loop_.watch(fd, POLLIN, [this, ready](short) { (this->*ready)(); }));
     return {};
   };
-  if (auto made = watch(parts_.helper.get(), helper_events_, &Host::read_helper); !made) return made;
+  DUET_TRY(watch(parts_.helper.get(), helper_events_, &Host::read_helper));
   if (parts_.status) {
-    if (auto made = watch(parts_.status.get(), status_requests_, &Host::give_status); !made) return made;
+    DUET_TRY(watch(parts_.status.get(), status_requests_, &Host::give_status));
   }
-  if (auto started = notices_.start(); !started) return started;
+  DUET_TRY(notices_.start());
   rejoin_.arm_in(rejoin_interval);
   if (parts_.listener.tcp) {
     joined_ = "any";
     log::write(log::Level::notice, "listening on " + parts_.description);
     return watch(parts_.listener.tcp->fd(), requests_, &Host::accept_callers);
   }
-  auto links = net::AddressWatch::open();
-  if (!links) return std::unexpected{links.error()};
-  links_ = std::move(*links);
-  if (auto made = watch(parts_.listener.multicast->fd(), requests_, &Host::read_datagrams); !made) return made;
-  if (auto made = watch(links_->fd(), link_events_, &Host::read_links); !made) return made;
+  links_ = DUET_TRY(net::AddressWatch::open());
+  DUET_TRY(watch(parts_.listener.multicast->fd(), requests_, &Host::read_datagrams));
+  DUET_TRY(watch(links_->fd(), link_events_, &Host::read_links));
   return join();
 }
 
@@ -95,14 +91,13 @@ void Host::join_again() {
 
 Result<void> Host::join() {
   if (!parts_.listener.multicast) return {};
-  const auto names = parts_.listener.multicast->refresh();
-  if (!names) return std::unexpected{names.error()};
+  const auto names = DUET_TRY(parts_.listener.multicast->refresh());
   std::string now;
-  for (const std::string& name : *names) now += (now.empty() ? "" : ", ") + name;
+  for (const std::string& name : names) now += (now.empty() ? "" : ", ") + name;
   if (now.empty()) now = "nothing";
   if (now == joined_) return {};
   joined_ = now;
-  if (names->empty()) {
+  if (names.empty()) {
     log::write(log::Level::warning, "no interface to listen on (" + parts_.description +
                                         "): fence requests by multicast are not received until there is one");
   } else {

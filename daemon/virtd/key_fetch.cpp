@@ -57,10 +57,9 @@ int serve(const UniqueFd& socket, const std::string& from, const std::string& co
 }
 
 Result<SecretText> hear(const UniqueFd& socket) {
-  auto packet = receive_packet(socket.get(), true);
-  if (!packet) return std::unexpected{packet.error()};
-  if (!*packet || (*packet)->bytes.empty()) return fail(Errc::backend, "the process that fetches the key died");
-  Bytes& bytes = (*packet)->bytes;
+  auto packet = DUET_TRY(receive_packet(socket.get(), true));
+  if (!packet || packet->bytes.empty()) return fail(Errc::backend, "the process that fetches the key died");
+  Bytes& bytes = packet->bytes;
   const std::string_view text{reinterpret_cast<const char*>(bytes.data()) + 1, bytes.size() - 1};
   if (bytes.front() == static_cast<std::uint8_t>(good_mark)) {
     SecretText secret{text};
@@ -77,27 +76,23 @@ Result<SecretText> hear(const UniqueFd& socket) {
 
 Result<KeyFetch> KeyFetch::begin(const std::string& from, const std::string& code, const std::string& user,
                                  bool needs_domains) {
-  auto channel = make_channel();
-  if (!channel) return std::unexpected{channel.error()};
+  auto channel = DUET_TRY(make_channel());
   const pid_t child = fork();
   if (child < 0) return fail(Errc::backend, "cannot start a process");
   if (child == 0) {
-    channel->parser.reset();
-    _exit(serve(channel->helper, from, code, user, needs_domains));
+    channel.parser.reset();
+    _exit(serve(channel.helper, from, code, user, needs_domains));
   }
-  channel->helper.reset();
-  auto key = hear(channel->parser);
-  if (!key) return std::unexpected{key.error()};
-  const auto domains = hear(channel->parser);
-  if (!domains) return std::unexpected{domains.error()};
-  return KeyFetch{std::move(channel->parser), std::move(*key), domains->view()};
+  channel.helper.reset();
+  auto key = DUET_TRY(hear(channel.parser));
+  const auto domains = DUET_TRY(hear(channel.parser));
+  return KeyFetch{std::move(channel.parser), std::move(key), domains.view()};
 }
 
 Result<void> KeyFetch::accepted() {
   const Bytes order{1};
-  if (auto sent = send_packet(helper_.get(), order, -1, true); !sent) return sent;
-  const auto done = hear(helper_);
-  if (!done) return std::unexpected{done.error()};
+  DUET_TRY(send_packet(helper_.get(), order, -1, true));
+  DUET_TRY(hear(helper_));
   return {};
 }
 

@@ -34,12 +34,10 @@ std::string former_key_of(const std::string& path) {
 Result<KeyPair> KeyPair::open(const std::string& path) {
   const std::filesystem::path file{path};
   const std::filesystem::path folder = file.parent_path();
-  auto directory = DurableDirectory::make(folder.parent_path().string(), folder.filename().string(), 0755);
-  if (!directory) return std::unexpected{directory.error()};
-  auto turn = take_turn(path + ".lock");
-  if (!turn) return std::unexpected{turn.error()};
+  auto directory = DUET_TRY(DurableDirectory::make(folder.parent_path().string(), folder.filename().string(), 0755));
+  auto turn = DUET_TRY(take_turn(path + ".lock"));
   const std::string name = file.filename().string();
-  return KeyPair{std::move(*directory), std::move(*turn), name, former_key_of(name)};
+  return KeyPair{std::move(directory), std::move(turn), name, former_key_of(name)};
 }
 
 Result<SecretText> KeyPair::read(const std::string& name) const {
@@ -65,20 +63,17 @@ Result<KeyPair::Taken> KeyPair::accept(const SecretText& key) const {
                 "finish the replacement first; on a node: duet stonith key distribute HOST");
   }
   if (!present->empty()) {
-    if (auto kept = directory_.keep(name_, former_); !kept) return std::unexpected{kept.error()};
+    DUET_TRY(directory_.keep(name_, former_));
   }
-  if (auto written = directory_.write(name_, key.view(), 0600); !written) return std::unexpected{written.error()};
+  DUET_TRY(directory_.write(name_, key.view(), 0600));
   return Taken::added;
 }
 
 Result<bool> KeyPair::settle_on(const SecretText& key) const {
-  const auto former = read(former_);
-  if (!former) return std::unexpected{former.error()};
-  if (former->empty()) return false;
-  const auto present = read(name_);
-  if (!present) return std::unexpected{present.error()};
-  const auto gone = *present == key ? directory_.remove(former_) : directory_.rename(former_, name_);
-  if (!gone) return std::unexpected{gone.error()};
+  const auto former = DUET_TRY(read(former_));
+  if (former.empty()) return false;
+  const auto present = DUET_TRY(read(name_));
+  DUET_TRY(present == key ? directory_.remove(former_) : directory_.rename(former_, name_));
   return true;
 }
 

@@ -27,8 +27,7 @@ std::string own_name() {
 }  // namespace
 
 Result<KeySource> KeySource::connect(const std::string& from, const std::string& code) {
-  const auto key = setup::pairing_key(code);
-  if (!key) return std::unexpected{key.error()};
+  const auto key = DUET_TRY(setup::pairing_key(code));
   tls::Target target{from, {}, {}, connect_limit};
   std::istringstream names{from};
   for (std::string name; std::getline(names, name, ',');) {
@@ -38,26 +37,21 @@ Result<KeySource> KeySource::connect(const std::string& from, const std::string&
     return fail(Errc::not_found, from + " cannot be resolved on this host", "", "give the node's address");
   }
   // Known to nobody, and gone with this process: the code is what counts.
-  const auto identity = tls::Identity::generate();
-  if (!identity) return std::unexpected{identity.error()};
-  auto client = tls::Client::connect(*identity, target, boot_now() + connect_limit);
-  if (!client) return std::unexpected{client.error()};
-  const Bytes exporter = client->exporter();
-  setup::PairingSession session{
-      {exporter.begin(), exporter.end()}, identity->fingerprint(), client->peer_fingerprint()};
-  return KeySource{std::move(*client), *key, std::move(session)};
+  const auto identity = DUET_TRY(tls::Identity::generate());
+  auto client = DUET_TRY(tls::Client::connect(identity, target, boot_now() + connect_limit));
+  const Bytes exporter = client.exporter();
+  setup::PairingSession session{{exporter.begin(), exporter.end()}, identity.fingerprint(), client.peer_fingerprint()};
+  return KeySource{std::move(client), key, std::move(session)};
 }
 
 Result<FenceKey> KeySource::ask(FetchFenceKey request, Duration limit) {
   const Instant deadline = boot_now() + limit;
   request.host = own_name();
   request.proof = setup::pairing_proof(key_, setup::PairingSide::caller, session_);
-  const auto sent = client_.send(encode(NodeRequest{1, {}, std::move(request)}), deadline);
-  if (!sent) return std::unexpected{sent.error()};
-  auto answer = client_.receive(deadline, node_body_max);
-  if (!answer) return std::unexpected{answer.error()};
-  auto reply = decode_node_reply(*answer);
-  wipe(*answer);
+  DUET_TRY(client_.send(encode(NodeRequest{1, {}, std::move(request)}), deadline));
+  auto answer = DUET_TRY(client_.receive(deadline, node_body_max));
+  auto reply = decode_node_reply(answer);
+  wipe(answer);
   if (!reply) return std::unexpected{reply.error()};
   if (reply->error) return std::unexpected{std::move(*reply->error)};
   auto* const given = std::get_if<FenceKey>(&reply->body);
@@ -75,8 +69,7 @@ Result<FenceKey> KeySource::fetch(bool needs_domains) {
 }
 
 Result<void> KeySource::accepted() {
-  const auto done = ask({{}, {}, true}, change_limit);
-  if (!done) return std::unexpected{done.error()};
+  DUET_TRY(ask({{}, {}, true}, change_limit));
   return {};
 }
 

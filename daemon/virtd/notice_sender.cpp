@@ -30,9 +30,7 @@ NoticeSender::NoticeSender(Loop& loop, UniqueFd follower, std::vector<Sha256> ke
       wakeup_{loop, [this] { send(); }} {}
 
 Result<void> NoticeSender::start() {
-  auto watch = loop_.watch(follower_.get(), POLLIN, [this](short) { read(); });
-  if (!watch) return std::unexpected{watch.error()};
-  events_ = std::move(*watch);
+  events_ = DUET_TRY(loop_.watch(follower_.get(), POLLIN, [this](short) { read(); }));
   return {};
 }
 

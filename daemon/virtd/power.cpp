@@ -373,10 +373,9 @@ void Power::forget_gone(const Domain& domain) {
 }
 
 Result<std::vector<xvm::HostRecord>> Power::list(const Order& order) {
-  auto all = hypervisor_.list();
-  if (!all) return std::unexpected{all.error()};
+  auto all = DUET_TRY(hypervisor_.list());
   std::vector<xvm::HostRecord> visible;
-  for (const Domain& domain : *all) {
+  for (const Domain& domain : all) {
     if (visible.size() >= fencehost::listed_domains_max) break;
     if (!permissions_.allows(order.source, {domain.name, domain.uuid})) continue;
     visible.push_back({domain.name, domain.uuid, static_cast<std::uint8_t>(domain.state)});

@@ -65,28 +65,26 @@ Result<void> seal() {
 }  // namespace
 
 Result<void> become(const std::string& user) {
-  const auto entry = find_user(user);
-  if (!entry) return std::unexpected{entry.error()};
-  if (entry->pw_uid == 0) return fail(Errc::refused, "user " + user, "it is root");
+  const auto entry = DUET_TRY(find_user(user));
+  if (entry.pw_uid == 0) return fail(Errc::refused, "user " + user, "it is root");
   if (setgroups(0, nullptr) != 0) return std::unexpected{rights_error("setgroups")};
-  if (setresgid(entry->pw_gid, entry->pw_gid, entry->pw_gid) != 0) return std::unexpected{rights_error("setresgid")};
-  if (auto emptied = empty_bounding_set(); !emptied) return emptied;
-  if (setresuid(entry->pw_uid, entry->pw_uid, entry->pw_uid) != 0) return std::unexpected{rights_error("setresuid")};
-  if (auto dropped = drop_capabilities(); !dropped) return dropped;
+  if (setresgid(entry.pw_gid, entry.pw_gid, entry.pw_gid) != 0) return std::unexpected{rights_error("setresgid")};
+  DUET_TRY(empty_bounding_set());
+  if (setresuid(entry.pw_uid, entry.pw_uid, entry.pw_uid) != 0) return std::unexpected{rights_error("setresuid")};
+  DUET_TRY(drop_capabilities());
   if (setresuid(0, 0, 0) == 0) return fail(Errc::backend, "dropping root privileges", "the process could regain them");
   return seal();
 }
 
 Result<void> become_helper(const std::string& user) {
-  if (auto emptied = empty_bounding_set(); !emptied) return emptied;
+  DUET_TRY(empty_bounding_set());
   if (!user.empty()) {
-    const auto entry = find_user(user);
-    if (!entry) return std::unexpected{entry.error()};
-    if (initgroups(user.c_str(), entry->pw_gid) != 0) return std::unexpected{rights_error("initgroups")};
-    if (setresgid(entry->pw_gid, entry->pw_gid, entry->pw_gid) != 0) return std::unexpected{rights_error("setresgid")};
-    if (setresuid(entry->pw_uid, entry->pw_uid, entry->pw_uid) != 0) return std::unexpected{rights_error("setresuid")};
+    const auto entry = DUET_TRY(find_user(user));
+    if (initgroups(user.c_str(), entry.pw_gid) != 0) return std::unexpected{rights_error("initgroups")};
+    if (setresgid(entry.pw_gid, entry.pw_gid, entry.pw_gid) != 0) return std::unexpected{rights_error("setresgid")};
+    if (setresuid(entry.pw_uid, entry.pw_uid, entry.pw_uid) != 0) return std::unexpected{rights_error("setresuid")};
   }
-  if (auto dropped = drop_capabilities(); !dropped) return dropped;
+  DUET_TRY(drop_capabilities());
   return seal();
 }
 

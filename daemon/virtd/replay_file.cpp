@@ -91,9 +91,8 @@ Result<UniqueFd> open_slots(const std::string& path, ByteView key, std::size_t s
 }  // namespace
 
 Result<ReplayFile> ReplayFile::open(const std::string& folder, ByteView key) {
-  auto fd = open_slots(path_for(folder, key), key, replay_slots);
-  if (!fd) return std::unexpected{fd.error()};
-  return ReplayFile{std::move(*fd)};
+  auto fd = DUET_TRY(open_slots(path_for(folder, key), key, replay_slots));
+  return ReplayFile{std::move(fd)};
 }
 
 Result<void> ReplayFile::load(fencehost::ReplayMemory& memory) {
@@ -124,16 +123,15 @@ Result<void> ReplayFile::write(const std::vector<ReplaySlot>& slots) {
 
 Result<ReplayRing> ReplayRing::open(const std::string& folder, ByteView key) {
   const std::string path = path_for(folder, key);
-  auto fd = open_slots(path, key, replay_ring_slots);
-  if (!fd) return std::unexpected{fd.error()};
+  auto fd = DUET_TRY(open_slots(path, key, replay_ring_slots));
   struct statfs where {};
-  if (fstatfs(fd->get(), &where) != 0) return std::unexpected{replay_error(path)};
+  if (fstatfs(fd.get(), &where) != 0) return std::unexpected{replay_error(path)};
   const bool in_memory = where.f_type == TMPFS_MAGIC || where.f_type == RAMFS_MAGIC;
-  void* mapped = mmap(nullptr, size_of(replay_ring_slots), PROT_READ | PROT_WRITE, MAP_SHARED, fd->get(), 0);
+  void* mapped = mmap(nullptr, size_of(replay_ring_slots), PROT_READ | PROT_WRITE, MAP_SHARED, fd.get(), 0);
   if (mapped == MAP_FAILED) return std::unexpected{replay_error(path)};
   // Not allowed to everybody; without it the pages might have to come back from swap first.
   static_cast<void>(mlock(mapped, size_of(replay_ring_slots)));
-  return ReplayRing{std::move(*fd), static_cast<std::uint8_t*>(mapped), in_memory};
+  return ReplayRing{std::move(fd), static_cast<std::uint8_t*>(mapped), in_memory};
 }
 
 ReplayRing::ReplayRing(ReplayRing&& other) noexcept

@@ -17,12 +17,10 @@ constexpr Duration try_again_after = 1s;
 }  // namespace
 
 Result<ReplayStore> ReplayStore::open(const std::string& state_folder, const std::string& run_folder, ByteView key) {
-  auto file = ReplayFile::open(state_folder, key);
-  if (!file) return std::unexpected{file.error()};
-  auto ring = ReplayRing::open(run_folder, key);
-  if (!ring) return std::unexpected{ring.error()};
-  ReplayStore store{std::move(*file), std::move(*ring)};
-  if (auto loaded = store.file_->load(store.memory_); !loaded) return std::unexpected{loaded.error()};
+  auto file = DUET_TRY(ReplayFile::open(state_folder, key));
+  auto ring = DUET_TRY(ReplayRing::open(run_folder, key));
+  ReplayStore store{std::move(file), std::move(ring)};
+  DUET_TRY(store.file_->load(store.memory_));
   for (const ReplaySlot& slot : store.ring_.slots()) {
     if (!store.memory_.seen(slot.fingerprint)) store.missing_.push_back(slot);
   }

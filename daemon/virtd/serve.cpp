@@ -101,9 +101,8 @@ Result<void> open_former(const Options& options, Prepared& prepared, ReplayStore
   if (!former) return std::unexpected{former.error()};
   prepared.former = std::move(*former);
   if (prepared.former->fingerprint() == prepared.secret->fingerprint()) return {};  // a second name of the same file
-  auto store = ReplayStore::open(options.state_directory, options.run_directory, mark_of(prepared.former));
-  if (!store) return std::unexpected{store.error()};
-  replay.add(std::move(*store));
+  auto store = DUET_TRY(ReplayStore::open(options.state_directory, options.run_directory, mark_of(prepared.former)));
+  replay.add(std::move(store));
   prepared.config.warnings.push_back("the former key (fingerprint " + prepared.former->fingerprint() +
                                      ") is also accepted until the nodes have the new one: duet-virtd setup --from");
   return {};
@@ -112,19 +111,17 @@ Result<void> open_former(const Options& options, Prepared& prepared, ReplayStore
 Result<Listening> open_listener(const fencehost::HostConfig& config, std::string& description) {
   if (config.listener == fencehost::Listener::tcp) {
     description = config.address.to_string() + " TCP port " + std::to_string(config.port);
-    auto tcp = TcpListener::open(config.address, config.port);
-    if (!tcp) return std::unexpected{tcp.error()};
-    return Listening{.tcp = std::move(*tcp)};
+    auto tcp = DUET_TRY(TcpListener::open(config.address, config.port));
+    return Listening{.tcp = std::move(tcp)};
   }
   const net::IpAddress group = config.group;
   description = group.to_string() + " port " + std::to_string(config.port) +
                 (config.interface.empty() ? "" : " on " + config.interface);
   // Agents that get no answer also ask all hosts; not if they have a group of their own, which chooses some.
   const bool usual_group = group.to_string() == xvm::default_group(config.family);
-  auto multicast = net::MulticastListener::open(
-      {.group = group, .port = config.port, .interface = config.interface, .all_hosts = usual_group});
-  if (!multicast) return std::unexpected{multicast.error()};
-  return Listening{.multicast = std::move(*multicast)};
+  auto multicast = DUET_TRY(net::MulticastListener::open(
+      {.group = group, .port = config.port, .interface = config.interface, .all_hosts = usual_group}));
+  return Listening{.multicast = std::move(multicast)};
 }
 
 /// Everything that needs root, except the helper.
@@ -139,27 +136,24 @@ Result<HostParts> open_parts(const Options& options, Prepared& prepared, UniqueF
     }
     config.warnings.push_back(secret.error().what + ": " + secret.error().why + "; only unsigned requests are served");
   }
-  auto listener = open_listener(config, prepared.description);
-  if (!listener) return std::unexpected{listener.error()};
-  if (auto made = make_directory(options.state_directory, 0700); !made) return std::unexpected{made.error()};
-  if (auto made = make_directory(options.run_directory, 0755); !made) return std::unexpected{made.error()};
-  auto replay = ReplayStore::open(options.state_directory, options.run_directory, mark_of(prepared.secret));
-  if (!replay) return std::unexpected{replay.error()};
+  auto listener = DUET_TRY(open_listener(config, prepared.description));
+  DUET_TRY(make_directory(options.state_directory, 0700));
+  DUET_TRY(make_directory(options.run_directory, 0755));
+  auto replay = DUET_TRY(ReplayStore::open(options.state_directory, options.run_directory, mark_of(prepared.secret)));
   if (prepared.secret) {
-    if (auto opened = open_former(options, prepared, *replay); !opened) return std::unexpected{opened.error()};
+    DUET_TRY(open_former(options, prepared, replay));
   }
-  if (!replay->in_memory()) {
+  if (!replay.in_memory()) {
     config.warnings.push_back(options.run_directory +
                               " is on a disk, not on a tmpfs as /run is: a hanging disk would delay fencing");
   }
-  auto status = ipc::listen_on_path(options.run_directory + "/status", 0600);
-  if (!status) return std::unexpected{status.error()};
+  auto status = DUET_TRY(ipc::listen_on_path(options.run_directory + "/status", 0600));
   std::vector<Sha256> notice_keys;
   for (const auto* key : {&prepared.secret, &prepared.former}) {
     if (*key) notice_keys.push_back(xvm::notice_key(**key));
   }
-  return HostParts{std::move(*listener), std::move(*replay),   std::move(helper),     std::move(follower),
-                   std::move(*status),   prepared.description, std::move(notice_keys)};
+  return HostParts{std::move(listener), std::move(replay),    std::move(helper),     std::move(follower),
+                   std::move(status),   prepared.description, std::move(notice_keys)};
 }
 
 int run_host(const Options& options, Prepared& prepared, HostParts parts, Background& background) {

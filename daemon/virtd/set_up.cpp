@@ -87,11 +87,10 @@ const ConfNode* section_of(const ConfNode& root, Listener listener) {
 
 /// The first IPv4 address, or else the first IPv6 address that is not link-local.
 Result<std::string> address_on(const std::string& interface) {
-  const auto network = net::read_network();
-  if (!network) return std::unexpected{network.error()};
-  const net::Link* const link = network->find_link(interface);
+  const auto network = DUET_TRY(net::read_network());
+  const net::Link* const link = network.find_link(interface);
   for (const net::Family family : {net::Family::ipv4, net::Family::ipv6}) {
-    for (const net::Address& own : network->addresses) {
+    for (const net::Address& own : network.addresses) {
       const bool usable = own.address->family() == family && !own.address->is_link_local();
       if (usable && link != nullptr && own.link_index == link->index) return own.address->to_string();
     }
@@ -102,10 +101,9 @@ Result<std::string> address_on(const std::string& interface) {
 
 /// Adds where the listener is to listen, if neither an option nor the file says that.
 Result<SetUpWishes> with_place(const ConfNode& root, SetUpWishes wishes) {
-  const auto listener = listener_for(root, wishes);
-  if (!listener) return std::unexpected{listener.error()};
-  const ConfNode* const section = section_of(root, *listener);
-  const bool tcp = *listener == Listener::tcp;
+  const auto listener = DUET_TRY(listener_for(root, wishes));
+  const ConfNode* const section = section_of(root, listener);
+  const bool tcp = listener == Listener::tcp;
   if (tcp && !wishes.address.empty()) {
     if (wishes.interface.empty()) return wishes;
     return fail(Errc::invalid_argument, "--address and --interface", "the TCP listener has only one address",
@@ -113,24 +111,18 @@ Result<SetUpWishes> with_place(const ConfNode& root, SetUpWishes wishes) {
   }
   if (wishes.interface.empty()) {
     if (section != nullptr && (!tcp || section->find_value("address") != nullptr)) return wishes;
-    const auto bridge = bridge_of_domains(links_folder);
-    if (!bridge) return std::unexpected{bridge.error()};
-    wishes.interface = *bridge;
+    wishes.interface = DUET_TRY(bridge_of_domains(links_folder));
   }
   if (!tcp) return wishes;
-  const auto address = address_on(std::exchange(wishes.interface, {}));
-  if (!address) return std::unexpected{address.error()};
-  wishes.address = *address;
+  wishes.address = DUET_TRY(address_on(std::exchange(wishes.interface, {})));
   return wishes;
 }
 
 /// What is written is what will be read.
 Result<fencehost::HostConfig> read_back(const ConfNode& root) {
-  const auto text = fencehost::write_conf(root);
-  if (!text) return std::unexpected{text.error()};
-  const auto again = fencehost::parse_conf(*text);
-  if (!again) return std::unexpected{again.error()};
-  return fencehost::read_host_config(*again);
+  const auto text = DUET_TRY(fencehost::write_conf(root));
+  const auto again = DUET_TRY(fencehost::parse_conf(text));
+  return fencehost::read_host_config(again);
 }
 
 Result<std::optional<ConfNode>> existing_conf(const std::string& path) {
@@ -143,13 +135,12 @@ Result<std::optional<ConfNode>> existing_conf(const std::string& path) {
 /// True if the file has changed.
 Result<bool> write_conf(const std::string& path, const std::optional<ConfNode>& existing, const ConfNode& root,
                         const SetUpWishes& wishes, const Print& print) {
-  const auto text = fencehost::write_conf(root);
-  if (!text) return std::unexpected{text.error()};
-  if (existing && fencehost::write_conf(*existing).value_or("") == *text) {
+  const auto text = DUET_TRY(fencehost::write_conf(root));
+  if (existing && fencehost::write_conf(*existing).value_or("") == text) {
     print(path + " exists and is left unchanged");
     return false;
   }
-  if (auto written = replace_with_backup(path, *text); !written) return std::unexpected{written.error()};
+  DUET_TRY(replace_with_backup(path, text));
   print(path + " written" + (wishes.interface.empty() ? "" : ", interface " + wishes.interface) +
         (wishes.address.empty() ? "" : ", address " + wishes.address));
   return true;
@@ -157,11 +148,10 @@ Result<bool> write_conf(const std::string& path, const std::optional<ConfNode>& 
 
 Result<void> make_key(const std::string& path, const Print& print) {
   if (access(path.c_str(), F_OK) == 0) return {};
-  const auto files = KeyPair::open(path);
-  if (!files) return std::unexpected{files.error()};
+  const auto files = DUET_TRY(KeyPair::open(path));
   std::string random(new_key_bytes, '\0');
   fill_random({reinterpret_cast<std::uint8_t*>(random.data()), random.size()});
-  if (const auto written = files->accept(std::move(random)); !written) return std::unexpected{written.error()};
+  DUET_TRY(files.accept(std::move(random)));
   print(path +
         " created. The nodes need the same key. To use their key instead, run 'duet stonith key distribute HOST' on a "
         "node");
@@ -173,25 +163,23 @@ Result<void> restart_daemon(const Options& options, const Print& print) {
   constexpr const char* systemctl = "/usr/bin/systemctl";
   if (!options.set_up.restart || access("/run/systemd/system", F_OK) != 0) return {};
   // systemd allows 90 s each for the stop and the start.
-  const auto ran = run_to_end({.command = {systemctl, "try-restart", "duet-virtd.service"}, .limit = 200s});
-  if (!ran) return std::unexpected{ran.error()};
-  if (ran->end.succeeded()) {
+  const auto ran = DUET_TRY(run_to_end({.command = {systemctl, "try-restart", "duet-virtd.service"}, .limit = 200s}));
+  if (ran.end.succeeded()) {
     print("duet-virtd restarted if it was running");
     return {};
   }
-  return fail(Errc::backend, "duet-virtd could not be restarted", "systemctl " + ending_text(ran->end),
+  return fail(Errc::backend, "duet-virtd could not be restarted", "systemctl " + ending_text(ran.end),
               "systemctl status duet-virtd");
 }
 
 /// At each moment the daemon accepts the key that the nodes have: the old one and the new one, until they have changed.
 Result<void> take_key(const Options& options, const std::string& path, const KeyPair& files, KeyFetch& fetch,
                       const Print& print) {
-  const auto taken = files.accept(fetch.key());
-  if (!taken) return std::unexpected{taken.error()};
-  const bool added = *taken == KeyPair::Taken::added;
+  const auto taken = DUET_TRY(files.accept(fetch.key()));
+  const bool added = taken == KeyPair::Taken::added;
   print(path + (added ? " now holds the nodes' key" : " already holds the nodes' key"));
   if (added) {
-    if (auto restarted = restart_daemon(options, print); !restarted) return restarted;
+    DUET_TRY(restart_daemon(options, print));
   }
   if (auto used = fetch.accepted(); !used) {
     if (used.error().code == Errc::try_again) {
@@ -202,44 +190,35 @@ Result<void> take_key(const Options& options, const std::string& path, const Key
     return used;
   }
   print("the nodes use this key");
-  const auto settled = files.settle_on(fetch.key());
-  if (!settled) return std::unexpected{settled.error()};
-  return *settled ? restart_daemon(options, print) : Result<void>{};
+  const auto settled = DUET_TRY(files.settle_on(fetch.key()));
+  return settled ? restart_daemon(options, print) : Result<void>{};
 }
 
 /// A code is valid once, so the mistakes that can be found on this host show before the node is asked.
 Result<void> write_conf_and_key(const Options& options, const Print& print) {
   const SetUpWishes& typed = options.set_up;
-  const auto existing = existing_conf(options.conf_file);
-  if (!existing) return std::unexpected{existing.error()};
-  const bool is_new = !*existing;
-  const auto wishes = with_place(existing->value_or(ConfNode{}), typed);
-  if (!wishes) return std::unexpected{wishes.error()};
-  auto root = configured(*existing, *wishes, wishes->interface);
-  if (!root) return std::unexpected{root.error()};
-  const auto config = read_back(*root);
-  if (!config) return std::unexpected{config.error()};
-  if (const auto nodes = nodes_of(typed.domains); !nodes) return std::unexpected{nodes.error()};
+  const auto existing = DUET_TRY(existing_conf(options.conf_file));
+  const bool is_new = !existing;
+  const auto wishes = DUET_TRY(with_place(existing.value_or(ConfNode{}), typed));
+  auto root = DUET_TRY(configured(existing, wishes, wishes.interface));
+  const auto config = DUET_TRY(read_back(root));
+  DUET_TRY(nodes_of(typed.domains));
   std::optional<KeyPair> files;
   std::optional<KeyFetch> fetch;
   if (!typed.from.empty()) {
-    auto opened = KeyPair::open(config->key_file);
-    if (!opened) return std::unexpected{opened.error()};
-    files.emplace(std::move(*opened));
+    auto opened = DUET_TRY(KeyPair::open(config.key_file));
+    files.emplace(std::move(opened));
     std::string code = typed.token;
     if (code == "-") std::getline(std::cin, code);
-    auto begun = KeyFetch::begin(typed.from, code, options.user, is_new && typed.domains.empty());
-    if (!begun) return std::unexpected{begun.error()};
-    fetch.emplace(std::move(*begun));
+    auto begun = DUET_TRY(KeyFetch::begin(typed.from, code, options.user, is_new && typed.domains.empty()));
+    fetch.emplace(std::move(begun));
   }
-  const auto regrouped = limit_key(*root, is_new, typed, fetch ? fetch->domains() : "", print);
-  if (!regrouped) return std::unexpected{regrouped.error()};
-  const auto changed = write_conf(options.conf_file, *existing, *root, *wishes, print);
-  if (!changed) return std::unexpected{changed.error()};
+  const auto regrouped = DUET_TRY(limit_key(root, is_new, typed, fetch ? fetch->domains() : "", print));
+  const auto changed = DUET_TRY(write_conf(options.conf_file, existing, root, wishes, print));
   auto key =
-      files && fetch ? take_key(options, config->key_file, *files, *fetch, print) : make_key(config->key_file, print);
-  const bool moved = *changed && !(typed.listener.empty() && typed.address.empty() && typed.interface.empty());
-  return key && (moved || *regrouped) ? restart_daemon(options, print) : key;
+      files && fetch ? take_key(options, config.key_file, *files, *fetch, print) : make_key(config.key_file, print);
+  const bool moved = changed && !(typed.listener.empty() && typed.address.empty() && typed.interface.empty());
+  return key && (moved || regrouped) ? restart_daemon(options, print) : key;
 }
 
 }  // namespace
@@ -265,14 +244,13 @@ Result<ConfNode> configured(std::optional<ConfNode> existing, const SetUpWishes&
   ConfNode& libvirt = root.node("backends").node("libvirt");
   set_wanted(libvirt, "uri", wishes.uri);
   set_missing(libvirt, "uri", "qemu:///system");
-  const auto listener = listener_for(root, wishes);
-  if (!listener) return std::unexpected{listener.error()};
+  const auto listener = DUET_TRY(listener_for(root, wishes));
   const ConfNode* const used = section_of(root, listener_of(root));
   const std::string* const used_key = used != nullptr ? used->find_value("key_file") : nullptr;
   // The nodes keep their key when the listener changes.
   const std::string key_file{used_key != nullptr ? *used_key : xvm::default_key_file};
   const bool has_nodes = used != nullptr;
-  ConfNode& section = root.node("listeners").node(to_string(*listener));
+  ConfNode& section = root.node("listeners").node(to_string(listener));
   set_wanted(section, "interface", interface);
   set_wanted(section, "address", wishes.address);
   if (const auto address = net::parse_address(wishes.address)) {
@@ -281,7 +259,7 @@ Result<ConfNode> configured(std::optional<ConfNode> existing, const SetUpWishes&
   if (has_nodes || section.find_value("key_file") == nullptr) section.set("key_file", key_file);
   set_wanted(section, "key_file", wishes.key_file);
   ConfNode& daemon = root.node("fence_virtd");
-  if (!wishes.listener.empty()) daemon.set("listener", to_string(*listener));
+  if (!wishes.listener.empty()) daemon.set("listener", to_string(listener));
   set_missing(daemon, "listener", "multicast");
   set_missing(daemon, "backend", "libvirt");
   return root;
@@ -290,23 +268,21 @@ Result<ConfNode> configured(std::optional<ConfNode> existing, const SetUpWishes&
 Result<bool> limit_key(ConfNode& root, bool is_new, const SetUpWishes& wishes, const std::string& offered,
                        const Print& print) {
   const bool by_root = !wishes.domains.empty();
-  const auto nodes = by_root ? nodes_of(wishes.domains) : offered_nodes(offered);
-  if (!nodes) return std::unexpected{nodes.error()};
-  if (nodes->empty() && is_new) {
+  const auto nodes = DUET_TRY(by_root ? nodes_of(wishes.domains) : offered_nodes(offered));
+  if (nodes.empty() && is_new) {
     return fail(Errc::invalid_argument, "the virtual machines of the pair are not known",
                 "without them, the key could power off every guest of this host",
                 "add --domains=NODE:VM,NODE2:VM2, or on a node: duet stonith key distribute HOST --fence-map=MAP");
   }
-  if (nodes->empty()) return false;
-  const auto config = read_back(root);
-  if (!config) return std::unexpected{config.error()};
-  const bool has_groups = config->groups.has_value();
-  const auto known = has_groups ? known_domains(*config) : std::vector<fencehost::DomainId>{};
+  if (nodes.empty()) return false;
+  const auto config = DUET_TRY(read_back(root));
+  const bool has_groups = config.groups.has_value();
+  const auto known = has_groups ? known_domains(config) : std::vector<fencehost::DomainId>{};
   ConfNode limited = root;
-  if (!allow_pair(limited, *nodes, known)) return false;
-  if (const auto readable = read_back(limited); !readable) return std::unexpected{readable.error()};
+  if (!allow_pair(limited, nodes, known)) return false;
+  DUET_TRY(read_back(limited));
   const std::string domains = escape_line(by_root ? wishes.domains : offered, limits::preview_length);
-  if (!by_root && !is_new && (!has_groups || has_group_of(root, *nodes, known))) {
+  if (!by_root && !is_new && (!has_groups || has_group_of(root, nodes, known))) {
     print(std::string{has_groups ? "the groups stay as they are. If 'duet stonith test' fails on a node"
                                  : "the key still controls every domain. To limit it to this pair"} +
           ", run setup with --domains and this value: " + domains);

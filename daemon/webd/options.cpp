@@ -38,9 +38,7 @@ std::unexpected<Error> bad_option(std::string_view what, std::string why) {
 
 Result<void> take_option(int id, const std::string& value, Options& options) {
   if (id == listen_id) {
-    const auto address = http::ListenAddress::parse(value, default_port);
-    if (!address) return std::unexpected{address.error()};
-    options.listen = *address;
+    options.listen = DUET_TRY(http::ListenAddress::parse(value, default_port));
   }
   if (id == host_id) {
     const std::string name = ascii_lower(value);
@@ -106,10 +104,10 @@ Result<Options> parse_options(int argc, char** argv) {
       if (value.empty()) return bad_option(name, "has an empty value");
       if (id != host_id && !given.insert(id).second) return bad_option(name, "can be given only once");
     }
-    if (auto taken = take_option(id, value, options); !taken) return std::unexpected{taken.error()};
+    DUET_TRY(take_option(id, value, options));
   }
   if (optind < argc) return bad_option(argv[optind], "is not a valid option");
-  if (auto safe = check_protection(options); !safe) return std::unexpected{safe.error()};
+  DUET_TRY(check_protection(options));
   return options;
 }
 
@@ -133,20 +131,17 @@ const char* help_text() {
 }
 
 Result<Credentials> read_credentials(const Options& options) {
-  auto certificate = read_credential(options.certificate_file, false);
-  if (!certificate) return std::unexpected{certificate.error()};
-  auto key = read_credential(options.key_file, true);
-  if (!key) return std::unexpected{key.error()};
-  auto token = read_credential(options.token_file, true);
-  if (!token) return std::unexpected{token.error()};
-  token->erase(token->find_last_not_of(" \t\r\n") + 1);
-  const bool printable = std::all_of(token->begin(), token->end(), [](char c) { return c >= ' ' && c <= '~'; });
-  if (!options.token_file.empty() && (token->size() < shortest_token || !printable || token->front() == ' ')) {
+  auto certificate = DUET_TRY(read_credential(options.certificate_file, false));
+  auto key = DUET_TRY(read_credential(options.key_file, true));
+  auto token = DUET_TRY(read_credential(options.token_file, true));
+  token.erase(token.find_last_not_of(" \t\r\n") + 1);
+  const bool printable = std::all_of(token.begin(), token.end(), [](char c) { return c >= ' ' && c <= '~'; });
+  if (!options.token_file.empty() && (token.size() < shortest_token || !printable || token.front() == ' ')) {
     return fail(Errc::invalid_config, "cannot use " + options.token_file,
                 formatted("a token is one line of at least {} ASCII characters", shortest_token),
                 "openssl rand -hex 24 >" + shell_word(options.token_file));
   }
-  return Credentials{std::move(*certificate), std::move(*key), std::move(*token)};
+  return Credentials{std::move(certificate), std::move(key), std::move(token)};
 }
 
 }  // namespace duet::web

@@ -25,7 +25,7 @@ std::optional<Number> read_number(cs_error_t (*get)(cmap_handle_t, const char*, 
 Result<std::unique_ptr<Cmap>> Cmap::connect(Map map) {
   cmap_handle_t handle = 0;
   const cs_error_t result = cmap_initialize_map(&handle, map == Map::statistics ? CMAP_MAP_STATS : CMAP_MAP_ICMAP);
-  if (auto done = check(result, "cmap_initialize"); !done) return std::unexpected{done.error()};
+  DUET_TRY(check(result, "cmap_initialize"));
   return std::unique_ptr<Cmap>{new Cmap{handle}};
 }
 

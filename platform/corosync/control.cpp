@@ -36,7 +36,7 @@ Result<std::uint32_t> local_node() {
   unsigned node = 0;
   const auto asked = check(corosync_cfg_local_get(handle, &node), "corosync_cfg_local_get");
   static_cast<void>(corosync_cfg_finalize(handle));
-  if (!asked) return std::unexpected{asked.error()};
+  DUET_TRY(asked);
   return node;
 }
 
@@ -58,7 +58,7 @@ Result<std::set<unsigned>> connected_links(std::uint32_t node) {
   corosync_cfg_node_status_v1 status{};
   const auto asked = check(corosync_cfg_node_status_get(handle, node, CFG_NODE_STATUS_V1, &status), "node_status");
   static_cast<void>(corosync_cfg_finalize(handle));
-  if (!asked) return std::unexpected{asked.error()};
+  DUET_TRY(asked);
   std::set<unsigned> links;
   for (unsigned link = 0; link < CFG_MAX_LINKS; ++link) {
     if (status.link_status[link].enabled != 0 && status.link_status[link].connected != 0) links.insert(link);

@@ -52,7 +52,7 @@ struct Cpg::Callbacks {
 
 Result<std::unique_ptr<Cpg>> Cpg::join(const std::string& group) {
   std::unique_ptr<Cpg> cpg{new Cpg};
-  if (auto opened = cpg->open(group); !opened) return std::unexpected{opened.error()};
+  DUET_TRY(cpg->open(group));
   return cpg;
 }
 
@@ -64,17 +64,13 @@ Result<void> Cpg::open(const std::string& group) {
   model.cpg_totem_confchg_fn = &Callbacks::ring;
   model.flags = CPG_MODEL_V1_DELIVER_INITIAL_TOTEM_CONF;
   auto* const data = reinterpret_cast<cpg_model_data_t*>(&model);
-  if (auto done = check(cpg_model_initialize(&handle_, CPG_MODEL_V1, data, this), "cpg_model_initialize"); !done) {
-    return done;
-  }
+  DUET_TRY(check(cpg_model_initialize(&handle_, CPG_MODEL_V1, data, this), "cpg_model_initialize"));
   connected_ = true;
   unsigned int node = 0;
-  if (auto done = check(cpg_local_get(handle_, &node), "cpg_local_get"); !done) return done;
+  DUET_TRY(check(cpg_local_get(handle_, &node), "cpg_local_get"));
   self_ = {NodeId{node}, static_cast<std::uint32_t>(getpid())};
-  if (auto done = check(cpg_max_atomic_msgsize_get(handle_, &largest_), "cpg_max_atomic_msgsize_get"); !done) {
-    return done;
-  }
-  if (auto done = check(cpg_fd_get(handle_, &fd_), "cpg_fd_get"); !done) return done;
+  DUET_TRY(check(cpg_max_atomic_msgsize_get(handle_, &largest_), "cpg_max_atomic_msgsize_get"));
+  DUET_TRY(check(cpg_fd_get(handle_, &fd_), "cpg_fd_get"));
   cpg_name name{};
   name.length = static_cast<std::uint32_t>(std::min<std::size_t>(group.size(), CPG_MAX_NAME_LENGTH - 1));
   std::copy_n(group.data(), name.length, static_cast<char*>(name.value));
@@ -89,7 +85,7 @@ Result<std::vector<Cpg::Event>> Cpg::dispatch(std::size_t limit) {
   for (std::size_t i = 0; i < limit; ++i) {
     const cs_error_t code = cpg_dispatch(handle_, CS_DISPATCH_ONE_NONBLOCKING);
     if (code == CS_ERR_TRY_AGAIN) break;
-    if (auto done = check(code, "cpg_dispatch"); !done) return std::unexpected{done.error()};
+    DUET_TRY(check(code, "cpg_dispatch"));
   }
   return std::exchange(events_, {});
 }

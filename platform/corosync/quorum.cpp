@@ -18,13 +18,12 @@ namespace {
 Result<votequorum_info> read_vote_info() {
   votequorum_handle_t votes = 0;
   votequorum_callbacks_t callbacks{};
-  if (auto done = check(votequorum_initialize(&votes, &callbacks), "votequorum_initialize"); !done)
-    return std::unexpected{done.error()};
+  DUET_TRY(check(votequorum_initialize(&votes, &callbacks), "votequorum_initialize"));
   votequorum_info info{};
   const cs_error_t code = votequorum_getinfo(votes, VOTEQUORUM_QDEVICE_NODEID, &info);
   static_cast<void>(votequorum_finalize(votes));
   // Node 0 means the quorum device in this call; without one the answer is about the asking node.
-  if (auto done = check(code, "votequorum_getinfo"); !done) return std::unexpected{done.error()};
+  DUET_TRY(check(code, "votequorum_getinfo"));
   return info;
 }
 
@@ -58,37 +57,33 @@ struct Quorum::Callbacks {
 
 Result<std::unique_ptr<Quorum>> Quorum::connect() {
   std::unique_ptr<Quorum> quorum{new Quorum};
-  if (auto opened = quorum->open(); !opened) return std::unexpected{opened.error()};
+  DUET_TRY(quorum->open());
   return quorum;
 }
 
 Result<void> Quorum::open() {
-  if (auto done = read_settings(); !done) return done;
+  DUET_TRY(read_settings());
   quorum_model_v1_data_t model{};
   model.model = QUORUM_MODEL_V1;
   model.quorum_notify_fn = &Callbacks::quorum;
   model.nodelist_notify_fn = &Callbacks::nodes;
   auto* const data = reinterpret_cast<quorum_model_data_t*>(&model);
   std::uint32_t type = QUORUM_FREE;
-  if (auto done = check(quorum_model_initialize(&handle_, QUORUM_MODEL_V1, data, &type, this), "quorum_initialize");
-      !done) {
-    return done;
-  }
+  DUET_TRY(check(quorum_model_initialize(&handle_, QUORUM_MODEL_V1, data, &type, this), "quorum_initialize"));
   connected_ = true;
   if (type != QUORUM_SET) {
     return fail(Errc::backend, "quorum", "corosync runs without a quorum provider",
                 "set provider: corosync_votequorum and two_node: 1 in corosync.conf");
   }
-  if (auto done = check(quorum_fd_get(handle_, &fd_), "quorum_fd_get"); !done) return done;
+  DUET_TRY(check(quorum_fd_get(handle_, &fd_), "quorum_fd_get"));
   return check(quorum_trackstart(handle_, CS_TRACK_CHANGES | CS_TRACK_CURRENT), "quorum_trackstart");
 }
 
 Result<void> Quorum::read_settings() {
-  const auto info = read_vote_info();
-  if (!info) return std::unexpected{info.error()};
-  settings_.two_node = (info->flags & VOTEQUORUM_INFO_TWONODE) != 0;
-  settings_.wait_for_all = (info->flags & VOTEQUORUM_INFO_WAIT_FOR_ALL) != 0;
-  settings_.expected_votes = info->highest_expected;
+  const auto info = DUET_TRY(read_vote_info());
+  settings_.two_node = (info.flags & VOTEQUORUM_INFO_TWONODE) != 0;
+  settings_.wait_for_all = (info.flags & VOTEQUORUM_INFO_WAIT_FOR_ALL) != 0;
+  settings_.expected_votes = info.highest_expected;
   return {};
 }
 
@@ -100,7 +95,7 @@ Result<std::vector<QuorumState>> Quorum::dispatch(std::size_t limit) {
   for (std::size_t i = 0; i < limit; ++i) {
     const cs_error_t code = quorum_dispatch(handle_, CS_DISPATCH_ONE_NONBLOCKING);
     if (code == CS_ERR_TRY_AGAIN) break;
-    if (auto done = check(code, "quorum_dispatch"); !done) return std::unexpected{done.error()};
+    DUET_TRY(check(code, "quorum_dispatch"));
   }
   return std::exchange(states_, {});
 }

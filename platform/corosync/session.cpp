@@ -29,23 +29,17 @@ constexpr std::size_t events_per_turn = 64;
 
 Result<Links> open_links(const std::string& group) {
   Links links;
-  auto map = Cmap::connect();
-  if (!map) return std::unexpected{map.error()};
-  auto quorum = Quorum::connect();
-  if (!quorum) return std::unexpected{quorum.error()};
+  auto map = DUET_TRY(Cmap::connect());
+  auto quorum = DUET_TRY(Quorum::connect());
   // Before the join: a failure afterwards would show the peer a member that comes and goes.
-  auto veto = ShutdownVeto::open();
-  if (!veto) return std::unexpected{veto.error()};
-  const auto self = local_node();
-  if (!self) return std::unexpected{self.error()};
-  auto info = read_cluster_info(**map, NodeId{*self});
-  if (!info) return std::unexpected{info.error()};
-  auto cpg = Cpg::join(group);
-  if (!cpg) return std::unexpected{cpg.error()};
-  links.quorum = std::move(*quorum);
-  links.cpg = std::move(*cpg);
-  links.veto = std::move(*veto);
-  links.info = std::move(*info);
+  auto veto = DUET_TRY(ShutdownVeto::open());
+  const auto self = DUET_TRY(local_node());
+  auto info = DUET_TRY(read_cluster_info(*map, NodeId{self}));
+  auto cpg = DUET_TRY(Cpg::join(group));
+  links.quorum = std::move(quorum);
+  links.cpg = std::move(cpg);
+  links.veto = std::move(veto);
+  links.info = std::move(info);
   return links;
 }
 

@@ -67,11 +67,11 @@ Result<std::unique_ptr<ShutdownVeto>> ShutdownVeto::open() {
       [](corosync_cfg_handle_t, corosync_cfg_shutdown_flags_t flags) { Connection::request = flags; }};
   corosync_cfg_handle_t handle = 0;
   auto done = check(corosync_cfg_initialize(&handle, &callbacks), "corosync_cfg_initialize");
-  if (!done) return std::unexpected{done.error()};
+  DUET_TRY(done);
   connection->handle = handle;
   done = check(corosync_cfg_fd_get(handle, &connection->fd), "corosync_cfg_fd_get");
   if (done) done = check(corosync_cfg_trackstart(handle, 0), "corosync_cfg_trackstart");
-  if (!done) return std::unexpected{done.error()};
+  DUET_TRY(done);
   if (!start_detached([connection] { connection->serve(); })) {
     return fail(Errc::backend, "no thread can be started", "processes or memory are used up");
   }

@@ -15,12 +15,10 @@ namespace duet {
 [[nodiscard]] inline Result<AlertReply> ask_alert_service(const std::string& socket, const std::vector<uid_t>& owners,
                                                           const AlertRequest& request, Duration timeout) {
   const Instant deadline = boot_now() + timeout;
-  auto client = ipc::Client::connect(socket, owners);
-  if (!client) return std::unexpected{client.error()};
-  if (auto sent = client->send(encode(request), deadline); !sent) return std::unexpected{sent.error()};
-  const auto frame = client->receive(deadline, alert_frame_max);
-  if (!frame) return std::unexpected{frame.error()};
-  return decode_alert_reply(*frame);
+  auto client = DUET_TRY(ipc::Client::connect(socket, owners));
+  DUET_TRY(client.send(encode(request), deadline));
+  const auto frame = DUET_TRY(client.receive(deadline, alert_frame_max));
+  return decode_alert_reply(frame);
 }
 
 }  // namespace duet

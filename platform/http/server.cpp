@@ -159,9 +159,7 @@ Result<std::unique_ptr<Server>> Server::create(Loop& loop, UniqueFd listener, Se
         tls ? "check that the certificate and its key are in PEM format, belong together and are unencrypted" : "");
   }
   const int events = MHD_get_daemon_info(server->daemon_, MHD_DAEMON_INFO_EPOLL_FD)->epoll_fd;
-  auto watch = loop.watch(events, POLLIN, [self = server.get()](short) { self->run(); });
-  if (!watch) return std::unexpected{watch.error()};
-  server->watch_ = std::move(*watch);
+  server->watch_ = DUET_TRY(loop.watch(events, POLLIN, [self = server.get()](short) { self->run(); }));
   return server;
 }
 

@@ -63,16 +63,15 @@ Result<UniqueFd> connect_checked(const std::string& path, const std::vector<uid_
     return fail(Errc::invalid_argument, "socket path must have 1 to 107 bytes: " + path);
   }
   path.copy(address.sun_path, path.size());
-  if (auto place = check_place(path, owners); !place) return std::unexpected{place.error()};
+  DUET_TRY(check_place(path, owners));
   UniqueFd fd{socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)};
   if (!fd) return fail(Errc::backend, std::string{"socket: "} + std::strerror(errno));
   if (::connect(fd.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
     return std::unexpected{connect_error(path, errno)};
   }
-  auto server = peer_credentials(fd.get());
-  if (!server) return std::unexpected{server.error()};
-  if (!is_owner(server->uid, owners)) {
-    return fail(Errc::not_permitted, path + " is served by user " + std::to_string(server->uid),
+  auto server = DUET_TRY(peer_credentials(fd.get()));
+  if (!is_owner(server.uid, owners)) {
+    return fail(Errc::not_permitted, path + " is served by user " + std::to_string(server.uid),
                 "that is not the user of the service");
   }
   return fd;
@@ -89,9 +88,8 @@ Result<uid_t> user_id(const std::string& name) {
 }
 
 Result<Client> Client::connect(const std::string& path, const std::vector<uid_t>& owners) {
-  auto fd = connect_checked(path, owners);
-  if (!fd) return std::unexpected{fd.error()};
-  return Client{std::move(*fd)};
+  auto fd = DUET_TRY(connect_checked(path, owners));
+  return Client{std::move(fd)};
 }
 
 Result<void> Client::send(ByteView payload, Instant deadline) {
@@ -102,7 +100,7 @@ Result<void> Client::send(ByteView payload, Instant deadline) {
     if (sent >= 0) {
       at += static_cast<std::size_t>(sent);
     } else if (errno == EAGAIN) {
-      if (auto ready = wait_ready(fd_.get(), POLLOUT, deadline); !ready) return ready;
+      DUET_TRY(wait_ready(fd_.get(), POLLOUT, deadline));
     } else if (errno != EINTR) {
       return fail(Errc::disconnected, std::string{"the connection ended: "} + std::strerror(errno));
     }
@@ -114,16 +112,15 @@ Result<Bytes> Client::receive(Instant deadline, std::size_t limit) {
   reader_.set_limit(limit);
   std::array<std::uint8_t, 64 * 1024> data;
   while (true) {
-    auto frame = reader_.next();
-    if (!frame) return std::unexpected{frame.error()};
-    if (*frame) return std::move(**frame);
+    auto frame = DUET_TRY(reader_.next());
+    if (frame) return std::move(*frame);
     const ssize_t got = recv(fd_.get(), data.data(), data.size(), 0);
     if (got > 0) {
       reader_.feed(ByteView{data}.first(static_cast<std::size_t>(got)));
     } else if (got == 0) {
       return fail(Errc::disconnected, "the connection was closed");
     } else if (errno == EAGAIN) {
-      if (auto ready = wait_ready(fd_.get(), POLLIN, deadline); !ready) return std::unexpected{ready.error()};
+      DUET_TRY(wait_ready(fd_.get(), POLLIN, deadline));
     } else if (errno != EINTR) {
       return fail(Errc::disconnected, std::string{"the connection ended: "} + std::strerror(errno));
     }

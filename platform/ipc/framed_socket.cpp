@@ -19,9 +19,8 @@ Result<std::unique_ptr<FramedSocket>> FramedSocket::create(Loop& loop, UniqueFd 
                                                            std::size_t queue_limit, Handlers handlers) {
   std::unique_ptr<FramedSocket> made{
       new FramedSocket{loop, std::move(fd), frame_limit, queue_limit, std::move(handlers)}};
-  auto watch = loop.watch(made->fd(), POLLIN, [raw = made.get()](short events) { raw->ready(events); });
-  if (!watch) return std::unexpected{watch.error()};
-  made->watch_ = std::move(*watch);
+  auto watch = DUET_TRY(loop.watch(made->fd(), POLLIN, [raw = made.get()](short events) { raw->ready(events); }));
+  made->watch_ = std::move(watch);
   return made;
 }
 
@@ -100,7 +99,7 @@ Result<void> FramedSocket::send(ByteView payload) {
   }
   queue_.insert(queue_.end(), frame.begin(), frame.end());
   if (waiting == 0) {
-    if (auto written = write_some(); !written) return written;
+    DUET_TRY(write_some());
   }
   update_events();
   return {};

@@ -13,9 +13,9 @@ namespace duet::ipc {
 Result<std::unique_ptr<Server>> Server::create(Loop& loop, UniqueFd listener, ServerOptions options,
                                                ServerHandlers handlers) {
   std::unique_ptr<Server> server{new Server{loop, std::move(listener), options, std::move(handlers)}};
-  auto watch = loop.watch(server->listener_.get(), POLLIN, [raw = server.get()](short) { raw->accept_one(); });
-  if (!watch) return std::unexpected{watch.error()};
-  server->watch_ = std::move(*watch);
+  auto watch =
+      DUET_TRY(loop.watch(server->listener_.get(), POLLIN, [raw = server.get()](short) { raw->accept_one(); }));
+  server->watch_ = std::move(watch);
   return server;
 }
 

@@ -103,17 +103,16 @@ Result<Consent> read_consent(const std::string& etc) {
 }
 
 Result<void> write_consent(const std::string& etc, const std::vector<std::string>& paths) {
-  if (auto good = check_consent(etc, paths); !good) return good;
+  DUET_TRY(check_consent(etc, paths));
   std::string text = "# Roll-outs may write here, which lets the other node run code as root. See: duet consent\n";
   for (const std::string& path : paths) text += path + '\n';
-  const auto directory = DurableDirectory::make(etc, "duet", 0755);
-  return directory ? directory->write("consent", text, 0644) : std::unexpected{directory.error()};
+  const auto directory = DUET_TRY(DurableDirectory::make(etc, "duet", 0755));
+  return directory.write("consent", text, 0644);
 }
 
 Result<bool> give_first_consent(const std::string& etc) {
-  const auto consent = read_consent(etc);
-  if (!consent) return std::unexpected{consent.error()};
-  if (consent->is_decided) return false;
+  const auto consent = DUET_TRY(read_consent(etc));
+  if (consent.is_decided) return false;
   return write_consent(etc, packaged_directories(etc)).transform([] { return true; });
 }
 

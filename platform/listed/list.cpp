@@ -129,14 +129,13 @@ Result<std::filesystem::path> follow_roots_links(const std::filesystem::path& pa
 class ListedTree {
  public:
   Result<std::string> read(const std::filesystem::path& path, int depth) {
-    const auto real = follow_roots_links(path);
-    const auto opened = real ? open_without_links(*real) : std::unexpected{real.error()};
-    if (!opened) return std::unexpected{opened.error()};
+    const auto real = DUET_TRY(follow_roots_links(path));
+    const auto opened = DUET_TRY(open_without_links(real));
     std::error_code error;
-    const std::string descriptor = formatted("/proc/self/fd/{}", opened->get());
+    const std::string descriptor = formatted("/proc/self/fd/{}", opened.get());
     if (depth > 0 && std::filesystem::is_other(descriptor, error)) return "";  // a socket has only its name
     if (!std::filesystem::is_directory(descriptor, error)) {
-      auto content = read_without_links(*real);
+      auto content = read_without_links(real);
       bytes_ += content ? content->size() : 0;
       return bytes_ > listed_file_max ? too_large(path) : content;
     }
@@ -199,9 +198,8 @@ Result<std::string> read_roots_file(const std::string& path) {
 }
 
 Result<ReadinessList> read_readiness_list(const std::string& path) {
-  const auto text = read_roots_file(path);
-  if (!text) return std::unexpected{text.error()};
-  auto list = parse_readiness_list(*text);
+  const auto text = DUET_TRY(read_roots_file(path));
+  auto list = parse_readiness_list(text);
   if (!list) list.error().what = formatted("{}, {}", path, list.error().what);
   return list;
 }
@@ -211,11 +209,10 @@ Result<ReadinessList> read_list_and_places(const std::string& path) {
   if (!list && list.error().code == Errc::not_found) list = ReadinessList{};
   if (!list) return list;
   const std::string etc = std::filesystem::path{path}.parent_path().parent_path();
-  const auto consent = read_consent(etc);
-  if (!consent) return std::unexpected{consent.error()};
+  const auto consent = DUET_TRY(read_consent(etc));
   for (const auto& [name, file] : list->files)
     list->places.push_back({name, normal_path(file), PlaceKind::line, list->replaceable.contains(name)});
-  std::ranges::move(places_of_consent(etc, consent->paths), std::back_inserter(list->places));
+  std::ranges::move(places_of_consent(etc, consent.paths), std::back_inserter(list->places));
   return list;
 }
 
@@ -242,14 +239,13 @@ Result<UniqueFd> open_without_links(const std::filesystem::path& path) {
 }
 
 Result<std::string> read_without_links(const std::string& path) {
-  const auto file = open_without_links(path);
-  if (!file) return std::unexpected{file.error()};
+  const auto file = DUET_TRY(open_without_links(path));
   struct stat found {};
-  if (fstat(file->get(), &found) != 0 || !S_ISREG(found.st_mode)) {
+  if (fstat(file.get(), &found) != 0 || !S_ISREG(found.st_mode)) {
     return fail(Errc::not_permitted, path + " is not a regular file");
   }
   if (std::cmp_greater(found.st_size, listed_file_max)) return fail(Errc::limit, path + " is larger than 16 MiB");
-  auto content = read_file(formatted("/proc/self/fd/{}", file->get()), listed_file_max);
+  auto content = read_file(formatted("/proc/self/fd/{}", file.get()), listed_file_max);
   if (!content) content.error().what = path + " cannot be read";
   return content;
 }

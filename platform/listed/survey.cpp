@@ -95,9 +95,8 @@ class Surveyor {
 }  // namespace
 
 Result<FileSurvey> survey_files(const std::string& list_path) {
-  const auto list = read_list_and_places(list_path);
-  if (!list) return std::unexpected{list.error()};
-  FileSurvey survey = Surveyor{}.survey(list->places);
+  const auto list = DUET_TRY(read_list_and_places(list_path));
+  FileSurvey survey = Surveyor{}.survey(list.places);
   if (const auto text = read_without_links(list_path)) survey.list_digest = to_hex(sha256(as_bytes(*text)));
   return survey;
 }

@@ -116,7 +116,7 @@ void SignalWatch::reset() {
 
 Result<std::unique_ptr<Loop>> Loop::create() {
   std::unique_ptr<Loop> loop{new Loop};
-  if (auto opened = loop->open(); !opened) return std::unexpected{opened.error()};
+  DUET_TRY(loop->open());
   return loop;
 }
 
@@ -127,12 +127,8 @@ Result<void> Loop::open() {
   if (!timer_fd_) return std::unexpected{system_error("timerfd_create", errno)};
   post_fd_ = UniqueFd{eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC)};
   if (!post_fd_) return std::unexpected{system_error("eventfd", errno)};
-  auto timer_watch = watch(timer_fd_.get(), POLLIN, [this](short) { run_timers(); });
-  if (!timer_watch) return std::unexpected{timer_watch.error()};
-  timer_watch_ = std::move(*timer_watch);
-  auto post_watch = watch(post_fd_.get(), POLLIN, [this](short) { run_posted(); });
-  if (!post_watch) return std::unexpected{post_watch.error()};
-  post_watch_ = std::move(*post_watch);
+  timer_watch_ = DUET_TRY(watch(timer_fd_.get(), POLLIN, [this](short) { run_timers(); }));
+  post_watch_ = DUET_TRY(watch(post_fd_.get(), POLLIN, [this](short) { run_posted(); }));
   return {};
 }
 

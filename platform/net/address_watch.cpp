@@ -54,11 +54,10 @@ std::string_view to_string(NetEvent::Kind kind) {
 }
 
 Result<std::unique_ptr<AddressWatch>> AddressWatch::open() {
-  auto fd = open_socket();
-  if (!fd) return std::unexpected{fd.error()};
-  std::unique_ptr<AddressWatch> watch{new AddressWatch{std::move(*fd)}};
+  auto fd = DUET_TRY(open_socket());
+  std::unique_ptr<AddressWatch> watch{new AddressWatch{std::move(fd)}};
   std::vector<NetEvent> before;
-  if (auto read = watch->reread_links(before); !read) return std::unexpected{read.error()};
+  DUET_TRY(watch->reread_links(before));
   return watch;
 }
 
@@ -66,16 +65,15 @@ Result<std::vector<NetEvent>> AddressWatch::read_events() {
   std::vector<NetEvent> events;
   bool lost = false;
   while (true) {
-    const auto received = recv_datagram(fd_.get(), buffer_);
-    if (!received) return std::unexpected{received.error()};
-    if (*received == Received::nothing) break;
-    if (*received == Received::overflow) lost = true;
-    if (*received == Received::datagram) take_datagram(events, lost);
+    const auto received = DUET_TRY(recv_datagram(fd_.get(), buffer_));
+    if (received == Received::nothing) break;
+    if (received == Received::overflow) lost = true;
+    if (received == Received::datagram) take_datagram(events, lost);
   }
   if (!lost) return events;
   // What was read around the gap is covered by the user's reading of everything.
   events.assign(1, NetEvent{NetEvent::Kind::overflow, 0, {}});
-  if (auto read = reread_links(events); !read) return std::unexpected{read.error()};
+  DUET_TRY(reread_links(events));
   return events;
 }
 
@@ -117,12 +115,10 @@ void AddressWatch::take_address(const Address& address, bool removed, std::vecto
 }
 
 Result<void> AddressWatch::reread_links(std::vector<NetEvent>& events) {
-  auto netlink = NetlinkSocket::open();
-  if (!netlink) return std::unexpected{netlink.error()};
-  const auto links = read_links(*netlink);
-  if (!links) return std::unexpected{links.error()};
+  auto netlink = DUET_TRY(NetlinkSocket::open());
+  const auto links = DUET_TRY(read_links(netlink));
   std::map<int, Known> vanished = links_;
-  for (const Link& link : *links) {
+  for (const Link& link : links) {
     vanished.erase(link.index);
     take_link(link, false, events);
   }

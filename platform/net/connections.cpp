@@ -51,15 +51,14 @@ std::vector<Client> parse_clients(std::string_view records, Family family) {
 }
 
 Result<void> read_connections(const std::function<void(const IpAddress& local, const Client&)>& visit) {
-  auto netlink = NetlinkSocket::open(NETLINK_SOCK_DIAG);
-  if (!netlink) return std::unexpected{netlink.error()};
+  auto netlink = DUET_TRY(NetlinkSocket::open(NETLINK_SOCK_DIAG));
   // Unlike SOCK_DIAG_BY_FAMILY, this request covers both families in one walk through the kernel's table.
   inet_diag_req request{};
   for (const auto state : {TCP_ESTABLISHED, TCP_SYN_RECV, TCP_CLOSE_WAIT, TCP_FIN_WAIT1})
     request.idiag_states |= 1U << static_cast<unsigned>(state);
   const auto body = std::bit_cast<std::array<std::uint8_t, sizeof request>>(request);
   NetlinkMessage message{TCPDIAG_GETSOCK, NLM_F_REQUEST | NLM_F_DUMP, body};
-  return netlink->dump(
+  return netlink.dump(
       message, "TCP connections", [] {},
       [&](const NetlinkView& view) {
         inet_diag_msg found{};
@@ -74,11 +73,10 @@ Result<void> read_connections(const std::function<void(const IpAddress& local, c
 
 Result<TickleSocket> TickleSocket::open(const IpAddress& local) {
   // bind() alone would accept any address with ip_nonlocal_bind.
-  const auto network = read_network();
-  if (!network) return std::unexpected{network.error()};
+  const auto network = DUET_TRY(read_network());
   const auto held = std::ranges::find_if(
-      network->addresses, [&](const Address& one) { return one.address == local && !one.tentative && !one.duplicate; });
-  if (held == network->addresses.end()) return fail(Errc::not_found, "this node does not have the address");
+      network.addresses, [&](const Address& one) { return one.address == local && !one.tentative && !one.duplicate; });
+  if (held == network.addresses.end()) return fail(Errc::not_found, "this node does not have the address");
   UniqueFd fd{socket(local.family() == Family::ipv4 ? AF_INET : AF_INET6, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK,
                      IPPROTO_RAW)};
   const SocketAddress source = socket_address(local, 0, held->link_index);

@@ -142,17 +142,14 @@ Result<std::vector<UniqueFd>> hold_back_connections(const std::set<IpAddress>& a
   }
   std::vector<UniqueFd> filters;
   for (const std::vector<IpAddress>& table : tables) {
-    auto filter = add_filter(table);
-    if (!filter) return std::unexpected{filter.error()};
-    filters.push_back(std::move(*filter));
+    filters.push_back(DUET_TRY(add_filter(table)));
   }
   return filters;
 }
 
 Result<std::set<IpAddress>> busy_addresses() {
   std::set<IpAddress> busy;
-  const auto read = read_connections([&](const IpAddress& local, const Client&) { busy.insert(local); });
-  if (!read) return std::unexpected{read.error()};
+  DUET_TRY(read_connections([&](const IpAddress& local, const Client&) { busy.insert(local); }));
   return busy;
 }
 

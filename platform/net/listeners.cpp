@@ -57,8 +57,7 @@ template <class Socket>
 Result<std::vector<Socket>> read_tcp_sockets(std::initializer_list<int> states,
                                              std::optional<Socket> (*parse)(const inet_diag_msg&,
                                                                             const std::vector<NetlinkAttribute>&)) {
-  auto netlink = NetlinkSocket::open(NETLINK_SOCK_DIAG);
-  if (!netlink) return std::unexpected{netlink.error()};
+  auto netlink = DUET_TRY(NetlinkSocket::open(NETLINK_SOCK_DIAG));
   std::vector<Socket> all;
   for (const int family : {AF_INET, AF_INET6}) {
     inet_diag_req_v2 request{};
@@ -68,7 +67,7 @@ Result<std::vector<Socket>> read_tcp_sockets(std::initializer_list<int> states,
     const auto body = std::bit_cast<std::array<std::uint8_t, sizeof request>>(request);
     NetlinkMessage message{SOCK_DIAG_BY_FAMILY, NLM_F_REQUEST | NLM_F_DUMP, body};
     const std::size_t before = all.size();
-    const auto dumped = netlink->dump(
+    const auto dumped = netlink.dump(
         message, "TCP sockets", [&] { all.resize(before); },
         [&](const NetlinkView& view) {
           inet_diag_msg socket{};

@@ -54,7 +54,7 @@ Result<MulticastListener> MulticastListener::open(MulticastSettings settings) {
   UniqueFd ready{epoll_create1(EPOLL_CLOEXEC)};
   if (!ready) return fail(Errc::backend, "epoll", std::strerror(errno));
   MulticastListener listener{std::move(settings), std::move(ready)};
-  if (const auto begun = listener.refresh(); !begun) return std::unexpected{begun.error()};
+  DUET_TRY(listener.refresh());
   return listener;
 }
 
@@ -96,15 +96,14 @@ std::vector<Place> MulticastListener::choose_places(const std::vector<Address>& 
 
 Result<void> MulticastListener::listen_at(const Place& place) {
   if (sockets_.contains(place)) return {};
-  auto fd = open_at(place, settings_.port);
-  if (!fd) return std::unexpected{fd.error()};
+  auto fd = DUET_TRY(open_at(place, settings_.port));
   epoll_event event{};
   event.events = EPOLLIN;
-  event.data.fd = fd->get();
-  if (epoll_ctl(ready_.get(), EPOLL_CTL_ADD, fd->get(), &event) != 0) {
+  event.data.fd = fd.get();
+  if (epoll_ctl(ready_.get(), EPOLL_CTL_ADD, fd.get(), &event) != 0) {
     return fail(Errc::backend, "epoll", std::strerror(errno));
   }
-  sockets_.emplace(place, std::move(*fd));
+  sockets_.emplace(place, std::move(fd));
   return {};
 }
 
@@ -123,12 +122,10 @@ int MulticastListener::join(const Place& place, int fd, const std::set<int>& bef
 }
 
 Result<std::vector<std::string>> MulticastListener::refresh() {
-  auto netlink = NetlinkSocket::open();
-  if (!netlink) return std::unexpected{netlink.error()};
-  const auto network = read_network(*netlink);
-  if (!network) return std::unexpected{network.error()};
-  const std::set<int> before = std::exchange(links_, choose_links(*netlink, network->links));
-  const std::vector<Place> places = choose_places(network->addresses);
+  auto netlink = DUET_TRY(NetlinkSocket::open());
+  const auto network = DUET_TRY(read_network(netlink));
+  const std::set<int> before = std::exchange(links_, choose_links(netlink, network.links));
+  const std::vector<Place> places = choose_places(network.addresses);
   std::erase_if(sockets_, [&places](const auto& entry) {
     return std::find(places.begin(), places.end(), entry.first) == places.end();
   });

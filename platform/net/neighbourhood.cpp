@@ -135,22 +135,20 @@ bool can_announce(const Link& link) {
 
 Result<Neighbourhood::Segment*> Neighbourhood::segment_for(const Link& link, Family family) {
   if (const auto known = segments_.find({link.index, family}); known != segments_.end()) return &known->second;
-  auto socket = PacketSocket::open(link, family == Family::ipv4 ? PacketKind::arp : PacketKind::neighbour);
-  if (!socket) return std::unexpected{socket.error()};
-  return &segments_.emplace(std::pair{link.index, family}, Segment{std::move(*socket)}).first->second;
+  auto socket = DUET_TRY(PacketSocket::open(link, family == Family::ipv4 ? PacketKind::arp : PacketKind::neighbour));
+  return &segments_.emplace(std::pair{link.index, family}, Segment{std::move(socket)}).first->second;
 }
 
 Result<void> Neighbourhood::announce(const Link& link, const IpAddress& address) {
   if (!can_announce(link)) return {};
-  const auto segment = segment_for(link, address.family());
-  if (!segment) return std::unexpected{segment.error()};
-  PacketSocket& socket = (*segment)->socket;
+  const auto segment = DUET_TRY(segment_for(link, address.family()));
+  PacketSocket& socket = segment->socket;
   if (address.family() == Family::ipv6) {
     return socket.send(group_mac(all_nodes_group()), encode_advertisement({address, link.mac, forwards_ipv6(link)}));
   }
   for (const ArpOperation operation : {ArpOperation::request, ArpOperation::reply}) {
     const Bytes packet = encode_arp(gratuitous_arp(operation, link.mac, address));
-    if (auto sent = socket.send(broadcast_mac, packet); !sent) return sent;
+    DUET_TRY(socket.send(broadcast_mac, packet));
   }
   return {};
 }

@@ -171,9 +171,8 @@ Result<void> NetlinkSocket::send(NetlinkMessage& message, std::string_view what)
 
 Result<std::vector<NetlinkView>> NetlinkSocket::receive(std::string_view what) {
   while (true) {
-    const auto received = recv_datagram(fd_.get(), buffer_);
-    if (!received) return std::unexpected{received.error()};
-    switch (*received) {
+    const auto received = DUET_TRY(recv_datagram(fd_.get(), buffer_));
+    switch (received) {
       case Received::foreign:
         continue;
       case Received::nothing:
@@ -193,11 +192,10 @@ Result<std::vector<NetlinkView>> NetlinkSocket::receive(std::string_view what) {
 
 Result<void> NetlinkSocket::execute(NetlinkMessage& message, std::string_view what,
                                     const std::function<void(const NetlinkView&)>& each) {
-  if (auto sent = send(message, what); !sent) return sent;
+  DUET_TRY(send(message, what));
   while (true) {
-    const auto messages = receive(what);
-    if (!messages) return std::unexpected{messages.error()};
-    for (const NetlinkView& view : *messages) {
+    const auto messages = DUET_TRY(receive(what));
+    for (const NetlinkView& view : messages) {
       if (view.type != NLMSG_ERROR) {
         if (each) each(view);
         continue;
@@ -214,10 +212,9 @@ Result<void> NetlinkSocket::dump(NetlinkMessage& message, std::string_view what,
                                  const std::function<void(const NetlinkView&)>& each) {
   for (int attempt = 0; attempt < dump_attempts; ++attempt) {
     begin();
-    if (auto sent = send(message, what); !sent) return sent;
-    const auto end = read_dump(what, each);
-    if (!end) return std::unexpected{end.error()};
-    if (*end == DumpEnd::complete) return {};
+    DUET_TRY(send(message, what));
+    const auto end = DUET_TRY(read_dump(what, each));
+    if (end == DumpEnd::complete) return {};
     poll(nullptr, 0, attempt);
   }
   return fail(Errc::try_again, std::string{what}, "the tables changed during each attempt to read them");
@@ -227,9 +224,8 @@ Result<NetlinkSocket::DumpEnd> NetlinkSocket::read_dump(std::string_view what,
                                                         const std::function<void(const NetlinkView&)>& each) {
   DumpEnd end = DumpEnd::complete;
   while (true) {
-    const auto messages = receive(what);
-    if (!messages) return std::unexpected{messages.error()};
-    for (const NetlinkView& view : *messages) {
+    const auto messages = DUET_TRY(receive(what));
+    for (const NetlinkView& view : messages) {
       if ((view.flags & NLM_F_DUMP_INTR) != 0) end = DumpEnd::interrupted;
       if (view.type == NLMSG_DONE) {
         // A dump that failed half-way ends with its errno.

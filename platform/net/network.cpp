@@ -143,37 +143,32 @@ Result<std::vector<Link>> read_links(NetlinkSocket& netlink) {
   NetlinkMessage request{RTM_GETLINK, NLM_F_REQUEST | NLM_F_DUMP, view_of(body)};
   // Without the counters an entry is a third as long.
   request.attribute(IFLA_EXT_MASK, std::uint32_t{RTEXT_FILTER_SKIP_STATS});
-  const auto done = netlink.dump(
+  DUET_TRY(netlink.dump(
       request, "list interfaces", [&] { links.clear(); },
       [&](const NetlinkView& view) {
         if (view.type != RTM_NEWLINK) return;
         if (auto link = parse_link(view.payload)) links.push_back(std::move(*link));
-      });
-  if (!done) return std::unexpected{done.error()};
+      }));
   return links;
 }
 
 Result<Network> read_network(NetlinkSocket& netlink) {
   Network network;
-  auto links = read_links(netlink);
-  if (!links) return std::unexpected{links.error()};
-  network.links = std::move(*links);
+  network.links = DUET_TRY(read_links(netlink));
   const ifaddrmsg body{};
   NetlinkMessage request{RTM_GETADDR, NLM_F_REQUEST | NLM_F_DUMP, view_of(body)};
-  const auto done = netlink.dump(
+  DUET_TRY(netlink.dump(
       request, "list addresses", [&] { network.addresses.clear(); },
       [&](const NetlinkView& view) {
         if (view.type != RTM_NEWADDR) return;
         if (auto address = parse_address(view.payload)) network.addresses.push_back(*address);
-      });
-  if (!done) return std::unexpected{done.error()};
+      }));
   return network;
 }
 
 Result<Network> read_network() {
-  auto netlink = NetlinkSocket::open();
-  if (!netlink) return std::unexpected{netlink.error()};
-  return read_network(*netlink);
+  auto netlink = DUET_TRY(NetlinkSocket::open());
+  return read_network(netlink);
 }
 
 Result<void> add_address(NetlinkSocket& netlink, const NewAddress& address) {
@@ -229,21 +224,19 @@ Result<int> find_route(NetlinkSocket& netlink, const IpAddress& address) {
   request.attribute(RTA_DST, address.bytes());
   const std::string what = "route to " + address.to_string();
   std::optional<std::uint32_t> index;
-  const auto done = netlink.execute(request, what, [&](const NetlinkView& view) {
+  DUET_TRY(netlink.execute(request, what, [&](const NetlinkView& view) {
     const auto attributes = view.type == RTM_NEWROUTE ? split_attributes(behind<rtmsg>(view.payload)) : std::nullopt;
     if (!attributes) return;
     for (const NetlinkAttribute& attribute : *attributes) {
       if (attribute.type == RTA_OIF) index = read_body<std::uint32_t>(attribute.value);
     }
-  });
-  if (!done) return std::unexpected{done.error()};
+  }));
   if (!index) return fail(Errc::backend, what, "it leads to no interface");
   return static_cast<int>(*index);
 }
 
 Result<std::vector<Route>> read_routes(const std::function<bool(const Route&)>& wanted) {
-  auto netlink = NetlinkSocket::open();
-  if (!netlink) return std::unexpected{netlink.error()};
+  auto netlink = DUET_TRY(NetlinkSocket::open());
   std::vector<Route> routes;
   bool whole = true;
   const auto take = [&](const NetlinkView& view) {
@@ -261,9 +254,8 @@ Result<std::vector<Route>> read_routes(const std::function<bool(const Route&)>& 
   };
   const rtmsg all{};
   NetlinkMessage request{RTM_GETROUTE, NLM_F_REQUEST | NLM_F_DUMP, view_of(all)};
-  const auto done = netlink->dump(
-      request, "list routes", [&] { routes.clear(); }, take);
-  if (!done) return std::unexpected{done.error()};
+  DUET_TRY(netlink.dump(
+      request, "list routes", [&] { routes.clear(); }, take));
   if (!whole) return fail(Errc::malformed, "list routes", "an entry cannot be read");
   return routes;
 }

@@ -79,7 +79,7 @@ Result<void> check_way(const std::string& path, struct stat& found) {
     const auto next = part == "." ? reached : (part == ".." ? reached.parent_path() : reached / part);
     if (lstat(next.c_str(), &found) != 0) return std::unexpected{opening_error(path, errno)};
     if (!S_ISLNK(found.st_mode)) {
-      if (auto checked = check_owner(next, found); !checked) return checked;
+      DUET_TRY(check_owner(next, found));
       reached = next;
       continue;
     }
@@ -145,7 +145,7 @@ Result<AgentFile> open_program(AgentFile file, const struct stat& found) {
   }
   file.fd = UniqueFd{open(file.path.c_str(), O_RDONLY | O_CLOEXEC)};
   if (!file.fd) return std::unexpected{opening_error(file.path, errno)};
-  if (auto taken = take_format(file); !taken) return std::unexpected{taken.error()};
+  DUET_TRY(take_format(file));
   return file;
 }
 
@@ -160,7 +160,7 @@ Result<AgentFile> open_agent(const std::string& directory, const std::string& na
   struct stat found {};
   // First, so that what is missing is reported as missing, whoever may write the directory.
   if (stat(file.path.c_str(), &found) != 0) return std::unexpected{opening_error(file.path, errno)};
-  if (auto checked = check_way(file.path, found); !checked) return std::unexpected{checked.error()};
+  DUET_TRY(check_way(file.path, found));
   return open_program(std::move(file), found);
 }
 

@@ -91,8 +91,7 @@ int execute(const char* program, char** arguments, char** environment, const Par
 }  // namespace
 
 Result<Child> spawn(const SpawnRequest& request) {
-  auto parked = park(request.descriptors);
-  if (!parked) return std::unexpected{parked.error()};
+  auto parked = DUET_TRY(park(request.descriptors));
   int ends[2];
   if (pipe2(ends, O_CLOEXEC) != 0) return std::unexpected{system_error("pipe")};
   const UniqueFd error_out{ends[0]};
@@ -108,7 +107,7 @@ Result<Child> spawn(const SpawnRequest& request) {
     if (request.own_session) setsid();
     const int error = request.account && !switch_to(*request.account)
                           ? errno
-                          : execute(request.program.c_str(), arguments.data(), environment.data(), *parked);
+                          : execute(request.program.c_str(), arguments.data(), environment.data(), parked);
     [[maybe_unused]] const ssize_t written = write(error_in.get(), &error, sizeof error);
     _exit(126);
   }

@@ -132,22 +132,20 @@ Result<void> DurableDirectory::copy_away(const DurableDirectory& target, const s
   struct stat found {};
   if (fstatat(fd_.get(), name.c_str(), &found, AT_SYMLINK_NOFOLLOW) != 0) return failed("read", name);
   if (!S_ISREG(found.st_mode)) return {};  // lost+found
-  const auto content = read(name, copied_max);
-  if (!content) return std::unexpected{content.error()};
-  if (auto written = target.write(name, *content, 0600); !written) return written;
+  const auto content = DUET_TRY(read(name, copied_max));
+  DUET_TRY(target.write(name, content, 0600));
   return remove(name);
 }
 
 Result<void> DurableDirectory::move_all(const DurableDirectory& target) const {
-  const auto names = entries();
-  if (!names) return std::unexpected{names.error()};
-  for (const std::string& name : *names) {
+  const auto names = DUET_TRY(entries());
+  for (const std::string& name : names) {
     if (renameat(fd_.get(), name.c_str(), target.fd_.get(), name.c_str()) == 0) continue;
     if (errno != EXDEV) return failed("move away", name);
-    if (auto copied = copy_away(target, name); !copied) return copied;
+    DUET_TRY(copy_away(target, name));
   }
   // First where they are now: lost between the two they could not be found again.
-  if (auto there = target.sync(); !there) return there;
+  DUET_TRY(target.sync());
   return sync();
 }
 

@@ -92,7 +92,7 @@ Result<void> check_own_power(const KernelSigns& signs) {
 }
 
 Result<void> crash_kernel(const KernelSigns& signs, const std::string& trigger) {
-  if (auto own = check_own_kernel(signs); !own) return own;
+  DUET_TRY(check_own_kernel(signs));
   if (trigger.empty()) {
     return fail(Errc::refused, "this duet-execd cannot crash the kernel", "it was started for a test");
   }

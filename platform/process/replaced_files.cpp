@@ -46,26 +46,25 @@ Result<std::vector<ReplacedFile>> list_replaced_files(const std::string& base) {
 
 Result<void> keep_replaced_files(const std::string& base, const std::vector<ReplacedContent>& files) {
   if (files.empty()) return {};
-  const auto directory = DurableDirectory::make(base, replaced_folder, 0700);
-  const auto earlier = directory ? list_replaced_files(base) : std::unexpected{directory.error()};
-  if (!earlier) return std::unexpected{earlier.error()};
-  const std::string number = std::to_string(earlier->empty() ? 1 : earlier->front().number + 1);
+  const auto directory = DUET_TRY(DurableDirectory::make(base, replaced_folder, 0700));
+  const auto earlier = DUET_TRY(list_replaced_files(base));
+  const std::string number = std::to_string(earlier.empty() ? 1 : earlier.front().number + 1);
   const auto name_of = [&](const ReplacedContent& file) {
     std::string name = file.name;
     std::ranges::replace(name, '/', '%');
     return name + '.' + number + '.' + file.successor.substr(0, successor_digits);
   };
   for (const ReplacedContent& file : files) {
-    if (auto written = directory->write(name_of(file), file.content, 0600); !written) {
-      for (const ReplacedContent& part : files) static_cast<void>(directory->remove(name_of(part)));
+    if (auto written = directory.write(name_of(file), file.content, 0600); !written) {
+      for (const ReplacedContent& part : files) static_cast<void>(directory.remove(name_of(part)));
       return written;
     }
   }
   for (const ReplacedContent& file : files) {
     std::size_t versions = 1;
-    for (const ReplacedFile& old : *earlier) {
+    for (const ReplacedFile& old : earlier) {
       if (old.name == file.name && ++versions > replaced_versions_max)
-        static_cast<void>(directory->remove(std::filesystem::path{old.path}.filename()));
+        static_cast<void>(directory.remove(std::filesystem::path{old.path}.filename()));
     }
   }
   return {};

@@ -47,29 +47,27 @@ std::optional<Ending> follow_output(const ProgramRun& run, const Child& child, i
 }  // namespace
 
 Result<FinishedRun> run_to_end(const ProgramRun& run) {
-  const auto input = memory_file(run.input);
-  if (!input) return std::unexpected{input.error()};
+  const auto input = DUET_TRY(memory_file(run.input));
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) return fail(Errc::backend, std::string{"pipe: "} + std::strerror(errno));
   const UniqueFd reading{ends[0]};
   UniqueFd writing{ends[1]};
   SpawnRequest request{
-      run.program.empty() ? run.command.front() : run.program,        run.command,           run.environment,
-      {{STDIN_FILENO, input->get()}, {STDOUT_FILENO, writing.get()}}, !run.children_survive, run.account};
+      run.program.empty() ? run.command.front() : run.program,       run.command,           run.environment,
+      {{STDIN_FILENO, input.get()}, {STDOUT_FILENO, writing.get()}}, !run.children_survive, run.account};
   if (run.errors != StandardError::discarded)
     request.descriptors.emplace_back(STDERR_FILENO,
                                      run.errors == StandardError::inherited ? STDERR_FILENO : writing.get());
-  auto child = spawn(request);
-  if (!child) return std::unexpected{child.error()};
+  auto child = DUET_TRY(spawn(request));
   writing.reset();
   FinishedRun finished;
-  const auto cut_short = follow_output(run, *child, reading.get(), finished.output);
-  if (!run.children_survive) kill(-child->pid, SIGKILL);  // before the reaping, while the id is still its own
-  if (cut_short) static_cast<void>(send_signal(child->pidfd, SIGKILL));
-  pollfd ended{child->pidfd.get(), POLLIN, 0};
+  const auto cut_short = follow_output(run, child, reading.get(), finished.output);
+  if (!run.children_survive) kill(-child.pid, SIGKILL);  // before the reaping, while the id is still its own
+  if (cut_short) static_cast<void>(send_signal(child.pidfd, SIGKILL));
+  pollfd ended{child.pidfd.get(), POLLIN, 0};
   poll(&ended, 1, killed_within_ms);
-  const auto end = reap(child->pidfd);
-  if (!end) finished.undead = std::move(child->pidfd);
+  const auto end = reap(child.pidfd);
+  if (!end) finished.undead = std::move(child.pidfd);
   finished.end = end && !cut_short ? *end : ProcessEnd{cut_short.value_or(Ending::timed_out)};
   return finished;
 }

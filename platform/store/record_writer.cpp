@@ -19,28 +19,25 @@ class RecordWriter {
   /// One of an older epoch that could not be struck off would stand in the chain once this one is committed.
   Result<void> operator()(const StoreEntry& record) {
     const ConfigPosition position = record.entry.position;
-    if (auto done = rows_.erase_keys_ending(Table::entries, entry_key_end(position)); !done) return done;
+    DUET_TRY(rows_.erase_keys_ending(Table::entries, entry_key_end(position)));
     return put(Table::entries, entry_key(position));
   }
 
   Result<void> operator()(const StoreCommitted&) {
-    if (auto done = put(Table::marks, mark::committed); !done) return done;
+    DUET_TRY(put(Table::marks, mark::committed));
     // Here is a configuration that both nodes, or the evidence, vouch for: what an earlier damage took is replaced.
-    if (auto done = rows_.erase(Table::marks, mark::damaged); !done) return done;
+    DUET_TRY(rows_.erase(Table::marks, mark::damaged));
     return rows_.keep_newest(Table::entries, StoreFile::history, Rows::Order::by_key);
   }
 
   Result<void> operator()(const StoreAbandon& record) {
     std::string damage;
-    auto entries = rows_.read(Table::entries, Rows::Order::by_key, damage);
-    if (!entries) return std::unexpected{entries.error()};
+    auto entries = DUET_TRY(rows_.read(Table::entries, Rows::Order::by_key, damage));
     const std::string above = entry_key(record.above);
-    for (const Row& row : *entries) {
+    for (const Row& row : entries) {
       if (row.key <= above) continue;
-      if (auto done = rows_.put(Table::abandoned, formatted("{}/{}", row.key, row.sequence), row.body); !done) {
-        return done;
-      }
-      if (auto done = rows_.erase(Table::entries, row.key); !done) return done;
+      DUET_TRY(rows_.put(Table::abandoned, formatted("{}/{}", row.key, row.sequence), row.body));
+      DUET_TRY(rows_.erase(Table::entries, row.key));
     }
     return rows_.keep_newest(Table::abandoned, StoreFile::history, Rows::Order::by_age);
   }
@@ -49,21 +46,17 @@ class RecordWriter {
     // Evidence of before this join says nothing about what the boot runs from now on.
     const auto prefix = formatted("{}/{}/", record.node.get(), record.incarnation.boot.get());
     std::string damage;
-    auto evidence = rows_.read(Table::evidence, Rows::Order::by_key, damage);
-    if (!evidence) return std::unexpected{evidence.error()};
-    for (const Row& row : *evidence) {
+    auto evidence = DUET_TRY(rows_.read(Table::evidence, Rows::Order::by_key, damage));
+    for (const Row& row : evidence) {
       if (!row.key.starts_with(prefix)) continue;
-      if (auto done = rows_.erase(Table::evidence, row.key); !done) return done;
+      DUET_TRY(rows_.erase(Table::evidence, row.key));
     }
     return put(Table::joins, formatted("{:010}", record.node.get()));
   }
 
   Result<void> operator()(const StoreEvidence& record) {
     const Evidence& evidence = record.evidence;
-    if (auto done = put(Table::evidence, formatted("{}/{}/{}", evidence.node.get(), evidence.boot.get(), evidence.id));
-        !done) {
-      return done;
-    }
+    DUET_TRY(put(Table::evidence, formatted("{}/{}/{}", evidence.node.get(), evidence.boot.get(), evidence.id)));
     return rows_.keep_newest(Table::evidence, StoreFile::evidence_kept, Rows::Order::by_age);
   }
 
@@ -84,7 +77,7 @@ class RecordWriter {
   }
 
   Result<void> operator()(const StoreFenceEvent& record) {
-    if (auto done = put(Table::fence_events, record.event.id); !done) return done;
+    DUET_TRY(put(Table::fence_events, record.event.id));
     return rows_.keep_newest(Table::fence_events, limits::fencing_history, Rows::Order::by_age);
   }
 

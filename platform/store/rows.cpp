@@ -110,7 +110,7 @@ Result<void> Rows::prepare() {
     sql += "CREATE TABLE state(id INTEGER PRIMARY KEY, body BLOB NOT NULL, digest BLOB NOT NULL);";
     sql += "CREATE TABLE reserve(id INTEGER PRIMARY KEY, body BLOB NOT NULL);";
     sql += formatted("PRAGMA user_version={};COMMIT;", format_version);
-    if (auto done = database_.run(sql.c_str()); !done) return done;
+    DUET_TRY(database_.run(sql.c_str()));
   }
   for (const Table table : all_tables) {
     const std::string_view name = to_string(table);
@@ -163,8 +163,8 @@ Result<void> Rows::begin() {
 
 Result<void> Rows::commit() {
   ++next_.generation;
-  if (auto done = save_state(); !done) return done;
-  if (auto done = database_.run("COMMIT"); !done) return done;
+  DUET_TRY(save_state());
+  DUET_TRY(database_.run("COMMIT"));
   state_ = next_;
   return {};
 }
@@ -179,7 +179,7 @@ Result<void> Rows::save_state() {
 }
 
 Result<void> Rows::put(Table table, std::string_view key, ByteView body) {
-  if (auto done = erase(table, key); !done) return done;
+  DUET_TRY(erase(table, key));
   ++sequence_;
   const Sha256 digest = row_digest(table, sequence_, key, body);
   Statement& insert = statements_.at(table).insert;
@@ -227,7 +227,7 @@ Result<void> Rows::erase_selected(Table table, const std::string& which) {
     old.push_back(query->text(0));
   }
   for (const std::string& key : old) {
-    if (auto done = erase(table, key); !done) return done;
+    DUET_TRY(erase(table, key));
   }
   return {};
 }
@@ -278,12 +278,12 @@ Result<void> Rows::reserve(std::int64_t pages) {
   // The file's space first: a log that cannot be moved into the database because that cannot grow would be stuck.
   const auto now = database_.number("PRAGMA page_count");
   if (!now) return error_of(now);
-  if (auto done = database_.allocate((*now + pages + 16) * 4096); !done) return done;
+  DUET_TRY(database_.allocate((*now + pages + 16) * 4096));
   // In two transactions with a checkpoint between: pages that are freed by the one that made them are never written.
-  if (auto done = database_.run("DELETE FROM reserve"); !done) return done;
+  DUET_TRY(database_.run("DELETE FROM reserve"));
   const std::string fill = formatted("INSERT INTO reserve(id,body) VALUES(1,zeroblob({}))", pages * 4096);
-  if (auto done = database_.run(fill.c_str()); !done) return done;
-  if (auto done = database_.checkpoint(); !done) return done;
+  DUET_TRY(database_.run(fill.c_str()));
+  DUET_TRY(database_.checkpoint());
   return database_.run("DELETE FROM reserve");
 }
 

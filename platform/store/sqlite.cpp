@@ -130,11 +130,9 @@ Result<Statement> Sqlite::prepare(std::string_view sql) {
 }
 
 Result<std::int64_t> Sqlite::number(std::string_view sql) {
-  auto statement = prepare(sql);
-  if (!statement) return std::unexpected{statement.error()};
-  const auto row = statement->step();
-  if (!row) return std::unexpected{row.error()};
-  return *row ? statement->number(0) : 0;
+  auto statement = DUET_TRY(prepare(sql));
+  const auto row = DUET_TRY(statement.step());
+  return row ? statement.number(0) : 0;
 }
 
 void Sqlite::keep_log() {

@@ -42,7 +42,7 @@ Result<StateDirectory> StateDirectory::open(const std::string& path) {
   struct stat found {};
   if (lstat(path.c_str(), &found) != 0) return system_failure(path);
   if (!S_ISDIR(found.st_mode)) return fail(Errc::storage, path, "is not a directory");
-  if (auto ok = check_owner(path, found); !ok) return std::unexpected{ok.error()};
+  DUET_TRY(check_owner(path, found));
   const std::string name = path + "/lock";
   UniqueFd lock{::open(name.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600)};
   if (!lock) return system_failure(name);

@@ -15,11 +15,9 @@ constexpr auto quiet_before_maintenance = std::chrono::milliseconds{200};
 }  // namespace
 
 Result<std::unique_ptr<Store>> Store::open(Loop& loop, const std::string& directory, Answered answered) {
-  auto state = StateDirectory::open(directory);
-  if (!state) return std::unexpected{state.error()};
-  auto file = StoreFile::open(std::move(*state));
-  if (!file) return std::unexpected{file.error()};
-  std::unique_ptr<Store> store{new Store{loop, std::move(*file), std::move(answered)}};
+  auto state = DUET_TRY(StateDirectory::open(directory));
+  auto file = DUET_TRY(StoreFile::open(std::move(state)));
+  std::unique_ptr<Store> store{new Store{loop, std::move(file), std::move(answered)}};
   if (store->worker_.joinable()) return store;
   return fail(Errc::backend, "no thread can be started", "processes or memory are used up");
 }

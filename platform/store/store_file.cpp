@@ -78,23 +78,21 @@ std::string aside_name(const std::string& path) {
 
 Result<StoreFile> StoreFile::open(StateDirectory directory) {
   for (const char* const name : {"store.db", "store.db-wal", "store.witness", "store.db.damaged"}) {
-    if (auto ok = directory.check_file(name); !ok) return std::unexpected{ok.error()};
+    DUET_TRY(directory.check_file(name));
   }
   overwrite_in_place(directory.path());
-  auto witness = Witness::open(directory.file("store.witness"));
-  if (!witness) return std::unexpected{witness.error()};
-  StoreFile store{std::move(directory), std::move(*witness)};
-  if (auto done = store.load(); !done) return std::unexpected{done.error()};
+  auto witness = DUET_TRY(Witness::open(directory.file("store.witness")));
+  StoreFile store{std::move(directory), std::move(witness)};
+  DUET_TRY(store.load());
   return store;
 }
 
 Result<void> StoreFile::load() {
-  auto damage = open_rows();
-  if (!damage) return std::unexpected{damage.error()};
-  if (!damage->empty()) {
-    if (auto done = set_aside(*damage); !done) return done;
+  auto damage = DUET_TRY(open_rows());
+  if (!damage.empty()) {
+    DUET_TRY(set_aside(damage));
   }
-  image_.damaged = *damage + known_damage_;
+  image_.damaged = damage + known_damage_;
   acknowledged_ = rows_->state();
   witness_.write(acknowledged_);
   // A disk that is full at the start must not keep the node from running what it has.
@@ -106,14 +104,14 @@ Result<void> StoreFile::load() {
 Result<std::string> StoreFile::open_rows() {
   const auto witnessed = mutant::active("M26") ? std::nullopt : witness_.read();
   if (witnessed && witnessed->generation > 0 && !exists(path())) return std::string{"store.db is missing; "};
-  if (auto done = write_log_again(); !done) return std::unexpected{done.error()};
+  DUET_TRY(write_log_again());
   auto rows = Rows::open(path());
   if (!rows) {
     if (rows.error().code == Errc::malformed) return "store.db cannot be opened: " + rows.error().why + "; ";
     return std::unexpected{rows.error()};
   }
   rows_ = std::move(*rows);
-  if (auto done = sync_directory(directory_.path()); !done) return std::unexpected{done.error()};
+  DUET_TRY(sync_directory(directory_.path()));
   std::string damage;
   const auto checked = rows_->check_structure();
   if (!checked && checked.error().code != Errc::malformed) return std::unexpected{checked.error()};
@@ -142,17 +140,15 @@ Result<void> StoreFile::set_aside(const std::string& why) {
       return fail(Errc::storage, from, std::strerror(errno));
     }
   }
-  auto rows = Rows::open(path());
-  if (!rows) return std::unexpected{rows.error()};
-  rows_ = std::move(*rows);
+  rows_ = DUET_TRY(Rows::open(path()));
   if (const auto witnessed = witness_.read()) rows_->continue_from(witnessed->generation);
-  if (auto done = rows_->begin(); !done) return done;
+  DUET_TRY(rows_->begin());
   for (const StoreRecord& record : records_of(image_)) {
-    if (auto done = write_record(*rows_, record); !done) return done;
+    DUET_TRY(write_record(*rows_, record));
   }
   const std::string text = why + known_damage_;
-  if (auto done = rows_->put(Table::marks, mark::damaged, as_bytes(text)); !done) return done;
-  if (auto done = rows_->commit(); !done) return done;
+  DUET_TRY(rows_->put(Table::marks, mark::damaged, as_bytes(text)));
+  DUET_TRY(rows_->commit());
   return sync_directory(directory_.path());
 }
 
@@ -185,20 +181,19 @@ Result<void> StoreFile::write_log_again() const {
 
 Result<void> StoreFile::reopen() {
   rows_.reset();
-  if (auto done = write_log_again(); !done) return done;
-  auto rows = Rows::open(path());
-  if (!rows) return std::unexpected{rows.error()};
+  DUET_TRY(write_log_again());
+  auto rows = DUET_TRY(Rows::open(path()));
   // A transaction whose commit failed may have reached the disk all the same: one more is possible, one less is not.
-  if (rows->state().generation < acknowledged_.generation) {
+  if (rows.state().generation < acknowledged_.generation) {
     return fail(Errc::storage, "store", "store.db has lost transactions while it was in use", "restart duetd");
   }
-  rows_ = std::move(*rows);
+  rows_ = std::move(rows);
   return {};
 }
 
 Result<void> StoreFile::write(const std::vector<StoreRecord>& records) {
   if (!rows_) {
-    if (auto done = reopen(); !done) return done;
+    DUET_TRY(reopen());
   }
   if (auto done = transaction(records); !done) {
     // What an error leaves in memory is not to be trusted (SEC-FILE 1): begin anew from what is on the disk.
@@ -236,22 +231,21 @@ Result<void> StoreFile::transaction(const std::vector<StoreRecord>& records) {
     if (is_configuration(record)) configuration += encode(record).size();
   }
   if (configuration > 0) {
-    if (auto done = reserve_for(configuration); !done) return done;
+    DUET_TRY(reserve_for(configuration));
   }
-  if (auto done = rows_->begin(); !done) return done;
+  DUET_TRY(rows_->begin());
   for (const StoreRecord& record : records) {
-    if (auto done = write_record(*rows_, record); !done) return done;
+    DUET_TRY(write_record(*rows_, record));
   }
   return rows_->commit();
 }
 
 /// A configuration may use free pages only if the ledger's stay; if there are too few, more are taken from the disk.
 Result<void> StoreFile::reserve_for(std::size_t bytes) {
-  const auto pages = rows_->free_pages();
-  if (!pages) return std::unexpected{pages.error()};
+  const auto pages = DUET_TRY(rows_->free_pages());
   // The row, its copy in the index of overflow pages, and some pages of the tables' own.
   const auto wanted = ledger_pages + 32 + static_cast<std::int64_t>(bytes / 2048);
-  if (*pages >= wanted) return {};
+  if (pages >= wanted) return {};
   return rows_->reserve(wanted + growth_pages);
 }
 

@@ -21,10 +21,9 @@ class Reader {
 
   template <class Record>
   Result<std::vector<Record>> all(Table table, Rows::Order order, RecordType type) {
-    auto rows = rows_.read(table, order, damage_);
-    if (!rows) return std::unexpected{rows.error()};
+    auto rows = DUET_TRY(rows_.read(table, order, damage_));
     std::vector<Record> records;
-    for (const Row& row : *rows) {
+    for (const Row& row : rows) {
       if (auto record = one<Record>(table, row, type)) records.push_back(std::move(*record));
     }
     return records;
@@ -50,10 +49,9 @@ class Reader {
 /// predecessor. What does not fit is left out with everything committed after it.
 Result<void> read_entries(Rows& rows, Reader& reader, StoreImage& image) {
   const auto named = [](ConfigPosition position) { return formatted("commit {}.{}", position.epoch, position.index); };
-  auto stored = rows.read(Table::entries, Rows::Order::by_key, image.damaged);
-  if (!stored) return std::unexpected{stored.error()};
+  auto stored = DUET_TRY(rows.read(Table::entries, Rows::Order::by_key, image.damaged));
   std::vector<PackedEntry>& good = image.older;
-  for (Row& row : *stored) {
+  for (Row& row : stored) {
     const auto record = reader.one<StoreEntry>(Table::entries, std::exchange(row, {}), RecordType::entry);
     if (!record) continue;
     const ConfigEntry& entry = record->entry;
@@ -80,9 +78,7 @@ Result<void> unpack_newest(StoreImage& image) {
   for (std::size_t size = 0; !image.older.empty(); image.older.pop_back()) {
     size += image.older.back().whole.size();
     if (size > limits::history_page && image.older.back().head.position < image.committed) break;
-    auto entry = decode_entry(image.older.back().whole);
-    if (!entry) return std::unexpected{entry.error()};
-    image.entries.push_back(std::move(*entry));
+    image.entries.push_back(DUET_TRY(decode_entry(image.older.back().whole)));
   }
   std::ranges::reverse(image.entries);
   return {};
@@ -90,9 +86,8 @@ Result<void> unpack_newest(StoreImage& image) {
 
 Result<void> read_marks(Rows& rows, Reader& reader, LoadedImage& loaded) {
   StoreImage& image = loaded.image;
-  auto marks = rows.read(Table::marks, Rows::Order::by_key, image.damaged);
-  if (!marks) return std::unexpected{marks.error()};
-  for (const Row& row : *marks) {
+  auto marks = DUET_TRY(rows.read(Table::marks, Rows::Order::by_key, image.damaged));
+  for (const Row& row : marks) {
     if (row.key == mark::committed) {
       if (const auto found = reader.one<StoreCommitted>(Table::marks, row, RecordType::committed)) {
         image.committed = found->position;
@@ -134,30 +129,25 @@ Result<LoadedImage> read_image(Rows& rows) {
   LoadedImage loaded;
   StoreImage& image = loaded.image;
   Reader reader{rows, image.damaged};
-  if (auto done = read_marks(rows, reader, loaded); !done) return std::unexpected{done.error()};
-  if (auto done = read_entries(rows, reader, image); !done) return std::unexpected{done.error()};
-  if (auto done = unpack_newest(image); !done) return std::unexpected{done.error()};
-  auto joins = reader.all<StoreJoin>(Table::joins, Rows::Order::by_key, RecordType::join);
-  if (!joins) return std::unexpected{joins.error()};
-  image.joins = std::move(*joins);
-  auto evidence = reader.all<StoreEvidence>(Table::evidence, Rows::Order::by_age, RecordType::evidence);
-  if (!evidence) return std::unexpected{evidence.error()};
-  for (StoreEvidence& one : *evidence) image.evidence.push_back(std::move(one.evidence));
-  auto stops = reader.all<StoreStopFailed>(Table::stop_failed, Rows::Order::by_age, RecordType::stop_failed);
-  if (!stops) return std::unexpected{stops.error()};
-  image.stop_failed = std::move(*stops);
-  auto overrides = reader.all<StoreOverride>(Table::overrides, Rows::Order::by_age, RecordType::override_request);
-  if (!overrides) return std::unexpected{overrides.error()};
-  for (StoreOverride& one : *overrides) image.overrides.push_back(std::move(one.request));
-  auto events = reader.all<StoreFenceEvent>(Table::fence_events, Rows::Order::by_age, RecordType::fence_event);
-  if (!events) return std::unexpected{events.error()};
-  for (StoreFenceEvent& one : *events) {
+  DUET_TRY(read_marks(rows, reader, loaded));
+  DUET_TRY(read_entries(rows, reader, image));
+  DUET_TRY(unpack_newest(image));
+  image.joins = DUET_TRY(reader.all<StoreJoin>(Table::joins, Rows::Order::by_key, RecordType::join));
+  auto evidence = DUET_TRY(reader.all<StoreEvidence>(Table::evidence, Rows::Order::by_age, RecordType::evidence));
+  for (StoreEvidence& one : evidence) image.evidence.push_back(std::move(one.evidence));
+  auto stops = DUET_TRY(reader.all<StoreStopFailed>(Table::stop_failed, Rows::Order::by_age, RecordType::stop_failed));
+  image.stop_failed = std::move(stops);
+  auto overrides =
+      DUET_TRY(reader.all<StoreOverride>(Table::overrides, Rows::Order::by_age, RecordType::override_request));
+  for (StoreOverride& one : overrides) image.overrides.push_back(std::move(one.request));
+  auto events =
+      DUET_TRY(reader.all<StoreFenceEvent>(Table::fence_events, Rows::Order::by_age, RecordType::fence_event));
+  for (StoreFenceEvent& one : events) {
     image.fence_listings[one.event.id] = one.listing;
     image.fencing.push_back(std::move(one.event));
   }
-  const auto content = rows.count_content();
-  if (!content) return std::unexpected{content.error()};
-  if (*content != rows.state().content) image.damaged += "rows are missing or deleted rows have reappeared; ";
+  const auto content = DUET_TRY(rows.count_content());
+  if (content != rows.state().content) image.damaged += "rows are missing or deleted rows have reappeared; ";
   return loaded;
 }
 

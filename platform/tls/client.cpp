@@ -118,8 +118,7 @@ Client::~Client() {
 }
 
 Result<Client> Client::connect(const Identity& identity, const Target& target, Instant deadline) {
-  auto context = make_context(identity, Role::client);
-  if (!context) return std::unexpected{context.error()};
+  auto context = DUET_TRY(make_context(identity, Role::client));
   std::vector<std::optional<Error>> errors(target.endpoints.size());
   // A server that is flooded by strangers sends some of them away at once: who insists gets in (server.cpp).
   const Instant insist = std::min(deadline, boot_now() + 3s);
@@ -133,9 +132,8 @@ Result<Client> Client::connect(const Identity& identity, const Target& target, I
   while (const auto number = dialer.next()) {
     std::optional<Client>& client = greeting[*number];
     if (!client) {
-      auto session = Session::create(*context, Role::client, target.fingerprints);
-      if (!session) return std::unexpected{session.error()};
-      client = Client{std::move(dialer.call(*number).fd), std::move(*session), target.endpoints[*number]};
+      auto session = DUET_TRY(Session::create(context, Role::client, target.fingerprints));
+      client = Client{std::move(dialer.call(*number).fd), std::move(session), target.endpoints[*number]};
     }
     const auto welcomed = client->go_on_greeting(deadline);
     if (welcomed && *welcomed) return std::move(*client);
@@ -172,7 +170,7 @@ Result<void> Client::flush(Instant deadline) {
     if (sent >= 0) {
       at += static_cast<std::size_t>(sent);
     } else if (errno == EAGAIN) {
-      if (auto ready = ipc::wait_ready(fd_.get(), POLLOUT, deadline); !ready) return ready;
+      DUET_TRY(ipc::wait_ready(fd_.get(), POLLOUT, deadline));
     } else if (errno != EINTR) {
       return fail(Errc::disconnected, "the connection ended", std::strerror(errno));
     }
@@ -181,7 +179,7 @@ Result<void> Client::flush(Instant deadline) {
 }
 
 Result<void> Client::send(ByteView payload, Instant deadline) {
-  if (auto sent = session_->send(payload); !sent) return sent;
+  DUET_TRY(session_->send(payload));
   return flush(deadline);
 }
 
@@ -209,24 +207,22 @@ Result<std::optional<Bytes>> Client::take_frame() {
 /// As far as it goes without waiting for the other side. Returns whether its welcome has come.
 Result<bool> Client::go_on_greeting(Instant deadline) {
   session_->set_frame_limit(1);
-  if (auto flushed = flush(deadline); !flushed) return std::unexpected{flushed.error()};
-  if (auto read = read_arrived(deadline); !read) return std::unexpected{read.error()};
-  const auto welcome = take_frame();
-  if (!welcome) return std::unexpected{welcome.error()};
-  if (*welcome) trusted_ = (*welcome)->front() == welcome_trusted;
-  return welcome->has_value();
+  DUET_TRY(flush(deadline));
+  DUET_TRY(read_arrived(deadline));
+  const auto welcome = DUET_TRY(take_frame());
+  if (welcome) trusted_ = welcome->front() == welcome_trusted;
+  return welcome.has_value();
 }
 
 Result<Bytes> Client::receive(Instant deadline, std::size_t limit) {
   session_->set_frame_limit(limit);
-  if (auto flushed = flush(deadline); !flushed) return std::unexpected{flushed.error()};
+  DUET_TRY(flush(deadline));
   while (true) {
-    auto frame = take_frame();
-    if (!frame) return std::unexpected{frame.error()};
-    if (*frame) return std::move(**frame);
+    auto frame = DUET_TRY(take_frame());
+    if (frame) return std::move(*frame);
     // Each time, so that a peer that never stops sending holds nobody longer than one that says nothing.
-    if (auto ready = ipc::wait_ready(fd_.get(), POLLIN, deadline); !ready) return std::unexpected{ready.error()};
-    if (auto read = read_arrived(deadline); !read) return std::unexpected{read.error()};
+    DUET_TRY(ipc::wait_ready(fd_.get(), POLLIN, deadline));
+    DUET_TRY(read_arrived(deadline));
   }
 }
 

@@ -15,9 +15,8 @@ Result<std::unique_ptr<Connection>> Connection::create(Loop& loop, UniqueFd fd, 
                                                        std::size_t queue_limit, Handlers handlers) {
   std::unique_ptr<Connection> made{
       new Connection{loop, std::move(fd), std::move(session), queue_limit, std::move(handlers)}};
-  auto watch = loop.watch(made->fd_.get(), POLLIN, [raw = made.get()](short events) { raw->ready(events); });
-  if (!watch) return std::unexpected{watch.error()};
-  made->watch_ = std::move(*watch);
+  auto watch = DUET_TRY(loop.watch(made->fd_.get(), POLLIN, [raw = made.get()](short events) { raw->ready(events); }));
+  made->watch_ = std::move(watch);
   return made;
 }
 
@@ -94,8 +93,8 @@ Result<void> Connection::send(ByteView payload) {
   if (waiting() > 0 && payload.size() > queue_limit_ - std::min(waiting(), queue_limit_)) {
     return fail(Errc::limit, "the peer does not read: its queue is full");
   }
-  if (auto sent = session_->send(payload); !sent) return sent;
-  if (auto written = flush(); !written) return written;
+  DUET_TRY(session_->send(payload));
+  DUET_TRY(flush());
   update_events();
   return {};
 }

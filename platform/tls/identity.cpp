@@ -91,7 +91,7 @@ Result<void> read_content(int file, const std::string& path, Content& content) {
   struct stat found {};
   if (fstat(file, &found) != 0) return system_failure(path);
   if (!S_ISREG(found.st_mode)) return fail(Errc::not_permitted, path, "it is not a regular file");
-  if (auto ours = check_owner(path, found); !ours) return ours;
+  DUET_TRY(check_owner(path, found));
   const ssize_t got = read(file, content.bytes.data(), content.bytes.size());
   if (got < 0) return system_failure(path);
   content.size = static_cast<std::size_t>(got);
@@ -135,7 +135,7 @@ Result<Identity> Identity::load(const std::string& path) {
   if (!file && errno == ENOENT) return fail(Errc::not_found, path);
   if (!file) return system_failure(path);
   Content content;
-  if (auto read = read_content(file.get(), path, content); !read) return std::unexpected{read.error()};
+  DUET_TRY(read_content(file.get(), path, content));
   ERR_clear_error();
   const Text text{BIO_new_mem_buf(content.bytes.data(), static_cast<int>(content.size))};
   Key key{PEM_read_bio_PrivateKey(text.get(), nullptr, no_password, nullptr)};
@@ -149,7 +149,7 @@ Result<Identity> Identity::load(const std::string& path) {
 }
 
 Result<Identity> Identity::open(const std::string& directory) {
-  if (auto made = make_directory(directory); !made) return std::unexpected{made.error()};
+  DUET_TRY(make_directory(directory));
   const std::string path = directory + file_name;
   auto stored = load(path);
   if (stored || stored.error().code != Errc::not_found) return stored;
@@ -162,9 +162,7 @@ Result<Identity> Identity::open(const std::string& directory) {
   }
   const std::uint8_t* content = nullptr;
   const long size = BIO_get_mem_data(text.get(), &content);
-  if (auto written = write_durable(path, {content, static_cast<std::size_t>(size)}); !written) {
-    return std::unexpected{written.error()};
-  }
+  DUET_TRY(write_durable(path, {content, static_cast<std::size_t>(size)}));
   return load(path);  // what the next start will see
 }
 

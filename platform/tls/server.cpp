@@ -44,9 +44,8 @@ struct Server::Entry {
 
 Result<std::unique_ptr<Server>> Server::create(Loop& loop, const Identity& identity, ServerOptions options,
                                                ServerHandlers handlers) {
-  auto context = make_context(identity, Role::server);
-  if (!context) return std::unexpected{context.error()};
-  return std::unique_ptr<Server>{new Server{loop, std::move(*context), options, std::move(handlers)}};
+  auto context = DUET_TRY(make_context(identity, Role::server));
+  return std::unique_ptr<Server>{new Server{loop, std::move(context), options, std::move(handlers)}};
 }
 
 Server::Server(Loop& loop, std::shared_ptr<ssl_ctx_st> context, ServerOptions options, ServerHandlers handlers)
@@ -92,26 +91,24 @@ std::vector<Error> Server::bind_missing() {
 }
 
 Result<void> Server::listen_on(const Endpoint& endpoint) {
-  auto address = to_socket_address(endpoint);
-  if (!address) return std::unexpected{address.error()};
-  if (is_wildcard(*address)) return fail(Errc::invalid_argument, endpoint.to_string() + " is a wildcard address");
+  auto address = DUET_TRY(to_socket_address(endpoint));
+  if (is_wildcard(address)) return fail(Errc::invalid_argument, endpoint.to_string() + " is a wildcard address");
   const auto failed = [&] {
     const Errc code = errno == EADDRINUSE ? Errc::busy : (errno == EACCES ? Errc::not_permitted : Errc::backend);
     return fail(code, "cannot listen on " + endpoint.to_string(), std::strerror(errno));
   };
-  UniqueFd fd{socket(address->storage.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)};
+  UniqueFd fd{socket(address.storage.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)};
   constexpr int on = 1;
   // The address may come later: with an interface, or when its check for duplicates has ended.
   if (!fd || setsockopt(fd.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
       setsockopt(fd.get(), IPPROTO_IP, IP_FREEBIND, &on, sizeof on) != 0 ||
-      bind(fd.get(), address->get(), address->length) != 0 || listen(fd.get(), SOMAXCONN) != 0) {
+      bind(fd.get(), address.get(), address.length) != 0 || listen(fd.get(), SOMAXCONN) != 0) {
     return failed();
   }
   net::SocketAddress bound;
   if (getsockname(fd.get(), bound.get(), &bound.length) != 0) return failed();
-  auto watch = loop_.watch(fd.get(), POLLIN, [this, endpoint](short) { accept_one(endpoint); });
-  if (!watch) return std::unexpected{watch.error()};
-  listeners_.emplace(endpoint, Listener{std::move(fd), std::move(*watch), to_endpoint(bound)});
+  auto watch = DUET_TRY(loop_.watch(fd.get(), POLLIN, [this, endpoint](short) { accept_one(endpoint); }));
+  listeners_.emplace(endpoint, Listener{std::move(fd), std::move(watch), to_endpoint(bound)});
   return {};
 }
 

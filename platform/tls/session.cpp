@@ -42,8 +42,8 @@ Result<std::unique_ptr<Session>> Session::create(std::shared_ptr<SSL_CTX> contex
                                                  std::vector<std::string> pins) {
   std::unique_ptr<Session> made{new Session{std::move(context), role, std::move(pins)}};
   if (role == Role::server) return made;  // spends nothing until it is greeted
-  if (auto begun = made->begin(); !begun) return std::unexpected{begun.error()};
-  if (auto greeting = made->advance(); !greeting) return std::unexpected{greeting.error()};
+  DUET_TRY(made->begin());
+  DUET_TRY(made->advance());
   return made;
 }
 
@@ -74,10 +74,8 @@ Result<void> Session::feed(ByteView received) {
   }
   if (!greeted()) {
     greeting_.insert(greeting_.end(), received.begin(), received.end());
-    auto whole = has_client_hello(greeting_);
-    if (!whole) return std::unexpected{whole.error()};
-    if (!*whole) return {};
-    if (auto begun = begin(); !begun) return begun;
+    if (!DUET_TRY(has_client_hello(greeting_))) return {};
+    DUET_TRY(begin());
     received = greeting_;
   }
   std::size_t taken = 0;
@@ -128,7 +126,7 @@ Result<void> Session::complete() {
 Result<std::optional<Bytes>> Session::next_frame() {
   auto frame = frames_.next();
   if (!frame || *frame || !established_) return frame;
-  if (auto done = decrypt(); !done) return std::unexpected{done.error()};
+  DUET_TRY(decrypt());
   return frames_.next();
 }
 

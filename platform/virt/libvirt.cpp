@@ -129,7 +129,7 @@ Result<Domain> describe(const Connection& connection, virDomainPtr handle, const
   }
   domain.name = name;
   domain.uuid = uuid;
-  if (auto read = read_state(connection, handle, job, domain); !read) return std::unexpected{read.error()};
+  DUET_TRY(read_state(connection, handle, job, domain));
   const int persistent = virDomainIsPersistent(handle);
   if (persistent < 0) return std::unexpected{call_error(connection, "kind of " + domain.name)};
   domain.persistent = persistent == 1;
@@ -282,11 +282,10 @@ auto Libvirt::ask(Link& link, Question question) {
 template <class Call>
 Result<void> Libvirt::act(const Domain& on, const char* what, Call call) {
   if (on.host >= links_.size()) return fail(Errc::not_found, "domain " + on.name, "its host is not known");
-  const auto to = lease(*links_[on.host]);
-  if (!to) return std::unexpected{to.error()};
-  const DomainHandle handle{virDomainLookupByUUIDString(to->get(), on.uuid.c_str())};
-  if (!handle) return std::unexpected{call_error(**to, "domain " + on.uuid)};
-  if (call(handle.get()) != 0) return std::unexpected{call_error(**to, what + (" " + on.name))};
+  const auto to = DUET_TRY(lease(*links_[on.host]));
+  const DomainHandle handle{virDomainLookupByUUIDString(to.get(), on.uuid.c_str())};
+  if (!handle) return std::unexpected{call_error(*to, "domain " + on.uuid)};
+  if (call(handle.get()) != 0) return std::unexpected{call_error(*to, what + (" " + on.name))};
   return {};
 }
 
@@ -509,11 +508,10 @@ bool Libvirt::is_unplugged(const Domain& domain) {
 
 Result<void> Libvirt::ask_all() {
   for (const auto& link : links_) {
-    auto answered = ask(*link, [&](const Connection& to) -> Result<void> {
+    DUET_TRY(ask(*link, [&](const Connection& to) -> Result<void> {
       if (answers(to)) return {};
       return std::unexpected{call_error(to, "libvirt at " + link->uri)};
-    });
-    if (!answered) return answered;
+    }));
   }
   return {};
 }
@@ -568,21 +566,19 @@ Result<std::string> Libvirt::next_definition(const Domain& domain) {
 
 Result<std::string> Libvirt::read_xml(const Domain& domain, unsigned flags) {
   std::string text;
-  const auto read = act(domain, "read the definition of", [&](virDomainPtr handle) {
+  DUET_TRY(act(domain, "read the definition of", [&](virDomainPtr handle) {
     const std::unique_ptr<char, Free<std::free>> xml{virDomainGetXMLDesc(handle, flags)};
     if (xml) text = xml.get();
     return xml ? 0 : -1;
-  });
-  if (!read) return std::unexpected{read.error()};
+  }));
   return text;
 }
 
 Result<void> Libvirt::start_from(const Domain& domain, const std::string& definition) {
   if (domain.host >= links_.size()) return fail(Errc::not_found, "domain " + domain.name, "its host is not known");
-  const auto to = lease(*links_[domain.host]);
-  if (!to) return std::unexpected{to.error()};
-  const DomainHandle handle{virDomainCreateXML(to->get(), definition.c_str(), 0)};
-  if (!handle) return std::unexpected{call_error(**to, "start " + domain.name)};
+  const auto to = DUET_TRY(lease(*links_[domain.host]));
+  const DomainHandle handle{virDomainCreateXML(to.get(), definition.c_str(), 0)};
+  if (!handle) return std::unexpected{call_error(*to, "start " + domain.name)};
   return {};
 }
 

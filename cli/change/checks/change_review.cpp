@@ -64,7 +64,7 @@ Objections check_stateless_units(const ClusterConfig& before, const ClusterConfi
 
 Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterConfig& before,
                             const ClusterConfig& after) {
-  if (auto good = check_webhook_tokens(before, after); !good) return good;
+  DUET_TRY(check_webhook_tokens(before, after));
   std::vector<Finding> warnings = added_findings(validate(before), validate(after));
   std::erase_if(warnings, std::mem_fn(&Finding::is_error));  // duetd refuses those
   Objections flaws;
@@ -86,7 +86,7 @@ Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterC
   flaws.add(check_foundations(shell, before, after));
   flaws.add(check_dlm_change(shell, before, after));
   flaws.add(check_stateless_units(before, after));
-  if (auto good = judge(shell, call, flaws); !good) return good;
+  DUET_TRY(judge(shell, call, flaws));
   // These describe the new configuration, and would mislead beside a refusal.
   Objections advice;
   for (const Finding& one : warnings) advice.warn(Check::advice, escape_line(one.text, 300), escape_line(one.fix, 300));

@@ -79,14 +79,12 @@ Objections check_device_use(Shell& shell, const ClusterConfig& config, const Fen
 }
 
 Outcome<std::vector<TrialFinding>> ask_nodes(Shell& shell, const Invocation& call, const FenceDevice& device) {
-  const auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  const auto view = DUET_TRY(shell.view());
   auto reply =
-      ask_devices(shell, call, TryDevice{device}, trial_limit((*view)->effective, device) + limits::trial_answer,
-                  formatted("{}: querying the power state of each machine from both nodes", device.id));
-  if (!reply) return std::unexpected(reply.error());
-  if (reply->error) return std::unexpected(to_failure(*reply->error));
-  return std::move(reply->trial);
+      DUET_TRY(ask_devices(shell, call, TryDevice{device}, trial_limit(view->effective, device) + limits::trial_answer,
+                           formatted("{}: querying the power state of each machine from both nodes", device.id)));
+  if (reply.error) return std::unexpected(to_failure(*reply.error));
+  return std::move(reply.trial);
 }
 
 Outcome<void> trial_result(Shell& shell, const Outcome<std::vector<TrialFinding>>& findings,

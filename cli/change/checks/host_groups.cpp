@@ -59,17 +59,16 @@ void add_machines(std::vector<HostMapEntry>& map, const ClusterConfig& config, c
 
 Outcome<std::string> host_domains(Shell& shell, const std::vector<HostMapEntry>& map) {
   if (map.empty()) return std::string{};
-  const auto described = shell.setup(DescribeNodes{});
-  if (!described) return std::unexpected(described.error());
-  if (described->error) return failure(to_failure(*described->error));
+  const auto described = DUET_TRY(shell.setup(DescribeNodes{}));
+  if (described.error) return failure(to_failure(*described.error));
   for (const HostMapEntry& entry : map) {
-    if (std::ranges::count(described->nodes, entry.node, &NodeOutcome::node) > 0) continue;
+    if (std::ranges::count(described.nodes, entry.node, &NodeOutcome::node) > 0) continue;
     return failure({.code = Exit::not_found,
                     .what = formatted("the map names {}, which is not a node of this cluster", cited(entry.node)),
                     .fix = "--fence-map=\"NODE:VM;NODE2:VM2\", with the names that 'duet status' shows"});
   }
   std::vector<std::string> entries;
-  for (const NodeOutcome& node : described->nodes) {
+  for (const NodeOutcome& node : described.nodes) {
     if (!node.facts) return failure(node.error ? to_failure(*node.error) : Failure{.what = node.node + " is silent"});
     for (const AddressFact& fact : node.facts->addresses) {
       const std::string address = fact.address.substr(0, fact.address.find('/'));

@@ -186,7 +186,7 @@ Outcome<void> review_on_machines(Shell& shell, const Invocation& call, const Clu
     alone.primitives.push_back(wanted);
     found.add(check_foundations(shell, view.effective, alone));
   }
-  if (auto good = judge(shell, call, found); !good) return good;
+  DUET_TRY(judge(shell, call, found));
   const auto [machines, late] = examine_nodes(shell, view, std::move(question), patience);
   found = agent ? check_agent_on(machines, config, wanted) : Objections{};
   if (service) found.add(check_service_on(machines, config, wanted));
@@ -201,7 +201,7 @@ Outcome<void> review_addresses(Shell& shell, const Invocation& call, const Clust
   if (shell.is_file() || is_skipped(call, Check::address) || wanted.empty()) return {};
   ClusterConfig added;
   added.primitives = wanted;
-  if (auto good = judge(shell, call, check_foundations(shell, view.effective, added)); !good) return good;
+  DUET_TRY(judge(shell, call, check_foundations(shell, view.effective, added)));
   ExamineMachine question;
   for (const Primitive& one : wanted) question.vacant.push_back(doctor::floating_address(one)->to_string());
   const auto [machines, late] = examine_nodes(shell, view, std::move(question), patience);

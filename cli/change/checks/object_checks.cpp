@@ -55,7 +55,7 @@ Outcome<void> review_resource(Shell& shell, const Invocation& call, const Cluste
   Objections found;
   if (before == nullptr) found = as_flaw(Check::agent, resolve_resource_agent(shell, wanted.agent.text(), view));
   if (found.empty()) found = check_with_agent(shell, call, wanted.agent, wanted.id, wanted.parameters, Origin::file);
-  if (auto good = judge(shell, call, naming_object(wanted.id, found)); !good) return good;
+  DUET_TRY(judge(shell, call, naming_object(wanted.id, found)));
   Novelty novelty = novelty_of(wanted, before, resource_options(asked, wanted).stopped);
   novelty.agent = novelty.agent && review.agents.insert(wanted.agent).second;
   if (std::exchange(novelty.address, false)) review.addresses.push_back(wanted);
@@ -86,12 +86,10 @@ Outcome<void> review_device(Shell& shell, const Invocation& call, const ClusterV
   if (found.empty())
     found = check_with_agent(shell, call, {"stonith", "", wanted.agent}, wanted.id, wanted.parameters, origin);
   drop_empty(wanted.parameters);
-  const auto strangers = check_host_map(view.effective, wanted.parameters);
-  if (!strangers) return std::unexpected(strangers.error());
-  found.add(*strangers);
-  if (auto good = judge(shell, call, origin == Origin::file ? naming_object(wanted.id, found) : found); !good)
-    return good;
-  if (auto good = judge(shell, call, check_device_use(shell, view.effective, wanted)); !good) return good;
+  const auto strangers = DUET_TRY(check_host_map(view.effective, wanted.parameters));
+  found.add(strangers);
+  DUET_TRY(judge(shell, call, origin == Origin::file ? naming_object(wanted.id, found) : found));
+  DUET_TRY(judge(shell, call, check_device_use(shell, view.effective, wanted)));
   if (!needs_trial(view.effective, wanted)) return {};
   return judge(shell, call, check_by_trial(shell, call, view.effective, wanted));
 }
@@ -111,8 +109,8 @@ Outcome<void> check_changed_objects(Shell& shell, const Invocation& call, const 
   }
   if (auto good = review_addresses(shell, call, view, std::move(review.addresses)); !good)
     return failure(naming_object(good.error().subject, good.error()));
-  if (auto good = judge(shell, call, check_sbd_change(shell, call, view, asked)); !good) return good;
-  if (auto good = judge(shell, call, check_unheld_starts(shell, call, view, asked)); !good) return good;
+  DUET_TRY(judge(shell, call, check_sbd_change(shell, call, view, asked)));
+  DUET_TRY(judge(shell, call, check_unheld_starts(shell, call, view, asked)));
   for (const FenceDevice& wanted : asked.devices) {
     if (is_stored(view.effective, wanted) && !needs_trial(view.effective, wanted)) continue;
     if (auto good = review_device(shell, call, view, wanted, Origin::file); !good)

@@ -24,7 +24,7 @@ Outcome<std::vector<std::string>> present(const ClusterConfig& config, const Inv
   for (const auto& id : call.args) {
     auto found = need(config, id, wanted);
     if (!found && call.has("if-exists")) continue;
-    if (!found) return std::unexpected(found.error());
+    DUET_TRY(found);
     if (std::find(ids.begin(), ids.end(), id) == ids.end()) ids.push_back(id);
   }
   return ids;
@@ -46,24 +46,22 @@ void warn_of_unconfirmed_stops(Shell& shell, const ClusterView& view, const std:
 }  // namespace
 
 Outcome<Exit> delete_objects(Shell& shell, const Invocation& call, Wanted wanted) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig config = (*view)->effective;
-  auto ids = present(config, call, wanted);
-  if (!ids) return std::unexpected(ids.error());
-  if (ids->empty()) return unchanged_config(shell, call);
-  std::vector<ConfigEdit> edits{DeleteObjects{*ids, call.has("if-exists")}};
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig config = view->effective;
+  auto ids = DUET_TRY(present(config, call, wanted));
+  if (ids.empty()) return unchanged_config(shell, call);
+  std::vector<ConfigEdit> edits{DeleteObjects{ids, call.has("if-exists")}};
   if (wanted == Wanted::device) return submit(shell, call, {.body = std::move(edits), .asks = Asks::for_device});
   std::ranges::move(edits_closing_sets(config, apply_edits(config, edits, true).value_or(config)),
                     std::back_inserter(edits));
   if (edits.size() > 1) shell.note("Note: the other members of its resource sets stay tied; see duet constraint\n");
-  if (!call.has("dry-run")) warn_of_unconfirmed_stops(shell, **view, *ids);
-  if (call.has("no-stop")) ids->clear();
+  if (!call.has("dry-run")) warn_of_unconfirmed_stops(shell, *view, ids);
+  if (call.has("no-stop")) ids.clear();
   Change change{.body = std::move(edits)};
-  if (std::ranges::none_of(*ids, [&](const ObjectId& id) { return may_run(**view, primitives_of(config, id)); })) {
-    for (const ObjectId& id : *ids) change.stdout_text += formatted("Deleting Resource - {}\n", id);
+  if (std::ranges::none_of(ids, [&](const ObjectId& id) { return may_run(*view, primitives_of(config, id)); })) {
+    for (const ObjectId& id : ids) change.stdout_text += formatted("Deleting Resource - {}\n", id);
   }
-  return submit_removal(shell, call, change, *ids);
+  return submit_removal(shell, call, change, ids);
 }
 
 }  // namespace duet::cli

@@ -40,17 +40,16 @@ Outcome<ClusterConfig> check_removal(Shell& shell, const Invocation& call, const
   auto after = apply_edits(view.effective, edits, true);
   if (!after) return failure(to_failure(after.error()));
   if (!change.reviewed) {
-    if (auto good = review_result(shell, call, view, *after); !good) return std::unexpected(good.error());
+    DUET_TRY(review_result(shell, call, view, *after));
   }
   AdminRequest request;
   request.command = call.typed;
   request.dry_run = request.stops_first = true;
   request.based_on = stopping.based_on;
   request.body = edits;
-  const auto reply = shell.change(std::move(request));
-  if (!reply) return std::unexpected(reply.error());
-  if (reply->error) return failure(to_failure(*reply->error));
-  if (auto good = check_that_they_stop(view, stopping, Staying::none); !good) return std::unexpected(good.error());
+  const auto reply = DUET_TRY(shell.change(std::move(request)));
+  if (reply.error) return failure(to_failure(*reply.error));
+  DUET_TRY(check_that_they_stop(view, stopping, Staying::none));
   return std::move(*after);
 }
 
@@ -150,7 +149,7 @@ std::vector<ConfigEdit> one_instance_of(const Clone& clone) {
 Outcome<Exit> submit_removal(Shell& shell, const Invocation& call, const Change& change,
                              const std::vector<ObjectId>& going) {
   auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  DUET_TRY(view);
   const std::vector<ObjectId> primitives = disabling(shell, **view, going).goal.ids;
   for (int attempt = 1; !may_run(**view, primitives); ++attempt) {
     auto done = submit(shell, call, change);
@@ -161,18 +160,14 @@ Outcome<Exit> submit_removal(Shell& shell, const Invocation& call, const Change&
   Change stopping = disabling(shell, **view, going);
   std::vector<ObjectId> running = primitives;
   std::erase_if(running, [&](const ObjectId& id) { return !may_run(**view, {id}); });
-  auto after = check_removal(shell, call, **view, change, stopping);
-  if (!after) return std::unexpected(after.error());
-  stopping.then = std::move(*after);
+  stopping.then = DUET_TRY(check_removal(shell, call, **view, change, stopping));
   stopping.asks = change.asks;
   stopping.questions = change.questions;
   if (change.based_on) stopping.goal = {};  // a whole configuration names no resource
-  const auto approval = approve(shell, call, stopping);
-  if (!approval) return std::unexpected(approval.error());
-  if (call.has("dry-run")) return show_preview(shell, call, *approval);
-  const auto reply = stop_and_commit(shell, call, approval->before, change, going, running);
-  if (!reply) return std::unexpected(reply.error());
-  return conclude(shell, call, change, *approval, *reply);
+  const auto approval = DUET_TRY(approve(shell, call, stopping));
+  if (call.has("dry-run")) return show_preview(shell, call, approval);
+  const auto reply = DUET_TRY(stop_and_commit(shell, call, approval.before, change, going, running));
+  return conclude(shell, call, change, approval, reply);
 }
 
 }  // namespace duet::cli

@@ -74,24 +74,22 @@ TemporaryStop::TemporaryStop(Shell& shell, const Invocation& call, const Cluster
       disabling_{disabling(shell, view, ids, only_on)} {}
 
 Outcome<ConfigPosition> TemporaryStop::stop(const std::optional<ConfigPosition>& based_on) {
-  const auto limit = wait_limit(call_);
-  if (!limit) return std::unexpected(limit.error());
+  const auto limit = DUET_TRY(wait_limit(call_));
   const auto reply = send_change(shell_, call_, disabling_.body, false, {}, based_on);
   if (!reply && reply.error().code == Exit::unknown_result) certainty_ = "may be";
   if (!reply) return std::unexpected(reply.error());
   if (!reply->error) certainty_ = "is";
-  const auto stopped = wait_for(shell_, disabling_.goal, *limit);
+  const auto stopped = wait_for(shell_, disabling_.goal, limit);
   shell_.end_live();
-  if (!stopped) return std::unexpected(stopped.error());
+  DUET_TRY(stopped);
   if (HeldInterrupt::came()) return failure({.code = Exit::interrupted, .what = "interrupted", .fix = "duet status"});
   return reply->error ? *disabling_.based_on : reply->position;
 }
 
 Outcome<AdminReply> TemporaryStop::take_back() {
   shell_.forget_view();
-  const auto view = shell_.view();
-  if (!view) return std::unexpected(view.error());
-  return send_change(shell_, call_, end_of_temporary_stops((*view)->effective, ids_), false);
+  const auto view = DUET_TRY(shell_.view());
+  return send_change(shell_, call_, end_of_temporary_stops(view->effective, ids_), false);
 }
 
 Outcome<AdminReply> TemporaryStop::resume() {

@@ -71,7 +71,7 @@ Outcome<void> clear_undone_failures(Shell& shell, const Invocation& call, const 
   const Instant deadline = shell.machine().now() + old_start_patience;
   auto view = shell.refresh(Duration{0});
   while (view && has_old_start(before, **view) && shell.machine().now() < deadline) view = shell.refresh(1s);
-  if (!view) return std::unexpected(view.error());
+  DUET_TRY(view);
   shell.confirm_within.reset();  // that is for the commit, which is made
   const ClusterConfig& config = (*view)->effective;
   auto blocked = plan_of(before).blocked;
@@ -86,8 +86,7 @@ Outcome<void> clear_undone_failures(Shell& shell, const Invocation& call, const 
         shell.warn(formatted("the failure of {} on {} stays until you clean it up", id, node.name), "duet why " + id);
         continue;
       }
-      const auto sent = send_change(shell, call, ClusterAction{CleanupResource{id, node.id, false, true}}, false);
-      if (!sent) return std::unexpected(sent.error());
+      DUET_TRY(send_change(shell, call, ClusterAction{CleanupResource{id, node.id, false, true}}, false));
       shell.note(formatted("Cleaned up {} on {}\n", id, node.name));
     }
   }

@@ -182,19 +182,17 @@ Outcome<Declared> declared_config(Shell& shell, const ClusterConfig& now, Cluste
                                   const SecretSource& ask) {
   // Whatever is filled in from the cluster comes without its state, so that all of that is kept by one rule.
   const ClusterConfig plain = without_operating_state(now);
-  auto file = completed_config(plain, std::move(read), ask);
-  if (!file) return std::unexpected(file.error());
-  refer_to_kept_secrets(shell, now, *file);
-  if (!prune) keep_rest(*file, plain);
-  add_stateless_marks(now, *file);
-  std::vector<KeptState> kept = keep_others_work(now, *file);
-  return Declared{std::move(*file), std::move(kept)};
+  auto file = DUET_TRY(completed_config(plain, std::move(read), ask));
+  refer_to_kept_secrets(shell, now, file);
+  if (!prune) keep_rest(file, plain);
+  add_stateless_marks(now, file);
+  std::vector<KeptState> kept = keep_others_work(now, file);
+  return Declared{std::move(file), std::move(kept)};
 }
 
 Outcome<ClusterConfig> restored_config(Shell& shell, const ClusterConfig& now, const std::string& path) {
-  auto read = read_config_file(path, config_context(shell, now.nodes), now);
-  if (!read) return std::unexpected(read.error());
-  return completed_config(now, std::move(read->config));
+  auto read = DUET_TRY(read_config_file(path, config_context(shell, now.nodes), now));
+  return completed_config(now, std::move(read.config));
 }
 
 Outcome<ClusterConfig> completed_config(const ClusterConfig& now, ClusterConfig file, const SecretSource& ask) {

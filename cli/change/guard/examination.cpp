@@ -191,7 +191,7 @@ bool renew_readiness(Shell& shell, const Invocation& call, Duration limit) {
 
 Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& proposal) {
   auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  DUET_TRY(view);
   Outlook outlook = foresee(**view, proposal);
   if (shell.is_file()) {  // nothing runs there, and the push of the file is examined
     std::erase_if(outlook.objections, [](const Objection& one) { return one.weight != Weight::question; });
@@ -226,7 +226,7 @@ Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& p
     }
     look_again();
   }
-  if (!view) return std::unexpected(view.error());
+  DUET_TRY(view);
   const ClusterView& now = **view;
   const ClusterConfig after = outlook.end.effective;
   auto [obstacles, unexamined] =

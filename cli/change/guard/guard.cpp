@@ -122,7 +122,7 @@ Outcome<void> decide(Shell& shell, const Invocation& call, const Objections& obj
   }
   if (!refused.empty()) return failure(refusal_for(call, refused));
   for (const Objection* question : questions) {
-    if (auto answered = ask(shell, call, *question); !answered) return answered;
+    DUET_TRY(ask(shell, call, *question));
   }
   return {};
 }

@@ -76,9 +76,8 @@ Outcome<void> await_serving(Shell& shell, const Awaited& wanted, Duration limit)
   std::map<ResourceAt, std::int32_t> fail_counts;
   std::map<ObjectId, int> failures;
   for (Duration pause{0};; pause = 250ms) {
-    const auto fresh = shell.refresh(pause);
-    if (!fresh) return std::unexpected(fresh.error());
-    const ClusterView& view = **fresh;
+    const auto fresh = DUET_TRY(shell.refresh(pause));
+    const ClusterView& view = *fresh;
     Goal goal;
     for (const auto& [id, resource] : view.state.resources) {
       if (std::ranges::count(wanted.ids, id) == 0 || is_meant_to_stop(view.effective, id)) continue;

@@ -106,9 +106,8 @@ Outcome<Exit> only_shown(Shell& shell, const std::string& preview) {
 }
 
 Outcome<Exit> carry_out(Shell& shell, SetupRequestBody body) {
-  auto result = order(shell, std::move(body));
-  if (!result) return std::unexpected(result.error());
-  return ordered(shell, *result);
+  auto result = DUET_TRY(order(shell, std::move(body)));
+  return ordered(shell, result);
 }
 
 }  // namespace duet::cli

@@ -46,10 +46,9 @@ std::string names_text(Shell& shell, const ControlNodes& which) {
 
 /// A verb that needs no more than being said: with its dry run.
 Outcome<Exit> control(Shell& shell, const Invocation& call, ClusterVerb verb, std::string_view would) {
-  auto which = which_nodes(shell, call, verb);
-  if (!which) return std::unexpected(which.error());
-  if (call.has("dry-run")) return only_shown(shell, formatted("{} on {}\n", would, names_text(shell, *which)));
-  return carry_out(shell, std::move(*which));
+  auto which = DUET_TRY(which_nodes(shell, call, verb));
+  if (call.has("dry-run")) return only_shown(shell, formatted("{} on {}\n", would, names_text(shell, which)));
+  return carry_out(shell, std::move(which));
 }
 
 bool is_joined(const ClusterView& view, NodeId id) {
@@ -122,10 +121,9 @@ class StepNotes {
 Outcome<void> await_takeover(Shell& shell, const Invocation& call, const Approval& approval,
                              const ControlNodes& which) {
   const ClusterView& before = approval.before;
-  const auto left = find_nodes(before, which.names, which.all);
-  if (!left) return std::unexpected(left.error());
+  const auto left = DUET_TRY(find_nodes(before, which.names, which.all));
   for (const NodeId node : before.state.joined()) {
-    if (std::ranges::count(*left, node) > 0) continue;
+    if (std::ranges::count(left, node) > 0) continue;
     if (node != before.self) shell.look_from(before.effective.node_name(node));
     return await_services(shell, call, before, approval.outlook, approval.wait_limit);
   }
@@ -143,54 +141,44 @@ bool has_nothing_to_lose(Shell& shell) {
 }  // namespace
 
 Outcome<SetupResult> start_nodes(Shell& shell, const Invocation& call, ControlNodes which) {
-  auto limit = wait_limit(call);
-  if (!limit) return std::unexpected(limit.error());
+  auto limit = DUET_TRY(wait_limit(call));
   auto result = order(shell, std::move(which));
   if (!result || !call.has("wait")) return result;
   std::vector<std::string> names;
   for (const auto& node : result->nodes) names.push_back(node.node);
-  if (auto joined = wait_until_joined(shell, call, std::move(names), *limit); !joined)
-    return std::unexpected(joined.error());
+  DUET_TRY(wait_until_joined(shell, call, std::move(names), limit));
   return result;
 }
 
 Outcome<Exit> cluster_start(Shell& shell, const Invocation& call) {
-  auto which = which_nodes(shell, call, ClusterVerb::start);
-  if (!which) return std::unexpected(which.error());
+  auto which = DUET_TRY(which_nodes(shell, call, ClusterVerb::start));
   if (call.has("dry-run")) {
-    return only_shown(shell, formatted("Start corosync and duetd on {}\n", names_text(shell, *which)));
+    return only_shown(shell, formatted("Start corosync and duetd on {}\n", names_text(shell, which)));
   }
-  auto result = start_nodes(shell, call, std::move(*which));
-  if (!result) return std::unexpected(result.error());
-  return ordered(shell, *result);
+  auto result = DUET_TRY(start_nodes(shell, call, std::move(which)));
+  return ordered(shell, result);
 }
 
 Outcome<Exit> cluster_stop(Shell& shell, const Invocation& call) {
-  auto which = which_nodes(shell, call, ClusterVerb::stop);
-  if (!which) return std::unexpected(which.error());
-  if (auto good = judge(shell, call, check_dlm_stops(shell, *which)); !good) return std::unexpected(good.error());
-  auto approval = approve_exit(shell, call, *which);
-  if (!approval) return std::unexpected(approval.error());
+  auto which = DUET_TRY(which_nodes(shell, call, ClusterVerb::stop));
+  DUET_TRY(judge(shell, call, check_dlm_stops(shell, which)));
+  auto approval = DUET_TRY(approve_exit(shell, call, which));
   const auto preview = [&](std::string_view would) {
-    return *approval ? preview_text((*approval)->before, (*approval)->outlook, would) : "";
+    return approval ? preview_text(approval->before, approval->outlook, would) : "";
   };
   if (call.has("dry-run"))
     return only_shown(shell,
-                      formatted("{}Stop duetd and corosync on {}\n", preview("would"), names_text(shell, *which)));
-  if (auto good = claim_exit(shell, call, *which, *approval); !good) return std::unexpected(good.error());
+                      formatted("{}Stop duetd and corosync on {}\n", preview("would"), names_text(shell, which)));
+  DUET_TRY(claim_exit(shell, call, which, approval));
   shell.note(preview("will"));
   StepNotes steps{shell};
-  auto result = order(shell, *which, [&] { steps.look(); });
-  if (!result) return std::unexpected(result.error());
-  if (auto served = *approval && call.has("wait") ? await_takeover(shell, call, **approval, *which) : Outcome<void>{};
-      !served)
-    return std::unexpected(served.error());
-  return ordered(shell, *result);
+  auto result = DUET_TRY(order(shell, which, [&] { steps.look(); }));
+  DUET_TRY(approval && call.has("wait") ? await_takeover(shell, call, *approval, which) : Outcome<void>{});
+  return ordered(shell, result);
 }
 
 Outcome<Exit> cluster_kill(Shell& shell, const Invocation& call) {
-  if (auto good = approve_exit(shell, call, {ClusterVerb::kill, {}, false}); !good)
-    return std::unexpected(good.error());
+  DUET_TRY(approve_exit(shell, call, {ClusterVerb::kill, {}, false}));
   return control(shell, call, ClusterVerb::kill, "Kill duetd and corosync");
 }
 Outcome<Exit> cluster_enable(Shell& shell, const Invocation& call) {
@@ -206,21 +194,19 @@ Outcome<Exit> cluster_disable(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> cluster_destroy(Shell& shell, const Invocation& call) {
-  auto which = which_nodes(shell, call, ClusterVerb::destroy);
-  if (!which) return std::unexpected(which.error());
-  if (auto good = judge(shell, call, check_dlm_stops(shell, *which)); !good) return std::unexpected(good.error());
-  auto approval = approve_exit(shell, call, *which);
-  if (!approval) return std::unexpected(approval.error());
-  const std::string names = names_text(shell, *which);
+  auto which = DUET_TRY(which_nodes(shell, call, ClusterVerb::destroy));
+  DUET_TRY(judge(shell, call, check_dlm_stops(shell, which)));
+  auto approval = DUET_TRY(approve_exit(shell, call, which));
+  const std::string names = names_text(shell, which);
   const std::string what = formatted("this stops the cluster on {} and removes its configuration there", names);
-  if (which->all || !has_nothing_to_lose(shell)) {
-    if (auto sure = confirm(shell, call, what, "destroy"); !sure) return std::unexpected(sure.error());
+  if (which.all || !has_nothing_to_lose(shell)) {
+    DUET_TRY(confirm(shell, call, what, "destroy"));
   }
   if (call.has("dry-run")) {
     return only_shown(shell, formatted("Stop the cluster and remove its configuration on {}\n", names));
   }
-  if (auto good = claim_exit(shell, call, *which, *approval); !good) return std::unexpected(good.error());
-  return carry_out(shell, std::move(*which));
+  DUET_TRY(claim_exit(shell, call, which, approval));
+  return carry_out(shell, std::move(which));
 }
 
 }  // namespace duet::cli

@@ -25,12 +25,11 @@ namespace {
 
 /// Returns corosync.conf. 105 unless the named node is one of its two.
 Outcome<setup::ConfEntry> need_place(Shell& shell, const Invocation& call) {
-  auto conf = load_conf(shell, call);
-  if (!conf) return std::unexpected(conf.error());
+  auto conf = DUET_TRY(load_conf(shell, call));
   std::vector<std::string> names;
-  for (const auto& node : setup::nodes_of(conf->tree)) names.push_back(node.name);
+  for (const auto& node : setup::nodes_of(conf.tree)) names.push_back(node.name);
   const std::string& name = call.args[0];
-  if (std::find(names.begin(), names.end(), name) != names.end()) return std::move(conf->tree);
+  if (std::find(names.begin(), names.end(), name) != names.end()) return std::move(conf.tree);
   return failure({.code = Exit::not_found,
                   .what = formatted("{} is not a node of this cluster", cited(name)),
                   .why = formatted("its nodes are {}; a replacement machine must take the name of the node it replaces",
@@ -64,22 +63,21 @@ Outcome<setup::CorosyncNode> vacant_place(Shell& shell, const setup::ConfEntry& 
 }  // namespace
 
 Outcome<Exit> node_remove(Shell& shell, const Invocation& call) {
-  if (auto place = need_place(shell, call); !place) return std::unexpected(place.error());
+  DUET_TRY(need_place(shell, call));
   const std::string& name = call.args[0];
   if (name == shell.machine().host_name) {
     return failure(
         {.what = "a node cannot remove itself", .fix = "run the command on the other node, or: duet cluster destroy"});
   }
   const ControlNodes removal{ClusterVerb::destroy, {name}, false};
-  if (auto good = judge(shell, call, check_dlm_stops(shell, removal)); !good) return std::unexpected(good.error());
-  auto approval = approve_exit(shell, call, removal);
-  if (!approval) return std::unexpected(approval.error());
+  DUET_TRY(judge(shell, call, check_dlm_stops(shell, removal)));
+  auto approval = DUET_TRY(approve_exit(shell, call, removal));
   const std::string what = formatted("this stops the cluster on {} and removes its configuration there", name);
-  if (auto sure = confirm(shell, call, what, name); !sure) return std::unexpected(sure.error());
+  DUET_TRY(confirm(shell, call, what, name));
   if (call.has("dry-run")) {
     return only_shown(shell, formatted("Stop the cluster on {0}, remove its configuration there, forget {0}\n", name));
   }
-  if (auto good = claim_exit(shell, call, removal, *approval); !good) return std::unexpected(good.error());
+  DUET_TRY(claim_exit(shell, call, removal, approval));
   auto gone = order(shell, removal);
   if (!gone) {
     Failure why = gone.error();
@@ -90,7 +88,7 @@ Outcome<Exit> node_remove(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> node_clear(Shell& shell, const Invocation& call) {
-  if (auto place = need_place(shell, call); !place) return std::unexpected(place.error());
+  DUET_TRY(need_place(shell, call));
   const auto view = shell.view();
   const Node* node = view ? (*view)->effective.node(call.args[0]) : nullptr;
   if (node != nullptr && (*view)->state.node(node->id).membership == Membership::joined) {
@@ -98,8 +96,7 @@ Outcome<Exit> node_clear(Shell& shell, const Invocation& call) {
                          .what = formatted("{} is still a member of the cluster", node->name),
                          .why = "without its key, no command could reach it any longer",
                          .fix = "name a machine that is permanently lost, or add --force"};
-    if (auto good = judge(shell, call, {{Check::member, Weight::flaw, member}}); !good)
-      return std::unexpected(good.error());
+    DUET_TRY(judge(shell, call, {{Check::member, Weight::flaw, member}}));
   }
   if (call.has("dry-run")) return only_shown(shell, formatted("Forget the key of {}\n", call.args[0]));
   return carry_out(shell, ForgetHosts{{call.args[0]}});
@@ -112,29 +109,24 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
                          "name one node: the new machine takes its name");
   }
   if (call.has("wait") && !call.has("start")) return usage_failure("'--wait' needs '--start' here");
-  const auto conf = need_place(shell, call);
-  if (!conf) return std::unexpected(conf.error());
+  const auto conf = DUET_TRY(need_place(shell, call));
   // The vacancy is checked before the pairing, which forgets the old machine's key.
-  const auto node = vacant_place(shell, *conf, name);
-  if (!node) return std::unexpected(node.error());
-  if (auto paired = pair_hosts(shell, call); !paired) return std::unexpected(paired.error());
+  const auto node = DUET_TRY(vacant_place(shell, conf, name));
+  DUET_TRY(pair_hosts(shell, call));
   if (call.has("dry-run")) {
     return only_shown(shell,
                       formatted("Authorize {0}, send it corosync.conf, the keys, the secrets and the covered files\n"
                                 "Stop its packaged corosync ring, and stop and disable the resources' units there\n{1}",
                                 name, call.has("start") ? "Start the cluster there\n" : ""));
   }
-  if (auto ready = prepare_newcomer(shell, *node, setup::cluster_of(*conf)); !ready)
-    return std::unexpected(ready.error());
+  DUET_TRY(prepare_newcomer(shell, node, setup::cluster_of(conf)));
   // corosync's key is readable for root alone, and leaves its machine never: both get a new one.
-  auto result = order(shell, ChangeCorosync{.conf = {}, .based_on = {}, .new_key = true});
-  if (!result) return std::unexpected(result.error());
+  auto result = DUET_TRY(order(shell, ChangeCorosync{.conf = {}, .based_on = {}, .new_key = true}));
   // The old machine could have returned until the key changed.
-  if (auto still = vacant_place(shell, *conf, name); !still) return std::unexpected(still.error());
+  DUET_TRY(vacant_place(shell, conf, name));
   supply_newcomer(shell, name);
   if (call.has("enable") || shell.machine().unit_enabled("duetd.service")) {
-    auto done = order(shell, ControlNodes{ClusterVerb::enable, {call.args[0]}, false});
-    if (!done) return std::unexpected(done.error());
+    DUET_TRY(order(shell, ControlNodes{ClusterVerb::enable, {call.args[0]}, false}));
   }
   if (const auto view = shell.view(); view && sbd::is_relied_on((*view)->effective)) {
     shell.warn(formatted("{} starts no resource until its sbd runs", call.args[0]),
@@ -143,10 +135,10 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
   if (call.has("start")) {
     auto done = start_nodes(shell, call, {ClusterVerb::start, {call.args[0]}, false});
     if (!done && done.error().code == Exit::timeout) done.error().fix = "duet doctor corosync";
-    if (!done) return std::unexpected(done.error());
+    DUET_TRY(done);
     if (call.has("wait")) warn_unless_fencing_works(shell, call);  // a node can test only after it has joined
   }
-  return ordered(shell, *result);
+  return ordered(shell, result);
 }
 
 Outcome<Exit> node_replace(Shell& shell, const Invocation& call) {

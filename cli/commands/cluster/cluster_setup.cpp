@@ -25,7 +25,7 @@ Outcome<void> may_overwrite(Shell& shell, const Invocation& call, const SetupRes
   Failure what = to_failure(*refused.error);
   if (!call.has("overwrite")) {
     if (what.fix.empty()) what.fix = "--overwrite destroys that cluster first";
-    if (auto good = judge(shell, call, {{Check::member, Weight::flaw, what}}); !good) return good;
+    DUET_TRY(judge(shell, call, {{Check::member, Weight::flaw, what}}));
   }
   return confirm(shell, call, what.what, old_cluster(refused));
 }
@@ -33,7 +33,7 @@ Outcome<void> may_overwrite(Shell& shell, const Invocation& call, const SetupRes
 Outcome<SetupResult> set_up(Shell& shell, const Invocation& call, SetUpCluster request) {
   auto result = order_anyway(shell, request);
   if (result && result->error && result->error->code == Errc::dangerous) {
-    if (auto good = may_overwrite(shell, call, *result); !good) return std::unexpected(good.error());
+    DUET_TRY(may_overwrite(shell, call, *result));
     request.overwrite = true;
     result = order_anyway(shell, std::move(request));
   }
@@ -45,28 +45,23 @@ Outcome<SetupResult> set_up(Shell& shell, const Invocation& call, SetUpCluster r
 }  // namespace
 
 Outcome<Exit> cluster_setup(Shell& shell, const Invocation& call) {
-  auto request = parse_setup(call);
-  if (!request) return std::unexpected(request.error());
-  request->keep_names = shell.machine().as_pcs;
+  auto request = DUET_TRY(parse_setup(call));
+  request.keep_names = shell.machine().as_pcs;
   if (call.has("wait") && !call.has("start")) return usage_failure("'--wait' needs '--start' here");
   if (call.value("encryption") == "0") shell.warn("corosync's messages are always encrypted");
   if (call.has("dry-run")) {
-    request->dry_run = true;
-    auto result = set_up(shell, call, std::move(*request));
-    if (!result) return std::unexpected(result.error());
-    return only_shown(shell, result->text);
+    request.dry_run = true;
+    auto result = DUET_TRY(set_up(shell, call, std::move(request)));
+    return only_shown(shell, result.text);
   }
-  auto result = set_up(shell, call, std::move(*request));
-  if (!result) return std::unexpected(result.error());
+  auto result = DUET_TRY(set_up(shell, call, std::move(request)));
   if (call.has("enable")) {
-    if (auto done = order(shell, ControlNodes{ClusterVerb::enable, {}, true}); !done)
-      return std::unexpected(done.error());
+    DUET_TRY(order(shell, ControlNodes{ClusterVerb::enable, {}, true}));
   }
   if (call.has("start")) {
-    if (auto done = start_nodes(shell, call, {ClusterVerb::start, {}, true}); !done)
-      return std::unexpected(done.error());
+    DUET_TRY(start_nodes(shell, call, {ClusterVerb::start, {}, true}));
   }
-  return ordered(shell, *result);
+  return ordered(shell, result);
 }
 
 }  // namespace duet::cli

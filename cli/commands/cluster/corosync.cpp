@@ -96,9 +96,8 @@ Result<void> links_changed(Shell& shell, const ConfEntry& before, ConfEntry& con
 }  // namespace
 
 Outcome<Exit> corosync_config(Shell& shell, const Invocation& call) {
-  auto conf = load_conf(shell, call);
-  if (!conf) return std::unexpected(conf.error());
-  const CorosyncModel model = corosync_model(conf->tree);
+  auto conf = DUET_TRY(load_conf(shell, call));
+  const CorosyncModel model = corosync_model(conf.tree);
   if (shell.format == Format::json) {
     shell.out(corosync_json(model));
   } else if (shell.format == Format::cmd) {
@@ -111,7 +110,7 @@ Outcome<Exit> corosync_config(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> corosync_config_update(Shell& shell, const Invocation& call) {
   SetUpCluster wanted;
-  if (auto good = parse_corosync_words(call.args, false, wanted); !good) return std::unexpected(good.error());
+  DUET_TRY(parse_corosync_words(call.args, false, wanted));
   if (!wanted.transport.empty()) {
     return usage_failure("the transport of a cluster cannot be changed", "duet cluster setup --overwrite");
   }
@@ -151,8 +150,7 @@ Outcome<Exit> corosync_uuid(Shell& shell, const Invocation& call) {
   if (const auto now = load_conf(shell, call); now && setup::find_option(now->tree, "totem.cluster_uuid") != nullptr) {
     const Failure risk{.what = "the cluster already has a UUID",
                        .why = "monitoring systems may identify the cluster by it"};
-    auto sure = judge(shell, call, {{Check::confirmation, Weight::question, risk, "replace"}});
-    if (!sure) return std::unexpected(sure.error());
+    DUET_TRY(judge(shell, call, {{Check::confirmation, Weight::question, risk, "replace"}}));
   }
   return change_conf(shell, call, [&](ConfEntry& conf) -> Result<void> {
     setup::set_option(conf, "totem.cluster_uuid", new_uuid());
@@ -161,12 +159,10 @@ Outcome<Exit> corosync_uuid(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> link_add(Shell& shell, const Invocation& call) {
-  auto words = parse_link(call.args);
-  if (!words) return std::unexpected(words.error());
+  auto words = DUET_TRY(parse_link(call.args));
   return change_conf(shell, call, [&](ConfEntry& conf) -> Result<void> {
     const ConfEntry before = conf;
-    auto number = setup::add_link(conf, words->addresses, words->options);
-    if (!number) return std::unexpected(number.error());
+    DUET_TRY(setup::add_link(conf, words.addresses, words.options));
     setup::add_missing_pings(conf);
     return links_changed(shell, before, conf);
   });
@@ -175,9 +171,7 @@ Outcome<Exit> link_add(Shell& shell, const Invocation& call) {
 Outcome<Exit> link_delete(Shell& shell, const Invocation& call) {
   std::vector<unsigned> numbers;
   for (const auto& word : call.args) {
-    auto number = link_number(word);
-    if (!number) return std::unexpected(number.error());
-    numbers.push_back(*number);
+    numbers.push_back(DUET_TRY(link_number(word)));
   }
   return change_conf(shell, call, [&](ConfEntry& conf) {
     const ConfEntry before = conf;
@@ -187,20 +181,18 @@ Outcome<Exit> link_delete(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> link_update(Shell& shell, const Invocation& call) {
-  auto number = link_number(call.args[0]);
-  if (!number) return std::unexpected(number.error());
-  auto words = parse_link(call.args_from(1));
-  if (!words) return std::unexpected(words.error());
+  auto number = DUET_TRY(link_number(call.args[0]));
+  auto words = DUET_TRY(parse_link(call.args_from(1)));
   ConfEntry before;
   ConfEntry after;
   auto updated = change_conf(shell, call, [&](ConfEntry& conf) {
     before = conf;
-    auto done = setup::update_link(conf, *number, words->addresses, words->options);
+    auto done = setup::update_link(conf, number, words.addresses, words.options);
     after = conf;
     return done ? links_changed(shell, before, conf) : done;
   });
   // A fence host or a controller may answer only the addresses that it knows.
-  if (updated && !words->addresses.empty() && after != before && !call.has("dry-run") && !call.has("corosync_conf")) {
+  if (updated && !words.addresses.empty() && after != before && !call.has("dry-run") && !call.has("corosync_conf")) {
     warn_unless_fencing_works(shell, call, former_addresses(shell, before, after));
   }
   return updated;
@@ -208,28 +200,25 @@ Outcome<Exit> link_update(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> corosync_show(Shell& shell, const Invocation& call) {
   if (shell.format != Format::text) return corosync_config(shell, call);
-  auto conf = load_conf(shell, call);
-  if (!conf) return std::unexpected(conf.error());
+  auto conf = DUET_TRY(load_conf(shell, call));
   if (!call.args.empty()) {  // both nodes have the same file, or that is what has to be known
-    auto result = order(shell, DescribeNodes{{call.args[0]}});
-    if (!result) return std::unexpected(result.error());
+    auto result = DUET_TRY(order(shell, DescribeNodes{{call.args[0]}}));
     const auto same = [&](const NodeOutcome& node) {
-      return node.facts && node.facts->corosync_conf_sha256 == conf->digest;
+      return node.facts && node.facts->corosync_conf_sha256 == conf.digest;
     };
-    if (result->nodes.empty() || !same(result->nodes.front())) {
+    if (result.nodes.empty() || !same(result.nodes.front())) {
       return failure({.what = formatted("corosync.conf on {} differs from the one on this node", call.args[0]),
                       .fix = "'duet cluster sync' copies this node's file to the other node"});
     }
   }
-  shell.out(conf->text);
+  shell.out(conf.text);
   return Exit::ok;
 }
 
 Outcome<Exit> corosync_sync(Shell& shell, const Invocation& call) {
-  auto conf = load_conf(shell, call);
-  if (!conf) return std::unexpected(conf.error());
+  auto conf = DUET_TRY(load_conf(shell, call));
   if (call.has("dry-run")) return only_shown(shell, "Copy this node's corosync.conf to the other node\n");
-  return carry_out(shell, ChangeCorosync{.conf = {}, .based_on = conf->digest});
+  return carry_out(shell, ChangeCorosync{.conf = {}, .based_on = conf.digest});
 }
 
 Outcome<Exit> corosync_key(Shell& shell, const Invocation& call) {
@@ -246,10 +235,9 @@ Outcome<Exit> corosync_key(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> corosync_reload(Shell& shell, const Invocation& call) {
   if (call.has("dry-run")) return only_shown(shell, "Reload the corosync configuration\n");
-  auto result = order(shell, ReloadCorosync{});
-  if (!result) return std::unexpected(result.error());
+  auto result = DUET_TRY(order(shell, ReloadCorosync{}));
   if (shell.format == Format::text) shell.out("Corosync reloaded\n");
-  return ordered(shell, *result);
+  return ordered(shell, result);
 }
 
 }  // namespace duet::cli

@@ -92,8 +92,7 @@ Outcome<ClusterView> formed_cluster(Shell& shell, const Invocation& call) {
       .code = Exit::dangerous,
       .what = formatted("this node is in cluster {} with {}", config.name, peer->name),
       .fix = formatted("to extend it, begin the command with: duet init {} {}", shell_word(config.name), peer->name)};
-  if (auto good = judge(shell, call, {{Check::member, Weight::flaw, member}}); !good)
-    return std::unexpected(good.error());
+  DUET_TRY(judge(shell, call, {{Check::member, Weight::flaw, member}}));
   return ClusterView{};  // `cluster setup` then replaces the cluster
 }
 
@@ -160,9 +159,8 @@ std::unexpected<Failure> resumable(Failure why) {
 Outcome<Exit> run_forming(Shell& shell, const Invocation& call, const std::vector<Words>& steps) {
   for (const Words& words : steps) {
     shell.note(command_line(words));
-    const auto step = parse_step(call, words);
-    if (!step) return std::unexpected(step.error());
-    auto done = step->command->run(shell, *step);
+    const auto step = DUET_TRY(parse_step(call, words));
+    auto done = step.command->run(shell, step);
     shell.forget_view();
     if (!done && &words != &steps.front()) return resumable(done.error());
     if (!done || *done != Exit::ok) return done;
@@ -188,15 +186,13 @@ Outcome<Change> checked_change(Shell& shell, const Invocation& call, const Clust
       edits.push_back(*step.edit);
       continue;
     }
-    const auto create = parse_step(call, step.words);
-    if (!create) return std::unexpected(create.error());
-    const auto more = creation_edits(shell, *create, edits);
-    if (!more) return std::unexpected(more.error());
-    edits.insert(edits.end(), more->begin(), more->end());
+    const auto create = DUET_TRY(parse_step(call, step.words));
+    const auto more = DUET_TRY(creation_edits(shell, create, edits));
+    edits.insert(edits.end(), more.begin(), more.end());
   }
   const auto after = apply_edits(view.effective, edits);
   if (!after) return failure(to_failure(after.error()));
-  if (auto good = review_result(shell, call, view, *after); !good) return std::unexpected(good.error());
+  DUET_TRY(review_result(shell, call, view, *after));
   if (cluster_options(*after).maintenance_mode) {
     shell.warn("this takes effect when maintenance mode ends", "duet property set maintenance-mode=false");
   }
@@ -218,21 +214,18 @@ Invocation for_the_commit(Invocation call) {
 Outcome<InitPlan> commit_resources(Shell& shell, const Invocation& call, Duration limit) {
   const auto view = shell.view();
   if (!view && !call.has("vip") && !call.has("service")) return InitPlan{};
-  if (!view) return std::unexpected(view.error());
+  DUET_TRY(view);
   auto plan = plan_init(call, **view);
   if (plan) plan_files(shell, call, **view, *plan);
   if (!plan || plan->steps.empty()) return plan;
   shell.note("As one change:\n" + command_lines({}, *plan));
-  auto change = checked_change(shell, call, **view, *plan);
-  if (!change) return std::unexpected(change.error());
+  auto change = DUET_TRY(checked_change(shell, call, **view, *plan));
   if (!(*view)->effective.primitives.empty())
-    shell.note(preview_text(**view, foresee(**view, {.edits = std::get<std::vector<ConfigEdit>>(change->body)})));
+    shell.note(preview_text(**view, foresee(**view, {.edits = std::get<std::vector<ConfigEdit>>(change.body)})));
   const ClusterView before = **view;
-  if (auto done = submit(shell, call, *change); !done) return std::unexpected(done.error());
+  DUET_TRY(submit(shell, call, change));
   if (plan->converted.empty()) return plan;
-  if (auto good = await_second_instance(shell, plan->converted, before, limit); !good) {
-    return std::unexpected(good.error());
-  }
+  DUET_TRY(await_second_instance(shell, plan->converted, before, limit));
   return plan;
 }
 
@@ -244,30 +237,27 @@ bool lacks_fence_device(Shell& shell) {
 }  // namespace
 
 Outcome<Exit> init(Shell& shell, const Invocation& call) {
-  if (auto good = check_init_options(shell, call); !good) return std::unexpected(good.error());
-  const auto limit = wait_limit(call);
-  if (!limit) return std::unexpected(limit.error());
-  const auto formed = formed_cluster(shell, call);
-  if (!formed) return std::unexpected(formed.error());
-  const auto forming = forming_steps(shell, call, formed->effective);
-  auto plan = plan_init(call, *formed);
+  DUET_TRY(check_init_options(shell, call));
+  const auto limit = DUET_TRY(wait_limit(call));
+  const auto formed = DUET_TRY(formed_cluster(shell, call));
+  const auto forming = forming_steps(shell, call, formed.effective);
+  auto plan = plan_init(call, formed);
   if (!plan) return std::unexpected(plan.error());
-  if (call.has("dry-run") && !formed->effective.nodes.empty()) {
-    if (auto tried = try_first_step(shell, call, forming); !tried) return tried;
-    plan_files(shell, call, *formed, *plan);
+  if (call.has("dry-run") && !formed.effective.nodes.empty()) {
+    DUET_TRY(try_first_step(shell, call, forming));
+    plan_files(shell, call, formed, *plan);
   }
   // Resources that the cluster would refuse are refused before the first step.
-  if (!formed->effective.nodes.empty() && !plan->steps.empty() && (call.has("dry-run") || !forming.empty())) {
-    auto change = checked_change(shell, call, *formed, *plan);
-    if (!change) return std::unexpected(change.error());
+  if (!formed.effective.nodes.empty() && !plan->steps.empty() && (call.has("dry-run") || !forming.empty())) {
+    auto change = DUET_TRY(checked_change(shell, call, formed, *plan));
     if (call.has("dry-run")) {
       shell.out(command_lines(forming, *plan));
-      return submit(shell, call, *change);
+      return submit(shell, call, change);
     }
   }
   if (call.has("dry-run")) return only_shown(shell, command_lines(forming, *plan));
   if (auto done = run_forming(shell, call, forming); !done || *done != Exit::ok) return done;
-  plan = commit_resources(shell, for_the_commit(call), *limit);
+  plan = commit_resources(shell, for_the_commit(call), limit);
   if (!plan) return forming.empty() ? failure(plan.error()) : resumable(plan.error());
   if (forming.empty() && plan->steps.empty()) shell.note("unchanged\n");
   for (const std::string& note : plan->notes) shell.note(note + "\n");
@@ -278,9 +268,8 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
   }
   if (!call.has("wait")) return Exit::ok;
   const Instant began = shell.machine().now();
-  if (auto done = wait_for(shell, {.ids = plan->named}, *limit); !done || !call.has("check-url")) return done;
-  const auto passed = await_checks(shell, plan->named, *limit - (shell.machine().now() - began));
-  if (!passed) return std::unexpected(passed.error());
+  if (auto done = wait_for(shell, {.ids = plan->named}, limit); !done || !call.has("check-url")) return done;
+  DUET_TRY(await_checks(shell, plan->named, limit - (shell.machine().now() - began)));
   return Exit::ok;
 }
 

@@ -103,7 +103,7 @@ Outcome<void> check_only_addresses(const ClusterConfig& config, const Group& gro
 }
 
 Outcome<void> check_conversion(const ClusterView& view, const Group& group, const ObjectId& service) {
-  if (auto good = check_only_addresses(view.effective, group, service); !good) return good;
+  DUET_TRY(check_only_addresses(view.effective, group, service));
   if (const auto ties = ties_of_member(view.effective, group, service); !ties.empty()) {
     return failure({.what = formatted("{} cannot run on both nodes: constraints tie it to other resources", service),
                     .why = formatted("outside group {}, they would not hold for it as they do now", group.id),
@@ -127,17 +127,16 @@ Outcome<void> await_second_instance(Shell& shell, const ObjectId& service, const
   const Instant began = shell.machine().now();
   Instant last_busy = began;
   while (true) {
-    const auto view = shell.refresh(250ms);
-    if (!view) return std::unexpected(view.error());
+    const auto view = DUET_TRY(shell.refresh(250ms));
     // systemd calls a simple unit started before its program has tried to bind.
-    if (failures_of_instances(**view, service) > failures_of_instances(before, service)) {
+    if (failures_of_instances(*view, service) > failures_of_instances(before, service)) {
       return not_on_both(Exit::failed, "an instance has failed");
     }
     const Instant now = shell.machine().now();
-    if (standing(**view, plan_of(**view), {.ids = {service}}).progress == Progress::working) last_busy = now;
+    if (standing(*view, plan_of(*view), {.ids = {service}}).progress == Progress::working) last_busy = now;
     if (last_busy - began > limit) return not_on_both(Exit::timeout, "is still starting");
     if (now - last_busy < limits::stable_after) continue;
-    if (active_nodes(**view, {service}).size() == 2) return {};
+    if (active_nodes(*view, {service}).size() == 2) return {};
     return not_on_both(Exit::failed, "has not started on the other node");
   }
 }

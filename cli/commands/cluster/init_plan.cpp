@@ -48,15 +48,15 @@ class InitPlanner {
   InitPlanner(const Invocation& call, const ClusterView& view) : call_{call}, view_{view}, config_{view.effective} {}
 
   Outcome<InitPlan> plan() {
-    if (auto good = find_address(); !good) return std::unexpected(good.error());
-    if (auto good = find_service(); !good) return std::unexpected(good.error());
+    DUET_TRY(find_address());
+    DUET_TRY(find_service());
     const bool is_placed = service_ != nullptr && !call_.has("vip") && !call_.has("group") && !call_.has("on-both") &&
                            !call_.has("stateless");
     if (!is_placed && !plan_.named.empty()) {
-      if (auto good = arrange(); !good) return std::unexpected(good.error());
+      DUET_TRY(arrange());
     }
     if (call_.has("on-both") || clone_ != nullptr) {
-      if (auto good = check_url_of_instance(); !good) return std::unexpected(good.error());
+      DUET_TRY(check_url_of_instance());
     }
     if (call_.has("service")) set_check();
     if (call_.has("stateless")) mark_stateless();
@@ -175,15 +175,15 @@ class InitPlanner {
   }
 
   [[nodiscard]] Outcome<void> check_arrangement() const {
-    if (auto good = check_id(group_, "group"); !good) return good;
+    DUET_TRY(check_id(group_, "group"));
     for (const ObjectId& id : {group_, address_id_, service_id_}) {
       const Clone* clone = config_.clone_around(id);
       if (clone == nullptr || (id != group_ && clone->child == service_id_)) continue;
       return conflict(formatted("{} belongs to the clone {}, which init cannot extend", id, clone->id),
                       "use 'duet resource create' and 'duet constraint'");
     }
-    if (auto good = check_membership(address_); !good) return good;
-    if (auto good = check_membership(clone_ == nullptr ? service_ : nullptr); !good) return good;
+    DUET_TRY(check_membership(address_));
+    DUET_TRY(check_membership(clone_ == nullptr ? service_ : nullptr));
     // The address may be a typing error, or be meant to replace the present one.
     if (call_.has("vip") && address_ == nullptr && has_address(group_) && !call_.has("group")) {
       return conflict(formatted("{} has another address than {}", group_, ip_),
@@ -199,7 +199,7 @@ class InitPlanner {
 
   Outcome<void> arrange() {
     group_ = choose_group();
-    if (auto good = check_arrangement(); !good) return good;
+    DUET_TRY(check_arrangement());
     const bool on_both = call_.has("on-both") || clone_ != nullptr;
     if (call_.has("vip") && address_ == nullptr) create_address(on_both);
     if (call_.has("service") && service_ == nullptr) create_service(on_both);
@@ -208,7 +208,7 @@ class InitPlanner {
     }
     if (!on_both) return {};
     if (service_ != nullptr && clone_ == nullptr) {
-      if (auto good = convert(); !good) return good;
+      DUET_TRY(convert());
     }
     if (!call_.has("on-both")) plan_.notes.push_back(service_id_ + " keeps running on both nodes.");
     return tie_to_clone();
@@ -263,7 +263,7 @@ class InitPlanner {
   Outcome<void> convert() {
     const Group* group = config_.group_of(service_id_);
     if (group == nullptr) return usage_failure(formatted("{} is not a group", group_));
-    if (auto good = check_conversion(view_, *group, service_id_); !good) return good;
+    DUET_TRY(check_conversion(view_, *group, service_id_));
     plan_.steps.push_back({{"resource", "group", "remove", group_, service_id_}, GroupRemove{group_, {service_id_}}});
     // The service has inherited the group's meta attributes so far.
     Attributes meta = group->meta;

@@ -43,12 +43,11 @@ Outcome<NodeFacts> examine_newcomer(Shell& shell, const std::string& name, std::
     ExamineMachine wanted;
     while (!units.empty() && wanted.units.size() < units_at_once)
       wanted.units.push_back(units.extract(units.begin()).value());
-    auto result = order(shell, DescribeNodes{{name}, wanted});
-    if (!result) return std::unexpected(result.error());
-    if (result->nodes.empty() || !result->nodes[0].facts || !result->nodes[0].facts->examined) {
+    auto result = DUET_TRY(order(shell, DescribeNodes{{name}, wanted}));
+    if (result.nodes.empty() || !result.nodes[0].facts || !result.nodes[0].facts->examined) {
       return failure({.what = name + " has not described itself", .fix = "install the same version of Duet on it"});
     }
-    NodeFacts& facts = *result->nodes[0].facts;
+    NodeFacts& facts = *result.nodes[0].facts;
     known.insert(known.end(), facts.examined->units.begin(), facts.examined->units.end());
     facts.examined->units = known;
     if (units.empty()) return std::move(facts);
@@ -89,9 +88,8 @@ Outcome<void> check_released(Shell& shell, const std::string& name, const NodeFa
 }  // namespace
 
 Outcome<void> prepare_newcomer(Shell& shell, const setup::CorosyncNode& node, const std::string& cluster) {
-  const auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ResourceUnits units = units_of_resources((*view)->effective, NodeId{node.id});
+  const auto view = DUET_TRY(shell.view());
+  const ResourceUnits units = units_of_resources(view->effective, NodeId{node.id});
   auto facts = examine_newcomer(shell, node.name, units.all);
   if (!facts) return std::unexpected(facts.error());
   if (auto fit = setup::check_newcomer(*facts, node, cluster); !fit) return failure(to_failure(fit.error()));
@@ -100,9 +98,8 @@ Outcome<void> prepare_newcomer(Shell& shell, const setup::CorosyncNode& node, co
     if (facts->cluster_runs) shell.note(node.name + ": Stopping the one-node ring of corosync's package...\n");
     if (!released.empty()) shell.note(formatted("{}: Disabling and stopping {}...\n", node.name, join(released, ", ")));
     // order() is bypassed, because its line "Successfully destroyed cluster" would mislead here.
-    const auto cleared = shell.setup(ControlNodes{ClusterVerb::destroy, {node.name}, false, released});
-    if (!cleared) return std::unexpected(cleared.error());
-    if (auto wrong = failure_of(*cleared)) return failure(std::move(*wrong));
+    const auto cleared = DUET_TRY(shell.setup(ControlNodes{ClusterVerb::destroy, {node.name}, false, released}));
+    if (auto wrong = failure_of(cleared)) return failure(std::move(*wrong));
     facts = examine_newcomer(shell, node.name, units.all);
     if (!facts) return std::unexpected(facts.error());
   }

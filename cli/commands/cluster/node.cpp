@@ -21,23 +21,20 @@ namespace {
 
 /// Sets or removes (empty value) one attribute of the named nodes; without a name it is this node, as in pcs.
 Outcome<Exit> set_attribute(Shell& shell, const Invocation& call, const std::string& name, const std::string& value) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   if (call.has("all") && !call.args.empty()) return usage_failure("--all cannot be combined with node names");
-  auto nodes = find_nodes(**view, call.args, call.has("all"));
-  if (!nodes) return std::unexpected(nodes.error());
+  auto nodes = DUET_TRY(find_nodes(*view, call.args, call.has("all")));
   const auto is_set = [&](NodeId id) {
-    const auto& attributes = (*view)->effective.node(id)->attributes;
+    const auto& attributes = view->effective.node(id)->attributes;
     const auto found = attributes.find(name);
     return found != attributes.end() && parse_bool(found->second).value_or(false);
   };
-  const bool nothing =
-      std::all_of(nodes->begin(), nodes->end(), [&](NodeId id) { return is_set(id) == !value.empty(); });
-  if (nothing && !may_be_behind(**view) && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
-  Change change{.body = std::vector<ConfigEdit>{SetNodeAttributes{*nodes, {{name, value}}}}};
+  const bool nothing = std::all_of(nodes.begin(), nodes.end(), [&](NodeId id) { return is_set(id) == !value.empty(); });
+  if (nothing && !may_be_behind(*view) && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
+  Change change{.body = std::vector<ConfigEdit>{SetNodeAttributes{nodes, {{name, value}}}}};
   if (name == "standby" && !value.empty()) {
-    change.goal = goal_of_node(**view, *nodes);
-    if (nodes->size() > 1) change.asks = Asks::everything;
+    change.goal = goal_of_node(*view, nodes);
+    if (nodes.size() > 1) change.asks = Asks::everything;
   }
   return submit(shell, call, change);
 }
@@ -102,25 +99,22 @@ Outcome<Exit> node_unmaintenance(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> node_attribute(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   std::vector<NodeId> nodes;
   if (!call.args.empty()) {
-    auto node = find_node(config, call.args[0]);
-    if (!node) return std::unexpected(node.error());
-    nodes = {*node};
+    auto node = DUET_TRY(find_node(config, call.args[0]));
+    nodes = {node};
   }
   if (call.args.size() > 1) {
-    auto values = parse_attributes({call.args.begin() + 1, call.args.end()});
-    if (!values) return std::unexpected(values.error());
-    return set_node_attributes(shell, call, **view, nodes.front(), *values);
+    auto values = DUET_TRY(parse_attributes({call.args.begin() + 1, call.args.end()}));
+    return set_node_attributes(shell, call, *view, nodes.front(), values);
   }
   ClusterConfig shown;
   for (const auto& node : config.nodes) {
     if (!nodes.empty() && node.id != nodes.front()) continue;
     shown.nodes.push_back(node);
-    for (const auto& [key, attribute] : (*view)->state.attributes) {
+    for (const auto& [key, attribute] : view->state.attributes) {
       const bool is_its = key.kind == AttributeKind::permanent && key.node == node.id && attribute.in_force;
       if (is_its && shell.format != Format::cmd) shown.nodes.back().attributes[key.name] = *attribute.in_force;
     }

@@ -68,9 +68,8 @@ bool says_more(const RebootJob& job, const RebootJob& other) {
 
 /// --status and --cancel. They use corosync.conf, because duetd of this node may have left.
 Outcome<Exit> find_reboots(Shell& shell, RebootVerb verb) {
-  const auto text = shell.machine().corosync_conf();
-  if (!text) return std::unexpected(text.error());
-  const auto conf = setup::read_conf(*text);
+  const auto text = DUET_TRY(shell.machine().corosync_conf());
+  const auto conf = setup::read_conf(text);
   const auto nodes = conf ? setup::nodes_of(*conf) : std::vector<setup::CorosyncNode>{};
   std::optional<RebootOrder> newest;
   std::optional<Failure> unheard;
@@ -95,18 +94,17 @@ Outcome<Exit> find_reboots(Shell& shell, RebootVerb verb) {
 Outcome<RebootOrder> plan_reboots(const ClusterView& view, const Invocation& call) {
   if (view.effective.nodes.size() != 2) return failure({.what = "the cluster has no second node to take the services"});
   // The idle node goes first, so that the services move only once, and to a node that has proven to boot.
-  const auto first = call.has("all") ? less_busy_node(view) : find_node(view.effective, call.args[0]);
-  if (!first) return std::unexpected(first.error());
-  const NodeId other = view.effective.nodes[view.effective.nodes[0].id == *first ? 1 : 0].id;
+  const auto first = DUET_TRY(call.has("all") ? less_busy_node(view) : find_node(view.effective, call.args[0]));
+  const NodeId other = view.effective.nodes[view.effective.nodes[0].id == first ? 1 : 0].id;
   const std::string limit = call.value("expires-after").value_or("30min");
   const auto time = parse_duration(limit);
   if (!time || *time < 1s || *time > 24h)
     return usage_failure(formatted("--expires-after={} is not a time from 1s to 24h", cited(limit)),
                          "--expires-after=45min");
   return RebootOrder{view.effective.node_name(other),
-                     view.effective.node_name(*first),
+                     view.effective.node_name(first),
                      {.runner_boot = view.state.node(other).incarnation.boot,
-                      .target_boot = view.state.node(*first).incarnation.boot,
+                      .target_boot = view.state.node(first).incarnation.boot,
                       .both = call.has("all"),
                       .time_left = *time}};
 }
@@ -121,30 +119,27 @@ Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
       return usage_failure("--status and --cancel take neither --dry-run nor --expires-after");
     return find_reboots(shell, call.has("cancel") ? RebootVerb::cancel : RebootVerb::query);
   }
-  if (auto idle = refuse_beside_job(shell); !idle) return std::unexpected(idle.error());
+  DUET_TRY(refuse_beside_job(shell));
   if (!renew_readiness(shell, call, thorough_renewal))
     return failure({.what = "a node has not finished examining its readiness", .fix = "duet status"});
-  const auto view = shell.view();
-  auto planned = view ? plan_reboots(**view, call) : std::unexpected(view.error());
-  if (!planned) return std::unexpected(planned.error());
-  const auto checked = ask_reboot(shell, planned->runner, RebootVerb::check, planned->job);
+  const auto view = DUET_TRY(shell.view());
+  auto planned = DUET_TRY(plan_reboots(*view, call));
+  const auto checked = ask_reboot(shell, planned.runner, RebootVerb::check, planned.job);
   // duet-admind lets a service stop that may run only on the rebooted node, and nothing else.
-  planned->job.force = !would_refuse(shell, call, Check::outage, Weight::flaw);
-  if (!checked && planned->job.force) {
-    const auto forced = ask_reboot(shell, planned->runner, RebootVerb::check, planned->job);
-    if (!forced) return std::unexpected(forced.error());
+  planned.job.force = !would_refuse(shell, call, Check::outage, Weight::flaw);
+  if (!checked && planned.job.force) {
+    DUET_TRY(ask_reboot(shell, planned.runner, RebootVerb::check, planned.job));
   }
-  if (auto good = judge(shell, call, as_flaw(Check::outage, checked)); !good) return std::unexpected(good.error());
-  const std::string sequence = planned->target + (planned->job.both ? ", then " + planned->runner : "");
+  DUET_TRY(judge(shell, call, as_flaw(Check::outage, checked)));
+  const std::string sequence = planned.target + (planned.job.both ? ", then " + planned.runner : "");
   if (call.has("dry-run")) return only_shown(shell, "Would reboot " + sequence + ".");
-  const auto begun = ask_reboot(shell, planned->runner, RebootVerb::begin, planned->job);
-  if (!begun) return std::unexpected(begun.error());
-  planned->job.id = begun->id;
+  const auto begun = DUET_TRY(ask_reboot(shell, planned.runner, RebootVerb::begin, planned.job));
+  planned.job.id = begun.id;
   shell.note(
       formatted("Rebooting {}. That goes on if this command ends.\n"
                 "To follow or end it, on either node: duet node reboot --status | --cancel\n",
                 sequence));
-  return follow_reboots(shell, *planned);
+  return follow_reboots(shell, planned);
 }
 
 }  // namespace duet::cli

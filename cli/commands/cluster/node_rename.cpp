@@ -43,7 +43,7 @@ Result<NodeId> node_to_rename(const ClusterConfig& config, const setup::ConfEntr
 }
 
 Result<void> rename_entry(setup::ConfEntry& conf, NodeId node, const std::string& name) {
-  if (auto good = setup::check_node_name(name); !good) return good;
+  DUET_TRY(setup::check_node_name(name));
   const auto nodes = setup::nodes_of(conf);
   const auto sections = setup::find_sections(conf, "nodelist.node");
   for (std::size_t i = 0; i < nodes.size(); ++i) {
@@ -70,13 +70,12 @@ class NodeRename {
   Outcome<Exit> run() {
     if (const auto planned = plan(); !planned) return failure(to_failure(planned.error()));
     if (new_conf_.empty() && after_ == view_.effective) return unchanged(shell_);
-    if (auto good = check_nodes(); !good) return std::unexpected(good.error());
-    const auto tried = send_change(shell_, call_, naming_edits(after_), true);
-    if (!tried) return std::unexpected(tried.error());
+    DUET_TRY(check_nodes());
+    const auto tried = DUET_TRY(send_change(shell_, call_, naming_edits(after_), true));
     warn_of_old_name();
     if (call_.has("dry-run")) {
-      if (auto good = prove_fencing(view_.effective); !good) return std::unexpected(good.error());
-      return only_shown(shell_, changes_text() + tried->preview);
+      DUET_TRY(prove_fencing(view_.effective));
+      return only_shown(shell_, changes_text() + tried.preview);
     }
     const PlannedJob job{PlannedJob::Kind::corosync_change,
                          formatted("rename of {} to {}", call_.args[0], call_.args[1])};
@@ -88,7 +87,7 @@ class NodeRename {
 
  private:
   Outcome<Exit> rename() {
-    if (auto good = prove_fencing(view_.effective); !good) return std::unexpected(good.error());
+    DUET_TRY(prove_fencing(view_.effective));
     const HeldInterrupt held;
     if (auto done = apply(); !done) {
       const bool undone = done.error().code != Exit::unknown_result && undo();
@@ -101,17 +100,12 @@ class NodeRename {
   }
 
   Result<void> plan() {
-    const auto node = node_to_rename(view_.effective, conf_.tree, call_.args[0]);
-    if (!node) return std::unexpected{node.error()};
-    node_ = *node;
+    node_ = DUET_TRY(node_to_rename(view_.effective, conf_.tree, call_.args[0]));
     setup::ConfEntry tree = conf_.tree;
-    if (auto done = rename_entry(tree, node_, call_.args[1]); !done) return done;
-    const auto text = setup::write_conf(tree);
-    if (!text) return std::unexpected{text.error()};
-    if (tree != conf_.tree) new_conf_ = *text;
-    auto after = with_node_name(view_.effective, node_, call_.args[1]);
-    if (!after) return std::unexpected{after.error()};
-    after_ = std::move(*after);
+    DUET_TRY(rename_entry(tree, node_, call_.args[1]));
+    const auto text = DUET_TRY(setup::write_conf(tree));
+    if (tree != conf_.tree) new_conf_ = text;
+    after_ = DUET_TRY(with_node_name(view_.effective, node_, call_.args[1]));
     return {};
   }
 
@@ -124,9 +118,8 @@ class NodeRename {
                       .fix = "duet cluster start --all --wait"});
     }
     if (!sbd::is_configured(view_.effective)) return {};
-    const auto file = ask_sbd(shell_, call_.args[new_conf_.empty() ? 1 : 0], {SbdVerb::read});
-    if (!file) return std::unexpected(file.error());
-    if ((' ' + sbd::parse_variables(*file)["SBD_OPTS"]).contains(" -n")) return {};
+    const auto file = DUET_TRY(ask_sbd(shell_, call_.args[new_conf_.empty() ? 1 : 0], {SbdVerb::read}));
+    if ((' ' + sbd::parse_variables(file)["SBD_OPTS"]).contains(" -n")) return {};
     return failure({.what = formatted("sbd on {} takes the name of its slot from the host name", call_.args[0]),
                     .why = "under another host name it would no longer read the slot that fences it",
                     .fix = "fix the slot's name first: duet stonith sbd enable device=DISK..."});
@@ -169,14 +162,12 @@ class NodeRename {
 
   Outcome<void> apply() {
     if (!new_conf_.empty()) {
-      const auto sent = order(shell_, ChangeCorosync{.conf = new_conf_, .based_on = conf_.digest, .job = job_});
-      if (!sent) return std::unexpected(sent.error());
+      DUET_TRY(order(shell_, ChangeCorosync{.conf = new_conf_, .based_on = conf_.digest, .job = job_}));
       conf_changed_ = true;
     }
     if (after_ == view_.effective) return {};
-    const auto reply = send_change(shell_, call_, naming_edits(after_), false, {}, view_.committed.position);
-    if (!reply) return std::unexpected(reply.error());
-    committed_ = !reply->error;
+    const auto reply = DUET_TRY(send_change(shell_, call_, naming_edits(after_), false, {}, view_.committed.position));
+    committed_ = !reply.error;
     shell_.forget_view();
     return prove_fencing(after_);
   }
@@ -209,19 +200,16 @@ class NodeRename {
 }  // namespace
 
 Outcome<Exit> node_rename(Shell& shell, const Invocation& call) {
-  if (auto idle = refuse_beside_job(shell); !idle) return std::unexpected(idle.error());
-  auto conf = load_conf(shell, call);
-  if (!conf) return std::unexpected(conf.error());
-  const auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  return NodeRename{shell, call, **view, std::move(*conf)}.run();
+  DUET_TRY(refuse_beside_job(shell));
+  auto conf = DUET_TRY(load_conf(shell, call));
+  const auto view = DUET_TRY(shell.view());
+  return NodeRename{shell, call, *view, std::move(conf)}.run();
 }
 
 Outcome<Exit> node_rename_corosync(Shell& shell, const Invocation& call) {
   auto done = change_conf(shell, call, [&](setup::ConfEntry& conf) -> Result<void> {
-    const auto node = node_to_rename({}, conf, call.args[0]);
-    if (!node) return std::unexpected{node.error()};
-    return rename_entry(conf, *node, call.args[1]);
+    const auto node = DUET_TRY(node_to_rename({}, conf, call.args[0]));
+    return rename_entry(conf, node, call.args[1]);
   });
   if (done && !call.has("dry-run")) {
     shell.note(formatted("Next, while both nodes run: duet cluster node rename {} {}\n", call.args[0], call.args[1]));

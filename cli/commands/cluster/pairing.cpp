@@ -61,11 +61,11 @@ Outcome<std::vector<HostAddress>> parse_hosts(const std::vector<std::string>& wo
                            "duet host auth server4 addr=192.168.122.14");
     }
     if (option) {
-      if (auto good = take_address(hosts.back(), option->second); !good) return std::unexpected(good.error());
+      DUET_TRY(take_address(hosts.back(), option->second));
       continue;
     }
     HostAddress host;
-    if (auto good = take_address(host, word); !good) return std::unexpected(good.error());
+    DUET_TRY(take_address(host, word));
     host.name = std::move(host.address);
     host.address.clear();
     hosts.push_back(std::move(host));
@@ -149,11 +149,10 @@ Outcome<void> ask_for_password(Shell& shell, const Invocation& call, PairHosts& 
   }
   const std::string typed = call.value("password").value_or("-");
   const std::string forms = "-p @/root/ha.pw  or  -p -";
-  auto password = typed == "-" || typed.starts_with('@') ? read_secret(shell, "Password", typed, forms)
-                                                         : literal_secret(shell, typed, forms);
-  if (!password) return std::unexpected(password.error());
-  if (auto good = check_storable("Password", *password); !good) return good;
-  request.password = std::move(*password);
+  auto password = DUET_TRY(typed == "-" || typed.starts_with('@') ? read_secret(shell, "Password", typed, forms)
+                                                                  : literal_secret(shell, typed, forms));
+  DUET_TRY(check_storable("Password", password));
+  request.password = std::move(password);
   return {};
 }
 
@@ -169,9 +168,7 @@ Outcome<std::string> pairing_code(Shell& shell, const std::string& typed) {
 Outcome<void> add_credentials(Shell& shell, const Invocation& call, const std::vector<NodeOutcome>& unpaired,
                               PairHosts& request) {
   if (const auto typed = call.value("token")) {
-    auto code = pairing_code(shell, *typed);
-    if (!code) return std::unexpected(code.error());
-    request.code = std::move(*code);
+    request.code = DUET_TRY(pairing_code(shell, *typed));
     return {};
   }
   request.first_use = call.has("accept-new");
@@ -180,7 +177,7 @@ Outcome<void> add_credentials(Shell& shell, const Invocation& call, const std::v
   }
   const std::string trusted = shell.machine().trusted_keys ? shell.machine().trusted_keys() : "";
   for (std::string& key : keys_in(trusted, unpaired)) request.fingerprints.push_back(std::move(key));
-  if (auto good = confirm_keys(shell, unpaired, request); !good) return good;
+  DUET_TRY(confirm_keys(shell, unpaired, request));
   return ask_for_password(shell, call, request);
 }
 
@@ -190,7 +187,7 @@ Outcome<SetupResult> try_pairing(Shell& shell, const Invocation& call, PairHosts
   for (const HostAddress& host : request.hosts) question.names.push_back(host.name);
   auto asked = order_anyway(shell, question);
   if (!asked || !failure_of(*asked)) return asked;
-  if (auto good = add_credentials(shell, call, {}, request); !good) return std::unexpected(good.error());
+  DUET_TRY(add_credentials(shell, call, {}, request));
   return SetupResult{};
 }
 
@@ -222,34 +219,31 @@ std::vector<NodeOutcome> take_unpaired(SetupResult& asked) {
 }  // namespace
 
 Outcome<SetupResult> pair_hosts(Shell& shell, const Invocation& call, bool code_consents) {
-  auto hosts = parse_hosts(call.args);
-  if (!hosts) return std::unexpected(hosts.error());
+  auto hosts = DUET_TRY(parse_hosts(call.args));
   if (call.value("token") == "") {
     return usage_failure("'--token' needs a code", "'duet token' on the other node prints one");
   }
   PairHosts request;
-  request.hosts = *hosts;
+  request.hosts = hosts;
   if (call.has("dry-run")) return try_pairing(shell, call, request);
-  auto asked = order_anyway(shell, request);
-  if (!asked) return std::unexpected(asked.error());
-  const std::vector<NodeOutcome> unpaired = take_unpaired(*asked);
+  auto asked = DUET_TRY(order_anyway(shell, request));
+  const std::vector<NodeOutcome> unpaired = take_unpaired(asked);
   // Who does not answer is told before anybody types a password.
-  if (auto wrong = failure_of(*asked)) return failure(std::move(*wrong));
+  if (auto wrong = failure_of(asked)) return failure(std::move(*wrong));
   if (unpaired.empty()) return asked;
-  request.hosts = only_these(*hosts, unpaired);
-  if (auto good = add_credentials(shell, call, unpaired, request); !good) return std::unexpected(good.error());
+  request.hosts = only_these(hosts, unpaired);
+  DUET_TRY(add_credentials(shell, call, unpaired, request));
   auto paired = order(shell, std::move(request));
   if (paired && code_consents && call.has("token")) consent_after_pairing(shell);
   return paired;
 }
 
 Outcome<Exit> cluster_auth(Shell& shell, const Invocation& call) {
-  auto result = pair_hosts(shell, call, true);
-  if (!result) return std::unexpected(result.error());
+  auto result = DUET_TRY(pair_hosts(shell, call, true));
   if (call.has("dry-run")) {
     return only_shown(shell, formatted("Authorize {}\n", call.args.empty() ? "all nodes" : join(call.args, ", ")));
   }
-  return ordered(shell, *result);
+  return ordered(shell, result);
 }
 
 Outcome<Exit> host_deauth(Shell& shell, const Invocation& call) {
@@ -260,44 +254,42 @@ Outcome<Exit> host_deauth(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> token(Shell& shell, const Invocation& /*call*/) {
-  auto result = order(shell, MakePairingCode{});
-  if (!result) return std::unexpected(result.error());
-  const std::string fingerprint = result->hosts.empty() ? "" : result->hosts.front().fingerprint;
-  consent_with_code(shell, result->text);
+  auto result = DUET_TRY(order(shell, MakePairingCode{}));
+  const std::string fingerprint = result.hosts.empty() ? "" : result.hosts.front().fingerprint;
+  consent_with_code(shell, result.text);
   if (shell.format == Format::json) {
-    const Attributes values{{"code", result->text}, {"host", shell.machine().host_name}, {"fingerprint", fingerprint}};
+    const Attributes values{{"code", result.text}, {"host", shell.machine().host_name}, {"fingerprint", fingerprint}};
     shell.out(names_json("duet.token/1", "token", values));
     return Exit::ok;
   }
-  shell.out(result->text + "\n");
+  shell.out(result.text + "\n");
   shell.note(formatted(
       "Valid for 10 minutes and one use. On the other node, give it to 'duet init' as --token, or only pair:\n"
       "  duet cluster auth {} --token={}\n",
-      shell.machine().host_name, result->text));
+      shell.machine().host_name, result.text));
   if (!fingerprint.empty()) shell.note(formatted("This node's key: {}\n", readable_fingerprint(fingerprint)));
   return Exit::ok;
 }
 
 Outcome<Exit> pcsd_status(Shell& shell, const Invocation& call) {
-  auto result = order_anyway(shell, DescribeNodes{call.args});
-  if (!result) return std::unexpected(result.error());
-  if (result->error && result->nodes.empty()) return failure(to_failure(*result->error));
+  auto result = DUET_TRY(order_anyway(shell, DescribeNodes{call.args}));
+  if (result.error && result.nodes.empty()) return failure(to_failure(*result.error));
   if (auto known = order(shell, ListHosts{})) {
-    for (auto& node : result->nodes) {
+    for (auto& node : result.nodes) {
       for (const auto& host : known->hosts) {
         if (host.name == node.node) node.fingerprint = host.fingerprint;
       }
     }
   }
-  const bool all = std::none_of(result->nodes.begin(), result->nodes.end(), [](const auto& n) { return n.error; });
+  const bool all = std::none_of(result.nodes.begin(), result.nodes.end(), [](const auto& n) { return n.error; });
   if (shell.format == Format::json) {
-    for (auto& node : result->nodes) {
+    for (auto& node : result.nodes) {
       if (node.error) node.error->what = failure_of(*node.error).what;
     }
-    shell.out(hosts_json(*result));
+    shell.out(hosts_json(result));
     return all ? Exit::ok : Exit::failed;
   }
-  for (const auto& node : result->nodes) {
+  for (const auto& node : result.nodes) {
     shell.out(formatted("  {}: {}\n", node.node, node.error ? "Offline" : "Online"));
     if (node.error) shell.note(failure_text(failure_of(*node.error), shell.verbose));
     if (!call.has("full")) continue;

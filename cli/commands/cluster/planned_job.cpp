@@ -17,10 +17,9 @@ Outcome<void> refuse_beside_job(Shell& shell) {
 
 Outcome<Exit> run_planned_job(Shell& shell, const std::string& node, PlannedJob job, Duration limit,
                               const std::function<Outcome<Exit>(const std::string& id)>& steps) {
-  const auto begun = shell.setup(ControlJobOn{node, {ControlJob::Verb::begin, job, limit}});
-  if (!begun) return std::unexpected(begun.error());
-  if (begun->error) return failure(failure_of(*begun->error));
-  job.id = begun->text;
+  const auto begun = DUET_TRY(shell.setup(ControlJobOn{node, {ControlJob::Verb::begin, job, limit}}));
+  if (begun.error) return failure(failure_of(*begun.error));
+  job.id = begun.text;
   auto done = steps(job.id);
   if (!done) job.error = Error{Errc::refused, done.error().what, done.error().why, done.error().fix};
   if (done && *done != Exit::ok) job.error = Error{Errc::refused, ""};

@@ -20,13 +20,12 @@
 namespace duet::cli {
 
 Outcome<Exit> quorum_config(Shell& shell, const Invocation& call) {
-  auto conf = load_conf(shell, call);
-  if (!conf) return std::unexpected(conf.error());
+  auto conf = DUET_TRY(load_conf(shell, call));
   // With two nodes corosync waits for both unless it is told not to.
   Attributes options{{"two_node", "0"}, {"wait_for_all", "0"}};
-  if (const auto* two = setup::find_option(conf->tree, "quorum.two_node")) options["two_node"] = *two;
+  if (const auto* two = setup::find_option(conf.tree, "quorum.two_node")) options["two_node"] = *two;
   options["wait_for_all"] = options["two_node"];
-  const CorosyncModel model = corosync_model(conf->tree);
+  const CorosyncModel model = corosync_model(conf.tree);
   if (const auto typed = model.options.find(setup::OptionGroup::quorum); typed != model.options.end()) {
     for (const auto& [name, value] : typed->second) options[name] = value;
   }
@@ -54,56 +53,51 @@ Outcome<Exit> status_quorum(Shell& shell, const Invocation& /*call*/) {
     shell.out(*text);
     return Exit::ok;
   }
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  shell.out(json ? quorum_json(**view) : quorum_text(**view));
+  auto view = DUET_TRY(shell.view());
+  shell.out(json ? quorum_json(*view) : quorum_text(*view));
   return Exit::ok;
 }
 
 Outcome<Exit> quorum_update(Shell& shell, const Invocation& call) {
-  auto typed = parse_attributes(call.args);
-  if (!typed) return std::unexpected(typed.error());
-  const auto wait = typed->find("wait_for_all");
-  if (wait != typed->end() && wait->second == "0") {
+  auto typed = DUET_TRY(parse_attributes(call.args));
+  const auto wait = typed.find("wait_for_all");
+  if (wait != typed.end() && wait->second == "0") {
     shell.warn("without wait_for_all a node that starts alone starts no resource until the other has joined",
                "duet quorum update wait_for_all=1");
   }
-  const setup::OptionPairs pairs{typed->begin(), typed->end()};
+  const setup::OptionPairs pairs{typed.begin(), typed.end()};
   return change_conf(shell, call, [&](setup::ConfEntry& conf) {
     return setup::update_options(conf, setup::OptionGroup::quorum, pairs);
   });
 }
 
 Outcome<Exit> quorum_unblock(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  if (!(*view)->waiting_for_all) {
+  auto view = DUET_TRY(shell.view());
+  if (!view->waiting_for_all) {
     return failure({.what = "this node is not waiting for the other node",
-                    .why = (*view)->quorate ? "it has quorum" : "it has no quorum for another reason",
+                    .why = view->quorate ? "it has quorum" : "it has no quorum for another reason",
                     .fix = "duet quorum status; duet why health"});
   }
   std::string other = "the other node";
-  for (const auto& node : (*view)->effective.nodes) {
-    if (node.id != (*view)->self) other = node.name;
+  for (const auto& node : view->effective.nodes) {
+    if (node.id != view->self) other = node.name;
   }
   const std::string risk = formatted(
       "{0} will continue without {1}. No resource starts here until {1} is fenced or you confirm that it is off",
-      (*view)->node_name, other);
-  if (auto sure = confirm(shell, call, risk, other); !sure) return std::unexpected(sure.error());
+      view->node_name, other);
+  DUET_TRY(confirm(shell, call, risk, other));
   if (call.has("dry-run")) return only_shown(shell, formatted("Continue without {} until the next start\n", other));
-  auto result = order(shell, UnblockQuorum{});
-  if (!result) return std::unexpected(result.error());
+  auto result = DUET_TRY(order(shell, UnblockQuorum{}));
   if (shell.format == Format::text) shell.out("Quorum unblocked\n");
-  const ClusterOptions options = cluster_options((*view)->effective);
-  const bool is_unclean =
-      std::ranges::any_of((*view)->state.nodes, [](const auto& node) { return node.second.unclean; });
+  const ClusterOptions options = cluster_options(view->effective);
+  const bool is_unclean = std::ranges::any_of(view->state.nodes, [](const auto& node) { return node.second.unclean; });
   if (is_unclean && options.stonith_enabled && !options.maintenance_mode) {
     shell.note(formatted("{0} will be fenced in {1} unless it joins; to fence it now: duet stonith fence {0}\n", other,
                          format_duration(options.startup_fence_wait)));
   } else if (is_unclean) {
     shell.note(formatted("{0} will not be fenced automatically; next: duet why {0}\n", other));
   }
-  return ordered(shell, *result);
+  return ordered(shell, result);
 }
 
 Outcome<Exit> quorum_device(Shell& /*shell*/, const Invocation& call) {

@@ -95,18 +95,14 @@ Outcome<std::vector<RolloutTarget>> find_targets(Shell& shell, const ClusterView
                                                  const std::vector<std::string>& arguments) {
   std::vector<RolloutTarget> targets;
   for (std::size_t at = 0; at < arguments.size(); at += 2) {
-    auto target = find_target(own, view.effective, arguments[at]);
-    if (!target) return std::unexpected(target.error());
-    targets.push_back(std::move(*target));
+    targets.push_back(DUET_TRY(find_target(own, view.effective, arguments[at])));
   }
   if (std::ranges::none_of(targets, [](const auto& one) { return !one.path.empty(); })) return targets;
   for (const Node& node : view.effective.nodes) {
     if (node.id == view.self) continue;
-    const auto theirs = survey_of(shell, node.name);
-    if (!theirs) return std::unexpected(theirs.error());
+    const auto theirs = DUET_TRY(survey_of(shell, node.name));
     for (std::size_t index = 0; index < targets.size(); ++index) {
-      if (auto same = check_same_file(*own, *theirs, node.name, targets[index], arguments[2 * index]); !same)
-        return std::unexpected(same.error());
+      DUET_TRY(check_same_file(*own, theirs, node.name, targets[index], arguments[2 * index]));
     }
   }
   return targets;
@@ -183,7 +179,7 @@ Outcome<SetupResult> order_under_guard(Shell& shell, const Invocation& call, Rol
   if (!stop && result->doubt.empty()) return result;
   const Objection doubt{Check::readiness, result->doubt.empty() ? Weight::doubt : Weight::outage,
                         stop.value_or(Failure{.what = "a doubt about the new content", .why = result->doubt})};
-  if (auto verdict = judge(shell, call, {doubt}); !verdict) return std::unexpected(verdict.error());
+  DUET_TRY(judge(shell, call, {doubt}));
   if (stop && !call.has("dry-run")) return failure(*stop);
   return result;
 }
@@ -199,45 +195,42 @@ void await_health(Shell& shell, const Invocation& call, const Failure& ended) {
 }  // namespace
 
 Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
-  if (auto idle = refuse_beside_job(shell); !idle) return std::unexpected(idle.error());
+  DUET_TRY(refuse_beside_job(shell));
   const bool goes_back = call.has("back");
   if (goes_back ? call.args.size() != 1 : call.args.size() % 2 != 0)
     return usage_failure(goes_back ? "--back takes one NAME and no FILE" : "each NAME needs a FILE",
                          "duet rollout NAME FILE [NAME FILE]..., or: duet rollout NAME --back");
   auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  DUET_TRY(view);
   const auto own = survey_of(shell, (*view)->effective.node_name((*view)->self));
-  const auto named = find_target(own, (*view)->effective, call.args[0]);
-  if (!named) return std::unexpected(named.error());
-  view = view_after_move(shell, *named);
-  if (!view) return std::unexpected(view.error());
+  const auto named = DUET_TRY(find_target(own, (*view)->effective, call.args[0]));
+  view = view_after_move(shell, named);
+  DUET_TRY(view);
   const std::vector<NodeId> nodes = (*view)->state.joined();
   if (nodes.size() != 2) {
     return failure({.what = "a roll-out needs both nodes in the cluster",
                     .why = "their files would differ afterwards",
                     .fix = "duet status"});
   }
-  const NodeId first = trial_node(**view, *named);
+  const NodeId first = trial_node(**view, named);
   static_cast<void>(renew_readiness(shell, call));  // so that both nodes know a ready-files that was just set
   if (view = shell.view(); !view) return std::unexpected(view.error());
-  const auto arguments = goes_back ? arguments_to_go_back(shell, own, named->name) : call.args;
-  const auto targets = arguments ? find_targets(shell, **view, own, *arguments) : std::unexpected(arguments.error());
-  const auto files = targets ? read_drafts(*targets, *arguments) : std::unexpected(targets.error());
-  if (!files) return std::unexpected(files.error());
-  if (auto good = judge(shell, call, goes_back ? Objections{} : empty_drafts(*files, *arguments)); !good)
-    return std::unexpected(good.error());
+  const auto arguments = DUET_TRY(goes_back ? arguments_to_go_back(shell, own, named.name) : call.args);
+  const auto targets = DUET_TRY(find_targets(shell, **view, own, arguments));
+  const auto files = DUET_TRY(read_drafts(targets, arguments));
+  DUET_TRY(judge(shell, call, goes_back ? Objections{} : empty_drafts(files, arguments)));
   const auto result = order_under_guard(shell, call,
-                                        {.name = files->front().name,
-                                         .content = files->front().content,
+                                        {.name = files.front().name,
+                                         .content = files.front().content,
                                          .first = (*view)->effective.node_name(first),
                                          .last = (*view)->effective.node_name(nodes[nodes[0] == first ? 1 : 0]),
                                          .dry_run = call.has("dry-run"),
-                                         .more = {files->begin() + 1, files->end()},
-                                         .serving = serving_users(shell, **view, *targets)});
+                                         .more = {files.begin() + 1, files.end()},
+                                         .serving = serving_users(shell, **view, targets)});
   if (!result && !call.has("dry-run")) await_health(shell, call, result.error());
   if (!result) return std::unexpected(result.error());
   if (call.has("dry-run")) return only_shown(shell, "");
-  if (own) compare_added_files(shell, *own, *targets);
+  if (own) compare_added_files(shell, *own, targets);
   return ordered(shell, *result);
 }
 

@@ -74,9 +74,8 @@ Outcome<RolloutTarget> locate(const Outcome<NodeSurvey>& own, const std::string&
   if (!has_slash && !named.empty()) return RolloutTarget{word, named, {}};
   std::error_code error;
   if (has_slash) return target_at(*own, named.empty() ? normal_path(std::filesystem::absolute(word, error)) : named);
-  const auto path = path_by_base_name(*own, word);
-  if (!path) return std::unexpected(path.error());
-  return path->empty() ? RolloutTarget{word, "", {}} : target_at(*own, *path);
+  const auto path = DUET_TRY(path_by_base_name(*own, word));
+  return path.empty() ? RolloutTarget{word, "", {}} : target_at(*own, path);
 }
 
 bool has_line_named(const NodeSurvey& survey, const std::string& name) {

@@ -31,10 +31,10 @@ class SectionReader {
         return usage_failure(formatted("{} was not expected here", cited(section_)),
                              "transport, compression, crypto, totem or quorum, then name=value...");
       }
-      if (auto good = begin(); !good) return good;
+      DUET_TRY(begin());
       const std::size_t before = at_;
       while (at_ < words_.size() && !is_section(words_[at_])) {
-        if (auto good = option(words_[at_++]); !good) return good;
+        DUET_TRY(option(words_[at_++]));
       }
       if (at_ == before && section_ != "transport") {
         return usage_failure(formatted("'{}' needs at least one name=value", section_));
@@ -117,7 +117,7 @@ Outcome<SetUpCluster> parse_setup(const Invocation& call) {
     request.name = call.args[at++];
   }
   for (; at < call.args.size() && !is_section(call.args[at]); ++at) {
-    if (auto good = take_node(call.args[at], request.nodes); !good) return std::unexpected(good.error());
+    DUET_TRY(take_node(call.args[at], request.nodes));
   }
   if (request.nodes.size() != 2) {
     return failure({.code = Exit::usage,
@@ -125,7 +125,7 @@ Outcome<SetUpCluster> parse_setup(const Invocation& call) {
                     .what = formatted("a cluster has exactly two nodes; {} given", request.nodes.size()),
                     .fix = std::string{example}});
   }
-  if (auto good = parse_corosync_words(call.args_from(at), true, request); !good) return std::unexpected(good.error());
+  DUET_TRY(parse_corosync_words(call.args_from(at), true, request));
   take_old_options(call, request);
   return request;
 }

@@ -14,10 +14,10 @@ const CoveredFile* NodeSurvey::find(const std::string& path) const {
 }
 
 Outcome<NodeSurvey> survey_of(Shell& shell, const std::string& node) {
-  const auto result = order(shell, DescribeNodes{{node}, ExamineMachine{.units = {}, .vacant = {}, .files = true}});
-  if (!result) return std::unexpected(result.error());
-  const bool is_examined = !result->nodes.empty() && result->nodes[0].facts && result->nodes[0].facts->examined;
-  const Examination examined = is_examined ? *result->nodes[0].facts->examined : Examination{};
+  const auto result =
+      DUET_TRY(order(shell, DescribeNodes{{node}, ExamineMachine{.units = {}, .vacant = {}, .files = true}}));
+  const bool is_examined = !result.nodes.empty() && result.nodes[0].facts && result.nodes[0].facts->examined;
+  const Examination examined = is_examined ? *result.nodes[0].facts->examined : Examination{};
   if (!examined.files_fault.empty()) return failure({.what = formatted("{}: {}", node, examined.files_fault)});
   if (!examined.files) return failure({.what = node + " has not described its files"});
   NodeSurvey survey{*examined.files};

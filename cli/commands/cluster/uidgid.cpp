@@ -20,10 +20,9 @@ namespace duet::cli {
 namespace {
 
 Outcome<CorosyncAccess> parse_access(const std::vector<std::string>& words) {
-  auto typed = parse_attributes(words);
-  if (!typed) return std::unexpected(typed.error());
+  auto typed = DUET_TRY(parse_attributes(words));
   CorosyncAccess access;
-  for (const auto& [name, value] : *typed) {
+  for (const auto& [name, value] : typed) {
     // It becomes part of a file's name.
     const bool plain = !value.empty() && value.size() <= 64 && value.front() != '-' &&
                        std::all_of(value.begin(), value.end(), [](char c) {
@@ -71,37 +70,35 @@ Outcome<Exit> uidgid_list(Shell& shell, const Invocation& /*call*/) {
 }
 
 Outcome<Exit> uidgid_add(Shell& shell, const Invocation& call) {
-  auto access = parse_access(call.args);
-  if (!access) return std::unexpected(access.error());
+  auto access = DUET_TRY(parse_access(call.args));
   const auto files = access_files(access_directory);
-  if (std::any_of(files.begin(), files.end(), [&](const AccessFile& file) { return file.access == *access; })) {
+  if (std::any_of(files.begin(), files.end(), [&](const AccessFile& file) { return file.access == access; })) {
     return unchanged(shell);
   }
-  if (auto root = need_root_for_access(shell, call); !root) return std::unexpected(root.error());
+  DUET_TRY(need_root_for_access(shell, call));
   if (call.has("dry-run")) {
-    if (const auto text = access_text(*access); !text) return std::unexpected(text.error());
+    DUET_TRY(access_text(access));
     return would(shell, formatted("A file in {} would be written.", access_directory));
   }
-  if (auto path = add_access(access_directory, *access); !path) return std::unexpected(path.error());
+  DUET_TRY(add_access(access_directory, access));
   tell_rest(shell);
   return Exit::ok;
 }
 
 Outcome<Exit> uidgid_delete(Shell& shell, const Invocation& call) {
-  auto access = parse_access(call.args);
-  if (!access) return std::unexpected(access.error());
+  auto access = DUET_TRY(parse_access(call.args));
   const auto files = access_files(access_directory);
   const auto found =
-      std::find_if(files.begin(), files.end(), [&](const AccessFile& file) { return file.access == *access; });
+      std::find_if(files.begin(), files.end(), [&](const AccessFile& file) { return file.access == access; });
   if (found == files.end()) {
     return failure({.code = Exit::not_found,
-                    .what = formatted("no entry with uid={} gid={}", access->uid, access->gid),
+                    .what = formatted("no entry with uid={} gid={}", access.uid, access.gid),
                     .fix = "duet cluster uidgid"});
   }
-  if (access->uid == "duet") {
+  if (access.uid == "duet") {
     return failure({.code = Exit::dangerous, .what = "duetd needs this entry to connect to corosync"});
   }
-  if (auto root = need_root_for_access(shell, call); !root) return std::unexpected(root.error());
+  DUET_TRY(need_root_for_access(shell, call));
   if (call.has("dry-run")) {
     return would(shell, formatted("{} would be deleted.", found->path));
   }

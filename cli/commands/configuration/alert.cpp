@@ -55,9 +55,8 @@ Outcome<AlertWords> parse_alert_words(const std::vector<std::string>& words, con
   AlertWords parsed;
   for (const auto& [name, into] :
        {std::pair{"", &parsed.main}, std::pair{"options", &parsed.options}, std::pair{"meta", &parsed.meta}}) {
-    auto attributes = parse_attributes(sections[name], true);
-    if (!attributes) return std::unexpected(attributes.error());
-    *into = std::move(*attributes);
+    auto attributes = DUET_TRY(parse_attributes(sections[name], true));
+    *into = std::move(attributes);
   }
   return parsed;
 }
@@ -65,7 +64,7 @@ Outcome<AlertWords> parse_alert_words(const std::vector<std::string>& words, con
 /// Reads the secrets, and puts the words into an alert or a recipient.
 template <class Object>
 Outcome<void> take_alert_words(Shell& shell, AlertWords words, Object& object) {
-  if (auto read = read_secrets(shell, words.options); !read) return read;
+  DUET_TRY(read_secrets(shell, words.options));
   // duetd sees only the reference, and so cannot apply its rule for the options of alerts.
   for (const auto& [name, value] : words.options) {
     if (is_utf8(value) && !value.contains('\r')) continue;
@@ -104,8 +103,7 @@ Outcome<Exit> submit_alert(Shell& shell, const Invocation& call, const ClusterVi
     return submit(shell, call, {.body = std::vector<ConfigEdit>{edit}});  // URLs may be masked
   const auto valid = apply_edit(view.effective, edit, true);
   if (!valid && valid.error().code != Errc::unchanged) return failure(to_failure(valid.error()));
-  if (auto good = judge(shell, call, check_alert(shell, call, view, alert)); !good)
-    return std::unexpected(good.error());
+  DUET_TRY(judge(shell, call, check_alert(shell, call, view, alert)));
   return submit(shell, call, {.body = std::vector<ConfigEdit>{edit}, .based_on = view.committed.position});
 }
 
@@ -156,9 +154,8 @@ Outcome<void> check_recipient_value(const Alert& alert, const std::string& value
 }  // namespace
 
 Outcome<Exit> alert_config(Shell& shell, const Invocation& /*call*/) {
-  auto view = view_with_known_config(shell);
-  if (!view) return std::unexpected(view.error());
-  const std::vector<Alert>& alerts = (*view)->effective.alerts;
+  auto view = DUET_TRY(view_with_known_config(shell));
+  const std::vector<Alert>& alerts = view->effective.alerts;
   if (shell.format == Format::cmd) {
     for (const std::string& line : commands_of_alerts(alerts, Secrets::hidden)) shell.out("duet " + line + "\n");
   } else {
@@ -168,49 +165,44 @@ Outcome<Exit> alert_config(Shell& shell, const Invocation& /*call*/) {
 }
 
 Outcome<Exit> alert_create(Shell& shell, const Invocation& call) {
-  const auto words = parse_alert_words(call.args, {"id", "path", "type", "description"});
-  if (!words) return std::unexpected(words.error());
-  if (auto good = check_alert_type(*words); !good) return std::unexpected(good.error());
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  Alert alert{words->value("id", unused_alert_id(config, "alert")), words->value("path")};
-  if (auto good = take_alert_words(shell, *words, alert); !good) return std::unexpected(good.error());
+  const auto words = DUET_TRY(parse_alert_words(call.args, {"id", "path", "type", "description"}));
+  DUET_TRY(check_alert_type(words));
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  Alert alert{words.value("id", unused_alert_id(config, "alert")), words.value("path")};
+  DUET_TRY(take_alert_words(shell, words, alert));
   if (const Alert* now = config.alert(alert.id)) {
     alert.recipients = now->recipients;
     if (!same_but_for_secrets(*now, alert)) return exists_differently("alert", alert.id);
   }
-  auto done = submit_alert(shell, call, **view, alert);
-  if (done && !words->main.contains("id") && !call.has("dry-run"))
+  auto done = submit_alert(shell, call, *view, alert);
+  if (done && !words.main.contains("id") && !call.has("dry-run"))
     shell.note(formatted("created alert '{}'\n", alert.id));
   return done;
 }
 
 Outcome<Exit> alert_update(Shell& shell, const Invocation& call) {
-  const auto words = parse_alert_words(call.args_from(1), {"path", "description"});
-  if (!words) return std::unexpected(words.error());
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const Alert* now = (*view)->effective.alert(call.args[0]);
-  if (now == nullptr) return no_such_alert((*view)->effective, "alert", call.args[0]);
+  const auto words = DUET_TRY(parse_alert_words(call.args_from(1), {"path", "description"}));
+  auto view = DUET_TRY(shell.view());
+  const Alert* now = view->effective.alert(call.args[0]);
+  if (now == nullptr) return no_such_alert(view->effective, "alert", call.args[0]);
   Alert alert = *now;
-  alert.path = words->value("path", now->path);
+  alert.path = words.value("path", now->path);
   if (alert.path.empty() != now->path.empty()) {
     return usage_failure("an alert cannot change between an agent and a webhook", "delete it and create another one");
   }
-  if (auto good = take_alert_words(shell, *words, alert); !good) return std::unexpected(good.error());
-  return submit_alert(shell, call, **view, alert);
+  DUET_TRY(take_alert_words(shell, words, alert));
+  return submit_alert(shell, call, *view, alert);
 }
 
 Outcome<Exit> alert_delete(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   DeleteAlerts edit;
   for (const std::string& id : call.args) {
-    if ((*view)->effective.alert(id) != nullptr) {
+    if (view->effective.alert(id) != nullptr) {
       edit.ids.push_back(id);
     } else if (!call.has("if-exists")) {
-      return no_such_alert((*view)->effective, "alert", id);
+      return no_such_alert(view->effective, "alert", id);
     }
   }
   if (edit.ids.empty()) return unchanged_config(shell, call);
@@ -218,52 +210,45 @@ Outcome<Exit> alert_delete(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> recipient_add(Shell& shell, const Invocation& call) {
-  const auto words = parse_alert_words(call.args_from(1), {"value", "id", "description"});
-  if (!words) return std::unexpected(words.error());
-  if (words->value("value").empty())
+  const auto words = DUET_TRY(parse_alert_words(call.args_from(1), {"value", "id", "description"}));
+  if (words.value("value").empty())
     return usage_failure("a recipient needs value=VALUE", "duet alert recipient add --help");
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   if (config.alert(call.args[0]) == nullptr) return no_such_alert(config, "alert", call.args[0]);
   Alert alert = *config.alert(call.args[0]);
   const std::string fresh_id = unused_alert_id(config, alert.id.substr(0, 50) + "-recipient");
-  AlertRecipient recipient{words->value("id", fresh_id), words->value("value")};
-  if (auto good = take_alert_words(shell, *words, recipient); !good) return std::unexpected(good.error());
+  AlertRecipient recipient{words.value("id", fresh_id), words.value("value")};
+  DUET_TRY(take_alert_words(shell, words, recipient));
   if (const auto now = std::ranges::find(alert.recipients, recipient.id, &AlertRecipient::id);
       now != alert.recipients.end()) {
     if (!same_but_for_secrets(*now, recipient)) return exists_differently("alert recipient", recipient.id);
     *now = recipient;
   } else {
     alert.recipients.push_back(recipient);
-    if (auto good = judge(shell, call, as_flaw(Check::unique, check_recipient_value(alert, recipient.value))); !good)
-      return std::unexpected(good.error());
+    DUET_TRY(judge(shell, call, as_flaw(Check::unique, check_recipient_value(alert, recipient.value))));
   }
-  return submit_alert(shell, call, **view, alert);
+  return submit_alert(shell, call, *view, alert);
 }
 
 Outcome<Exit> recipient_update(Shell& shell, const Invocation& call) {
-  const auto words = parse_alert_words(call.args_from(1), {"value", "description"});
-  if (!words) return std::unexpected(words.error());
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const Alert* now = alert_of_recipient((*view)->effective, call.args[0]);
-  if (now == nullptr) return no_such_alert((*view)->effective, "recipient", call.args[0]);
+  const auto words = DUET_TRY(parse_alert_words(call.args_from(1), {"value", "description"}));
+  auto view = DUET_TRY(shell.view());
+  const Alert* now = alert_of_recipient(view->effective, call.args[0]);
+  if (now == nullptr) return no_such_alert(view->effective, "recipient", call.args[0]);
   Alert alert = *now;
   AlertRecipient& recipient = *std::ranges::find(alert.recipients, call.args[0], &AlertRecipient::id);
-  if (auto good = take_alert_words(shell, *words, recipient); !good) return std::unexpected(good.error());
-  if (const std::string value = words->value("value", recipient.value); value != recipient.value) {
+  DUET_TRY(take_alert_words(shell, words, recipient));
+  if (const std::string value = words.value("value", recipient.value); value != recipient.value) {
     recipient.value = value;
-    if (auto good = judge(shell, call, as_flaw(Check::unique, check_recipient_value(alert, value))); !good)
-      return std::unexpected(good.error());
+    DUET_TRY(judge(shell, call, as_flaw(Check::unique, check_recipient_value(alert, value))));
   }
-  return submit_alert(shell, call, **view, alert);
+  return submit_alert(shell, call, *view, alert);
 }
 
 Outcome<Exit> recipient_delete(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   for (const std::string& id : call.args) {
     if (alert_of_recipient(config, id) == nullptr && !call.has("if-exists"))
       return no_such_alert(config, "recipient", id);
@@ -274,14 +259,13 @@ Outcome<Exit> recipient_delete(Shell& shell, const Invocation& call) {
     if (std::erase_if(alert.recipients, named) > 0) edits.emplace_back(SetAlert{std::move(alert)});
   }
   if (edits.empty()) return unchanged_config(shell, call);
-  return submit(shell, call, {.body = std::move(edits), .based_on = (*view)->committed.position});
+  return submit(shell, call, {.body = std::move(edits), .based_on = view->committed.position});
 }
 
 Outcome<Exit> alert_test(Shell& shell, const Invocation& call) {
   constexpr Duration alertd_start_limit = 30s;  // startup of duet-alertd and its helpers; added to the test's timeout
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   const std::string id = call.args.empty() ? "" : call.args[0];
   if (!call.args.empty() && config.alert(id) == nullptr && alert_of_recipient(config, id) == nullptr) {
     return no_such_alert(config, "alert or recipient", id);
@@ -303,7 +287,7 @@ Outcome<Exit> alert_test(Shell& shell, const Invocation& call) {
   if (results.empty()) return failure({.what = "there is no enabled recipient to test", .fix = "duet alert config"});
   if (results.front().destination.empty())
     return failure({.what = escape_line(results.front().error), .fix = "journalctl -u duet-alertd"});
-  const std::string& node = (*view)->node_name;
+  const std::string& node = view->node_name;
   shell.out(shell.format == Format::json ? alert_test_json(results, node) : alert_test_text(results, node));
   return std::ranges::all_of(results, [](const AlertResult& result) { return result.error.empty(); }) ? Exit::ok
                                                                                                       : Exit::failed;

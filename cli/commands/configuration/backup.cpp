@@ -54,9 +54,8 @@ Outcome<void> spare_last_backup(const std::string& path, const ClusterConfig& co
 }  // namespace
 
 Outcome<Exit> config_backup(Shell& shell, const Invocation& call) {
-  auto found = view_with_known_config(shell);
-  if (!found) return std::unexpected(found.error());
-  const ClusterView& view = **found;
+  auto found = DUET_TRY(view_with_known_config(shell));
+  const ClusterView& view = *found;
   const auto damage = std::ranges::find(view.warnings, Code::store_corrupt, &Finding::code);
   if (damage != view.warnings.end()) {
     return failure({.code = Exit::not_running,
@@ -72,8 +71,8 @@ Outcome<Exit> config_backup(Shell& shell, const Invocation& call) {
     shell.out(text);
   } else {
     const std::string& path = call.args[0];
-    if (auto spared = spare_last_backup(path, view.effective, text); !spared) return std::unexpected(spared.error());
-    if (auto written = write_backup_file(path, text); !written) return std::unexpected(written.error());
+    DUET_TRY(spare_last_backup(path, view.effective, text));
+    DUET_TRY(write_backup_file(path, text));
   }
   if (!has_objects(view.effective)) shell.warn("the backup is empty: there are no resources, fence devices or alerts");
   return Exit::ok;

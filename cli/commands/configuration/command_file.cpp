@@ -197,13 +197,13 @@ class Drafter {
       return failure({.what = formatted("line {} already makes {}", lines_.at(call.args[0]), call.args[0]),
                       .fix = "remove one of the two lines, or choose another id"});
     }
-    if (!done) return std::unexpected(done.error());
+    DUET_TRY(done);
     if (!draft_.edits) return no_configuration(call);
     // `create` drops an empty value, but the line has mentioned the list.
     if (statement.creates() && std::ranges::count(call.args, formatted("{}=", ready_files_name)) > 0)
       end_in_cluster(UpdateResource{call.args[0], {}, {{ready_files_name, ""}}, {}});
     for (const ConfigEdit& edit : *draft_.edits) {
-      if (auto good = note_generated_id(statement, edit); !good) return good;
+      DUET_TRY(note_generated_id(statement, edit));
       const auto error = std::visit([&](const auto& one) { return admin::apply(draft_.view.effective, one); }, edit);
       if (error && error->code != Errc::unchanged) return failure(to_failure(*error));
       end_in_cluster(edit);
@@ -223,7 +223,7 @@ class Drafter {
     settle_ids(prune);
     if (!prune) keep_recipients(rest_, file);
     keep_spelling_of_rules(rest_, file);
-    if (auto fits = check_config_size(file, encode(file).size()); !fits) return std::unexpected(fits.error());
+    DUET_TRY(check_config_size(file, encode(file).size()));
     auto declared = declared_config(shell_, rest_, file, prune, ask);
     if (!declared) return declared;
     keep_leftovers(rest_, file, declared->config);

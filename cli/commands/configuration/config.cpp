@@ -47,20 +47,17 @@ Outcome<Exit> print(Shell& shell, const ClusterConfig& before, const ClusterConf
 /// What `apply --prune` of the file would change.
 Outcome<Exit> diff_file(Shell& shell, const Invocation& call) {
   if (!call.args.empty()) return usage_failure("'diff' compares commits or a file, not both", "duet diff -f FILE");
-  auto view = view_with_known_config(shell);
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& now = (*view)->effective;
-  auto asked = declared_file(shell, now, *call.value("file"), true);
-  if (!asked) return std::unexpected(asked.error());
-  return print(shell, now, asked->config);
+  auto view = DUET_TRY(view_with_known_config(shell));
+  const ClusterConfig& now = view->effective;
+  auto asked = DUET_TRY(declared_file(shell, now, *call.value("file"), true));
+  return print(shell, now, asked.config);
 }
 
 }  // namespace
 
 Outcome<Exit> config_show(Shell& shell, const Invocation& /*call*/) {
-  auto view = view_with_known_config(shell);
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig config = for_export((*view)->effective);
+  auto view = DUET_TRY(view_with_known_config(shell));
+  const ClusterConfig config = for_export(view->effective);
   if (shell.format == Format::json) {
     shell.out(config_json(config));
   } else if (shell.format == Format::cmd) {
@@ -78,12 +75,11 @@ Outcome<Exit> export_config(Shell& shell, const Invocation& call) {
   }
   if (shell.format == Format::text) shell.format = form == "json" ? Format::json : Format::cmd;
   if (shell.format != Format::cmd) return config_show(shell, call);
-  const auto view = view_with_known_config(shell);
-  if (!view) return std::unexpected(view.error());
+  const auto view = DUET_TRY(view_with_known_config(shell));
   shell.out(formatted("{}\n{}\n", frame_begin, export_begin));
-  print_commands(shell, for_export(without_leftovers((*view)->effective)));
+  print_commands(shell, for_export(without_leftovers(view->effective)));
   shell.out(formatted("{}\n{}\n", export_end, frame_end));
-  for (const KeptState& state : operating_state_of((*view)->effective))
+  for (const KeptState& state : operating_state_of(view->effective))
     shell.remark(escape_line(formatted("the export holds {}, so each apply of it sets that again", state.what)));
   return Exit::ok;
 }
@@ -99,11 +95,10 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
     return usage_failure(formatted("no scope {}", cited(scope)), formatted("{}", join(cib_scopes, ", ")));
   }
   if (shell.format != Format::text) return config_show(shell, call);
-  auto view = view_with_known_config(shell);
-  if (!view) return std::unexpected(view.error());
-  ClusterView shown = **view;
+  auto view = DUET_TRY(view_with_known_config(shell));
+  ClusterView shown = *view;
   shown.effective = for_export(std::move(shown.effective));
-  std::string xml = cib_xml(shown, scope, Secrets::hidden, cib_fingerprint((*view)->effective, scope));
+  std::string xml = cib_xml(shown, scope, Secrets::hidden, cib_fingerprint(view->effective, scope));
   if (shell.machine().as_pcs) xml = with_old_role_names(std::move(xml));
   if (file.empty()) {
     shell.out(xml);
@@ -114,21 +109,19 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> config_adopt(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   const ClusterAction request = GiveUpBranch{};
-  if ((*view)->state.fork) {
-    auto sure = confirm(shell, call,
-                        formatted("The changes made only on {0} will be discarded. Resources that exist only in its "
-                                  "configuration keep running on {0}, unmanaged",
-                                  (*view)->node_name),
-                        (*view)->node_name);
-    if (!sure) return std::unexpected(sure.error());
+  if (view->state.fork) {
+    DUET_TRY(confirm(shell, call,
+                     formatted("The changes made only on {0} will be discarded. Resources that exist only in its "
+                               "configuration keep running on {0}, unmanaged",
+                               view->node_name),
+                     view->node_name));
   }
   shell.yes = true;
-  return submit(shell, call,
-                {.body = request,
-                 .stdout_text = formatted("{} rejoins with the other node's configuration\n", (*view)->node_name)});
+  return submit(
+      shell, call,
+      {.body = request, .stdout_text = formatted("{} rejoins with the other node's configuration\n", view->node_name)});
 }
 
 Outcome<Exit> history(Shell& shell, const Invocation& call) {
@@ -138,23 +131,20 @@ Outcome<Exit> history(Shell& shell, const Invocation& call) {
     if (!number || *number == 0) return usage_failure(formatted("-n {} is not a positive number", cited(*text)));
     count = static_cast<std::uint32_t>(std::min<std::uint64_t>(*number, all_commits));
   }
-  auto reply = shell.history(count, true);
-  if (!reply) return std::unexpected(reply.error());
+  auto reply = DUET_TRY(shell.history(count, true));
   if (shell.format == Format::json) {
-    shell.out(history_json(*reply));
+    shell.out(history_json(reply));
     return Exit::ok;
   }
-  for (const auto& item : reply->items) shell.out(commit_line(item));
+  for (const auto& item : reply.items) shell.out(commit_line(item));
   return Exit::ok;
 }
 
 Outcome<Exit> show_commit(Shell& shell, const Invocation& call) {
-  auto reply = shell.history(all_commits);
-  if (!reply) return std::unexpected(reply.error());
-  auto item = find_commit(*reply, call.args[0]);
-  if (!item) return std::unexpected(item.error());
-  const HistoryItem& commit = **item;
-  const HistoryItem* before = commit_before(*reply, commit);
+  auto reply = DUET_TRY(shell.history(all_commits));
+  auto item = DUET_TRY(find_commit(reply, call.args[0]));
+  const HistoryItem& commit = *item;
+  const HistoryItem* before = commit_before(reply, commit);
   const CommandDifference difference =
       before == nullptr ? CommandDifference{} : command_difference(before->config, commit.config);
   if (shell.format == Format::json) {
@@ -170,20 +160,15 @@ Outcome<Exit> show_commit(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> diff_commits(Shell& shell, const Invocation& call) {
   if (call.has("file")) return diff_file(shell, call);
-  auto reply = shell.history(all_commits);
-  if (!reply) return std::unexpected(reply.error());
-  if (reply->items.empty()) return print(shell, {}, {});
-  const HistoryItem* before = reply->items.size() > 1 ? &reply->items[reply->items.size() - 2] : nullptr;
-  const HistoryItem* after = &reply->items.back();
+  auto reply = DUET_TRY(shell.history(all_commits));
+  if (reply.items.empty()) return print(shell, {}, {});
+  const HistoryItem* before = reply.items.size() > 1 ? &reply.items[reply.items.size() - 2] : nullptr;
+  const HistoryItem* after = &reply.items.back();
   if (!call.args.empty()) {
-    auto first = find_commit(*reply, call.args[0]);
-    if (!first) return std::unexpected(first.error());
-    before = *first;
+    before = DUET_TRY(find_commit(reply, call.args[0]));
   }
   if (call.args.size() > 1) {
-    auto second = find_commit(*reply, call.args[1]);
-    if (!second) return std::unexpected(second.error());
-    after = *second;
+    after = DUET_TRY(find_commit(reply, call.args[1]));
   }
   return print(shell, before == nullptr ? ClusterConfig{} : before->config, after->config);
 }

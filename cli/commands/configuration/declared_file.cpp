@@ -19,9 +19,8 @@ Outcome<Declared> declared_file(Shell& shell, const ClusterConfig& now, const st
     auto declared = declared_by_commands(shell, now, *text, prune, ask);
     return declared ? std::move(declared) : in_file(path, declared.error());
   }
-  auto file = parse_config_file(path, *text, config_context(shell, now.nodes), without_operating_state(now));
-  if (!file) return std::unexpected(file.error());
-  return declared_config(shell, now, std::move(file->config), prune);
+  auto file = DUET_TRY(parse_config_file(path, *text, config_context(shell, now.nodes), without_operating_state(now)));
+  return declared_config(shell, now, std::move(file.config), prune);
 }
 
 }  // namespace duet::cli

@@ -80,9 +80,8 @@ std::string value_of(const ClusterConfig& config, const PropertyInfo& property) 
 
 /// `values` may have properties that have become defaults.
 Outcome<Exit> change_properties(Shell& shell, const Invocation& call, Attributes values) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   std::vector<ConfigEdit> edits;
   std::erase_if(values, [&](const auto& entry) {
     const auto successor = default_instead_of(entry.first);
@@ -104,7 +103,7 @@ Outcome<Exit> change_properties(Shell& shell, const Invocation& call, Attributes
         "then run with outdated data and configuration",
         "to wait for an administrator instead: duet property unset lone-start");
   }
-  if (same && !may_be_behind(**view) && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
+  if (same && !may_be_behind(*view) && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
   if (!values.empty()) edits.emplace_back(SetAttributes{AttributeScope::properties, std::move(values)});
   return submit(shell, call, {.body = std::move(edits)});
 }
@@ -112,10 +111,9 @@ Outcome<Exit> change_properties(Shell& shell, const Invocation& call, Attributes
 }  // namespace
 
 Outcome<Exit> property_set(Shell& shell, const Invocation& call) {
-  auto typed = parse_attributes(call.args);
-  if (!typed) return std::unexpected(typed.error());
+  auto typed = DUET_TRY(parse_attributes(call.args));
   Attributes values;
-  for (const auto& [name, value] : *typed) {
+  for (const auto& [name, value] : typed) {
     if (is_of_pacemaker(name)) {
       values[name] = value;
       continue;
@@ -170,18 +168,16 @@ Outcome<Exit> property_show(Shell& shell, const Invocation& call) {
   if (call.has("defaults")) return property_defaults(shell, call);
   std::vector<std::string> own = call.args;
   std::erase_if(own, [](const std::string& name) { return tuning_property(name) != nullptr; });
-  auto wanted = named_properties(own);
-  if (!wanted) return std::unexpected(wanted.error());
-  if (own.empty() && !call.args.empty()) wanted->clear();
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto wanted = DUET_TRY(named_properties(own));
+  if (own.empty() && !call.args.empty()) wanted.clear();
+  auto view = DUET_TRY(shell.view());
   const bool defaults = call.has("all") || !call.args.empty();
-  ClusterConfig shown = without_content((*view)->effective);
+  ClusterConfig shown = without_content(view->effective);
   Attributes values;  // of those that are not set, too
   std::string text = "Cluster Properties:\n";
-  for (const auto* property : *wanted) {
+  for (const auto* property : wanted) {
     const std::string name{property->name};
-    const std::string value = value_of((*view)->effective, *property);
+    const std::string value = value_of(view->effective, *property);
     if (!value.empty()) {
       text += formatted(" {}: {}\n", name, escape_line(value));
       shown.properties[name] = value;
@@ -190,7 +186,7 @@ Outcome<Exit> property_show(Shell& shell, const Invocation& call) {
     }
     if (!value.empty() || defaults) values[name] = value.empty() ? std::string{property->default_value} : value;
   }
-  for (const auto& [name, value] : (*view)->effective.properties) {
+  for (const auto& [name, value] : view->effective.properties) {
     if (tuning_property(name) == nullptr || (!call.args.empty() && std::ranges::count(call.args, name) == 0)) continue;
     text += formatted(" {}: {}\n", name, escape_line(value));
     values[name] = shown.properties[name] = value;
@@ -204,12 +200,11 @@ Outcome<Exit> property_show(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> property_defaults(Shell& shell, const Invocation& call) {
-  auto wanted = named_properties(call.args);
-  if (!wanted) return std::unexpected(wanted.error());
+  auto wanted = DUET_TRY(named_properties(call.args));
   if (shell.format == Format::cmd) return usage_failure("defaults cannot be shown as commands", "text or json");
   Attributes values;
   std::string text;
-  for (const auto* property : *wanted) {
+  for (const auto* property : wanted) {
     values.emplace(property->name, property->default_value);
     text += formatted("{}={}\n", property->name, property->default_value);
   }
@@ -218,13 +213,12 @@ Outcome<Exit> property_defaults(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> property_describe(Shell& shell, const Invocation& call) {
-  auto wanted = named_properties(call.args);
-  if (!wanted) return std::unexpected(wanted.error());
+  auto wanted = DUET_TRY(named_properties(call.args));
   if (shell.format == Format::json) {
-    shell.out(property_descriptions_json(*wanted));
+    shell.out(property_descriptions_json(wanted));
     return Exit::ok;
   }
-  for (const auto* property : *wanted) {
+  for (const auto* property : wanted) {
     shell.out(formatted("{}\n  {}\n  Allowed: {}\n  Default: {}\n", property->name, property->help, property->type,
                         property->default_value));
     if (!property->alias.empty()) shell.out(formatted("  Also: {}\n", property->alias));

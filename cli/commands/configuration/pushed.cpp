@@ -46,9 +46,8 @@ Outcome<std::optional<PushBase>> find_push_base(Shell& shell, const ClusterView&
                                       : origin.fingerprint == cib_fingerprint(config, origin.scope);
   };
   if (!file.origin.fingerprint.empty() && is_origin(view.effective, {})) return PushBase{view.effective};
-  const auto history = shell.history(all_commits);
-  if (!history) return std::unexpected(history.error());
-  const std::vector<HistoryItem>& items = history->items;
+  const auto history = DUET_TRY(shell.history(all_commits));
+  const std::vector<HistoryItem>& items = history.items;
   const auto found = std::find_if(items.rbegin(), items.rend(),
                                   [&](const HistoryItem& item) { return is_origin(item.config, item.position); });
   if (found == items.rend()) return std::nullopt;
@@ -87,10 +86,9 @@ Outcome<ClusterConfig> merged_push(const ClusterConfig& base, const ClusterConfi
 /// Nobody can tell whether what such a file lacks was deleted from it, or has been added to the cluster since.
 Outcome<Pushed> push_without_base(const ClusterConfig& now, Cib file) {
   const Asking asking = claims_origin(file) ? Asking::overwrites : Asking::deletions;
-  auto asked = completed_config(now, std::move(file.config));
-  if (!asked) return std::unexpected(asked.error());
-  std::vector<KeptState> kept = keep_operating_state(now, *asked);
-  return Pushed{{std::move(*asked), std::move(kept)}, asking};
+  auto asked = DUET_TRY(completed_config(now, std::move(file.config)));
+  std::vector<KeptState> kept = keep_operating_state(now, asked);
+  return Pushed{{std::move(asked), std::move(kept)}, asking};
 }
 
 }  // namespace
@@ -98,24 +96,20 @@ Outcome<Pushed> push_without_base(const ClusterConfig& now, Cib file) {
 Outcome<Pushed> pushed_config(Shell& shell, const ClusterView& view, const std::string& path, const std::string& scope,
                               const std::string& original) {
   const ClusterConfig& now = view.effective;
-  auto file = read_config_file(path, config_context(shell, now.nodes), now, scope);
-  if (!file) return std::unexpected(file.error());
+  auto file = DUET_TRY(read_config_file(path, config_context(shell, now.nodes), now, scope));
   const std::string source = push_source(view, path);
   const auto as_base = [](ClusterConfig config) { return std::optional{PushBase{std::move(config)}}; };
-  const auto found = original.empty() ? find_push_base(shell, view, *file, source)
-                                      : restored_config(shell, now, original).transform(as_base);
-  if (!found) return std::unexpected(found.error());
-  if (!*found) return push_without_base(now, std::move(*file));
-  const PushBase& base = **found;
-  const auto mine = completed_config(base.config, std::move(file->config));
-  if (!mine) return std::unexpected(mine.error());
-  auto merged = merged_push(base.config, *mine, now);
-  if (!merged) return std::unexpected(merged.error());
-  if (base.commit && !same_objects(*merged, *mine)) {
+  const auto found = DUET_TRY(original.empty() ? find_push_base(shell, view, file, source)
+                                               : restored_config(shell, now, original).transform(as_base));
+  if (!found) return push_without_base(now, std::move(file));
+  const PushBase& base = *found;
+  const auto mine = DUET_TRY(completed_config(base.config, std::move(file.config)));
+  auto merged = DUET_TRY(merged_push(base.config, mine, now));
+  if (base.commit && !same_objects(merged, mine)) {
     // Whoever pushes an old copy as it was saved wants to go back. "CIB updated" would tell them that they have.
-    const std::string& part = file->origin.scope.empty() ? scope : file->origin.scope;
-    if (!base.was_pushed && same_objects(*merged, now) &&
-        cib_fingerprint(*mine, part) == cib_fingerprint(base.config, part)) {
+    const std::string& part = file.origin.scope.empty() ? scope : file.origin.scope;
+    if (!base.was_pushed && same_objects(merged, now) &&
+        cib_fingerprint(mine, part) == cib_fingerprint(base.config, part)) {
       return failure({.code = Exit::exists,
                       .what = "the push would only undo what has been changed since the file was saved",
                       .why = formatted("the file is an unchanged copy of commit {}", *base.commit),
@@ -124,7 +118,7 @@ Outcome<Pushed> pushed_config(Shell& shell, const ClusterView& view, const std::
     shell.note(formatted("Note: the file is a copy of commit {0}; the changes made since are kept (duet diff {0})\n",
                          *base.commit));
   }
-  return Pushed{{std::move(*merged)}, base.was_pushed ? Asking::deletions : Asking::nothing, source};
+  return Pushed{{std::move(merged)}, base.was_pushed ? Asking::deletions : Asking::nothing, source};
 }
 
 }  // namespace duet::cli

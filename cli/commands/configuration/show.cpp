@@ -41,12 +41,10 @@ void print_commands(Shell& shell, const ClusterConfig& config) {
 }
 
 Outcome<Exit> show_config(Shell& shell, const Invocation& /*call*/, const std::vector<std::string>& ids, bool devices) {
-  auto view = view_with_known_config(shell);
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(view_with_known_config(shell));
+  const ClusterConfig& config = view->effective;
   for (const auto& id : ids) {
-    auto found = need(config, id, devices ? Wanted::device : Wanted::resource);
-    if (!found) return std::unexpected(found.error());
+    DUET_TRY(need(config, id, devices ? Wanted::device : Wanted::resource));
   }
   std::vector<std::string> shown = ids;
   if (shown.empty() && devices) {

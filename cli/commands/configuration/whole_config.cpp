@@ -51,7 +51,7 @@ Outcome<void> check_ended_clones(const ClusterView& view, const ClusterConfig& a
         ids, [&](const ObjectId& id) { return asked.primitive(id) == nullptr || asked.clone_around(id) != nullptr; });
     if (active_nodes(view, ids).size() < 2) continue;
     const Change fewer{.body = one_instance_of(clone), .goal = {.ids = ids}};
-    if (auto good = check_that_they_stop(view, fewer, Staying::one_instance); !good) return good;
+    DUET_TRY(check_that_they_stop(view, fewer, Staying::one_instance));
   }
   return {};
 }
@@ -73,12 +73,11 @@ Objections plan_question(const CommandDifference& plan, const ClusterConfig& now
 /// `undone`: of a rollback, the restored commit and all later ones.
 Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig asked, Asking asking,
                         Asks asks = Asks::by_name, std::span<const HistoryItem> undone = {}) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig now = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig now = view->effective;
   // What was shown is what is done: another administrator's commit, while somebody reads or something stops, is not
   // mixed with it.
-  const ConfigPosition based_on = (*view)->committed.position;
+  const ConfigPosition based_on = view->committed.position;
   asked.name = now.name;  // corosync.conf has it: going back does not rename a cluster
   auto edits = edits_between(now, asked);
   if (!edits) return failure(to_failure(edits.error()));
@@ -94,23 +93,21 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
   }
   // What will be refused is refused before anything was stopped.
   if (auto valid = apply_edits(now, *edits, true); !valid) return failure(to_failure(valid.error()));
-  if (auto good = check_ended_clones(**view, asked); !good) return std::unexpected(good.error());
-  if (auto good = review_change(shell, call, now, asked); !good) return std::unexpected(good.error());
-  if (auto good = check_changed_objects(shell, call, **view, asked); !good) return std::unexpected(good.error());
+  DUET_TRY(check_ended_clones(*view, asked));
+  DUET_TRY(review_change(shell, call, now, asked));
+  DUET_TRY(check_changed_objects(shell, call, *view, asked));
   Change change{.body = std::move(*edits), .based_on = based_on, .reviewed = true, .asks = asks};
   if (!undone.empty()) {
     change.after_commit = [&](const ClusterView& before) { return clear_undone_failures(shell, call, before, undone); };
   }
   change.questions = plan_question(plan, now, asked, asking);
-  return submit_removal(shell, call, change, to_stop(**view, asked));
+  return submit_removal(shell, call, change, to_stop(*view, asked));
 }
 
 Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::string& path, Declared wanted,
                              Asking asking, Asks asks = Asks::by_name) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const auto recovered = recover_secrets(shell, call, (*view)->effective, path, wanted.config);
-  if (!recovered) return std::unexpected(recovered.error());
+  auto view = DUET_TRY(shell.view());
+  DUET_TRY(recover_secrets(shell, call, view->effective, path, wanted.config));
   for (const KeptState& state : wanted.kept) {
     const std::string text =
         formatted("{} is kept: the file does not mention it (to end it: {})", state.what, state.end);
@@ -122,22 +119,18 @@ Outcome<Exit> change_to_file(Shell& shell, const Invocation& call, const std::st
 }  // namespace
 
 Outcome<Exit> rollback(Shell& shell, const Invocation& call) {
-  auto reply = shell.history(all_commits);
-  if (!reply) return std::unexpected(reply.error());
-  auto commit = find_commit(*reply, call.args[0]);
-  if (!commit) return std::unexpected(commit.error());
-  const auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto reply = DUET_TRY(shell.history(all_commits));
+  auto commit = DUET_TRY(find_commit(reply, call.args[0]));
+  const auto view = DUET_TRY(shell.view());
   // corosync.conf has the node names too, so going back does not undo a rename.
-  Result<ClusterConfig> wanted = (*commit)->config;
-  for (const Node& node : (*view)->effective.nodes) {
+  Result<ClusterConfig> wanted = commit->config;
+  for (const Node& node : view->effective.nodes) {
     if (wanted) wanted = with_node_name(*wanted, node.id, node.name);
   }
   if (!wanted) return failure(to_failure(wanted.error()));
-  const auto recovered = recover_secrets(shell, call, (*view)->effective, {}, *wanted);
-  if (!recovered) return std::unexpected(recovered.error());
+  DUET_TRY(recover_secrets(shell, call, view->effective, {}, *wanted));
   return change_to(shell, call, *wanted, Asking::nothing, Asks::nothing,
-                   {*commit, reply->items.data() + reply->items.size()});
+                   {commit, reply.items.data() + reply.items.size()});
 }
 
 Outcome<Exit> confirm_changes(Shell& shell, const Invocation& call) {
@@ -145,19 +138,17 @@ Outcome<Exit> confirm_changes(Shell& shell, const Invocation& call) {
   request.command = call.typed;
   request.body = std::vector<ConfigEdit>{};
   request.verdict = Verdict::keep;
-  auto reply = shell.change(std::move(request));
-  if (!reply) return std::unexpected(reply.error());
-  if (reply->error) return failure(to_failure(*reply->error));
-  if (shell.format == Format::json) shell.out(result_json({.changed = true, .dry_run = false, .reply = *reply}));
-  shell.note(formatted("commit {}: the change is confirmed and will not be rolled back\n", reply->position.index));
+  auto reply = DUET_TRY(shell.change(std::move(request)));
+  if (reply.error) return failure(to_failure(*reply.error));
+  if (shell.format == Format::json) shell.out(result_json({.changed = true, .dry_run = false, .reply = reply}));
+  shell.note(formatted("commit {}: the change is confirmed and will not be rolled back\n", reply.position.index));
   return Exit::ok;
 }
 
 Outcome<Exit> apply_file(Shell& shell, const Invocation& call) {
   const auto path = call.value("file");
   if (!path) return usage_failure("no file to apply", "duet apply -f FILE, or -f - for standard input");
-  const auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  const auto view = DUET_TRY(shell.view());
   const bool prune = call.has("prune");
   // Only a person, or whoever runs an export with sh, expects that standard input is read for a secret.
   SecretSource ask;
@@ -168,43 +159,37 @@ Outcome<Exit> apply_file(Shell& shell, const Invocation& call) {
       return secret.value_or("");
     };
   }
-  auto wanted = declared_file(shell, (*view)->effective, *path, prune, ask);
-  if (!wanted) return std::unexpected(wanted.error());
-  tell_of_others_work(shell, (*view)->effective, wanted->config);
-  const auto lines = std::move(wanted->lines);
-  auto done = change_to_file(shell, call, *path, std::move(*wanted), prune ? Asking::deletions : Asking::nothing);
+  auto wanted = DUET_TRY(declared_file(shell, view->effective, *path, prune, ask));
+  tell_of_others_work(shell, view->effective, wanted.config);
+  const auto lines = std::move(wanted.lines);
+  auto done = change_to_file(shell, call, *path, std::move(wanted), prune ? Asking::deletions : Asking::nothing);
   if (const auto line = done ? lines.end() : lines.find(done.error().subject); line != lines.end())
     done.error().detail.push_back(formatted("See line {} of '{}'.", line->second, escape_line(*path, 200)));
   return done;
 }
 
 Outcome<Exit> cib_push(Shell& shell, const Invocation& call) {
-  auto words = take_filters(call.args, {"scope", "diff-against"});
-  if (!words) return std::unexpected(words.error());
-  if (words->rest.size() != 1) return usage_failure("'cluster cib-push' needs one file", "duet cluster cib-push FILE");
-  const std::string& scope = words->values["scope"];
-  const std::string& original = words->values["diff-against"];
+  auto words = DUET_TRY(take_filters(call.args, {"scope", "diff-against"}));
+  if (words.rest.size() != 1) return usage_failure("'cluster cib-push' needs one file", "duet cluster cib-push FILE");
+  const std::string& scope = words.values["scope"];
+  const std::string& original = words.values["diff-against"];
   if (!scope.empty() && (std::ranges::count(cib_scopes, scope) == 0 || !original.empty())) {
     return usage_failure(formatted("scope {} cannot be pushed", cited(scope)),
                          formatted("without diff-against, one of: {}", join(cib_scopes, ", ")));
   }
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  auto pushed = pushed_config(shell, **view, words->rest.front(), scope, original);
-  if (!pushed) return std::unexpected(pushed.error());
+  auto view = DUET_TRY(shell.view());
+  auto pushed = DUET_TRY(pushed_config(shell, *view, words.rest.front(), scope, original));
   Invocation recorded = call;
-  recorded.typed += pushed->source;
-  auto done = change_to_file(shell, recorded, words->rest.front(), std::move(pushed->wanted), pushed->asking);
+  recorded.typed += pushed.source;
+  auto done = change_to_file(shell, recorded, words.rest.front(), std::move(pushed.wanted), pushed.asking);
   if (done && *done == Exit::ok && !call.has("dry-run") && shell.format == Format::text) shell.out("CIB updated\n");
   return done;
 }
 
 Outcome<Exit> config_restore(Shell& shell, const Invocation& call) {
-  const auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  auto saved = restored_config(shell, (*view)->effective, call.args[0]);
-  if (!saved) return std::unexpected(saved.error());
-  return change_to_file(shell, call, call.args[0], {std::move(*saved)}, Asking::deletions, Asks::everything);
+  const auto view = DUET_TRY(shell.view());
+  auto saved = DUET_TRY(restored_config(shell, view->effective, call.args[0]));
+  return change_to_file(shell, call, call.args[0], {std::move(saved)}, Asking::deletions, Asks::everything);
 }
 
 }  // namespace duet::cli

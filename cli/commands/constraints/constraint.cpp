@@ -26,9 +26,8 @@ namespace {
 Outcome<Exit> delete_constraints(Shell& shell, const Invocation& call, std::vector<std::string> ids) {
   std::sort(ids.begin(), ids.end());
   ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  ClusterConfig after = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  ClusterConfig after = view->effective;
   std::erase_if(after.rules, [&](const LocationRule& rule) { return std::ranges::binary_search(ids, rule.id); });
   std::vector<LocationRule> rules = after.rules;
   settle_exclusive(rules);
@@ -62,14 +61,13 @@ Outcome<OrderSide> order_side(const ClusterConfig& config, const std::vector<std
   }
   if (position >= words.size()) return usage_failure("an order is: [ACTION] A then [ACTION] B");
   side.id = words[position++];
-  if (auto found = need(config, side.id, Wanted::resource); !found) return std::unexpected(found.error());
+  DUET_TRY(need(config, side.id, Wanted::resource));
   return side;
 }
 
 Outcome<void> order_options(OrderConstraint& order, const std::vector<std::string>& words) {
-  auto options = parse_attributes(words, true);
-  if (!options) return std::unexpected(options.error());
-  return set_order_options(order, *options);
+  auto options = DUET_TRY(parse_attributes(words, true));
+  return set_order_options(order, options);
 }
 
 /// Takes the roles out of `[ROLE] A with [ROLE] B ... [rsc-role=ROLE] [with-rsc-role=ROLE]`. An id wins over a role.
@@ -85,9 +83,8 @@ Outcome<void> take_roles(const ClusterConfig& config, std::vector<std::string>& 
       rest.push_back(word);
       continue;
     }
-    const auto role = to_role(is_option ? pair->second : word);
-    if (!role) return std::unexpected(role.error());
-    ((is_option ? pair->first == "rsc-role" : rest.empty()) ? constraint.role : constraint.with_role) = *role;
+    const auto role = DUET_TRY(to_role(is_option ? pair->second : word));
+    ((is_option ? pair->first == "rsc-role" : rest.empty()) ? constraint.role : constraint.with_role) = role;
   }
   words = std::move(rest);
   return {};
@@ -153,27 +150,21 @@ Outcome<std::vector<ConfigEdit>> influence_edits(Shell& shell, const ClusterConf
 Outcome<Exit> order_add(Shell& shell, const Invocation& call) {
   if (call.args.empty()) return order_show(shell, call);
   if (call.args[0] == "set") return order_sets(shell, call, call.args);
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   std::size_t position = 0;
-  auto first = order_side(config, call.args, position);
-  if (!first) return std::unexpected(first.error());
+  auto first = DUET_TRY(order_side(config, call.args, position));
   if (position >= call.args.size() || call.args[position] != "then") {
     return usage_failure("an order is: [ACTION] A then [ACTION] B", "duet constraint order VIP then haproxy");
   }
   ++position;
-  auto then = order_side(config, call.args, position);
-  if (!then) return std::unexpected(then.error());
+  auto then = DUET_TRY(order_side(config, call.args, position));
   OrderConstraint order;
-  order.first = first->id;
-  order.then = then->id;
-  order.first_action = first->action;
-  order.then_action = then->action;
-  if (auto good = order_options(order, {call.args.begin() + static_cast<std::ptrdiff_t>(position), call.args.end()});
-      !good) {
-    return std::unexpected(good.error());
-  }
+  order.first = first.id;
+  order.then = then.id;
+  order.first_action = first.action;
+  order.then_action = then.action;
+  DUET_TRY(order_options(order, {call.args.begin() + static_cast<std::ptrdiff_t>(position), call.args.end()}));
   if (order.id.empty()) {
     order.id = formatted("order-{}-{}-{}", order.first, order.then, ascii_lower(to_string(order.kind)));
     const auto has_other_actions = [&](const OrderConstraint& known) {
@@ -203,10 +194,9 @@ Outcome<Exit> order_add(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> order_delete(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   std::vector<std::string> ids;
-  const ClusterConfig& config = (*view)->effective;
+  const ClusterConfig& config = view->effective;
   for (const auto& order : config.orders) {
     for (const auto& name : call.args) {
       if (order.id == name || means_constrained(config, name, order.first) ||
@@ -224,12 +214,11 @@ Outcome<Exit> order_delete(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   std::vector<std::string> words = call.args;
   ColocationConstraint constraint{"", "", "", Score::infinity()};
-  if (auto good = take_roles(config, words, constraint); !good) return std::unexpected(good.error());
+  DUET_TRY(take_roles(config, words, constraint));
   // pcs 0.9 also takes "A B".
   if (words.size() > 1 && words[1] != "with" && need(config, words[1], Wanted::resource)) {
     words.insert(words.begin() + 1, "with");
@@ -238,7 +227,7 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
     return usage_failure("a colocation is: A with B [SCORE]", "duet constraint colocation add haproxy with VIP");
   }
   for (const auto& id : {words[0], words[2]}) {
-    if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
+    DUET_TRY(need(config, id, Wanted::resource));
   }
   constraint.resource = words[0];
   constraint.with = words[2];
@@ -247,7 +236,7 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
     std::string text = words[i];
     if (text.starts_with("id=")) {
       constraint.id = text.substr(3);
-      if (auto good = check_id(constraint.id, "constraint"); !good) return std::unexpected(good.error());
+      DUET_TRY(check_id(constraint.id, "constraint"));
       continue;
     }
     if (text.starts_with("influence=")) {
@@ -255,9 +244,7 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
       continue;
     }
     if (text.starts_with("score=")) text = text.substr(6);
-    auto score = to_score(text);
-    if (!score) return std::unexpected(score.error());
-    constraint.score = *score;
+    constraint.score = DUET_TRY(to_score(text));
   }
   if (constraint.id.empty()) {
     constraint.id = formatted("colocation-{}-{}-{}", constraint.resource, constraint.with, constraint.score.text());
@@ -276,12 +263,11 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> colocation_delete(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   std::vector<std::string> ids;
   const bool with = call.args.size() == 3 && call.args[1] == "with";
   const std::string& second = call.args.size() > 1 ? call.args.back() : call.args[0];
-  const ClusterConfig& config = (*view)->effective;
+  const ClusterConfig& config = view->effective;
   const auto are_named = [&](const ObjectId& one, const ObjectId& other) {
     return means_constrained(config, call.args[0], one) && means_constrained(config, second, other);
   };
@@ -299,9 +285,8 @@ Outcome<Exit> colocation_delete(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> constraint_delete(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const auto known = constraint_ids((*view)->effective);
+  auto view = DUET_TRY(shell.view());
+  const auto known = constraint_ids(view->effective);
   for (const auto& id : call.args) {
     if (std::find(known.begin(), known.end(), id) != known.end()) continue;
     std::vector<std::string> parts;

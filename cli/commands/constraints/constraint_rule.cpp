@@ -37,18 +37,14 @@ Outcome<void> set_rule_options(LocationRule& rule, Attributes options) {
   if (options.contains("constraint-id")) options["id"] = options["constraint-id"];
   for (const auto& [name, value] : options) {
     if (name == "id" || name == "constraint-id") {
-      if (auto good = check_id(value, "constraint"); !good) return good;
+      DUET_TRY(check_id(value, "constraint"));
       rule.id = value;
     } else if (name == "score") {
-      const auto score = to_score(value);
-      if (!score) return std::unexpected(score.error());
-      rule.score = *score;
+      rule.score = DUET_TRY(to_score(value));
     } else if (name == "score-attribute") {
       rule.score_attribute = value;
     } else if (name == "role") {
-      const auto role = to_role(value);
-      if (!role) return std::unexpected(role.error());
-      rule.role = *role;
+      rule.role = DUET_TRY(to_role(value));
     } else {
       return usage_failure(formatted("{} is not an option of a rule", cited(name)), "id, role, score, score-attribute");
     }
@@ -90,15 +86,14 @@ Outcome<void> set_order_options(OrderConstraint& order, const Attributes& option
       if (!kind) return usage_failure(formatted("{} is not a kind", cited(value)), "Mandatory, Optional or Serialize");
       order.kind = *kind;
     } else if (name == "score" && !options.contains("kind")) {
-      const auto score = to_score(value);
-      if (!score) return std::unexpected(score.error());
-      order.kind = *score == Score{0} ? OrderKind::optional : OrderKind::mandatory;
+      const auto score = DUET_TRY(to_score(value));
+      order.kind = score == Score{0} ? OrderKind::optional : OrderKind::mandatory;
     } else if (name == "symmetrical") {
       const auto on = parse_bool(value);
       if (!on) return usage_failure(formatted("symmetrical {} is neither true nor false", cited(value)));
       order.symmetrical = *on;
     } else if (name == "id") {
-      if (auto good = check_id(value, "constraint"); !good) return good;
+      DUET_TRY(check_id(value, "constraint"));
       order.id = value;
     } else {
       return usage_failure(formatted("{} is not an option of an order constraint", cited(name)),
@@ -128,30 +123,24 @@ Outcome<bool> is_exclusive_discovery(Shell& shell, const std::string& value) {
 }
 
 Outcome<Exit> location_rule(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  const auto ids = located_resources(shell, config, call.args[0]);
-  if (!ids) return std::unexpected(ids.error());
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  const auto ids = DUET_TRY(located_resources(shell, config, call.args[0]));
   const auto is_option = [](const std::string& word) { return word.find('=') < word.find(' '); };
   const auto expression_begins = std::find_if_not(call.args.begin() + 2, call.args.end(), is_option);
-  auto options = parse_attributes({call.args.begin() + 2, expression_begins}, true);
-  if (!options) return std::unexpected(options.error());
-  auto expression = rule_expression({expression_begins, call.args.end()});
-  if (!expression) return std::unexpected(expression.error());
-  if (const auto discovery = options->extract("resource-discovery")) {
-    const auto exclusive = is_exclusive_discovery(shell, discovery.mapped());
-    if (!exclusive) return std::unexpected(exclusive.error());
-    if (*exclusive) {
+  auto options = DUET_TRY(parse_attributes({call.args.begin() + 2, expression_begins}, true));
+  auto expression = DUET_TRY(rule_expression({expression_begins, call.args.end()}));
+  if (const auto discovery = options.extract("resource-discovery")) {
+    if (DUET_TRY(is_exclusive_discovery(shell, discovery.mapped()))) {
       return usage_failure("a rule cannot have resource-discovery=exclusive",
                            "add the opposite rule with score=-INFINITY");
     }
   }
   const bool is_pattern = is_pattern_word(call.args[0]);
   std::vector<ConfigEdit> edits;
-  for (const ObjectId& id : *ids) {
-    LocationRule rule{"", id, *expression, Score::infinity()};
-    if (auto good = set_rule_options(rule, *options); !good) return std::unexpected(good.error());
+  for (const ObjectId& id : ids) {
+    LocationRule rule{"", id, expression, Score::infinity()};
+    DUET_TRY(set_rule_options(rule, options));
     if (is_pattern && (rule.expression + rule.score_attribute).contains('%')) {
       return usage_failure("duet cannot put a part of the resource's id into a rule", "add a rule for each resource");
     }

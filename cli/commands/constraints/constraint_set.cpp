@@ -29,9 +29,7 @@ Outcome<void> set_option_of_set(ResourceSet& set, const std::string& name, const
   } else if (name == "action" && action && of_order) {
     set.action = *action;
   } else if (name == "role" && !of_order) {
-    const auto role = to_role(value);
-    if (!role) return std::unexpected(role.error());
-    set.role = *role;
+    set.role = DUET_TRY(to_role(value));
   } else if (name == "require-all" && flag == false) {
     return failure({.id = "E24",
                     .what = "duet does not support require-all=false",
@@ -46,9 +44,8 @@ Outcome<void> set_option_of_set(ResourceSet& set, const std::string& name, const
 
 Outcome<SetWords> parse_sets(const ClusterConfig& config, const std::vector<std::string>& words, bool of_order) {
   const auto end = std::ranges::find(words, "setoptions");
-  auto options = parse_attributes({end == words.end() ? end : end + 1, words.end()}, true);
-  if (!options) return std::unexpected(options.error());
-  SetWords parsed{{}, std::move(*options)};
+  auto options = DUET_TRY(parse_attributes({end == words.end() ? end : end + 1, words.end()}, true));
+  SetWords parsed{{}, std::move(options)};
   for (auto word = words.begin(); word != end; ++word) {
     Outcome<void> good;
     if (*word == "set") {
@@ -59,7 +56,7 @@ Outcome<SetWords> parse_sets(const ClusterConfig& config, const std::vector<std:
       good = need(config, *word, Wanted::resource);
       parsed.sets.back().members.push_back(*word);
     }
-    if (!good) return std::unexpected(good.error());
+    DUET_TRY(good);
   }
   if (std::ranges::any_of(parsed.sets, [](const ResourceSet& set) { return set.members.empty(); })) {
     return usage_failure("a set needs at least one resource", "set A B [set C D]... [setoptions NAME=VALUE...]");
@@ -89,15 +86,13 @@ std::string base_id(const ClusterConfig& config, std::string_view kind, const Se
 }  // namespace
 
 Outcome<Exit> order_sets(Shell& shell, const Invocation& call, const std::vector<std::string>& words) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const auto parsed = parse_sets((*view)->effective, words, true);
-  if (!parsed) return std::unexpected(parsed.error());
+  auto view = DUET_TRY(shell.view());
+  const auto parsed = DUET_TRY(parse_sets(view->effective, words, true));
   OrderConstraint common;
-  if (auto good = set_order_options(common, parsed->options); !good) return std::unexpected(good.error());
-  const std::string base = base_id((*view)->effective, "order", *parsed);
+  DUET_TRY(set_order_options(common, parsed.options));
+  const std::string base = base_id(view->effective, "order", parsed);
   std::vector<ConfigEdit> edits;
-  for (OrderConstraint& order : order_pairs(parsed->sets, common)) {
+  for (OrderConstraint& order : order_pairs(parsed.sets, common)) {
     order.id = formatted("{}-{}", base, edits.size() + 1);
     edits.emplace_back(AddOrder{std::move(order)});
   }
@@ -105,20 +100,18 @@ Outcome<Exit> order_sets(Shell& shell, const Invocation& call, const std::vector
 }
 
 Outcome<Exit> colocation_sets(Shell& shell, const Invocation& call, const std::vector<std::string>& words) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const auto parsed = parse_sets((*view)->effective, words, false);
-  if (!parsed) return std::unexpected(parsed.error());
+  auto view = DUET_TRY(shell.view());
+  const auto parsed = DUET_TRY(parse_sets(view->effective, words, false));
   Outcome<Score> score = Score::infinity();
-  for (const auto& [name, value] : parsed->options) {
+  for (const auto& [name, value] : parsed.options) {
     if (name == "score") score = to_score(value);
     if (name == "score" || name == "id") continue;
     return usage_failure(formatted("{} is not an option of a colocation", cited(name)), "score, id");
   }
-  if (!score) return std::unexpected(score.error());
-  const std::string base = base_id((*view)->effective, "colocation", *parsed);
+  DUET_TRY(score);
+  const std::string base = base_id(view->effective, "colocation", parsed);
   std::vector<ConfigEdit> edits;
-  for (ColocationConstraint& colocation : colocation_pairs(parsed->sets, {{}, {}, {}, *score})) {
+  for (ColocationConstraint& colocation : colocation_pairs(parsed.sets, {{}, {}, {}, *score})) {
     colocation.id = formatted("{}-{}", base, edits.size() + 1);
     edits.emplace_back(AddColocation{std::move(colocation)});
   }

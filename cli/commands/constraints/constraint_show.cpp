@@ -27,9 +27,8 @@ Outcome<Exit> print(Shell& shell, const ClusterConfig& shown, const std::string&
 }  // namespace
 
 Outcome<Exit> location_show(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   const bool filtered = !call.args.empty() && (call.args[0] == "resources" || call.args[0] == "nodes");
   const std::vector<std::string> only = call.args_from(filtered ? 1 : 0);
   const auto named = [&](const std::string& name) {
@@ -46,40 +45,36 @@ Outcome<Exit> location_show(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> order_show(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  ClusterConfig shown = without_content((*view)->effective);
-  shown.orders = (*view)->effective.orders;
+  auto view = DUET_TRY(shell.view());
+  ClusterConfig shown = without_content(view->effective);
+  shown.orders = view->effective.orders;
   return print(shell, shown, order_text(shown, call.has("full")));
 }
 
 Outcome<Exit> colocation_show(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  ClusterConfig shown = without_content((*view)->effective);
-  shown.colocations = (*view)->effective.colocations;
+  auto view = DUET_TRY(shell.view());
+  ClusterConfig shown = without_content(view->effective);
+  shown.colocations = view->effective.colocations;
   return print(shell, shown, colocation_text(shown, call.has("full")));
 }
 
 Outcome<Exit> constraint_config(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  ClusterConfig shown = without_content((*view)->effective);
-  shown.locations = (*view)->effective.locations;
-  shown.rules = (*view)->effective.rules;
-  shown.orders = (*view)->effective.orders;
-  shown.colocations = (*view)->effective.colocations;
+  auto view = DUET_TRY(shell.view());
+  ClusterConfig shown = without_content(view->effective);
+  shown.locations = view->effective.locations;
+  shown.rules = view->effective.rules;
+  shown.orders = view->effective.orders;
+  shown.colocations = view->effective.colocations;
   const bool full = call.has("full");
   return print(shell, shown, location_text(shown, full) + order_text(shown, full) + colocation_text(shown, full));
 }
 
 Outcome<Exit> constraint_ref(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   std::map<std::string, std::vector<std::string>> found;
   for (const auto& id : call.args) {
-    if (auto known = need(config, id, Wanted::resource); !known) return std::unexpected(known.error());
+    DUET_TRY(need(config, id, Wanted::resource));
     found[id] = constraint_ids(constraints_of(config, id));
   }
   if (shell.format == Format::json) {

@@ -35,10 +35,9 @@ void note_replaced(Shell& shell, const ClusterConfig& config, const std::vector<
 
 Outcome<Exit> add_location(Shell& shell, const Invocation& call, std::vector<LocationConstraint> constraints,
                            std::vector<LocationRule> rules) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const auto& known = (*view)->effective.locations;
-  std::vector<ConfigEdit> edits = rule_edits((*view)->effective, std::move(rules));
+  auto view = DUET_TRY(shell.view());
+  const auto& known = view->effective.locations;
+  std::vector<ConfigEdit> edits = rule_edits(view->effective, std::move(rules));
   for (auto& constraint : constraints) {
     const auto same =
         std::find_if(known.begin(), known.end(), [&](const auto& item) { return item.id == constraint.id; });
@@ -53,7 +52,7 @@ Outcome<Exit> add_location(Shell& shell, const Invocation& call, std::vector<Loc
     edits.emplace_back(AddLocation{std::move(constraint)});
   }
   if (edits.empty()) return unchanged_config(shell, call);
-  if (shell.draft == nullptr) note_replaced(shell, (*view)->effective, edits);
+  if (shell.draft == nullptr) note_replaced(shell, view->effective, edits);
   return submit(shell, call, {.body = std::move(edits)});
 }
 
@@ -61,17 +60,14 @@ Outcome<Exit> add_location(Shell& shell, const Invocation& call, std::vector<Loc
 Outcome<LocationConstraint> location_of(const ClusterConfig& config, const std::string& resource,
                                         const std::string& word, bool avoid) {
   const auto equals = word.find('=');
-  auto node = find_node(config, std::string_view{word}.substr(0, equals));
-  if (!node) return std::unexpected(node.error());
+  auto node = DUET_TRY(find_node(config, std::string_view{word}.substr(0, equals)));
   Score score = Score::infinity();
   if (equals != std::string::npos) {
-    auto parsed = to_score(std::string_view{word}.substr(equals + 1));
-    if (!parsed) return std::unexpected(parsed.error());
-    score = *parsed;
+    score = DUET_TRY(to_score(std::string_view{word}.substr(equals + 1)));
   }
   if (avoid) score = -score;
-  const std::string id = formatted("location-{}-{}-{}", resource, config.node_name(*node), score.text());
-  return LocationConstraint{id, resource, *node, score};
+  const std::string id = formatted("location-{}-{}-{}", resource, config.node_name(node), score.text());
+  return LocationConstraint{id, resource, node, score};
 }
 
 /// Returns whether resource-discovery is exclusive.
@@ -81,15 +77,11 @@ Outcome<bool> set_location_options(Shell& shell, LocationConstraint& constraint,
   for (const std::string& word : words) {
     const std::string value = word.substr(word.find('=') + 1);
     if (word.starts_with("role=")) {
-      const auto role = to_role(value);
-      if (!role) return std::unexpected(role.error());
-      constraint.role = *role;
+      constraint.role = DUET_TRY(to_role(value));
     } else if (word.starts_with("resource-discovery=")) {
       exclusive = is_exclusive_discovery(shell, value);
     } else {
-      const auto score = to_score(word.starts_with("score=") ? value : word);
-      if (!score) return std::unexpected(score.error());
-      constraint.score = *score;
+      constraint.score = DUET_TRY(to_score(word.starts_with("score=") ? value : word));
     }
   }
   return exclusive;
@@ -118,32 +110,29 @@ void add_exclusive(Shell& shell, const ClusterConfig& config, const LocationCons
 
 Outcome<Exit> location_set(Shell& shell, const Invocation& call) {
   if (call.args.empty()) return location_show(shell, call);
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   if (call.args.size() > 1 && call.args[1] == "rule") return location_rule(shell, call);
   if (call.args.size() < 3 || (call.args[1] != "prefers" && call.args[1] != "avoids")) {
     return usage_failure("a location constraint is: RESOURCE prefers|avoids NODE[=SCORE]",
                          "duet constraint location VIP prefers server1=100");
   }
-  const auto ids = located_resources(shell, config, call.args[0]);
-  if (!ids) return std::unexpected(ids.error());
+  const auto ids = DUET_TRY(located_resources(shell, config, call.args[0]));
   const bool avoid = call.args[1] == "avoids";
   std::vector<LocationConstraint> constraints;
   std::vector<LocationRule> rules = config.rules;
-  for (const ObjectId& resource : *ids) {
+  for (const ObjectId& resource : ids) {
     for (std::size_t i = 2; i < call.args.size(); ++i) {
-      auto one = location_of(config, resource, call.args[i], avoid);
-      if (!one) return std::unexpected(one.error());
-      const std::string name = config.node_name(one->node);
-      if ((one->score.is_infinity() || one->score.is_minus_infinity()) && config.device(resource) == nullptr) {
+      auto one = DUET_TRY(location_of(config, resource, call.args[i], avoid));
+      const std::string name = config.node_name(one.node);
+      if ((one.score.is_infinity() || one.score.is_minus_infinity()) && config.device(resource) == nullptr) {
         shell.note(formatted("Note: this {} {} {}; use {}=100 for a preference\n", avoid ? "keeps" : "pins", resource,
                              (avoid ? "off " : "to ") + name, name));
       }
       if (is_pattern_word(call.args[0])) {
-        add_for_pattern(config, call.args[0], std::move(*one), rules);
+        add_for_pattern(config, call.args[0], std::move(one), rules);
       } else {
-        constraints.push_back(std::move(*one));
+        constraints.push_back(std::move(one));
       }
     }
   }
@@ -151,20 +140,16 @@ Outcome<Exit> location_set(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> location_add(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  if (auto good = check_id(call.args[0], "constraint"); !good) return std::unexpected(good.error());
-  const auto ids = located_resources(shell, config, call.args[1]);
-  if (!ids) return std::unexpected(ids.error());
-  auto node = find_node(config, call.args[2]);
-  if (!node) return std::unexpected(node.error());
-  LocationConstraint constraint{call.args[0], "", *node, Score::infinity()};
-  const auto exclusive = set_location_options(shell, constraint, call.args_from(3));
-  if (!exclusive) return std::unexpected(exclusive.error());
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  DUET_TRY(check_id(call.args[0], "constraint"));
+  const auto ids = DUET_TRY(located_resources(shell, config, call.args[1]));
+  auto node = DUET_TRY(find_node(config, call.args[2]));
+  LocationConstraint constraint{call.args[0], "", node, Score::infinity()};
+  const auto exclusive = DUET_TRY(set_location_options(shell, constraint, call.args_from(3)));
   std::vector<LocationConstraint> constraints;
   std::vector<LocationRule> rules = config.rules;
-  for (const ObjectId& id : *ids) {
+  for (const ObjectId& id : ids) {
     constraint.resource = id;
     if (is_pattern_word(call.args[1])) {
       constraint.id = call.args[0] + "-" + id;
@@ -172,7 +157,7 @@ Outcome<Exit> location_add(Shell& shell, const Invocation& call) {
     } else {
       constraints.push_back(constraint);
     }
-    if (*exclusive) add_exclusive(shell, config, constraint, rules);
+    if (exclusive) add_exclusive(shell, config, constraint, rules);
   }
   return add_location(shell, call, std::move(constraints), std::move(rules));
 }

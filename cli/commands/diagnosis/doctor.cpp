@@ -217,16 +217,15 @@ Outcome<void> mend(Shell& shell, const Invocation& call, std::vector<doctor::Che
 }  // namespace
 
 Outcome<Exit> doctor_command(Shell& shell, const Invocation& call) {
-  const auto wish = read_wish(call);
-  if (!wish) return std::unexpected(wish.error());
-  std::vector<doctor::Check> checks = examine(shell, call, *wish);
+  const auto wish = DUET_TRY(read_wish(call));
+  std::vector<doctor::Check> checks = examine(shell, call, wish);
   shell.out(shell.format == Format::json ? doctor_json(checks)
                                          : doctor_text(checks, shell.verbose, shell.color(), shell.out_columns()));
   if (call.has("fix")) {
-    if (auto mended = mend(shell, call, checks); !mended) return std::unexpected(mended.error());
+    DUET_TRY(mend(shell, call, checks));
   }
   if (std::ranges::any_of(checks, &doctor::Check::is_error)) return Exit{2};
-  return !std::ranges::all_of(checks, &doctor::Check::has_passed) && wish->warnings_fail ? Exit{1} : Exit::ok;
+  return !std::ranges::all_of(checks, &doctor::Check::has_passed) && wish.warnings_fail ? Exit{1} : Exit::ok;
 }
 
 }  // namespace duet::cli

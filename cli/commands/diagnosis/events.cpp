@@ -74,9 +74,8 @@ Outcome<void> choose_time(const Invocation& call, std::int64_t now_ms, Choice& c
   for (const auto& [option, value] : {std::pair{"since", &choice.since_ms}, std::pair{"until", &choice.until_ms}}) {
     const auto text = call.value(option);
     if (!text) continue;
-    const auto moment = to_moment(option, *text, now_ms);
-    if (!moment) return std::unexpected(moment.error());
-    *value = *moment;
+    const auto moment = DUET_TRY(to_moment(option, *text, now_ms));
+    *value = moment;
   }
   return {};
 }
@@ -88,22 +87,17 @@ Outcome<Choice> choice_of(const Invocation& call, const ClusterView& view) {
     if (!number || *number == 0) return usage_failure(formatted("-n {} is not a number above 0", cited(*text)));
     choice.count = *number;
   }
-  if (auto done = choose_time(call, view.now_unix_ms, choice); !done) return std::unexpected(done.error());
+  DUET_TRY(choose_time(call, view.now_unix_ms, choice));
   if (const auto id = call.value("resource")) {
-    if (auto found = need(view.effective, *id, Wanted::resource_or_device); !found)
-      return std::unexpected(found.error());
+    DUET_TRY(need(view.effective, *id, Wanted::resource_or_device));
     choice.subjects = primitives_of(view.effective, *id);
     choice.subjects.push_back(outermost(view.effective, *id));  // the subject of its moves, or a fence device
   }
   if (const auto name = call.value("node")) {
-    const auto node = find_node(view.effective, *name);
-    if (!node) return std::unexpected(node.error());
-    choice.node = *node;
+    choice.node = DUET_TRY(find_node(view.effective, *name));
   }
   if (const auto word = call.value("kind")) {
-    const auto kind = to_kind(*word);
-    if (!kind) return std::unexpected(kind.error());
-    choice.kind = *kind;
+    choice.kind = DUET_TRY(to_kind(*word));
   }
   return choice;
 }
@@ -120,10 +114,9 @@ Outcome<Exit> follow(Shell& shell, const Choice& choice, const std::vector<Clust
     shell.say(line_of(shell, event, **view));
   while (!shell.unread()) {
     view = shell.refresh(30s);
-    if (!view) return std::unexpected(view.error());
-    const auto news = shell.events(last);
-    if (!news) return std::unexpected(news.error());
-    for (const ClusterEvent& event : *news) {
+    DUET_TRY(view);
+    const auto news = DUET_TRY(shell.events(last));
+    for (const ClusterEvent& event : news) {
       last = event.number;
       if (choice.takes(event)) shell.say(line_of(shell, event, **view));
     }
@@ -139,20 +132,17 @@ Outcome<Exit> events(Shell& shell, const Invocation& call) {
     return usage_failure("--incidents cannot be combined with -f or --kind, which choose single events",
                          "duet events --incidents [-n N] [--since=T] [--until=T] [--resource=ID] [--node=NODE]");
   }
-  auto view = shell.view();  // before the events: what happens between the two is told by the next change
-  if (!view) return std::unexpected(view.error());
-  auto choice = choice_of(call, **view);
-  if (!choice) return std::unexpected(choice.error());
-  const auto all = shell.events(0);
-  if (!all) return std::unexpected(all.error());
+  auto view = DUET_TRY(shell.view());  // before the events: what happens between the two is told by the next change
+  auto choice = DUET_TRY(choice_of(call, *view));
+  const auto all = DUET_TRY(shell.events(0));
   if (call.has("follow")) {
-    if (!call.has("count")) choice->count = before_follow;
-    return follow(shell, *choice, *all);
+    if (!call.has("count")) choice.count = before_follow;
+    return follow(shell, choice, all);
   }
-  std::vector<Incident> incidents = incidents_in(*all, **view);
-  if (lists_incidents) incidents = choice->of(std::move(incidents), (*view)->effective);
+  std::vector<Incident> incidents = incidents_in(all, *view);
+  if (lists_incidents) incidents = choice.of(std::move(incidents), view->effective);
   if (shell.format == Format::json) {
-    shell.out(events_json(choice->of(*all), incidents, *all, **view));
+    shell.out(events_json(choice.of(all), incidents, all, *view));
     return Exit::ok;
   }
   if (lists_incidents) {
@@ -163,11 +153,11 @@ Outcome<Exit> events(Shell& shell, const Invocation& call) {
   const bool chosen =
       std::any_of(own_options.begin(), own_options.end(), [&](const char* name) { return call.has(name); });
   if (!chosen && !incidents.empty()) {
-    shell.out(newest_incident_text(incidents, *all, **view));
+    shell.out(newest_incident_text(incidents, all, *view));
     return Exit::ok;
   }
-  if (!chosen) choice->count = last_ones;
-  for (const ClusterEvent& event : choice->of(in_order_of_time(*all))) shell.out(event_line(event, (*view)->effective));
+  if (!chosen) choice.count = last_ones;
+  for (const ClusterEvent& event : choice.of(in_order_of_time(all))) shell.out(event_line(event, view->effective));
   return Exit::ok;
 }
 

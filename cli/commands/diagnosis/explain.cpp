@@ -31,14 +31,13 @@ Outcome<Exit> print(Shell& shell, const Explanation& explanation) {
 
 Outcome<Exit> why_moved(Shell& shell, const Invocation& call) {
   if (call.args.size() != 1) return usage_failure("--last-move needs one resource or group", "duet why --last-move ID");
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   const std::string& id = call.args[0];
-  if (auto found = need((*view)->effective, id, Wanted::resource); !found) return std::unexpected(found.error());
+  DUET_TRY(need(view->effective, id, Wanted::resource));
   // The record of a move to the other node comes with that node's next heartbeat.
   LastMove told;
   for (Waiting wait{shell, 1250ms, 250ms}; !told.record && wait.again();) {
-    told = last_move(**view, shell.events(0).value_or(std::vector<ClusterEvent>{}), id);
+    told = last_move(*view, shell.events(0).value_or(std::vector<ClusterEvent>{}), id);
   }
   shell.out(shell.format == Format::json ? explanation_json(told.text, false) : told.text);
   return told.record ? Exit::ok : Exit::failed;
@@ -48,24 +47,22 @@ Outcome<Exit> why_moved(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> why(Shell& shell, const Invocation& call) {
   if (call.has("last-move")) return why_moved(shell, call);
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  const Plan plan = plan_of(**view);
-  if (call.args.empty()) return print(shell, why_health_text(status_model(**view, plan)));
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  const Plan plan = plan_of(*view);
+  if (call.args.empty()) return print(shell, why_health_text(status_model(*view, plan)));
   const std::string& subject = call.args[0];
   if (subject == "health" && config.primitive(subject) == nullptr && config.node(subject) == nullptr) {
-    return print(shell, why_health_text(status_model(**view, plan)));
+    return print(shell, why_health_text(status_model(*view, plan)));
   }
   if (const Node* node = config.node(subject); node != nullptr && call.args.size() == 1) {
-    return print(shell, why_node(**view, node->id));
+    return print(shell, why_node(*view, node->id));
   }
-  if (config.device(subject) != nullptr) return print(shell, why_device(**view, subject));
-  if (auto found = need(config, subject, Wanted::resource); !found) return std::unexpected(found.error());
-  if (call.args.size() == 1) return print(shell, why_resource(**view, plan, subject));
-  auto node = find_node(config, call.args[1]);
-  if (!node) return std::unexpected(node.error());
-  return print(shell, why_not_on(**view, plan, subject, *node));
+  if (config.device(subject) != nullptr) return print(shell, why_device(*view, subject));
+  DUET_TRY(need(config, subject, Wanted::resource));
+  if (call.args.size() == 1) return print(shell, why_resource(*view, plan, subject));
+  auto node = DUET_TRY(find_node(config, call.args[1]));
+  return print(shell, why_not_on(*view, plan, subject, node));
 }
 
 Outcome<Exit> why_not(Shell& shell, const Invocation& call) {
@@ -74,16 +71,14 @@ Outcome<Exit> why_not(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> verify(Shell& shell, const Invocation& call) {
   if (!call.args.empty()) {
-    auto file = file_connection(call.args[0], config_context(shell), false);
-    if (!file) return std::unexpected(file.error());
-    shell.connect_to(std::move(*file));
+    auto file = DUET_TRY(file_connection(call.args[0], config_context(shell), false));
+    shell.connect_to(std::move(file));
   }
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  std::vector<Finding> findings = fencing_findings((*view)->effective, (*view)->state);
-  findings.insert(findings.begin(), (*view)->unsafe.begin(), (*view)->unsafe.end());
-  for (auto& finding : validate((*view)->effective)) findings.push_back(std::move(finding));
-  for (auto& finding : review_options((*view)->effective)) {
+  auto view = DUET_TRY(shell.view());
+  std::vector<Finding> findings = fencing_findings(view->effective, view->state);
+  findings.insert(findings.begin(), view->unsafe.begin(), view->unsafe.end());
+  for (auto& finding : validate(view->effective)) findings.push_back(std::move(finding));
+  for (auto& finding : review_options(view->effective)) {
     if (!finding.is_error()) continue;
     std::erase_if(findings, [&](const Finding& told) { return !told.is_error() && told.repeats(finding); });
     findings.push_back(std::move(finding));

@@ -69,9 +69,8 @@ Outcome<Span> span_of(const Invocation& call, std::int64_t now_ms) {
   for (const auto& [option, value] : {std::pair{"from", &span.from_ms}, std::pair{"to", &span.to_ms}}) {
     const auto text = call.value(option);
     if (!text) continue;
-    const auto moment = to_moment(option, *text, now_ms);
-    if (!moment) return std::unexpected(moment.error());
-    *value = *moment;
+    const auto moment = DUET_TRY(to_moment(option, *text, now_ms));
+    *value = moment;
   }
   if (span.from_ms < span.to_ms) return span;
   return usage_failure("--from is not before --to");
@@ -212,19 +211,17 @@ Outcome<std::string> through_gzip(Shell& shell, const char* option, std::string 
   gzip.input = std::move(input);
   gzip.timeout = 60s;
   gzip.output_limit = 2 * journal_limit;
-  auto output = shell.machine().run(gzip);
-  if (!output) return std::unexpected(output.error());
-  if (output->exit_code != 0) return failure({.what = "gzip could not process the report"});
-  return std::move(output->text);
+  auto output = DUET_TRY(shell.machine().run(gzip));
+  if (output.exit_code != 0) return failure({.what = "gzip could not process the report"});
+  return std::move(output.text);
 }
 
 Outcome<std::vector<ArchiveFile>> report_of(Shell& shell, const std::string& node, ReadReport read) {
   std::string packed;
   do {
     read.offset = static_cast<std::uint32_t>(packed.size());
-    const auto part = order(shell, ReadReportOn{node, read});
-    if (!part) return std::unexpected(part.error());
-    packed += part->answer;
+    const auto part = DUET_TRY(order(shell, ReadReportOn{node, read}));
+    packed += part.answer;
   } while (packed.size() - read.offset == transfer_size_max && packed.size() < journal_limit);
   return through_gzip(shell, "--decompress", std::move(packed)).transform(plain_files_in);
 }
@@ -277,9 +274,8 @@ std::string file_name(const Invocation& call, const std::string& host, std::int6
 }
 
 Outcome<void> write_packed(Shell& shell, const std::string& path, std::string archive) {
-  const auto packed = through_gzip(shell, "--no-name", std::move(archive));
-  if (!packed) return std::unexpected(packed.error());
-  if (auto written = write_named_file(path, *packed); !written) {
+  const auto packed = DUET_TRY(through_gzip(shell, "--no-name", std::move(archive)));
+  if (auto written = write_named_file(path, packed); !written) {
     return failure({.what = formatted("the report cannot be written: {}", written.error().what)});
   }
   return {};
@@ -290,8 +286,7 @@ Outcome<void> write_packed(Shell& shell, const std::string& path, std::string ar
 Outcome<Exit> report(Shell& shell, const Invocation& call) {
   const std::string host = shell.machine().host_name;
   const std::int64_t now_ms = shell.machine().unix_ms();
-  const auto span = span_of(call, now_ms);
-  if (!span) return std::unexpected(span.error());
+  const auto span = DUET_TRY(span_of(call, now_ms));
   const std::string path = file_name(call, host, now_ms);
   if (::access(path.c_str(), F_OK) == 0 && !call.has("overwrite")) {
     return failure({.code = Exit::exists,
@@ -301,7 +296,7 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
   // Before and after the parts are made, because the configuration may change meanwhile, or duetd may end.
   PrivateValues values;
   const bool are_known = learn_values(shell, values);
-  std::vector<ArchiveFile> files{{"README.txt", read_me(*span, host)}};
+  std::vector<ArchiveFile> files{{"README.txt", read_me(span, host)}};
   for (const Part& part : own_parts()) {
     shell.live(formatted("duet {}", join(part.words, " ")));
     // A failure is part of what the report tells.
@@ -310,16 +305,16 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
   shell.live("journal");
   files.push_back({"corosync.conf", shell.machine().corosync_conf().value_or("")});
   files.push_back({"system.txt", system_text(shell)});
-  files.push_back({"journal.txt", own_journal(shell, *span)});
+  files.push_back({"journal.txt", own_journal(shell, span)});
   files.push_back({"private-logs.txt", private_logs(shell)});
-  files.push_back({"services.txt", service_journals(shell, *span)});
+  files.push_back({"services.txt", service_journals(shell, span)});
   const std::vector<std::string> nodes = reporting_nodes(shell);
   std::vector<ArchiveFile> archive;
   if (!are_known) leave_out_quotations(files);
   add_folder(archive, nodes.front(), std::move(files));
   for (std::size_t i = 1; i < nodes.size() && !call.has("this-node"); ++i) {
     shell.live(nodes[i]);
-    auto theirs = report_of(shell, nodes[i], {span->from_ms, call.has("to") ? span->to_ms : 0});
+    auto theirs = report_of(shell, nodes[i], {span.from_ms, call.has("to") ? span.to_ms : 0});
     shell.end_live();
     if (!theirs) {
       const std::string why = formatted("{} is not included: {}", nodes[i], theirs.error().what);
@@ -334,8 +329,7 @@ Outcome<Exit> report(Shell& shell, const Invocation& call) {
   for (std::string& secret : kept_values(shell.machine().agent_secrets())) values.add_secret(std::move(secret));
   hide_values(std::move(values), archive);
   shell.end_live();
-  if (auto written = write_packed(shell, path, tar_archive(archive, now_ms)); !written)
-    return std::unexpected(written.error());
+  DUET_TRY(write_packed(shell, path, tar_archive(archive, now_ms)));
   shell.out(shell.format == Format::json ? list_json("duet.report/1", "files", {path}) : path + "\n");
   return Exit::ok;
 }

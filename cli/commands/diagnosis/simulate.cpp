@@ -26,11 +26,9 @@ Outcome<ClusterConfig> wanted_config(Shell& shell, const Invocation& call, const
   if (path)
     return declared_file(shell, now, *path, false).transform([](Declared file) { return std::move(file.config); });
   if (!number) return now;
-  auto reply = shell.history(all_commits);
-  if (!reply) return std::unexpected(reply.error());
-  auto commit = find_commit(*reply, *number);
-  if (!commit) return std::unexpected(commit.error());
-  return (*commit)->config;
+  auto reply = DUET_TRY(shell.history(all_commits));
+  auto commit = DUET_TRY(find_commit(reply, *number));
+  return commit->config;
 }
 
 /// A prediction asks no device, so it also holds for the agent that will replace one which duet cannot use.
@@ -52,48 +50,42 @@ void assume_working_devices(ClusterConfig& config, Simulation& simulation) {
 
 /// From here on the shell sees the cluster of the CIB. False: its configuration is invalid, so there is no prediction.
 Outcome<bool> enter_cib(Shell& shell, const std::string& path, Simulation& simulation) {
-  const auto root = read_xml_file(path);
-  if (!root) return std::unexpected(root.error());
+  const auto root = DUET_TRY(read_xml_file(path));
   const std::int64_t now = shell.machine().unix_ms();
-  auto cib = read_cib(*root, {.unix_ms = now});
-  if (!cib) return std::unexpected(cib.error());
-  assume_working_devices(cib->config, simulation);
-  review_cib(*cib);
-  simulation.unsupported = cib->texts(Fate::unsupported);
-  if (std::ranges::any_of(validate(cib->config), &Finding::is_error)) {
+  auto cib = DUET_TRY(read_cib(root, {.unix_ms = now}));
+  assume_working_devices(cib.config, simulation);
+  review_cib(cib);
+  simulation.unsupported = cib.texts(Fate::unsupported);
+  if (std::ranges::any_of(validate(cib.config), &Finding::is_error)) {
     simulation.notes.emplace_back("there is no prediction, because duet would refuse this configuration");
     return false;
   }
-  if (const std::size_t count = cib->texts(Fate::no_effect).size(); count > 0) {
+  if (const std::size_t count = cib.texts(Fate::no_effect).size(); count > 0) {
     simulation.notes.push_back(formatted("settings without effect: {}; 'duet import' lists them", count));
   }
-  shell.connect_to(fixed_connection(cib_view(*root, *cib, now, simulation)));
+  shell.connect_to(fixed_connection(cib_view(root, cib, now, simulation)));
   return true;
 }
 
 Outcome<void> predict(Shell& shell, const Invocation& call, Simulation& simulation) {
-  auto found = shell.view();
-  if (!found) return std::unexpected(found.error());
-  const ClusterView& view = **found;
-  auto config = wanted_config(shell, call, view.effective);
-  if (!config) return std::unexpected(config.error());
+  const ClusterView& view = *DUET_TRY(shell.view());
+  auto config = DUET_TRY(wanted_config(shell, call, view.effective));
 
   for (const Primitive& item : view.effective.primitives) {
     const std::string place = place_name(view.effective, view.state, item.id);
-    if (config->primitive(item.id) != nullptr || place.empty()) continue;
+    if (config.primitive(item.id) != nullptr || place.empty()) continue;
     simulation.steps.push_back({"stop", item.id, place, "it is not in that configuration"});
     simulation.places.push_back({item.id, place, "", "it is not in that configuration"});
   }
-  ClusterState state = state_after_commit(view.effective, *config, view.state);
-  auto not_fenced = suppose(shell, call, *config, state, simulation);
-  if (!not_fenced) return std::unexpected(not_fenced.error());
+  ClusterState state = state_after_commit(view.effective, config, view.state);
+  auto not_fenced = DUET_TRY(suppose(shell, call, config, state, simulation));
   if (simulation.no_node_left) {
-    for (const Primitive& item : config->primitives) {
+    for (const Primitive& item : config.primitives) {
       simulation.places.push_back({item.id, place_name(view.effective, view.state, item.id), "", "no node is left"});
     }
     return {};
   }
-  const Outlook outlook = foresee(view, {.then = *config, .supposed = state, .not_fenced = *not_fenced});
+  const Outlook outlook = foresee(view, {.then = config, .supposed = state, .not_fenced = not_fenced});
   add_outlook(view, outlook, simulation);
   const std::string outage = expected_outage(outlook, shell.events(0).value_or(std::vector<ClusterEvent>{}));
   if (!outage.empty()) simulation.notes.push_back(outage.substr(0, outage.size() - 1));
@@ -106,10 +98,8 @@ Outcome<Exit> simulate(Shell& shell, const Invocation& call) {
   Simulation simulation;
   const auto cib = call.value("cib");
   const Outcome<bool> is_valid = cib ? enter_cib(shell, *cib, simulation) : true;
-  if (!is_valid) return std::unexpected(is_valid.error());
-  if (auto good = *is_valid ? predict(shell, call, simulation) : Outcome<void>{}; !good) {
-    return std::unexpected(good.error());
-  }
+  DUET_TRY(is_valid);
+  DUET_TRY(*is_valid ? predict(shell, call, simulation) : Outcome<void>{});
   shell.out(shell.format == Format::json ? simulation_json(simulation) : simulation_text(simulation));
   return (cib ? simulation.unsupported.empty() : simulation.all_served()) ? Exit::ok : Exit::failed;
 }

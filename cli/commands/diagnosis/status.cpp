@@ -37,9 +37,8 @@ StatusOptions options_of(Shell& shell, const Invocation& call, const StatusModel
 }
 
 Outcome<StatusModel> get_model(Shell& shell) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  return status_model(**view, plan_of(**view));
+  auto view = DUET_TRY(shell.view());
+  return status_model(*view, plan_of(*view));
 }
 
 Exit check_exit(Health health) {
@@ -71,9 +70,8 @@ Outcome<std::string> whole(Shell& shell, const Invocation& call, const StatusMod
   }
   if (selects_sections(call)) return selected_status(shell, call, model, options);
   if (shell.format == Format::xml) {
-    auto view = shell.view();
-    if (!view) return std::unexpected(view.error());
-    return status_xml(**view, model);
+    auto view = DUET_TRY(shell.view());
+    return status_xml(*view, model);
   }
   if (shell.format == Format::json) return status_json(model, options);
   const bool classic = shell.format == Format::classic || shell.machine().classic_status;
@@ -86,13 +84,11 @@ Outcome<std::string> whole(Shell& shell, const Invocation& call, const StatusMod
 /// `-w`: again at each change, until interrupted.
 Outcome<Exit> watch(Shell& shell, const Invocation& call) {
   while (true) {
-    auto model = get_model(shell);
-    if (!model) return std::unexpected(model.error());
-    const auto text = whole(shell, call, *model);
-    if (!text) return std::unexpected(text.error());
-    shell.say(shell.out_terminal() ? "\033[H\033[2J" + *text : *text + "\n");
+    auto model = DUET_TRY(get_model(shell));
+    const auto text = DUET_TRY(whole(shell, call, model));
+    shell.say(shell.out_terminal() ? "\033[H\033[2J" + text : text + "\n");
     if (shell.unread()) return Exit::ok;
-    if (auto next = shell.refresh(30s); !next) return std::unexpected(next.error());
+    DUET_TRY(shell.refresh(30s));
   }
 }
 
@@ -116,9 +112,8 @@ Outcome<Exit> status(Shell& shell, const Invocation& call) {
     return check_exit(model->health);
   }
   if (!call.args.empty()) return status_of(shell, call.args[0], std::move(*model));
-  const auto text = whole(shell, call, *model);
-  if (!text) return std::unexpected(text.error());
-  shell.out(*text);
+  const auto text = DUET_TRY(whole(shell, call, *model));
+  shell.out(text);
   return Exit::ok;
 }
 
@@ -127,10 +122,9 @@ Outcome<Exit> status_resources(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> status_nodes(Shell& shell, const Invocation& call) {
-  auto model = get_model(shell);
-  if (!model) return std::unexpected(model.error());
+  auto model = DUET_TRY(get_model(shell));
   if (shell.format == Format::json) {
-    shell.out(status_json(*model, {}));
+    shell.out(status_json(model, {}));
     return Exit::ok;
   }
   const std::string kind = call.args.empty() ? "" : call.args[0];
@@ -140,32 +134,30 @@ Outcome<Exit> status_nodes(Shell& shell, const Invocation& call) {
   std::string online;
   std::string offline;
   std::string all;
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  for (const auto& node : (*view)->effective.nodes) {
-    const auto state = (*view)->state.nodes.find(node.id);
-    const bool there = state != (*view)->state.nodes.end() && state->second.in_corosync;
+  auto view = DUET_TRY(shell.view());
+  for (const auto& node : view->effective.nodes) {
+    const auto state = view->state.nodes.find(node.id);
+    const bool there = state != view->state.nodes.end() && state->second.in_corosync;
     (there ? online : offline) += " " + node.name;
     all += " " + node.name;
   }
   if (kind == "corosync" || kind == "both")
     shell.out(formatted("Corosync Nodes:\n Online:{}\n Offline:{}\n", online, offline));
   if (kind == "config") shell.out(formatted("Corosync Nodes:\n{}\nPacemaker Nodes:\n{}\n", all, all));
-  if (kind.empty() || kind == "both") shell.out(nodes_by_state_text(*model));
+  if (kind.empty() || kind == "both") shell.out(nodes_by_state_text(model));
   return Exit::ok;
 }
 
 Outcome<Exit> status_cluster(Shell& shell, const Invocation& call) {
-  auto model = get_model(shell);
-  if (!model) return std::unexpected(model.error());
-  const StatusOptions options = options_of(shell, call, *model);
+  auto model = DUET_TRY(get_model(shell));
+  const StatusOptions options = options_of(shell, call, model);
   if (shell.format == Format::json) {
-    shell.out(status_json(*model, options));
+    shell.out(status_json(model, options));
     return Exit::ok;
   }
   std::string text = "Cluster Status:\n";
-  const std::string body = health_text(*model, options.color) + summary_text(*model, options) + "Node List:\n" +
-                           node_list_text(*model, options);
+  const std::string body = health_text(model, options.color) + summary_text(model, options) + "Node List:\n" +
+                           node_list_text(model, options);
   for (const auto line : split(body, '\n')) text += formatted(" {}\n", line);
   shell.out(text);
   return Exit::ok;
@@ -188,9 +180,8 @@ Outcome<Exit> status_corosync(Shell& shell, const Invocation& call) {
 Outcome<Exit> status_wait(Shell& shell, const Invocation& call) {
   Invocation with_limit = call;
   with_limit.options.emplace_back("wait", call.args.empty() ? "" : call.args[0]);
-  auto limit = wait_limit(with_limit);
-  if (!limit) return std::unexpected(limit.error());
-  auto rested = wait_for(shell, Goal{}, *limit);
+  auto limit = DUET_TRY(wait_limit(with_limit));
+  auto rested = wait_for(shell, Goal{}, limit);
   if (rested && shell.format == Format::json) shell.out(answer_json(*rested == Exit::ok));
   return rested;
 }

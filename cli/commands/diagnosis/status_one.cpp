@@ -59,17 +59,15 @@ std::string items_text(const StatusModel& model, bool color) {
 }  // namespace
 
 Outcome<Exit> status_of(Shell& shell, const std::string& id, StatusModel model) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   const auto node = std::find_if(model.nodes.begin(), model.nodes.end(), [&](const auto& n) { return n.name == id; });
   if (node == model.nodes.end()) {
-    if (auto found = need(config, id, Wanted::resource_or_device); !found) return std::unexpected(found.error());
+    DUET_TRY(need(config, id, Wanted::resource_or_device));
   }
-  const auto events = events_of(shell, config, id);
-  if (!events) return std::unexpected(events.error());
+  const auto events = DUET_TRY(events_of(shell, config, id));
   if (shell.format == Format::json) {
-    shell.out(object_json(model, id, *events, config));
+    shell.out(object_json(model, id, events, config));
     return Exit::ok;
   }
   if (node != model.nodes.end()) {
@@ -78,8 +76,8 @@ Outcome<Exit> status_of(Shell& shell, const std::string& id, StatusModel model) 
     keep_only(model, {id}, "");
     shell.out(items_text(model, shell.color()));
   }
-  if (!events->empty()) shell.out("  Last events:\n");
-  for (const ClusterEvent& event : *events) shell.out(event_line(event, config));
+  if (!events.empty()) shell.out("  Last events:\n");
+  for (const ClusterEvent& event : events) shell.out(event_line(event, config));
   return Exit::ok;
 }
 

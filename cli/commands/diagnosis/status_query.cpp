@@ -91,15 +91,13 @@ bool is_quantified(std::string_view quantifier, std::size_t matching, std::size_
 /// if all instances are.
 Outcome<bool> is_in_state(const ClusterConfig& config, const StatusModel& model, const std::string& id,
                           QueryWords words) {
-  const auto state = find_state(words.front());
-  if (!state) return std::unexpected(state.error());
-  auto given = read_qualifiers(config, id, words.subspan(1));
-  if (!given) return std::unexpected(given.error());
-  given->emplace("members", "all");
-  given->emplace("instances", words.front() == "stopped" ? "all" : "any");
+  const auto state = DUET_TRY(find_state(words.front()));
+  auto given = DUET_TRY(read_qualifiers(config, id, words.subspan(1)));
+  given.emplace("members", "all");
+  given.emplace("instances", words.front() == "stopped" ? "all" : "any");
   const auto matches = [&](const ItemStatus& item) {
-    const bool is_there = !given->contains("on-node") || std::ranges::count(item.nodes, given->at("on-node")) > 0;
-    return is_there && (*state)->holds(item);
+    const bool is_there = !given.contains("on-node") || std::ranges::count(item.nodes, given.at("on-node")) > 0;
+    return is_there && state->holds(item);
   };
   std::vector<ObjectId> members = primitives_of(config, id);
   if (members.empty()) members = {id};  // a fence device
@@ -111,9 +109,9 @@ Outcome<bool> is_in_state(const ClusterConfig& config, const StatusModel& model,
     if (items.empty()) continue;
     ++instances;
     const auto count = static_cast<std::size_t>(std::ranges::count_if(items, matches));
-    if (is_quantified(given->at("members"), count, items.size())) ++matching;
+    if (is_quantified(given.at("members"), count, items.size())) ++matching;
   }
-  return is_quantified(given->at("instances"), matching, instances);
+  return is_quantified(given.at("instances"), matching, instances);
 }
 
 Outcome<bool> is_of_type(const ClusterConfig& config, const std::string& id, QueryWords words) {
@@ -144,7 +142,7 @@ std::unexpected<Failure> bad_query(const std::string& query) {
 
 Outcome<void> need_queried(const ClusterConfig& config, const std::string& id) {
   if (!primitives_of(config, id).empty() || config.device(id) != nullptr) return {};
-  if (auto found = need(config, id, Wanted::resource_or_device); !found) return std::unexpected(found.error());
+  DUET_TRY(need(config, id, Wanted::resource_or_device));
   return failure({.code = Exit::not_found, .what = formatted("no resource {}", cited(id))});
 }
 
@@ -165,7 +163,7 @@ std::vector<std::string> queried_nodes(const ClusterView& view, const std::strin
 Outcome<std::vector<std::string>> queried_values(const ClusterView& view, const std::string& id,
                                                  const std::string& query) {
   const ClusterConfig& config = view.effective;
-  if (auto found = need_queried(config, id); !found) return std::unexpected(found.error());
+  DUET_TRY(need_queried(config, id));
   const auto one_value = [](const std::string& value) { return std::vector<std::string>{value}; };
   const Clone* clone = config.clone(id);
   const Group* group = config.group(id);
@@ -191,7 +189,7 @@ Outcome<bool> ask_query(const ClusterView& view, const std::string& id, const st
   const ClusterConfig& config = view.effective;
   const auto found = need_queried(config, id);
   if (query == "exists" && rest.empty()) return found.has_value();
-  if (!found) return std::unexpected(found.error());
+  DUET_TRY(found);
   const auto is_in = [&](const auto* owner) {
     return owner != nullptr && owner->id != id && (rest.empty() || owner->id == rest.front());
   };
@@ -207,19 +205,16 @@ Outcome<bool> ask_query(const ClusterView& view, const std::string& id, const st
 }  // namespace
 
 Outcome<Exit> status_query(Shell& shell, const Invocation& call) {
-  const auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  const auto view = DUET_TRY(shell.view());
   if (call.args.size() == 2 && call.args[1].starts_with("get-")) {
-    const auto values = queried_values(**view, call.args[0], call.args[1]);
-    if (!values) return std::unexpected(values.error());
-    shell.out(shell.format == Format::json ? list_json("duet.query/1", "values", *values) : join(*values, "\n") + "\n");
+    const auto values = DUET_TRY(queried_values(*view, call.args[0], call.args[1]));
+    shell.out(shell.format == Format::json ? list_json("duet.query/1", "values", values) : join(values, "\n") + "\n");
     return Exit::ok;
   }
-  const auto yes = ask_query(**view, call.args[0], call.args[1], QueryWords{call.args}.subspan(2));
-  if (!yes) return std::unexpected(yes.error());
-  if (shell.format == Format::json) shell.out(answer_json(*yes));
-  shell.note(*yes ? "True\n" : "False\n");
-  return *yes ? Exit::ok : Exit::failed;
+  const auto yes = DUET_TRY(ask_query(*view, call.args[0], call.args[1], QueryWords{call.args}.subspan(2)));
+  if (shell.format == Format::json) shell.out(answer_json(yes));
+  shell.note(yes ? "True\n" : "False\n");
+  return yes ? Exit::ok : Exit::failed;
 }
 
 }  // namespace duet::cli

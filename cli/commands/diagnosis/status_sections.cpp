@@ -73,17 +73,14 @@ Outcome<std::string> selected_status(Shell& shell, const Invocation& call, Statu
   for (const auto& [option, list] : call.options) {
     if (option != "include" && option != "exclude") continue;
     for (const std::string_view word : split(list, ',')) {
-      if (auto good = choose_section(shell, word, option == "include", options); !good)
-        return std::unexpected(good.error());
+      DUET_TRY(choose_section(shell, word, option == "include", options));
     }
   }
-  const auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  const auto view = DUET_TRY(shell.view());
   if (const auto name = call.value("node")) {
-    const auto node = find_node((*view)->effective, *name);
-    if (!node) return std::unexpected(node.error());
+    const auto node = DUET_TRY(find_node(view->effective, *name));
     options.sections.try_emplace("summary", false);  // the summary would count only one node
-    keep_only_node((*view)->effective.node_name(*node), model);
+    keep_only_node(view->effective.node_name(node), model);
   }
   options.by_node = call.has("group-by-node");
   if (shell.format == Format::text) return status_text(model, options);
@@ -94,7 +91,7 @@ Outcome<std::string> selected_status(Shell& shell, const Invocation& call, Statu
   for (const auto& [name, element] : status_sections) {
     if (!options.shows(name, true)) hidden += formatted(" | /*/{}", element);
   }
-  return xml_without(status_xml(**view, model), hidden).transform_error(to_failure);
+  return xml_without(status_xml(*view, model), hidden).transform_error(to_failure);
 }
 
 }  // namespace duet::cli

@@ -42,17 +42,17 @@ class Supposition {
       : shell_{shell}, view_{view}, call_{call}, config_{config}, state_{state}, simulation_{simulation} {}
 
   Outcome<std::set<NodeId>> run() {
-    if (auto good = lose_hosts(); !good) return std::unexpected(good.error());
+    DUET_TRY(lose_hosts());
     if (simulation_.no_node_left) return not_fenced_;
-    if (auto good = silence_devices(); !good) return std::unexpected(good.error());
+    DUET_TRY(silence_devices());
     for (const auto& [option, value] : call_.options) {
       Outcome<void> good;
       if (option == "fail") good = fail_one(value);
       if (option == "down" || option == "host-down" || option == "standby") good = take_node(option, value);
-      if (!good) return std::unexpected(good.error());
+      DUET_TRY(good);
     }
     if (call_.has("down-link")) {
-      if (auto good = cut_links(); !good) return std::unexpected(good.error());
+      DUET_TRY(cut_links());
     }
     return std::move(not_fenced_);
   }
@@ -79,10 +79,9 @@ class Supposition {
     const FenceAgents agents = installed_fence_agents(shell_, config_);
     for (const auto& [option, value] : call_.options) {
       if (option != "host-down") continue;
-      const auto node = find_node(config_, value);
-      if (!node) return std::unexpected(node.error());
-      const doctor::HostDevices lost = doctor::devices_of_host(config_, agents, *config_.node(*node));
-      if (!lost_with_host_.try_emplace(*node, lost.all).second) continue;
+      const auto node = DUET_TRY(find_node(config_, value));
+      const doctor::HostDevices lost = doctor::devices_of_host(config_, agents, *config_.node(node));
+      if (!lost_with_host_.try_emplace(node, lost.all).second) continue;
       for (const ObjectId& id : lost.all) {
         const char* unless = lost.controllers.contains(id) ? ", unless it has a power supply of its own" : "";
         simulation_.notes.push_back(formatted("{} cannot fence {} without that host{}", id, value, unless));
@@ -104,7 +103,7 @@ class Supposition {
     for (const auto& [option, value] : call_.options) {
       if (option != "fence-host-down") continue;
       if (!value.empty()) {
-        if (auto found = need(config_, value, Wanted::device); !found) return found;
+        DUET_TRY(need(config_, value, Wanted::device));
         silent_.insert(value);
         continue;
       }
@@ -127,33 +126,31 @@ class Supposition {
     const auto at = what.find('@');
     if (at == std::string::npos) return usage_failure(formatted("{} names no node", cited(what)), "--fail=ID@NODE");
     const std::string id = what.substr(0, at);
-    if (auto found = need(config_, id, Wanted::primitive); !found) return found;
-    auto node = find_node(config_, what.substr(at + 1));
-    if (!node) return std::unexpected(node.error());
-    const ResourceOnNode* place = view_.state.find(id, *node);
+    DUET_TRY(need(config_, id, Wanted::primitive));
+    auto node = DUET_TRY(find_node(config_, what.substr(at + 1)));
+    const ResourceOnNode* place = view_.state.find(id, node);
     if (place == nullptr || place->activity != Activity::running) {
-      return failure({.what = formatted("{} is not running on {}", id, config_.node_name(*node)),
+      return failure({.what = formatted("{} is not running on {}", id, config_.node_name(node)),
                       .fix = formatted("duet status {}", id)});
     }
-    kill_resource(config_, state_, id, *node);
+    kill_resource(config_, state_, id, node);
     return {};
   }
 
   Outcome<void> take_node(std::string_view option, const std::string& name) {
-    auto node = find_node(config_, name);
-    if (!node) return std::unexpected(node.error());
-    for (const ObjectId& id : option == "standby" ? std::set<ObjectId>{} : failing(*node)) {
-      if (lost_with_host_[*node].contains(id)) continue;
+    auto node = DUET_TRY(find_node(config_, name));
+    for (const ObjectId& id : option == "standby" ? std::set<ObjectId>{} : failing(node)) {
+      if (lost_with_host_[node].contains(id)) continue;
       simulation_.notes.push_back(formatted("{} cannot fence {}, because it fails its check", id, name));
     }
     if (option == "standby") {
       for (auto& item : config_.nodes) {
-        if (item.id == *node) item.attributes["standby"] = "on";
+        if (item.id == node) item.attributes["standby"] = "on";
       }
-    } else if (lose(state_, *node)) {
+    } else if (lose(state_, node)) {
       if (cluster_options(config_).stonith_enabled)
         simulation_.steps.push_back({"fence", "", name, "it is unreachable"});
-    } else if (const auto freed = suppose_silence(config_, state_, *node); !freed.empty()) {
+    } else if (const auto freed = suppose_silence(config_, state_, node); !freed.empty()) {
       simulation_.notes.push_back(
           formatted("{} is unreachable and cannot be fenced: only its stateless services fail over ({}), once "
                     "nobody answers for their addresses",
@@ -166,9 +163,8 @@ class Supposition {
   }
 
   Outcome<std::set<unsigned>> configured_links() {
-    auto text = shell_.machine().corosync_conf();
-    if (!text) return std::unexpected(text.error());
-    auto conf = setup::read_conf(*text);
+    auto text = DUET_TRY(shell_.machine().corosync_conf());
+    auto conf = setup::read_conf(text);
     if (!conf) return failure(to_failure(conf.error()));
     std::set<unsigned> links;
     for (const auto& node : setup::nodes_of(*conf)) {
@@ -178,9 +174,8 @@ class Supposition {
   }
 
   Outcome<void> cut_links() {
-    auto links = configured_links();
-    if (!links) return std::unexpected(links.error());
-    std::set<unsigned> left = *links;
+    auto links = DUET_TRY(configured_links());
+    std::set<unsigned> left = links;
     for (const auto& fault : view_.links_down) left.erase(fault.link);
     for (const auto& [option, value] : call_.options) {
       if (option != "down-link") continue;
@@ -189,7 +184,7 @@ class Supposition {
         return usage_failure(formatted("{} is not a link number", cited(value)), "0 to 7, or all");
       if (value == "all") {
         left.clear();
-      } else if (!links->contains(static_cast<unsigned>(*number))) {
+      } else if (!links.contains(static_cast<unsigned>(*number))) {
         return failure({.code = Exit::not_found, .what = "there is no link " + value, .fix = "duet cluster config"});
       } else {
         left.erase(static_cast<unsigned>(*number));
@@ -247,9 +242,8 @@ class Supposition {
 
 Outcome<std::set<NodeId>> suppose(Shell& shell, const Invocation& call, ClusterConfig& config, ClusterState& state,
                                   Simulation& simulation) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  return Supposition{shell, **view, call, config, state, simulation}.run();
+  auto view = DUET_TRY(shell.view());
+  return Supposition{shell, *view, call, config, state, simulation}.run();
 }
 
 }  // namespace duet::cli

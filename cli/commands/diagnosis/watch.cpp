@@ -64,9 +64,7 @@ class Watched {
  private:
   Outcome<void> fetch_events(const ClusterView& view) {
     if (view.generation == generation_) return {};
-    auto events = shell_.events(0);
-    if (!events) return std::unexpected(events.error());
-    events_ = std::move(*events);
+    events_ = DUET_TRY(shell_.events(0));
     generation_ = view.generation;
     return {};
   }

@@ -88,15 +88,13 @@ Outcome<Observer> find_observer(Shell& shell, const DrillWish& wish) {
     return usage_failure("--repeat moves the service back each time, which only a node of the cluster can do");
   }
   shell.look_from(wish.target);
-  const auto there = shell.view();
-  if (!there) return std::unexpected(there.error());
-  const auto& nodes = (*there)->effective.nodes;
+  const auto there = DUET_TRY(shell.view());
+  const auto& nodes = there->effective.nodes;
   const auto other =
       std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.name != wish.target; });
   if (other == nodes.end()) return failure({.code = Exit::dangerous, .what = "there is no other node to take over"});
   shell.look_from(std::string{other->name});
-  const auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  DUET_TRY(shell.view());
   return Observer::other_machine;
 }
 
@@ -117,9 +115,8 @@ Outcome<void> ask_doctor(Shell& shell) {
 /// Asks the node whether it would do it, or has it done. Returns the civil time at which it agreed. That answer may be
 /// lost with the node: then it is the time of the order, and what is seen afterwards tells whether it was done.
 Outcome<std::int64_t> cause_fault(Shell& shell, const DrillWish& wish, const ClusterView& view, bool only_check) {
-  const auto target = find_node(view.effective, wish.target);
-  if (!target) return std::unexpected(target.error());
-  const BootId boot = view.state.nodes.at(*target).incarnation.boot;
+  const auto target = DUET_TRY(find_node(view.effective, wish.target));
+  const BootId boot = view.state.nodes.at(target).incarnation.boot;
   const std::int64_t ordered_ms = shell.machine().unix_ms();
   const auto result =
       shell.setup(CauseFaultOn{wish.target, {wish.method->fault, wish.resource, wish.sync, only_check, boot}});
@@ -195,22 +192,17 @@ void add_off_time(Shell& shell, const DrillWish& wish, DrillReport& report) {
 }
 
 Outcome<DrillReport> carry_out(Shell& shell, const DrillWish& wish) {
-  auto probe = begin_probe(shell, wish.url);
-  if (!probe) return std::unexpected(probe.error());
-  auto view = shell.refresh(Duration{0});
-  if (!view) return std::unexpected(view.error());
+  auto probe = DUET_TRY(begin_probe(shell, wish.url));
+  auto view = DUET_TRY(shell.refresh(Duration{0}));
   // Somebody may have thought about it for long, or it is not the first round.
-  const auto target = find_node((*view)->effective, wish.target);
-  if (!target) return std::unexpected(target.error());
-  if (auto good = check_pair(**view, *target); !good) return std::unexpected(good.error());
-  const std::int64_t clocks_apart = (*view)->now_unix_ms - shell.machine().unix_ms();
-  const auto known = shell.events(0);
-  if (!known) return std::unexpected(known.error());
-  std::uint64_t last = known->empty() ? 0 : known->back().number;
-  DrillWatch watch{*wish.method, **view, *target, wish.resource};
-  const auto agreed_ms = cause_fault(shell, wish, **view, false);
-  if (!agreed_ms) return std::unexpected(agreed_ms.error());
-  const std::int64_t began_ms = *agreed_ms + clocks_apart + fault_pause / 1ms;
+  const auto target = DUET_TRY(find_node(view->effective, wish.target));
+  DUET_TRY(check_pair(*view, target));
+  const std::int64_t clocks_apart = view->now_unix_ms - shell.machine().unix_ms();
+  const auto known = DUET_TRY(shell.events(0));
+  std::uint64_t last = known.empty() ? 0 : known.back().number;
+  DrillWatch watch{*wish.method, *view, target, wish.resource};
+  const auto agreed_ms = DUET_TRY(cause_fault(shell, wish, *view, false));
+  const std::int64_t began_ms = agreed_ms + clocks_apart + fault_pause / 1ms;
   watch.begins(began_ms);
   if (shell.format == Format::text) shell.say(formatted("{:>11}  {}: {}\n", "0.000 s", wish.target, effect_of(wish)));
 
@@ -220,7 +212,7 @@ Outcome<DrillReport> carry_out(Shell& shell, const DrillWish& wish) {
     look(shell, watch, last, began_ms);
     if (!watch.whole()) not_whole = shell.machine().now();
   }
-  DrillReport report = watch.end(wish.url, *probe ? (*probe)->seen() : ProbeFinding{});
+  DrillReport report = watch.end(wish.url, probe ? probe->seen() : ProbeFinding{});
   add_off_time(shell, wish, report);
   return report;
 }
@@ -267,20 +259,19 @@ Outcome<Exit> repeat(Shell& shell, const DrillWish& wish) {
   const auto view = shell.view();
   const std::string json = drills_json(reports, view ? (*view)->effective : ClusterConfig{});
   keep(shell, reports.front(), json);
-  if (!good) return std::unexpected(good.error());
+  DUET_TRY(good);
   if (shell.format == Format::json) shell.out(json);
   return reports.back().complaints.empty() ? Exit::ok : Exit::failed;
 }
 
 /// Everything that speaks against it, cheap questions first.
 Outcome<void> may_begin(Shell& shell, const DrillWish& wish, const ClusterView& view, Observer observer) {
-  const auto target = find_node(view.effective, wish.target);
-  if (!target) return std::unexpected(target.error());
+  const auto target = DUET_TRY(find_node(view.effective, wish.target));
   if (!wish.resource.empty()) {
-    if (auto known = need(view.effective, wish.resource, Wanted::primitive); !known) return known;
+    DUET_TRY(need(view.effective, wish.resource, Wanted::primitive));
   }
-  if (auto good = check_pair(view, *target); !good) return good;
-  if (auto good = cause_fault(shell, wish, view, true); !good) return std::unexpected(good.error());
+  DUET_TRY(check_pair(view, target));
+  DUET_TRY(cause_fault(shell, wish, view, true));
   return observer == Observer::this_node ? ask_doctor(shell) : Outcome<void>{};
 }
 
@@ -303,22 +294,21 @@ Outcome<Exit> list(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> crash_test(Shell& shell, const Invocation& call) {
   if (call.has("list")) return list(shell, call);
-  const auto wish = drill_wish(call);
-  if (!wish) return std::unexpected(wish.error());
-  const auto observer = find_observer(shell, *wish);
-  if (auto idle = refuse_beside_job(shell); !idle) return std::unexpected(idle.error());
-  if (!observer) return std::unexpected(observer.error());
+  const auto wish = DUET_TRY(drill_wish(call));
+  const auto observer = find_observer(shell, wish);
+  DUET_TRY(refuse_beside_job(shell));
+  DUET_TRY(observer);
   const ClusterView view = **shell.view();
-  if (auto good = may_begin(shell, *wish, view, *observer); !good) return std::unexpected(good.error());
-  const std::string what = announcement(view, *wish);
-  if (auto sure = confirm(shell, call, what, wish->target); !sure) return std::unexpected(sure.error());
+  DUET_TRY(may_begin(shell, wish, view, *observer));
+  const std::string what = announcement(view, wish);
+  DUET_TRY(confirm(shell, call, what, wish.target));
   if (call.has("dry-run")) return would(shell, what);
   if (shell.yes) shell.note(what + "\n");
   const PlannedJob job{PlannedJob::Kind::crash_test,
-                       formatted("crash test of {} ({})", wish->target, wish->method->name)};
+                       formatted("crash test of {} ({})", wish.target, wish.method->name)};
   return run_planned_job(shell, *observer == Observer::this_node ? "" : view.node_name, job,
-                         static_cast<int>(wish->rounds) * round_limit,
-                         [&](const std::string&) { return repeat(shell, *wish); });
+                         static_cast<int>(wish.rounds) * round_limit,
+                         [&](const std::string&) { return repeat(shell, wish); });
 }
 
 }  // namespace duet::cli

@@ -58,7 +58,7 @@ Outcome<void> check_pair(const ClusterView& view, NodeId target) {
          .what = formatted("{} is this node: a crash test must be observed from the surviving node", node.name),
          .fix = "run the command on the other node"});
   }
-  if (auto well = check_health(view); !well) return well;
+  DUET_TRY(check_health(view));
   if (!can_fence(view, node)) {
     return failure({.code = Exit::dangerous,
                     .what = formatted("{} has not yet verified that it can fence {}", view.node_name, node.name),

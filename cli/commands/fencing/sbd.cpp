@@ -120,11 +120,10 @@ Outcome<Exit> change_sbd(Shell& shell, const Invocation& call, const std::map<st
 
 Outcome<std::vector<SbdNode>> sbd_nodes(Shell& shell, bool all) {
   const DescribeNodes question{{}, ExamineMachine{{sbd_unit}, {}}};
-  const auto result = all ? order(shell, question) : order_anyway(shell, question);
-  if (!result) return std::unexpected(result.error());
-  if (result->error && result->nodes.empty()) return failure(to_failure(*result->error));
+  const auto result = DUET_TRY(all ? order(shell, question) : order_anyway(shell, question));
+  if (result.error && result.nodes.empty()) return failure(to_failure(*result.error));
   std::vector<SbdNode> nodes;
-  for (const NodeOutcome& node : result->nodes) {
+  for (const NodeOutcome& node : result.nodes) {
     const bool told = node.facts && node.facts->examined && !node.facts->examined->units.empty();
     nodes.push_back({node.node, told ? std::optional{node.facts->examined->units.front()} : std::nullopt});
   }
@@ -154,30 +153,26 @@ Outcome<std::string> run_sbd(Shell& shell, std::vector<std::string> arguments, D
 }
 
 Outcome<Exit> sbd_enable(Shell& shell, const Invocation& call) {
-  const auto nodes = sbd_nodes(shell, true);
-  if (!nodes) return std::unexpected(nodes.error());
-  const auto wish = read_sbd_wish(call, *nodes);
-  if (!wish) return std::unexpected(wish.error());
+  const auto nodes = DUET_TRY(sbd_nodes(shell, true));
+  const auto wish = DUET_TRY(read_sbd_wish(call, nodes));
   std::map<std::string, ControlSbd> orders;
   std::optional<std::string> disks_of_first;
-  for (const SbdNode& node : *nodes) {
-    const auto variables = sbd_variables_for(*wish, node.name, sbd_slot_of(shell, node.name));
-    if (!variables) return std::unexpected(variables.error());
+  for (const SbdNode& node : nodes) {
+    const auto variables = DUET_TRY(sbd_variables_for(wish, node.name, sbd_slot_of(shell, node.name)));
     const bool check_watchdog = !call.has("no-watchdog-validation");
-    const auto disks = ask_sbd(shell, node.name, {SbdVerb::check, *variables, check_watchdog});
-    if (!disks) return std::unexpected(disks.error());
-    if (disks_of_first.value_or(*disks) != *disks) {
+    const auto disks = DUET_TRY(ask_sbd(shell, node.name, {SbdVerb::check, variables, check_watchdog}));
+    if (disks_of_first.value_or(disks) != disks) {
       return failure({.what = "the nodes do not see the same disks",
                       .why = "a message that one writes would not reach the other",
                       .fix = "name shared disks by /dev/disk/by-id, and initialise them on one node only"});
     }
-    disks_of_first = *disks;
-    orders[node.name] = {SbdVerb::enable, *variables, check_watchdog};
+    disks_of_first = disks;
+    orders[node.name] = {SbdVerb::enable, variables, check_watchdog};
   }
   Objections found;
   for (const auto& [node, control] : orders)
     found.add(as_flaw(Check::sbd, check_sbd_keeps_disks(shell, node, control.variables.at("SBD_DEVICE"))));
-  if (auto good = judge(shell, call, found); !good) return std::unexpected(good.error());
+  DUET_TRY(judge(shell, call, found));
   return change_sbd(shell, call, orders, "enable");
 }
 
@@ -188,13 +183,11 @@ Outcome<Exit> sbd_disable(Shell& shell, const Invocation& call) {
                          .why = "without it, neither node would start a resource",
                          .fix = formatted("first: duet stonith delete {}; to go on anyway: --force", id),
                          .subject = id};
-    if (auto good = judge(shell, call, {{Check::sbd, Weight::flaw, needed}}); !good)
-      return std::unexpected(good.error());
+    DUET_TRY(judge(shell, call, {{Check::sbd, Weight::flaw, needed}}));
   }
-  const auto nodes = sbd_nodes(shell, true);
-  if (!nodes) return std::unexpected(nodes.error());
+  const auto nodes = DUET_TRY(sbd_nodes(shell, true));
   std::map<std::string, ControlSbd> orders;
-  for (const SbdNode& node : *nodes) {
+  for (const SbdNode& node : nodes) {
     if (node.unit && node.unit->installed) orders[node.name] = {SbdVerb::disable};
   }
   return orders.empty() ? unchanged(shell) : change_sbd(shell, call, orders, "disable");

@@ -73,7 +73,7 @@ Outcome<SbdLayout> read_sbd_layout(Shell& shell, const Invocation& call) {
     }
     layout.seconds[pair->first] = static_cast<std::uint32_t>(number);
   }
-  if (auto same = inherit_sbd_timeouts(shell, layout); !same) return std::unexpected(same.error());
+  DUET_TRY(inherit_sbd_timeouts(shell, layout));
   std::uint32_t& watchdog = layout.seconds["watchdog-timeout"];
   if (watchdog == 0) watchdog = default_sbd_watchdog;
   const std::uint32_t loop = layout.seconds["loop-timeout"];
@@ -87,10 +87,9 @@ Outcome<SbdLayout> read_sbd_layout(Shell& shell, const Invocation& call) {
 
 /// If a node runs sbd but its duetd has sent no report, any disk may be in use there.
 Outcome<void> check_sbd_disk_is_idle(Shell& shell, const std::string& path, const std::string& uuid) {
-  const auto nodes = sbd_nodes(shell, false);
-  if (!nodes) return std::unexpected(nodes.error());
+  const auto nodes = DUET_TRY(sbd_nodes(shell, false));
   const auto view = shell.view();
-  for (const SbdNode& node : *nodes) {
+  for (const SbdNode& node : nodes) {
     const Node* known = view ? (*view)->effective.node(node.name) : nullptr;
     const auto report = known == nullptr ? std::nullopt : (*view)->state.node(known->id).fitness.sbd;
     if (!report && !node.unit) {
@@ -127,29 +126,25 @@ Outcome<bool> check_disk_for_sbd(Shell& shell, const std::string& path) {
 }  // namespace
 
 Outcome<Exit> sbd_device_setup(Shell& shell, const Invocation& call) {
-  auto layout = read_sbd_layout(shell, call);
-  if (!layout) return std::unexpected(layout.error());
+  auto layout = DUET_TRY(read_sbd_layout(shell, call));
   std::vector<std::string> arguments;
   std::vector<std::string> initialised;
-  for (const std::string& path : layout->disks) {
-    const auto has_sbd = check_disk_for_sbd(shell, path);
-    if (!has_sbd) return std::unexpected(has_sbd.error());
-    if (*has_sbd) initialised.push_back(path);
+  for (const std::string& path : layout.disks) {
+    if (DUET_TRY(check_disk_for_sbd(shell, path))) initialised.push_back(path);
     arguments.insert(arguments.end(), {"-d", path});
   }
-  const auto seconds = [&](const char* name) { return std::to_string(layout->seconds[name]); };
-  const std::string what =
-      formatted("{} with a watchdog timeout of {} s and a msgwait of {} s", join(layout->disks, ", "),
-                seconds("watchdog-timeout"), seconds("msgwait-timeout"));
+  const auto seconds = [&](const char* name) { return std::to_string(layout.seconds[name]); };
+  const std::string what = formatted("{} with a watchdog timeout of {} s and a msgwait of {} s",
+                                     join(layout.disks, ", "), seconds("watchdog-timeout"), seconds("msgwait-timeout"));
   if (!initialised.empty()) {
     const std::string risk =
         join(initialised, ", ") + ": initialised for sbd already; another cluster that uses it would reset";
-    if (auto sure = confirm(shell, call, risk, "sbd"); !sure) return std::unexpected(sure.error());
+    DUET_TRY(confirm(shell, call, risk, "sbd"));
   }
   if (call.has("dry-run")) return only_shown(shell, "Initialise " + what);
   arguments.insert(arguments.end(), {"-1", seconds("watchdog-timeout"), "-2", seconds("allocate-timeout"), "-3",
                                      seconds("loop-timeout"), "-4", seconds("msgwait-timeout"), "create"});
-  if (auto done = run_sbd(shell, arguments, 2min); !done) return std::unexpected(done.error());
+  DUET_TRY(run_sbd(shell, arguments, 2min));
   shell.note("Initialised " + what + "\n");
   return ordered(shell, {});
 }
@@ -174,9 +169,7 @@ Outcome<Exit> sbd_device_message(Shell& shell, const Invocation& call) {
                     .fix = "duet stonith sbd status --full"});
   }
   if (call.has("dry-run")) return only_shown(shell, formatted("Write '{}' for {} to {}", type, cited(node), path));
-  if (auto sent = run_sbd(shell, {"-d", path, "--", "message", node, type}, content->msgwait_s * 1s + 30s); !sent) {
-    return std::unexpected(sent.error());
-  }
+  DUET_TRY(run_sbd(shell, {"-d", path, "--", "message", node, type}, content->msgwait_s * 1s + 30s));
   return ordered(shell, {});
 }
 

@@ -56,9 +56,8 @@ std::string sbd_report_lines(const std::string& node, const Fitness& fitness) {
 
 Outcome<void> show_own_sbd_disks(Shell& shell) {
   const auto view = shell.view();
-  const auto file = ask_sbd(shell, view ? (*view)->node_name : shell.machine().host_name, {SbdVerb::read});
-  if (!file) return std::unexpected(file.error());
-  for (const std::string& path : sbd::daemon_settings(*file).disks) {
+  const auto file = DUET_TRY(ask_sbd(shell, view ? (*view)->node_name : shell.machine().host_name, {SbdVerb::read}));
+  for (const std::string& path : sbd::daemon_settings(file).disks) {
     for (const auto& [title, command] : {std::pair{"Messages list", "list"}, std::pair{"SBD header", "dump"}}) {
       const auto said = run_sbd(shell, {"-d", path, command}, 10s);
       if (!said) shell.warn(said.error().what, said.error().fix);
@@ -75,14 +74,13 @@ Outcome<Exit> sbd_status(Shell& shell, const Invocation& call) {
   if (shell.format == Format::json && call.has("full")) {
     return usage_failure("--full has no JSON output", "the disks are in: duet status --output-format=json");
   }
-  const auto nodes = sbd_nodes(shell, false);
-  if (!nodes) return std::unexpected(nodes.error());
+  const auto nodes = DUET_TRY(sbd_nodes(shell, false));
   if (shell.format == Format::json) {
-    shell.out(sbd_units_json(*nodes));
+    shell.out(sbd_units_json(nodes));
     return Exit::ok;
   }
   shell.out("SBD STATUS\n<node name>: <installed> | <enabled> | <running>\n");
-  for (const SbdNode& node : *nodes) shell.out(sbd_unit_line(node));
+  for (const SbdNode& node : nodes) shell.out(sbd_unit_line(node));
   if (const auto view = shell.view()) {
     for (const auto& [id, node] : (*view)->state.nodes) {
       if (!node.fitness.sbd || (id != (*view)->self && node.membership == Membership::absent)) continue;
@@ -96,13 +94,12 @@ Outcome<Exit> sbd_status(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> sbd_config(Shell& shell, const Invocation& /*call*/) {
-  const auto nodes = sbd_nodes(shell, false);
-  if (!nodes) return std::unexpected(nodes.error());
+  const auto nodes = DUET_TRY(sbd_nodes(shell, false));
   std::map<std::string, std::set<std::string>> options;  // each option, and the nodes that set it
   std::string watchdogs;
   std::string disks;
   std::map<std::string, Attributes> answers;
-  for (const SbdNode& node : *nodes) {
+  for (const SbdNode& node : nodes) {
     const auto file = ask_sbd(shell, node.name, {SbdVerb::read});
     if (!file) shell.warn(file.error().what, file.error().fix);
     if (!file) continue;

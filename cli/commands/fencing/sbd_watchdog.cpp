@@ -76,23 +76,20 @@ Outcome<Exit> sbd_watchdog_list(Shell& shell, const Invocation& /*call*/) {
 }
 
 Outcome<Exit> sbd_watchdog_test(Shell& shell, const Invocation& call) {
-  if (auto idle = check_node_may_reset(shell.machine()); !idle) return std::unexpected(idle.error());
-  const auto path = watchdog_to_test(call);
-  if (!path) return std::unexpected(path.error());
+  DUET_TRY(check_node_may_reset(shell.machine()));
+  const auto path = DUET_TRY(watchdog_to_test(call));
   if (auto own = check_own_kernel(read_kernel_signs()); !own) {
     return failure(
         {.what = own.error().what, .why = own.error().why, .fix = "use sbd only on physical or virtual machines"});
   }
   const std::string& node = shell.machine().host_name;
-  if (auto sure = confirm(shell, call, formatted("this resets {} without a shutdown", node), node); !sure) {
-    return std::unexpected(sure.error());
-  }
-  if (call.has("dry-run")) return only_shown(shell, formatted("Reset {} through {}", node, *path));
+  DUET_TRY(confirm(shell, call, formatted("this resets {} without a shutdown", node), node));
+  if (call.has("dry-run")) return only_shown(shell, formatted("Reset {} through {}", node, path));
   sync();
-  shell.note(formatted("If {} works, it resets {} in 5 s...\n", *path, node));
-  const auto said = run_sbd(shell, {"-w", *path, "-1", "5", "test-watchdog"}, 1min);
+  shell.note(formatted("If {} works, it resets {} in 5 s...\n", path, node));
+  const auto said = run_sbd(shell, {"-w", path, "-1", "5", "test-watchdog"}, 1min);
   Failure failed = said ? Failure{} : said.error();
-  failed.why = std::exchange(failed.what, formatted("{} has not reset {}", *path, node));
+  failed.why = std::exchange(failed.what, formatted("{} has not reset {}", path, node));
   if (!failed.detail.empty()) failed.fix = "reboot, because it may still fire; under libvirt, give it action='reset'";
   return failure(std::move(failed));
 }

@@ -43,30 +43,28 @@ Outcome<std::vector<Operation>> device_operations(const std::vector<OperationWor
 }
 
 Outcome<FenceDevice> build_device(Shell& shell, const Invocation& call, const ClusterView& view) {
-  auto words = parse_resource_words(call.args_from(2));
-  if (!words) return std::unexpected(words.error());
-  if (words->group || call.has("group")) {
+  auto words = DUET_TRY(parse_resource_words(call.args_from(2)));
+  if (words.group || call.has("group")) {
     return usage_failure("a fence device cannot be in a group", "leave out the group");
   }
-  if (words->clone) {
+  if (words.clone) {
     return usage_failure("a fence device cannot be cloned", "leave that out: both nodes can use every device");
   }
-  auto operations = device_operations(words->operations);
-  if (!operations) return std::unexpected(operations.error());
+  auto operations = DUET_TRY(device_operations(words.operations));
   auto agent = resolve_fence_agent(shell.agents(), call.args[1], view.node_name);
   if (!agent && shell.draft != nullptr)
     agent = AgentRef{"stonith", "", call.args[1]};  // `apply` refuses it if it is new
   if (!agent) return std::unexpected(agent.error());
-  if (auto secrets = read_secrets(shell, words->parameters); !secrets) return std::unexpected(secrets.error());
-  drop_empty(words->parameters);
-  if (shell.draft == nullptr) normalize_device_parameters(words->parameters);  // `apply` keeps a stored spelling
-  drop_empty(words->meta);
+  DUET_TRY(read_secrets(shell, words.parameters));
+  drop_empty(words.parameters);
+  if (shell.draft == nullptr) normalize_device_parameters(words.parameters);  // `apply` keeps a stored spelling
+  drop_empty(words.meta);
   FenceDevice device;
   device.id = call.args[0];
   device.agent = agent->type;
-  device.parameters = std::move(words->parameters);
-  device.operations = std::move(*operations);
-  device.meta = std::move(words->meta);
+  device.parameters = std::move(words.parameters);
+  device.operations = std::move(operations);
+  device.meta = std::move(words.meta);
   if (call.has("disabled")) device.meta["target-role"] = "Stopped";
   return device;
 }
@@ -127,60 +125,51 @@ Outcome<Exit> submit_device(Shell& shell, const Invocation& call, ConfigEdit edi
 }  // namespace
 
 Outcome<Exit> stonith_create(Shell& shell, const Invocation& call) {
-  if (auto good = check_id(call.args[0], "fence device"); !good) return std::unexpected(good.error());
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  auto device = build_device(shell, call, **view);
-  if (!device) return std::unexpected(device.error());
-  const ClusterConfig& config = (*view)->effective;
-  const std::string id = device->id;
+  DUET_TRY(check_id(call.args[0], "fence device"));
+  auto view = DUET_TRY(shell.view());
+  auto device = DUET_TRY(build_device(shell, call, *view));
+  const ClusterConfig& config = view->effective;
+  const std::string id = device.id;
   if (config.device(id) != nullptr || config.primitive(id) != nullptr || config.group(id) != nullptr) {
-    return exists_already(shell, call, config, *device);
+    return exists_already(shell, call, config, device);
   }
   ClusterConfig after = config;
-  after.devices.push_back(*device);
+  after.devices.push_back(device);
   // Before the trial, in which fence_sbd would only complain that it has no disks. submit() checks this again.
   if (would_refuse(shell, call, Check::sbd, Weight::flaw)) {
-    if (auto good = judge(shell, call, check_sbd_change(shell, call, **view, after)); !good)
-      return std::unexpected(good.error());
+    DUET_TRY(judge(shell, call, check_sbd_change(shell, call, *view, after)));
   }
-  if (auto good = review_device(shell, call, **view, *device, Origin::create); !good)
-    return std::unexpected(good.error());
+  DUET_TRY(review_device(shell, call, *view, device, Origin::create));
   for (const Node& node : config.nodes) {
-    if (!device_covers(*device, node) || !levels_leave_out(config, *device, node)) continue;
+    if (!device_covers(device, node) || !levels_leave_out(config, device, node)) continue;
     shell.warn(formatted("{} is not used for {} until it is in one of that node's fencing levels", id, node.name),
                formatted("duet stonith level add N {} {}", node.name, id));
   }
-  return submit_device(shell, call, CreateDevice{*device}, device_enabled(*device));
+  return submit_device(shell, call, CreateDevice{device}, device_enabled(device));
 }
 
 Outcome<Exit> stonith_update(Shell& shell, const Invocation& call) {
   const std::string& id = call.args[0];
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  if (auto found = need(config, id, Wanted::device); !found) return std::unexpected(found.error());
-  auto update = parse_update_words(shell, call.args_from(1), "stonith update");
-  if (!update) return std::unexpected(update.error());
-  normalize_device_parameters(update->words.parameters);
-  const ResourceWords& words = update->words;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  DUET_TRY(need(config, id, Wanted::device));
+  auto update = DUET_TRY(parse_update_words(shell, call.args_from(1), "stonith update"));
+  normalize_device_parameters(update.words.parameters);
+  const ResourceWords& words = update.words;
   FenceDevice changed = *config.device(id);
   for (const auto& [name, value] : words.parameters) changed.parameters[name] = value;
-  if (auto good = review_device(shell, call, **view, changed, Origin::update); !good)
-    return std::unexpected(good.error());
+  DUET_TRY(review_device(shell, call, *view, changed, Origin::update));
   drop_empty(changed.parameters);
-  return submit_device(shell, call, UpdateResource{id, words.parameters, words.meta, std::move(update->operations)},
+  return submit_device(shell, call, UpdateResource{id, words.parameters, words.meta, std::move(update.operations)},
                        needs_trial(config, changed));
 }
 
 Outcome<Exit> stonith_meta(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   const std::string& id = call.args[0];
-  if (auto found = need((*view)->effective, id, Wanted::device); !found) return std::unexpected(found.error());
-  auto meta = parse_attributes(call.args_from(1));
-  if (!meta) return std::unexpected(meta.error());
-  std::vector<ConfigEdit> edits{UpdateResource{id, {}, std::move(*meta), {}}};
+  DUET_TRY(need(view->effective, id, Wanted::device));
+  auto meta = DUET_TRY(parse_attributes(call.args_from(1)));
+  std::vector<ConfigEdit> edits{UpdateResource{id, {}, std::move(meta), {}}};
   return submit(shell, call, {.body = std::move(edits)});
 }
 
@@ -191,11 +180,10 @@ Outcome<Exit> stonith_delete(Shell& shell, const Invocation& call) {
 namespace {
 
 Outcome<Exit> set_role(Shell& shell, const Invocation& call, const std::string& role) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   std::vector<ConfigEdit> edits;
   for (const auto& id : call.args) {
-    if (auto found = need((*view)->effective, id, Wanted::device); !found) return std::unexpected(found.error());
+    DUET_TRY(need(view->effective, id, Wanted::device));
     edits.emplace_back(UpdateResource{id, {}, {{"target-role", role}}, {}});
   }
   return submit(shell, call, {.body = std::move(edits), .asks = Asks::for_device});
@@ -217,13 +205,12 @@ Outcome<Exit> stonith_refresh(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> stonith_status(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   const bool old_show = call.words == "stonith show" && (!call.args.empty() || call.has("full"));
   if (old_show) return show_config(shell, call, call.args, true);
-  StatusModel model = status_model(**view, plan_of(**view));
+  StatusModel model = status_model(*view, plan_of(*view));
   for (const auto& id : call.args) {
-    if (auto found = need((*view)->effective, id, Wanted::device); !found) return std::unexpected(found.error());
+    DUET_TRY(need(view->effective, id, Wanted::device));
   }
   keep_only(model, call.args, "");
   if (shell.format == Format::json) {
@@ -242,7 +229,7 @@ Outcome<Exit> stonith_status(Shell& shell, const Invocation& call) {
       }
     }
   }
-  const std::string levels = levels_text((*view)->effective);
+  const std::string levels = levels_text(view->effective);
   if (!levels.empty()) shell.out("\nFencing Levels:\n" + levels);
   return Exit::ok;
 }
@@ -256,9 +243,8 @@ Outcome<Exit> stonith_list(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> stonith_describe(Shell& shell, const Invocation& call) {
-  auto agent = resolve_fence_agent(shell.agents(), call.args[0], "this node");
-  if (!agent) return std::unexpected(agent.error());
-  return describe_agent(shell, call, *agent);
+  auto agent = DUET_TRY(resolve_fence_agent(shell.agents(), call.args[0], "this node"));
+  return describe_agent(shell, call, agent);
 }
 
 }  // namespace duet::cli

@@ -74,9 +74,8 @@ class FenceNotes {
 Outcome<Exit> outcome_of(Shell& shell, NodeId target, const std::string& name, const std::set<std::string>& before,
                          Instant start, Duration limit) {
   for (Waiting wait{shell, start + limit - shell.machine().now()}; wait.again();) {
-    auto view = shell.refresh(1s);
-    if (!view) return std::unexpected(view.error());
-    for (const auto& event : (*view)->state.fencing) {
+    auto view = DUET_TRY(shell.refresh(1s));
+    for (const auto& event : view->state.fencing) {
       if (event.target != target || event.outcome == FenceOutcome::pending) continue;
       if (before.contains(outcome_key(event))) continue;
       const auto took = seconds_text((shell.machine().now() - start) / 1ms);
@@ -89,7 +88,7 @@ Outcome<Exit> outcome_of(Shell& shell, NodeId target, const std::string& name, c
                        : formatted("Node: {} fenced\n", name));
         return Exit::ok;
       }
-      const Finding* own = cut_off(**view);
+      const Finding* own = cut_off(*view);
       return failure({.code = Exit::failed,
                       .id = "E17",
                       .what = formatted("fencing {} failed after {}", name, took),
@@ -116,87 +115,76 @@ void stop_waiting_for(Shell& shell, const std::string& name) {
 }  // namespace
 
 Outcome<Exit> stonith_fence(Shell& shell, const Invocation& call) {
-  if (auto good = approve_exit(shell, call, {ClusterVerb::kill, {call.args[0]}, false}); !good)
-    return std::unexpected(good.error());
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  auto target = find_node((*view)->effective, call.args[0]);
-  if (!target) return std::unexpected(target.error());
+  DUET_TRY(approve_exit(shell, call, {ClusterVerb::kill, {call.args[0]}, false}));
+  auto view = DUET_TRY(shell.view());
+  auto target = DUET_TRY(find_node(view->effective, call.args[0]));
   const std::string name = call.args[0];
-  const Node* node = (*view)->effective.node(*target);
-  const auto& devices = (*view)->effective.devices;
+  const Node* node = view->effective.node(target);
+  const auto& devices = view->effective.devices;
   const auto is_used = [&](const FenceDevice& device) {
-    return device_covers(device, *node) && !levels_leave_out((*view)->effective, device, *node);
+    return device_covers(device, *node) && !levels_leave_out(view->effective, device, *node);
   };
   if (std::ranges::none_of(devices, is_used)) {
     return failure({.code = Exit::failed,
                     .what = formatted("no fence device can fence {}", name),
-                    .fix = devices.empty() ? "duet stonith create --help" : cover_fix((*view)->effective, *target),
+                    .fix = devices.empty() ? "duet stonith create --help" : cover_fix(view->effective, target),
                     .subject = name});
   }
   for (const auto& device : devices) {
     if (is_used(device)) shell.note(formatted("{}: device {} ({})\n", name, device.id, device.agent));
   }
-  const auto before = known_events(**view, *target);
+  const auto before = known_events(*view, target);
   const FenceAction action = call.has("off") ? FenceAction::off : FenceAction::reboot;
-  const ClusterAction request = FenceNode{*target, action};
+  const ClusterAction request = FenceNode{target, action};
   if (call.has("dry-run")) return submit(shell, call, {.body = request});
   const Instant start = shell.machine().now();
-  const bool waits_for_all = (*view)->waiting_for_all;
-  FenceNotes notes{shell, *target, name};
+  const bool waits_for_all = view->waiting_for_all;
+  FenceNotes notes{shell, target, name};
   CallOptions waiting;
-  const Duration limit = fence_request_limit((*view)->effective, *node) + fence_margin;
+  const Duration limit = fence_request_limit(view->effective, *node) + fence_margin;
   waiting.timeout = limit;
   waiting.progress = [&](const ClusterView& now) { notes(now); };
-  auto reply = send_change(shell, call, request, false, waiting);
-  if (!reply) return std::unexpected(reply.error());
-  auto fenced = outcome_of(shell, *target, name, before, start, limit);
+  DUET_TRY(send_change(shell, call, request, false, waiting));
+  auto fenced = outcome_of(shell, target, name, before, start, limit);
   if (fenced && waits_for_all) stop_waiting_for(shell, name);
   return fenced;
 }
 
 Outcome<Exit> stonith_confirm(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  auto target = find_node((*view)->effective, call.args[0]);
-  if (!target) return std::unexpected(target.error());
+  auto view = DUET_TRY(shell.view());
+  auto target = DUET_TRY(find_node(view->effective, call.args[0]));
   const std::string& name = call.args[0];
-  if (*target == (*view)->self) {
+  if (target == view->self) {
     return failure({.code = Exit::failed,
                     .what = formatted("{} is this node: it is not off", name),
                     .fix = "name the node that is off",
                     .subject = name});
   }
-  if (const Finding* own = cut_off(**view)) shell.warn(formatted("{} may be running, because {}", name, own->text));
-  const ClusterAction request = ConfirmFenced{*target};
-  if (auto off = judge(shell, call, check_power_state(shell, call, *target, name)); !off)
-    return std::unexpected(off.error());
-  auto sure = confirm(shell, call,
-                      formatted("If node '{}' is not powered off or it does have access to shared resources, data "
-                                "corruption and/or cluster failure may occur",
-                                name),
-                      name);
-  if (!sure) return std::unexpected(sure.error());
+  if (const Finding* own = cut_off(*view)) shell.warn(formatted("{} may be running, because {}", name, own->text));
+  const ClusterAction request = ConfirmFenced{target};
+  DUET_TRY(judge(shell, call, check_power_state(shell, call, target, name)));
+  DUET_TRY(confirm(shell, call,
+                   formatted("If node '{}' is not powered off or it does have access to shared resources, data "
+                             "corruption and/or cluster failure may occur",
+                             name),
+                   name));
   if (call.has("dry-run")) return submit(shell, call, {.body = request});
   shell.yes = true;
   const Change change{.body = request, .stdout_text = formatted("Node: {} confirmed fenced\n", name)};
-  if (!(*view)->waiting_for_all) return submit(shell, call, change);
-  const auto limit = wait_limit(call);
-  if (!limit) return std::unexpected(limit.error());
+  if (!view->waiting_for_all) return submit(shell, call, change);
+  const auto limit = DUET_TRY(wait_limit(call));
   Invocation at_once = call;  // without quorum there is nothing to wait for
   std::erase_if(at_once.options, [](const auto& option) { return option.first == "wait"; });
-  if (auto confirmed = submit(shell, at_once, change); !confirmed) return confirmed;
+  DUET_TRY(submit(shell, at_once, change));
   stop_waiting_for(shell, name);
-  return call.has("wait") ? wait_for(shell, Goal{}, *limit) : Exit::ok;
+  return call.has("wait") ? wait_for(shell, Goal{}, limit) : Exit::ok;
 }
 
 Outcome<Exit> stonith_cancel(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   const std::string& name = call.args[0];
-  auto target = find_node((*view)->effective, name);
-  if (!target) return std::unexpected(target.error());
-  const ClusterAction request = StopFencing{*target, {}};
+  auto target = DUET_TRY(find_node(view->effective, name));
+  const ClusterAction request = StopFencing{target, {}};
   return submit(shell, call, {.body = request, .stdout_text = formatted("Node: {} fencing cancelled\n", name)});
 }
 
@@ -204,26 +192,22 @@ Outcome<Exit> stonith_history(Shell& shell, const Invocation& call) {
   std::vector<std::string> words = call.args;
   if (!words.empty() && words[0] == "show") words.erase(words.begin());
   if (!words.empty() && words[0] == "update") words.erase(words.begin());  // both nodes always hold the same history
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   if (words.size() > 1) return usage_failure("at most one node can be given");
   if (!words.empty()) {
-    if (auto found = find_node((*view)->effective, words[0]); !found) return std::unexpected(found.error());
+    DUET_TRY(find_node(view->effective, words[0]));
   }
-  StatusModel model = status_model(**view, plan_of(**view));
+  StatusModel model = status_model(*view, plan_of(*view));
   std::erase_if(model.fencing_history, [&](const auto& line) { return !words.empty() && line.target != words[0]; });
   shell.out(shell.format == Format::json ? status_json(model, {}) : fencing_history_text(model));
   return Exit::ok;
 }
 
 Outcome<Exit> stonith_history_cleanup(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   ClearFenceHistory action;
   if (!call.args.empty()) {
-    auto target = find_node((*view)->effective, call.args[0]);
-    if (!target) return std::unexpected(target.error());
-    action.target = *target;
+    action.target = DUET_TRY(find_node(view->effective, call.args[0]));
   }
   const std::string text =
       formatted("cleaning up fencing-history for node {}\n", call.args.empty() ? "*" : call.args[0]);
@@ -244,7 +228,7 @@ Outcome<std::vector<ObjectId>> device_ids(const ClusterConfig& config, const std
   std::vector<ObjectId> ids;
   for (std::size_t i = from; i < words.size(); ++i) {
     for (const auto part : split(words[i], ',')) {
-      if (auto found = need(config, part, Wanted::device); !found) return std::unexpected(found.error());
+      DUET_TRY(need(config, part, Wanted::device));
       ids.emplace_back(part);
     }
   }
@@ -259,22 +243,18 @@ Outcome<DeleteLevels> chosen_levels(const ClusterConfig& config, const std::vect
   DeleteLevels edit;
   std::size_t from = is_keyword(0, "target") ? 1 : 0;
   if (from == 1 || (!words.empty() && (config.node(words[0]) != nullptr || words[0].find('%') != std::string::npos))) {
-    const auto nodes = nodes_named(config, words[from++]);
-    if (!nodes) return std::unexpected(nodes.error());
-    if (nodes->size() == 1) edit.target = nodes->front();
+    const auto nodes = DUET_TRY(nodes_named(config, words[from++]));
+    if (nodes.size() == 1) edit.target = nodes.front();
   }
-  auto devices = device_ids(config, words, is_keyword(from, "stonith") ? from + 1 : from);
-  if (!devices) return std::unexpected(devices.error());
-  edit.devices = std::move(*devices);
+  edit.devices = DUET_TRY(device_ids(config, words, is_keyword(from, "stonith") ? from + 1 : from));
   return edit;
 }
 
 }  // namespace
 
 Outcome<Exit> level_show(Shell& shell, const Invocation& /*call*/) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   if (shell.format == Format::cmd) {
     ClusterConfig shown = without_content(config);
     shown.levels = config.levels;
@@ -287,20 +267,16 @@ Outcome<Exit> level_show(Shell& shell, const Invocation& /*call*/) {
 }
 
 Outcome<Exit> level_add(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  auto level = level_number(call.args[0]);
-  if (!level) return std::unexpected(level.error());
-  const auto targets = nodes_named(config, call.args[1]);
-  if (!targets) return std::unexpected(targets.error());
-  const auto devices = device_ids(config, call.args, 2);
-  if (!devices) return std::unexpected(devices.error());
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  auto level = DUET_TRY(level_number(call.args[0]));
+  const auto targets = DUET_TRY(nodes_named(config, call.args[1]));
+  const auto devices = DUET_TRY(device_ids(config, call.args, 2));
   std::vector<ConfigEdit> edits;
   Objections found;
-  for (const NodeId target : *targets) {
+  for (const NodeId target : targets) {
     const Node& node = *config.node(target);
-    for (const ObjectId& id : *devices) {
+    for (const ObjectId& id : devices) {
       FenceDevice device = *config.device(id);
       device.meta.erase("target-role");
       if (device_covers(device, node)) continue;
@@ -309,38 +285,32 @@ Outcome<Exit> level_add(Shell& shell, const Invocation& call) {
                   .fix = formatted("add {} to the pcmk_host_map or pcmk_host_list of {}", node.name, id),
                   .subject = id});
     }
-    const FenceLevel wanted{target, *level, *devices};
+    const FenceLevel wanted{target, level, devices};
     if (std::ranges::count(config.levels, wanted) == 0) edits.emplace_back(AddLevel{wanted});
   }
-  if (auto good = judge(shell, call, found); !good) return std::unexpected(good.error());
+  DUET_TRY(judge(shell, call, found));
   if (edits.empty()) return unchanged_config(shell, call);
   return submit(shell, call, {.body = std::move(edits)});
 }
 
 Outcome<Exit> level_delete(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  auto level = level_number(call.args[0]);
-  if (!level) return std::unexpected(level.error());
-  auto edit = chosen_levels((*view)->effective, call.args_from(1));
-  if (!edit) return std::unexpected(edit.error());
-  edit->level = *level;
-  return submit(shell, call, {.body = std::vector<ConfigEdit>{std::move(*edit)}});
+  auto view = DUET_TRY(shell.view());
+  auto level = DUET_TRY(level_number(call.args[0]));
+  auto edit = DUET_TRY(chosen_levels(view->effective, call.args_from(1)));
+  edit.level = level;
+  return submit(shell, call, {.body = std::vector<ConfigEdit>{std::move(edit)}});
 }
 
 Outcome<Exit> level_clear(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  auto edit = chosen_levels((*view)->effective, call.args);
-  if (!edit) return std::unexpected(edit.error());
-  if ((*view)->effective.levels.empty()) return unchanged_config(shell, call);
-  return submit(shell, call, {.body = std::vector<ConfigEdit>{std::move(*edit)}});
+  auto view = DUET_TRY(shell.view());
+  auto edit = DUET_TRY(chosen_levels(view->effective, call.args));
+  if (view->effective.levels.empty()) return unchanged_config(shell, call);
+  return submit(shell, call, {.body = std::vector<ConfigEdit>{std::move(edit)}});
 }
 
 Outcome<Exit> level_verify(Shell& shell, const Invocation& /*call*/) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   std::vector<Finding> findings;
   for (const auto& level : config.levels) {
     const Node* node = config.node(level.target);

@@ -45,35 +45,31 @@ void show(Shell& shell, const std::string& path, const KeyFacts& facts) {
 }  // namespace
 
 Outcome<Exit> stonith_key_generate(Shell& shell, const Invocation& call) {
-  auto path = key_path(call);
-  if (!path) return std::unexpected(path.error());
+  auto path = DUET_TRY(key_path(call));
   if (call.has("dry-run")) {
-    if (auto good = check_key_path(*path, shell.force); !good) return std::unexpected(good.error());
+    DUET_TRY(check_key_path(path, shell.force));
     AdminReply shown;
-    shown.preview = formatted("Write {} random bytes to {}, mode 0600{}\n", new_key_bytes, escape_line(*path, 200),
+    shown.preview = formatted("Write {} random bytes to {}, mode 0600{}\n", new_key_bytes, escape_line(path, 200),
                               shell.force ? ", replacing any existing file" : "");
     const bool json = shell.format == Format::json;
     shell.out(json ? result_json({.changed = false, .dry_run = true, .reply = shown}) : shown.preview);
     return Exit::ok;
   }
-  auto facts = make_key_file(*path, shell.force);
-  if (!facts) return std::unexpected(facts.error());
-  show(shell, *path, *facts);
+  auto facts = DUET_TRY(make_key_file(path, shell.force));
+  show(shell, path, facts);
   shell.note(
       formatted("The other node and the fence host need the same key:\n"
                 "  duet stonith key distribute FENCE-HOST\n"
                 "or copy it manually to the key_file named in the host's fence_virt.conf:\n"
                 "  scp -p {0} root@FENCE-HOST:{0}\n",
-                shell_word(*path)));
+                shell_word(path)));
   return Exit::ok;
 }
 
 Outcome<Exit> stonith_key_digest(Shell& shell, const Invocation& call) {
-  auto path = key_path(call);
-  if (!path) return std::unexpected(path.error());
-  auto facts = read_key_facts(*path);
-  if (!facts) return std::unexpected(facts.error());
-  show(shell, *path, *facts);
+  auto path = DUET_TRY(key_path(call));
+  auto facts = DUET_TRY(read_key_facts(path));
+  show(shell, path, facts);
   return Exit::ok;
 }
 
@@ -147,25 +143,23 @@ std::string after_offer(bool renew, bool several) {
 /// The nodes wait for the hosts: those accept the key first, and nothing is without fencing meanwhile. The first of two
 /// hosts comes back to learn that it can forget the old key.
 Outcome<Exit> offer_key(Shell& shell, const Invocation& call, bool renew) {
-  const auto domains = domains_to_offer(shell, call);
-  if (!domains) return std::unexpected(domains.error());
+  const auto domains = DUET_TRY(domains_to_offer(shell, call));
   std::vector<std::string> hosts = call.args;
   const bool several = hosts.size() > 1;
   if (several && renew) hosts.push_back(hosts.front());
-  auto offered = order(shell, DistributeFenceKey{join(hosts, " "), renew, *domains});
-  if (!offered) return std::unexpected(offered.error());
-  const auto codes = split(offered->text, ' ');
+  auto offered = DUET_TRY(order(shell, DistributeFenceKey{join(hosts, " "), renew, domains}));
+  const auto codes = split(offered.text, ' ');
   if (several && codes.size() != hosts.size()) {
     return failure({.what = "the running duet-admind serves only one host", .fix = "systemctl restart duet-admind"});
   }
-  const std::string from = offered->hosts.empty() || offered->hosts.front().addresses.empty()
+  const std::string from = offered.hosts.empty() || offered.hosts.front().addresses.empty()
                                ? shell.machine().host_name
-                               : join(offered->hosts.front().addresses, ",");
+                               : join(offered.hosts.front().addresses, ",");
   nlohmann::ordered_json offers = nlohmann::ordered_json::array();
   std::string text;
   for (std::size_t i = 0; i < hosts.size(); ++i) {
     const std::string command = formatted("duet-virtd setup --from={} --token={}", shell_word(from),
-                                          several ? codes[i] : std::string_view{offered->text});
+                                          several ? codes[i] : std::string_view{offered.text});
     offers.push_back({{"host", hosts[i]}, {"command", command}});
     text += several ? formatted("{}  # on {}\n", command, escape_line(hosts[i], 64)) : command + "\n";
   }
@@ -176,7 +170,7 @@ Outcome<Exit> offer_key(Shell& shell, const Invocation& call, bool renew) {
   shell.out(text);
   const std::string run = several ? "these commands in this order" : "this command on " + escape_line(hosts[0], 64);
   shell.note(formatted("Run {} as root within 10 minutes. {}\n", run, after_offer(renew, several)));
-  if (domains->empty()) {
+  if (domains.empty()) {
     shell.note(
         "A host without a configuration must also know the pair's virtual machines: add --domains=NODE:VM,NODE2:VM2 "
         "there, or repeat this command with --fence-map.\n");
@@ -187,7 +181,7 @@ Outcome<Exit> offer_key(Shell& shell, const Invocation& call, bool renew) {
 }  // namespace
 
 Outcome<Exit> stonith_key_distribute(Shell& shell, const Invocation& call) {
-  if (auto good = check_host_names(call.args); !good) return std::unexpected(good.error());
+  DUET_TRY(check_host_names(call.args));
   if (call.args.empty() && call.has("fence-map")) {
     return usage_failure("'--fence-map' is for a fence host", "duet stonith key distribute HOST --fence-map=MAP");
   }
@@ -200,10 +194,8 @@ Outcome<Exit> stonith_key_distribute(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> stonith_key_rotate(Shell& shell, const Invocation& call) {
-  if (auto good = check_host_names(call.args); !good) return std::unexpected(good.error());
-  if (auto good = call.args.size() == 1 ? check_one_host(shell, call) : Outcome<void>{}; !good) {
-    return std::unexpected(good.error());
-  }
+  DUET_TRY(check_host_names(call.args));
+  DUET_TRY(call.args.size() == 1 ? check_one_host(shell, call) : Outcome<void>{});
   if (call.has("dry-run")) {
     return only_shown(shell, formatted("Replace {} on {} and both nodes\n", xvm::default_key_file,
                                        escape_line(join(call.args, ", "), 130)));

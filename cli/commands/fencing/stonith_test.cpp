@@ -91,9 +91,8 @@ std::string in_json(const std::vector<Tried>& all, const ClusterConfig& config) 
 Outcome<std::vector<const FenceDevice*>> devices_to_try(const ClusterConfig& config, const Invocation& call) {
   const Node* node = nullptr;
   if (!call.args.empty()) {
-    auto found = find_node(config, call.args[0]);
-    if (!found) return std::unexpected(found.error());
-    node = config.node(*found);
+    auto found = DUET_TRY(find_node(config, call.args[0]));
+    node = config.node(found);
   }
   std::vector<const FenceDevice*> devices;
   for (const FenceDevice& device : config.devices) {
@@ -108,18 +107,15 @@ Outcome<std::vector<const FenceDevice*>> devices_to_try(const ClusterConfig& con
 }  // namespace
 
 Outcome<Exit> stonith_test(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  auto devices = devices_to_try(config, call);
-  if (!devices) return std::unexpected(devices.error());
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  auto devices = DUET_TRY(devices_to_try(config, call));
   std::vector<Tried> all;
-  for (const FenceDevice* device : *devices) {
-    auto findings = ask_nodes(shell, call, *device);
-    if (!findings) return std::unexpected(findings.error());
-    auto failed = worst_of(*findings, config, *device, false);
+  for (const FenceDevice* device : devices) {
+    auto findings = DUET_TRY(ask_nodes(shell, call, *device));
+    auto failed = worst_of(findings, config, *device, false);
     if (failed) failed = with_host_command(shell, config, *device, std::move(*failed));
-    all.push_back({*device, std::move(*findings), std::move(failed)});
+    all.push_back({*device, std::move(findings), std::move(failed)});
   }
   const auto first = std::find_if(all.begin(), all.end(), [](const Tried& tried) { return tried.failure.has_value(); });
   if (shell.format == Format::json) {

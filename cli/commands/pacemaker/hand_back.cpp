@@ -39,14 +39,13 @@ Outcome<void> suspend_duetd(Shell& shell, const Invocation& call, const std::vec
   const auto leaves = [](const auto& node) { return node.second.leaving; };
   if (std::ranges::any_of((*view)->state.nodes, leaves) && duetd_ends(shell)) return {};
   // Only a commit keeps the duetd of the other node from stopping its resources.
-  if (auto held = set_maintenance(shell, call, true); !held) return held;
+  DUET_TRY(set_maintenance(shell, call, true));
   view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  DUET_TRY(view);
   Pacemaker pacemaker{shell};
-  const auto cib = pacemaker.last_cib();
-  if (!cib) return std::unexpected(cib.error());
-  handover = Handover{enabled_at_boot(managers, recorded_handover(*cib)), agent_values(**view)};
-  return store_handover(pacemaker, *cib, *handover, (*view)->committed.position.index);
+  const auto cib = DUET_TRY(pacemaker.last_cib());
+  handover = Handover{enabled_at_boot(managers, recorded_handover(cib)), agent_values(**view)};
+  return store_handover(pacemaker, cib, *handover, (*view)->committed.position.index);
 }
 
 /// Stops duetd on both nodes. The order of an interrupted attempt may still be stopping it, and end it at any step.
@@ -65,13 +64,13 @@ Outcome<void> give_values(Pacemaker& pacemaker, const XmlElement& cib, const std
   for (const XmlElement& node : cib.child("configuration").child("nodes").children) {
     for (const XmlElement& pair : node.child("instance_attributes").children) {
       if (!is_agents_node_attribute(pair["name"])) continue;
-      if (auto gone = pacemaker.erase({AttributeKind::permanent, node["uname"], pair["name"], ""}); !gone) return gone;
+      DUET_TRY(pacemaker.erase({AttributeKind::permanent, node["uname"], pair["name"], ""}));
     }
   }
   if (values.empty()) return {};
   const auto write_all = [&]() -> Outcome<void> {
     for (const AgentValue& value : values) {
-      if (auto written = pacemaker.write(value); !written) return written;
+      DUET_TRY(pacemaker.write(value));
     }
     return pacemaker.wait_until_idle();
   };
@@ -84,12 +83,9 @@ Outcome<void> give_values(Pacemaker& pacemaker, const XmlElement& cib, const std
 
 Outcome<void> set_maintenance(Shell& shell, const Invocation& call, bool wanted) {
   const SetAttributes edit{AttributeScope::properties, {{"maintenance-mode", wanted ? "true" : ""}}};
-  if (auto sent = send_change(shell, call, std::vector<ConfigEdit>{edit}, false); !sent) {
-    return std::unexpected(sent.error());
-  }
-  const auto view = shell.refresh(Duration{0});
-  if (!view) return std::unexpected(view.error());
-  if (cluster_options((*view)->committed.config).maintenance_mode == wanted) return {};
+  DUET_TRY(send_change(shell, call, std::vector<ConfigEdit>{edit}, false));
+  const auto view = DUET_TRY(shell.refresh(Duration{0}));
+  if (cluster_options(view->committed.config).maintenance_mode == wanted) return {};
   return failure({.what = "maintenance-mode could not be changed on both nodes", .fix = "duet status"});
 }
 
@@ -111,37 +107,34 @@ bool has_duet_state(Shell& shell) {
 }
 
 Outcome<void> return_to_pacemaker(Shell& shell, const Invocation& call) {
-  const auto managers = find_managers(shell);
-  if (!managers) return std::unexpected(managers.error());
+  const auto managers = DUET_TRY(find_managers(shell));
   std::optional<Handover> handover;
-  auto done = retire_duetd(shell, call, *managers, handover);
+  auto done = retire_duetd(shell, call, managers, handover);
   if (done) done = control_managers(shell, ClusterVerb::start_pacemaker);
   if (!done) return done;
   Pacemaker pacemaker{shell};
   shell.note("Waiting for Pacemaker to probe the resources...\n");
-  if (auto idle = pacemaker.wait_until_idle(); !idle) return idle;
-  const auto cib = pacemaker.cib();
-  if (!cib) return std::unexpected(cib.error());
-  if (!handover) handover = recorded_handover(*cib);
-  if (const auto nodes = enabled_at_boot(*managers, handover); !nodes.empty()) {
+  DUET_TRY(pacemaker.wait_until_idle());
+  const auto cib = DUET_TRY(pacemaker.cib());
+  if (!handover) handover = recorded_handover(cib);
+  if (const auto nodes = enabled_at_boot(managers, handover); !nodes.empty()) {
     done = control_managers(shell, ClusterVerb::enable_pacemaker, nodes);
   }
   // If an administrator has already ended maintenance mode, the agents have written newer values, which must stay.
-  const bool is_suspended = parse_bool(cib_property(*cib, "maintenance-mode").value_or("")).value_or(false);
+  const bool is_suspended = parse_bool(cib_property(cib, "maintenance-mode").value_or("")).value_or(false);
   if (done && handover && is_suspended) {
     shell.note("Giving Pacemaker the agents' attributes...\n");
-    done = give_values(pacemaker, *cib, handover->values);
+    done = give_values(pacemaker, cib, handover->values);
   }
   if (done) done = pacemaker.erase({AttributeKind::cluster, "", handover_property, ""});
   return done ? pacemaker.resume() : done;
 }
 
 Outcome<Exit> cluster_hand_back(Shell& shell, const Invocation& call) {
-  const auto managers = find_managers(shell);
-  if (!managers) return std::unexpected(managers.error());
+  const auto managers = DUET_TRY(find_managers(shell));
   const auto cib = Pacemaker{shell}.last_cib();
   if (!cib || !cib_property(*cib, takeover_property)) {
-    if (cib && std::ranges::all_of(*managers, &Managers::has_only_pacemaker)) {
+    if (cib && std::ranges::all_of(managers, &Managers::has_only_pacemaker)) {
       shell.note("Pacemaker is in charge already\n");
       return unchanged(shell);
     }
@@ -149,7 +142,7 @@ Outcome<Exit> cluster_hand_back(Shell& shell, const Invocation& call) {
                     .why = cib ? "its CIB records no takeover by duet" : cib.error().what,
                     .fix = "this works only for root, after 'duet cluster take-over', while Pacemaker is installed"});
   }
-  for (const Managers& one : *managers) {
+  for (const Managers& one : managers) {
     if (one.pacemaker.installed) continue;
     return failure({.what = "Pacemaker is not installed on " + escape_line(one.node, 80),
                     .why = "the resources would be left without a manager there",
@@ -165,7 +158,7 @@ Outcome<Exit> cluster_hand_back(Shell& shell, const Invocation& call) {
                       "pacemaker");
   if (done && call.has("dry-run")) return only_shown(shell, "Stop duetd and start Pacemaker on all nodes\n");
   if (done) done = return_to_pacemaker(shell, call);
-  if (!done) return std::unexpected(done.error());
+  DUET_TRY(done);
   shell.note("Pacemaker is in charge again\n");
   return ordered(shell, {});
 }

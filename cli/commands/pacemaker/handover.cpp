@@ -70,7 +70,7 @@ Outcome<void> store_handover(Pacemaker& pacemaker, const XmlElement& cib, Handov
   const std::uint64_t present = parse_number<std::uint64_t>(cib["admin_epoch"]).value_or(0);
   const std::uint64_t at_takeover = recorded_handover(cib).value_or(Handover{}).admin_epoch.value_or(present);
   handover.admin_epoch = at_takeover;
-  if (auto kept = pacemaker.store(handover_record(handover)); !kept) return kept;
+  DUET_TRY(pacemaker.store(handover_record(handover)));
   return pacemaker.store_admin_epoch(std::max(present, at_takeover + commit));
 }
 

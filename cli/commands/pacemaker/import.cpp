@@ -53,22 +53,20 @@ void note_refused_objects(Shell& shell, Cib& cib) {
 }  // namespace
 
 Outcome<Exit> import_cib(Shell& shell, const Invocation& call) {
-  const auto root = read_xml_file(call.args[0]);
-  if (!root) return std::unexpected(root.error());
-  auto cib = read_cib(*root, {.unix_ms = shell.machine().unix_ms()});
-  if (!cib) return std::unexpected(cib.error());
-  review_cib(*cib);
-  note_refused_objects(shell, *cib);
+  const auto root = DUET_TRY(read_xml_file(call.args[0]));
+  auto cib = DUET_TRY(read_cib(root, {.unix_ms = shell.machine().unix_ms()}));
+  review_cib(cib);
+  note_refused_objects(shell, cib);
   if (call.args.size() > 1) {
     if (is_same_file(call.args[0], call.args[1]))
       return usage_failure("the CIB would be overwritten", "name another file");
-    if (auto written = write_named_file(call.args[1], config_json(cib->config, Secrets::shown)); !written) {
+    if (auto written = write_named_file(call.args[1], config_json(cib.config, Secrets::shown)); !written) {
       return failure({.what = formatted("the configuration cannot be written: {}", written.error().what)});
     }
   }
-  shell.out(shell.format == Format::json ? import_json(*cib) : import_text(*cib));
+  shell.out(shell.format == Format::json ? import_json(cib) : import_text(cib));
   shell.note("The cluster was not changed. To load a file: duet apply -f FILE\n");
-  return cib->texts(Fate::unsupported).empty() ? Exit::ok : Exit::failed;
+  return cib.texts(Fate::unsupported).empty() ? Exit::ok : Exit::failed;
 }
 
 }  // namespace duet::cli

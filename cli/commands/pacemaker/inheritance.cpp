@@ -106,35 +106,31 @@ Outcome<void> check_at_rest(const ClusterView& view, const ClusterConfig& config
 }
 
 Outcome<Inheritance> read_inheritance(Shell& shell, const Invocation& call) {
-  auto root = Pacemaker{shell}.cib();
-  if (!root) return std::unexpected(root.error());
-  if (online_in_cib(*root) != 2) {
+  auto root = DUET_TRY(Pacemaker{shell}.cib());
+  if (online_in_cib(root) != 2) {
     return failure({.what = "Pacemaker does not have both nodes online", .fix = "crm_mon -1"});
   }
-  Inheritance found{.view = {}, .values = take_state_from_properties(*root), .without_effect = {}};
+  Inheritance found{.view = {}, .values = take_state_from_properties(root), .without_effect = {}};
   const std::int64_t now = shell.machine().unix_ms();
-  auto cib = read_cib(*root, {.unix_ms = now});
-  if (!cib) return std::unexpected(cib.error());
-  review_cib(*cib);
-  if (auto lost = cib->texts(Fate::unsupported); !lost.empty()) {
+  auto cib = DUET_TRY(read_cib(root, {.unix_ms = now}));
+  review_cib(cib);
+  if (auto lost = cib.texts(Fate::unsupported); !lost.empty()) {
     return failure({.code = Exit::data,
                     .what = "a part of Pacemaker's configuration cannot be carried over",
                     .detail = std::move(lost),
                     .fix = "change or remove it in Pacemaker first"});
   }
-  auto usable = check_encrypted(shell, cib->config);
-  if (usable) usable = check_inherited_sbd(shell, cib->config);
-  if (usable) usable = judge(shell, call, check_alert_files(cib->config));
-  if (!usable) return std::unexpected(usable.error());
-  found.without_effect = cib->texts(Fate::no_effect);
+  auto usable = check_encrypted(shell, cib.config);
+  if (usable) usable = check_inherited_sbd(shell, cib.config);
+  if (usable) usable = judge(shell, call, check_alert_files(cib.config));
+  DUET_TRY(usable);
+  found.without_effect = cib.texts(Fate::no_effect);
   Simulation due;
-  found.view = cib_view(*root, *cib, now, due);
+  found.view = cib_view(root, cib, now, due);
   found.view.node_name = shell.machine().host_name;
   take_state_from_nodes(found.view);
   for (AgentValue& value : agent_values(found.view)) found.values.push_back(std::move(value));
-  if (auto calm = check_at_rest(found.view, found.view.effective, std::move(due)); !calm) {
-    return std::unexpected(calm.error());
-  }
+  DUET_TRY(check_at_rest(found.view, found.view.effective, std::move(due)));
   return found;
 }
 

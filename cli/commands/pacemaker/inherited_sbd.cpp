@@ -18,9 +18,8 @@ constexpr Duration inherited_sbd_timeout = 15s;
 
 Outcome<SbdReport> running_sbd(Shell& shell, const std::string& node) {
   for (Waiting wait{shell, inherited_sbd_timeout, 500ms}; wait.again();) {
-    const auto result = order(shell, ControlSbdOn{node, {SbdVerb::report}});
-    if (!result) return std::unexpected(result.error());
-    const auto reply = decode_exec_reply(as_bytes(result->answer));
+    const auto result = DUET_TRY(order(shell, ControlSbdOn{node, {SbdVerb::report}}));
+    const auto reply = decode_exec_reply(as_bytes(result.answer));
     if (!reply) return failure(to_failure(reply.error()));
     if (const auto* fitness = std::get_if<Fitness>(&*reply); fitness != nullptr && fitness->sbd) return *fitness->sbd;
   }
@@ -59,12 +58,11 @@ Outcome<void> check_inherited_sbd(Shell& shell, const ClusterConfig& config) {
   if (!sbd::is_configured(config)) return {};
   std::map<NodeId, SbdReport> reports;
   for (const Node& node : config.nodes) {
-    auto report = running_sbd(shell, node.name);
-    if (!report) return std::unexpected(report.error());
-    if (const auto lost = sbd::lost_disks(*report); lost && lost->imminent) {
+    auto report = DUET_TRY(running_sbd(shell, node.name));
+    if (const auto lost = sbd::lost_disks(report); lost && lost->imminent) {
       shell.warn(escape_line(impairment_text(node.name, *lost), 400));
     }
-    reports[node.id] = std::move(*report);
+    reports[node.id] = std::move(report);
   }
   return judge_inherited_sbd(config, reports);
 }

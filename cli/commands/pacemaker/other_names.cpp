@@ -106,9 +106,7 @@ class Translation {
   Outcome<std::vector<std::string>> run() {
     while (next_ < arguments_.size()) {
       const std::string& word = arguments_[next_++];
-      if (auto good = word.starts_with("--") ? long_option(word) : letters(word); !good) {
-        return std::unexpected(good.error());
-      }
+      DUET_TRY(word.starts_with("--") ? long_option(word) : letters(word));
     }
     if (command_.empty()) append_words(command_, program_.command, "");
     if (command_.empty()) return unsupported("");
@@ -152,7 +150,7 @@ class Translation {
       if (option == program_.options.end()) return unsupported(std::string{'-', word[at]});
       const bool has_level = option->may_have_level && word.find_first_of("0123", at) == at + 1;
       if (takes_value(*option) || has_level) return take(*option, word.substr(at + 1));
-      if (auto good = take(*option, ""); !good) return good;
+      DUET_TRY(take(*option, ""));
     }
     return {};
   }

@@ -90,11 +90,10 @@ Outcome<std::string> Pacemaker::run(ProgramCall call) {
   call.command.front() = "/usr/sbin/" + program;
   call.output_limit = largest_cib;
   call.with_errors = program != "cibadmin" && program != "crm_simulate";  // their output is parsed
-  auto output = shell_.machine().run(call);
-  if (!output) return std::unexpected(output.error());
-  if (output->exit_code == 0) return std::move(output->text);
-  return failure({.what = formatted("Pacemaker's {} failed with exit code {}", program, output->exit_code),
-                  .why = call.with_errors ? escape_line(output->text, 400) : "",
+  auto output = DUET_TRY(shell_.machine().run(call));
+  if (output.exit_code == 0) return std::move(output.text);
+  return failure({.what = formatted("Pacemaker's {} failed with exit code {}", program, output.exit_code),
+                  .why = call.with_errors ? escape_line(output.text, 400) : "",
                   .fix = "crm_mon -1; journalctl -u pacemaker"});
 }
 
@@ -160,12 +159,11 @@ Outcome<void> Pacemaker::probe_again() {
 }
 
 Outcome<void> Pacemaker::suspend() {
-  const auto root = cib();
-  if (!root) return std::unexpected(root.error());
+  const auto root = DUET_TRY(cib());
   // An interrupted takeover has already recorded the original maintenance-mode.
   const std::string before =
-      cib_property(*root, takeover_property).value_or(cib_property(*root, "maintenance-mode").value_or("false"));
-  if (auto noted = write({AttributeKind::cluster, "", takeover_property, before}); !noted) return noted;
+      cib_property(root, takeover_property).value_or(cib_property(root, "maintenance-mode").value_or("false"));
+  DUET_TRY(write({AttributeKind::cluster, "", takeover_property, before}));
   return write({AttributeKind::cluster, "", "maintenance-mode", "true"});
 }
 
@@ -175,11 +173,10 @@ Outcome<std::vector<std::string>> Pacemaker::interruptions(const std::string& ci
   for (const std::string_view line : split(cib_text, '\n')) {  // cibadmin prints one element per line
     if (!line.contains("name=\"maintenance-mode\"")) managed.append(line).push_back('\n');
   }
-  const auto plan =
-      parsed_output(run({.command = {"crm_simulate", "--xml-pipe", "--run", "--output-as=xml"}, .input = managed}));
-  if (!plan) return std::unexpected(plan.error());
+  const auto plan = DUET_TRY(
+      parsed_output(run({.command = {"crm_simulate", "--xml-pipe", "--run", "--output-as=xml"}, .input = managed})));
   std::vector<std::string> found;
-  for (const XmlElement& step : plan->child("actions").children) {
+  for (const XmlElement& step : plan.child("actions").children) {
     if (step.name == "fence_action") found.push_back("fence " + escape_line(step["target"], 200));
     if (step.name != "rsc_action" || step["action"] == "start" || step["action"] == "promote") continue;
     found.push_back(escape_line(step["action"] + " " + step["resource"], 200));
@@ -189,20 +186,18 @@ Outcome<std::vector<std::string>> Pacemaker::interruptions(const std::string& ci
 
 Outcome<void> Pacemaker::resume() {
   const auto text = run({.command = {"cibadmin", "--query"}});
-  const auto root = parsed_output(text);
-  if (!root) return std::unexpected(root.error());
-  const auto before = cib_property(*root, takeover_property);
+  const auto root = DUET_TRY(parsed_output(text));
+  const auto before = cib_property(root, takeover_property);
   if (!before) return {};
   if (!parse_bool(*before).value_or(false)) {
-    auto steps = interruptions(*text);
-    if (!steps) return std::unexpected(steps.error());
-    if (!steps->empty()) {
+    auto steps = DUET_TRY(interruptions(*text));
+    if (!steps.empty()) {
       return failure({.what = "Pacemaker runs, but stays in maintenance: otherwise it would interrupt resources",
-                      .detail = std::move(*steps),
+                      .detail = std::move(steps),
                       .fix = "adapt its configuration and run 'duet cluster hand-back' again, or accept that: "
                              "crm_attribute --name maintenance-mode --delete"});
     }
-    if (auto ended = erase({AttributeKind::cluster, "", "maintenance-mode", ""}); !ended) return ended;
+    DUET_TRY(erase({AttributeKind::cluster, "", "maintenance-mode", ""}));
   }
   return erase({AttributeKind::cluster, "", takeover_property, ""});
 }

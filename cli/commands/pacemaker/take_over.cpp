@@ -29,11 +29,10 @@ enum class TakeoverStage : std::uint8_t { not_begun, interrupted, finished };
 
 /// Fails if neither manager is in charge and going back to Pacemaker could discard a configuration of Duet.
 Outcome<TakeoverStage> takeover_stage(Shell& shell) {
-  const auto managers = find_managers(shell);
-  if (!managers) return std::unexpected(managers.error());
+  const auto managers = DUET_TRY(find_managers(shell));
   const auto cib = Pacemaker{shell}.last_cib();
   if (!cib || !cib_property(*cib, takeover_property)) return TakeoverStage::not_begun;
-  if (!has_duet_state(shell) || std::ranges::all_of(*managers, &Managers::has_only_pacemaker)) {
+  if (!has_duet_state(shell) || std::ranges::all_of(managers, &Managers::has_only_pacemaker)) {
     return TakeoverStage::interrupted;
   }
   const auto view = shell.refresh(Duration{0});
@@ -44,7 +43,7 @@ Outcome<TakeoverStage> takeover_stage(Shell& shell) {
   const ConfigEntry& last = (*view)->committed;
   const bool is_held = cluster_options(last.config).maintenance_mode;
   const bool was_held = parse_bool(*cib_property(*cib, takeover_property)).value_or(false);
-  const bool is_switched = std::ranges::none_of(*managers, [](const Managers& one) { return one.pacemaker.enabled; });
+  const bool is_switched = std::ranges::none_of(managers, [](const Managers& one) { return one.pacemaker.enabled; });
   const bool is_own = last.command.contains("take-over");
   if (last.position.index <= 1 || (is_own && is_held && !(was_held && is_switched))) return TakeoverStage::interrupted;
   if (is_held) shell.warn("duet is in maintenance, so nothing fails over", "duet property set maintenance-mode=false");
@@ -57,9 +56,7 @@ class Takeover {
 
   /// Checks the preconditions of the takeover without changing the cluster.
   Outcome<void> check() {
-    auto found = find_managers(shell_);
-    if (!found) return std::unexpected(found.error());
-    managers_ = std::move(*found);
+    managers_ = DUET_TRY(find_managers(shell_));
     for (const Managers& one : managers_) {
       if (one.has_only_pacemaker()) continue;
       return failure({.what = (one.duetd.active ? "duetd already runs on " : "Pacemaker does not run on ") +
@@ -67,14 +64,14 @@ class Takeover {
                       .why = "a takeover begins with Pacemaker on both nodes and duetd on neither",
                       .fix = "on both nodes: systemctl status pacemaker duetd"});
     }
-    if (auto read = read_pacemaker(); !read) return read;
+    DUET_TRY(read_pacemaker());
     for (const std::string& text : inherited_.without_effect) shell_.note("Note: " + text + "\n");
     ClusterView empty = inherited_.view;
     empty.effective = {};
     empty.effective.nodes = config().nodes;
     Invocation without_trials = call_;  // device tests need duetd
     without_trials.options.emplace_back("no-proof", "");
-    if (auto good = review_change(shell_, call_, empty.effective, config()); !good) return good;
+    DUET_TRY(review_change(shell_, call_, empty.effective, config()));
     return check_changed_objects(shell_, without_trials, empty, config());
   }
 
@@ -131,7 +128,7 @@ class Takeover {
   }
 
   Outcome<void> start_duetd() {
-    if (auto started = control_managers(shell_, ClusterVerb::start); !started) return started;
+    DUET_TRY(control_managers(shell_, ClusterVerb::start));
     const auto view = await([](const ClusterView& seen) {
       return seen.state.joined().size() == 2 || !seen.unsafe.empty() ? "" : "the nodes have not joined each other";
     });
@@ -140,36 +137,32 @@ class Takeover {
 
   /// Loads the agents' values before the configuration: the agents read them in their probes and may write newer ones.
   Outcome<void> load() {
-    const auto view = shell_.view();
-    if (!view) return std::unexpected(view.error());
-    const ClusterView now = **view;
-    auto asked = completed_config(now.effective, config());
-    if (!asked) return std::unexpected(asked.error());
-    asked->properties["maintenance-mode"] = "true";
-    if (auto good = check_changed_objects(shell_, call_, now, *asked); !good) return good;
+    const auto view = DUET_TRY(shell_.view());
+    const ClusterView now = *view;
+    auto asked = DUET_TRY(completed_config(now.effective, config()));
+    asked.properties["maintenance-mode"] = "true";
+    DUET_TRY(check_changed_objects(shell_, call_, now, asked));
     for (const AgentValue& value : inherited_.values) {
-      const NodeId node = value.node.empty() ? NodeId{} : asked->node(value.node)->id;
+      const NodeId node = value.node.empty() ? NodeId{} : asked.node(value.node)->id;
       const WriteAttribute write{{value.kind, node, value.name}, value.value};
-      if (auto sent = send_change(shell_, call_, ClusterAction{write}, false); !sent)
-        return std::unexpected(sent.error());
+      DUET_TRY(send_change(shell_, call_, ClusterAction{write}, false));
     }
-    auto edits = edits_between(now.effective, *asked);
+    auto edits = edits_between(now.effective, asked);
     if (!edits) return failure(to_failure(edits.error()));
     return send_change(shell_, call_, std::move(*edits), false).transform([](const AdminReply&) {});
   }
 
   Outcome<void> compare() {
     shell_.note("Probing the resources...\n");
-    const auto found = await([](const ClusterView& seen) -> std::string {
+    const auto found = DUET_TRY(await([](const ClusterView& seen) -> std::string {
       for (const auto& [id, resource] : seen.state.resources) {
         const auto is_open = [](const auto& place) { return !place.second.probed || place.second.pending; };
         if (std::ranges::any_of(resource.on, is_open)) return id + " has not been probed on both nodes";
       }
       return fencing_missing(seen.effective, seen.state) ? fencing_findings(seen.effective, seen.state).front().text
                                                          : "";
-    });
-    if (!found) return std::unexpected(found.error());
-    const ClusterView& view = **found;
+    }));
+    const ClusterView& view = *found;
     if (!view.unsafe.empty()) return failure({.what = view.unsafe.front().text, .fix = view.unsafe.front().fix});
     for (const Primitive& primitive : config().primitives) {
       const std::string expected = place_name(config(), inherited_.view.state, primitive.id);
@@ -186,7 +179,7 @@ class Takeover {
   Outcome<void> switch_boot() {
     const std::vector<std::string> nodes = nodes_at_boot();
     if (nodes.empty()) return {};
-    if (auto disabled = control_managers(shell_, ClusterVerb::disable_pacemaker, nodes); !disabled) return disabled;
+    DUET_TRY(control_managers(shell_, ClusterVerb::disable_pacemaker, nodes));
     return control_managers(shell_, ClusterVerb::enable, nodes);
   }
 
@@ -199,13 +192,12 @@ class Takeover {
 }  // namespace
 
 Outcome<Exit> cluster_take_over(Shell& shell, const Invocation& call) {
-  const auto stage = takeover_stage(shell);
-  if (!stage) return std::unexpected(stage.error());
-  if (*stage == TakeoverStage::finished) {
+  const auto stage = DUET_TRY(takeover_stage(shell));
+  if (stage == TakeoverStage::finished) {
     shell.note("duet is in charge already\n");
     return unchanged(shell);
   }
-  const bool repeats = *stage == TakeoverStage::interrupted;
+  const bool repeats = stage == TakeoverStage::interrupted;
   Takeover takeover{shell, call};
   auto ready = repeats ? Outcome<void>{} : takeover.check();
   if (ready) ready = confirm(shell, call, "this replaces Pacemaker with duet on both nodes", "duet");
@@ -217,7 +209,7 @@ Outcome<Exit> cluster_take_over(Shell& shell, const Invocation& call) {
     ready = return_to_pacemaker(shell, call);
     if (ready) ready = takeover.check();
   }
-  if (!ready) return std::unexpected(ready.error());
+  DUET_TRY(ready);
   auto done = takeover.run();
   if (done) {
     shell.note("duet is in charge; no resource was restarted. To go back: duet cluster hand-back\n");

@@ -86,26 +86,25 @@ Outcome<Exit> list_agents(Shell& shell, const Invocation& call, bool fence, cons
 }
 
 Outcome<Exit> describe_agent(Shell& shell, const Invocation& call, const AgentRef& agent) {
-  auto metadata = shell.agents().metadata(agent);
-  if (!metadata) return std::unexpected(metadata.error());
+  auto metadata = DUET_TRY(shell.agents().metadata(agent));
   const std::string name = agent.standard == "stonith" ? agent.type : agent.text();
   if (shell.format == Format::json) {
-    shell.out(agent_json(name, *metadata));
+    shell.out(agent_json(name, metadata));
     return Exit::ok;
   }
   std::string text = name;
-  if (!metadata->short_description.empty()) text += " - " + escape_line(metadata->short_description, 400);
-  text += "\n\n" + paragraph(metadata->long_description, "");
+  if (!metadata.short_description.empty()) text += " - " + escape_line(metadata.short_description, 400);
+  text += "\n\n" + paragraph(metadata.long_description, "");
   text += agent.standard == "stonith" ? "\nStonith options:\n" : "\nResource options:\n";
-  if (metadata->parameters.empty()) text += "  none\n";
+  if (metadata.parameters.empty()) text += "  none\n";
   for (const bool required : {true, false}) {
-    for (const auto& parameter : metadata->parameters) {
+    for (const auto& parameter : metadata.parameters) {
       if (parameter.required != required || (parameter.deprecated && !call.has("full"))) continue;
-      text += parameter_text(*metadata, parameter, call.has("full"));
+      text += parameter_text(metadata, parameter, call.has("full"));
     }
   }
   text += "\nDefault operations:\n";
-  for (const auto& action : metadata->actions) {
+  for (const auto& action : metadata.actions) {
     const bool shown = action.name == "start" || action.name == "stop" || action.name == "monitor";
     if (shown || call.has("full")) text += action_text(action);
   }

@@ -28,32 +28,29 @@ Goal goal_of_clone(const ClusterConfig& config, const ObjectId& child, const Obj
 
 Outcome<Exit> clone_existing(Shell& shell, const Invocation& call, const std::string& child,
                              std::vector<std::string> words) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  if (auto found = need(config, child, Wanted::resource); !found) return std::unexpected(found.error());
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  DUET_TRY(need(config, child, Wanted::resource));
   std::erase(words, "meta");
-  auto parsed = parse_resource_words(words);
-  if (!parsed) return std::unexpected(parsed.error());
-  if (!parsed->operations.empty() || !parsed->parameters.empty() || parsed->group) {
+  auto parsed = DUET_TRY(parse_resource_words(words));
+  if (!parsed.operations.empty() || !parsed.parameters.empty() || parsed.group) {
     return usage_failure("a clone has meta attributes only", formatted("duet resource update {} ...", child));
   }
-  auto clone = clone_from(*parsed->clone, child, parsed->meta);
-  if (!clone) return std::unexpected(clone.error());
-  if (const Clone* same = config.clone(clone->id)) keep_notes(same->meta, clone->meta);
+  auto clone = DUET_TRY(clone_from(*parsed.clone, child, parsed.meta));
+  if (const Clone* same = config.clone(clone.id)) keep_notes(same->meta, clone.meta);
   std::vector<ConfigEdit> edits;
   Objections found;
   for (const ObjectId& id : primitives_of(config, child)) {
     const Primitive& primitive = *config.primitive(id);
     const auto metadata = shell.agents().metadata(primitive.agent);
     if (!metadata || primitive.agent.standard != "ocf") continue;
-    found.add(check_promotable(primitive, *metadata, *clone));
+    found.add(check_promotable(primitive, *metadata, clone));
     if (call.has("no-default-ops")) continue;
-    edits.emplace_back(UpdateResource{id, {}, {}, clone_operations(primitive, *metadata, *clone, false)});
+    edits.emplace_back(UpdateResource{id, {}, {}, clone_operations(primitive, *metadata, clone, false)});
   }
-  if (auto good = judge(shell, call, found); !good) return std::unexpected(good.error());
-  Goal goal = goal_of_clone(config, child, clone->id);
-  edits.emplace_back(CreateClone{std::move(*clone)});
+  DUET_TRY(judge(shell, call, found));
+  Goal goal = goal_of_clone(config, child, clone.id);
+  edits.emplace_back(CreateClone{std::move(clone)});
   return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
 }
 
@@ -67,7 +64,7 @@ Outcome<Exit> clone_by_keyword(Shell& shell, const Invocation& call, const char*
 
 Outcome<Clone> clone_from(const CloneWords& words, const ObjectId& child, Attributes& meta) {
   Clone clone{words.id.value_or(child + words.suffix), child, words.meta};
-  if (auto good = check_id(clone.id, "clone"); !good) return std::unexpected(good.error());
+  DUET_TRY(check_id(clone.id, "clone"));
   for (const AttributeInfo& option : known_clone_attributes()) {
     if (auto typed = meta.extract(std::string{option.name})) clone.meta.insert(std::move(typed));
   }
@@ -152,10 +149,10 @@ Outcome<Exit> resource_master(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> resource_unclone(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  DUET_TRY(view);
   const ClusterConfig config = (*view)->effective;
   const std::string& id = call.args[0];
-  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
+  DUET_TRY(need(config, id, Wanted::resource));
   const Clone* clone = config.clone_around(id);
   if (clone == nullptr) return failure({.what = formatted("{} is not cloned", id), .subject = id});
   const std::vector<ConfigEdit> removal{RemoveClone{clone->id}};
@@ -168,13 +165,11 @@ Outcome<Exit> resource_unclone(Shell& shell, const Invocation& call) {
   auto rest = apply_edits(config, removal, true);
   if (!rest) return failure(to_failure(rest.error()));
   Change first{.body = fewer, .goal = goal, .based_on = (*view)->committed.position, .then = std::move(*rest)};
-  if (auto good = check_that_they_stop(**view, first, Staying::one_instance); !good)
-    return std::unexpected(good.error());
-  const auto approval = approve(shell, call, first);
-  if (!approval) return std::unexpected(approval.error());
-  if (call.has("dry-run")) return show_preview(shell, call, *approval);
-  if (auto sent = send_change(shell, call, std::move(fewer), false); !sent) return std::unexpected(sent.error());
-  if (auto done = wait_for(shell, {.ids = goal.ids, .named = clone->id}, approval->wait_limit); !done) {
+  DUET_TRY(check_that_they_stop(**view, first, Staying::one_instance));
+  const auto approval = DUET_TRY(approve(shell, call, first));
+  if (call.has("dry-run")) return show_preview(shell, call, approval);
+  DUET_TRY(send_change(shell, call, std::move(fewer), false));
+  if (auto done = wait_for(shell, {.ids = goal.ids, .named = clone->id}, approval.wait_limit); !done) {
     // wait_for() also fails if the clone's remaining instance has failed, but the clone can still be removed then.
     if (view = shell.view(); !view || active_nodes(**view, goal.ids).size() > 1) {
       shell.warn(formatted("{} is still a clone, now with clone-max=1", clone->id),

@@ -138,18 +138,17 @@ void let_cluster_look(Shell& shell, const Invocation& call, const ObjectId& id, 
 }
 
 Outcome<Exit> by_hand(Shell& shell, const Invocation& call, const std::string& action) {
-  auto found = shell.view();
-  if (!found) return std::unexpected(found.error());
-  const ClusterView view = **found;
+  auto found = DUET_TRY(shell.view());
+  const ClusterView view = *found;
   const std::string& id = call.args[0];
-  if (auto known = need(view.effective, id, Wanted::primitive); !known) return std::unexpected(known.error());
+  DUET_TRY(need(view.effective, id, Wanted::primitive));
   const Primitive& primitive = *view.effective.primitive(id);
   const bool changes = action != "monitor";
   if (changes) {
-    if (auto free = needs_free_hand(view, primitive, action == "start"); !free) return std::unexpected(free.error());
+    DUET_TRY(needs_free_hand(view, primitive, action == "start"));
   }
   if (action == "start") {
-    if (auto safe = may_start_here(view, primitive); !safe) return std::unexpected(safe.error());
+    DUET_TRY(may_start_here(view, primitive));
   }
   if (call.has("dry-run")) {
     return would(shell, formatted("The {} of {} would run on {}.", action, id, view.node_name));

@@ -35,9 +35,8 @@ Outcome<Exit> show_defaults(Shell& shell, const ClusterConfig& config, Attribute
 }
 
 Outcome<Exit> set_defaults(Shell& shell, const Invocation& call, AttributeScope scope) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  if (call.args.empty()) return show_defaults(shell, (*view)->effective, scope);
+  auto view = DUET_TRY(shell.view());
+  if (call.args.empty()) return show_defaults(shell, view->effective, scope);
   std::vector<std::string> words = call.args;
   if (call.words.ends_with(" set") && words.front() == "create") {
     const auto meta = std::ranges::find(words, "meta");
@@ -49,9 +48,8 @@ Outcome<Exit> set_defaults(Shell& shell, const Invocation& call, AttributeScope 
     if (meta != words.begin() + 1) shell.note("Note: duet has one set of defaults, so the id is not stored\n");
     words.erase(words.begin(), meta + 1);
   }
-  auto values = parse_attributes(words);
-  if (!values) return std::unexpected(values.error());
-  std::vector<ConfigEdit> edits{SetAttributes{scope, std::move(*values)}};
+  auto values = DUET_TRY(parse_attributes(words));
+  std::vector<ConfigEdit> edits{SetAttributes{scope, std::move(values)}};
   return submit(shell, call, {.body = std::move(edits)});
 }
 

@@ -36,7 +36,7 @@ Outcome<void> need_member(const ClusterConfig& config, const std::string& group,
 Outcome<void> check_members(const ClusterConfig& config, const std::string& group,
                             const std::vector<std::string>& ids) {
   for (const auto& id : ids) {
-    if (auto found = need_member(config, group, id); !found) return found;
+    DUET_TRY(need_member(config, group, id));
     if (std::count(ids.begin(), ids.end(), id) > 1) return usage_failure(formatted("{} is named twice", cited(id)));
     const Group* owner = config.group_of(id);
     if (owner == nullptr || owner->id == group) continue;
@@ -58,10 +58,9 @@ bool contains_in_order(const Group& group, const std::vector<std::string>& membe
 
 Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
   const std::string& id = call.args[0];
-  if (auto good = check_id(id, "group"); !good) return std::unexpected(good.error());
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  DUET_TRY(check_id(id, "group"));
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   if (config.primitive(id) != nullptr || config.device(id) != nullptr) {
     return failure(
         {.code = Exit::exists,
@@ -71,7 +70,7 @@ Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
   }
   GroupAdd edit{{id, call.value("before"), call.value("after")}, {call.args.begin() + 1, call.args.end()}};
   if (edit.place.before && edit.place.after) return usage_failure("--before and --after cannot be used together");
-  if (auto good = check_members(config, id, edit.members); !good) return std::unexpected(good.error());
+  DUET_TRY(check_members(config, id, edit.members));
   const Group* group = config.group(id);
   const bool placed = edit.place.before || edit.place.after;
   for (const auto& neighbour : {edit.place.before, edit.place.after}) {
@@ -103,10 +102,9 @@ Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> group_delete(Shell& shell, const Invocation& call) {
   const std::string& id = call.args[0];
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  if (auto found = need(config, id, Wanted::group); !found) return std::unexpected(found.error());
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  DUET_TRY(need(config, id, Wanted::group));
   const Group* group = config.group(id);
   GroupRemove edit{id, {call.args.begin() + 1, call.args.end()}};
   for (const auto& member : edit.members) {
@@ -121,22 +119,21 @@ Outcome<Exit> group_delete(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> group_list(Shell& shell, const Invocation& /*call*/) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   if (shell.format == Format::json) {
-    shell.out(config_part_json("duet.groups/1", (*view)->effective, {"groups"}));
+    shell.out(config_part_json("duet.groups/1", view->effective, {"groups"}));
     return Exit::ok;
   }
   if (shell.format == Format::cmd) {
-    ClusterConfig shown = without_content((*view)->effective);
-    shown.groups = (*view)->effective.groups;
+    ClusterConfig shown = without_content(view->effective);
+    shown.groups = view->effective.groups;
     print_commands(shell, shown);
     return Exit::ok;
   }
-  for (const auto& group : (*view)->effective.groups) {
+  for (const auto& group : view->effective.groups) {
     shell.out(formatted("{}: {}\n", group.id, join(group.members, " ")));
   }
-  if ((*view)->effective.groups.empty()) shell.note("No groups configured\n");
+  if (view->effective.groups.empty()) shell.note("No groups configured\n");
   return Exit::ok;
 }
 

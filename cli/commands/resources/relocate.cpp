@@ -51,7 +51,7 @@ std::vector<ObjectId> units_of(const ClusterConfig& config, const std::vector<st
 /// The moves that bring the named resources, or all, to their best places.
 Outcome<std::vector<MoveResource>> moves_to_best(const ClusterView& view, const std::vector<std::string>& named) {
   for (const auto& id : named) {
-    if (auto found = need(view.effective, id, Wanted::resource); !found) return std::unexpected(found.error());
+    DUET_TRY(need(view.effective, id, Wanted::resource));
   }
   const Plan plan = free_plan(view);
   std::vector<MoveResource> moves;
@@ -70,9 +70,7 @@ Outcome<void> send_all(Shell& shell, const Invocation& call, const std::vector<M
   AdminReply last;
   for (const auto& move : moves) {
     const ClusterAction action = move;
-    auto reply = send_change(shell, call, action, false);
-    if (!reply) return std::unexpected(reply.error());
-    last = std::move(*reply);
+    last = DUET_TRY(send_change(shell, call, action, false));
     shell.note(formatted("{}: to {}\n", move.id, config.node_name(move.target)));
   }
   if (shell.format == Format::json) shell.out(result_json({.changed = true, .dry_run = false, .reply = last}));
@@ -88,64 +86,57 @@ void show(Shell& shell, const ClusterView& view, const Outlook& outlook) {
 }  // namespace
 
 Outcome<Exit> relocate_show(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  auto moves = moves_to_best(**view, call.args);
-  if (!moves) return std::unexpected(moves.error());
-  show(shell, **view, foresee(**view, {.moves = *moves}));
+  auto view = DUET_TRY(shell.view());
+  auto moves = DUET_TRY(moves_to_best(*view, call.args));
+  show(shell, *view, foresee(*view, {.moves = moves}));
   return Exit::ok;
 }
 
 Outcome<Exit> relocate_run(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  auto moves = moves_to_best(**view, call.args);
-  if (!moves) return std::unexpected(moves.error());
-  Proposal proposal{.moves = *moves};
-  for (const MoveResource& move : *moves)
-    std::ranges::copy(primitives_of((*view)->effective, move.id), std::back_inserter(proposal.goal.ids));
-  const auto approval = approve(shell, call, proposal);
-  if (!approval) return std::unexpected(approval.error());
+  auto view = DUET_TRY(shell.view());
+  auto moves = DUET_TRY(moves_to_best(*view, call.args));
+  Proposal proposal{.moves = moves};
+  for (const MoveResource& move : moves)
+    std::ranges::copy(primitives_of(view->effective, move.id), std::back_inserter(proposal.goal.ids));
+  const auto approval = DUET_TRY(approve(shell, call, proposal));
   if (call.has("dry-run")) {
-    show(shell, approval->before, approval->outlook);
+    show(shell, approval.before, approval.outlook);
     return Exit::ok;
   }
-  if (moves->empty()) return unchanged(shell);
-  const ClusterConfig& config = approval->before.effective;
-  if (auto sent = send_all(shell, call, *moves, config); !sent) return std::unexpected(sent.error());
+  if (moves.empty()) return unchanged(shell);
+  const ClusterConfig& config = approval.before.effective;
+  DUET_TRY(send_all(shell, call, moves, config));
   if (!call.has("wait")) return Exit::ok;
-  for (const auto& move : *moves) {
+  for (const auto& move : moves) {
     const Goal goal{.ids = primitives_of(config, move.id), .say_where = true, .named = move.id, .target = move.target};
-    auto done = wait_for(shell, goal, approval->wait_limit);
+    auto done = wait_for(shell, goal, approval.wait_limit);
     if (!done || *done != Exit::ok) return done;
   }
-  if (auto served = await_services(shell, call, approval->before, approval->outlook, approval->wait_limit); !served)
-    return std::unexpected(served.error());
+  DUET_TRY(await_services(shell, call, approval.before, approval.outlook, approval.wait_limit));
   return Exit::ok;
 }
 
 /// pcs removes here what an interrupted run has left. Ours are moves that could not be done yet.
 Outcome<Exit> relocate_clear(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   std::vector<MoveResource> waiting;
-  for (const auto& unit : units_of((*view)->effective, {})) {
-    const auto members = primitives_of((*view)->effective, unit);
-    const auto running = active_nodes(**view, members);
+  for (const auto& unit : units_of(view->effective, {})) {
+    const auto members = primitives_of(view->effective, unit);
+    const auto running = active_nodes(*view, members);
     const bool wanted_elsewhere = std::any_of(members.begin(), members.end(), [&](const ObjectId& id) {
-      const auto resource = (*view)->state.resources.find(id);
-      const bool moving = resource != (*view)->state.resources.end() && resource->second.preferred;
+      const auto resource = view->state.resources.find(id);
+      const bool moving = resource != view->state.resources.end() && resource->second.preferred;
       return moving && running.size() == 1 && *resource->second.preferred != running.front();
     });
     if (wanted_elsewhere) waiting.push_back({unit, running.front()});
   }
   if (waiting.empty()) return unchanged(shell);
   if (call.has("dry-run")) {
-    show(shell, **view, foresee(**view, {.moves = waiting}));
+    show(shell, *view, foresee(*view, {.moves = waiting}));
     return Exit::ok;
   }
-  const ClusterConfig config = (*view)->effective;
-  if (auto sent = send_all(shell, call, waiting, config); !sent) return std::unexpected(sent.error());
+  const ClusterConfig config = view->effective;
+  DUET_TRY(send_all(shell, call, waiting, config));
   return Exit::ok;
 }
 

@@ -30,7 +30,7 @@ namespace {
 
 Outcome<void> need_all(const ClusterConfig& config, const std::vector<std::string>& ids, Wanted wanted) {
   for (const auto& id : ids) {
-    if (auto found = need(config, id, wanted); !found) return found;
+    DUET_TRY(need(config, id, wanted));
   }
   return {};
 }
@@ -78,10 +78,9 @@ void warn_if_overridden(Shell& shell, const Invocation& call, const ClusterConfi
 
 /// One meta attribute of several resources, in one commit. An empty value removes it.
 Outcome<Exit> set_meta(Shell& shell, const Invocation& call, const std::string& name, const std::string& value) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  if (auto found = need_all(config, call.args, Wanted::resource); !found) return std::unexpected(found.error());
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  DUET_TRY(need_all(config, call.args, Wanted::resource));
   std::vector<ConfigEdit> edits;
   for (const auto& id : call.args) {
     edits.emplace_back(UpdateResource{id, {}, {{name, value}}, {}});
@@ -111,7 +110,7 @@ Outcome<ResourceRole> role_asked(const ClusterConfig& config, const Invocation& 
 
 /// What a move moves: the promoted role, or the only instance.
 Outcome<bool> moves_role(const ClusterConfig& config, const Invocation& call, const std::string& id) {
-  if (auto role = role_asked(config, call, id); !role) return std::unexpected(role.error());
+  DUET_TRY(role_asked(config, call, id));
   const CloneOptions clone = clone_options(config, id).value_or(CloneOptions{.max = 1});
   if (clone.max < 2 || (clone.promotable && clone.promoted_max < 2)) return clone.promotable;
   return failure({.code = Exit::failed,
@@ -180,11 +179,10 @@ Outcome<Exit> submit_location(Shell& shell, const Invocation& call, const Cluste
   }
   const LocationConstraint* same = find_location(config, constraint.id);
   if (same != nullptr && *same == constraint && constraint.lifetime > Duration{0} && !shell.is_file()) {
-    if (const auto limit = wait_limit(call); !limit) return std::unexpected(limit.error());
+    DUET_TRY(wait_limit(call));
     if (call.has("dry-run")) return would(shell, formatted("The lifetime of {} would begin again", constraint.id));
     constraint.lifetime += 1s;
-    const auto sent = send_change(shell, call, put_in_place(config, std::move(constraint)), false);
-    if (!sent) return std::unexpected(sent.error());
+    DUET_TRY(send_change(shell, call, put_in_place(config, std::move(constraint)), false));
   }
   return submit(shell, call, change);
 }
@@ -199,10 +197,9 @@ Outcome<NodeId> other_node(const ClusterView& view, NodeId node) {
 }  // namespace
 
 Outcome<Exit> resource_enable(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   for (const auto& id : call.args) {
-    const Group* group = (*view)->effective.group_of(id);
+    const Group* group = view->effective.group_of(id);
     if (group == nullptr) continue;
     if (std::find(call.args.begin(), call.args.end(), group->id) != call.args.end()) continue;
     if (is_disabled(*group)) {
@@ -228,49 +225,45 @@ Outcome<Exit> resource_delete(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  auto filters = take_filters(call.args, {"lifetime"});
-  if (!filters) return std::unexpected(filters.error());
-  if (filters->rest.empty() || filters->rest.size() > 2) return usage_failure("'resource move' needs ID [NODE]");
-  const std::string& typed = filters->rest[0];
-  if (auto found = need(config, typed, Wanted::resource); !found) return std::unexpected(found.error());
-  if (call.has("lifetime") || filters->values.contains("lifetime")) {
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  auto filters = DUET_TRY(take_filters(call.args, {"lifetime"}));
+  if (filters.rest.empty() || filters.rest.size() > 2) return usage_failure("'resource move' needs ID [NODE]");
+  const std::string& typed = filters.rest[0];
+  DUET_TRY(need(config, typed, Wanted::resource));
+  if (call.has("lifetime") || filters.values.contains("lifetime")) {
     shell.note("Note: lifetime has no effect: a move leaves no constraint\n");
   }
   const std::string id = outermost(config, typed);
   if (config.group(id) != nullptr && id != typed)
     shell.note(formatted("Note: {} moves with its group {}\n", typed, id));
-  const auto promoted = moves_role(config, call, id);
-  if (!promoted) return std::unexpected(promoted.error());
-  const auto running = places_of(**view, id, *promoted);
+  const auto promoted = DUET_TRY(moves_role(config, call, id));
+  const auto running = places_of(*view, id, promoted);
   Outcome<NodeId> target = NodeId{};
-  if (filters->rest.size() == 2) {
-    target = find_node(config, filters->rest[1]);
+  if (filters.rest.size() == 2) {
+    target = find_node(config, filters.rest[1]);
   } else {
-    auto from = where_it_runs(**view, id, *promoted);
-    if (!from) return std::unexpected(from.error());
-    target = other_node(**view, *from);
+    auto from = DUET_TRY(where_it_runs(*view, id, promoted));
+    target = other_node(*view, from);
   }
-  if (!target) return std::unexpected(target.error());
+  DUET_TRY(target);
   Goal goal = goal_of_all(config, {id});
   goal.named = typed;
   goal.target = *target;
-  goal.promoted = *promoted;
+  goal.promoted = promoted;
   const MoveResource move{id, *target};
-  const ClusterState& state = (*view)->state;
-  const auto obstacle = move_obstacle(config, state, move, (*view)->quorate);
+  const ClusterState& state = view->state;
+  const auto obstacle = move_obstacle(config, state, move, view->quorate);
   // A move back calls off one that is waiting or under way.
   const auto is_leaving = [&](const ObjectId& member) {
-    const auto resource = (*view)->state.resources.find(member);
-    return resource != (*view)->state.resources.end() && resource->second.preferred.value_or(*target) != *target;
+    const auto resource = view->state.resources.find(member);
+    return resource != view->state.resources.end() && resource->second.preferred.value_or(*target) != *target;
   };
   const bool stays =
-      (*view)->state.node(*target).membership == Membership::joined && std::ranges::none_of(goal.ids, is_leaving);
+      view->state.node(*target).membership == Membership::joined && std::ranges::none_of(goal.ids, is_leaving);
   // A group is there as soon as its first member is, but a member that cannot start there has not arrived.
-  const auto is_there = [&](const ObjectId& member) { return active_nodes(**view, {member}) == running; };
-  const bool has_arrived = *promoted || std::ranges::all_of(goal.ids, is_there) || !obstacle;
+  const auto is_there = [&](const ObjectId& member) { return active_nodes(*view, {member}) == running; };
+  const bool has_arrived = promoted || std::ranges::all_of(goal.ids, is_there) || !obstacle;
   if (running == std::vector{*target} && stays && has_arrived) {
     const std::string text = formatted("{} is on {} already", typed, config.node_name(*target));
     if (call.has("dry-run")) return would(shell, text);
@@ -281,101 +274,87 @@ Outcome<Exit> resource_move(Shell& shell, const Invocation& call) {
   if (call.has("strict")) strict.options.emplace_back("safe", "");
   // An obstacle on the target is the better reason, and duetd gives it.
   if (!obstacle) {
-    if (const auto refusal = move_in_vain(config, state, move, (*view)->quorate)) return failure(to_failure(*refusal));
+    if (const auto refusal = move_in_vain(config, state, move, view->quorate)) return failure(to_failure(*refusal));
   }
   goal.companions = moving_together(config, id);
   return submit(shell, strict, {.body = ClusterAction{move}, .goal = std::move(goal)});
 }
 
 Outcome<Exit> resource_move_with_constraint(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  auto filters = take_filters(call.args, {"lifetime"});
-  if (!filters) return std::unexpected(filters.error());
-  if (filters->rest.empty() || filters->rest.size() > 2) return usage_failure("give ID [NODE]");
-  auto lifetime = lifetime_of(call, *filters);
-  if (!lifetime) return std::unexpected(lifetime.error());
-  if (filters->rest.size() == 1) return resource_ban(shell, call);  // as pcs: away from where it runs
-  const std::string& id = filters->rest[0];
-  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
-  auto node = find_node(config, filters->rest[1]);
-  if (!node) return std::unexpected(node.error());
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  auto filters = DUET_TRY(take_filters(call.args, {"lifetime"}));
+  if (filters.rest.empty() || filters.rest.size() > 2) return usage_failure("give ID [NODE]");
+  auto lifetime = DUET_TRY(lifetime_of(call, filters));
+  if (filters.rest.size() == 1) return resource_ban(shell, call);  // as pcs: away from where it runs
+  const std::string& id = filters.rest[0];
+  DUET_TRY(need(config, id, Wanted::resource));
+  auto node = DUET_TRY(find_node(config, filters.rest[1]));
   Goal goal = goal_of_all(config, {id});
-  const auto promoted = moves_role(config, call, id);
-  if (!promoted) return std::unexpected(promoted.error());
-  goal.target = *node;
-  goal.promoted = *promoted;
+  const auto promoted = DUET_TRY(moves_role(config, call, id));
+  goal.target = node;
+  goal.promoted = promoted;
   LocationConstraint constraint{formatted("cli-prefer-{}", id),
                                 id,
-                                *node,
+                                node,
                                 Score::infinity(),
-                                *lifetime,
-                                *promoted ? ResourceRole::promoted : ResourceRole::started};
+                                lifetime,
+                                promoted ? ResourceRole::promoted : ResourceRole::started};
   if (is_there_for_good(config, call, constraint)) return unchanged_config(shell, call);
   return submit_location(shell, call, config, std::move(constraint), std::move(goal));
 }
 
 Outcome<Exit> resource_ban(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  auto filters = take_filters(call.args, {"lifetime"});
-  if (!filters) return std::unexpected(filters.error());
-  if (filters->rest.empty() || filters->rest.size() > 2) return usage_failure("'resource ban' needs ID [NODE]");
-  auto lifetime = lifetime_of(call, *filters);
-  if (!lifetime) return std::unexpected(lifetime.error());
-  const std::string& id = filters->rest[0];
-  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
-  const auto role = role_asked(config, call, id);
-  if (!role) return std::unexpected(role.error());
-  const bool promoted = *role == ResourceRole::promoted;
-  auto node = filters->rest.size() == 2 ? find_node(config, filters->rest[1]) : where_it_runs(**view, id, promoted);
-  if (!node) return std::unexpected(node.error());
-  const std::string name = config.node_name(*node);
-  LocationConstraint ban{ban_id(id, name), id, *node, Score::minus_infinity(), *lifetime, *role};
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  auto filters = DUET_TRY(take_filters(call.args, {"lifetime"}));
+  if (filters.rest.empty() || filters.rest.size() > 2) return usage_failure("'resource ban' needs ID [NODE]");
+  auto lifetime = DUET_TRY(lifetime_of(call, filters));
+  const std::string& id = filters.rest[0];
+  DUET_TRY(need(config, id, Wanted::resource));
+  const auto role = DUET_TRY(role_asked(config, call, id));
+  const bool promoted = role == ResourceRole::promoted;
+  auto node =
+      DUET_TRY(filters.rest.size() == 2 ? find_node(config, filters.rest[1]) : where_it_runs(*view, id, promoted));
+  const std::string name = config.node_name(node);
+  LocationConstraint ban{ban_id(id, name), id, node, Score::minus_infinity(), lifetime, role};
   if (is_there_for_good(config, call, ban)) return unchanged_config(shell, call);
   Goal goal = goal_of_all(config, {id});
-  goal.leave = {*node};
+  goal.leave = {node};
   goal.promoted = promoted;
   return submit_location(shell, call, config, std::move(ban), std::move(goal));
 }
 
 Outcome<Exit> resource_clear(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   const std::string& id = call.args[0];
-  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
+  DUET_TRY(need(config, id, Wanted::resource));
   ClearResource edit{id, std::nullopt};
   if (call.args.size() == 2) {
-    auto node = find_node(config, call.args[1]);
-    if (!node) return std::unexpected(node.error());
-    edit.node = *node;
+    edit.node = DUET_TRY(find_node(config, call.args[1]));
   }
-  const auto role = role_asked(config, call, id);
-  if (!role) return std::unexpected(role.error());
+  const auto role = DUET_TRY(role_asked(config, call, id));
   DeleteConstraints of_role;
   std::string text;
   for (const auto& location : config.locations) {
     if (!is_ban_or_move(location.id) || location.resource != id || (edit.node && *edit.node != location.node)) continue;
-    if (*role == ResourceRole::promoted && location.role != *role) continue;
+    if (role == ResourceRole::promoted && location.role != role) continue;
     of_role.ids.push_back(location.id);
     text += formatted("Removing constraint: {}\n", location.id);
   }
   // --expired: what has expired is gone already, the coordinator has committed that.
   if (text.empty() || call.has("expired")) return unchanged_config(shell, call);
-  std::vector<ConfigEdit> edits{*role == ResourceRole::promoted ? ConfigEdit{std::move(of_role)} : std::move(edit)};
+  std::vector<ConfigEdit> edits{role == ResourceRole::promoted ? ConfigEdit{std::move(of_role)} : std::move(edit)};
   return submit(shell, call, {.body = std::move(edits), .stdout_text = std::move(text)});
 }
 
 namespace {
 
 Outcome<Exit> set_managed(Shell& shell, const Invocation& call, bool managed) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  if (auto found = need_all(config, call.args, Wanted::resource); !found) return std::unexpected(found.error());
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  DUET_TRY(need_all(config, call.args, Wanted::resource));
   std::vector<ConfigEdit> edits;
   for (const auto& id : call.args) {
     edits.emplace_back(UpdateResource{id, {}, {{"is-managed", managed ? "" : "false"}}, {}});
@@ -426,41 +405,35 @@ std::vector<AttributeKey> refused_calls(const ClusterView& view, const CleanupRe
 }
 
 Outcome<Exit> clean(Shell& shell, const Invocation& call, bool refresh) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  auto filters = take_filters(call.args, {"node", "operation", "interval"});
-  if (!filters) return std::unexpected(filters.error());
-  if (filters->rest.size() > 1) return usage_failure("at most one id can be given");
-  if (filters->values.contains("operation") || filters->values.contains("interval")) {
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  auto filters = DUET_TRY(take_filters(call.args, {"node", "operation", "interval"}));
+  if (filters.rest.size() > 1) return usage_failure("at most one id can be given");
+  if (filters.values.contains("operation") || filters.values.contains("interval")) {
     shell.note("Note: all failures of the resource are cleaned up together\n");
   }
   CleanupResource action;
   action.refresh = refresh;
   action.strict = call.has("strict");
   std::string node = call.value("node").value_or("");
-  if (filters->values.contains("node")) node = filters->values["node"];
+  if (filters.values.contains("node")) node = filters.values["node"];
   if (!node.empty()) {
-    auto found = find_node(config, node);
-    if (!found) return std::unexpected(found.error());
-    action.node = *found;
+    action.node = DUET_TRY(find_node(config, node));
   }
-  if (!filters->rest.empty()) {
-    action.id = filters->rest[0];
-    if (auto found = need(config, *action.id, Wanted::resource_or_device); !found)
-      return std::unexpected(found.error());
+  if (!filters.rest.empty()) {
+    action.id = filters.rest[0];
+    DUET_TRY(need(config, *action.id, Wanted::resource_or_device));
     if (config.device(*action.id) != nullptr) {  // the daemon keeps no failures of devices, and knows them not here
       shell.note(formatted("Note: {} has no failure history to clean up: only its latest monitor result counts\n",
                            *action.id));
       return unchanged(shell);
     }
   }
-  const std::string text = cleaned_text(**view, action);
+  const std::string text = cleaned_text(*view, action);
   Goal goal;
   if (action.id) goal = goal_of_all(config, {*action.id});
-  for (const AttributeKey& key : call.has("dry-run") ? std::vector<AttributeKey>{} : refused_calls(**view, action)) {
-    const auto sent = send_change(shell, call, ClusterAction{WriteAttribute{key, std::nullopt}}, false);
-    if (!sent) return std::unexpected(sent.error());
+  for (const AttributeKey& key : call.has("dry-run") ? std::vector<AttributeKey>{} : refused_calls(*view, action)) {
+    DUET_TRY(send_change(shell, call, ClusterAction{WriteAttribute{key, std::nullopt}}, false));
   }
   const ClusterAction request = std::move(action);
   return submit(shell, call, {.body = request, .goal = std::move(goal), .stdout_text = text});

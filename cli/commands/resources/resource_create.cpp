@@ -41,7 +41,7 @@ Outcome<std::optional<GroupPlace>> group_place(const Invocation& call, const Res
     return std::optional<GroupPlace>{};
   }
   if (before && after) return usage_failure("--before and --after cannot be used together");
-  if (auto good = check_id(*group, "group"); !good) return std::unexpected(good.error());
+  DUET_TRY(check_id(*group, "group"));
   return std::optional{GroupPlace{*group, before, after}};
 }
 
@@ -113,15 +113,14 @@ Outcome<ResolvedAgent> agent_to_create(Shell& shell, const Invocation& call, con
 /// Resource, its operations checked and completed, from what was typed.
 Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const ClusterView& view, ResourceWords& words,
                                    const std::optional<Clone>& clone) {
-  auto resolved = agent_to_create(shell, call, view);
-  if (!resolved) return std::unexpected(resolved.error());
+  auto resolved = DUET_TRY(agent_to_create(shell, call, view));
   Primitive primitive;
   primitive.id = call.args[0];
-  primitive.agent = resolved->agent;
-  if (resolved->assumed) {
+  primitive.agent = resolved.agent;
+  if (resolved.assumed) {
     shell.note(formatted("Assumed agent name '{}' (deduced from '{}')\n", primitive.agent.text(), call.args[1]));
   }
-  if (auto secrets = read_secrets(shell, words.parameters); !secrets) return std::unexpected(secrets.error());
+  DUET_TRY(read_secrets(shell, words.parameters));
   // The default operations need the metadata, even if the parameters are not to be checked.
   auto described = shell.agents().metadata(primitive.agent);
   Objections found =
@@ -129,14 +128,12 @@ Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const C
                 : as_flaw(Check::agent, described);
   AgentMetadata metadata = std::move(described).value_or(AgentMetadata{});
   if (clone) found.add(check_promotable(primitive, metadata, *clone));
-  if (auto good = judge(shell, call, found); !good) return std::unexpected(good.error());
+  DUET_TRY(judge(shell, call, found));
   drop_empty(words.parameters);
   for (AgentAction& action : metadata.actions) {
     if (clone && parse_role(action.role) == ResourceRole::unpromoted) action.role.clear();
   }
-  auto operations = with_default_operations(words.operations, metadata, call.has("no-default-ops"));
-  if (!operations) return std::unexpected(operations.error());
-  primitive.operations = std::move(*operations);
+  primitive.operations = DUET_TRY(with_default_operations(words.operations, metadata, call.has("no-default-ops")));
   if (clone && primitive.agent.standard == "ocf") {
     for (Operation& operation : clone_operations(primitive, metadata, *clone, call.has("no-default-ops"))) {
       primitive.operations.push_back(std::move(operation));
@@ -178,10 +175,9 @@ Outcome<std::optional<Clone>> wanted_clone(const Invocation& call, ResourceWords
   if (!words.clone && call.has("promoted")) words.clone = CloneWords{true, "-master"};
   if (!words.clone && call.has("clone")) words.clone.emplace();
   if (!words.clone) return std::optional<Clone>{};
-  auto clone = clone_from(*words.clone, call.args[0], words.meta);
-  if (!clone) return std::unexpected(clone.error());
-  if (call.has("disabled")) clone->meta["target-role"] = "Stopped";
-  return std::optional{std::move(*clone)};
+  auto clone = DUET_TRY(clone_from(*words.clone, call.args[0], words.meta));
+  if (call.has("disabled")) clone.meta["target-role"] = "Stopped";
+  return std::optional{std::move(clone)};
 }
 
 Goal goal_of(const ClusterConfig& config, const std::string& id) {
@@ -201,19 +197,14 @@ struct Creation {
 };
 
 Outcome<Creation> read_creation(Shell& shell, const Invocation& call) {
-  if (auto good = check_id(call.args[0], "resource"); !good) return std::unexpected(good.error());
-  auto words = parse_resource_words(call.args_from(2));
-  if (!words) return std::unexpected(words.error());
-  if (auto good = typed_operations(words->operations); !good) return std::unexpected(good.error());
-  auto place = group_place(call, *words);
-  if (!place) return std::unexpected(place.error());
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  auto clone = wanted_clone(call, *words);
-  if (!clone) return std::unexpected(clone.error());
-  auto primitive = build_primitive(shell, call, **view, *words, *clone);
-  if (!primitive) return std::unexpected(primitive.error());
-  return Creation{**view, std::move(*primitive), std::move(*place), std::move(*clone)};
+  DUET_TRY(check_id(call.args[0], "resource"));
+  auto words = DUET_TRY(parse_resource_words(call.args_from(2)));
+  DUET_TRY(typed_operations(words.operations));
+  auto place = DUET_TRY(group_place(call, words));
+  auto view = DUET_TRY(shell.view());
+  auto clone = DUET_TRY(wanted_clone(call, words));
+  auto primitive = DUET_TRY(build_primitive(shell, call, *view, words, clone));
+  return Creation{*view, std::move(primitive), std::move(place), std::move(clone)};
 }
 
 Outcome<std::vector<ConfigEdit>> checked_creation(Shell& shell, const Invocation& call, const Creation& asked,
@@ -221,8 +212,7 @@ Outcome<std::vector<ConfigEdit>> checked_creation(Shell& shell, const Invocation
   const ClusterConfig& now = asked.view.effective;
   const ClusterConfig config = earlier.empty() ? now : apply_edits(now, earlier, true).value_or(now);
   const Novelty novelty = novelty_of(asked.primitive, nullptr, call.has("disabled"));
-  auto good = review_on_machines(shell, call, asked.view, config, asked.primitive, novelty);
-  if (!good) return std::unexpected(good.error());
+  DUET_TRY(review_on_machines(shell, call, asked.view, config, asked.primitive, novelty));
   if (!asked.place && !asked.clone && shell.draft == nullptr)
     warn_if_alone(shell, asked.view.effective, asked.primitive);
   std::vector<ConfigEdit> edits{CreateResource{asked.primitive, asked.place}};
@@ -234,15 +224,13 @@ Outcome<std::vector<ConfigEdit>> checked_creation(Shell& shell, const Invocation
 
 Outcome<std::vector<ConfigEdit>> creation_edits(Shell& shell, const Invocation& call,
                                                 const std::vector<ConfigEdit>& earlier) {
-  const auto asked = read_creation(shell, call);
-  if (!asked) return std::unexpected(asked.error());
-  return checked_creation(shell, call, *asked, earlier);
+  const auto asked = DUET_TRY(read_creation(shell, call));
+  return checked_creation(shell, call, asked, earlier);
 }
 
 Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
-  auto asked = read_creation(shell, call);
-  if (!asked) return std::unexpected(asked.error());
-  auto& [view, primitive, place, clone] = *asked;
+  auto asked = DUET_TRY(read_creation(shell, call));
+  auto& [view, primitive, place, clone] = asked;
   const ClusterConfig& config = view.effective;
   const Primitive* now = config.primitive(primitive.id);
   const bool known = now != nullptr || config.group(primitive.id) != nullptr || config.device(primitive.id) != nullptr;
@@ -252,40 +240,35 @@ Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
     return submit(shell, call, {.body = std::vector<ConfigEdit>{CreateClone{*clone}}});
   }
   if (known) return exists_already(shell, call, config, primitive, place);
-  auto edits = checked_creation(shell, call, *asked);
-  if (!edits) return std::unexpected(edits.error());
+  auto edits = DUET_TRY(checked_creation(shell, call, asked));
   Goal goal = goal_of(config, primitive.id);
   goal.stopped = call.has("disabled");
-  return submit(shell, call, {.body = std::move(*edits), .goal = std::move(goal)});
+  return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
 }
 
 Outcome<UpdateWords> parse_update_words(Shell& shell, const std::vector<std::string>& typed, std::string_view command) {
-  auto words = parse_resource_words(typed);
-  if (!words) return std::unexpected(words.error());
-  if (words->clone) return usage_failure(formatted("'{}' does not clone", command), "duet resource clone ID");
-  auto operations = typed_operations(words->operations);
-  if (!operations) return std::unexpected(operations.error());
-  if (auto secrets = read_secrets(shell, words->parameters); !secrets) return std::unexpected(secrets.error());
-  if (words->parameters.empty() && words->meta.empty() && operations->empty()) {
+  auto words = DUET_TRY(parse_resource_words(typed));
+  if (words.clone) return usage_failure(formatted("'{}' does not clone", command), "duet resource clone ID");
+  auto operations = DUET_TRY(typed_operations(words.operations));
+  DUET_TRY(read_secrets(shell, words.parameters));
+  if (words.parameters.empty() && words.meta.empty() && operations.empty()) {
     return usage_failure("no changes were specified", formatted("duet {} --help", command));
   }
-  return UpdateWords{std::move(*words), std::move(*operations)};
+  return UpdateWords{std::move(words), std::move(operations)};
 }
 
 Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
   const std::string& id = call.args[0];
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
-  auto update = parse_update_words(shell, call.args_from(1), "resource update");
-  if (!update) return std::unexpected(update.error());
-  ResourceWords& words = update->words;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  DUET_TRY(need(config, id, Wanted::resource));
+  auto update = DUET_TRY(parse_update_words(shell, call.args_from(1), "resource update"));
+  ResourceWords& words = update.words;
   if (config.clone(id) != nullptr) words.meta.merge(words.parameters);  // as pcs: a clone has nothing else
   if (words.group)
     return usage_failure("'resource update' does not change the group", "duet resource group add G " + id);
   const Primitive* primitive = config.primitive(id);
-  if (primitive == nullptr && (!words.parameters.empty() || !update->operations.empty())) {
+  if (primitive == nullptr && (!words.parameters.empty() || !update.operations.empty())) {
     return usage_failure(
         formatted("{} {} has no parameters or operations", config.group(id) != nullptr ? "group" : "clone", id),
         formatted("for a meta attribute: duet resource meta {} NAME=VALUE; else name one of its members", id));
@@ -295,27 +278,26 @@ Outcome<Exit> resource_update(Shell& shell, const Invocation& call) {
     for (const auto& [name, value] : words.parameters) changed.parameters[name] = value;
     auto good =
         judge(shell, call, check_with_agent(shell, call, changed.agent, id, changed.parameters, Origin::update));
-    if (good) good = review_on_machines(shell, call, **view, config, changed, novelty_of(changed, primitive));
-    if (!good) return std::unexpected(good.error());
+    if (good) good = review_on_machines(shell, call, *view, config, changed, novelty_of(changed, primitive));
+    DUET_TRY(good);
   }
   std::vector<ConfigEdit> edits;
-  if (primitive != nullptr) edits = replace_first(*primitive, words.operations, update->operations);
+  if (primitive != nullptr) edits = replace_first(*primitive, words.operations, update.operations);
   Attributes meta = config.group(id) != nullptr ? with_member_order(words.meta) : words.meta;
   meta = with_stateless_mark(config, std::move(meta));
-  edits.emplace_back(UpdateResource{id, words.parameters, std::move(meta), std::move(update->operations)});
+  edits.emplace_back(UpdateResource{id, words.parameters, std::move(meta), std::move(update.operations)});
   return submit(shell, call, {.body = std::move(edits), .goal = goal_of(config, id)});
 }
 
 Outcome<Exit> resource_meta(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   const std::string& id = call.args[0];
-  if (auto found = need((*view)->effective, id, Wanted::resource); !found) return std::unexpected(found.error());
+  DUET_TRY(need(view->effective, id, Wanted::resource));
   auto meta = parse_attributes(call.args_from(1));
   if (!meta) return std::unexpected(meta.error());
-  if ((*view)->effective.group(id) != nullptr) meta = with_member_order(*meta);
-  std::vector<ConfigEdit> edits{UpdateResource{id, {}, with_stateless_mark((*view)->effective, std::move(*meta)), {}}};
-  return submit(shell, call, {.body = std::move(edits), .goal = goal_of((*view)->effective, id)});
+  if (view->effective.group(id) != nullptr) meta = with_member_order(*meta);
+  std::vector<ConfigEdit> edits{UpdateResource{id, {}, with_stateless_mark(view->effective, std::move(*meta)), {}}};
+  return submit(shell, call, {.body = std::move(edits), .goal = goal_of(view->effective, id)});
 }
 
 namespace {
@@ -327,18 +309,15 @@ struct OperationChange {
 };
 
 Outcome<OperationChange> operation_change(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  auto view = DUET_TRY(shell.view());
   const std::string& id = call.args[0];
-  const ClusterConfig& config = (*view)->effective;
+  const ClusterConfig& config = view->effective;
   const FenceDevice* device = config.device(id);
   if (device == nullptr) {
-    if (auto found = need(config, id, Wanted::primitive); !found) return std::unexpected(found.error());
+    DUET_TRY(need(config, id, Wanted::primitive));
   }
-  auto options = parse_attributes(call.args_from(2), true);
-  if (!options) return std::unexpected(options.error());
-  return OperationChange{device != nullptr ? device->operations : config.primitive(id)->operations,
-                         std::move(*options)};
+  auto options = DUET_TRY(parse_attributes(call.args_from(2), true));
+  return OperationChange{device != nullptr ? device->operations : config.primitive(id)->operations, std::move(options)};
 }
 
 /// `known` has the action of `wanted` and its value for each option that was typed.
@@ -357,43 +336,39 @@ bool matches_options(const Operation& known, const Operation& wanted, const Attr
 }  // namespace
 
 Outcome<Exit> resource_op_add(Shell& shell, const Invocation& call) {
-  auto change = operation_change(shell, call);
-  if (!change) return std::unexpected(change.error());
+  auto change = DUET_TRY(operation_change(shell, call));
   const std::string& id = call.args[0];
-  auto operation = to_operation({call.args[1], std::move(change->options)});
-  if (!operation) return std::unexpected(operation.error());
-  const auto& existing = change->existing;
+  auto operation = DUET_TRY(to_operation({call.args[1], std::move(change.options)}));
+  const auto& existing = change.existing;
   const auto same = std::find_if(existing.begin(), existing.end(), [&](const Operation& known) {
-    return known.action == operation->action && known.interval == operation->interval;
+    return known.action == operation.action && known.interval == operation.interval;
   });
   if (same != existing.end()) {
-    if (*same == *operation) return unchanged_config(shell, call);
+    if (*same == operation) return unchanged_config(shell, call);
     return failure({.code = Exit::exists,
-                    .what = formatted("{} already has a {} with interval {}", id, operation->action,
-                                      format_duration(operation->interval)),
-                    .fix = formatted("duet resource update {} op {} ...", id, operation->action),
+                    .what = formatted("{} already has a {} with interval {}", id, operation.action,
+                                      format_duration(operation.interval)),
+                    .fix = formatted("duet resource update {} op {} ...", id, operation.action),
                     .subject = id});
   }
-  std::vector<ConfigEdit> edits{UpdateResource{id, {}, {}, {std::move(*operation)}}};
+  std::vector<ConfigEdit> edits{UpdateResource{id, {}, {}, {std::move(operation)}}};
   return submit(shell, call, {.body = std::move(edits)});
 }
 
 Outcome<Exit> resource_op_delete(Shell& shell, const Invocation& call) {
-  auto change = operation_change(shell, call);
-  if (!change) return std::unexpected(change.error());
-  if (change->options.contains("id")) {
+  auto change = DUET_TRY(operation_change(shell, call));
+  if (change.options.contains("id")) {
     return usage_failure("operations have no ids", "select the operation by its interval");
   }
   const std::string& id = call.args[0];
   const std::string& action = call.args[1];
-  if (change->options.empty()) {
+  if (change.options.empty()) {
     return submit(shell, call, {.body = std::vector<ConfigEdit>{RemoveOperation{id, action, std::nullopt}}});
   }
-  const auto wanted = to_operation({action, change->options});
-  if (!wanted) return std::unexpected(wanted.error());
+  const auto wanted = DUET_TRY(to_operation({action, change.options}));
   std::vector<ConfigEdit> edits;
-  for (const Operation& known : change->existing) {
-    if (!matches_options(known, *wanted, change->options)) continue;
+  for (const Operation& known : change.existing) {
+    if (!matches_options(known, wanted, change.options)) continue;
     edits.emplace_back(RemoveOperation{id, action, known.interval});
   }
   if (edits.empty()) {

@@ -41,18 +41,16 @@ void print_names(Shell& shell, std::string_view key, const std::vector<std::stri
 }  // namespace
 
 Outcome<Exit> resource_status(Shell& shell, const Invocation& call) {
-  auto filters = take_filters(call.args, {"node"});
-  if (!filters) return std::unexpected(filters.error());
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const bool old_show = call.words == "resource show" && (!filters->rest.empty() || call.has("full"));
-  if (old_show) return show_config(shell, call, filters->rest, false);
-  filters->rest = with_tags_expanded((*view)->effective, filters->rest);
-  for (const auto& id : filters->rest) {
-    if (auto found = need((*view)->effective, id, Wanted::resource); !found) return std::unexpected(found.error());
+  auto filters = DUET_TRY(take_filters(call.args, {"node"}));
+  auto view = DUET_TRY(shell.view());
+  const bool old_show = call.words == "resource show" && (!filters.rest.empty() || call.has("full"));
+  if (old_show) return show_config(shell, call, filters.rest, false);
+  filters.rest = with_tags_expanded(view->effective, filters.rest);
+  for (const auto& id : filters.rest) {
+    DUET_TRY(need(view->effective, id, Wanted::resource));
   }
-  StatusModel model = status_model(**view, plan_of(**view));
-  keep_only(model, filters->rest, filters->values["node"]);
+  StatusModel model = status_model(*view, plan_of(*view));
+  keep_only(model, filters.rest, filters.values["node"]);
   if (shell.format == Format::json) {
     shell.out(status_json(model, {}));
     return Exit::ok;
@@ -70,36 +68,34 @@ Outcome<Exit> resource_config(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> resource_failcount(Shell& shell, const Invocation& call) {
-  auto filters = take_filters(call.args, {"node", "operation", "interval"});
-  if (!filters) return std::unexpected(filters.error());
-  if (!filters->rest.empty() && filters->rest[0] == "reset") {
+  auto filters = DUET_TRY(take_filters(call.args, {"node", "operation", "interval"}));
+  if (!filters.rest.empty() && filters.rest[0] == "reset") {
     Invocation clean = call;
     clean.args.erase(clean.args.begin());
     return resource_cleanup(shell, clean);
   }
-  if (!filters->rest.empty() && filters->rest[0] == "show") filters->rest.erase(filters->rest.begin());
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
-  std::string node = call.value("node").value_or(filters->values["node"]);
-  if (filters->rest.size() > 1) {
-    node = filters->rest[1];  // pcs 0.9: failcount show ID NODE
-    filters->rest.resize(1);
+  if (!filters.rest.empty() && filters.rest[0] == "show") filters.rest.erase(filters.rest.begin());
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  std::string node = call.value("node").value_or(filters.values["node"]);
+  if (filters.rest.size() > 1) {
+    node = filters.rest[1];  // pcs 0.9: failcount show ID NODE
+    filters.rest.resize(1);
   }
   if (!node.empty()) {
-    if (auto found = find_node(config, node); !found) return std::unexpected(found.error());
+    DUET_TRY(find_node(config, node));
   }
-  for (const auto& id : filters->rest) {
-    if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
+  for (const auto& id : filters.rest) {
+    DUET_TRY(need(config, id, Wanted::resource));
   }
   std::string text;
   std::map<std::string, std::map<std::string, std::int32_t>> counts;
   for (const auto& primitive : config.primitives) {
     const bool named =
-        filters->rest.empty() || std::ranges::count(primitives_of(config, filters->rest[0]), primitive.id) > 0;
+        filters.rest.empty() || std::ranges::count(primitives_of(config, filters.rest[0]), primitive.id) > 0;
     std::string lines;
     for (const auto& each : config.nodes) {
-      const ResourceOnNode* on = (*view)->state.find(primitive.id, each.id);
+      const ResourceOnNode* on = view->state.find(primitive.id, each.id);
       if (!named || on == nullptr || on->fail_count() == 0 || (!node.empty() && each.name != node)) continue;
       lines += formatted("  {}: {}\n", each.name, count_text(on->fail_count()));
       counts[primitive.id][each.name] = on->fail_count();
@@ -159,17 +155,15 @@ Outcome<Exit> resource_agents(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> resource_describe(Shell& shell, const Invocation& call) {
-  auto resolved = resolve_agent(shell.agents(), call.args[0], "this node");
-  if (!resolved) return std::unexpected(resolved.error());
-  return describe_agent(shell, call, resolved->agent);
+  auto resolved = DUET_TRY(resolve_agent(shell.agents(), call.args[0], "this node"));
+  return describe_agent(shell, call, resolved.agent);
 }
 
 Outcome<Exit> resource_relations(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   const std::string& id = call.args[0];
-  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
+  DUET_TRY(need(config, id, Wanted::resource));
   if (shell.format == Format::json) {
     shell.out(relations_json(config, id));
     return Exit::ok;

@@ -21,12 +21,11 @@ namespace {
 /// For `restart ID NODE`, the resource must run on NODE. Returns NODE if another clone instance is to keep running.
 Outcome<std::optional<NodeId>> instance_to_restart(const ClusterView& view, const std::vector<std::string>& args) {
   if (args.size() < 2) return std::optional<NodeId>{};
-  auto node = find_node(view.effective, args[1]);
-  if (!node) return std::unexpected(node.error());
+  auto node = DUET_TRY(find_node(view.effective, args[1]));
   const auto nodes = active_nodes(view, primitives_of(view.effective, args[0]));
-  if (std::ranges::contains(nodes, *node)) {
+  if (std::ranges::contains(nodes, node)) {
     const bool has_other_instance = nodes.size() > 1 && view.effective.clone_around(args[0]) != nullptr;
-    return has_other_instance ? std::optional{*node} : std::nullopt;
+    return has_other_instance ? std::optional{node} : std::nullopt;
   }
   return failure({.code = Exit::failed,
                   .what = formatted("{} is not running on {}", args[0], args[1]),
@@ -63,38 +62,31 @@ void warn_of_new_failures(Shell& shell, const ClusterState& before, const std::v
 
 Outcome<Exit> resource_restart(Shell& shell, const Invocation& call) {
   auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  DUET_TRY(view);
   const ClusterConfig& config = (*view)->effective;
   const std::string& id = call.args[0];
-  if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
-  const auto only_on = instance_to_restart(**view, call.args);
-  if (!only_on) return std::unexpected(only_on.error());
-  if (auto good = check_enabled(config, id, "is disabled"); !good) return std::unexpected(good.error());
-  Change stopping = disabling(shell, **view, {id}, *only_on);
+  DUET_TRY(need(config, id, Wanted::resource));
+  const auto only_on = DUET_TRY(instance_to_restart(**view, call.args));
+  DUET_TRY(check_enabled(config, id, "is disabled"));
+  Change stopping = disabling(shell, **view, {id}, only_on);
   stopping.then = config;
-  if (auto good = *only_on ? Outcome<void>{} : check_that_they_stop(**view, stopping, Staying::none); !good)
-    return std::unexpected(good.error());
-  const auto approval = approve(shell, call, stopping);
-  if (!approval) return std::unexpected(approval.error());
-  if (call.has("dry-run")) return show_preview(shell, call, *approval);
-  const ClusterView& before = approval->before;
-  const Duration limit = approval->wait_limit;
-  std::optional<TemporaryStop> pause{std::in_place, shell, call, before, std::vector{id}, *only_on};
+  DUET_TRY(only_on ? Outcome<void>{} : check_that_they_stop(**view, stopping, Staying::none));
+  const auto approval = DUET_TRY(approve(shell, call, stopping));
+  if (call.has("dry-run")) return show_preview(shell, call, approval);
+  const ClusterView& before = approval.before;
+  const Duration limit = approval.wait_limit;
+  std::optional<TemporaryStop> pause{std::in_place, shell, call, before, std::vector{id}, only_on};
   if (const auto stopped = pause->stop(stopping.based_on); !stopped) return pause->give_up(stopped.error());
   const auto started = pause->resume();
   pause.reset();
-  if (!started) return std::unexpected(started.error());
+  DUET_TRY(started);
   shell.forget_view();
   view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  if (auto good = check_enabled((*view)->effective, id, "was disabled during the restart and stays stopped"); !good) {
-    return std::unexpected(good.error());
-  }
-  auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id, .target = *only_on}, limit);
+  DUET_TRY(view);
+  DUET_TRY(check_enabled((*view)->effective, id, "was disabled during the restart and stays stopped"));
+  auto up = wait_for(shell, {.ids = stopping.goal.ids, .named = id, .target = only_on}, limit);
   if (up && *up == Exit::ok) {
-    const auto served =
-        call.has("wait") ? await_services(shell, call, before, approval->outlook, limit) : Outcome<void>{};
-    if (!served) return std::unexpected(served.error());
+    DUET_TRY(call.has("wait") ? await_services(shell, call, before, approval.outlook, limit) : Outcome<void>{});
     warn_of_new_failures(shell, before.state, stopping.goal.ids);
     shell.out(shell.format == Format::json ? result_json({.changed = true, .dry_run = false, .reply = *started})
                                            : formatted("{} successfully restarted\n", id));

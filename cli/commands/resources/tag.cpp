@@ -18,9 +18,8 @@ namespace {
 
 /// Returns the tags in `names`, or all tags if `names` is empty.
 Outcome<Tags> named_tags(Shell& shell, const std::vector<std::string>& names) {
-  const auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  Tags tags = tags_of((*view)->effective);
+  const auto view = DUET_TRY(shell.view());
+  Tags tags = tags_of(view->effective);
   for (const std::string& name : names) {
     if (tags.contains(name)) continue;
     return failure({.code = Exit::not_found, .what = "no tag " + cited(name), .fix = "duet tag", .subject = name});
@@ -30,9 +29,8 @@ Outcome<Tags> named_tags(Shell& shell, const std::vector<std::string>& names) {
 }
 
 Outcome<Exit> store_tags(Shell& shell, const Invocation& call, const Tags& wanted) {
-  const auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  const auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   Tags known = tags_of(config);
   std::map<ObjectId, Attributes> changes;
   for (const auto& [tag, members] : wanted) {
@@ -40,7 +38,7 @@ Outcome<Exit> store_tags(Shell& shell, const Invocation& call, const Tags& wante
     const std::string name = std::string{tag_prefix} + tag;
     for (const ObjectId& id : known[tag]) changes[id][name] = "";
     for (std::size_t position = 0; const ObjectId& id : members) {
-      if (auto found = need(config, id, Wanted::resource); !found) return std::unexpected(found.error());
+      DUET_TRY(need(config, id, Wanted::resource));
       if (std::ranges::count(members, id) > 1) return usage_failure(id + " is named twice", "name it once");
       changes[id][name] = std::to_string(++position);
     }
@@ -61,27 +59,25 @@ std::unexpected<Failure> not_in_tag(const std::string& id, const std::string& ta
 }  // namespace
 
 Outcome<Exit> tag_config(Shell& shell, const Invocation& call) {
-  const auto tags = named_tags(shell, call.args);
-  if (!tags) return std::unexpected(tags.error());
+  const auto tags = DUET_TRY(named_tags(shell, call.args));
   if (shell.format == Format::json) {
-    shell.out(lists_json("duet.tags/1", "tags", *tags));
+    shell.out(lists_json("duet.tags/1", "tags", tags));
     return Exit::ok;
   }
-  if (tags->empty()) shell.note("No tags defined\n");
-  for (const auto& [tag, members] : *tags) shell.out(formatted("{}\n  {}\n", tag, join(members, "\n  ")));
+  if (tags.empty()) shell.note("No tags defined\n");
+  for (const auto& [tag, members] : tags) shell.out(formatted("{}\n  {}\n", tag, join(members, "\n  ")));
   return Exit::ok;
 }
 
 Outcome<Exit> tag_create(Shell& shell, const Invocation& call) {
-  const auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
+  const auto view = DUET_TRY(shell.view());
   const std::string& tag = call.args[0];
-  if (auto good = check_id(tag, "tag"); !good) return std::unexpected(good.error());
-  if (need((*view)->effective, tag, Wanted::resource_or_device)) {
+  DUET_TRY(check_id(tag, "tag"));
+  if (need(view->effective, tag, Wanted::resource_or_device)) {
     return failure(
         {.code = Exit::exists, .what = tag + " is already the id of a resource", .fix = "choose another id"});
   }
-  if (const Tags known = tags_of((*view)->effective); known.contains(tag) && known.at(tag) != call.args_from(1)) {
+  if (const Tags known = tags_of(view->effective); known.contains(tag) && known.at(tag) != call.args_from(1)) {
     return failure({.code = Exit::exists,
                     .what = formatted("the tag {} already exists with other members", tag),
                     .fix = formatted("duet tag update {} add ID... remove ID...", tag)});
@@ -91,11 +87,10 @@ Outcome<Exit> tag_create(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> tag_update(Shell& shell, const Invocation& call) {
   const std::string& tag = call.args[0];
-  auto tags = named_tags(shell, {tag});
-  if (!tags) return std::unexpected(tags.error());
+  auto tags = DUET_TRY(named_tags(shell, {tag}));
   if (call.has("before") && call.has("after")) return usage_failure("--before and --after exclude each other");
   const auto neighbour = call.value(call.has("before") ? "before" : "after");
-  std::vector<ObjectId>& members = tags->at(tag);
+  std::vector<ObjectId>& members = tags.at(tag);
   std::vector<ObjectId> added;
   for (std::string verb; const std::string& word : call.args_from(1)) {
     if (word == "add" || word == "remove") {
@@ -114,14 +109,13 @@ Outcome<Exit> tag_update(Shell& shell, const Invocation& call) {
   if (neighbour && place == members.end()) return not_in_tag(*neighbour, tag);
   members.insert(call.has("after") ? place + 1 : place, added.begin(), added.end());
   if (members.empty()) return usage_failure("a tag cannot be empty", "duet tag delete " + tag);
-  return store_tags(shell, call, *tags);
+  return store_tags(shell, call, tags);
 }
 
 Outcome<Exit> tag_delete(Shell& shell, const Invocation& call) {
-  auto tags = named_tags(shell, call.args);
-  if (!tags) return std::unexpected(tags.error());
-  for (auto& [tag, members] : *tags) members.clear();
-  return store_tags(shell, call, *tags);
+  auto tags = DUET_TRY(named_tags(shell, call.args));
+  for (auto& [tag, members] : tags) members.clear();
+  return store_tags(shell, call, tags);
 }
 
 }  // namespace duet::cli

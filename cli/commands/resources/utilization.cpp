@@ -50,10 +50,9 @@ Outcome<Exit> show(Shell& shell, std::string_view kind, const std::map<std::stri
 
 /// Whole numbers, as pcs wants them; an empty value removes one.
 Outcome<Attributes> parse_amounts(const std::vector<std::string>& words) {
-  auto typed = parse_attributes(words);
-  if (!typed) return std::unexpected(typed.error());
+  auto typed = DUET_TRY(parse_attributes(words));
   Attributes amounts;
-  for (const auto& [name, value] : *typed) {
+  for (const auto& [name, value] : typed) {
     std::string_view digits = value;
     if (digits.starts_with('-')) digits.remove_prefix(1);
     const bool whole =
@@ -84,17 +83,15 @@ Outcome<Exit> store(Shell& shell, const Invocation& call, const Attributes& amou
 }  // namespace
 
 Outcome<Exit> resource_utilization(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   const std::string id = call.args.empty() ? "" : call.args[0];
   if (!id.empty()) {
-    if (auto found = need(config, id, Wanted::primitive); !found) return std::unexpected(found.error());
+    DUET_TRY(need(config, id, Wanted::primitive));
   }
   if (call.args.size() > 1) {
-    auto amounts = parse_amounts(call.args_from(1));
-    if (!amounts) return std::unexpected(amounts.error());
-    return store(shell, call, *amounts, UpdateResource{id, {}, *amounts, {}});
+    auto amounts = DUET_TRY(parse_amounts(call.args_from(1)));
+    return store(shell, call, amounts, UpdateResource{id, {}, amounts, {}});
   }
   std::map<std::string, Attributes> owners;
   for (const auto& primitive : config.primitives) {
@@ -105,19 +102,16 @@ Outcome<Exit> resource_utilization(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> node_utilization(Shell& shell, const Invocation& call) {
-  auto view = shell.view();
-  if (!view) return std::unexpected(view.error());
-  const ClusterConfig& config = (*view)->effective;
+  auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
   std::vector<NodeId> nodes;
   if (!call.args.empty()) {
-    auto node = find_node(config, call.args[0]);
-    if (!node) return std::unexpected(node.error());
-    nodes = {*node};
+    auto node = DUET_TRY(find_node(config, call.args[0]));
+    nodes = {node};
   }
   if (call.args.size() > 1) {
-    auto amounts = parse_amounts(call.args_from(1));
-    if (!amounts) return std::unexpected(amounts.error());
-    return store(shell, call, *amounts, SetNodeAttributes{nodes, *amounts});
+    auto amounts = DUET_TRY(parse_amounts(call.args_from(1)));
+    return store(shell, call, amounts, SetNodeAttributes{nodes, amounts});
   }
   std::map<std::string, Attributes> owners;
   for (const auto& node : config.nodes) {

@@ -73,8 +73,7 @@ Result<void> StartCounter::write(std::uint32_t count) const {
 
 Result<std::uint32_t> StartCounter::next() {
   const std::uint32_t count = read() + 1;
-  const auto kept = write(count);
-  if (!kept) return std::unexpected{kept.error()};
+  DUET_TRY(write(count));
   return count;
 }
 

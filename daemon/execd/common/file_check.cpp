@@ -23,13 +23,12 @@ Result<void> refuse(const char* what, std::string why) {
 
 /// Where corosync's default is to encrypt nothing, a file that leaves it to that is a mistake, not a choice (V22).
 Result<void> check_corosync_conf(std::string_view text) {
-  const auto conf = setup::read_conf(text);
-  if (!conf) return std::unexpected{conf.error()};
-  if (auto good = setup::check_installable(*conf); !good) return good;
-  const std::string* const transport = setup::find_option(*conf, "totem.transport");
+  const auto conf = DUET_TRY(setup::read_conf(text));
+  DUET_TRY(setup::check_installable(conf));
+  const std::string* const transport = setup::find_option(conf, "totem.transport");
   if (transport != nullptr && *transport != "knet") return {};  // the others cannot encrypt
   const auto value_of = [&](const char* option) {
-    const std::string* const value = setup::find_option(*conf, option);
+    const std::string* const value = setup::find_option(conf, option);
     return value == nullptr ? std::nullopt : std::optional{*value};
   };
   const auto is_enforced = [] {
@@ -38,7 +37,7 @@ Result<void> check_corosync_conf(std::string_view text) {
   };
   if (corosync_crypto(value_of, is_enforced).encrypted()) return {};
   for (const char* option : {"totem.crypto_cipher", "totem.crypto_hash"}) {
-    if (setup::find_option(*conf, option) == nullptr) {
+    if (setup::find_option(conf, option) == nullptr) {
       return refuse("corosync.conf", std::string{option} + " is missing; to disable it, set it to 'none' explicitly");
     }
   }

@@ -54,7 +54,7 @@ LastStarts::LastStarts(std::string directory) : directory_{std::move(directory)}
 Result<void> LastStarts::remember(const RunAgent& start, const std::string& cgroup) {
   Start fresh{start, cgroup};
   fresh.order.action = local_effect(start.action);
-  if (auto kept = write(fresh); !kept) return kept;
+  DUET_TRY(write(fresh));
   starts_.insert_or_assign(start.resource, fresh);
   return gate_.open(units_started_by(start));
 }

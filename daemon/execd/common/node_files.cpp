@@ -87,7 +87,7 @@ Result<void> for_each_place(const std::string& etc, Act act) {
     const auto directory = DurableDirectory::open(etc, place.directory);
     if (!directory && is_missing(directory.error())) continue;
     if (!directory) return std::unexpected{directory.error()};
-    if (Result<void> done = act(*directory, place); !done) return done;
+    DUET_TRY(act(*directory, place));
   }
   return {};
 }
@@ -103,7 +103,7 @@ Result<void> NodeFiles::finish() const {
   if (!own_files && is_missing(own_files.error())) return {};
   if (!own_files) return std::unexpected{own_files.error()};
   if (own_files->has("switching")) {
-    if (auto done = finish_switch(*own_files); !done) return done;
+    DUET_TRY(finish_switch(*own_files));
   }
   if (own_files->has("destroying")) return finish_destroy(*own_files);
   return {};
@@ -117,19 +117,18 @@ Result<void> NodeFiles::remove_staged() const {
 
 Result<void> NodeFiles::stage(const StageFiles& order) const {
   for (const NodeFile& file : order.files) {
-    if (auto good = check_content(file); !good) return good;
+    DUET_TRY(check_content(file));
   }
   for (const NodeFile& file : order.files) {
-    if (auto made = make_log_directory(std::filesystem::path{lib_}.parent_path() / "log", file); !made) return made;
+    DUET_TRY(make_log_directory(std::filesystem::path{lib_}.parent_path() / "log", file));
   }
-  if (auto finished = finish(); !finished) return finished;
-  const auto own_files = own();
-  if (!own_files) return std::unexpected{own_files.error()};
+  DUET_TRY(finish());
+  const auto own_files = DUET_TRY(own());
   // First the record goes, and it comes back last: while there is one, its files are complete.
-  if (auto gone = own_files->remove("staged"); !gone) return gone;
+  DUET_TRY(own_files.remove("staged"));
   // Whoever stages a change once more wants its new files, and not to hear that it is in force.
-  Result<void> done = own_files->read("switched", change_size).value_or("") == order.change
-                          ? own_files->remove("switched")
+  Result<void> done = own_files.read("switched", change_size).value_or("") == order.change
+                          ? own_files.remove("switched")
                           : Result<void>{};
   if (done) done = remove_staged();
   for (const NodeFile& file : order.files) {
@@ -139,24 +138,23 @@ Result<void> NodeFiles::stage(const StageFiles& order) const {
     done = directory ? directory->write(staged_name(place), file.content.view(), place.mode)
                      : Result<void>{std::unexpected{directory.error()}};
   }
-  if (done) done = own_files->write("staged", order.change, 0600);
+  if (done) done = own_files.write("staged", order.change, 0600);
   if (!done) static_cast<void>(remove_staged());
   return done;
 }
 
 Result<void> NodeFiles::switch_over(const std::string& change) const {
-  if (auto finished = finish(); !finished) return finished;
-  const auto own_files = own();
-  if (!own_files) return std::unexpected{own_files.error()};
-  if (own_files->read("switched", change_size).value_or("") == change) return {};
-  if (own_files->read("staged", change_size).value_or("") != change) {
+  DUET_TRY(finish());
+  const auto own_files = DUET_TRY(own());
+  if (own_files.read("switched", change_size).value_or("") == change) return {};
+  if (own_files.read("staged", change_size).value_or("") != change) {
     return fail(Errc::not_found, "the change cannot take effect", "its files are not staged on this machine",
                 "run the command again");
   }
-  if (auto kept = keep_previous(); !kept) return kept;
+  DUET_TRY(keep_previous());
   // From here on there is no way back.
-  if (auto begun = own_files->rename("staged", "switching"); !begun) return begun;
-  return finish_switch(*own_files);
+  DUET_TRY(own_files.rename("staged", "switching"));
+  return finish_switch(own_files);
 }
 
 Result<void> NodeFiles::keep_previous() const {
@@ -178,14 +176,13 @@ Result<void> NodeFiles::finish_switch(const DurableDirectory& own_files) const {
 }
 
 Result<void> NodeFiles::drop(const std::string& change) const {
-  if (auto finished = finish(); !finished) return finished;
-  const auto own_files = own();
-  if (!own_files) return std::unexpected{own_files.error()};
-  if (own_files->read("switched", change_size).value_or("") == change) {
+  DUET_TRY(finish());
+  const auto own_files = DUET_TRY(own());
+  if (own_files.read("switched", change_size).value_or("") == change) {
     return fail(Errc::refused, "the change cannot be dropped", "it is already in effect");
   }
-  if (own_files->read("staged", change_size).value_or("") != change) return {};
-  if (auto gone = own_files->remove("staged"); !gone) return gone;
+  if (own_files.read("staged", change_size).value_or("") != change) return {};
+  DUET_TRY(own_files.remove("staged"));
   return remove_staged();
 }
 
@@ -206,18 +203,16 @@ Result<FileState> NodeFiles::read(FileKind kind, bool with_key) const {
 }
 
 Result<void> NodeFiles::add_secrets(const AddSecrets& order, const AskSecretUse& ask_use) const {
-  const auto kept = read(FileKind::agent_secrets, true);
-  if (!kept) return std::unexpected{kept.error()};
+  const auto kept = DUET_TRY(read(FileKind::agent_secrets, true));
   const OfferedSecrets offer{order.lines.view(), order.spare.view(), references_in(order.held)};
-  const auto added = duet::add_secrets(kept->content.view(), offer, file_size_max(FileKind::agent_secrets), ask_use);
-  if (!added) return std::unexpected{added.error()};
-  if (added->file != kept->content) {
+  const auto added =
+      DUET_TRY(duet::add_secrets(kept.content.view(), offer, file_size_max(FileKind::agent_secrets), ask_use));
+  if (added.file != kept.content) {
     const KeptFile& place = place_of(FileKind::agent_secrets);
-    const auto directory = DurableDirectory::make(etc_, place.directory, 0755);
-    if (!directory) return std::unexpected{directory.error()};
-    if (auto written = directory->write(place.name, added->file.view(), place.mode); !written) return written;
+    const auto directory = DUET_TRY(DurableDirectory::make(etc_, place.directory, 0755));
+    DUET_TRY(directory.write(place.name, added.file.view(), place.mode));
   }
-  if (added->lack) return std::unexpected{*added->lack};
+  if (added.lack) return std::unexpected{*added.lack};
   return {};
 }
 
@@ -234,27 +229,24 @@ Result<void> NodeFiles::keep_state(const DurableDirectory& own_files) const {
   const auto state = DurableDirectory::open(lib_, state_directory);
   if (!state && !is_missing(state.error())) return std::unexpected{state.error()};
   if (state) {
-    const auto kept = DurableDirectory::make(own_files.path(), state_kept, 0700);
-    if (!kept) return std::unexpected{kept.error()};
-    if (auto moved = state->move_all(*kept); !moved) return moved;
+    const auto kept = DUET_TRY(DurableDirectory::make(own_files.path(), state_kept, 0700));
+    DUET_TRY(state->move_all(kept));
   }
   return {};
 }
 
 Result<void> NodeFiles::retire_state() const {
-  const auto own_files = own();
-  if (!own_files) return std::unexpected{own_files.error()};
-  if (auto cleared = drop_kept_state(*own_files); !cleared) return cleared;
-  return keep_state(*own_files);
+  const auto own_files = DUET_TRY(own());
+  DUET_TRY(drop_kept_state(own_files));
+  return keep_state(own_files);
 }
 
 Result<void> NodeFiles::destroy() const {
-  if (auto finished = finish(); !finished) return finished;
-  const auto own_files = own();
-  if (!own_files) return std::unexpected{own_files.error()};
-  if (auto cleared = drop_kept_state(*own_files); !cleared) return cleared;
-  if (auto begun = own_files->write("destroying", "", 0600); !begun) return begun;
-  return finish_destroy(*own_files);
+  DUET_TRY(finish());
+  const auto own_files = DUET_TRY(own());
+  DUET_TRY(drop_kept_state(own_files));
+  DUET_TRY(own_files.write("destroying", "", 0600));
+  return finish_destroy(own_files);
 }
 
 Result<void> NodeFiles::finish_destroy(const DurableDirectory& own_files) const {
@@ -265,10 +257,10 @@ Result<void> NodeFiles::finish_destroy(const DurableDirectory& own_files) const 
     if (!directory && is_missing(directory.error())) continue;
     if (!directory) return std::unexpected{directory.error()};
     if (!directory->has(place.name)) continue;
-    if (auto moved = directory->rename(place.name, previous_name(place)); !moved) return moved;
+    DUET_TRY(directory->rename(place.name, previous_name(place)));
   }
-  if (auto moved = keep_state(own_files); !moved) return moved;
-  if (auto gone = own_files.remove("switched"); !gone) return gone;
+  DUET_TRY(keep_state(own_files));
+  DUET_TRY(own_files.remove("switched"));
   return own_files.remove("destroying");
 }
 

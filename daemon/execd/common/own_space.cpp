@@ -66,7 +66,7 @@ Result<void> give_own_space(const std::string& directory) {
   for (const std::string& name : names) {
     const auto content = read_file(covered.get(), name);
     if (!content) return fail(Errc::storage, content.error().what);
-    if (auto copied = replace_file(space.get(), name, *content); !copied) return copied;
+    DUET_TRY(replace_file(space.get(), name, *content));
   }
   if (syscall(SYS_move_mount, space.get(), "", AT_FDCWD, directory.c_str(), MOVE_MOUNT_F_EMPTY_PATH) != 0)
     return failed(errno);

@@ -19,11 +19,10 @@ namespace {
 Result<bool> is_dlm_stalled(unsigned port, const ReadinessMachine& machine) {
   constexpr unsigned retransmissions_of_a_stall = 4;  // TCP needs at least 3 s for four retransmissions
   std::optional<unsigned> most_retransmissions;
-  const auto listed = machine.connections([&](const net::IpAddress&, const net::Client& other) {
+  DUET_TRY(machine.connections([&](const net::IpAddress&, const net::Client& other) {
     if (other.established && (other.local_port == port || other.port == port))
       most_retransmissions = std::max<unsigned>(most_retransmissions.value_or(0), other.retransmissions);
-  });
-  if (!listed) return std::unexpected{listed.error()};
+  }));
   return !most_retransmissions || *most_retransmissions >= retransmissions_of_a_stall;
 }
 

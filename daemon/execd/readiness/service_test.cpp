@@ -137,28 +137,25 @@ Result<ProgramEnd> run_test_program(const ServiceTest& test) {
     return fail(Errc::timeout, formatted("{} has not ended within {} s", path.string(), test.limit / 1s));
   };
   if (undead->has(test.command)) return timed_out();
-  const auto program = open_agent(path.parent_path(), path.filename());
-  if (!program) return std::unexpected{program.error()};
+  const auto program = DUET_TRY(open_agent(path.parent_path(), path.filename()));
   std::vector<std::string> environment{"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C"};
   for (const auto& [name, value] : test.variables) environment.push_back(formatted("{}={}", name, value));
-  auto ran = run_to_end({.program = program->path,
-                         .command = test.command,
-                         .environment = environment,
-                         .limit = test.limit,
-                         .errors = StandardError::with_output,
-                         .output_max = output_max,
-                         .account = test.account});
-  if (!ran) return std::unexpected{ran.error()};
-  if (ran->undead) undead->add(test.command, std::move(ran->undead));
-  if (ran->end.how == Ending::timed_out) return timed_out();
-  if (ran->end.how != Ending::exited) return fail(Errc::backend, path.string() + ' ' + ending_text(ran->end));
-  return ProgramEnd{ran->end.number, std::move(ran->output)};
+  auto ran = DUET_TRY(run_to_end({.program = program.path,
+                                  .command = test.command,
+                                  .environment = environment,
+                                  .limit = test.limit,
+                                  .errors = StandardError::with_output,
+                                  .output_max = output_max,
+                                  .account = test.account}));
+  if (ran.undead) undead->add(test.command, std::move(ran.undead));
+  if (ran.end.how == Ending::timed_out) return timed_out();
+  if (ran.end.how != Ending::exited) return fail(Errc::backend, path.string() + ' ' + ending_text(ran.end));
+  return ProgramEnd{ran.end.number, std::move(ran.output)};
 }
 
 Result<void> run_service_test(const ServiceTest& test, const Excuse& excuse) {
-  const auto end = test.software == Software::other ? run_test_program(test) : run_confined(test);
-  if (!end) return std::unexpected{end.error()};
-  const auto complaint = end->exit_code == 0 ? std::nullopt : first_complaint(test.software, end->output, excuse);
+  const auto end = DUET_TRY(test.software == Software::other ? run_test_program(test) : run_confined(test));
+  const auto complaint = end.exit_code == 0 ? std::nullopt : first_complaint(test.software, end.output, excuse);
   if (!complaint) return {};
   return fail(Errc::invalid_config,
               complaint->empty() ? test.command.front() + " fails without a message" : *complaint);

@@ -87,15 +87,12 @@ Result<FileState> FileSteps::take(const ChangeFile& order) {
   }
   if (order.step == FileStep::drop && tested_ && tested_->change == order.change) tested_.reset();
   const std::vector<std::string> names = names_of_files(listed_contents(order));
-  const auto list = list_allowing(list_path_, names);
-  const auto report = list ? step(order, *list) : std::unexpected{list.error()};
-  if (!report) return std::unexpected{report.error()};
-  FileState state{true, report->words, {}, {}, report->doubts};
+  const auto list = DUET_TRY(list_allowing(list_path_, names));
+  const auto report = DUET_TRY(step(order, list));
+  FileState state{true, report.words, {}, {}, report.doubts};
   state.doubts.resize(std::min(state.doubts.size(), RolloutDoubt::doubts_max));
   for (const std::string& name : names) {
-    const auto digest = digest_of_file(list->files.at(name));
-    if (!digest) return std::unexpected{digest.error()};
-    state.digests.push_back(*digest);
+    state.digests.push_back(DUET_TRY(digest_of_file(list.files.at(name))));
   }
   state.sha256 = state.digests.front();
   return state;
@@ -112,7 +109,7 @@ Result<StepReport> FileSteps::step(const ChangeFile& order, const ReadinessList&
   const std::vector<ListedContent> files = listed_contents(order);
   for (const ListedContent& file : files) {
     const std::filesystem::path directory = std::filesystem::path{list.files.at(file.name)}.parent_path();
-    if (auto good = check_target(list, file); !good) return std::unexpected{good.error()};
+    DUET_TRY(check_target(list, file));
     if (!open_without_links(directory)) {
       return fail(Errc::not_found, formatted("the directory {} does not exist", directory.string()),
                   "a roll-out adds only files", "create it on both nodes");
@@ -128,14 +125,11 @@ Result<StepReport> FileSteps::install(const ChangeFile& order, const ReadinessLi
       names_of_files(listed_contents(*tested_)) != names_of_files(listed_contents(order)))
     return fail(Errc::busy, "the roll-out was interrupted, or another one has begun", "", "try again");
   const std::vector<ListedContent> files = listed_contents(*std::exchange(tested_, std::nullopt));
-  const auto directory = DurableDirectory::make(lib_directory_, record_directory, 0700);
-  if (!directory) return std::unexpected{directory.error()};
+  const auto directory = DUET_TRY(DurableDirectory::make(lib_directory_, record_directory, 0700));
   std::vector<std::optional<SecretText>> olds;
   for (const ListedContent& file : files) {
-    if (auto good = check_target(list, file); !good) return std::unexpected{good.error()};
-    auto old = present_content(list.files.at(file.name));
-    if (!old) return std::unexpected{old.error()};
-    olds.push_back(std::move(*old));
+    DUET_TRY(check_target(list, file));
+    olds.push_back(DUET_TRY(present_content(list.files.at(file.name))));
   }
   Result<void> done;
   for (std::size_t index = files.size(); done && index-- > 0;) {
@@ -144,7 +138,7 @@ Result<StepReport> FileSteps::install(const ChangeFile& order, const ReadinessLi
     std::string head = formatted("{}\n{}{}\n{}\n{}\n", order.change, content_digest(file.content.view()),
                                  old ? "" : added_mark, file.name, list.files.at(file.name));
     const SecretText record{std::move(head.append(old ? old->view() : ""))};
-    done = directory->write(record_name(stage_trying, index), record.view(), 0600);
+    done = directory.write(record_name(stage_trying, index), record.view(), 0600);
   }
   std::vector<std::string> words;
   for (std::size_t index = 0; done && index < files.size(); ++index) {
@@ -154,7 +148,7 @@ Result<StepReport> FileSteps::install(const ChangeFile& order, const ReadinessLi
   auto report = done ? users_.reload(list, names_of_files(files), true) : std::unexpected{done.error()};
   if (report) report = unless_doubted(std::move(*report), order.guarded);
   if (report) {
-    done = order.step == FileStep::install_first ? directory->rename(stage_trying, stage_tried) : keep(stage_trying);
+    done = order.step == FileStep::install_first ? directory.rename(stage_trying, stage_tried) : keep(stage_trying);
     if (done) return StepReport{formatted("{}{}", join(words, ", "), report->words), report->doubts};
     report = std::unexpected{done.error()};
   }
@@ -166,23 +160,20 @@ Result<StepReport> FileSteps::install(const ChangeFile& order, const ReadinessLi
 }
 
 Result<FileState> FileSteps::supply(const ListedContent& file) {
-  const auto list = list_allowing(list_path_, {file.name}, true);
-  if (!list) return std::unexpected{list.error()};
-  const std::filesystem::path path = list->files.at(file.name);
-  if (auto good = check_target(*list, file); !good) return std::unexpected{good.error()};
-  const auto old = present_content(path);
-  if (!old) return std::unexpected{old.error()};
+  const auto list = DUET_TRY(list_allowing(list_path_, {file.name}, true));
+  const std::filesystem::path path = list.files.at(file.name);
+  DUET_TRY(check_target(list, file));
+  const auto old = DUET_TRY(present_content(path));
   const std::string digest = content_digest(file.content.view());
   Result<void> ready;
-  if (!*old) {
+  if (!old) {
     ready = make_directories(path.parent_path());
-  } else if (**old != file.content) {
-    const auto directory = DurableDirectory::make(lib_directory_, record_directory, 0700);
-    if (!directory) return std::unexpected{directory.error()};
-    ready = keep_replaced_files(directory->path(), {{file.name, digest, (*old)->view()}});
+  } else if (*old != file.content) {
+    const auto directory = DUET_TRY(DurableDirectory::make(lib_directory_, record_directory, 0700));
+    ready = keep_replaced_files(directory.path(), {{file.name, digest, old->view()}});
   }
-  if (!ready) return std::unexpected{ready.error()};
-  return write_target(path, *old, file.content).transform([&](const std::string& said) {
+  DUET_TRY(ready);
+  return write_target(path, old, file.content).transform([&](const std::string& said) {
     return FileState{true, said, digest, {digest}};
   });
 }
@@ -194,7 +185,7 @@ Result<void> FileSteps::keep(const char* stage) {
     if (!record.is_added && content_digest(record.old.view()) != record.sha256)
       replaced.push_back({record.name, record.sha256, record.old.view()});
   }
-  if (auto kept = keep_replaced_files(lib_directory_ + '/' + record_directory, replaced); !kept) return kept;
+  DUET_TRY(keep_replaced_files(lib_directory_ + '/' + record_directory, replaced));
   return remove_records(lib_directory_, stage);
 }
 
@@ -204,8 +195,7 @@ Result<void> FileSteps::put_back(const Records& records) {
     const auto digest = digest_of_file(record.path);
     if (!digest && digest.error().code == Errc::backend) return std::unexpected{digest.error()};
     if (digest != record.sha256 || (!record.is_added && digest == content_digest(record.old.view()))) continue;
-    if (auto back = record.is_added ? remove_file(record.path) : swap_file(record.path, record.old.view()); !back)
-      return back;
+    DUET_TRY(record.is_added ? remove_file(record.path) : swap_file(record.path, record.old.view()));
   }
   return {};
 }
@@ -213,13 +203,13 @@ Result<void> FileSteps::put_back(const Records& records) {
 Result<void> FileSteps::undo(const char* stage) {
   const Records records = records_of(stage);
   if (records.empty()) return {};
-  if (auto back = put_back(records); !back) return back;
+  DUET_TRY(put_back(records));
   ReadinessList list = read_list_and_places(list_path_).value_or(ReadinessList{});
   for (const Record& record : records) add_target(list, record.name, record.path);
   const auto reloaded = users_.reload(list, names_of_files(records), false);
   // While duetd is away the record stays, so that the reload follows later.
   if (reloaded || reloaded.error().code != Errc::busy) {
-    if (auto removed = remove_records(lib_directory_, stage); !removed) return removed;
+    DUET_TRY(remove_records(lib_directory_, stage));
   }
   return reloaded.transform([](const StepReport& /*report*/) {});
 }

@@ -98,22 +98,20 @@ Result<void> swap_file(const std::string& path, std::string_view content) {
 }
 
 Result<void> add_file(const std::filesystem::path& path, std::string_view content) {
-  const auto parent = open_without_links(path.parent_path());
-  if (!parent) return std::unexpected{parent.error()};
+  const auto parent = DUET_TRY(open_without_links(path.parent_path()));
   const FileWrite how{
       .owner = std::pair<uid_t, gid_t>{0, 0}, .overwrite = false, .draft = swap_name, .finish = [](int draft) {
         fremovexattr(draft, "system.posix_acl_access");  // inherited from the directory
         return true;
       }};
-  errno = write_whole_file(parent->get(), path.filename(), content, how).value();
+  errno = write_whole_file(parent.get(), path.filename(), content, how).value();
   if (errno != 0) return swap_error("add", path);
   return {};
 }
 
 Result<void> remove_file(const std::filesystem::path& path) {
-  const auto parent = open_without_links(path.parent_path());
-  if (!parent) return std::unexpected{parent.error()};
-  const UniqueFd directory{openat(parent->get(), ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
+  const auto parent = DUET_TRY(open_without_links(path.parent_path()));
+  const UniqueFd directory{openat(parent.get(), ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
   if (!directory || unlinkat(directory.get(), path.filename().c_str(), 0) != 0 || fsync(directory.get()) != 0)
     return swap_error("remove", path);
   return {};
@@ -123,11 +121,10 @@ Result<void> make_directories(const std::filesystem::path& path) {
   const auto present = open_without_links(path);
   if (present) return {};
   if (present.error().code != Errc::not_found) return std::unexpected{present.error()};
-  if (auto above = make_directories(path.parent_path()); !above) return above;
-  const auto parent = open_without_links(path.parent_path());
-  if (!parent) return std::unexpected{parent.error()};
-  if (mkdirat(parent->get(), path.filename().c_str(), 0700) != 0) return swap_error("create", path);
-  const UniqueFd made{openat(parent->get(), path.filename().c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)};
+  DUET_TRY(make_directories(path.parent_path()));
+  const auto parent = DUET_TRY(open_without_links(path.parent_path()));
+  if (mkdirat(parent.get(), path.filename().c_str(), 0700) != 0) return swap_error("create", path);
+  const UniqueFd made{openat(parent.get(), path.filename().c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)};
   if (!made || fchmod(made.get(), 0755) != 0) return swap_error("create", path);
   return {};
 }

@@ -77,8 +77,7 @@ Result<ReadinessList> list_allowing(const std::string& list_path, const std::vec
                   "install the service on that node, or as root there: duet consent give PATH");
     }
     add_target(*list, name, path);
-    if (auto allowed = check_permission(*list, list_path, name, with_keys); !allowed)
-      return std::unexpected{allowed.error()};
+    DUET_TRY(check_permission(*list, list_path, name, with_keys));
     if (!paths.insert(path).second)
       return fail(Errc::refused, "the roll-out has two contents for " + path, "", "name each file once");
   }

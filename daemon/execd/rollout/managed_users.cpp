@@ -104,10 +104,9 @@ Result<ServiceTest> reload_command(const ReadinessList& list, const std::string&
 Result<void> run_reloads(const ReadinessList& list, const FileUser& user) {
   std::set<std::vector<std::string>> done;
   for (const std::string& name : user.names) {
-    const auto reload = reload_command(list, name, user);
-    if (!reload) return std::unexpected{reload.error()};
-    if (!done.insert(reload->command).second) continue;
-    if (auto ran = run_service_test(*reload, [](std::string_view) { return false; }); !ran) return ran;
+    const auto reload = DUET_TRY(reload_command(list, name, user));
+    if (!done.insert(reload.command).second) continue;
+    DUET_TRY(run_service_test(reload, [](std::string_view) { return false; }));
   }
   return {};
 }
@@ -209,7 +208,7 @@ Result<void> try_user(const ReadinessList& list, const FileUser& user, StepRepor
                 "on that node, see the service's own error log, or: journalctl -e");
   }
   for (const std::string& path : paths) {
-    if (auto reached = refuse_mount_of(path, true); !reached) return reached;
+    DUET_TRY(refuse_mount_of(path, true));
   }
   // A new 4xx is only a doubt, because a page may be closed or removed on purpose.
   if (const std::string answer = had_success ? trial_by_check(*success, 0s) : ""; !answer.empty()) {
@@ -243,10 +242,10 @@ Result<void> check_recovery(const FileUser& user) {
 /// Refuses a service whose trial could not succeed.
 Result<void> check_triable(const ReadinessList& list, const FileUser& user) {
   for (const std::string& name : user.names) {
-    if (const auto command = reload_command(list, name, user); !command) return std::unexpected{command.error()};
+    DUET_TRY(reload_command(list, name, user));
     // A reload line may restart the container, which renews its mounts. The trial shows that.
     if (!user.active || list.reloads.contains(name)) continue;
-    if (auto reached = refuse_mount_of(list.files.at(name), false); !reached) return reached;
+    DUET_TRY(refuse_mount_of(list.files.at(name), false));
   }
   if (!user.active || user.agent.may_be_unit() || has_check(user.settings)) return {};
   return fail(Errc::refused, user.resource + " has no check that could show whether it works with the file", "",
@@ -287,7 +286,7 @@ Result<std::vector<TestVerdict>> verdicts_on(const std::map<std::string, std::st
   std::set<std::string> names;  // one name reaches all tests of a user
   for (const FileUser& user : users) names.insert(user.names.front());
   std::vector<TestVerdict> verdicts;
-  const auto swapped = with_files_swapped(drafts, settings.run_directory, [&] {
+  DUET_TRY(with_files_swapped(drafts, settings.run_directory, [&] {
     umask(S_IWGRP | S_IWOTH);  // for the logs that a listed test creates; the thread has a mask of its own
     units::UnitInspector systemd;
     const ReadinessMachine machine{.unit = [&](const std::string& unit) { return systemd.describe(unit); },
@@ -295,8 +294,7 @@ Result<std::vector<TestVerdict>> verdicts_on(const std::map<std::string, std::st
                                    .program_directory = settings.fence_directory};
     for (const std::string& name : names)
       std::ranges::move(test_users_of_file(services.subjects, name, machine), std::back_inserter(verdicts));
-  });
-  if (!swapped) return std::unexpected{swapped.error()};
+  }));
   const auto haproxy = std::ranges::find(verdicts, Software::haproxy, &TestVerdict::software);
   if (haproxy == verdicts.end()) return verdicts;
   const auto network = net::read_network();
@@ -376,20 +374,16 @@ Result<StepReport> ManagedUsers::test(const ReadinessList& list, const std::vect
     drafts.emplace(list.files.at(file.name), file.content.view());
   }
   ManagedServices services = current_();
-  const auto users = users_of(services, list, names);
-  if (!users) return std::unexpected{users.error()};
+  const auto users = DUET_TRY(users_of(services, list, names));
   ran_at_test_.clear();
-  for (const FileUser& user : *users) {
-    if (const auto triable = check_triable(list, user); !triable) return std::unexpected{triable.error()};
+  for (const FileUser& user : users) {
+    DUET_TRY(check_triable(list, user));
     if (user.active) ran_at_test_.insert(user.resource);
   }
-  if (const auto paired = check_key_pairs(list, files, settings_.etc_directory); !paired)
-    return std::unexpected{paired.error()};
-  const auto verdicts = verdicts_on(drafts, *users, services, settings_);
-  if (!verdicts) return std::unexpected{verdicts.error()};
-  if (const auto bad = std::ranges::find(*verdicts, TestOutcome::failed, &TestVerdict::verdict);
-      bad != verdicts->end()) {
-    if (fails_without(drafts, bad->resource, *users, services, settings_)) {
+  DUET_TRY(check_key_pairs(list, files, settings_.etc_directory));
+  const auto verdicts = DUET_TRY(verdicts_on(drafts, users, services, settings_));
+  if (const auto bad = std::ranges::find(verdicts, TestOutcome::failed, &TestVerdict::verdict); bad != verdicts.end()) {
+    if (fails_without(drafts, bad->resource, users, services, settings_)) {
       return fail(Errc::invalid_config, bad->resource + " fails its test with the new file, and also without it",
                   bad->text, "correct what the complaint names, on that node or in the draft, and roll it out again");
     }
@@ -397,9 +391,9 @@ Result<StepReport> ManagedUsers::test(const ReadinessList& list, const std::vect
                 "correct the file, and roll it out again");
   }
   StepReport report;
-  for (const FileUser& user : *users) {
+  for (const FileUser& user : users) {
     doubt_unnamed_files(list, user, drafts, settings_, report);
-    report_tests(user, *verdicts, report);
+    report_tests(user, verdicts, report);
   }
   return report;
 }
@@ -410,10 +404,9 @@ Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::ve
   failed_trial_.clear();
   const Instant began = boot_now();
   ManagedServices services = current_();
-  const auto users = users_of(services, list, names);
-  if (!users) return std::unexpected{users.error()};
+  const auto users = DUET_TRY(users_of(services, list, names));
   StepReport report;
-  for (const FileUser& user : *users) {
+  for (const FileUser& user : users) {
     // A reload line may restart a unit that the trial has ended.
     if (!user.active && !(user.has_ended && user.resource == failed)) {
       if (user.has_ended) report.words += formatted("; {} is down here, and was not reloaded", user.resource);
@@ -431,15 +424,14 @@ Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::ve
       }
     } else if (const auto reloaded = run_reloads(list, user); !reloaded && unit_failure(user).empty()) {
       // If the bad file has ended the service instead, the cluster starts it with the old one.
-      const auto recovered = user.resource == failed ? check_recovery(user) : Result<void>{};
-      if (!recovered) return std::unexpected{recovered.error()};
+      DUET_TRY(user.resource == failed ? check_recovery(user) : Result<void>{});
       return fail(Errc::backend, formatted("the reload of {} with the old file has failed", user.resource),
                   reloaded.error().what);
     }
   }
-  for (const FileUser& user : *users) {
+  for (const FileUser& user : users) {
     if (user.resource != failed) continue;
-    if (const auto recovered = check_recovery(user); !recovered) return std::unexpected{recovered.error()};
+    DUET_TRY(check_recovery(user));
   }
   return report;
 }

@@ -188,23 +188,19 @@ Result<AgentCommand> agent_command(const RunAgent& order, Carrier carrier, const
   const std::string action{spelling.empty() ? agent_action(order.action) : spelling};
   if (carrier == Carrier::init_script) {
     if (!is_agent_name(order.agent.type)) return std::unexpected{bad_name(order.agent)};
-    auto file = open_agent(settings.init_directory, order.agent.type);
-    if (!file) return std::unexpected{file.error()};
-    command.file = std::move(*file);
+    command.file = DUET_TRY(open_agent(settings.init_directory, order.agent.type));
     command.arguments = {action == "monitor" ? "status" : action};
     command.environment = plain_environment();
   } else {
-    auto file = open_ocf_agent(order.agent, settings);
-    if (!file) return std::unexpected{file.error()};
+    auto file = DUET_TRY(open_ocf_agent(order.agent, settings));
     auto parameters = with_secrets(order.parameters, settings);
     if (!parameters) return fail(Errc::invalid_argument, parameters.error().what);
-    auto environment = ocf_environment(ocf_call(order, action, std::move(*parameters), settings));
-    if (!environment) return std::unexpected{environment.error()};
+    auto environment = DUET_TRY(ocf_environment(ocf_call(order, action, std::move(*parameters), settings)));
     // The shell library falls back to standard error; the Python library logs nowhere unless it is told a file.
-    if (file->interpreter.starts_with("python")) environment->emplace_back("HA_LOGFILE=/dev/stderr");
-    command.file = std::move(*file);
+    if (file.interpreter.starts_with("python")) environment.emplace_back("HA_LOGFILE=/dev/stderr");
+    command.file = std::move(file);
     command.arguments = {action};
-    command.environment = std::move(*environment);
+    command.environment = std::move(environment);
   }
   command.timeout = order.timeout;
   command.output_limit = limits::agent_output;
@@ -263,22 +259,19 @@ Result<AgentCommand> fence_command(const RunFenceAgent& order, const Settings& s
   if (!is_agent_name(order.agent) || !order.agent.starts_with("fence_")) {
     return fail(Errc::invalid_argument, "'" + escape_line(order.agent, 64) + "' is not a valid fence agent name");
   }
-  auto file = open_fence_agent(order.agent, settings);
-  if (!file) return std::unexpected{file.error()};
-  const auto parameters = with_secrets(order.parameters, settings);
-  if (!parameters) return std::unexpected{parameters.error()};
-  auto input = stonith_input(order.action, *parameters);
-  if (!input) return std::unexpected{input.error()};
+  auto file = DUET_TRY(open_fence_agent(order.agent, settings));
+  const auto parameters = DUET_TRY(with_secrets(order.parameters, settings));
+  auto input = DUET_TRY(stonith_input(order.action, parameters));
   const bool large = order.action == "list" || order.action == "list-status" || order.action == "metadata";
   const bool looks = large || order.action == "monitor" || order.action == "status";
   // The agents drop their own short timeouts when they see this, and leave the limit to the cluster manager.
   auto environment = plain_environment();
   environment.emplace_back("PCMK_service=pacemaker-fenced");
   if (is_virt_agent(order.agent)) environment.push_back(std::string{xvm::name_host_variable} + "=1");
-  return AgentCommand{.file = std::move(*file),
+  return AgentCommand{.file = std::move(file),
                       .arguments = {},
                       .environment = std::move(environment),
-                      .input = std::move(*input),
+                      .input = std::move(input),
                       .timeout = order.timeout,
                       .output_limit = large ? limits::agent_output_large : limits::agent_output,
                       .keep_children = false,
@@ -304,20 +297,18 @@ Result<AgentCommand> metadata_command(const AgentRef& agent, const Settings& set
     return fence_command({0, agent.type, "metadata", {}, metadata_timeout}, settings);
   }
   if (agent.standard != "ocf") return std::unexpected{bad_name(agent)};
-  auto file = open_ocf_agent(agent, settings);
-  if (!file) return std::unexpected{file.error()};
+  auto file = DUET_TRY(open_ocf_agent(agent, settings));
   OcfCall call;
   call.resource = agent.type;
   call.provider = agent.provider;
   call.type = agent.type;
   call.action = "meta-data";
   call.timeout = metadata_timeout;
-  auto environment = ocf_environment(call);
-  if (!environment) return std::unexpected{environment.error()};
+  auto environment = DUET_TRY(ocf_environment(call));
   AgentCommand command;
-  command.file = std::move(*file);
+  command.file = std::move(file);
   command.arguments = {"meta-data"};
-  command.environment = std::move(*environment);
+  command.environment = std::move(environment);
   command.timeout = metadata_timeout;
   command.output_limit = limits::agent_output_large;
   command.bounded = true;

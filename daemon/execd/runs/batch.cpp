@@ -41,14 +41,13 @@ Result<void> Batch::start(const std::string& supervisor, AgentCommand command, s
   is_reported_.resize(members_.size());
   std::string list;
   for (const Member& member : members_) list += formatted("{} {}\n", member.run, member.place);
-  if (auto written = replace_file(AT_FDCWD, place_.directory + members_file, list); !written) return written;
+  DUET_TRY(replace_file(AT_FDCWD, place_.directory + members_file, list));
   command.arguments = {"batch", command.arguments.front(), place_.directory + results_file};
   command.environment = plain_environment();
   command.input = std::move(calls);
-  auto process = Supervised::start(loop_, supervisor, place_.directory, place_.cgroup, command,
-                                   [this](const std::optional<RunResult>& result) { finish(result); });
-  if (!process) return std::unexpected{process.error()};
-  process_ = std::move(*process);
+  auto process = DUET_TRY(Supervised::start(loop_, supervisor, place_.directory, place_.cgroup, command,
+                                            [this](const std::optional<RunResult>& result) { finish(result); }));
+  process_ = std::move(process);
   next_look_.arm_in(results_pause);
   return {};
 }

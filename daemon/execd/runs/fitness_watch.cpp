@@ -42,19 +42,18 @@ Result<void> FitnessWatch::launch_test() {
   auto program = open_agent("/bin", "true");
   if (!program && program.error().code != Errc::backend) return {};  // this says nothing about other programs
   if (!program) return std::unexpected{program.error()};
-  const auto place = places_.make('t', 0);
-  if (!place) return std::unexpected{place.error()};
+  const auto place = DUET_TRY(places_.make('t', 0));
   AgentCommand command;
   command.file = std::move(*program);
   command.timeout = execution_test_timeout;
   command.output_limit = 1;
-  auto process = Supervised::start(loop_, settings_.supervisor, place->directory, "", command,
-                                   [this, used = *place](const std::optional<RunResult>& result) {
+  auto process = Supervised::start(loop_, settings_.supervisor, place.directory, "", command,
+                                   [this, used = place](const std::optional<RunResult>& result) {
                                      places_.discard(used);
                                      end_test(result ? "" : Supervised::early_end);
                                    });
   if (!process) {
-    places_.discard(*place);
+    places_.discard(place);
     return std::unexpected{process.error()};
   }
   test_ = std::move(*process);

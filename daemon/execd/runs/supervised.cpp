@@ -125,26 +125,22 @@ Result<std::unique_ptr<Supervised>> Supervised::start(Loop& loop, const std::str
   std::unique_ptr<Supervised> made{new Supervised{loop, directory, std::move(ended)}};
   const UniqueFd place{open(directory.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC)};
   if (!place) return fail(Errc::backend, directory + ": " + std::strerror(errno));
-  auto lock = open_lock(directory, O_CREAT);
-  if (!lock) return std::unexpected{lock.error()};
+  auto lock = DUET_TRY(open_lock(directory, O_CREAT));
   // The lock belongs to the open file, which duet-run inherits: it ends when the last of us has gone.
-  if (flock(lock->get(), LOCK_EX | LOCK_NB) != 0) return fail(Errc::busy, directory + " is in use");
+  if (flock(lock.get(), LOCK_EX | LOCK_NB) != 0) return fail(Errc::busy, directory + " is in use");
   SpawnRequest request{
       .program = supervisor,
       .arguments = supervisor_arguments(supervisor, cgroup, command),
       .environment = command.environment,
       .descriptors = {
-          {run::agent_fd, command.file.fd.get()}, {run::directory_fd, place.get()}, {run::lock_fd, lock->get()}}};
+          {run::agent_fd, command.file.fd.get()}, {run::directory_fd, place.get()}, {run::lock_fd, lock.get()}}};
   UniqueFd input;
   if (command.input) {
-    auto file = memory_file(*command.input);
-    if (!file) return std::unexpected{file.error()};
-    input = std::move(*file);
+    input = DUET_TRY(memory_file(*command.input));
     request.descriptors.emplace_back(0, input.get());
   }
-  auto child = spawn(request);
-  if (!child) return std::unexpected{child.error()};
-  if (made->watch(std::move(child->pidfd))) return made;
+  auto child = DUET_TRY(spawn(request));
+  if (made->watch(std::move(child.pidfd))) return made;
   // Nobody would ever see its end, and what it is told to do would be done although we say that it was not.
   static_cast<void>(send_signal(made->pidfd_, SIGKILL));
   pollfd end{made->pidfd_.get(), POLLIN, 0};

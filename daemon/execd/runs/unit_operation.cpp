@@ -82,7 +82,7 @@ Result<DropIn> write_drop_in(const Settings& settings, const std::string& unit) 
     }
     if (chmod(part.c_str(), 0755) != 0) return fail(Errc::storage, "cannot set the mode of " + part);
   }
-  if (auto written = replace_file(AT_FDCWD, path, text); !written) return std::unexpected{written.error()};
+  DUET_TRY(replace_file(AT_FDCWD, path, text));
   if (chmod(path.c_str(), 0644) != 0) return fail(Errc::storage, "cannot set the mode of " + path);
   return DropIn::written;
 }

@@ -26,20 +26,15 @@ const SbdDiskReader::Reading* SbdDiskReader::reading(Instant since) const {
 }
 
 Result<void> SbdDiskReader::begin() {
-  const auto program = open_agent("/bin", "dd");
-  if (!program) return std::unexpected{program.error()};
-  auto output = memory_file("");
-  if (!output) return std::unexpected{output.error()};
-  auto child = spawn({program->path,
-                      {"dd", "if=" + path_, "iflag=direct", formatted("bs={}", sbd::disk_front), "count=1"},
-                      {"LC_ALL=C"},
-                      {{1, output->get()}}});
-  if (!child) return std::unexpected{child.error()};
-  auto watch = loop_.watch(child->pidfd.get(), POLLIN, [this](short /*events*/) { finish(); });
-  if (!watch) return std::unexpected{watch.error()};
-  watch_ = std::move(*watch);
-  child_ = std::move(*child);
-  output_ = std::move(*output);
+  const auto program = DUET_TRY(open_agent("/bin", "dd"));
+  auto output = DUET_TRY(memory_file(""));
+  auto child = DUET_TRY(spawn({program.path,
+                               {"dd", "if=" + path_, "iflag=direct", formatted("bs={}", sbd::disk_front), "count=1"},
+                               {"LC_ALL=C"},
+                               {{1, output.get()}}}));
+  watch_ = DUET_TRY(loop_.watch(child.pidfd.get(), POLLIN, [this](short /*events*/) { finish(); }));
+  child_ = std::move(child);
+  output_ = std::move(output);
   return {};
 }
 

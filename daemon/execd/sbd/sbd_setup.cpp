@@ -26,9 +26,8 @@ namespace {
 constexpr std::size_t sbd_file_max = 32UL * 1024;
 
 Result<sbd::DiskContent> usable_sbd_disk(const std::string& path) {
-  const auto ends = read_disk_ends(path, sbd::disk_front);
-  if (!ends) return std::unexpected{ends.error()};
-  auto content = sbd::parse_disk(ends->front);
+  const auto ends = DUET_TRY(read_disk_ends(path, sbd::disk_front));
+  auto content = sbd::parse_disk(ends.front);
   if (!content)
     return fail(Errc::refused, path + " " + content.error().what, "",
                 "duet stonith sbd device setup device=" + shell_word(path));
@@ -56,7 +55,7 @@ Result<void> check_sbd_start(const Settings& settings, Attributes variables) {
 
 /// Returns the UUIDs of the disks if the setup is valid.
 Result<std::string> check_sbd_setup(const Settings& settings, ControlSbd order) {
-  if (auto good = sbd::check_variables(order.variables); !good) return std::unexpected{good.error()};
+  DUET_TRY(sbd::check_variables(order.variables));
   if (!open_agent(settings.fence_directory, "sbd"))
     return fail(Errc::not_found, "sbd is not installed", "", "install the package sbd");
   std::error_code error;
@@ -65,18 +64,17 @@ Result<std::string> check_sbd_setup(const Settings& settings, ControlSbd order) 
     return fail(Errc::not_found, "there is no watchdog " + watchdog, "without one, a node that hangs would not reset",
                 "load its driver, also at boot; then: duet stonith sbd watchdog list");
   }
-  if (auto starts = check_sbd_start(settings, order.variables); !starts) return std::unexpected{starts.error()};
+  DUET_TRY(check_sbd_start(settings, order.variables));
   std::set<std::string> uuids;
   std::string& timeout = order.variables["SBD_WATCHDOG_TIMEOUT"];
   for (const std::string& path : sbd::split_disks(order.variables["SBD_DEVICE"], ';')) {
-    const auto content = usable_sbd_disk(path);
-    if (!content) return std::unexpected{content.error()};
-    if (!uuids.insert(content->uuid).second)
+    const auto content = DUET_TRY(usable_sbd_disk(path));
+    if (!uuids.insert(content.uuid).second)
       return fail(Errc::refused, path + " is the same disk as another, or a copy of it");
-    if (timeout.empty()) timeout = std::to_string(content->watchdog_s);
-    if (timeout == std::to_string(content->watchdog_s)) continue;
+    if (timeout.empty()) timeout = std::to_string(content.watchdog_s);
+    if (timeout == std::to_string(content.watchdog_s)) continue;
     return fail(Errc::refused,
-                formatted("{} has a watchdog timeout of {} s, not {} s", path, content->watchdog_s, timeout),
+                formatted("{} has a watchdog timeout of {} s, not {} s", path, content.watchdog_s, timeout),
                 "sbd takes it from the disks, which must agree",
                 "omit SBD_WATCHDOG_TIMEOUT, or: duet stonith sbd device setup device=PATH watchdog-timeout=SECONDS");
   }
@@ -88,21 +86,19 @@ Result<std::string> check_sbd_setup(const Settings& settings, ControlSbd order) 
 Result<FileState> set_up_sbd(const Settings& settings, const ControlSbd& order) {
   if (order.verb == SbdVerb::disable) return FileState{};
   if (order.verb != SbdVerb::read) {
-    const auto uuids = check_sbd_setup(settings, order);
-    if (!uuids) return std::unexpected{uuids.error()};
-    if (order.verb == SbdVerb::check) return FileState{true, *uuids, {}};
+    const auto uuids = DUET_TRY(check_sbd_setup(settings, order));
+    if (order.verb == SbdVerb::check) return FileState{true, uuids, {}};
   }
-  const auto directory = DurableDirectory::open(settings.etc_directory, sbd_settings_directory(settings));
-  if (!directory) return std::unexpected{directory.error()};
-  const auto before = directory->read("sbd", sbd_file_max);
+  const auto directory = DUET_TRY(DurableDirectory::open(settings.etc_directory, sbd_settings_directory(settings)));
+  const auto before = directory.read("sbd", sbd_file_max);
   if (!before && before.error().code != Errc::not_found) return std::unexpected{before.error()};
   const std::string text = before.value_or("");
   if (order.verb == SbdVerb::read) return FileState{before.has_value(), text, {}};
   const std::string wanted = sbd::with_variables(text, order.variables);
   if (wanted == text) return FileState{};
-  auto written = directory->keep("sbd", "sbd.previous");
-  if (written) written = directory->write("sbd", wanted, 0644);
-  if (!written) return std::unexpected{written.error()};
+  auto written = directory.keep("sbd", "sbd.previous");
+  if (written) written = directory.write("sbd", wanted, 0644);
+  DUET_TRY(written);
   return FileState{};
 }
 

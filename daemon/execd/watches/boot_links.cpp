@@ -16,15 +16,15 @@ namespace duet::execd {
 namespace {
 
 Result<void> remove_link(const std::filesystem::path& link) {
-  const auto directory = DurableDirectory::open(link.parent_path(), ".");
-  return directory ? directory->remove(link.filename()) : std::unexpected{directory.error()};
+  const auto directory = DUET_TRY(DurableDirectory::open(link.parent_path(), "."));
+  return directory.remove(link.filename());
 }
 
 /// S01nginx becomes K01nginx, as with `update-rc.d disable`. Without a link, `systemctl enable` would fail later.
 Result<void> disable_script_link(const std::filesystem::path& link) {
-  const auto directory = DurableDirectory::open(link.parent_path(), ".");
+  const auto directory = DUET_TRY(DurableDirectory::open(link.parent_path(), "."));
   const std::string name = link.filename();
-  return directory ? directory->rename(name, 'K' + name.substr(1)) : std::unexpected{directory.error()};
+  return directory.rename(name, 'K' + name.substr(1));
 }
 
 }  // namespace

@@ -25,15 +25,14 @@ constexpr Duration checker_slack = 3s;  ///< for loading libcurl on a busy machi
 }  // namespace
 
 Result<std::vector<std::string>> check_command(const std::string& program, const Attributes& settings) {
-  const auto check = parse_check(settings);
-  if (!check) return std::unexpected{check.error()};
+  const auto check = DUET_TRY(parse_check(settings));
   std::vector<std::string> command{program};
-  if (!check->is_script()) return command;
+  if (!check.is_script()) return command;
   const auto list = read_readiness_list(readiness_list_path);
   if (!list && list.error().code != Errc::not_found) return std::unexpected{list.error()};
-  if (!list || !list->tests.contains(check->script))
-    return fail(Errc::not_found, formatted("{} has no line 'test {} PROGRAM'", readiness_list_path, check->script));
-  const std::vector<std::string>& script = list->tests.at(check->script);
+  if (!list || !list->tests.contains(check.script))
+    return fail(Errc::not_found, formatted("{} has no line 'test {} PROGRAM'", readiness_list_path, check.script));
+  const std::vector<std::string>& script = list->tests.at(check.script);
   command.emplace_back("--");
   command.insert(command.end(), script.begin(), script.end());
   return command;

@@ -88,11 +88,8 @@ std::string gate_list(const UnitOwners& owners, const units::UnitLookup& lookup)
 
 Result<bool> store_gate_list(const std::string& etc_directory, const std::string& list) {
   if (read_file(etc_directory + "/duet/gate").value_or("") == list) return false;
-  const auto directory = DurableDirectory::make(etc_directory, "duet", 0755);
-  if (!directory) return std::unexpected{directory.error()};
-  return (list.empty() ? directory->remove("gate") : directory->write("gate", list, 0644)).transform([] {
-    return true;
-  });
+  const auto directory = DUET_TRY(DurableDirectory::make(etc_directory, "duet", 0755));
+  return (list.empty() ? directory.remove("gate") : directory.write("gate", list, 0644)).transform([] { return true; });
 }
 
 }  // namespace duet::execd

@@ -26,17 +26,14 @@ bool is_populated(int fd) {
 }  // namespace
 
 Result<std::unique_ptr<ProcessWatch>> ProcessWatch::of_process(Loop& loop, pid_t pid, Gone gone) {
-  const auto start = start_time_of(pid);
-  if (!start) return std::unexpected{start.error()};
-  auto process = open_process(pid, *start);
-  if (!process) return std::unexpected{process.error()};
-  std::unique_ptr<ProcessWatch> made{new ProcessWatch{std::move(*process)}};
-  auto watch = loop.watch(made->fd_.get(), POLLIN, [raw = made.get(), gone = std::move(gone)](short) {
+  const auto start = DUET_TRY(start_time_of(pid));
+  auto process = DUET_TRY(open_process(pid, start));
+  std::unique_ptr<ProcessWatch> made{new ProcessWatch{std::move(process)}};
+  auto watch = DUET_TRY(loop.watch(made->fd_.get(), POLLIN, [raw = made.get(), gone = std::move(gone)](short) {
     raw->watch_.reset();
     gone();
-  });
-  if (!watch) return std::unexpected{watch.error()};
-  made->watch_ = std::move(*watch);
+  }));
+  made->watch_ = std::move(watch);
   return made;
 }
 
@@ -44,13 +41,12 @@ Result<std::unique_ptr<ProcessWatch>> ProcessWatch::of_cgroup(Loop& loop, const 
   UniqueFd fd{open((cgroup + "/cgroup.events").c_str(), O_RDONLY | O_CLOEXEC)};
   if (!fd) return fail(Errc::backend, cgroup + ": " + std::strerror(errno));
   std::unique_ptr<ProcessWatch> made{new ProcessWatch{std::move(fd)}};
-  auto watch = loop.watch(made->fd_.get(), POLLPRI, [raw = made.get(), gone = std::move(gone)](short) {
+  auto watch = DUET_TRY(loop.watch(made->fd_.get(), POLLPRI, [raw = made.get(), gone = std::move(gone)](short) {
     if (is_populated(raw->fd_.get())) return;
     raw->watch_.reset();
     gone();
-  });
-  if (!watch) return std::unexpected{watch.error()};
-  made->watch_ = std::move(*watch);
+  }));
+  made->watch_ = std::move(watch);
   if (!is_populated(made->fd_.get())) return fail(Errc::not_found, cgroup + " is empty");
   return made;
 }
