@@ -132,7 +132,7 @@ Machine make_machine(const AgentPaths& paths, std::string_view program_name) {
                    const std::vector<std::string>& arguments) -> std::optional<std::string> {
     ProgramCall call;
     call.command = {program};
-    call.command.insert(call.command.end(), arguments.begin(), arguments.end());
+    call.command.append_range(arguments);
     call.environment = {"PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C"};
     call.timeout = 5s;
     auto output = run_program(call);

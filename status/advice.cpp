@@ -35,7 +35,7 @@ std::vector<std::string> ways_out(const ClusterView& view, const Node& node, con
     ways.emplace_back("have it fenced after startup-fence-wait: duet quorum unblock");
   }
   if (can_fence) {
-    const bool has_failed = std::ranges::count(view.fencing, node.id, &FencingProgress::target) > 0;
+    const bool has_failed = std::ranges::contains(view.fencing, node.id, &FencingProgress::target);
     ways.push_back((has_failed ? "repair its fence device, then: " : "fence it now: ") + fence_command(view, node));
   }
   ways.push_back("if it is certainly off: duet stonith confirm " + node.name);

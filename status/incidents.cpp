@@ -47,7 +47,7 @@ std::vector<OutageRecord> valid_records(const std::vector<ClusterEvent>& events,
     records.push_back(*event.facts->outage);
     if (records.back().state == OutageState::down) records.back().state = OutageState::unknown;
   }
-  records.insert(records.end(), view.outages.begin(), view.outages.end());
+  records.append_range(view.outages);
   std::ranges::stable_sort(records, {}, [](const OutageRecord& one) {
     return std::tuple{one.state == OutageState::unknown, one.state == OutageState::down, one.down_ms, -one.lasted_ms};
   });
@@ -83,7 +83,7 @@ bool Incident::is_failover() const {
 }
 
 bool Incident::has(OutageRecord::State state) const {
-  return std::ranges::count(outages, state, &OutageRecord::state) > 0;
+  return std::ranges::contains(outages, state, &OutageRecord::state);
 }
 
 std::optional<std::int64_t> Incident::restored_ms() const {
@@ -130,7 +130,7 @@ std::vector<ClusterEvent> steps_of(const Incident& incident, const std::vector<C
     if (event.unix_ms < incident.began_ms - slack || event.unix_ms > incident.ended_ms + slack) return false;
     if (event.facts && (event.facts->move || event.facts->outage)) return false;
     if (event.kind != EventKind::resource) return incident.loss.has_value() && event.kind != EventKind::quorum;
-    return std::ranges::count(incident.outages, outermost(view.effective, event.subject), &OutageRecord::service) > 0;
+    return std::ranges::contains(incident.outages, outermost(view.effective, event.subject), &OutageRecord::service);
   };
   std::set<std::uint64_t> numbers;
   for (auto event = events.rbegin(); event != events.rend(); ++event) {

@@ -128,9 +128,9 @@ const Finding* fault_in_service(const StatusModel& model, const GroupStatus& ser
   constexpr std::array codes{Code::resource_not_answering, Code::resource_crash_loop, Code::resource_active_twice,
                              Code::address_conflict,       Code::not_promoted,        Code::promoted_twice};
   const auto found = std::ranges::find_if(model.reasons, [&](const Finding& reason) {
-    return std::ranges::count(codes, reason.code) > 0 &&
+    return std::ranges::contains(codes, reason.code) &&
            (reason.subject == item.id || reason.subject == service.clone) &&
-           (reason.node.empty() || std::ranges::count(item.nodes, reason.node) > 0);
+           (reason.node.empty() || std::ranges::contains(item.nodes, reason.node));
   });
   return item.active() && found != model.reasons.end() ? &*found : nullptr;
 }
@@ -181,7 +181,7 @@ std::vector<OverviewCell> service_row(const ClusterView& view, const Risks& risk
     if (node.unclean && nodes.contains(node.name)) changed = std::max(changed, changes.of(node.id));
   }
   const auto is_covered = [&](const std::string& node) {
-    return risks.contains(node) && std::ranges::count(risks.at(node), name, &ServiceRisk::service) == 0;
+    return risks.contains(node) && !std::ranges::contains(risks.at(node), name, &ServiceRisk::service);
   };
   const auto is_movable = [&](const ItemStatus& item) {
     const Finding* fault = fault_in_service(model, service, item);

@@ -193,7 +193,7 @@ Json object_of(const StatusModel& model, const std::string& id) {
   }
   std::string shown = id;  // what is cloned is shown as its clone
   for (const GroupStatus& group : model.resources) {
-    const bool holds = group.id == id || std::ranges::count(group.items, id, &ItemStatus::id) > 0;
+    const bool holds = group.id == id || std::ranges::contains(group.items, id, &ItemStatus::id);
     if (holds && !group.clone.empty()) shown = group.clone;
   }
   for (const Json& resource : resources_json(model)) {

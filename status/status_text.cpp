@@ -96,7 +96,7 @@ std::string items_on_node(const StatusModel& model, const std::string& node, boo
   std::string text;
   for (const GroupStatus& group : model.resources) {
     for (const ItemStatus& item : group.items) {
-      if (is_device(item) || std::ranges::count(item.nodes, node) == 0) continue;
+      if (is_device(item) || !std::ranges::contains(item.nodes, node)) continue;
       text += formatted("      * {}\t({}):\t {}\n", item.id, item.agent, item_state_text(item, color));
     }
   }
@@ -120,7 +120,7 @@ std::string health_text(const StatusModel& model, bool color) {
   for (std::size_t i = 0; i < std::min(model.reasons.size(), reasons_shown); ++i) {
     const auto& reason = model.reasons[i];
     text += i == 0 ? formatted(" - {}", reason.text) : formatted("\n        also: {}", reason.text);
-    if (reason.fix.empty() || std::find(next.begin(), next.end(), reason.fix) != next.end()) continue;
+    if (reason.fix.empty() || std::ranges::contains(next, reason.fix)) continue;
     text += formatted("\n        next: {}", reason.fix);
     next.push_back(reason.fix);
   }

@@ -288,7 +288,7 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
     const bool right = placed != plan.placement.end() && placed->second.node &&
                        view.effective.node_name(*placed->second.node) == item.nodes.front();
     std::vector<Finding> faults = hung_servers(view);
-    faults.insert(faults.end(), view.warnings.begin(), view.warnings.end());
+    faults.append_range(view.warnings);
     const auto mute = std::ranges::find_if(
         faults, [&](const Finding& one) { return one.code == Code::resource_not_answering && one.subject == item.id; });
     out.as_wanted = right && mute == faults.end();

@@ -41,7 +41,7 @@ void OpenRequests::caught_up(const net::IpAddress& host) {
 
 bool OpenRequests::must_catch_up(const net::IpAddress& host) const {
   const auto known = std::span{caught_up_}.first(std::min<std::size_t>(count_, caught_up_.size()));
-  return doubts_hosts_ != 0 && std::ranges::count(known, host) == 0;
+  return doubts_hosts_ != 0 && !std::ranges::contains(known, host);
 }
 
 }  // namespace duet::xvm

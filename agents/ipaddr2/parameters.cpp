@@ -118,7 +118,7 @@ OcfResult<void> read_announcements(const OcfEnvironment& environment, Parameters
   static constexpr std::array<std::string_view, 5> senders{"", "send_arp", "ipoibarping", "iputils_arping",
                                                            "libnet_arping"};
   const std::string_view sender = text_of(environment, "arp_sender");
-  if (std::find(senders.begin(), senders.end(), sender) == senders.end()) {
+  if (!std::ranges::contains(senders, sender)) {
     return wrong("arp_sender", sender, "send_arp, ipoibarping, iputils_arping, libnet_arping");
   }
   return {};

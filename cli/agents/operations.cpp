@@ -62,7 +62,7 @@ Outcome<std::vector<Operation>> with_default_operations(const std::vector<Operat
     const bool monitor = action.name == "monitor";
     constexpr std::array<std::string_view, 6> usual{"start",        "stop",   "migrate_to",
                                                     "migrate_from", "reload", "reload-agent"};
-    const bool wanted = monitor || (!monitors_only && std::ranges::count(usual, action.name) > 0);
+    const bool wanted = monitor || (!monitors_only && std::ranges::contains(usual, action.name));
     const bool other_role = !action.role.empty() && action.role != "Started";
     if (!wanted || other_role || has(given, action.name)) continue;
     Operation operation;

@@ -31,12 +31,12 @@ constexpr int attempts_max = 10;
 std::optional<Error> action_obstacle(const ClusterView& view, const ClusterAction& action) {
   const auto name = [&](NodeId node) { return view.effective.node_name(node); };
   if (const auto* confirm = std::get_if<ConfirmFenced>(&action)) {
-    if (view.state.solo || std::ranges::count(view.state.joined(), confirm->target) == 0) return std::nullopt;
+    if (view.state.solo || !std::ranges::contains(view.state.joined(), confirm->target)) return std::nullopt;
     return Error{Errc::refused,
                  formatted("{} is in the cluster and responding, so it is not off", name(confirm->target))};
   }
   if (const auto* stop = std::get_if<StopFencing>(&action)) {
-    if (std::ranges::count(view.fencing, stop->target, &FencingProgress::target) > 0) return std::nullopt;
+    if (std::ranges::contains(view.fencing, stop->target, &FencingProgress::target)) return std::nullopt;
     return Error{Errc::refused, formatted("{} is not being fenced", name(stop->target)), {}, "duet status"};
   }
   if (std::holds_alternative<GiveUpBranch>(action)) {
@@ -73,7 +73,7 @@ std::string action_preview(const ClusterView& view, const ClusterAction& action)
 }
 
 void print_result(Shell& shell, ChangeResult result) {
-  result.reply.notes.insert(result.reply.notes.end(), shell.remarks.begin(), shell.remarks.end());
+  result.reply.notes.append_range(shell.remarks);
   shell.out(result_json(result));
 }
 
@@ -274,7 +274,7 @@ Outcome<Approval> approve(Shell& shell, const Invocation& call, const Change& ch
   for (Objection& objection : objections) {
     if (approval->tried.emergency && objection.weight == Weight::outage) objection.weight = Weight::doubt;
   }
-  objections.insert(objections.end(), change.questions.begin(), change.questions.end());
+  objections.append_range(change.questions);
   DUET_TRY(judge(shell, call, objections));
   return approval;
 }
@@ -343,8 +343,8 @@ Outcome<Exit> show_preview(Shell& shell, const Invocation& call, const Approval&
     print_result(shell, {.changed = false, .dry_run = true, .reply = reply});
   } else if (call.has("brief")) {
     for (const Primitive& primitive : approval.before.effective.primitives) {
-      if (std::ranges::count(outlook.steps, primitive.id, &Step::resource) > 0 ||
-          std::ranges::count(outlook.rest.operations, primitive.id, &PlannedOp::resource) > 0)
+      if (std::ranges::contains(outlook.steps, primitive.id, &Step::resource) ||
+          std::ranges::contains(outlook.rest.operations, primitive.id, &PlannedOp::resource))
         shell.out(primitive.id + "\n");
     }
   } else {

@@ -63,7 +63,7 @@ std::vector<std::string> live_names(Shell& shell, const Command& command) {
 }
 
 bool is_among_words(std::string_view word, std::string_view list) {
-  return std::ranges::count(split(list, ' '), word) > 0;
+  return std::ranges::contains(split(list, ' '), word);
 }
 
 /// A command line that is being typed.

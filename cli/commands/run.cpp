@@ -91,8 +91,8 @@ bool works_on_file(const Invocation& call) {
                                                           "stonith disable",
                                                           "verify"});
   const std::string_view name = call.command == nullptr ? std::string_view{} : call.command->words;
-  return std::find(words.begin(), words.end(), name) != words.end() || name.starts_with("constraint") ||
-         name.starts_with("property") || name.starts_with("tag") || name.starts_with("stonith level") ||
+  return std::ranges::contains(words, name) || name.starts_with("constraint") || name.starts_with("property") ||
+         name.starts_with("tag") || name.starts_with("stonith level") ||
          (name.starts_with("alert") && name != "alert test");
 }
 
@@ -186,7 +186,7 @@ bool needs_both_nodes(const Invocation& call) {
       {"apply", "cluster cib-push", "config restore", "rollback", "stonith cleanup", "stonith refresh"});
   const std::string_view name = call.command->words;
   if (call.command->kind != Kind::change || name.starts_with("resource debug-")) return false;
-  return works_on_file(call) || name.starts_with("resource ") || std::ranges::count(others, name) > 0;
+  return works_on_file(call) || name.starts_with("resource ") || std::ranges::contains(others, name);
 }
 
 /// Scripts make a change in the line after the start. It waits here, so that its checks see the whole cluster too.
@@ -246,9 +246,7 @@ int run(Shell& shell, const std::vector<std::string>& typed) {
   if (!arguments.empty() && arguments.front() == "__complete") arguments.insert(arguments.begin() + 1, "--");
   auto call = parse(command_table(), arguments);
   if (!call) {
-    const auto given = [&](std::string_view word) {
-      return std::find(arguments.begin(), arguments.end(), word) != arguments.end();
-    };
+    const auto given = [&](std::string_view word) { return std::ranges::contains(arguments, word); };
     shell.verbose = given("-v") || given("--verbose");
     if (given("json") || given("--output-format=json")) shell.format = Format::json;
     return finish(shell, std::unexpected(call.error()));

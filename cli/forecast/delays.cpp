@@ -54,7 +54,7 @@ void add_delays(const ClusterView& now, const Goal& goal, Outlook& outlook) {
   const std::vector<ObjectId>& asked = goal.ids;
   std::vector<PlannedOp> steps = outstanding_steps(end);
   for (const PlannedOp& old : steps.empty() ? std::vector<PlannedOp>{} : outstanding_steps(play(now, {}, {}).end)) {
-    if (std::ranges::count(asked, old.resource) > 0) continue;
+    if (std::ranges::contains(asked, old.resource)) continue;
     std::erase_if(steps, [&](const PlannedOp& op) {
       return op.resource == old.resource && op.node == old.node && op.action == old.action;
     });
@@ -82,7 +82,7 @@ void add_delays(const ClusterView& now, const Goal& goal, Outlook& outlook) {
       tell(id, id + " is blocked", block->second.text);
     } else if (nodes.empty() && serving_nodes(now, id).empty() && !is_meant_to_stop(config, id)) {
       tell(id, id + " cannot start yet", stopped_reason(end, plan, id));
-    } else if (!nodes.empty() && target && std::ranges::count(nodes, *target) == 0) {
+    } else if (!nodes.empty() && target && !std::ranges::contains(nodes, *target)) {
       tell(id, id + " cannot move yet", standing(end, plan, goal).why);
     }
   }

@@ -49,7 +49,7 @@ class Doubts {
   }
 
   [[nodiscard]] bool runs_on(const ObjectId& id, NodeId node) const {
-    return std::ranges::count(serving_nodes(now_, id), node) > 0;
+    return std::ranges::contains(serving_nodes(now_, id), node);
   }
 
   /// An objection that another one already quotes is left out.
@@ -89,7 +89,7 @@ class Doubts {
     const std::vector<ServiceRisk> anyway = service_risks(now_, now_.effective, plan_of(now_));
     for (const ServiceRisk& risk : service_risks(now_, after_, outlook_.rest)) {
       const auto is_changed = [&](const ObjectId& id) { return !is_same_resource(now_.effective, after_, id); };
-      if (!risk.stops && std::ranges::count(anyway, risk.service, &ServiceRisk::service) == 0 &&
+      if (!risk.stops && !std::ranges::contains(anyway, risk.service, &ServiceRisk::service) &&
           std::ranges::none_of(primitives_of(after_, risk.service), is_changed))
         add(risk.text);
     }
@@ -137,7 +137,7 @@ class Doubts {
     }
     std::map<std::pair<Weight, std::string_view>, std::vector<std::string>> others;
     for (const Primitive& primitive : now_.effective.primitives) {
-      if (std::ranges::count(goal.ids, primitive.id) > 0) continue;
+      if (std::ranges::contains(goal.ids, primitive.id)) continue;
       const std::set<Action>& own = actions[primitive.id];
       if (own.contains(Action::stop)) {
         others[{own.contains(Action::start) ? Weight::move : Weight::side_effect, "stop"}].push_back(primitive.id);

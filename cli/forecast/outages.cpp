@@ -61,7 +61,7 @@ bool is_told_to_stop(const ClusterConfig& before, const ClusterConfig& after, co
   const Group* group = after.group_of(loss.id);
   const Group* was = group == nullptr ? nullptr : before.group(group->id);
   return is_meant_to_stop(after, loss.id) &&
-         (was == nullptr || !is_disabled(*was) || std::ranges::count(was->members, loss.id) > 0);
+         (was == nullptr || !is_disabled(*was) || std::ranges::contains(was->members, loss.id));
 }
 
 bool is_available(const ClusterView& view, NodeId node) {
@@ -280,7 +280,7 @@ void add_outages(const ClusterView& now, const Proposal& proposal, const Obstacl
   const std::vector<ObjectId>& named = proposal.goal.ids;
   std::set<ObjectId> started;
   for (const Step& step : outlook.steps) {
-    if (step.starts() && (named.empty() || std::ranges::count(named, step.resource) > 0)) started.insert(step.resource);
+    if (step.starts() && (named.empty() || std::ranges::contains(named, step.resource))) started.insert(step.resource);
   }
   for (const Primitive& primitive : after.primitives) {
     const ObjectId& id = primitive.id;
@@ -288,7 +288,7 @@ void add_outages(const ClusterView& now, const Proposal& proposal, const Obstacl
     const auto is_awaited = [&](NodeId node) {
       return check_state(before, now.state, *before.primitive(id), node) == CheckState::awaited;
     };
-    const bool is_touched = std::ranges::count(outlook.steps, id, &Step::resource) > 0;
+    const bool is_touched = std::ranges::contains(outlook.steps, id, &Step::resource);
     const bool goes_on =
         serving.contains(id) && (is_touched || !std::ranges::all_of(serving_nodes(now, id), is_awaited));
     if ((started.contains(id) || goes_on) && !excused.contains(id)) outlook.to_serve.push_back(id);

@@ -49,7 +49,7 @@ void run_to_rest(ClusterConfig config, ClusterState state, const Proposal& propo
         step.fails = obstacle->second;
     }
   }
-  outlook.fences.insert(outlook.fences.end(), rest.fences.begin(), rest.fences.end());
+  outlook.fences.append_range(rest.fences);
   outlook.settled = outlook.settled && rest.settled;
   end.effective = std::move(config);
   end.state = std::move(rest.end);
@@ -122,7 +122,7 @@ bool add_taken_ports(const ClusterView& now, const Outlook& outlook, Obstacles& 
       now, [&](const ObjectId& id) { return is_same_resource(now.effective, outlook.end.effective, id); }};
   const std::size_t known = obstacles.size();
   for (const Step& step : outlook.steps) {
-    const bool arrives = step.starts() && std::ranges::count(serving_nodes(now, step.resource), step.node) == 0;
+    const bool arrives = step.starts() && !std::ranges::contains(serving_nodes(now, step.resource), step.node);
     if (!arrives || ports.is_shared_now(step.resource)) continue;
     if (std::string text = ports.obstacle(outlook.rest, step.resource, step.node); !text.empty())
       obstacles.try_emplace({step.resource, step.node}, Obstacle{Check::readiness, std::move(text)});

@@ -129,7 +129,7 @@ Standing standing(const ClusterView& view, const Plan& plan, const Goal& goal) {
   if (goal.target) {
     const auto& decisions = goal.promoted ? plan.promotion : plan.placement;
     std::vector<ObjectId> suspects{not_yet};  // a later member may keep the whole group away
-    suspects.insert(suspects.end(), goal.ids.begin(), goal.ids.end());
+    suspects.append_range(goal.ids);
     for (const ObjectId& id : suspects) {
       const auto placed = decisions.find(id);
       if (placed == decisions.end() || !placed->second.verdicts.contains(*goal.target)) continue;

@@ -70,7 +70,7 @@ class CommandWriter {
                                    pairs(device.parameters), operation_words(device.operations));
       if (!device.meta.empty()) text += " meta" + pairs(device.meta);
       add(text);
-      if (std::ranges::count(device.operations, "monitor", &Operation::action) == 0)
+      if (!std::ranges::contains(device.operations, "monitor", &Operation::action))
         add(formatted("stonith op delete {} monitor", device.id));
     }
     if (ids_.empty()) {
@@ -100,10 +100,10 @@ class CommandWriter {
 
   /// Named itself, or part of a named group or clone.
   [[nodiscard]] bool wanted(const std::string& id) const {
-    if (ids_.empty() || std::find(ids_.begin(), ids_.end(), id) != ids_.end()) return true;
+    if (ids_.empty() || std::ranges::contains(ids_, id)) return true;
     const Group* group = config_.group_of(id);
-    return (group != nullptr && std::ranges::count(ids_, group->id) > 0) ||
-           std::ranges::count(ids_, outermost(config_, id)) > 0;
+    return (group != nullptr && std::ranges::contains(ids_, group->id)) ||
+           std::ranges::contains(ids_, outermost(config_, id));
   }
 
   void head() {

@@ -41,7 +41,7 @@ class Reader {
   void check_keys(const Json& object, const Keys& known) {
     if (!object.is_object()) return complain("it must be an object");
     for (const auto& [key, value] : object.items()) {
-      if (std::ranges::count(known, key) > 0) continue;
+      if (std::ranges::contains(known, key)) continue;
       if (ignored_.size() == ignored_keys_max)
         return complain(formatted("more than {} keys are unknown", ignored_keys_max));
       const std::string what = formatted("unknown key '{}'", escape_line(key, 80));

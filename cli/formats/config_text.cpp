@@ -113,7 +113,7 @@ std::string whole_config_text(const ClusterConfig& config) {
   std::vector<std::string> done;
   for (const auto& primitive : config.primitives) {
     const std::string id = outermost(config, primitive.id);
-    if (std::find(done.begin(), done.end(), id) != done.end()) continue;
+    if (std::ranges::contains(done, id)) continue;
     done.push_back(id);
     text += indented(object_text(config, id));
   }

@@ -30,11 +30,11 @@ std::string location_text(const ClusterConfig& config, bool full) {
   std::string text = "Location Constraints:\n";
   std::vector<std::string> resources;
   for (const auto& item : config.locations) {
-    const bool known = std::find(resources.begin(), resources.end(), item.resource) != resources.end();
+    const bool known = std::ranges::contains(resources, item.resource);
     if (!known) resources.push_back(item.resource);
   }
   for (const auto& item : config.rules) {
-    if (std::ranges::count(resources, item.resource) == 0) resources.push_back(item.resource);
+    if (!std::ranges::contains(resources, item.resource)) resources.push_back(item.resource);
   }
   for (const auto& resource : resources) {
     text += formatted("  Resource: {}\n", resource);

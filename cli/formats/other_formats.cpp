@@ -63,7 +63,7 @@ TextKind kind_of_text(std::string_view text) {
     if (line.starts_with('<') || line.starts_with('{')) return {.is_structured = true};
     const std::string_view word = line.substr(0, line.find(' '));
     for (const OtherFormat& format : other_text_formats) {
-      if (std::ranges::count(split(format.first_words, ' '), word) > 0) return {&format};
+      if (std::ranges::contains(split(format.first_words, ' '), word)) return {&format};
     }
   }
   return {.is_structured = plain.starts_with('[')};

@@ -99,7 +99,7 @@ constexpr std::array help_subjects{
 
 const HelpSubject& help_subject_of(std::string_view word) {
   for (const HelpSubject& subject : help_subjects) {
-    if (std::ranges::count(split(subject.words, ' '), word) > 0) return subject;
+    if (std::ranges::contains(split(subject.words, ' '), word)) return subject;
   }
   return help_subjects.back();
 }
@@ -195,7 +195,7 @@ Commands by subject:
     for (const auto& part : table) {
       for (const auto& command : part) {
         const std::string word = first_word(command.words);
-        if (command.kind == Kind::later || word.starts_with("__") || std::ranges::count(words, word) > 0) continue;
+        if (command.kind == Kind::later || word.starts_with("__") || std::ranges::contains(words, word)) continue;
         if (&help_subject_of(word) == &subject) words.push_back(word);
       }
     }

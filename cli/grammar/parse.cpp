@@ -132,7 +132,7 @@ std::size_t known_prefix(CommandTable table, const std::vector<std::string>& wor
   std::size_t count = 0;
   for (const auto& word : words) {
     const auto candidates = next_words(table, prefix);
-    if (std::find(candidates.begin(), candidates.end(), word) == candidates.end()) break;
+    if (!std::ranges::contains(candidates, word)) break;
     prefix += (prefix.empty() ? "" : " ") + word;
     ++count;
   }
@@ -216,7 +216,7 @@ std::vector<std::string> next_words(CommandTable table, std::string_view prefix,
     const auto parts = split(spelling, ' ');
     if (parts.size() <= before.size() || !std::equal(before.begin(), before.end(), parts.begin())) return;
     std::string word{parts[before.size()]};
-    if (std::find(found.begin(), found.end(), word) == found.end()) found.push_back(std::move(word));
+    if (!std::ranges::contains(found, word)) found.push_back(std::move(word));
   };
   for (const auto& part : table) {
     for (const auto& command : part) {

@@ -17,7 +17,7 @@ struct Slip {
   std::string_view typed;  ///< separated by ';'
   std::string_view meant;
 
-  [[nodiscard]] bool has(std::string_view words) const { return std::ranges::count(split(typed, ';'), words) > 0; }
+  [[nodiscard]] bool has(std::string_view words) const { return std::ranges::contains(split(typed, ';'), words); }
 };
 
 constexpr auto command_slips = std::to_array<Slip>({
@@ -86,9 +86,8 @@ std::vector<std::string> commands_with_words(CommandTable table, std::string_vie
   for (const auto& part : table) {
     for (const Command& command : part) {
       const auto own = split(command.words, ' ');
-      const auto is_own = [&](std::string_view word) { return std::ranges::count(own, word) > 0; };
-      if (command.kind != Kind::later && std::ranges::count(words, own.back()) > 0 &&
-          std::ranges::all_of(words, is_own))
+      const auto is_own = [&](std::string_view word) { return std::ranges::contains(own, word); };
+      if (command.kind != Kind::later && std::ranges::contains(words, own.back()) && std::ranges::all_of(words, is_own))
         found.emplace_back(command.words);
     }
   }

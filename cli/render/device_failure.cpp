@@ -294,7 +294,7 @@ std::optional<Failure> worst_of(const std::vector<TrialFinding>& findings, const
     if (finding.fault == worst->fault) where.push_back(config.node_name(finding.node));
   }
   Failure failed = words_for({device, *worst, join(where, " and "), config.node_name(worst->node),
-                              std::ranges::count(findings, TrialFault::none, &TrialFinding::fault) > 0, for_commit});
+                              std::ranges::contains(findings, TrialFault::none, &TrialFinding::fault), for_commit});
   failed.subject = device.id;
   return failed;
 }

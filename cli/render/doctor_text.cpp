@@ -52,7 +52,7 @@ std::string folded(std::string_view text, std::size_t used, std::size_t columns)
   bool in_command = false;
   while (!text.empty()) {
     const std::string_view word = text.substr(0, text.find(' '));
-    const bool begins_command = (out.ends_with(':') || out.ends_with(';')) && std::ranges::count(programs, word) > 0;
+    const bool begins_command = (out.ends_with(':') || out.ends_with(';')) && std::ranges::contains(programs, word);
     const std::size_t needed = begins_command ? text.substr(0, text.find("; ")).size() : word.size();
     if (!out.empty()) {
       const bool fits = used + needed + 3 <= columns;  // with the blank before it, and a backslash after it

@@ -43,7 +43,7 @@ std::optional<Error> why_no_cluster(const Machine& machine) {
 
 bool is_forming(const ClusterView& view) {
   if (view.state.fork) return false;
-  return std::ranges::count(view.warnings, Code::duetd_waiting, &Finding::code) > 0 ||
+  return std::ranges::contains(view.warnings, Code::duetd_waiting, &Finding::code) ||
          std::ranges::any_of(view.effective.nodes,
                              [&](const Node& node) { return is_expected_to_join(view, node.id); });
 }

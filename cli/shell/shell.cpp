@@ -94,7 +94,7 @@ void Shell::remark(std::string text) {
 }
 
 void Shell::warn(std::string_view what, std::string_view fix, std::string_view id) {
-  if (quiet || std::find(warned_.begin(), warned_.end(), what) != warned_.end()) return;
+  if (quiet || std::ranges::contains(warned_, what)) return;
   warned_.emplace_back(what);
   err_.write(
       formatted("Warning: {}{}\n", name_look_alikes(what), verbose && !id.empty() ? formatted(" [{}]", id) : ""));

@@ -34,13 +34,13 @@ const std::vector<std::string>& option_names() {
 }
 
 bool contains(const std::vector<std::string>& list, std::string_view word) {
-  return std::find(list.begin(), list.end(), word) != list.end();
+  return std::ranges::contains(list, word);
 }
 
 bool is_keyword(std::string_view word) {
   constexpr std::array<std::string_view, 8> keywords{"op",         "meta",   "group",  "clone",
                                                      "promotable", "master", "bundle", "params"};
-  return std::find(keywords.begin(), keywords.end(), word) != keywords.end();
+  return std::ranges::contains(keywords, word);
 }
 
 Outcome<void> add_attribute(Attributes& attributes, std::string_view word, std::string_view where) {

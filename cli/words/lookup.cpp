@@ -67,14 +67,14 @@ Outcome<std::vector<NodeId>> find_nodes(const ClusterView& view, const std::vect
     auto node = find_node(view.effective, name);
     if (!node && (name == "all" || name == "both")) node.error().fix = "did you mean '--all'?";
     DUET_TRY(node);
-    if (std::find(found.begin(), found.end(), *node) == found.end()) found.push_back(*node);
+    if (!std::ranges::contains(found, *node)) found.push_back(*node);
   }
   return found;
 }
 
 Outcome<void> need(const ClusterConfig& config, std::string_view id, Wanted wanted) {
   const auto ids = ids_of(config, wanted);
-  if (std::find(ids.begin(), ids.end(), id) != ids.end()) return {};
+  if (std::ranges::contains(ids, id)) return {};
   Failure what{.code = Exit::not_found, .what = formatted("no {} {}", word(wanted), cited(id))};
   what.subject = std::string{id.substr(0, 64)};
   what.fix = did_you_mean(id, ids);

@@ -53,7 +53,7 @@ std::optional<std::vector<ObjectId>> resources_matching(const ClusterConfig& con
     const ObjectId id = outermost(config, primitive.id);
     const auto matches = matches_pattern(pattern.substr(inverted ? 1 : 0), id);
     if (!matches) return std::nullopt;
-    if (*matches != inverted && std::ranges::count(ids, id) == 0) ids.push_back(id);
+    if (*matches != inverted && !std::ranges::contains(ids, id)) ids.push_back(id);
   }
   return ids;
 }

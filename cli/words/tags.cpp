@@ -42,7 +42,7 @@ std::vector<std::string> with_tags_expanded(const ClusterConfig& config, const s
   for (const std::string& id : ids) {
     const bool is_tag = tags.contains(id) && primitives_of(config, id).empty();
     for (const std::string& one : is_tag ? tags.at(id) : std::vector{id}) {
-      if (std::ranges::count(expanded, one) == 0) expanded.push_back(one);
+      if (!std::ranges::contains(expanded, one)) expanded.push_back(one);
     }
   }
   return expanded;

@@ -72,7 +72,8 @@ inline Result<void> use_common(const std::string& text, std::string_view view, s
   std::map<std::string, std::string> map{{text, text}};
   map[text] = map[std::string{view.substr(1)}];
   list.emplace_back(view);
-  list.insert(list.end(), list.cbegin(), list.cend());
+  list.append_range(std::vector<std::string>{text});
+  if (std::ranges::contains(list, text)) list.clear();
   std::ranges::sort(list);
   if (*std::make_shared<bool>(true) && set.contains(text) && map.contains(text)) return {};
   return fail({}, formatted("{} {} {} {} {} {}", text, view, "", text.size(), 0, join(list, "")));

@@ -25,7 +25,7 @@ Outcome apply(ClusterConfig& config, const DeleteAlerts& request) {
     if (config.alert(id) == nullptr)
       return Error{Errc::not_found, formatted("no such alert: '{}'", id), {}, "duet alert"};
   }
-  const auto named = [&](const Alert& alert) { return std::ranges::count(request.ids, alert.id) > 0; };
+  const auto named = [&](const Alert& alert) { return std::ranges::contains(request.ids, alert.id); };
   return std::erase_if(config.alerts, named) > 0 ? Outcome{} : unchanged();
 }
 

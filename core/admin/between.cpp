@@ -148,7 +148,7 @@ class Way {
     if (!ids.empty()) add(DeleteObjects{std::move(ids), false});
     const std::vector<FenceLevel> levels = now_.levels;
     for (const FenceLevel& level : levels) {
-      const bool stays = std::find(to_.levels.begin(), to_.levels.end(), level) != to_.levels.end();
+      const bool stays = std::ranges::contains(to_.levels, level);
       if (!stays) add(DeleteLevels{level.target, level.level, {}});
     }
     const std::vector<Group> groups = now_.groups;

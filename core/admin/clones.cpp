@@ -32,7 +32,7 @@ Outcome apply(ClusterConfig& config, const RemoveClone& request) {
   const Clone clone = *found;
   const std::vector<ObjectId> members = primitives_of(config, clone.child);
   const auto is_inside = [&](const ObjectId& id) {
-    return id == clone.id || id == clone.child || std::ranges::count(members, id) > 0;
+    return id == clone.id || id == clone.child || std::ranges::contains(members, id);
   };
   // Delete the constraints on a role, because only a clone has roles. The other constraints pass to the resource.
   const auto has_role = [&](const auto& item) {

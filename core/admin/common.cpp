@@ -95,7 +95,7 @@ void Difference::operations(const std::vector<Operation>& now, const std::vector
   if (now == asked) return;
   std::string argument;
   for (const Operation& item : asked) {
-    if (std::find(now.begin(), now.end(), item) != now.end()) continue;
+    if (std::ranges::contains(now, item)) continue;
     argument += (argument.empty() ? "op " : " op ") + operation_text(item);
   }
   add("operations", text(now), text(asked), std::move(argument));

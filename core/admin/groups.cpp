@@ -12,7 +12,7 @@ namespace duet::admin {
 namespace {
 
 bool contains(const std::vector<ObjectId>& list, std::string_view id) {
-  return std::find(list.begin(), list.end(), id) != list.end();
+  return std::ranges::contains(list, id);
 }
 
 Outcome check_members(const ClusterConfig& config, const GroupAdd& request) {

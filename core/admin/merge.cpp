@@ -84,7 +84,7 @@ class ConfigMerger {
       attributes(what, base.meta, mine.meta, theirs.meta);
     } else if constexpr (requires { base.members; }) {
       // A member that leaves would escape what the others have set on the group, such as a maintenance.
-      const auto stays = [&](const ObjectId& id) { return std::ranges::count(mine.members, id) > 0; };
+      const auto stays = [&](const ObjectId& id) { return std::ranges::contains(mine.members, id); };
       if (!std::ranges::all_of(base.members, stays) && theirs.meta != base.meta) return value(what, base, mine, theirs);
       value(what + ": members", base.members, mine.members, theirs.members);
       attributes(what, base.meta, mine.meta, theirs.meta);

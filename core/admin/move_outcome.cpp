@@ -70,7 +70,7 @@ class MoveTrial {
   [[nodiscard]] std::string hindrance(const Plan& plan, const PlacementDecision& decision) const {
     if (decision.why.reason != Reason::moved || decision.node != move_.target) return decision.why.text;
     const auto held = std::ranges::find_if(plan.operations, [&](const PlannedOp& op) {
-      return !op.waits_for.empty() && std::ranges::count(travellers_, op.resource) > 0;
+      return !op.waits_for.empty() && std::ranges::contains(travellers_, op.resource);
     });
     if (held == plan.operations.end()) return {};
     return formatted("the {} of {} on {} has to wait: {}", to_string(held->action), held->resource,
@@ -112,7 +112,7 @@ class MoveTrial {
   [[nodiscard]] std::optional<std::string> way_out() const {
     const NodeId source = *place_of(travellers_.front());
     for (const ColocationConstraint& item : config_.colocations) {
-      if (std::ranges::count(travellers_, primitives_of(config_, item.resource).front()) == 0) continue;
+      if (!std::ranges::contains(travellers_, primitives_of(config_, item.resource).front())) continue;
       const MoveResource other{outermost(config_, item.with), item.score < Score{0} ? source : move_.target};
       if (!item.score.is_infinity() && first_missing(after_move(other)) == nullptr)
         return formatted("duet resource move {} {}", other.id, config_.node_name(other.target));

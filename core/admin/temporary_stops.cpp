@@ -10,7 +10,7 @@ namespace duet {
 std::vector<ConfigEdit> end_of_temporary_stops(const ClusterConfig& config, const std::vector<ObjectId>& ids) {
   std::vector<ConfigEdit> edits;
   for (const auto& [id, owner] : temporary_stops(config)) {
-    if (std::ranges::count(ids, id) == 0) continue;
+    if (!std::ranges::contains(ids, id)) continue;
     Attributes meta{{temporary_stop_name, ""}};
     const Attributes& present = *own_meta(config, id);
     if (const auto role = present.find("target-role"); role != present.end() && role->second == temporarily_stopped)

@@ -13,7 +13,7 @@ bool is_secret(std::string_view parameter) {
   constexpr std::array<std::string_view, 9> names{"key",       "secret_key",     "apikey",    "api_key",  "token",
                                                   "api_token", "hexadecimal_kg", "community", "test_pass"};
   constexpr std::array<std::string_view, 4> ends{"password", "passwd", "passphrase", "secret"};
-  return std::find(names.begin(), names.end(), parameter) != names.end() ||
+  return std::ranges::contains(names, parameter) ||
          std::any_of(ends.begin(), ends.end(), [parameter](auto end) { return parameter.ends_with(end); });
 }
 

@@ -27,7 +27,7 @@ class ByteWriter {
   void put_le(Unsigned value) {
     for (std::size_t i = 0; i < sizeof(Unsigned); ++i) out_.push_back(static_cast<std::uint8_t>(value >> (8 * i)));
   }
-  void put(ByteView data) { out_.insert(out_.end(), data.begin(), data.end()); }
+  void put(ByteView data) { out_.append_range(data); }
   [[nodiscard]] Bytes take() { return std::move(out_); }
   [[nodiscard]] const Bytes& bytes() const { return out_; }
 

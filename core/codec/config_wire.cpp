@@ -59,7 +59,7 @@ void put(AgentRef& wire, const duet::AgentRef& value) {
 
 void take(Check& check, const AgentRef& wire, duet::AgentRef& value) {
   constexpr std::array<std::string_view, 5> standards{"ocf", "systemd", "service", "lsb", "stonith"};
-  if (std::find(standards.begin(), standards.end(), wire.standard()) == standards.end()) {
+  if (!std::ranges::contains(standards, wire.standard())) {
     return check.refuse("standard", wire.standard(), "one of ocf, systemd, service, lsb, stonith");
   }
   value.standard = wire.standard();

@@ -29,7 +29,7 @@ bool logs_in_to_host(const FenceDevice& device) {
 std::string device_names_of(const DeviceLevel& level) {
   std::vector<std::string> names;
   for (const DeviceStep& step : level.steps) {
-    if (std::ranges::count(names, step.device) == 0) names.push_back(step.device);
+    if (!std::ranges::contains(names, step.device)) names.push_back(step.device);
   }
   return join(names, ",");
 }
@@ -174,7 +174,7 @@ void NodeHosts::learn(const ClusterConfig& config, const FenceDevice& device,
       const std::string& address = step.host.empty() ? login : step.host;
       if (address.empty() || step.plug.empty() || step.off) continue;
       for (const Node& node : config.nodes) {
-        if (device_covers(device, node) && std::ranges::count(device_plugs(device, node), step.plug) > 0) {
+        if (device_covers(device, node) && std::ranges::contains(device_plugs(device, node), step.plug)) {
           addresses_[node.id].insert(address);
         }
       }

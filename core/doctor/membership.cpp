@@ -23,7 +23,7 @@ const RingFact* ring_of(const Machine& machine) {
 
 /// A ring with another cluster name is not foreign if it has an address of each node in `conf`.
 bool is_foreign_ring(const RingFact& ring, const setup::ConfEntry& conf) {
-  const auto is_listed = [&](const auto& link) { return std::ranges::count(ring.addresses, link.second) > 0; };
+  const auto is_listed = [&](const auto& link) { return std::ranges::contains(ring.addresses, link.second); };
   const auto is_member = [&](const setup::CorosyncNode& node) {
     return std::ranges::any_of(node.addresses, is_listed);
   };
@@ -56,8 +56,7 @@ bool report_foreign_ring(const Machine& machine, const Machine& other, const set
 std::string settings_only_in(const RingFact& one, const RingFact& other) {
   std::string text;
   for (const std::string& setting : one.settings) {
-    if (std::ranges::count(other.settings, setting) == 0)
-      text += formatted("{}'{}'", text.empty() ? "" : ", ", setting);
+    if (!std::ranges::contains(other.settings, setting)) text += formatted("{}'{}'", text.empty() ? "" : ", ", setting);
   }
   return text.empty() ? "no such setting" : escape_line(text, 300);
 }
@@ -71,7 +70,7 @@ std::string ring_difference(const Machine& outsider, const Machine& member) {
     return formatted("{} runs another corosync configuration: it has {}, {} has {}", outsider.name,
                      settings_only_in(*theirs, *ours), member.name, settings_only_in(*ours, *theirs));
   }
-  if (std::ranges::count(ours->settings, "crypto_hash: none") > 0) return {};
+  if (std::ranges::contains(ours->settings, "crypto_hash: none")) return {};
   if (theirs->key_sha256 != ours->key_sha256) {
     return formatted("{} has another corosync key than {}: /etc/corosync/authkey differs", outsider.name, member.name);
   }

@@ -80,7 +80,7 @@ bool Executor::is_needed(const KeptRun& kept) const {
   const auto same = [&](const auto& other) { return other.run == kept.run; };
   const auto held = held_.find(kept.resource);
   return std::ranges::any_of(results_, same) || std::ranges::any_of(kept_, same) ||
-         (held != held_.end() && std::ranges::count(held->second, kept.run) != 0);
+         (held != held_.end() && std::ranges::contains(held->second, kept.run));
 }
 
 /// duet-execd writes an order down before it begins it: what it does not know was lost with the connection, and that is

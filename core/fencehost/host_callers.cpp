@@ -41,7 +41,7 @@ void HostService::caller_sent(Instant now, CallId id, Caller& caller, ByteView b
     return drop_caller(now, id, "sent more than a request and a challenge");
   }
   const bool had_request = caller.has_request();
-  caller.received.insert(caller.received.end(), bytes.begin(), bytes.end());
+  caller.received.append_range(bytes);
   if (had_request || !caller.has_request()) return;
   auto waiting = authenticate(now, ByteView{caller.received}.first(xvm::request_bytes), caller.from, id);
   if (!waiting) return close_caller(id);

@@ -189,7 +189,7 @@ void read_groups(const ConfNode& root, HostConfig& config) {
   }
   if (config.groups->empty()) config.warnings.emplace_back("groups is empty: no node may control any domain");
   const auto shared = Permissions{config.groups}.shared_lanes();
-  config.warnings.insert(config.warnings.end(), shared.begin(), shared.end());
+  config.warnings.append_range(shared);
 }
 
 /// The last of several entries with one name hides the others, as with the original, which may share the file.

@@ -182,7 +182,7 @@ void HostService::helper_said(Instant now, const PowerReply& reply) {
                         if (whose == orders_.end()) return;
                         auto& records = calls_.at(whose->second).records;
                         if (records.size() + part.records.size() > listed_domains_max) return;
-                        records.insert(records.end(), part.records.begin(), part.records.end());
+                        records.append_range(part.records);
                       },
                       [&](const Note& note) {
                         say(note.level == NoteLevel::info ? Weight::info : Weight::warning,

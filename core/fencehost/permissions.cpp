@@ -14,7 +14,7 @@ namespace duet::fencehost {
 namespace {
 
 bool names(const Group& group, const net::IpAddress& source) {
-  return std::find(group.addresses.begin(), group.addresses.end(), source) != group.addresses.end();
+  return std::ranges::contains(group.addresses, source);
 }
 
 bool lists(const Group& group, const DomainId& domain) {
@@ -107,7 +107,7 @@ std::optional<std::vector<net::IpAddress>> Permissions::sources_of(const DomainI
   for (const Group& group : *groups_) {
     if (!lists(group, domain)) continue;
     for (const net::IpAddress& address : group.addresses) {
-      if (std::find(sources.begin(), sources.end(), address) == sources.end()) sources.push_back(address);
+      if (!std::ranges::contains(sources, address)) sources.push_back(address);
     }
   }
   return sources;

@@ -49,12 +49,12 @@ std::string_view silence_of(const ClusterView& view, const Primitive& primitive,
 bool is_beside_follower(const ClusterView& view, const ObjectId& id, NodeId node) {
   return std::ranges::any_of(view.effective.primitives, [&](const Primitive& one) {
     return is_running_on(view.state, one.id, node) &&
-           std::ranges::count(followed_clones(view.effective, one.id), id) > 0;
+           std::ranges::contains(followed_clones(view.effective, one.id), id);
   });
 }
 
 bool hangs_on(const ClusterState& state, const ObjectId& id, NodeId node) {
-  return std::ranges::count(state.node(node).fitness.hung, id) > 0;
+  return std::ranges::contains(state.node(node).fitness.hung, id);
 }
 
 /// The first checks after a start may fail harmlessly. After a resource failure, they show that it is still down.
@@ -208,7 +208,7 @@ std::optional<ServiceRisk> risk_of(const ClusterView& view, const ClusterConfig&
 }  // namespace
 
 bool serves_through(const ClusterConfig& config, const ObjectId& id, const ObjectId& other) {
-  return id == other || std::ranges::count(followed_clones(config, id), other) > 0;
+  return id == other || std::ranges::contains(followed_clones(config, id), other);
 }
 
 std::vector<Finding> hung_servers(const ClusterView& view) {
@@ -269,7 +269,7 @@ std::vector<Finding> unready_reasons(const ClusterView& view) {
     for (const ServiceNote& fault : readiness->faults) {
       if (view.effective.primitive(fault.resource) == nullptr) continue;  // deleted since the node's report
       const JudgedFault judged = judge_fault(view.effective, view.state, node, fault);
-      if (std::ranges::count(reasons, judged.text, &Finding::text) > 0) continue;  // both nodes report a difference
+      if (std::ranges::contains(reasons, judged.text, &Finding::text)) continue;  // both nodes report a difference
       reasons.push_back({Code::resource_not_ready, Severity::warning, fault.resource, judged.node, judged.text,
                          judged.node.empty() ? "find out which version is right, and roll that out: duet doctor"
                                              : formatted("repair it on {}; for details: duet doctor", judged.node)});
@@ -304,7 +304,7 @@ std::vector<ServiceRisk> service_risks(const ClusterView& view, const ClusterCon
     const auto runs_on = [&](NodeId node) { return is_running_on(view.state, primitive.id, node); };
     if (std::ranges::none_of(members, runs_on)) continue;
     auto risk = risk_of(view, config, plan, ports, primitive.id, !unknown.contains(primitive.id));
-    if (risk && std::ranges::count(risks, risk->service, &ServiceRisk::service) == 0) risks.push_back(std::move(*risk));
+    if (risk && !std::ranges::contains(risks, risk->service, &ServiceRisk::service)) risks.push_back(std::move(*risk));
   }
   return risks;
 }

@@ -128,7 +128,7 @@ class Judge {
   void locks() {
     for (const auto& [id, asker] : view_.state.nodes) {
       if (asker.membership == Membership::absent || !asker.fitness.dlm) continue;
-      if (std::ranges::count(plan_.fences, id, &FenceDemand::target) > 0) continue;
+      if (std::ranges::contains(plan_.fences, id, &FenceDemand::target)) continue;
       for (const Node& lost : view_.effective.nodes) {
         if (lost.id == id) continue;
         add({Code::dlm_blocked, Severity::error, "", view_.effective.node_name(id),
@@ -412,7 +412,7 @@ class Judge {
         std::find_if(model_.nodes.begin(), model_.nodes.end(), [&](const NodeStatus& n) { return n.id == id; });
     if (verdict.allowed || verdict.why.empty() || node == model_.nodes.end()) return false;
     const bool free = node->online && !node->standby && !node->maintenance && !node->leaving;
-    const bool here = std::find(item.nodes.begin(), item.nodes.end(), node->name) != item.nodes.end();
+    const bool here = std::ranges::contains(item.nodes, node->name);
     const ResourceOnNode* sibling = group.instance_node.empty() ? nullptr : view_.state.find(item.id, id);
     if (sibling != nullptr && sibling->activity == Activity::running) return false;
     if (verdict.why.front().reason == Reason::unfit) return false;  // said of the node

@@ -29,7 +29,7 @@ void add_resources(const ClusterView& view, const Plan& plan, StatusModel& model
   std::vector<std::string_view> done;
   for (const auto& primitive : config.primitives) {
     if (const Clone* clone = config.clone_around(primitive.id)) {
-      if (std::ranges::count(done, clone->id) > 0) continue;
+      if (std::ranges::contains(done, clone->id)) continue;
       done.push_back(clone->id);
       for (GroupStatus& instance : clone_status(view, plan, *clone)) model.resources.push_back(std::move(instance));
       continue;
@@ -39,7 +39,7 @@ void add_resources(const ClusterView& view, const Plan& plan, StatusModel& model
       model.resources.push_back({"", false, false, {primitive_status(view, plan, primitive)}});
       continue;
     }
-    if (std::find(done.begin(), done.end(), owner->id) != done.end()) continue;
+    if (std::ranges::contains(done, owner->id)) continue;
     done.push_back(owner->id);
     GroupStatus group;
     group.id = owner->id;
@@ -63,7 +63,7 @@ void note_slow_stops(const ClusterView& view, StatusModel& model) {
   for (const SlowStop& stop : slow_stops(view)) {
     for (GroupStatus& group : model.resources) {
       for (ItemStatus& item : group.items) {
-        if (item.id != stop.resource || std::ranges::count(item.nodes, stop.node) == 0) continue;
+        if (item.id != stop.resource || !std::ranges::contains(item.nodes, stop.node)) continue;
         item.note += (item.note.empty() ? "" : "; ") + stop.outlook;
       }
     }

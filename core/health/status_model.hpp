@@ -83,7 +83,7 @@ struct ItemStatus {
   std::optional<Action> changing_role;              ///< promote or demote, while it is in progress
   std::map<std::string, std::int32_t> fail_counts;  ///< by node, only those above 0
   [[nodiscard]] std::string first_node() const { return nodes.empty() ? "" : nodes.front(); }
-  [[nodiscard]] bool has(ItemFlag flag) const { return std::ranges::count(flags, flag) > 0; }
+  [[nodiscard]] bool has(ItemFlag flag) const { return std::ranges::contains(flags, flag); }
   [[nodiscard]] bool active() const { return role == RunState::started; }
 };
 

@@ -146,7 +146,7 @@ struct AcceptConsent {
 template <class Request>
 [[nodiscard]] std::vector<ListedContent> listed_contents(const Request& request) {
   std::vector<ListedContent> files{{request.name, request.content}};
-  files.insert(files.end(), request.more.begin(), request.more.end());
+  files.append_range(request.more);
   return files;
 }
 /// "site.crt and site.key"

@@ -78,7 +78,7 @@ RequestTraits traits(const DescribeNode& describe) {
   return {"describe this machine", Logged::as_command, describe.examine ? examination_limit : question_limit};
 }
 RequestTraits traits(const StageChange& change) {
-  const bool has_conf = std::ranges::count(change.files, FileKind::corosync_conf, &NodeFile::kind) > 0;
+  const bool has_conf = std::ranges::contains(change.files, FileKind::corosync_conf, &NodeFile::kind);
   return {"prepare change " + change.change, Logged::everywhere, file_limit + question_limit,
           step_if(has_conf && !change.overwrite, PlannedJob::Kind::corosync_change)};
 }

@@ -30,7 +30,7 @@ void add_references(const ConfigEntry& entry, SecretReferences& references) {
 }
 
 bool knows_its_configuration(const ClusterView& view) {
-  if (std::ranges::count(view.warnings, Code::store_corrupt, &Finding::code) > 0) return false;
+  if (std::ranges::contains(view.warnings, Code::store_corrupt, &Finding::code)) return false;
   const auto self = view.state.nodes.find(view.self);
   // Each new store begins with an empty commit 1.
   return view.committed.position.index > 1 ||

@@ -93,7 +93,7 @@ bool exposes_token(const AlertDestination& to) {
 
 const Alert* alert_of_recipient(const ClusterConfig& config, std::string_view recipient) {
   const auto found = std::ranges::find_if(config.alerts, [&](const Alert& alert) {
-    return std::ranges::count(alert.recipients, recipient, &AlertRecipient::id) > 0;
+    return std::ranges::contains(alert.recipients, recipient, &AlertRecipient::id);
   });
   return found == config.alerts.end() ? nullptr : &*found;
 }

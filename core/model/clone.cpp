@@ -39,14 +39,14 @@ template <class Word>
 std::string list_of(const ClusterConfig& config, const NodeList& nodes, Word word) {
   std::string text;
   for (std::size_t n = 0; n < config.nodes.size(); ++n) {
-    if (std::ranges::count(nodes, config.nodes[n].id) == 0) continue;
+    if (!std::ranges::contains(nodes, config.nodes[n].id)) continue;
     text += (text.empty() ? "" : " ") + word(n);
   }
   return text.empty() ? " " : text;
 }
 
 NodeList without(NodeList nodes, const NodeList& others) {
-  std::erase_if(nodes, [&](NodeId node) { return std::ranges::count(others, node) > 0; });
+  std::erase_if(nodes, [&](NodeId node) { return std::ranges::contains(others, node); });
   return nodes;
 }
 

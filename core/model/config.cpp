@@ -79,9 +79,7 @@ const Group* ClusterConfig::group(std::string_view id) const {
 }
 
 const Group* ClusterConfig::group_of(std::string_view member) const {
-  const auto holds = [&](const Group& item) {
-    return std::find(item.members.begin(), item.members.end(), member) != item.members.end();
-  };
+  const auto holds = [&](const Group& item) { return std::ranges::contains(item.members, member); };
   const auto it = std::find_if(groups.begin(), groups.end(), holds);
   return it == groups.end() ? nullptr : &*it;
 }

@@ -126,7 +126,7 @@ bool device_names(const FenceDevice& device, const Node& node) {
   const std::string* list = parameter(device, "pcmk_host_list");
   if (list == nullptr) return false;
   const auto names = parse_host_list(*list);
-  return std::find(names.begin(), names.end(), node.name) != names.end();
+  return std::ranges::contains(names, node.name);
 }
 
 bool sends_notices(const FenceDevice& device) {
@@ -190,7 +190,7 @@ bool lists_without(const FenceDevice& device, const Node& node, const ClusterSta
   for (const auto& [by, seen] : known->second.seen) {
     if (!seen.listed) continue;
     asked = true;
-    if (std::find(seen.listed->begin(), seen.listed->end(), node.id) != seen.listed->end()) return false;
+    if (std::ranges::contains(*seen.listed, node.id)) return false;
   }
   return asked;
 }
@@ -201,16 +201,16 @@ bool levels_leave_out(const ClusterConfig& config, const FenceDevice& device, co
     return member != nullptr && device_covers(*member, node);
   };
   const auto uses_it = [&](const FenceLevel& level) {
-    return level.target == node.id && std::ranges::count(level.devices, device.id) > 0 &&
+    return level.target == node.id && std::ranges::contains(level.devices, device.id) &&
            std::ranges::all_of(level.devices, covers);
   };
-  return std::ranges::count(config.levels, node.id, &FenceLevel::target) > 0 &&
+  return std::ranges::contains(config.levels, node.id, &FenceLevel::target) &&
          std::ranges::none_of(config.levels, uses_it);
 }
 
 std::string cover_fix(const ClusterConfig& config, NodeId node) {
   const std::string name = config.node_name(node);
-  if (std::ranges::count(config.levels, node, &FenceLevel::target) > 0) {
+  if (std::ranges::contains(config.levels, node, &FenceLevel::target)) {
     return formatted("only the fencing levels of {0} count; enable their devices, or: duet stonith level add N {0} ID",
                      name);
   }

@@ -34,7 +34,7 @@ bool Finding::repeats(const Finding& other) const {
   // A general code stands for many different faults.
   constexpr std::array general{Code::other, Code::config_invalid, Code::config_doubtful, Code::dlm_at_risk,
                                Code::alert_failing};
-  return std::ranges::count(general, code) == 0 || text == other.text;
+  return !std::ranges::contains(general, code) || text == other.text;
 }
 
 }  // namespace duet

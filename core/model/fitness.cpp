@@ -110,11 +110,11 @@ std::optional<std::string_view> Fitness::check_of(std::string_view resource) con
 }
 
 bool Fitness::is_mute(std::string_view resource) const {
-  return std::ranges::count(mute, resource) > 0 || has_brief_flag(brief_checks, resource, brief_mute);
+  return std::ranges::contains(mute, resource) || has_brief_flag(brief_checks, resource, brief_mute);
 }
 
 bool Fitness::is_uncheckable(std::string_view resource) const {
-  return std::ranges::count(uncheckable, resource) > 0 || has_brief_flag(brief_checks, resource, brief_uncheckable);
+  return std::ranges::contains(uncheckable, resource) || has_brief_flag(brief_checks, resource, brief_uncheckable);
 }
 
 std::string_view to_string(Ability ability) {
@@ -129,7 +129,7 @@ std::string impairment_text(std::string_view node, const Impairment& impairment)
 bool is_in_own_words(Ability ability) {
   using enum Ability;
   constexpr std::array own{execute, start, reach_systemd, store, join, fence, use_sbd, keep_stopped};
-  return std::ranges::count(own, ability) > 0;
+  return std::ranges::contains(own, ability);
 }
 
 std::string diagnosis_of(const Impairment& impairment) {

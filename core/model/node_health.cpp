@@ -26,7 +26,7 @@ std::string health_strategy(const ClusterConfig& config) {
 
 bool is_health_strategy(std::string_view word) {
   constexpr std::array<std::string_view, 5> all{"none", "migrate-on-red", "only-green", "progressive", "custom"};
-  return std::ranges::count(all, ascii_lower(word)) > 0;
+  return std::ranges::contains(all, ascii_lower(word));
 }
 
 bool has_health_strategy(const ClusterConfig& config) {

@@ -139,7 +139,7 @@ class StateKeeper {
     const std::vector<ObjectId> staying = primitives_of(asked_, id);
     std::vector<ObjectId> ids = primitives_of(now_, id);
     std::erase_if(ids, [&](const ObjectId& member) {
-      return asked_.primitive(member) == nullptr || std::ranges::count(staying, member) > 0;
+      return asked_.primitive(member) == nullptr || std::ranges::contains(staying, member);
     });
     return ids;
   }
@@ -184,7 +184,7 @@ class StateKeeper {
   template <class Location>
   void keep_bans(const std::vector<Location>& now, std::vector<Location>& asked) {
     const auto put = [&](Location item) {
-      if (std::ranges::count(asked, item.id, &Location::id) > 0) return;
+      if (std::ranges::contains(asked, item.id, &Location::id)) return;
       if (item.role != ResourceRole::started && !is_promotable(asked_, item.resource)) return;
       kept_.push_back({"constraint " + item.id, "duet constraint delete " + item.id});
       asked.push_back(std::move(item));

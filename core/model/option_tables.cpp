@@ -116,7 +116,7 @@ std::span<const std::string_view> fence_agent_actions() {
 }
 
 bool may_be_operation_default(std::string_view name) {
-  return std::find(operation_defaults.begin(), operation_defaults.end(), name) != operation_defaults.end();
+  return std::ranges::contains(operation_defaults, name);
 }
 
 }  // namespace duet

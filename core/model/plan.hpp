@@ -38,7 +38,7 @@ struct PlacementDecision {
   /// Of the first one of the resources that wait together for a fail-back: how long they wait.
   Duration failback_delay{0};
 
-  [[nodiscard]] bool includes(NodeId id) const { return node == id || std::ranges::count(nodes, id) > 0; }
+  [[nodiscard]] bool includes(NodeId id) const { return node == id || std::ranges::contains(nodes, id); }
 };
 
 /// One step towards the placement. `ready` = may begin now; otherwise `waits_for` says for what.

@@ -32,7 +32,7 @@ std::string source_of_false_off(const FenceDevice& device) {
   for (const char* name : {"missing_as_off", "missing-as-off"}) {
     if (parse_bool(device_parameter(device, name, "false")).value_or(true)) return name;
   }
-  return std::ranges::count(false_off_agents, device.agent) > 0 ? device.agent : "";
+  return std::ranges::contains(false_off_agents, device.agent) ? device.agent : "";
 }
 
 OffTrust known_off_trust(const FenceDevice& device) {
@@ -41,7 +41,7 @@ OffTrust known_off_trust(const FenceDevice& device) {
   if (!asks_status || !source_of_false_off(device).empty()) return OffTrust::none;
   if (may_reach_duet_virtd(device))
     return device.agent == "fence_xvm" ? OffTrust::from_duet_virtd : OffTrust::after_notice;
-  return std::ranges::count(exact_off_agents, device.agent) > 0 ? OffTrust::full : OffTrust::none;
+  return std::ranges::contains(exact_off_agents, device.agent) ? OffTrust::full : OffTrust::none;
 }
 
 bool trusts_every_off(const ClusterConfig& config) {

@@ -85,7 +85,7 @@ bool host_covers(std::string_view wide, std::string_view host) {
 ReadinessSubject configured_subject(const ClusterConfig& config, const Primitive& primitive) {
   ReadinessSubject subject{primitive.id, primitive.agent};
   for (const auto& [name, value] : primitive.parameters) {
-    if (std::ranges::count(examined_parameters, name) > 0 && !value.empty() && value.size() <= examined_value_length)
+    if (std::ranges::contains(examined_parameters, name) && !value.empty() && value.size() <= examined_value_length)
       subject.parameters.emplace(name, value);
   }
   for (const char* name : {readiness_name, ready_test_name, ready_files_name, check_carrier_name, tickle_name}) {
@@ -117,7 +117,7 @@ std::vector<std::string> listed_names(std::string_view value) {
 
 bool names_file(const Attributes& meta, std::string_view name) {
   const auto files = meta.find(ready_files_name);
-  return files != meta.end() && std::ranges::count(listed_names(files->second), name) > 0;
+  return files != meta.end() && std::ranges::contains(listed_names(files->second), name);
 }
 
 bool is_list_name(std::string_view name) {

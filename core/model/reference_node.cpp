@@ -30,7 +30,7 @@ std::vector<ObjectId> followed_clones(const ClusterConfig& config, const ObjectI
   for (const ColocationConstraint& tie : config.colocations) {
     const auto clone = tie.score > Score{0} ? clone_options(config, tie.with) : std::nullopt;
     if (!clone || clone->promotable || clone->max < 2 ||
-        std::ranges::count(primitives_of(config, tie.resource), id) == 0)
+        !std::ranges::contains(primitives_of(config, tie.resource), id))
       continue;
     if (config.clone_around(id) == nullptr)
       std::ranges::copy(primitives_of(config, tie.with), std::back_inserter(followed));
@@ -44,7 +44,7 @@ std::optional<NodeId> reference_node(const ClusterConfig& config, const ClusterS
   if (nodes.size() > 1) {
     nodes.clear();
     for (const Primitive& one : config.primitives) {
-      if (std::ranges::count(followed_clones(config, one.id), id) > 0) add_nodes_of(state, one.id, nodes);
+      if (std::ranges::contains(followed_clones(config, one.id), id)) add_nodes_of(state, one.id, nodes);
     }
   }
   return nodes.size() == 1 ? std::optional{*nodes.begin()} : std::nullopt;

@@ -169,7 +169,7 @@ std::string_view to_string(Rule::Kind kind) {
 
 std::string rule_word(std::string_view word) {
   const std::string lower = ascii_lower(word);
-  const bool reserved = std::ranges::count(kind_words, lower) > 0 || lower == "date" || lower == "date-spec";
+  const bool reserved = std::ranges::contains(kind_words, lower) || lower == "date" || lower == "date-spec";
   const bool plain = !word.empty() && !reserved && word.find_first_of(" \t()") == std::string_view::npos;
   return plain ? std::string{word} : formatted("\"{}\"", word);
 }

@@ -229,7 +229,7 @@ void ResourceState::note_step(NodeId node, const RoleStep& step) {
 void ResourceState::end_change(const RoleChangeEnd& end) {
   change.reset();
   for (auto& [node, place] : on) {
-    if (std::ranges::count(end.reported, node) > 0) place.departure = Departure::none;
+    if (std::ranges::contains(end.reported, node)) place.departure = Departure::none;
   }
 }
 

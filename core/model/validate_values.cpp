@@ -189,7 +189,7 @@ void check_operations(std::string_view subject, const std::vector<Operation>& op
   std::set<std::pair<std::string_view, Duration>> seen;
   for (const Operation& operation : operations) {
     const std::string interval = format_duration(operation.interval);
-    if (std::find(known.begin(), known.end(), operation.action) == known.end() && operation.action != "meta-data") {
+    if (!std::ranges::contains(known, operation.action) && operation.action != "meta-data") {
       error(out, subject, formatted("{}: {} is not an operation", subject, shown(operation.action)),
             did_you_mean(operation.action, {known.begin(), known.end()}));
     }

@@ -16,7 +16,7 @@ std::vector<Finding> warnings_of(const Parts& parts, const ClusterView& view) {
   const auto add = [&](Code code, const std::string& node, const std::string& text) {
     if (!text.empty()) all.push_back({.code = code, .node = node, .text = text});
   };
-  const auto add_all = [&](const std::vector<Finding>& more) { all.insert(all.end(), more.begin(), more.end()); };
+  const auto add_all = [&](const std::vector<Finding>& more) { all.append_range(more); };
   if (!parts.services.view.transport().encrypted && view.unsafe.empty()) {
     add(Code::corosync_unencrypted, "",
         "corosync's messages are neither encrypted nor authenticated (require-encryption=false): anyone on its network "

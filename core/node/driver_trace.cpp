@@ -84,7 +84,7 @@ std::string banned_text(const ClusterConfig& config) {
       bool named = false;
       bool banned = false;
       for (const LocationConstraint& one : config.locations) {
-        const bool mine = std::ranges::count(primitives_of(config, one.resource), primitive.id) > 0;
+        const bool mine = std::ranges::contains(primitives_of(config, one.resource), primitive.id);
         if (!mine || one.node != node.id || one.role != ResourceRole::started) continue;
         named = true;
         banned = banned || one.score.is_minus_infinity();

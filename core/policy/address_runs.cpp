@@ -25,7 +25,7 @@ bool may_join_run(const Picture& picture, const std::vector<Need>& needs, std::s
 /// A start that is delayed, or is likely to fail again, takes no other with it.
 bool starts_alone(const ResourceOnNode& place) {
   return is_crash_looping(place) || place.retries > 0 ||
-         std::ranges::count(place.failures, Action::start, &FailureRecord::action) > 0;
+         std::ranges::contains(place.failures, Action::start, &FailureRecord::action);
 }
 
 /// Whether only addresses lie between two members of a group. A stop also waits across members that are down.

@@ -28,7 +28,7 @@ Lead lead_by_locations(const Board& board, std::size_t i, std::size_t to) {
   Lead lead;
   for (const LocationConstraint* one : board.resource(i).locations) {
     const bool is_preference = !one->id.starts_with("cli-prefer-") &&
-                               std::ranges::count(board.picture.input.config.rules, one->id, &LocationRule::id) == 0;
+                               !std::ranges::contains(board.picture.input.config.rules, one->id, &LocationRule::id);
     (is_preference ? lead.by_preference : lead.by_others) +=
         one->node == board.picture.nodes[to].id ? one->score.value() : -one->score.value();
   }

@@ -40,7 +40,7 @@ bool is_tied_to_role(const Board& board, const Chain& chain) {
     if (resource.is_role || std::ranges::any_of(resource.colocations, names_a_role)) return true;
     for (const std::size_t edge : resource.followers) {
       const Unit& unit = board.unit_of(board.picture.colocations[edge].resource);
-      open.insert(open.end(), unit.members.begin(), unit.members.end());
+      open.append_range(unit.members);
     }
   }
   return false;

@@ -122,7 +122,7 @@ Forecast forecast(const PolicyInput& input, std::size_t max_rounds, const std::s
     const bool fencing = std::any_of(plan.fences.begin(), plan.fences.end(),
                                      [&](const FenceDemand& demand) { return !not_fenced.contains(demand.target); });
     if (ready.empty() && !fencing) {
-      result.fences.insert(result.fences.end(), plan.fences.begin(), plan.fences.end());
+      result.fences.append_range(plan.fences);
       result.settled = true;
       return result;
     }
@@ -144,8 +144,8 @@ bool lose_node(const ClusterConfig& config, ClusterState& state, NodeId node) {
   NodeState& lost = state.nodes[node];
   const std::vector<NodeId> unverified = unverified_nodes(config, state);
   const Node* known = config.node(node);
-  const bool covered = known != nullptr && node_covered(config, *known, state) &&
-                       std::find(unverified.begin(), unverified.end(), node) == unverified.end();
+  const bool covered =
+      known != nullptr && node_covered(config, *known, state) && !std::ranges::contains(unverified, node);
   if (covered || !cluster_options(config).stonith_enabled) {
     fence(state, node, BootId{lost.incarnation.boot});
     return true;
@@ -167,7 +167,7 @@ std::vector<ObjectId> suppose_silence(const ClusterConfig& config, ClusterState&
       ResourceOnNode& on = state.resources[id].on[lost];
       on.hearing = Hearing::silent;
       on.waived = true;
-      if (on.may_run && std::ranges::count(freed, outermost(config, id)) == 0) freed.push_back(outermost(config, id));
+      if (on.may_run && !std::ranges::contains(freed, outermost(config, id))) freed.push_back(outermost(config, id));
     }
   }
   return freed;

@@ -70,7 +70,7 @@ class MigrationPlanner {
     }
     for (Vertex& one : graph_) std::erase_if(one.edges, [&](const Edge& edge) { return gives_way(one, edge); });
     stop->step.action = Action::migrate_to;
-    stop->edges.insert(stop->edges.end(), awaited.begin(), awaited.end());
+    stop->edges.append_range(awaited);
     start->step.action = Action::migrate_from;
     start->edges = {{EdgeKind::migration,
                      stop->step,
@@ -101,7 +101,7 @@ class MigrationPlanner {
   [[nodiscard]] bool passes(const Edge& edge, std::vector<Step>& path) const {
     // These waits end when the probes finish.
     if (edge.why.reason == Reason::probe || (edge.kind == EdgeKind::colocation && !edge.after)) return true;
-    if (!edge.after || edge.kind == EdgeKind::gate || std::ranges::count(path, *edge.after) > 0) return false;
+    if (!edge.after || edge.kind == EdgeKind::gate || std::ranges::contains(path, *edge.after)) return false;
     const Step step = *edge.after;
     bool is_due = facts_.is_in_progress(step.resource, step.action);
     path.push_back(step);

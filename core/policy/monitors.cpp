@@ -44,7 +44,7 @@ bool is_idle(const ResourceOnNode& place) {
 bool is_changing_role(const ResourceState& resource, NodeId node) {
   return resource.change && std::ranges::any_of(all_phases, [&](Phase phase) {
            const RoleStep& step = resource.change->step;
-           return phase <= step.phase && std::ranges::count(step.lists.of(phase), node) > 0;
+           return phase <= step.phase && std::ranges::contains(step.lists.of(phase), node);
          });
 }
 

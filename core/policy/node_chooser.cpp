@@ -218,7 +218,7 @@ std::optional<Choice> by_move(const Contest& contest) {
       const ColocationEdge& edge = board.picture.colocations[index];
       if (!edge.score.is_infinity() || edge.on) continue;
       for (const std::size_t member : board.unit_of(edge.resource).members) {
-        if (!board.is_immobile(member) && std::ranges::count(queue, member) == 0) queue.push_back(member);
+        if (!board.is_immobile(member) && !std::ranges::contains(queue, member)) queue.push_back(member);
       }
     }
   }
@@ -245,7 +245,7 @@ std::optional<Choice> by_score(const Contest& contest) {
 }
 
 std::optional<Choice> by_current_node(const Contest& contest) {
-  if (!contest.current || std::ranges::count(contest.best, *contest.current) == 0) return std::nullopt;
+  if (!contest.current || !std::ranges::contains(contest.best, *contest.current)) return std::nullopt;
   return contest.choose(*contest.current, Reason::active, "it is on {}, and no node is better");
 }
 

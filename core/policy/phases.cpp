@@ -145,7 +145,7 @@ class PhasePlanner {
     if (vertex.edges.empty()) return true;
     if (vertex.held_up) return false;
     if (vertex.step.action == Action::start) return needs[vertex.step.resource].comes;
-    return std::ranges::count(vertex.edges, EdgeKind::gate, &Edge::kind) == 0;
+    return !std::ranges::contains(vertex.edges, EdgeKind::gate, &Edge::kind);
   }
 
   /// Agents recognize a recovery by a stop and a start in the same notification; PAF fails any other stop of a crashed

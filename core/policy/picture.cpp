@@ -106,8 +106,7 @@ void Picture::add_resources() {
     if (resource.state->is_taken_over()) resource.options.multiple_active = MultipleActive::stop_unexpected;
     const auto add_locations = [&](std::string_view id) {
       const auto found = locations.find(id);
-      if (found != locations.end())
-        resource.locations.insert(resource.locations.end(), found->second.begin(), found->second.end());
+      if (found != locations.end()) resource.locations.append_range(found->second);
     };
     add_locations(primitive.id);
     if (resource.group != nullptr) add_locations(resource.group->id);
@@ -210,7 +209,7 @@ bool Picture::sort_by_orders(bool with_stops) {
   for (std::size_t i = 0; i < resources.size(); ++i) {
     if (!done[i]) start_order.push_back(i);
   }
-  return std::find(done.begin(), done.end(), false) == done.end();
+  return !std::ranges::contains(done, false);
 }
 
 std::optional<std::size_t> Picture::node_index(NodeId id) const {

@@ -117,7 +117,7 @@ void Progress::spread_doubt() {
 }
 
 void Progress::spread_held_up() {
-  const bool has_optional = std::ranges::count(picture_.orders, OrderKind::optional, &OrderEdge::kind) > 0;
+  const bool has_optional = std::ranges::contains(picture_.orders, OrderKind::optional, &OrderEdge::kind);
   if (!has_optional && picture_.input.config.clones.empty()) return;
   for (bool more = true; more;) {
     more = false;

@@ -52,7 +52,7 @@ bool awaits_peers_disk(const Picture& picture, const NodeInfo& node) {
   const auto cannot_store = [](const NodeInfo& other) {
     return other.joined && other.state->fitness.lacks(Ability::store);
   };
-  return node.live && !node.joined && std::ranges::count(node.state->join_acks, node.id) > 0 &&
+  return node.live && !node.joined && std::ranges::contains(node.state->join_acks, node.id) &&
          std::ranges::any_of(picture.nodes, cannot_store);
 }
 

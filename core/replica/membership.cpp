@@ -67,7 +67,7 @@ bool is_fenced_for_a_check(const ClusterConfig& config, const Primitive& primiti
            on_fail(config, primitive, "monitor", failure.interval) == OnFail::fence;
   };
   return std::ranges::any_of(on.failures, fences) && !on.stop_failed &&
-         std::ranges::count(on.failures, Action::stop, &FailureRecord::action) == 0;
+         !std::ranges::contains(on.failures, Action::stop, &FailureRecord::action);
 }
 
 /// Where the resource may run, a stop precedes any start elsewhere. An operation that is under way gives a new result.
@@ -173,7 +173,7 @@ void look_before_retry(ClusterState& state, const ClusterConfig& config, const s
     ResourceState& resource = state.resources[id];
     const bool is_down =
         std::ranges::none_of(resource.on, [](const auto& on) { return on.second.may_run.has_value(); });
-    if (is_down || std::ranges::count(resources, id) > 0) look_where_idle(state, resource);
+    if (is_down || std::ranges::contains(resources, id)) look_where_idle(state, resource);
   }
 }
 

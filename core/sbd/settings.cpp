@@ -35,7 +35,7 @@ std::optional<std::uint16_t> leading_number(std::string_view text) {
 }
 
 void take_option(char letter, std::string_view value, DaemonSettings& settings) {
-  if (letter == 'd' && std::ranges::count(settings.disks, value) == 0) settings.disks.emplace_back(value);
+  if (letter == 'd' && !std::ranges::contains(settings.disks, value)) settings.disks.emplace_back(value);
   if (letter == 'I') settings.io_s = leading_number(value).value_or(UINT16_MAX);
   if (letter == 'Z') settings.fault = "it runs in debug mode (-Z), in which it does not reset the node";
   if (letter == 'T') settings.fault = "it does not set the watchdog's timeout (-T)";
@@ -61,7 +61,7 @@ void take_options(std::string_view options, DaemonSettings& settings) {
 std::vector<std::string> split_disks(std::string_view list, char separator) {
   std::vector<std::string> disks;
   for (const std::string_view disk : parts_of(list, {&separator, 1})) {
-    if (std::ranges::count(disks, disk) == 0) disks.emplace_back(disk);
+    if (!std::ranges::contains(disks, disk)) disks.emplace_back(disk);
   }
   return disks;
 }

@@ -23,7 +23,7 @@ Result<void> check_conf_format(const ConfEntry& conf) {
   const ConfEntry* mark = nullptr;
   visit(conf, [&](std::string_view path, const ConfEntry& entry) {
     has_option = has_option || entry.kind == ConfEntry::Kind::option;
-    if (mark == nullptr && std::ranges::count(marks_of_corosync_1, path) > 0) mark = &entry;
+    if (mark == nullptr && std::ranges::contains(marks_of_corosync_1, path)) mark = &entry;
   });
   const std::string fix =
       formatted("if the other node has a good file, run there: duet cluster sync; for a new cluster: {}", init_advice);

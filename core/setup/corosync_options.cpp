@@ -125,7 +125,7 @@ std::string joined(const std::vector<std::string_view>& words) {
 std::string allowed_instead_of(const ConfOption& option, std::string_view value) {
   if (!option.words.empty()) {
     const auto words = split_words(option.words);
-    return std::find(words.begin(), words.end(), value) != words.end() ? "" : joined(words);
+    return std::ranges::contains(words, value) ? "" : joined(words);
   }
   std::uint32_t read = 0;
   const auto [end, code] = std::from_chars(value.data(), value.data() + value.size(), read);
@@ -194,7 +194,7 @@ Result<const ConfOption*> check_option(OptionGroup group, std::string_view name,
 
 bool is_known_option(std::string_view section, std::string_view key) {
   const auto keys = keys_of(section);
-  return keys.empty() || std::find(keys.begin(), keys.end(), key) != keys.end();
+  return keys.empty() || std::ranges::contains(keys, key);
 }
 
 std::string similar_option(std::string_view section, std::string_view key) {

@@ -137,7 +137,7 @@ OptionPairs pings_of(const ConfEntry& conf, unsigned link) {
 void set_pings(ConfEntry& conf, unsigned link, const OptionPairs& pings) {
   OptionPairs options = pings_of(conf, link);
   for (auto& option : options) option.second.clear();  // an empty value removes the option
-  options.insert(options.end(), pings.begin(), pings.end());
+  options.append_range(pings);
   const auto done = set_link_options(conf, link, options);
   DUET_INVARIANT(done.has_value());
 }
@@ -227,7 +227,7 @@ void tune_new_pair(ConfEntry& conf) {
 
 Result<void> update_totem(ConfEntry& conf, const OptionPairs& totem) {
   const ConfEntry before = conf;
-  const bool fast = std::ranges::count(totem, OptionPairs::value_type{"token", "fast"}) > 0;
+  const bool fast = std::ranges::contains(totem, OptionPairs::value_type{"token", "fast"});
   auto done = update_options(conf, OptionGroup::totem, with_token_profile(totem));
   if (totem.empty() || (!done && done.error().code != Errc::unchanged)) return done;
   const auto names = [&](std::string_view name) {

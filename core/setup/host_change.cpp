@@ -11,7 +11,7 @@ namespace duet::setup {
 namespace {
 
 bool contains(const std::vector<std::string>& names, const std::string& name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
+  return std::ranges::contains(names, name);
 }
 
 /// An answer, or what the node refused with.

@@ -60,7 +60,7 @@ std::vector<std::string> merged_addresses(const std::vector<std::string>& first,
   std::vector<std::string> all;
   for (const auto* list : {&first, &others}) {
     for (const std::string& address : *list) {
-      if (all.size() < KnownNode::addresses_max && std::ranges::count(all, address) == 0) all.push_back(address);
+      if (all.size() < KnownNode::addresses_max && !std::ranges::contains(all, address)) all.push_back(address);
     }
   }
   return all;
@@ -69,9 +69,9 @@ std::vector<std::string> merged_addresses(const std::vector<std::string>& first,
 std::vector<KnownNode> follow_entries(std::vector<KnownNode> paired, const std::vector<KnownNode>& entries) {
   for (const KnownNode& entry : entries) {
     const auto was_renamed = [&](const KnownNode& node) {
-      if (std::ranges::count(entries, node.name, &KnownNode::name) > 0) return false;
+      if (std::ranges::contains(entries, node.name, &KnownNode::name)) return false;
       if (!entry.fingerprint.empty()) return node.fingerprint == entry.fingerprint;
-      return std::ranges::count(entries, node.fingerprint, &KnownNode::fingerprint) == 0 &&
+      return !std::ranges::contains(entries, node.fingerprint, &KnownNode::fingerprint) &&
              std::ranges::find_first_of(node.addresses, entry.addresses) != node.addresses.end();
     };
     auto node = std::ranges::find(paired, entry.name, &KnownNode::name);

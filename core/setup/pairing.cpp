@@ -20,7 +20,7 @@ constexpr std::size_t group_digits = 4;
 
 Sha256 labelled(std::string_view label, ByteView random) {
   Bytes data{label.begin(), label.end()};
-  data.insert(data.end(), random.begin(), random.end());
+  data.append_range(random);
   const Sha256 digest = sha256(data);
   OPENSSL_cleanse(data.data(), data.size());
   return digest;

@@ -55,9 +55,9 @@ std::vector<InterfaceAddress> candidates(const AskedNode& node, const std::vecto
   std::vector<std::string> texts;
   for (const AskedNode& at : nodes) {
     const NameFact* fact = look_up(at, node.name);
-    if (fact != nullptr) texts.insert(texts.end(), fact->addresses.begin(), fact->addresses.end());
+    if (fact != nullptr) texts.append_range(fact->addresses);
   }
-  texts.insert(texts.end(), node.reached_by.begin(), node.reached_by.end());
+  texts.append_range(node.reached_by);
   std::vector<InterfaceAddress> found;
   for (const std::string& text : texts) {
     if (const auto own = own_network(node, text)) found.push_back(*own);
@@ -129,7 +129,7 @@ Result<std::string> given_address(const AskedNode& node, const std::vector<Asked
     meant.clear();
     for (const AskedNode& at : nodes) {
       const NameFact* fact = look_up(at, text);
-      if (fact != nullptr) meant.insert(meant.end(), fact->addresses.begin(), fact->addresses.end());
+      if (fact != nullptr) meant.append_range(fact->addresses);
     }
     if (meant.empty()) {
       return fail(Errc::invalid_argument, formatted("neither node can resolve '{}'", escape_line(text, 64)));

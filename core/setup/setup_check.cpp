@@ -111,7 +111,7 @@ std::map<unsigned, OptionPairs> options_by_link(const std::vector<OptionPairs>& 
       const bool digit = value.size() == 1 && value[0] >= '0' && value[0] <= '7';
       if (name == "linknumber" && digit) number = static_cast<unsigned>(value[0] - '0');
     }
-    links[number].insert(links[number].end(), options.begin(), options.end());
+    links[number].append_range(options);
   }
   return links;
 }
@@ -232,7 +232,7 @@ std::vector<std::string> names_to_look_up(const SetUpCluster& wanted) {
   std::vector<std::string> names;
   for (const SetUpNode& node : wanted.nodes) {
     names.push_back(node.name);
-    names.insert(names.end(), node.addresses.begin(), node.addresses.end());
+    names.append_range(node.addresses);
   }
   return names;
 }
@@ -249,7 +249,7 @@ SetUpPlan plan_set_up(const SetUpCluster& wanted, const std::vector<AskedNode>& 
   const LinkPlan named = with_names(numeric, wanted, nodes);
   const LinkPlan& links = wanted.keep_names ? named : numeric;
   plan.notes = links.notes;
-  plan.errors.insert(plan.errors.end(), links.errors.begin(), links.errors.end());
+  plan.errors.append_range(links.errors);
   if (!links.errors.empty()) return plan;
   ConfEntry conf = make_conf(wanted, place, links, plan);
   if (!wanted.overwrite) {

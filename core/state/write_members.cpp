@@ -135,7 +135,7 @@ void StateWriter::apply_join_report(NodeId node, const JoinReport& report) {
 bool StateWriter::acknowledge_join(NodeId sender, const JoinRecorded& recorded) {
   const NodeState& node = read().node(recorded.member);
   if (node.incarnation != recorded.incarnation || node.membership != Membership::present) return false;
-  const auto has_it = [&](NodeId member) { return std::ranges::count(node.join_acks, member) > 0; };
+  const auto has_it = [&](NodeId member) { return std::ranges::contains(node.join_acks, member); };
   if (!has_it(sender)) edit().nodes.at(recorded.member).join_acks.push_back(sender);
   if (!std::ranges::all_of(present_nodes(read()), has_it)) return false;
   complete_join(edit(), recorded.member);

@@ -17,7 +17,7 @@ void StateWriter::prepare(PreparedEntry prepared) {
 void StateWriter::acknowledge_prepared(NodeId sender) {
   DUET_INVARIANT(read().prepared);
   auto& acked = edit().prepared->acked;
-  if (std::ranges::count(acked, sender) == 0) acked.push_back(sender);
+  if (!std::ranges::contains(acked, sender)) acked.push_back(sender);
 }
 
 PreparedEntry StateWriter::take_prepared() {

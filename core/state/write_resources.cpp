@@ -150,7 +150,7 @@ void StateWriter::clean_up(const ClusterConfig& config, const CleanupResource& r
   if (request.id) chosen = request.strict ? primitives_of(config, *request.id) : with_its_group(config, *request.id);
   std::vector<ObjectId> cleaned;
   for (auto& [id, resource] : edit().resources) {
-    if (request.id && std::ranges::count(chosen, id) == 0) continue;
+    if (request.id && !std::ranges::contains(chosen, id)) continue;
     bool may_start_anew = std::exchange(resource.fatal, false);
     for (auto& [node, on] : resource.on) {
       if (request.node && *request.node != node) continue;

@@ -53,7 +53,7 @@ struct AgentOptions {
   Action action = Action::reboot;
   /// False only if hash and auth are both none: then no key is read.
   [[nodiscard]] bool needs_key() const { return hash != HashType::none || auth != HashType::none; }
-  [[nodiscard]] bool avoids(const net::IpAddress& source) const { return std::ranges::count(avoided, source) > 0; }
+  [[nodiscard]] bool avoids(const net::IpAddress& source) const { return std::ranges::contains(avoided, source); }
 };
 
 /// Datagrams are sent this often, `retrans` apart: timeout / retrans, at least once.

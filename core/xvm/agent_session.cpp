@@ -44,7 +44,7 @@ void AgentSession::receive(ByteView bytes) {
   while (!ended() && !bytes.empty()) {
     const std::size_t missing = wanted() - input_.size();
     const ByteView piece = bytes.first(std::min(missing, bytes.size()));
-    input_.insert(input_.end(), piece.begin(), piece.end());
+    input_.append_range(piece);
     bytes = bytes.subspan(piece.size());
     if (input_.size() < wanted()) return;
     const Bytes complete = std::exchange(input_, {});
@@ -69,8 +69,7 @@ void AgentSession::take(ByteView complete) {
       const bool is_ours = run ? run == named_run(setup_.challenge) : !setup_.demands_name;
       if (!is_ours && !mutant::active("HM2")) return finish(SessionEnd::Kind::other_run);
       end_.from_duet_virtd = std::equal(challenge_mark.begin(), challenge_mark.end(), block.begin());
-      const Block response = respond(*setup_.secret, setup_.auth, block);
-      output_.insert(output_.end(), response.begin(), response.end());
+      output_.append_range(respond(*setup_.secret, setup_.auth, block));
       phase_ = SessionPhase::answer;
       return;
     }

@@ -49,7 +49,7 @@ Sha256 hmac(ByteView key, ByteView data) {
     Bytes text;
     text.reserve(block + over.size());
     for (const std::uint8_t byte : padded) text.push_back(byte ^ with);
-    text.insert(text.end(), over.begin(), over.end());
+    text.append_range(over);
     const Sha256 result = sha256(text);
     wipe(text);
     return result;

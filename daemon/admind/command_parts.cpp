@@ -80,7 +80,7 @@ SetupResult change_files(const Tools& tools, std::vector<std::string> names, Sta
   for (const SetupProgress& line : lines) tools.progress.say(line);
   SetupResult result;
   for (const std::string& name : names) {
-    const bool done = std::find(waiting->begin(), waiting->end(), name) == waiting->end();
+    const bool done = !std::ranges::contains(*waiting, name);
     if (done) tools.progress.say({name, "Succeeded"});
     result.nodes.push_back({name, {}, {}, {}});
     if (done) continue;

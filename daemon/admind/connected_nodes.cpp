@@ -51,7 +51,7 @@ bool ConnectedNodes::is_self(const std::string& name) const {
 std::string ConnectedNodes::name_at(const std::string& address) const {
   if (memory_.find(address) || !corosync::node_name(std::nullopt, address).empty()) return address;
   for (const KnownNode& node : memory_.nodes()) {
-    if (std::ranges::count(node.addresses, address) > 0) return node.name;
+    if (std::ranges::contains(node.addresses, address)) return node.name;
   }
   const std::string name = corosync::host_name_at(address);
   return name.empty() ? address : name;

@@ -122,7 +122,7 @@ class Transition {
     if (live_) {
       const auto steps = DUET_TRY(setup::reload_steps(confs_.front(), confs_.back()));
       confs_.resize(1);
-      confs_.insert(confs_.end(), steps.begin(), steps.end());
+      confs_.append_range(steps);
     }
     return live_ || moved_.empty() ? check_own_entries() : Result<void>{};
   }

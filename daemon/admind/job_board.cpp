@@ -131,7 +131,7 @@ void JobBoard::end(const PlannedJob& outcome) {
 JobList JobBoard::exchange(const JobList& theirs) {
   std::unique_lock lock{mutex_};
   const auto is_withdrawn = [&](const KeptJob& kept) {
-    return !kept.is_own && kept.job.is_running() && std::ranges::count(theirs.jobs, kept.job.id, &PlannedJob::id) == 0;
+    return !kept.is_own && kept.job.is_running() && !std::ranges::contains(theirs.jobs, kept.job.id, &PlannedJob::id);
   };
   if (std::erase_if(jobs_, is_withdrawn) > 0) is_saved_ = false;
   for (const PlannedJob& job : theirs.jobs) take_copy(job);

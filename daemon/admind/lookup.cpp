@@ -36,7 +36,7 @@ Addresses ask_name_service(const std::string& name) {
        entry = entry->ai_next) {
     if (entry->ai_family != AF_INET && entry->ai_family != AF_INET6) continue;
     std::string text = net::address_of(entry->ai_addr).to_string();
-    if (std::find(addresses.begin(), addresses.end(), text) == addresses.end()) addresses.push_back(std::move(text));
+    if (!std::ranges::contains(addresses, text)) addresses.push_back(std::move(text));
   }
   return addresses;
 }
@@ -100,7 +100,7 @@ std::vector<std::string> link_addresses(const setup::CorosyncNode& node) {
   std::vector<std::string> names;
   for (const auto& link : node.addresses) (net::parse_address(link.second) ? numeric : names).push_back(link.second);
   for (const NameFact& fact : look_up(names, 1s)) {
-    numeric.insert(numeric.end(), fact.addresses.begin(), fact.addresses.end());
+    numeric.append_range(fact.addresses);
   }
   return numeric;
 }

@@ -89,7 +89,7 @@ class Pairing {
 
   Result<KnownNode> by_password(const HostAddress& host, Introduction& other, const setup::PairingSession& session) {
     const auto& confirmed = wanted_.fingerprints;
-    const bool is_confirmed = std::find(confirmed.begin(), confirmed.end(), session.answerer) != confirmed.end();
+    const bool is_confirmed = std::ranges::contains(confirmed, session.answerer);
     if (wanted_.password.empty() || (!is_confirmed && !wanted_.first_use)) {
       return fail(Errc::dangerous, host.name + " is not known: its key is SHA256:" + session.answerer, "",
                   "compare it with what 'duet token' shows there, or pair with its code");

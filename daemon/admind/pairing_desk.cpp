@@ -79,7 +79,7 @@ Result<void> PairingDesk::remember(KnownNode node, const setup::PairingSession& 
     return fail(Errc::refused, "pairing", "both machines are called '" + self.name + "'",
                 "on one of them: hostnamectl hostname NAME");
   }
-  if (std::find(node.addresses.begin(), node.addresses.end(), source) == node.addresses.end()) {
+  if (!std::ranges::contains(node.addresses, source)) {
     node.addresses.insert(node.addresses.begin(), source);
   }
   return memory_.trust(node);

@@ -126,13 +126,13 @@ class RolloutRun {
   void doubt(const std::string& node, const RolloutDoubt& one, bool is_of_content) {
     progress_.say({node, one.text, true});
     has_warned_ = true;
-    if (one.resource.empty() ? !wanted_.serving.empty() : std::ranges::count(wanted_.serving, one.resource) > 0)
+    if (one.resource.empty() ? !wanted_.serving.empty() : std::ranges::contains(wanted_.serving, one.resource))
       count_doubt(one.text, is_of_content);
   }
 
   void tell_doubts(const std::string& node, const FileState& own, const FileState& other) {
     for (const RolloutDoubt& one : own.doubts) {
-      if (one.untested.empty() || std::ranges::count(other.doubts, one.untested, &RolloutDoubt::untested) > 0)
+      if (one.untested.empty() || std::ranges::contains(other.doubts, one.untested, &RolloutDoubt::untested))
         doubt(node, one, !is_copy_);
     }
   }

@@ -81,7 +81,7 @@ bool TlsIntroducer::is_self(const HostAddress& host) const {
   if (!network) return false;
   const std::vector<std::string> addresses = addresses_of(host);
   return std::any_of(network->addresses.begin(), network->addresses.end(), [&](const net::Address& own) {
-    return own.address && std::find(addresses.begin(), addresses.end(), own.address->to_string()) != addresses.end();
+    return own.address && std::ranges::contains(addresses, own.address->to_string());
   });
 }
 

@@ -34,7 +34,7 @@ Result<std::unique_ptr<Runner>> Runner::create(Loop& loop, UniqueFd listener, st
   auto server = DUET_TRY(
       ipc::Server::create(loop, std::move(listener), {.connections = 128, .connections_per_uid = 96},
                           {[clients = std::move(clients)](ipc::ConnectionId, const ipc::PeerCredentials& peer) {
-                             return std::ranges::count(clients, peer.uid) > 0 ? alert_frame_max : 0;
+                             return std::ranges::contains(clients, peer.uid) ? alert_frame_max : 0;
                            },
                            [self](ipc::ConnectionId client, const Bytes& frame) { self->serve(client, frame); },
                            [self](ipc::ConnectionId client, const std::string&) { self->runs_.erase(client); }}));

@@ -55,7 +55,7 @@ Result<std::unique_ptr<Service>> Service::create(Loop& loop, UniqueFd listener, 
   auto server = DUET_TRY(
       ipc::Server::create(loop, std::move(listener), {.idle = 0s, .unanswered = 0},
                           {[self](ipc::ConnectionId, const ipc::PeerCredentials& peer) {
-                             const bool admin = std::ranges::count(self->settings_.trusted, peer.uid) > 0 ||
+                             const bool admin = std::ranges::contains(self->settings_.trusted, peer.uid) ||
                                                 peer.in_group(self->settings_.admin_group);
                              return admin ? limits::ipc_frame_reader : 0;
                            },
@@ -255,7 +255,7 @@ void Service::begin_test(ipc::ConnectionId client, const ObjectId& id) {
 void Service::publish() {
   std::vector<AlertResult> problems = outbox_.problems();
   for (const auto& [alert, error] : unusable_agents_) {
-    if (std::ranges::count(problems, error, &AlertResult::error) == 0) problems.push_back({alert, error});
+    if (!std::ranges::contains(problems, error, &AlertResult::error)) problems.push_back({alert, error});
   }
   for (const std::string& error : {setup_error_, storage_error_}) {
     if (!error.empty()) problems.push_back({"", error});

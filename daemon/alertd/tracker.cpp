@@ -57,7 +57,7 @@ News Tracker::see(Instant now, const ClusterView& view, const std::vector<Cluste
   burst_.origin = origin_of(view);
   const auto speaker = speaker_of(view.state);
   speaks_ = speaker.value_or(view.self) == view.self;
-  if (std::ranges::count(view.state.joined(), view.self) > 0) {
+  if (std::ranges::contains(view.state.joined(), view.self)) {
     progress_.handed_over = view.state.nodes.at(view.self).leaving && !speaks_;
   }
   if (reconnected || !progress_.started) place_cursor(view, history);
@@ -193,7 +193,7 @@ News Tracker::finish(bool at_rest) {
   const bool over = at_rest && !health_differs_since_ && now_ - last_event_ >= burst_quiet;
   if (burst_.items.empty() || (!over && now_ - burst_began_ < burst_max)) return news;
   Burst burst = std::exchange(burst_, {});
-  const bool fenced = std::ranges::count(burst.items, AlertKind::fencing, &Notification::kind) > 0;
+  const bool fenced = std::ranges::contains(burst.items, AlertKind::fencing, &Notification::kind);
   if (std::exchange(burst_is_own_, false) || fenced || (speaks_ && !progress_.handed_over))
     news.burst = std::move(burst);
   return news;

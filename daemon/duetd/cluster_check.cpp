@@ -67,7 +67,7 @@ corosync::ClusterInfo with_node_names(corosync::ClusterInfo info, const std::vec
     if (!node.name.empty()) continue;
     const auto stored = std::ranges::find(known, node.id, &Node::id);
     const std::string name = stored != known.end() ? stored->name : host_name_at(node.address);
-    const bool taken = std::ranges::count(info.nodes, name, &corosync::ClusterInfo::Node::name) > 0;
+    const bool taken = std::ranges::contains(info.nodes, name, &corosync::ClusterInfo::Node::name);
     if (!name.empty() && !taken) {
       node.name = name;
     } else {

@@ -43,7 +43,7 @@ std::vector<std::string> faults_of_all_links(const net::Network& network, const 
     if (!address || (holder != nullptr && holder->usable())) return {};
     // NetworkManager removes the addresses of an interface that has lost its carrier.
     std::string fault = holder != nullptr ? interface_fault(*holder) : "no interface has its address " + text;
-    if (std::ranges::count(faults, fault) == 0) faults.push_back(std::move(fault));
+    if (!std::ranges::contains(faults, fault)) faults.push_back(std::move(fault));
   }
   return faults;
 }

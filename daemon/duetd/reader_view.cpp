@@ -108,7 +108,7 @@ std::string detail_for_readers(const PublicText& filter, const EventFacts& facts
   const std::string& detail = facts.detail;
   if (facts.action == EventAction::commit || facts.action == EventAction::request) return filter.command(detail);
   const bool is_delay = facts.action == EventAction::fence && facts.result == EventResult::delayed;
-  if (is_delay || std::ranges::count(events_in_own_words, facts.action) > 0) return detail;
+  if (is_delay || std::ranges::contains(events_in_own_words, facts.action)) return detail;
   // A planned job has a title and an outcome. Only an error follows them with words of others.
   const bool is_job = facts.action >= EventAction::reboot && facts.action <= EventAction::crash_test;
   if (is_job && facts.result == EventResult::ok) return detail;
@@ -156,7 +156,7 @@ ClusterView reader_view(ClusterView view) {
   for (OutageRecord& outage : view.outages) make_public(filter, outage);
   for (DeviceHealth& device : view.devices) make_public(filter, device.detail);
   for (Finding& warning : view.warnings) {
-    if (std::ranges::count(warnings_in_own_words, warning.code) == 0) make_public(filter, warning.text);
+    if (!std::ranges::contains(warnings_in_own_words, warning.code)) make_public(filter, warning.text);
   }
   view.committed.config = view.effective;
   view.committed.command = filter.command(view.committed.command);

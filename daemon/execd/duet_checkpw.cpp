@@ -85,7 +85,7 @@ bool is_administrator(const char* user) {
     if (getgrouplist(user, account->pw_gid, groups.data(), &count) < 0) return false;
   }
   groups.resize(static_cast<std::size_t>(count));
-  return std::find(groups.begin(), groups.end(), id) != groups.end();
+  return std::ranges::contains(groups, id);
 }
 
 Verdict judge(pam_handle_t* pam) {

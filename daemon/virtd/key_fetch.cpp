@@ -25,7 +25,7 @@ constexpr char wait_mark = '~';
 void tell(const UniqueFd& socket, char kind, std::string_view text) {
   Bytes packet{static_cast<std::uint8_t>(kind)};
   packet.reserve(1 + text.size());  // a secret leaves no shorter copy behind
-  packet.insert(packet.end(), text.begin(), text.end());
+  packet.append_range(text);
   static_cast<void>(send_packet(socket.get(), packet, -1, true));  // if nobody listens, nobody waits
   wipe(packet);
 }

@@ -183,7 +183,7 @@ void Power::watch_pauses() {
     observe(uuid, activity == Activity::paused ? Activity::still_paused : activity);
   }
   for (const std::string& uuid : hypervisor_.paused()) {
-    if (std::ranges::count(known, uuid) > 0) continue;
+    if (std::ranges::contains(known, uuid)) continue;
     if (const auto domain = hypervisor_.find(uuid, virt::Detail::state)) observe(uuid, activity_of(*domain));
   }
 }

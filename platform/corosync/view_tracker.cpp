@@ -10,7 +10,7 @@ namespace {
 
 /// Its place among the members does not tell: they are in the order of their pids, which wrap around.
 bool comes_second(Member member, const GroupChange& change) {
-  const auto arrives = [&](Member one) { return std::ranges::count(change.joined, one) != 0; };
+  const auto arrives = [&](Member one) { return std::ranges::contains(change.joined, one); };
   const auto was_there = [&](Member one) { return one.node == member.node && !arrives(one); };
   return arrives(member) && std::ranges::any_of(change.members, was_there);
 }

@@ -21,7 +21,7 @@ namespace duet::ipc {
 namespace {
 
 bool is_owner(uid_t uid, const std::vector<uid_t>& owners) {
-  return std::find(owners.begin(), owners.end(), uid) != owners.end();
+  return std::ranges::contains(owners, uid);
 }
 
 Result<void> check_place(const std::string& path, const std::vector<uid_t>& owners) {

@@ -22,7 +22,7 @@ class FrameReader {
   /// `limit`: largest payload that is accepted, in bytes.
   explicit FrameReader(std::size_t limit) : limit_{limit} {}
   void set_limit(std::size_t limit) { limit_ = limit; }
-  void feed(ByteView data) { buffer_.insert(buffer_.end(), data.begin(), data.end()); }
+  void feed(ByteView data) { buffer_.append_range(data); }
   /// The next whole payload, or nothing yet. Errors: malformed (length 0), limit (longer than allowed); the stream is
   /// then of no more use.
   [[nodiscard]] Result<std::optional<Bytes>> next();

@@ -97,7 +97,7 @@ Result<void> FramedSocket::send(ByteView payload) {
     queue_.erase(queue_.begin(), queue_.begin() + static_cast<std::ptrdiff_t>(queue_at_));
     queue_at_ = 0;
   }
-  queue_.insert(queue_.end(), frame.begin(), frame.end());
+  queue_.append_range(frame);
   if (waiting == 0) {
     DUET_TRY(write_some());
   }

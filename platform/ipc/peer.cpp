@@ -11,7 +11,7 @@
 namespace duet::ipc {
 
 bool PeerCredentials::in_group(gid_t group) const {
-  return gid == group || std::find(groups.begin(), groups.end(), group) != groups.end();
+  return gid == group || std::ranges::contains(groups, group);
 }
 
 Result<PeerCredentials> peer_credentials(int fd) {

@@ -49,10 +49,10 @@ FilePlaces places_of_consent(const std::string& etc, const std::vector<std::stri
   FilePlaces places;
   for (const std::string& path : packaged) {
     if (std::error_code error; std::filesystem::is_directory(std::filesystem::symlink_status(path, error)))
-      places.push_back({base_name_of(path), path, PlaceKind::packaged, std::ranges::count(paths, path) > 0});
+      places.push_back({base_name_of(path), path, PlaceKind::packaged, std::ranges::contains(paths, path)});
   }
   for (const std::string& path : paths) {
-    if (std::ranges::count(packaged, path) == 0) places.push_back({base_name_of(path), path, PlaceKind::typed, true});
+    if (!std::ranges::contains(packaged, path)) places.push_back({base_name_of(path), path, PlaceKind::typed, true});
   }
   places.push_back({keys_place_name, etc + "/cluster", PlaceKind::keys, !paths.empty()});
   return places;
@@ -92,7 +92,7 @@ Result<Consent> read_consent(const std::string& etc) {
   for (std::string line; std::getline(lines, line);) {
     if (line.ends_with('\r')) line.pop_back();
     if (line.empty() || line.starts_with('#')) continue;
-    if (std::string path = normal_path(line); std::ranges::count(consent.paths, path) == 0)
+    if (std::string path = normal_path(line); !std::ranges::contains(consent.paths, path))
       consent.paths.push_back(std::move(path));
   }
   if (const auto good = check_consent(etc, consent.paths); !good) {

@@ -29,7 +29,7 @@ constexpr std::size_t rules_per_table = 200;
 
 Bytes joined(std::initializer_list<Bytes> parts) {
   Bytes all;
-  for (const Bytes& part : parts) all.insert(all.end(), part.begin(), part.end());
+  for (const Bytes& part : parts) all.append_range(part);
   return all;
 }
 
@@ -102,9 +102,8 @@ Bytes filter_batch(const std::vector<IpAddress>& addresses) {
                                  nft_number(NFTA_HOOK_PRIORITY, static_cast<std::uint32_t>(before_other_filters))});
   Bytes rules;
   for (const IpAddress& one : addresses) {
-    const Bytes rule = message(tables + NFT_MSG_NEWRULE, {nft_text(NFTA_RULE_TABLE, table),
-                                                          nft_text(NFTA_RULE_CHAIN, "in"), rule_against_syn(one)});
-    rules.insert(rules.end(), rule.begin(), rule.end());
+    rules.append_range(message(tables + NFT_MSG_NEWRULE, {nft_text(NFTA_RULE_TABLE, table),
+                                                          nft_text(NFTA_RULE_CHAIN, "in"), rule_against_syn(one)}));
   }
   return joined(
       {message(NFNL_MSG_BATCH_BEGIN, {}),

@@ -80,7 +80,7 @@ std::vector<Place> MulticastListener::choose_places(const std::vector<Address>& 
   if (settings_.all_hosts) groups.push_back(all_hosts(settings_.group.family()));
   std::vector<Place> places;
   const auto add = [&places](const Place& place) {
-    const bool known = std::find(places.begin(), places.end(), place) != places.end();
+    const bool known = std::ranges::contains(places, place);
     if (!known && places.size() < places_max) places.push_back(place);
   };
   for (const IpAddress& group : groups) {
@@ -126,9 +126,7 @@ Result<std::vector<std::string>> MulticastListener::refresh() {
   const auto network = DUET_TRY(read_network(netlink));
   const std::set<int> before = std::exchange(links_, choose_links(netlink, network.links));
   const std::vector<Place> places = choose_places(network.addresses);
-  std::erase_if(sockets_, [&places](const auto& entry) {
-    return std::find(places.begin(), places.end(), entry.first) == places.end();
-  });
+  std::erase_if(sockets_, [&places](const auto& entry) { return !std::ranges::contains(places, entry.first); });
   std::optional<Error> trouble;
   for (const Place& place : places) {
     const auto opened = listen_at(place);

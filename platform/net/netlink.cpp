@@ -56,7 +56,7 @@ NetlinkMessage::NetlinkMessage(std::uint16_t type, std::uint16_t flags, ByteView
   header.nlmsg_type = type;
   header.nlmsg_flags = flags;
   std::memcpy(bytes_.data(), &header, sizeof header);
-  bytes_.insert(bytes_.end(), body.begin(), body.end());
+  bytes_.append_range(body);
   pad();
 }
 
@@ -67,7 +67,7 @@ void NetlinkMessage::attribute(std::uint16_t type, ByteView value) {
   const std::size_t at = bytes_.size();
   bytes_.resize(at + attribute_header);
   std::memcpy(bytes_.data() + at, &header, sizeof header);
-  bytes_.insert(bytes_.end(), value.begin(), value.end());
+  bytes_.append_range(value);
   pad();
 }
 

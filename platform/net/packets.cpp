@@ -30,7 +30,7 @@ void put_be16(Bytes& out, std::size_t value) {
 
 template <class Range>
 void put(Bytes& out, const Range& data) {
-  out.insert(out.end(), data.begin(), data.end());
+  out.append_range(data);
 }
 
 std::uint16_t get_be16(ByteView data, std::size_t at) {

@@ -54,7 +54,7 @@ std::vector<Mount> cgroup_mounts(std::string_view mountinfo) {
 
 bool has_option(std::string_view options, std::string_view wanted) {
   const auto parts = split(options, ',');
-  return std::find(parts.begin(), parts.end(), wanted) != parts.end();
+  return std::ranges::contains(parts, wanted);
 }
 
 /// `path` seen from a mount of `root`; nothing if it is not below it.
@@ -174,7 +174,7 @@ pid_t CgroupTree::main_process(const std::string& directory) {
   pid_t main = 0;
   for (const pid_t pid : all) {
     const pid_t parent = parent_of(pid);
-    if (parent == 0 || std::find(all.begin(), all.end(), parent) != all.end()) continue;
+    if (parent == 0 || std::ranges::contains(all, parent)) continue;
     if (main != 0) return 0;
     main = pid;
   }

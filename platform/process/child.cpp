@@ -52,7 +52,7 @@ Result<Parked> park(const std::vector<std::pair<int, int>>& wanted) {
   const UniqueFd null{open("/dev/null", O_RDWR | O_CLOEXEC)};
   if (!null) return std::unexpected{system_error("open /dev/null")};
   std::vector<std::pair<int, int>> all{{0, null.get()}, {1, null.get()}, {2, null.get()}};
-  all.insert(all.end(), wanted.begin(), wanted.end());
+  all.append_range(wanted);
   for (const auto& [number, ours] : all) {
     UniqueFd copy{fcntl(ours, F_DUPFD_CLOEXEC, parking)};
     if (!copy) return std::unexpected{system_error("dup")};

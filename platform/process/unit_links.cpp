@@ -19,7 +19,7 @@ std::optional<std::string> alias_target(const std::vector<std::string>& director
     if (error && error != std::errc::invalid_argument) continue;
     const std::filesystem::path target = (directory / link).lexically_normal();
     // A link that leaves the directories is a mask or the unit's own file.
-    const bool is_alias = !error && std::ranges::count(directories, target.parent_path().string()) > 0;
+    const bool is_alias = !error && std::ranges::contains(directories, target.parent_path().string());
     return is_alias ? target.filename().string() : "";
   }
   return std::nullopt;

@@ -104,8 +104,7 @@ Result<void> Connection::flush() {
     queue_.erase(queue_.begin(), queue_.begin() + static_cast<std::ptrdiff_t>(queue_at_));
     queue_at_ = 0;
   }
-  const Bytes fresh = session_->take_output();
-  queue_.insert(queue_.end(), fresh.begin(), fresh.end());
+  queue_.append_range(session_->take_output());
   while (waiting() > 0) {
     const ssize_t sent = ::send(fd_.get(), queue_.data() + queue_at_, waiting(), MSG_NOSIGNAL);
     if (sent < 0) {

@@ -33,8 +33,7 @@ int check_peer(X509_STORE_CTX* store, void*) noexcept {
   auto* const peer = static_cast<PeerCheck*>(SSL_get_app_data(ssl));
   peer->shown = fingerprint_of(X509_STORE_CTX_get0_cert(store));
   const auto& allowed = peer->allowed;
-  const bool good = !peer->shown.empty() &&
-                    (allowed.empty() || std::find(allowed.begin(), allowed.end(), peer->shown) != allowed.end());
+  const bool good = !peer->shown.empty() && (allowed.empty() || std::ranges::contains(allowed, peer->shown));
   X509_STORE_CTX_set_error(store, good ? X509_V_OK : X509_V_ERR_CERT_REJECTED);
   return good ? 1 : 0;
 }

@@ -64,7 +64,7 @@ Server::~Server() = default;
 std::vector<Error> Server::set_addresses(const std::vector<Endpoint>& wanted) {
   wanted_ = wanted;
   for (auto at = listeners_.begin(); at != listeners_.end();) {
-    const bool stays = std::find(wanted.begin(), wanted.end(), at->first) != wanted.end();
+    const bool stays = std::ranges::contains(wanted, at->first);
     at = stays ? std::next(at) : listeners_.erase(at);
   }
   return bind_missing();

@@ -73,7 +73,7 @@ Result<void> Session::feed(ByteView received) {
     return fail(Errc::limit, "too many bytes from an unauthenticated peer");
   }
   if (!greeted()) {
-    greeting_.insert(greeting_.end(), received.begin(), received.end());
+    greeting_.append_range(received);
     if (!DUET_TRY(has_client_hello(greeting_))) return {};
     DUET_TRY(begin());
     received = greeting_;

@@ -167,9 +167,8 @@ std::optional<UnitDescription> UnitInspector::describe(const std::string& unit) 
     return read_description(message, name, description);
   };
   if (rc < 0 || !read_dictionary(answer.get(), take)) return std::nullopt;
-  description.wants.insert(description.wants.end(), description.required.begin(), description.required.end());
-  description.wanted_by.insert(description.wanted_by.end(), description.required_by.begin(),
-                               description.required_by.end());
+  description.wants.append_range(description.required);
+  description.wanted_by.append_range(description.required_by);
   // The alias of a linked unit file is a unit of its own, but systemd calls the file enabled for it.
   if (description.file_state == "enabled" && description.wanted_by.empty()) description.file_state = "indirect";
   return description;

@@ -94,13 +94,13 @@ Outcome<void> check_trace_parameter(const ParameterCheck& check, const std::stri
 std::string parameter_hint(const ParameterCheck& check, const std::string& name, const std::string& value) {
   const std::string word = escape_line(name + "=" + value, 200);
   if (meta_option(name) != nullptr) return formatted("did you mean 'meta {}'?", word);
-  if (std::ranges::count(known_operation_options(), name, &AttributeInfo::name) > 0)
+  if (std::ranges::contains(known_operation_options(), name, &AttributeInfo::name))
     return formatted("did you mean 'op monitor {}'?", word);
   for (const auto& [others, own] : {std::pair{"address addr ipaddr ipaddress vip", "ip"},
                                     {"interface iface if dev device", "nic"},
                                     {"prefix subnet", "cidr_netmask"},
                                     {"label", "iflabel"}}) {
-    if (std::ranges::count(split(others, ' '), name) > 0 && check.metadata.parameter(own) != nullptr)
+    if (std::ranges::contains(split(others, ' '), name) && check.metadata.parameter(own) != nullptr)
       return formatted("did you mean '{}'?", own);
   }
   return did_you_mean(name, parameter_names(check));
@@ -147,7 +147,7 @@ Outcome<void> check_one(const ParameterCheck& check, const std::string& name, co
                     .fix = "use 'pcmk_off_action', 'pcmk_reboot_action' instead",
                     .subject = check.id});
   }
-  if (check.fence && std::ranges::count(manager_parameters(), name) > 0) {
+  if (check.fence && std::ranges::contains(manager_parameters(), name)) {
     const bool time = name.ends_with("_timeout") || name == "stonith-timeout" || name == "pcmk_delay_max";
     if (time && !value.empty() && !parse_duration(value)) {
       return usage_failure(formatted("{} {} is not a time", name, cited(value)), "30s, 2min, 500ms");
@@ -161,7 +161,7 @@ Outcome<void> check_one(const ParameterCheck& check, const std::string& name, co
     return {};
   }
   const AgentParameter* parameter = check.metadata.parameter(name);
-  if (parameter == nullptr && !check.fence && std::ranges::count(trace_parameters, name) > 0) {
+  if (parameter == nullptr && !check.fence && std::ranges::contains(trace_parameters, name)) {
     return check_trace_parameter(check, name, value, found);
   }
   if (parameter == nullptr) return unknown_parameter(check, name, value);
@@ -172,7 +172,7 @@ Outcome<void> check_one(const ParameterCheck& check, const std::string& name, co
                          name, newer.empty() ? "" : formatted(", use '{}' instead", newer)));
   }
   if (const auto choices = undeclared_choices(check.agent, name);
-      !choices.empty() && !value.empty() && std::ranges::count(choices, value) == 0) {
+      !choices.empty() && !value.empty() && !std::ranges::contains(choices, value)) {
     return usage_failure(formatted("{} is not a value of {}", cited(value), name), "one of: " + join(choices, ", "));
   }
   const std::string allowed = is_secret(name) ? "" : wrong_value(*parameter, value);
@@ -224,7 +224,7 @@ void add_target(const ClusterConfig& config, const AgentMetadata& metadata, Attr
 std::vector<std::string> parameter_names(const ParameterCheck& check) {
   std::vector<std::string> names;
   for (const auto& parameter : check.metadata.parameters) names.push_back(parameter.name);
-  if (check.fence) names.insert(names.end(), manager_parameters().begin(), manager_parameters().end());
+  if (check.fence) names.append_range(manager_parameters());
   if (may_be_traced(check.agent)) names.insert(names.end(), trace_parameters.begin(), trace_parameters.end());
   return names;
 }
@@ -295,7 +295,7 @@ Outcome<Objections> check_host_map(const ClusterConfig& config, const Attributes
   for (const auto& node : config.nodes) known.push_back(node.name);
   Objections found;
   for (const auto& name : names) {
-    if (std::ranges::count(known, name) > 0) continue;
+    if (std::ranges::contains(known, name)) continue;
     const std::string guess = did_you_mean(name, known);
     found.warn(Check::device,
                formatted("{} is not a node of this cluster{}", cited(name), guess.empty() ? "" : "; " + guess));

@@ -76,7 +76,7 @@ Objections check_alert(Shell& shell, const Invocation& call, const ClusterView& 
   const auto known = before == nullptr ? std::vector<AlertDestination>{} : destinations_of(*before);
   Objections found;
   for (const AlertDestination& to : destinations_of(wanted)) {
-    if (std::ranges::count(known, to) > 0) continue;
+    if (std::ranges::contains(known, to)) continue;
     if (to.recipient.starts_with("http://") && !is_loopback_url(to.recipient) && !exposes_token(to)) {
       found.warn(
           Check::agent,

@@ -50,7 +50,7 @@ Objections check_stateless_units(const ClusterConfig& before, const ClusterConfi
   Objections found;
   const std::vector<ObjectId> accepted = unknown_stateless_units(before);
   for (const ObjectId& id : unknown_stateless_units(after)) {
-    if (std::ranges::count(accepted, id) > 0 && before.primitive(id)->agent == after.primitive(id)->agent) continue;
+    if (std::ranges::contains(accepted, id) && before.primitive(id)->agent == after.primitive(id)->agent) continue;
     found.flaw(Check::stateless,
                {.what = formatted("{} would be part of a service that starts without fencing", id),
                 .why = "Duet does not know whether its unit keeps data, and both nodes may then run it at once",

@@ -70,7 +70,7 @@ Objections check_device_use(Shell& shell, const ClusterConfig& config, const Fen
   if (before != nullptr && before->agent == device.agent) known = check_fence_device(config, *before, agent);
   Objections found;
   for (const Finding& finding : check_fence_device(config, device, agent)) {
-    const bool is_flaw = finding.is_error() && std::ranges::count(known, finding.text, &Finding::text) == 0;
+    const bool is_flaw = finding.is_error() && !std::ranges::contains(known, finding.text, &Finding::text);
     found.push_back({Check::device,
                      is_flaw ? Weight::flaw : Weight::warning,
                      {.what = formatted("{}: {}", device.id, finding.text), .fix = finding.fix, .subject = device.id}});

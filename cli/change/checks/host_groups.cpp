@@ -17,7 +17,7 @@ namespace {
 std::vector<std::string> domains_for(const std::vector<HostMapEntry>& map, const std::string& node) {
   std::vector<std::string> domains;
   for (const HostMapEntry& entry : map) {
-    if (entry.node == node) domains.insert(domains.end(), entry.plugs.begin(), entry.plugs.end());
+    if (entry.node == node) domains.append_range(entry.plugs);
   }
   return domains.empty() ? map.front().plugs : domains;
 }
@@ -53,7 +53,7 @@ void add_machines(std::vector<HostMapEntry>& map, const ClusterConfig& config, c
   if (!may_reach_duet_virtd(device)) return;
   for (const Node& node : config.nodes) {
     HostMapEntry entry{node.name, device_plugs(device, node)};
-    if (device_names(device, node) && std::ranges::count(map, entry) == 0) map.push_back(std::move(entry));
+    if (device_names(device, node) && !std::ranges::contains(map, entry)) map.push_back(std::move(entry));
   }
 }
 
@@ -62,7 +62,7 @@ Outcome<std::string> host_domains(Shell& shell, const std::vector<HostMapEntry>&
   const auto described = DUET_TRY(shell.setup(DescribeNodes{}));
   if (described.error) return failure(to_failure(*described.error));
   for (const HostMapEntry& entry : map) {
-    if (std::ranges::count(described.nodes, entry.node, &NodeOutcome::node) > 0) continue;
+    if (std::ranges::contains(described.nodes, entry.node, &NodeOutcome::node)) continue;
     return failure({.code = Exit::not_found,
                     .what = formatted("the map names {}, which is not a node of this cluster", cited(entry.node)),
                     .fix = "--fence-map=\"NODE:VM;NODE2:VM2\", with the names that 'duet status' shows"});

@@ -37,8 +37,7 @@ std::string address_obstacle(const NodeFacts& facts, const AddressSettings& want
   const std::string ip = wanted.ip->to_string();
   const std::string hint = fitting.empty() ? "" : formatted("; the network of {} is on {}", ip, fitting);
   const std::vector<std::string>& all = facts.examined->interfaces;
-  if (!wanted.nic.empty() && !is_in_use && std::ranges::count(all, wanted.nic) == 0 &&
-      (!all.empty() || !hint.empty())) {
+  if (!wanted.nic.empty() && !is_in_use && !std::ranges::contains(all, wanted.nic) && (!all.empty() || !hint.empty())) {
     // Without the list of all interfaces, only those with an address are known.
     return formatted("it has no interface {}{}{}", wanted.nic, all.empty() ? " with an address" : "", hint);
   }
@@ -120,7 +119,7 @@ void add_obstacles(const Primitive& primitive, const std::vector<Surveyed>& node
 std::set<ObjectId> awaiting_providers(const ClusterView& view, const ClusterConfig& after, NodeId node) {
   std::vector<ObjectId> providers;
   for (const Primitive& primitive : after.primitives) {
-    if (may_provide_needs(primitive) && std::ranges::count(serving_nodes(view, primitive.id), node) == 0)
+    if (may_provide_needs(primitive) && !std::ranges::contains(serving_nodes(view, primitive.id), node))
       providers.push_back(primitive.id);
   }
   return starting_after(after, std::move(providers));

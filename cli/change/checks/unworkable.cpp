@@ -76,7 +76,7 @@ std::vector<Flaw> added_flaws(Shell& shell, const ClusterConfig& before, const C
 bool is_address_of_both(const ClusterConfig& config, const Primitive& primitive) {
   const auto bans_a_node = [&](const LocationConstraint& ban) {
     return ban.score.is_minus_infinity() && ban.lifetime == Duration{0} && ban.role == ResourceRole::started &&
-           std::ranges::count(primitives_of(config, ban.resource), primitive.id) > 0;
+           std::ranges::contains(primitives_of(config, ban.resource), primitive.id);
   };
   return primitive.agent.address_parameter() != nullptr &&
          clone_options(config, primitive.id).value_or(CloneOptions{.max = 1}).max > 1 &&

@@ -25,7 +25,7 @@ Outcome<std::vector<std::string>> present(const ClusterConfig& config, const Inv
     auto found = need(config, id, wanted);
     if (!found && call.has("if-exists")) continue;
     DUET_TRY(found);
-    if (std::find(ids.begin(), ids.end(), id) == ids.end()) ids.push_back(id);
+    if (!std::ranges::contains(ids, id)) ids.push_back(id);
   }
   return ids;
 }
@@ -33,7 +33,7 @@ Outcome<std::vector<std::string>> present(const ClusterConfig& config, const Inv
 void warn_of_unconfirmed_stops(Shell& shell, const ClusterView& view, const std::vector<std::string>& ids) {
   for (const auto& [id, resource] : view.state.resources) {
     const bool goes = std::ranges::any_of(ids, [&, &name = id](const std::string& one) {
-      return std::ranges::count(primitives_of(view.effective, one), name) > 0;
+      return std::ranges::contains(primitives_of(view.effective, one), name);
     });
     for (const auto& [node, on] : resource.on) {
       if (!goes || !is_misconfigured(resource, on)) continue;

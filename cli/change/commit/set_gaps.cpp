@@ -68,7 +68,7 @@ void close_set_gaps(const std::vector<Constraint>& before, std::vector<Constrain
     const ObjectId& reached = std::get<1>(ends_of(link));
     if (is_gone(reached) || reached == std::get<0>(ends_of(link)) || has(kept, link)) continue;
     const ObjectId set{without_number(link.id)};
-    for (int n = 1; std::ranges::count(kept, link.id, &Constraint::id) > 0; ++n) link.id = formatted("{}-{}", set, n);
+    for (int n = 1; std::ranges::contains(kept, link.id, &Constraint::id); ++n) link.id = formatted("{}-{}", set, n);
     edits.emplace_back(Edit{kept.emplace_back(link)});
   }
 }

@@ -48,7 +48,7 @@ bool needs_a_person(const ClusterView& view, const Primitive& primitive, NodeId 
   return std::ranges::any_of(view.state.resources.at(primitive.id).on, [&](const auto& place) {
     const ResourceOnNode& on = place.second;
     const auto rule = worst_on_fail(view.effective, primitive, on);
-    return on.stop_failed || std::ranges::count(on.failures, Action::stop, &FailureRecord::action) > 0 ||
+    return on.stop_failed || std::ranges::contains(on.failures, Action::stop, &FailureRecord::action) ||
            rule == OnFail::block || rule == OnFail::fence || (place.first == node && on.caused_fencing);
   });
 }

@@ -107,7 +107,7 @@ void keep_missing(std::vector<Item>& file, const std::vector<Item>& now) {
     };
     if (std::ranges::none_of(file, replaces_it)) kept.push_back(item);
   }
-  file.insert(file.end(), kept.begin(), kept.end());
+  file.append_range(kept);
 }
 
 /// A member that the file puts into one of its groups leaves its old one.
@@ -116,13 +116,12 @@ void keep_groups(std::vector<Group>& file, const std::vector<Group>& now) {
   for (Group group : now) {
     const bool there = std::any_of(file.begin(), file.end(), [&](const Group& other) { return other.id == group.id; });
     std::erase_if(group.members, [&](const ObjectId& member) {
-      return std::any_of(file.begin(), file.end(), [&](const Group& other) {
-        return std::find(other.members.begin(), other.members.end(), member) != other.members.end();
-      });
+      return std::any_of(file.begin(), file.end(),
+                         [&](const Group& other) { return std::ranges::contains(other.members, member); });
     });
     if (!there && !group.members.empty()) kept.push_back(std::move(group));
   }
-  file.insert(file.end(), kept.begin(), kept.end());
+  file.append_range(kept);
 }
 
 void keep_rest(ClusterConfig& file, const ClusterConfig& now) {

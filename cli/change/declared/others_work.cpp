@@ -49,11 +49,11 @@ void tell_of_others_work(Shell& shell, const ClusterConfig& now, const ClusterCo
   const std::vector<KeptState> before = state_carried_to(now, asked);
   const std::vector<KeptState> after = operating_state_of(asked);
   for (const KeptState& state : before) {
-    if (std::ranges::count(after, state.end, &KeptState::end) == 0)
+    if (!std::ranges::contains(after, state.end, &KeptState::end))
       shell.remark(escape_line("the file ends " + state.what));
   }
   for (const KeptState& state : after) {
-    if (std::ranges::count(before, state.what, &KeptState::what) == 0)
+    if (!std::ranges::contains(before, state.what, &KeptState::what))
       shell.remark(escape_line(formatted("the file sets {} (to end it: {})", state.what, state.end)));
   }
   for (const Primitive& item : asked.primitives) {

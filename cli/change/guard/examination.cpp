@@ -51,7 +51,7 @@ bool depends_on_readiness(const ClusterView& now, const Outlook& outlook) {
     return step.action == Action::promote || (step.starts() && !serving_nodes(now, step.resource).empty());
   };
   return std::ranges::any_of(outlook.steps, takes_over) ||
-         std::ranges::count(outlook.objections, Check::readiness, &Objection::check) > 0;
+         std::ranges::contains(outlook.objections, Check::readiness, &Objection::check);
 }
 
 /// The resources about which the readiness says too little: they are new or changed, or restart where they run.
@@ -66,7 +66,7 @@ std::set<ObjectId> to_examine(const ClusterView& now, const Outlook& outlook, bo
   std::set<ObjectId> ids;
   for (const Step& step : outlook.steps) {
     const std::vector<NodeId> nodes = serving_nodes(now, step.resource);
-    const bool moves_as_it_is = !nodes.empty() && std::ranges::count(nodes, step.node) == 0 &&
+    const bool moves_as_it_is = !nodes.empty() && !std::ranges::contains(nodes, step.node) &&
                                 is_same_resource(now.effective, after, step.resource);
     if (step.starts() && !moves_as_it_is && (is_shown || at_stake.contains(step.resource))) ids.insert(step.resource);
   }
@@ -203,7 +203,7 @@ Outcome<Outlook> examine(Shell& shell, const Invocation& call, const Proposal& p
     view = shell.view();
     if (view) outlook = foresee(**view, proposal);
   };
-  const bool is_refused = std::ranges::count(outlook.objections, Weight::outage, &Objection::weight) > 0;
+  const bool is_refused = std::ranges::contains(outlook.objections, Weight::outage, &Objection::weight);
   // A maintenance has held that standby back, and the command that ends it only carries it out.
   if (is_refused && proposal.asks != Asks::everything && has_only_standby_nodes((*view)->effective) &&
       has_only_standby_nodes(outlook.end.effective) && has_asked_for_standby_of_all(shell)) {

@@ -145,7 +145,7 @@ bool would_refuse(const Shell& shell, const Invocation& call, Check check, Weigh
 bool is_skipped(const Invocation& call, Check check) {
   const auto names_it = [&](const auto& option) {
     return option.first == "skip-check" &&
-           std::ranges::count(check_names, std::pair{std::string_view{option.second}, check}) > 0;
+           std::ranges::contains(check_names, std::pair{std::string_view{option.second}, check});
   };
   return (check == Check::proof && call.has("no-proof")) || std::ranges::any_of(call.options, names_it);
 }
@@ -156,7 +156,7 @@ Outcome<void> need_known_checks(const Invocation& call) {
     std::vector<std::string> names;
     names.reserve(check_names.size());
     for (const auto& known : check_names) names.emplace_back(known.first);
-    if (std::ranges::count(names, value) > 0) continue;
+    if (std::ranges::contains(names, value)) continue;
     const std::string guess = did_you_mean(value, names);
     return usage_failure(formatted("there is no check {}", cited(value)),
                          guess.empty() ? "give --skip-check once for each of: " + join(names, ", ") : guess);

@@ -29,7 +29,7 @@ std::string awaited_check(const ClusterView& view, const ObjectId& id, NodeId no
   const Fitness& fitness = view.state.node(node).fitness;
   const bool promoted = view.state.find(id, node)->promotion != Promotion::none;
   if (check_settings_in_role(view.effective, *view.effective.primitive(id), promoted).empty() ||
-      std::ranges::count(wanted_monitors(view.effective, view.state, node), id, &MonitorDue::resource) == 0)
+      !std::ranges::contains(wanted_monitors(view.effective, view.state, node), id, &MonitorDue::resource))
     return {};
   if (const auto verdict = fitness.check_of(id)) return std::string{*verdict};
   return fitness.lacks(Ability::check) ? "" : "its check has not passed yet";
@@ -80,7 +80,7 @@ Outcome<void> await_serving(Shell& shell, const Awaited& wanted, Duration limit)
     const ClusterView& view = *fresh;
     Goal goal;
     for (const auto& [id, resource] : view.state.resources) {
-      if (std::ranges::count(wanted.ids, id) == 0 || is_meant_to_stop(view.effective, id)) continue;
+      if (!std::ranges::contains(wanted.ids, id) || is_meant_to_stop(view.effective, id)) continue;
       goal.ids.push_back(id);
       for (const auto& [node, on] : resource.on) {
         std::int32_t& known = fail_counts.try_emplace({id, node}, on.fail_count()).first->second;

@@ -38,7 +38,7 @@ std::string where_text(const ClusterView& view, const Goal& goal) {
   for (const auto& id : goal.ids) {
     for (const auto node : goal.promoted ? promoted_nodes(view, id) : serving_nodes(view, id)) {
       std::string name = formatted("'{}'", view.effective.node_name(node));
-      if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(std::move(name));
+      if (!std::ranges::contains(names, name)) names.push_back(std::move(name));
     }
   }
   if (names.empty()) return formatted("resource '{}' is not running on any node\n", goal.named);
@@ -135,7 +135,7 @@ std::vector<std::string> steps_under_way(const ClusterView& view, const Goal& go
 void StepPrinter::print(Shell& shell, const ClusterView& view, const Goal& goal) {
   const auto steps_before = std::exchange(steps_, steps_under_way(view, goal));
   for (const std::string& step : steps_) {
-    if (std::ranges::count(steps_before, step) == 0) shell.note(step + "\n");
+    if (!std::ranges::contains(steps_before, step)) shell.note(step + "\n");
   }
   const auto slow_before = std::exchange(slow_, awaited_slow_stops(view, goal));
   for (const SlowStop& stop : slow_) {

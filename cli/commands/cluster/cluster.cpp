@@ -29,12 +29,12 @@ Outcome<ControlNodes> which_nodes(Shell& shell, const Invocation& call, ClusterV
   if (call.has("all") && !call.args.empty()) return usage_failure("--all cannot be combined with node names");
   if (call.args == std::vector<std::string>{"all"}) {
     const auto conf = load_conf(shell, call);
-    if (!conf || std::ranges::count(setup::nodes_of(conf->tree), "all", &setup::CorosyncNode::name) == 0)
+    if (!conf || !std::ranges::contains(setup::nodes_of(conf->tree), "all", &setup::CorosyncNode::name))
       return failure({.code = Exit::not_found, .what = "no node 'all'", .fix = "did you mean '--all'?"});
   }
   ControlNodes which{verb, {}, call.has("all")};
   for (const std::string& name : call.args) {  // a second order to one machine would meet the first
-    if (std::ranges::count(which.names, name) == 0) which.names.push_back(name);
+    if (!std::ranges::contains(which.names, name)) which.names.push_back(name);
   }
   return which;
 }
@@ -78,7 +78,7 @@ Outcome<void> wait_until_joined(Shell& shell, const Invocation& call, std::vecto
   for (Waiting wait{shell, limit}; wait.again();) {
     auto view = shell.refresh(std::min<Duration>(1s, wait.left()));
     // Another node was started, not this one: its daemons said that they are ready, no more can be known here.
-    const bool here = std::find(names.begin(), names.end(), shell.machine().host_name) != names.end();
+    const bool here = std::ranges::contains(names, shell.machine().host_name);
     const bool blind = !view && view.error().code == Exit::not_running && !here;
     if (!view && !blind) return std::unexpected(view.error());
     std::erase_if(names, [&](const std::string& name) {
@@ -123,7 +123,7 @@ Outcome<void> await_takeover(Shell& shell, const Invocation& call, const Approva
   const ClusterView& before = approval.before;
   const auto left = DUET_TRY(find_nodes(before, which.names, which.all));
   for (const NodeId node : before.state.joined()) {
-    if (std::ranges::count(left, node) > 0) continue;
+    if (std::ranges::contains(left, node)) continue;
     if (node != before.self) shell.look_from(before.effective.node_name(node));
     return await_services(shell, call, before, approval.outlook, approval.wait_limit);
   }

@@ -29,7 +29,7 @@ Outcome<setup::ConfEntry> need_place(Shell& shell, const Invocation& call) {
   std::vector<std::string> names;
   for (const auto& node : setup::nodes_of(conf.tree)) names.push_back(node.name);
   const std::string& name = call.args[0];
-  if (std::find(names.begin(), names.end(), name) != names.end()) return std::move(conf.tree);
+  if (std::ranges::contains(names, name)) return std::move(conf.tree);
   return failure({.code = Exit::not_found,
                   .what = formatted("{} is not a node of this cluster", cited(name)),
                   .why = formatted("its nodes are {}; a replacement machine must take the name of the node it replaces",

@@ -111,7 +111,7 @@ Outcome<Exit> consent_give(Shell& shell, const Invocation& call) {
   }
   std::vector<std::string> paths = before->paths;
   for (const std::string& path : wanted) {
-    if (std::ranges::count(paths, path) == 0) paths.push_back(path);
+    if (!std::ranges::contains(paths, path)) paths.push_back(path);
   }
   return store_consent(shell, call, before, paths);
 }
@@ -123,7 +123,7 @@ Outcome<Exit> consent_withdraw(Shell& shell, const Invocation& call) {
   std::vector<std::string> paths = before->paths;
   for (const std::string& word : call.args) {
     const std::string path = typed_path(word);
-    if (std::ranges::count(before->paths, path) == 0) {
+    if (!std::ranges::contains(before->paths, path)) {
       return failure({.code = Exit::not_found,
                       .what = formatted("the consent has no path {}", cited(path)),
                       .fix = "name one that this prints: duet consent"});

@@ -35,10 +35,10 @@ std::string own_node_name(Shell& shell, const Invocation& call) {
   const std::string& full = shell.machine().host_name;
   bool keeps_domain = call.args[1].find('.') != std::string::npos;
   if (const auto map = parse_host_map(call.value("fence-map").value_or(""))) {
-    keeps_domain = keeps_domain || std::ranges::count(*map, full, &HostMapEntry::node) > 0;
+    keeps_domain = keeps_domain || std::ranges::contains(*map, full, &HostMapEntry::node);
   }
   if (const auto conf = setup::read_conf(shell.machine().corosync_conf().value_or(""))) {
-    keeps_domain = keeps_domain || std::ranges::count(setup::nodes_of(*conf), full, &setup::CorosyncNode::name) > 0;
+    keeps_domain = keeps_domain || std::ranges::contains(setup::nodes_of(*conf), full, &setup::CorosyncNode::name);
   }
   return keeps_domain ? full : full.substr(0, full.find('.'));
 }
@@ -188,7 +188,7 @@ Outcome<Change> checked_change(Shell& shell, const Invocation& call, const Clust
     }
     const auto create = DUET_TRY(parse_step(call, step.words));
     const auto more = DUET_TRY(creation_edits(shell, create, edits));
-    edits.insert(edits.end(), more.begin(), more.end());
+    edits.append_range(more);
   }
   const auto after = apply_edits(view.effective, edits);
   if (!after) return failure(to_failure(after.error()));

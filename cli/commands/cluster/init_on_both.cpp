@@ -80,7 +80,7 @@ std::string undoing_commands(const ClusterView& before, const ObjectId& service)
   std::string bans;
   const auto serving = active_nodes(before, {service});
   for (const Node& node : before.effective.nodes) {
-    if (std::ranges::count(serving, node.id) == 0) {
+    if (!std::ranges::contains(serving, node.id)) {
       bans += formatted("duet resource ban {}-clone {} --wait; ", service, node.name);
     }
   }

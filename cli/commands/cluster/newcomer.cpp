@@ -48,7 +48,7 @@ Outcome<NodeFacts> examine_newcomer(Shell& shell, const std::string& name, std::
       return failure({.what = name + " has not described itself", .fix = "install the same version of Duet on it"});
     }
     NodeFacts& facts = *result.nodes[0].facts;
-    known.insert(known.end(), facts.examined->units.begin(), facts.examined->units.end());
+    known.append_range(facts.examined->units);
     facts.examined->units = known;
     if (units.empty()) return std::move(facts);
   }
@@ -59,7 +59,7 @@ std::vector<std::string> units_to_release(const NodeFacts& facts, const Resource
   std::vector<std::string> names;
   for (const UnitFact& unit : facts.examined->units) {
     if (!units.managed.contains(unit.name)) continue;
-    names.insert(names.end(), unit.activators.begin(), unit.activators.end());
+    names.append_range(unit.activators);
     if (unit.active || unit.enabled) names.push_back(unit.name);
   }
   return names;

@@ -177,7 +177,7 @@ class NodeRename {
       // Restoring only the old name would leave behind the host maps that the rename added.
       std::vector<ConfigEdit> edits = naming_edits(view_.effective);
       const auto rest = edits_between(apply_edits(after_, edits, true).value_or(after_), view_.effective);
-      if (rest) edits.insert(edits.end(), rest->begin(), rest->end());
+      if (rest) edits.append_range(*rest);
       if (!send_change(shell_, call_, edits, false)) return false;
     }
     return !conf_changed_ ||

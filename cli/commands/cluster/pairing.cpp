@@ -89,7 +89,7 @@ std::vector<std::string> keys_in(std::string_view text, const std::vector<NodeOu
     std::string key{line.substr(0, line.find('#'))};
     std::erase_if(key, [](unsigned char c) { return c <= ' ' || c > '~'; });
     key = plain_fingerprint(std::move(key));
-    if (!key.empty() && std::ranges::count(hosts, key, &NodeOutcome::fingerprint) > 0) keys.push_back(std::move(key));
+    if (!key.empty() && std::ranges::contains(hosts, key, &NodeOutcome::fingerprint)) keys.push_back(std::move(key));
   }
   return keys;
 }
@@ -125,7 +125,7 @@ Outcome<void> confirm_keys(Shell& shell, const std::vector<NodeOutcome>& unpaire
       continue;
     }
     const auto& known = request.fingerprints;
-    if (std::find(known.begin(), known.end(), node.fingerprint) != known.end()) continue;
+    if (std::ranges::contains(known, node.fingerprint)) continue;
     if (!shell.machine().input_is_terminal) return failure(unconfirmed(node));
     shell.note(
         formatted("{0} presents the key {1}\n"

@@ -160,7 +160,7 @@ std::vector<NodeId> nodes_running(Shell& shell, const ClusterView& view, const P
 std::vector<ObjectId> serving_users(Shell& shell, const ClusterView& view, const std::vector<RolloutTarget>& targets) {
   std::vector<ObjectId> serving;
   for (const Primitive& primitive : view.effective.primitives) {
-    const auto is_read = [&](const RolloutTarget& one) { return std::ranges::count(one.readers, primitive.id) > 0; };
+    const auto is_read = [&](const RolloutTarget& one) { return std::ranges::contains(one.readers, primitive.id); };
     const auto answers = [&](NodeId node) { return !view.state.node(node).fitness.is_mute(primitive.id); };
     if (std::ranges::any_of(targets, is_read) && std::ranges::any_of(nodes_running(shell, view, primitive), answers))
       serving.push_back(primitive.id);

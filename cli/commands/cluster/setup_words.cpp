@@ -16,7 +16,7 @@ constexpr std::string_view example = "duet cluster setup TestCluster server1 ser
 
 bool is_section(std::string_view word) {
   constexpr std::array<std::string_view, 6> sections{"transport", "link", "compression", "crypto", "totem", "quorum"};
-  return std::find(sections.begin(), sections.end(), word) != sections.end();
+  return std::ranges::contains(sections, word);
 }
 
 class SectionReader {

@@ -45,7 +45,7 @@ Outcome<AlertWords> parse_alert_words(const std::vector<std::string>& words, con
     const std::string name = word.substr(0, word.find('='));
     const bool of_webhook =
         name == "url" || name == "format" || name == "secret" || name == "token" || name == "ca-file";
-    if (section.empty() && !of_webhook && std::ranges::count(allowed, name) == 0) {
+    if (section.empty() && !of_webhook && !std::ranges::contains(allowed, name)) {
       const std::string guess = did_you_mean(name, allowed);
       return usage_failure(formatted("unexpected parameter {}", cited(name)),
                            guess.empty() ? "expected " + join(allowed, "=, ") + "=, options or meta" : guess);
@@ -253,7 +253,7 @@ Outcome<Exit> recipient_delete(Shell& shell, const Invocation& call) {
     if (alert_of_recipient(config, id) == nullptr && !call.has("if-exists"))
       return no_such_alert(config, "recipient", id);
   }
-  const auto named = [&](const AlertRecipient& recipient) { return std::ranges::count(call.args, recipient.id) > 0; };
+  const auto named = [&](const AlertRecipient& recipient) { return std::ranges::contains(call.args, recipient.id); };
   std::vector<ConfigEdit> edits;
   for (Alert alert : config.alerts) {
     if (std::erase_if(alert.recipients, named) > 0) edits.emplace_back(SetAlert{std::move(alert)});

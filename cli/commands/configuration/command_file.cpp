@@ -70,7 +70,7 @@ Outcome<Invocation> parse_statement(std::vector<std::string> words) {
   }
   auto call = parse(command_table(), words);
   if (!call) return call;
-  if (call->command == nullptr || std::ranges::count(split(declaring_commands, ';'), call->command->words) == 0)
+  if (call->command == nullptr || !std::ranges::contains(split(declaring_commands, ';'), call->command->words))
     return no_configuration(*call);
   for (const auto& [name, value] : call->options) {
     const OptionInfo& option = *find_option(name);
@@ -161,13 +161,13 @@ std::vector<ObjectId> constraints_behind(ClusterConfig config, const Finding& fi
   ClusterConfig bare = config;  // one validation for each constraint would delay every other error
   bare.orders.clear();
   bare.colocations.clear();
-  if (std::ranges::count(validate(bare), finding.text, &Finding::text) > 0) return {};
+  if (std::ranges::contains(validate(bare), finding.text, &Finding::text)) return {};
   std::vector<ObjectId> ids;
   const auto try_each = [&](auto& constraints) {
     for (auto place = constraints.begin(); place != constraints.end(); ++place) {
       auto item = std::move(*place);
       place = constraints.erase(place);
-      if (std::ranges::count(validate(config), finding.text, &Finding::text) == 0) ids.push_back(item.id);
+      if (!std::ranges::contains(validate(config), finding.text, &Finding::text)) ids.push_back(item.id);
       place = constraints.insert(place, std::move(item));
     }
   };
@@ -200,7 +200,7 @@ class Drafter {
     DUET_TRY(done);
     if (!draft_.edits) return no_configuration(call);
     // `create` drops an empty value, but the line has mentioned the list.
-    if (statement.creates() && std::ranges::count(call.args, formatted("{}=", ready_files_name)) > 0)
+    if (statement.creates() && std::ranges::contains(call.args, formatted("{}=", ready_files_name)))
       end_in_cluster(UpdateResource{call.args[0], {}, {{ready_files_name, ""}}, {}});
     for (const ConfigEdit& edit : *draft_.edits) {
       DUET_TRY(note_generated_id(statement, edit));
@@ -230,9 +230,9 @@ class Drafter {
     // duetd would refuse these too, but does not know the line.
     const std::vector<Finding> known = validate(rest_);
     for (const Finding& finding : validate(declared->config)) {
-      if (!finding.is_error() || std::ranges::count(known, finding.text, &Finding::text) > 0) continue;
+      if (!finding.is_error() || std::ranges::contains(known, finding.text, &Finding::text)) continue;
       const auto causes = constraints_behind(declared->config, finding);
-      if (!causes.empty() && std::ranges::count(causes, finding.subject) == 0)
+      if (!causes.empty() && !std::ranges::contains(causes, finding.subject))
         return failure(constraints_failure(causes, finding));
       if (const auto line = lines_.find(finding.subject); line != lines_.end())
         return failure(at_line(line->second, {.what = finding.text, .fix = finding.fix}));
@@ -366,7 +366,7 @@ class Drafter {
     if (group == file.groups.end()) return;
     std::vector<ObjectId>& members = group->members;
     if (!arranged_.contains(foreign.id))
-      std::erase_if(members, [&](const ObjectId& id) { return std::ranges::count(foreign.members, id) > 0; });
+      std::erase_if(members, [&](const ObjectId& id) { return std::ranges::contains(foreign.members, id); });
     auto place = members.begin();
     for (const ObjectId& id : rest_.group(foreign.id)->members) {
       if (file.group_of(id) == nullptr) members.insert(place, id);

@@ -91,7 +91,7 @@ Outcome<Exit> cluster_cib(Shell& shell, const Invocation& call) {
     constexpr std::string_view prefix = "scope=";
     (word.starts_with(prefix) ? scope : file) = word.starts_with(prefix) ? word.substr(prefix.size()) : word;
   }
-  if (!scope.empty() && std::find(cib_scopes.begin(), cib_scopes.end(), scope) == cib_scopes.end()) {
+  if (!scope.empty() && !std::ranges::contains(cib_scopes, scope)) {
     return usage_failure(formatted("no scope {}", cited(scope)), formatted("{}", join(cib_scopes, ", ")));
   }
   if (shell.format != Format::text) return config_show(shell, call);

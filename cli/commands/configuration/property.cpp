@@ -187,7 +187,7 @@ Outcome<Exit> property_show(Shell& shell, const Invocation& call) {
     if (!value.empty() || defaults) values[name] = value.empty() ? std::string{property->default_value} : value;
   }
   for (const auto& [name, value] : view->effective.properties) {
-    if (tuning_property(name) == nullptr || (!call.args.empty() && std::ranges::count(call.args, name) == 0)) continue;
+    if (tuning_property(name) == nullptr || (!call.args.empty() && !std::ranges::contains(call.args, name))) continue;
     text += formatted(" {}: {}\n", name, escape_line(value));
     values[name] = shown.properties[name] = value;
   }

@@ -16,7 +16,7 @@ namespace {
 
 /// Only these resources, groups with their members, and devices.
 ClusterConfig only_objects(ClusterConfig config, std::vector<std::string> ids) {
-  const auto named = [&](const ObjectId& id) { return std::find(ids.begin(), ids.end(), id) != ids.end(); };
+  const auto named = [&](const ObjectId& id) { return std::ranges::contains(ids, id); };
   std::erase_if(config.clones, [&](const Clone& clone) { return !named(clone.id); });
   for (const Clone& clone : config.clones) ids.push_back(clone.child);
   std::erase_if(config.groups, [&](const Group& group) { return !named(group.id); });
@@ -52,7 +52,7 @@ Outcome<Exit> show_config(Shell& shell, const Invocation& /*call*/, const std::v
   } else if (shown.empty()) {
     for (const auto& primitive : config.primitives) {
       const std::string id = outermost(config, primitive.id);
-      if (std::find(shown.begin(), shown.end(), id) == shown.end()) shown.push_back(id);
+      if (!std::ranges::contains(shown, id)) shown.push_back(id);
     }
   }
   if (shell.format == Format::json) {
@@ -75,14 +75,12 @@ Outcome<Exit> show_config(Shell& shell, const Invocation& /*call*/, const std::v
 }
 
 void keep_only(StatusModel& model, const std::vector<std::string>& ids, const std::string& node) {
-  const auto named = [&](const std::string& id) {
-    return ids.empty() || std::find(ids.begin(), ids.end(), id) != ids.end();
-  };
+  const auto named = [&](const std::string& id) { return ids.empty() || std::ranges::contains(ids, id); };
   for (auto& group : model.resources) {
     const bool whole =
         !ids.empty() && ((!group.id.empty() && named(group.id)) || (!group.clone.empty() && named(group.clone)));
     std::erase_if(group.items, [&](const ItemStatus& item) {
-      const bool there = node.empty() || std::find(item.nodes.begin(), item.nodes.end(), node) != item.nodes.end();
+      const bool there = node.empty() || std::ranges::contains(item.nodes, node);
       return !there || !(whole || named(item.id));
     });
   }

@@ -173,7 +173,7 @@ Outcome<Exit> cib_push(Shell& shell, const Invocation& call) {
   if (words.rest.size() != 1) return usage_failure("'cluster cib-push' needs one file", "duet cluster cib-push FILE");
   const std::string& scope = words.values["scope"];
   const std::string& original = words.values["diff-against"];
-  if (!scope.empty() && (std::ranges::count(cib_scopes, scope) == 0 || !original.empty())) {
+  if (!scope.empty() && (!std::ranges::contains(cib_scopes, scope) || !original.empty())) {
     return usage_failure(formatted("scope {} cannot be pushed", cited(scope)),
                          formatted("without diff-against, one of: {}", join(cib_scopes, ", ")));
   }

@@ -105,7 +105,7 @@ std::string other_use_of_critical(const ClusterConfig& config, const ColocationC
   for (const ColocationConstraint& other : config.colocations) {
     if (!other.score.is_infinity() || other.with == constraint.with) continue;
     for (const ObjectId& id : primitives_of(config, other.resource)) {
-      if (std::ranges::count(members, id) > 0) return "constraint " + other.id;
+      if (std::ranges::contains(members, id)) return "constraint " + other.id;
     }
   }
   return {};
@@ -288,7 +288,7 @@ Outcome<Exit> constraint_delete(Shell& shell, const Invocation& call) {
   auto view = DUET_TRY(shell.view());
   const auto known = constraint_ids(view->effective);
   for (const auto& id : call.args) {
-    if (std::find(known.begin(), known.end(), id) != known.end()) continue;
+    if (std::ranges::contains(known, id)) continue;
     std::vector<std::string> parts;
     std::ranges::copy_if(known, std::back_inserter(parts), [&](const auto& one) { return one.starts_with(id + "-"); });
     const std::string guess =
@@ -301,7 +301,7 @@ Outcome<Exit> constraint_delete(Shell& shell, const Invocation& call) {
   }
   std::vector<std::string> ids = call.args;
   for (const auto& id : call.args) {
-    if (std::ranges::count(known, exclusive_id(id)) > 0) ids.push_back(exclusive_id(id));
+    if (std::ranges::contains(known, exclusive_id(id))) ids.push_back(exclusive_id(id));
   }
   return delete_constraints(shell, call, std::move(ids));
 }

@@ -62,19 +62,19 @@ Outcome<ResourceRole> to_role(std::string_view text) {
 std::string free_constraint_id(const ClusterConfig& config, const std::string& base) {
   const std::vector<std::string> used = constraint_ids(config);
   std::string id = base;
-  for (int n = 1; std::ranges::count(used, id) > 0; ++n) id = formatted("{}-{}", base, n);
+  for (int n = 1; std::ranges::contains(used, id); ++n) id = formatted("{}-{}", base, n);
   return id;
 }
 
 std::vector<ConfigEdit> rule_edits(const ClusterConfig& config, std::vector<LocationRule> wanted) {
   std::vector<ObjectId> outdated;
   for (const LocationRule& rule : config.rules) {
-    if (std::ranges::count(wanted, rule) == 0) outdated.push_back(rule.id);
+    if (!std::ranges::contains(wanted, rule)) outdated.push_back(rule.id);
   }
   std::vector<ConfigEdit> edits;
   if (!outdated.empty()) edits.emplace_back(DeleteConstraints{std::move(outdated)});
   for (LocationRule& rule : wanted) {
-    if (std::ranges::count(config.rules, rule) == 0) edits.emplace_back(AddLocationRule{std::move(rule)});
+    if (!std::ranges::contains(config.rules, rule)) edits.emplace_back(AddLocationRule{std::move(rule)});
   }
   return edits;
 }

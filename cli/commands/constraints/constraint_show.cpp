@@ -31,9 +31,7 @@ Outcome<Exit> location_show(Shell& shell, const Invocation& call) {
   const ClusterConfig& config = view->effective;
   const bool filtered = !call.args.empty() && (call.args[0] == "resources" || call.args[0] == "nodes");
   const std::vector<std::string> only = call.args_from(filtered ? 1 : 0);
-  const auto named = [&](const std::string& name) {
-    return only.empty() || std::find(only.begin(), only.end(), name) != only.end();
-  };
+  const auto named = [&](const std::string& name) { return only.empty() || std::ranges::contains(only, name); };
   ClusterConfig shown = without_content(config);
   for (const auto& item : config.locations) {
     if (named(item.resource) || named(config.node_name(item.node))) shown.locations.push_back(item);

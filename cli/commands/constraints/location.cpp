@@ -28,7 +28,7 @@ void note_replaced(Shell& shell, const ClusterConfig& config, const std::vector<
   const auto after = apply_edits(config, edits, true);
   if (!after) return;
   for (const LocationConstraint& known : config.locations) {
-    if (std::ranges::count(after->locations, known) > 0) continue;
+    if (std::ranges::contains(after->locations, known)) continue;
     shell.note(formatted("Note: this replaces the constraint {} (score {})\n", known.id, known.score.text()));
   }
 }
@@ -99,7 +99,7 @@ void add_exclusive(Shell& shell, const ClusterConfig& config, const LocationCons
                    std::vector<LocationRule>& rules) {
   const std::string node = config.node_name(one.node);
   LocationRule rule = exclusive_rule(one.id, one.resource, node);
-  if (std::ranges::count(rules, rule.id, &LocationRule::id) > 0) return;
+  if (std::ranges::contains(rules, rule.id, &LocationRule::id)) return;
   shell.note(formatted("Note: the rule {} keeps {} on {}, unless the other node is exclusive too\n", rule.id,
                        one.resource, node));
   rules.push_back(std::move(rule));

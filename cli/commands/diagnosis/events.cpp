@@ -34,7 +34,7 @@ struct Choice {
   std::optional<EventKind> kind;
 
   [[nodiscard]] bool takes(const ClusterEvent& event) const {
-    const bool named = subjects.empty() || std::find(subjects.begin(), subjects.end(), event.subject) != subjects.end();
+    const bool named = subjects.empty() || std::ranges::contains(subjects, event.subject);
     return named && time_of_event(event) >= since_ms && time_of_event(event) <= until_ms &&
            (!node || event.node == node) && (!kind || event.kind == *kind);
   }
@@ -48,7 +48,7 @@ struct Choice {
   [[nodiscard]] std::vector<Incident> of(std::vector<Incident> incidents, const ClusterConfig& config) const {
     const std::string name = node ? config.node_name(*node) : "";
     const auto is_wanted = [&](const OutageRecord& outage) {
-      return (subjects.empty() || std::ranges::count(subjects, outage.service) > 0) &&
+      return (subjects.empty() || std::ranges::contains(subjects, outage.service)) &&
              (!node || outage.from == name || outage.to == name);
     };
     std::erase_if(incidents, [&](const Incident& one) {

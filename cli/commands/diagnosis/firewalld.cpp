@@ -58,7 +58,7 @@ class FirewalldReader {
     // A query must neither start a stopped firewall nor prompt for a password.
     Words words{"--auto-start=no", "--allow-interactive-authorization=no", "--json=short", "call", name, object,
                 name + interface};
-    words.insert(words.end(), method.begin(), method.end());
+    words.append_range(method);
     return nlohmann::json::parse(shell_.machine().ask("/usr/bin/busctl", words).value_or("")).at("data").at(0);
   }
 

@@ -25,7 +25,7 @@ std::vector<ClusterEvent> events_of_both_nodes(Shell& shell, const ClusterView& 
     if (!result || result->error) continue;
     const auto reply = decode_ipc_reply(as_bytes(result->answer));
     const auto* events = reply ? std::get_if<EventsReply>(&reply->body) : nullptr;
-    if (events != nullptr) all.insert(all.end(), events->items.begin(), events->items.end());
+    if (events != nullptr) all.append_range(events->items);
   }
   return all;
 }

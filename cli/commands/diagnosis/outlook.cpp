@@ -31,7 +31,7 @@ void add_steps(const Outlook& outlook, Simulation& simulation) {
   for (const auto& demand : outlook.fences) {
     const std::string name = config.node_name(demand.target);
     // A fencing that has succeeded is no longer demanded at the end.
-    if (std::ranges::count(outlook.rest.fences, demand.target, &FenceDemand::target) > 0) {
+    if (std::ranges::contains(outlook.rest.fences, demand.target, &FenceDemand::target)) {
       simulation.waits.push_back(formatted("{} would have to be fenced, but cannot be: {}", name, demand.why));
     } else {
       simulation.steps.push_back({"fence", "", name, demand.why});

@@ -109,7 +109,7 @@ std::string journal(Shell& shell, const Span& span, const std::vector<std::strin
                                    "--output=short-iso-precise",
                                    formatted("--since=@{}", span.from_ms / 1000),
                                    formatted("--until=@{}", span.to_ms / 1000 + 1)};
-  command.insert(command.end(), selection.begin(), selection.end());
+  command.append_range(selection);
   return oldest_first(output_of(shell, std::move(command)));
 }
 

@@ -26,7 +26,7 @@ Outcome<std::vector<ClusterEvent>> events_of(Shell& shell, const ClusterConfig& 
   std::vector<ObjectId> subjects = primitives_of(config, id);
   if (subjects.empty()) subjects.push_back(id);
   std::erase_if(*events, [&](const ClusterEvent& event) {
-    const bool named = std::find(subjects.begin(), subjects.end(), event.subject) != subjects.end();
+    const bool named = std::ranges::contains(subjects, event.subject);
     return node != nullptr ? event.node != node->id : !named;
   });
   const std::size_t extra = events->size() - std::min(events->size(), last_events);

@@ -96,7 +96,7 @@ Outcome<bool> is_in_state(const ClusterConfig& config, const StatusModel& model,
   given.emplace("members", "all");
   given.emplace("instances", words.front() == "stopped" ? "all" : "any");
   const auto matches = [&](const ItemStatus& item) {
-    const bool is_there = !given.contains("on-node") || std::ranges::count(item.nodes, given.at("on-node")) > 0;
+    const bool is_there = !given.contains("on-node") || std::ranges::contains(item.nodes, given.at("on-node"));
     return is_there && state->holds(item);
   };
   std::vector<ObjectId> members = primitives_of(config, id);
@@ -105,7 +105,7 @@ Outcome<bool> is_in_state(const ClusterConfig& config, const StatusModel& model,
   std::size_t matching = 0;
   for (const GroupStatus& instance : model.resources) {
     std::vector<ItemStatus> items = instance.items;
-    std::erase_if(items, [&](const ItemStatus& item) { return std::ranges::count(members, item.id) == 0; });
+    std::erase_if(items, [&](const ItemStatus& item) { return !std::ranges::contains(members, item.id); });
     if (items.empty()) continue;
     ++instances;
     const auto count = static_cast<std::size_t>(std::ranges::count_if(items, matches));
@@ -116,7 +116,7 @@ Outcome<bool> is_in_state(const ClusterConfig& config, const StatusModel& model,
 
 Outcome<bool> is_of_type(const ClusterConfig& config, const std::string& id, QueryWords words) {
   const std::vector<std::string> types{"primitive", "group", "clone", "stonith", "bundle"};
-  if (std::ranges::count(types, words.front()) == 0)
+  if (!std::ranges::contains(types, words.front()))
     return usage_failure(formatted("unknown type {}", cited(words.front())), "one of: " + join(types, ", "));
   bool yes = words.front() == (config.clone(id) != nullptr    ? "clone"
                                : config.group(id) != nullptr  ? "group"
@@ -134,8 +134,8 @@ std::unexpected<Failure> bad_query(const std::string& query) {
   const std::vector<std::string> queries{"exists",      "is-type",      "is-state",          "is-in-group",
                                          "is-in-clone", "is-in-bundle", "is-stonith",        "get-type",
                                          "get-members", "get-nodes",    "get-index-in-group"};
-  return usage_failure(std::ranges::count(queries, query) == 0 ? formatted("unknown query {}", cited(query))
-                                                               : formatted("wrong number of words after '{}'", query),
+  return usage_failure(!std::ranges::contains(queries, query) ? formatted("unknown query {}", cited(query))
+                                                              : formatted("wrong number of words after '{}'", query),
                        "exists, is-stonith, is-type TYPE, is-state STATE [on-node NODE], is-in-group [GROUP], "
                        "is-in-clone [CLONE], get-type, get-members, get-nodes, get-index-in-group");
 }
@@ -153,7 +153,7 @@ std::vector<std::string> queried_nodes(const ClusterView& view, const std::strin
   std::set<std::string> nodes;
   for (const GroupStatus& instance : model.resources) {
     for (const ItemStatus& item : instance.items) {
-      if (item.id == id || std::ranges::count(members, item.id) > 0) nodes.insert(item.nodes.begin(), item.nodes.end());
+      if (item.id == id || std::ranges::contains(members, item.id)) nodes.insert(item.nodes.begin(), item.nodes.end());
     }
   }
   return {nodes.begin(), nodes.end()};

@@ -59,7 +59,7 @@ void keep_only_node(const std::string& node, StatusModel& model) {
   std::erase_if(model.failed_actions, [&](const FailedAction& one) { return one.node != node; });
   std::erase_if(model.resources, [&](const GroupStatus& group) {
     return std::ranges::none_of(group.items,
-                                [&](const ItemStatus& item) { return std::ranges::count(item.nodes, node) > 0; });
+                                [&](const ItemStatus& item) { return std::ranges::contains(item.nodes, node); });
   });
 }
 

@@ -28,7 +28,7 @@ ClusterConfig answering(ClusterConfig config, const std::set<ObjectId>& silent, 
   });
   std::erase_if(config.devices, [&](const FenceDevice& device) {
     const bool in_level = std::any_of(config.levels.begin(), config.levels.end(), [&](const FenceLevel& level) {
-      return std::find(level.devices.begin(), level.devices.end(), device.id) != level.devices.end();
+      return std::ranges::contains(level.devices, device.id);
     });
     return silent.contains(device.id) || (by_levels && !in_level);
   });

@@ -64,14 +64,14 @@ DrillWatch::DrillWatch(const DrillMethod& method, const ClusterView& before, Nod
   if (method.fenced) report_.stopped = running_there(before, target);
   if (!resource.empty()) report_.stopped = {resource};
   for (const ObjectId& id : report_.stopped) {
-    if (std::ranges::count(promoted_nodes(before, id), target) > 0) report_.promoted.insert(id);
+    if (std::ranges::contains(promoted_nodes(before, id), target)) report_.promoted.insert(id);
   }
   if (method.fenced) {
     // The other instance of a clone goes on serving.
     const std::vector<ObjectId> surviving = running_there(before, before.self);
     std::erase_if(report_.stopped, [&](const ObjectId& id) {
       return before.effective.clone_around(id) != nullptr && !report_.promoted.contains(id) &&
-             std::ranges::count(surviving, id) > 0;
+             std::ranges::contains(surviving, id);
     });
   }
   for (const Node& node : before.effective.nodes) {

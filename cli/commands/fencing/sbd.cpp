@@ -43,7 +43,7 @@ Outcome<SbdWish> read_sbd_wish(const Invocation& call, const std::vector<SbdNode
     }
     const std::size_t at = value.rfind('@');
     const std::string node = at == std::string::npos ? "" : value.substr(at + 1);
-    if (at != std::string::npos && std::ranges::count(nodes, node, &SbdNode::name) == 0) {
+    if (at != std::string::npos && !std::ranges::contains(nodes, node, &SbdNode::name)) {
       return failure({.code = Exit::not_found, .what = formatted("{} is not a node of this cluster", cited(node))});
     }
     (name == "device" ? wish.disks : wish.watchdogs)[node].push_back(value.substr(0, at));

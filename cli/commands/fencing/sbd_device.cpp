@@ -39,7 +39,7 @@ Outcome<void> inherit_sbd_timeouts(Shell& shell, SbdLayout& layout) {
   const auto view = shell.view();
   if (!view) return {};
   const std::vector<SbdDisk> disks = (*view)->state.node((*view)->self).fitness.sbd.value_or(SbdReport{}).disks;
-  const auto is_replaced = [&](const SbdDisk& disk) { return std::ranges::count(layout.disks, disk.path) > 0; };
+  const auto is_replaced = [&](const SbdDisk& disk) { return std::ranges::contains(layout.disks, disk.path); };
   const auto kept =
       std::ranges::find_if(disks, [&](const SbdDisk& disk) { return !disk.uuid.empty() && !is_replaced(disk); });
   if (kept == disks.end() || std::ranges::none_of(disks, is_replaced)) return {};
@@ -98,7 +98,7 @@ Outcome<void> check_sbd_disk_is_idle(Shell& shell, const std::string& path, cons
                       .fix = formatted("duet pcsd status; if that node is off: blkdiscard --force --zeroout {}",
                                        shell_word(path))});
     }
-    const bool uses = report ? std::ranges::count(report->disks, uuid, &SbdDisk::uuid) > 0 : node.unit->active;
+    const bool uses = report ? std::ranges::contains(report->disks, uuid, &SbdDisk::uuid) : node.unit->active;
     if (!uses) continue;
     return failure({.what = formatted("sbd runs on {} and may be using {}", node.name, path),
                     .why = "a node resets when the headers of its disks change",
@@ -154,7 +154,7 @@ Outcome<Exit> sbd_device_message(Shell& shell, const Invocation& call) {
   const std::string& path = call.args[0];
   const std::string& node = call.args[1];
   const std::string& type = call.args[2];
-  if (std::ranges::count(types, type) == 0) {
+  if (!std::ranges::contains(types, type)) {
     return usage_failure(formatted("{} is not a message of sbd", cited(type)),
                          "test, reset, off, crashdump, exit or clear");
   }

@@ -286,7 +286,7 @@ Outcome<Exit> level_add(Shell& shell, const Invocation& call) {
                   .subject = id});
     }
     const FenceLevel wanted{target, level, devices};
-    if (std::ranges::count(config.levels, wanted) == 0) edits.emplace_back(AddLevel{wanted});
+    if (!std::ranges::contains(config.levels, wanted)) edits.emplace_back(AddLevel{wanted});
   }
   DUET_TRY(judge(shell, call, found));
   if (edits.empty()) return unchanged_config(shell, call);

@@ -17,7 +17,7 @@ namespace duet::cli {
 
 Outcome<Exit> cluster_cib_query(Shell& shell, const Invocation& call) {
   std::string path = call.args.empty() ? "/cib" : call.args[0];
-  if (path == "status" || std::ranges::count(cib_scopes, path) > 0) path = formatted("/cib/{0} | /cib/*/{0}", path);
+  if (path == "status" || std::ranges::contains(cib_scopes, path)) path = formatted("/cib/{0} | /cib/*/{0}", path);
   const auto view = DUET_TRY(view_with_known_config(shell));
   const bool is_typed = !call.args.empty() && path == call.args[0];
   const auto found = (is_typed ? bounded_xml_matches : xml_matches)(live_cib_xml(*view), path);

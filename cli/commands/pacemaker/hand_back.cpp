@@ -23,7 +23,7 @@ std::vector<std::string> enabled_at_boot(const std::vector<Managers>& managers,
                                          const std::optional<Handover>& recorded) {
   std::vector<std::string> nodes;
   for (const Managers& one : managers) {
-    const bool was_enabled = recorded && std::ranges::count(recorded->nodes_at_boot, one.node) > 0;
+    const bool was_enabled = recorded && std::ranges::contains(recorded->nodes_at_boot, one.node);
     if (was_enabled || one.pacemaker.enabled || one.duetd.enabled) nodes.push_back(one.node);
   }
   return nodes;

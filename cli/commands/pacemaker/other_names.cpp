@@ -110,7 +110,7 @@ class Translation {
     }
     if (command_.empty()) append_words(command_, program_.command, "");
     if (command_.empty()) return unsupported("");
-    command_.insert(command_.end(), added_.begin(), added_.end());
+    command_.append_range(added_);
     return std::move(command_);
   }
 

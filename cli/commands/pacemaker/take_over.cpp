@@ -221,7 +221,7 @@ Outcome<Exit> cluster_take_over(Shell& shell, const Invocation& call) {
     failed.detail.emplace_back("Pacemaker is in charge again.");
   } else {
     failed.detail.push_back("The way back has failed too: " + back.error().what);
-    failed.detail.insert(failed.detail.end(), back.error().detail.begin(), back.error().detail.end());
+    failed.detail.append_range(back.error().detail);
     failed.fix = "the resources run on, but nothing fails over; remove the cause, then: duet cluster hand-back";
   }
   return failure(std::move(failed));

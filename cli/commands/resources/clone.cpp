@@ -93,7 +93,7 @@ std::vector<Operation> clone_operations(const Primitive& primitive, const AgentM
     if (monitor) {
       operation.extra["role"] = "Promoted";
       operation.interval = std::max<Duration>(parse_duration(action.interval).value_or(60s), 1s);
-      while (std::ranges::count(all, operation.interval, &Operation::interval) > 0) operation.interval += 1s;
+      while (std::ranges::contains(all, operation.interval, &Operation::interval)) operation.interval += 1s;
     }
     all.push_back(std::move(operation));
   }
@@ -101,7 +101,7 @@ std::vector<Operation> clone_operations(const Primitive& primitive, const AgentM
 }
 
 Objections check_promotable(const Primitive& primitive, const AgentMetadata& metadata, const Clone& clone) {
-  const bool can = metadata.actions.empty() || std::ranges::count(metadata.actions, "promote", &AgentAction::name) > 0;
+  const bool can = metadata.actions.empty() || std::ranges::contains(metadata.actions, "promote", &AgentAction::name);
   if (can || primitive.agent.standard != "ocf" || !clone_options(ClusterConfig{}, clone).promotable) return {};
   return {{Check::agent,
            Weight::flaw,

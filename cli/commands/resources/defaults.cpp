@@ -42,7 +42,7 @@ Outcome<Exit> set_defaults(Shell& shell, const Invocation& call, AttributeScope 
     const auto meta = std::ranges::find(words, "meta");
     const auto is_id_option = [](const std::string& word) { return word.starts_with("id="); };
     if (meta == words.end() || !std::all_of(words.begin() + 1, meta, is_id_option) ||
-        std::ranges::count(words, "rule") > 0) {
+        std::ranges::contains(words, "rule")) {
       return usage_failure("duet has one set of defaults, without a score or a rule", "set create meta name=value...");
     }
     if (meta != words.begin() + 1) shell.note("Note: duet has one set of defaults, so the id is not stored\n");

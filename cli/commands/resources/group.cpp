@@ -75,8 +75,7 @@ Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
   const bool placed = edit.place.before || edit.place.after;
   for (const auto& neighbour : {edit.place.before, edit.place.after}) {
     if (!neighbour) continue;
-    const bool there =
-        group != nullptr && std::find(group->members.begin(), group->members.end(), *neighbour) != group->members.end();
+    const bool there = group != nullptr && std::ranges::contains(group->members, *neighbour);
     if (!there) {
       return failure({.code = Exit::not_found, .what = formatted("{} is not in group {}", cited(*neighbour), id)});
     }
@@ -84,7 +83,7 @@ Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
   if (group != nullptr && !placed && contains_in_order(*group, edit.members)) return unchanged_config(shell, call);
   if (group != nullptr && !placed) {
     for (const auto& member : edit.members) {
-      if (std::find(group->members.begin(), group->members.end(), member) == group->members.end()) continue;
+      if (!std::ranges::contains(group->members, member)) continue;
       return failure({.code = Exit::exists,
                       .what = formatted("'{}' is in group {} already", member, id),
                       .fix = "to change the order: --before ID or --after ID",
@@ -93,7 +92,7 @@ Outcome<Exit> group_add(Shell& shell, const Invocation& call) {
   }
   Goal goal;
   if (group != nullptr) goal.ids = group->members;
-  goal.ids.insert(goal.ids.end(), edit.members.begin(), edit.members.end());
+  goal.ids.append_range(edit.members);
   goal.named = id;
   goal.say_where = true;
   std::vector<ConfigEdit> edits{std::move(edit)};
@@ -108,7 +107,7 @@ Outcome<Exit> group_delete(Shell& shell, const Invocation& call) {
   const Group* group = config.group(id);
   GroupRemove edit{id, {call.args.begin() + 1, call.args.end()}};
   for (const auto& member : edit.members) {
-    if (std::find(group->members.begin(), group->members.end(), member) != group->members.end()) continue;
+    if (std::ranges::contains(group->members, member)) continue;
     return failure({.code = Exit::not_found,
                     .what = formatted("{} is not in group {}", cited(member), id),
                     .fix = did_you_mean(member, group->members),

@@ -40,7 +40,7 @@ std::vector<ObjectId> units_of(const ClusterConfig& config, const std::vector<st
     if (config.clone_around(id) != nullptr) return;  // stickiness holds neither its instances nor its role
     const Group* group = config.group_of(id);
     const ObjectId& unit = group == nullptr ? id : group->id;
-    if (std::find(units.begin(), units.end(), unit) == units.end()) units.push_back(unit);
+    if (!std::ranges::contains(units, unit)) units.push_back(unit);
   };
   for (const auto& id : named) add(id);
   if (!named.empty()) return units;

@@ -201,7 +201,7 @@ Outcome<Exit> resource_enable(Shell& shell, const Invocation& call) {
   for (const auto& id : call.args) {
     const Group* group = view->effective.group_of(id);
     if (group == nullptr) continue;
-    if (std::find(call.args.begin(), call.args.end(), group->id) != call.args.end()) continue;
+    if (std::ranges::contains(call.args, group->id)) continue;
     if (is_disabled(*group)) {
       shell.warn(formatted("its group {} is disabled, so {} stays stopped", group->id, id),
                  formatted("duet resource enable {}", group->id));
@@ -394,7 +394,7 @@ std::vector<AttributeKey> refused_calls(const ClusterView& view, const CleanupRe
   const auto chosen = action.strict ? primitives_of(config, id) : with_its_group(config, id);
   std::vector<AttributeKey> keys;
   for (const Primitive& primitive : config.primitives) {
-    if (action.id && std::ranges::count(chosen, primitive.id) == 0) continue;
+    if (action.id && !std::ranges::contains(chosen, primitive.id)) continue;
     for (const Node& node : config.nodes) {
       const AttributeKey key = refused_call_key(primitive.id, node.id);
       if (action.node.value_or(node.id) == node.id && attribute_in_force(view.state, key) != nullptr)

@@ -92,7 +92,7 @@ Outcome<Exit> resource_failcount(Shell& shell, const Invocation& call) {
   std::map<std::string, std::map<std::string, std::int32_t>> counts;
   for (const auto& primitive : config.primitives) {
     const bool named =
-        filters.rest.empty() || std::ranges::count(primitives_of(config, filters.rest[0]), primitive.id) > 0;
+        filters.rest.empty() || std::ranges::contains(primitives_of(config, filters.rest[0]), primitive.id);
     std::string lines;
     for (const auto& each : config.nodes) {
       const ResourceOnNode* on = view->state.find(primitive.id, each.id);

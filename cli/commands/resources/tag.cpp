@@ -24,7 +24,7 @@ Outcome<Tags> named_tags(Shell& shell, const std::vector<std::string>& names) {
     if (tags.contains(name)) continue;
     return failure({.code = Exit::not_found, .what = "no tag " + cited(name), .fix = "duet tag", .subject = name});
   }
-  std::erase_if(tags, [&](const auto& tag) { return !names.empty() && std::ranges::count(names, tag.first) == 0; });
+  std::erase_if(tags, [&](const auto& tag) { return !names.empty() && !std::ranges::contains(names, tag.first); });
   return tags;
 }
 
@@ -99,7 +99,7 @@ Outcome<Exit> tag_update(Shell& shell, const Invocation& call) {
       return usage_failure("'add' or 'remove' is missing", formatted("duet tag update {} add ID", tag));
     } else if (verb == "remove") {
       if (std::erase(members, word) == 0) return not_in_tag(word, tag);
-    } else if (neighbour || std::ranges::count(members, word) == 0) {
+    } else if (neighbour || !std::ranges::contains(members, word)) {
       std::erase(members, word);
       added.push_back(word);
     }

@@ -181,7 +181,7 @@ std::int64_t cib_unix_ms(const XmlElement& root, std::int64_t unix_ms) {
 }
 
 Outcome<Cib> read_cib(const XmlElement& root, const CibContext& context) {
-  const bool is_section = root.name != "configuration" && std::ranges::count(cib_scopes, root.name) > 0;
+  const bool is_section = root.name != "configuration" && std::ranges::contains(cib_scopes, root.name);
   const XmlElement wrapped{"configuration", {}, is_section ? std::vector{root} : std::vector<XmlElement>{}};
   const XmlElement& configuration = is_section ? wrapped : root.name == "cib" ? root.child("configuration") : root;
   std::string scope = context.scope == "configuration" ? "" : context.scope;

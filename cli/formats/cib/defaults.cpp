@@ -60,7 +60,7 @@ void give_options(const ClusterConfig& config, Primitive& primitive, const XmlEl
   for (const std::string& action : implied) {
     Operation operation;
     operation.action = action;
-    if (std::ranges::count(operations, action, &Operation::action) == 0 && selects(rule, primitive.agent, &operation)) {
+    if (!std::ranges::contains(operations, action, &Operation::action) && selects(rule, primitive.agent, &operation)) {
       operations.push_back(std::move(operation));
     }
   }

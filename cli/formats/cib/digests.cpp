@@ -36,7 +36,7 @@ std::string digest_of(const Attributes& parameters) {
 /// Keeps the parameters that the space-separated `list` names or, if `listed` is false, all the others.
 Attributes filtered(Attributes parameters, const std::string& list, bool listed) {
   const auto names = split(list, ' ');
-  std::erase_if(parameters, [&](const auto& one) { return (std::ranges::count(names, one.first) > 0) != listed; });
+  std::erase_if(parameters, [&](const auto& one) { return (std::ranges::contains(names, one.first)) != listed; });
   return parameters;
 }
 

@@ -34,7 +34,7 @@ void read_cib_property(CibReading& reading, const XmlElement& section, const std
   } else if (name == "cluster-name") {
     if (config.name.empty()) config.name = value;
     reading.note(Fate::no_effect, section, "cluster-name is left out: corosync.conf has the name");
-  } else if (std::ranges::count(records, name) > 0) {
+  } else if (std::ranges::contains(records, name)) {
     reading.note(Fate::no_effect, section, formatted("{} is Pacemaker's own record, and is left out", name));
   } else if (is_agents_property(name)) {
     reading.note(Fate::unsupported, section,

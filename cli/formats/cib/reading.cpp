@@ -45,12 +45,12 @@ void CibReading::note(Fate fate, const XmlElement& about, std::string_view text)
 bool CibReading::only(const XmlElement& element, Names attributes, Names children) {
   bool complete = true;
   for (const auto& [name, value] : element.attributes) {
-    if (name == "id" || name == "description" || std::ranges::count(attributes, name) > 0) continue;
+    if (name == "id" || name == "description" || std::ranges::contains(attributes, name)) continue;
     note(Fate::unsupported, element, formatted("duet does not support {}={}", name, cited(value)));
     complete = false;
   }
   for (const XmlElement& child : element.children) {
-    if (std::ranges::count(children, child.name) > 0) continue;
+    if (std::ranges::contains(children, child.name)) continue;
     note(Fate::unsupported, child, formatted("duet does not support this element in <{}>", element.name));
     complete = false;
   }

@@ -85,7 +85,7 @@ void add_nodes(const StatusModel& model, XmlWriter& out) {
     std::size_t running = 0;
     for (const auto& group : model.resources) {
       running += static_cast<std::size_t>(std::count_if(group.items.begin(), group.items.end(), [&](const auto& item) {
-        return item.active() && std::find(item.nodes.begin(), item.nodes.end(), node.name) != item.nodes.end();
+        return item.active() && std::ranges::contains(item.nodes, node.name);
       }));
     }
     out.leaf("node", {{"name", node.name},
@@ -119,7 +119,7 @@ void add_item(const StatusModel& model, const ItemStatus& item, XmlWriter& out) 
                            {"failed", yes(item.failed)},
                            {"failure_ignored", "false"},
                            {"nodes_running_on", std::to_string(item.nodes.size())}};
-  attributes.insert(attributes.end(), rest.begin(), rest.end());
+  attributes.append_range(rest);
   if (under_way) attributes.emplace_back("pending", to_string(item.role));
   if (item.nodes.empty()) {
     out.leaf("resource", attributes);

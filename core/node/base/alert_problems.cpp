@@ -26,8 +26,7 @@ bool AlertProblems::set_peer(NodeId peer, const std::vector<std::string>& proble
 
 std::vector<std::string> AlertProblems::current(const ClusterState& state) const {
   std::vector<std::string> all = own_;
-  if (!of_peer_.empty() && std::ranges::count(state.joined(), peer_) > 0)
-    all.insert(all.end(), of_peer_.begin(), of_peer_.end());
+  if (!of_peer_.empty() && std::ranges::contains(state.joined(), peer_)) all.append_range(of_peer_);
   return all;
 }
 

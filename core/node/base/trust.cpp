@@ -19,7 +19,7 @@ constexpr std::size_t incarnations_remembered = 8;  ///< more than can start whi
 
 bool MessageFilter::admit(const StreamMessage& message) {
   const auto has_sender = [&](const std::vector<Node>& nodes) {
-    return std::ranges::find(nodes, message.sender, &Node::id) != nodes.end();
+    return std::ranges::contains(nodes, message.sender, &Node::id);
   };
   if (message.sender != self() && !has_sender(config_.committed().nodes) && !has_sender(step_.identity().nodes)) {
     reject(message, "a node that does not belong to this cluster");
@@ -99,9 +99,9 @@ void MessageFilter::block(NodeId node, Block block) {
 
 ViewChanged MessageFilter::without_blocked(const ViewChanged& view) {
   const auto is_gone = [&](const auto& item) {
-    return std::ranges::count(view.members, item.first) == 0 ||
-           std::ranges::count(view.left, item.first, &ViewChanged::Left::node) > 0 ||
-           std::ranges::count(view.joined, item.first) > 0;
+    return !std::ranges::contains(view.members, item.first) ||
+           std::ranges::contains(view.left, item.first, &ViewChanged::Left::node) ||
+           std::ranges::contains(view.joined, item.first);
   };
   // Its silence was this node's choice until now, so a duetd that is being restarted gets its full time.
   if (std::erase_if(blocked_, is_gone) > 0) peer_.restart_absence();

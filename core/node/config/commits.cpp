@@ -152,7 +152,7 @@ void ConfigReplicator::apply(StateWriter& writer, NodeId sender, const Prepared&
 void ConfigReplicator::try_commit(StateWriter& writer) {
   if (!state_.prepared || state_.prepared->acked.empty() || config_.commit_obstacle()) return;
   const auto required = required_nodes();
-  const auto has_it = [this](NodeId node) { return std::ranges::count(state_.prepared->acked, node) > 0; };
+  const auto has_it = [this](NodeId node) { return std::ranges::contains(state_.prepared->acked, node); };
   if (!required.empty() && std::ranges::all_of(required, has_it)) commit_prepared(writer);
 }
 

@@ -30,7 +30,7 @@ std::optional<Propose> ProposalAssembler::add(NodeId sender, const ProposalChunk
   ProposalChunk& whole = received_[sender];
   if (chunk.offset == 0) whole = {chunk.request, 0, chunk.total, {}};
   if (chunk.request != whole.request || chunk.offset != whole.data.size()) return std::nullopt;
-  whole.data.insert(whole.data.end(), chunk.data.begin(), chunk.data.end());
+  whole.data.append_range(chunk.data);
   if (whole.data.size() < whole.total) return std::nullopt;
   auto proposal = decode_proposal(received_.extract(sender).mapped().data);
   if (proposal) return std::move(*proposal);

@@ -43,7 +43,7 @@ AdminRequest as_one(const std::vector<AdminRequest>& requests, const std::string
   for (const AdminRequest& request : requests) {
     const auto* more = std::get_if<std::vector<ConfigEdit>>(&request.body);
     if (more == nullptr) continue;
-    edits.insert(edits.end(), more->begin(), more->end());
+    edits.append_range(*more);
     words += (words.empty() ? "" : "; ") + request.command;
   }
   AdminRequest all = requests.empty() ? AdminRequest{} : requests.back();
@@ -81,7 +81,7 @@ void OverrideCommitter::add(ClientId client, const AdminRequest& request, const 
   reply.notes.emplace_back("applied on this node only; it will be committed once the other node is fenced or back");
   std::vector<AdminRequest> all = config_.overrides();
   // A request that changes nothing here is kept once: it may change the configuration that the peer brings.
-  if (edited == config_.effective() && std::ranges::count(all, request.command, &AdminRequest::command) > 0) {
+  if (edited == config_.effective() && std::ranges::contains(all, request.command, &AdminRequest::command)) {
     reply.error = Error{Errc::unchanged, "unchanged"};
     return answer(client, std::move(reply));
   }

@@ -49,7 +49,7 @@ void FenceHistory::poll() {
   std::vector<StoreFenceEvent> changed;
   for (const auto& [event, listing] : stored_) {
     if (listing == FenceListing::cleared) continue;
-    if (std::ranges::count(state_.fencing, event.id, &FenceEvent::id) > 0) continue;
+    if (std::ranges::contains(state_.fencing, event.id, &FenceEvent::id)) continue;
     if (listing == FenceListing::own && event.outcome == FenceOutcome::succeeded) {
       channel_.send(FenceReport{event, true});
     } else {

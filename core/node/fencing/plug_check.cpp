@@ -124,7 +124,7 @@ void PlugCheck::read(Outlet& outlet, const OpOutcome& outcome) {
   }
   outlet.off = OffSpan{outlet.off ? outlet.off->first : now(), now()};
   for (const DeviceLevel& level : levels_) {
-    if (std::ranges::count(level.steps, id_of(outlet.step), id_of) > 0) judge(level);
+    if (std::ranges::contains(level.steps, id_of(outlet.step), id_of)) judge(level);
   }
 }
 

@@ -137,7 +137,7 @@ void RefutedDevices::received(const StreamMessage& message) {
 void RefutedDevices::store(StaleOutlets stale) {
   std::vector<StoreRecord> records;
   for (const auto& item : stale_) {
-    if (std::ranges::count(stale, item) == 0)
+    if (!std::ranges::contains(stale, item))
       records.emplace_back(StoreDevice{stale_record(item.first, item.second), false});
   }
   if (!records.empty()) fencer_.retry_now(now());

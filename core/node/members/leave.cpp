@@ -80,7 +80,7 @@ void ShutdownProtocol::send_clean_leave() {
   // Unmanaged resources are left running on purpose, and the next duetd finds them by its probes. So are orphans,
   // because a resource of that name may be created again.
   auto left = left_running(PolicyInput{config_.effective(), state_, view_.may_decide(), {}}, self());
-  left.insert(left.end(), resources_.orphans().begin(), resources_.orphans().end());
+  left.append_range(resources_.orphans());
   std::ranges::sort(left);
   if (may_run_anything(state_, self(), left) || somebody_joins(state_, self())) return;
   // What is left running still needs its attributes: without its promotion score a primary would be demoted.

@@ -12,7 +12,7 @@ namespace duet::node {
 namespace {
 
 bool lists_node(const std::vector<NodeId>& nodes, NodeId node) {
-  return std::ranges::count(nodes, node) > 0;
+  return std::ranges::contains(nodes, node);
 }
 
 }  // namespace
@@ -67,7 +67,7 @@ void MembershipChanges::handle_departures(StateWriter& writer, const ViewChanged
   if (!view.left.empty()) requests_.give_up_sent();
   for (const auto& left : view.left) node_left(writer, left.node, left.reason);
   for (const NodeId node : view_.group()) {
-    const bool named = std::ranges::count(view.left, node, &ViewChanged::Left::node) > 0;
+    const bool named = std::ranges::contains(view.left, node, &ViewChanged::Left::node);
     if (!named && !lists_node(view.members, node)) node_left(writer, node, LeaveReason::process_down);
   }
 }

@@ -114,7 +114,7 @@ bool OwnFitness::fails(const FenceDevice& device) const {
 
 void OwnFitness::log_changes(const Fitness& before, const Fitness& after) {
   for (const Impairment& one : after.impairments) {
-    if (std::ranges::count(before.impairments, one) > 0) continue;
+    if (std::ranges::contains(before.impairments, one)) continue;
     const std::string line = impairment_text(name_of(self()), one);
     const std::size_t own = is_in_own_words(one.ability) ? line.size() : line.rfind(one.why);
     step_.log(Level::warning, line.substr(0, own), line.substr(own));
@@ -122,7 +122,7 @@ void OwnFitness::log_changes(const Fitness& before, const Fitness& after) {
   const std::vector<ServiceNote> known = before.readiness.value_or(Readiness{}).faults;
   const std::vector<ServiceNote> found = after.readiness.value_or(Readiness{}).faults;
   for (const ServiceNote& fault : found) {
-    if (std::ranges::count(known, fault) == 0)
+    if (!std::ranges::contains(known, fault))
       step_.log(Level::warning, unready_text(name_of(self()), {fault.resource}), fault.text);
   }
   if (found.empty() && !known.empty()) step_.log(Level::notice, formatted("{} is ready again", name_of(self())));

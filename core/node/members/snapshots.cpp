@@ -63,7 +63,7 @@ std::vector<StreamMessage> SnapshotTransfer::apply(StateWriter& writer, const Sn
   if (!channel_.receives_snapshot()) return {};
   if (chunk.offset == 0) received_.clear();
   if (chunk.offset != received_.size() || chunk.total > limits::snapshot_total) return {};
-  received_.insert(received_.end(), chunk.data.begin(), chunk.data.end());
+  received_.append_range(chunk.data);
   if (received_.size() < chunk.total) return {};
   const Bytes bytes = std::exchange(received_, {});
   if (to_hex(sha256(bytes)) != chunk.sha256) {

@@ -56,7 +56,7 @@ bool CarrierLoss::moves_at_once(const Primitive& primitive) const {
   if (settings.contains(readiness_name) && parse_bool(settings.at(readiness_name)) == false) return false;
   const std::optional<Readiness>& report = state_.node(other).fitness.readiness;
   return report && report->round != 0 && report->faults.size() < Readiness::faults_max &&
-         std::ranges::count(report->faults, primitive.id, &ServiceNote::resource) == 0;
+         !std::ranges::contains(report->faults, primitive.id, &ServiceNote::resource);
 }
 
 }  // namespace duet::node

@@ -122,7 +122,7 @@ void MonitorScheduler::watch_idle(Watches& watches, std::vector<MonitorDue>& mon
     const bool awaits_network = needs_network && !on->failures.empty();
     if (!must_stay_away && !awaits_network) continue;
     watches.emplace(primitive.id, WatchResource{primitive.id, primitive.agent, primitive.parameters, {}, true});
-    if (unit && std::ranges::count(monitors, primitive.id, &MonitorDue::resource) == 0) {
+    if (unit && !std::ranges::contains(monitors, primitive.id, &MonitorDue::resource)) {
       monitors.push_back({primitive.id, stray_interval, {}, stray_interval, 0, {}});
     }
   }

@@ -19,7 +19,7 @@ struct RootReason {
 };
 
 bool is_among(Reason reason, std::initializer_list<Reason> reasons) {
-  return std::ranges::count(reasons, reason) > 0;
+  return std::ranges::contains(reasons, reason);
 }
 
 bool only_follows(const Why& why) {

@@ -33,7 +33,7 @@ bool shows_addresses_gone(const Evidence& evidence, const ClusterConfig& config,
 
 void PeerHardware::remember(const NodeState& peer) {
   for (const std::uint64_t address : peer.fitness.addresses.hardware) {
-    if (std::ranges::count(known_, address) > 0) continue;
+    if (std::ranges::contains(known_, address)) continue;
     if (known_.size() == 2 * AddressReport::hardware_max) known_.erase(known_.begin());
     known_.push_back(address);
   }

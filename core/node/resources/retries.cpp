@@ -21,7 +21,7 @@ constexpr Duration resend_after = 5s;
 
 bool is_banned_by_failure(const ResourceOnNode& place, const ResourceOptions& options) {
   return has_reached_threshold(options, place) || place.hard_ban || place.unavailable ||
-         std::ranges::count(place.failures, Action::start, &FailureRecord::action) > 0;
+         std::ranges::contains(place.failures, Action::start, &FailureRecord::action);
 }
 
 }  // namespace

@@ -48,7 +48,7 @@ ServiceTable service_table(const ClusterConfig& config) {
     for (auto& [service, members] : table) {
       if (service != clone.id &&
           serves_through(config, members.front().primitive.id, followed->second.front().primitive.id))
-        members.insert(members.end(), followed->second.begin(), followed->second.end());
+        members.append_range(followed->second);
     }
   }
   return table;

@@ -119,7 +119,7 @@ bool StatelessTakeover::may_waive(const StatelessService& service, NodeId peer) 
   if (!allows(config_.effective()) || !allows(config_.committed())) return false;
   if (!state_.prepared) return true;
   const ClusterConfig& next = state_.prepared->entry.config;
-  return allows(next) && std::ranges::count(stateless_services(next), service.members, &StatelessService::members) > 0;
+  return allows(next) && std::ranges::contains(stateless_services(next), service.members, &StatelessService::members);
 }
 
 bool StatelessTakeover::has_claimed_unit(const StatelessService& service, NodeId peer) const {

@@ -406,7 +406,7 @@ class Examiner {
     const auto readers = readers_of(places, name, path_of_name(places, name), subjects_, &ReadinessSubject::resource,
                                     &ReadinessSubject::settings);
     for (const ReadinessSubject& subject : subjects_) {
-      if (!names_file(subject.settings, name) && std::ranges::count(readers, subject.resource) == 0) continue;
+      if (!names_file(subject.settings, name) && !std::ranges::contains(readers, subject.resource)) continue;
       doubt(subject, formatted("the roll-out of {} is unfinished; it ends by itself once both nodes answer",
                                name.substr(name.rfind('/') + 1)));
     }

@@ -23,7 +23,7 @@ std::optional<net::IpAddress> address_of_host(const std::string& host, const std
   std::istringstream lines{hosts};
   for (std::string line; std::getline(lines, line);) {
     const std::vector<std::string> words = split_at_blanks(line.substr(0, line.find('#')));
-    if (std::ranges::count(words, host) == 0) continue;
+    if (!std::ranges::contains(words, host)) continue;
     if (const auto address = net::IpAddress::parse(words.front())) return *address;
   }
   return std::nullopt;
@@ -56,10 +56,10 @@ std::set<Bind> plain_binds(const std::string& configuration, const std::string& 
   int conditions = 0;
   for (std::string line; std::getline(lines, line);) {
     const std::vector<std::string> words = split_at_blanks(line.substr(0, line.find('#')));
-    const auto has = [&](const char* word) { return std::ranges::count(words, word) > 0; };
+    const auto has = [&](const char* word) { return std::ranges::contains(words, word); };
     conditions += (has(".if") ? 1 : 0) - (has(".endif") ? 1 : 0);
     if (words.empty()) continue;
-    if (std::ranges::count(sections, words[0]) > 0) {
+    if (std::ranges::contains(sections, words[0])) {
       if (!is_disabled) binds.merge(of_section);
       of_section.clear();
       if (in_defaults) defaults_disable = is_disabled;
@@ -91,7 +91,7 @@ std::string new_bind_fault(const std::string& before, const std::string& after,
       return formatted("bind {}: that is neither an address of this node nor a floating one", endpoint);
     const auto collides = [&](const net::Listener& one) { return endpoints_collide(endpoint, one.endpoint); };
     // haproxy itself may hold a port of the old file.
-    if (std::ranges::count(old, bind.second, &Bind::second) == 0 && std::ranges::any_of(listeners, collides))
+    if (!std::ranges::contains(old, bind.second, &Bind::second) && std::ranges::any_of(listeners, collides))
       return formatted("bind {0}: the port is taken; ss -ltnp sport = :{1} shows by whom", endpoint, bind.second);
   }
   return {};

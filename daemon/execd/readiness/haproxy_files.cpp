@@ -38,7 +38,7 @@ bool may_name_file(const std::string& configuration, const std::filesystem::path
   // haproxy looks for these beside a certificate.
   constexpr auto companions =
       std::to_array<std::string_view>({".key", ".ocsp", ".issuer", ".sctl", ".rsa", ".ecdsa", ".dsa"});
-  if (std::ranges::count(companions, file.extension().native()) > 0) return true;
+  if (std::ranges::contains(companions, file.extension().native())) return true;
   std::istringstream lines{configuration};
   for (std::string line; std::getline(lines, line);) {
     std::erase_if(line, [](char c) { return c == '"' || c == '\''; });

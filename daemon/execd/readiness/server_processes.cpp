@@ -195,9 +195,9 @@ std::set<pid_t> server_processes(const std::string& cgroup, bool is_server) {
   std::set<pid_t> servers;
   for (const pid_t pid : processes_below(cgroup)) {
     const std::string program = program_of_process(process_directory(pid));
-    if (std::ranges::count(reloading_servers, program) > 0) {
+    if (std::ranges::contains(reloading_servers, program)) {
       servers.insert(pid);
-    } else if (!is_server && !program.empty() && std::ranges::count(server_wrappers, program) == 0) {
+    } else if (!is_server && !program.empty() && !std::ranges::contains(server_wrappers, program)) {
       return {};
     }
   }

@@ -37,7 +37,7 @@ constexpr std::array known_programs{
 };
 
 bool has_word(std::string_view list, std::string_view word) {
-  return std::ranges::count(split_at_blanks(list), word) > 0;
+  return std::ranges::contains(split_at_blanks(list), word);
 }
 
 const KnownProgram* known_program(const std::filesystem::path& program) {

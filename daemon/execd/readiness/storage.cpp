@@ -123,7 +123,7 @@ bool LaterPaths::contain(const fs::path& path) const {
     const fs::path part = *rest.begin();
     rest = rest == part ? fs::path{} : rest.lexically_relative(part);
     walked /= part;
-    if (std::ranges::count(paths_, walked) > 0) return true;
+    if (std::ranges::contains(paths_, walked)) return true;
     std::error_code error;
     const fs::path target = fs::read_symlink(walked, error);
     if (error) continue;

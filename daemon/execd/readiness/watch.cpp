@@ -81,7 +81,7 @@ void ReadinessWatch::link_lost() {
   if (!order_ || !network) return;
   const std::size_t known = last_.faults.size();
   for (ServiceNote& fault : address_faults(subjects(), *network)) {
-    if (last_.faults.size() < Readiness::faults_max && std::ranges::count(last_.faults, fault) == 0)
+    if (last_.faults.size() < Readiness::faults_max && !std::ranges::contains(last_.faults, fault))
       last_.faults.push_back(std::move(fault));
   }
   if (last_.faults.size() == known) return;

@@ -108,7 +108,7 @@ void Operations::adopt_batch(const Place& place) {
 bool Operations::rejoin_batch(Operation& operation) {
   if (access((operation.place.directory + '/' + run::lock_file).c_str(), F_OK) == 0) return false;  // it runs alone
   for (const auto& [name, batch] : batches_) {
-    if (std::ranges::count(batch->members(), operation.place.name, &Batch::Member::place) > 0) operation.batch = batch;
+    if (std::ranges::contains(batch->members(), operation.place.name, &Batch::Member::place)) operation.batch = batch;
   }
   return operation.batch != nullptr;
 }

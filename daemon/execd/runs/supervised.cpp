@@ -79,7 +79,7 @@ std::vector<std::string> supervisor_arguments(const std::string& supervisor, con
                                      command.file.script ? "path" : "fd",
                                      cgroup.empty() ? "-" : cgroup,
                                      command.file.path};
-  arguments.insert(arguments.end(), command.arguments.begin(), command.arguments.end());
+  arguments.append_range(command.arguments);
   return arguments;
 }
 

@@ -286,7 +286,7 @@ void UnitOperation::take_family_for_probe(const Result<UnitFamily>& family) {
       obstacle_ = why_not_gone(member);
       return again_.arm_in(retry_pause);
     }
-    if (!member.is_gone() && std::ranges::count(own.triggers, member.name) > 0) {
+    if (!member.is_gone() && std::ranges::contains(own.triggers, member.name)) {
       return finish(OpStatus::done, code(OcfExit::generic),
                     formatted("{} is {}, but {} still runs", unit_, own.active_state, member.name));
     }

@@ -17,13 +17,13 @@ constexpr Duration release_wait{1s};  ///< even a busy systemd has begun a job b
 /// The stop of an automount detaches its file system even if that is in use, and the mount would then look stopped.
 bool covers_live_mount(const UnitFamily& family, const FamilyMember& member) {
   return member.name.ends_with(".automount") && std::ranges::any_of(family, [&](const FamilyMember& other) {
-           return !other.state.is_down() && std::ranges::count(member.state.triggers, other.name) > 0;
+           return !other.state.is_down() && std::ranges::contains(member.state.triggers, other.name);
          });
 }
 
 bool waits_for_later_member(const UnitFamily& family, const FamilyMember& member) {
   return member.relation != Relation::trigger && std::ranges::any_of(family, [&](const FamilyMember& other) {
-           return !other.state.is_down() && std::ranges::count(other.state.after, member.name) > 0;
+           return !other.state.is_down() && std::ranges::contains(other.state.after, member.name);
          });
 }
 
@@ -109,7 +109,7 @@ void UnitStop::release_jobs() {
 /// begin the job by itself. The stop of a target takes no time, so no job can overtake it.
 bool UnitStop::may_release(const FamilyMember& member) {
   const bool is_followed = std::ranges::any_of(family_, [&](const FamilyMember& other) {
-    return other.state.has_job && std::ranges::count(member.state.after, other.name) > 0;
+    return other.state.has_job && std::ranges::contains(member.state.after, other.name);
   });
   if (!is_followed || member.name.ends_with(".target")) return true;
   return boot_now() - next_since_.try_emplace(member.name, boot_now()).first->second >= release_wait;

@@ -94,7 +94,7 @@ std::string SbdWatch::daemon_fault() const {
     return "it watches corosync alone (-c), which keeps a node running that cannot read its disks";
   }
   const auto is_foreign = [&](const sbd::Watcher& one) {
-    return std::ranges::count(daemon_->settings.disks, one.disk) == 0;
+    return !std::ranges::contains(daemon_->settings.disks, one.disk);
   };
   return std::ranges::any_of(process.watchers, is_foreign) ? sbd_settings_changed : "";
 }

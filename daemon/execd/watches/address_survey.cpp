@@ -29,7 +29,7 @@ std::vector<std::uint64_t> own_hardware() {
     const net::Link* link = network.find_link(held.link_index);
     if (link == nullptr || !net::can_announce(*link) || held.address->is_link_local()) continue;
     const std::uint64_t number = net::to_number(link->mac);
-    if (numbers.size() < AddressReport::hardware_max && std::ranges::count(numbers, number) == 0)
+    if (numbers.size() < AddressReport::hardware_max && !std::ranges::contains(numbers, number))
       numbers.push_back(number);
   }
   return numbers;

@@ -34,7 +34,7 @@ Result<std::vector<std::string>> check_command(const std::string& program, const
     return fail(Errc::not_found, formatted("{} has no line 'test {} PROGRAM'", readiness_list_path, check.script));
   const std::vector<std::string>& script = list->tests.at(check.script);
   command.emplace_back("--");
-  command.insert(command.end(), script.begin(), script.end());
+  command.append_range(script);
   return command;
 }
 
